@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using DynamoKv.Tests.Architecture;
+using DynamoKv.Tests.Versioning;
 
 namespace DynamoKv.Tests.Documents;
 
@@ -32,6 +33,11 @@ internal sealed partial record Property(string Folder, string Name, long Runs)
     private static long RunsIn(string body, string file)
     {
         var count = Iterations().Match(body) is { Success: true } match ? match.Groups[1].Value : string.Empty;
+        if (count.Split('.') is [nameof(PropertyRuns), var shared])
+        {
+            return (int)typeof(PropertyRuns).GetField(shared)!.GetRawConstantValue()!;
+        }
+
         if (count.Length > 0 && !char.IsAsciiDigit(count[0]))
         {
             count = Regex.Match(file, $@"const \w+ {count} = ([\d_]+)").Groups[1].Value;
@@ -43,6 +49,6 @@ internal sealed partial record Property(string Folder, string Name, long Runs)
     [GeneratedRegex(@"\[Fact\]\s+public (?:async )?(?:void|Task|ValueTask) (\w+)\(")]
     private static partial Regex Test();
 
-    [GeneratedRegex(@"iter: ?([\w_]+)")]
+    [GeneratedRegex(@"iter: ?([\w.]+)")]
     private static partial Regex Iterations();
 }
