@@ -18,8 +18,16 @@ public sealed class RealCluster : IDisposable
     public static async Task<RealCluster> StartAsync(int count, string folder, params string[] settings)
     {
         var cluster = Plan(count, folder, settings);
-        await Task.WhenAll(cluster.Nodes.Select(node => node.StartAsync()));
-        return cluster;
+        try
+        {
+            await Task.WhenAll(cluster.Nodes.Select(node => node.StartAsync()));
+            return cluster;
+        }
+        catch
+        {
+            cluster.Dispose();
+            throw;
+        }
     }
 
     /// <summary>As above, but starts nothing.</summary>

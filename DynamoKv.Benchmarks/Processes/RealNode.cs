@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using System.Net.Sockets;
 using DynamoKv.Web.Hosting;
 
 namespace DynamoKv.Benchmarks.Processes;
@@ -165,7 +166,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> words) :
             using var answer = await client.GetAsync(new Uri(Address, "/health/ready"));
             return answer.StatusCode == HttpStatusCode.OK;
         }
-        catch (Exception silent) when (silent is HttpRequestException or TaskCanceledException)
+        catch (Exception silent) when (silent is HttpRequestException or SocketException or TaskCanceledException)
         {
             return false;
         }
