@@ -1,5 +1,8 @@
 // The requests of the load tool, as bytes.
 
+using System.Buffers;
+using System.Buffers.Text;
+
 namespace DynamoKv.Benchmarks.Serving;
 
 /// <summary>
@@ -15,6 +18,15 @@ internal static class Requests
     public const int Keys = 10_000;
 
     private const int ValueLength = 100;
+
+    private static readonly byte[] EmptyLine =
+        Bytes($"{{\"op\":\"put\",\"key\":\"{Key(0)}\",\"value\":\"{Value(0)}\"}}\n");
+
+    private static readonly int KeyAt = EmptyLine.AsSpan().IndexOf((byte)'0');
+    private static readonly int ValueAt = EmptyLine.AsSpan().IndexOf(Bytes(Value(0)));
+
+    /// <summary>How long each line of the batch stream is.</summary>
+    public static int BatchLineBytes => EmptyLine.Length;
 
     /// <summary>Puts of our own API, and of the bare server that imitates it.</summary>
     public static ReadOnlyMemory<byte> Put(long number) => Put(number, Keys);
@@ -38,8 +50,13 @@ internal static class Requests
     /// <summary>Linearizable gets through etcd's JSON gateway: what it answers unless told otherwise.</summary>
     public static ReadOnlyMemory<byte> EtcdGet(long number) => Etcd("range", $"{{\"key\":\"{Base64(Key(number))}\"}}");
 
-    /// <summary>A line of the batch stream.</summary>
-    public static string BatchLine(long number, int keys = Keys) => $"{{\"op\":\"put\",\"key\":\"{Key(number, keys)}\",\"value\":\"{Value(number)}\"}}\n";
+    /// <summary>Writes a line of the batch stream, of <see cref="BatchLineBytes"/>, without making texts.</summary>
+    public static void BatchLine(Span<byte> line, long number, int keys)
+    {
+        EmptyLine.CopyTo(line);
+        Utf8Formatter.TryFormat(KeyNumber(number, keys), line[KeyAt..], out _, new StandardFormat('D', 8));
+        Utf8Formatter.TryFormat(number, line[ValueAt..], out _, new StandardFormat('x', 16));
+    }
 
     /// <summary>A SET of redis.</summary>
     public static string RedisSet(long number)
@@ -49,7 +66,10 @@ internal static class Requests
     }
 
     // Neighbours in time are no neighbours on the disk.
-    private static string Key(long number, int keys = Keys) => string.Create(CultureInfo.InvariantCulture, $"key:{(ulong)number * 7_919 % (ulong)keys:00000000}");
+    private static ulong KeyNumber(long number, int keys) => (ulong)number * 7_919 % (ulong)keys;
+
+    private static string Key(long number, int keys = Keys) =>
+        string.Create(CultureInfo.InvariantCulture, $"key:{KeyNumber(number, keys):D8}");
 
     private static string Value(long number) => number.ToString("x16", CultureInfo.InvariantCulture).PadRight(ValueLength, '.');
 

@@ -28,8 +28,7 @@ internal static class StreamLoad
     {
         for (var round = 1; ; round++)
         {
-            var number = 0L;
-            var (done, failed) = await BatchAsync(port, () => number < writes, () => Requests.BatchLine(number++, keys));
+            var (done, failed) = await BatchAsync(port, keys, 0, sent => sent < writes);
             if (failed <= writes / 20 && done + failed >= writes)
             {
                 return;
@@ -55,25 +54,26 @@ internal static class StreamLoad
 
     private static Task<(long Done, long Failed)> BatchAsync(int port, Stopwatch watch, TimeSpan length)
     {
-        var number = Stopwatch.GetTimestamp() ^ Environment.CurrentManagedThreadId;
-        return BatchAsync(port, () => watch.Elapsed < length, () => Requests.BatchLine(number++));
+        var first = Stopwatch.GetTimestamp() ^ Environment.CurrentManagedThreadId;
+        return BatchAsync(port, Requests.Keys, first, _ => watch.Elapsed < length);
     }
 
-    private static async Task<(long Done, long Failed)> BatchAsync(int port, Func<bool> goesOn, Func<string> nextLine)
+    private static async Task<(long Done, long Failed)> BatchAsync(
+        int port, int keys, long first, Func<long, bool> goesOn)
     {
         using var socket = await ConnectAsync(port);
         await SendAsync(socket, "POST /api/v1/data:batch HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/x-ndjson\r\nTransfer-Encoding: chunked\r\n\r\n");
         var reading = Task.Run(() => CountAsync(socket, "\"status\":200", "\"status\":"));
-        var lines = new StringBuilder();
-        while (goesOn())
+        var (length, head) = (Requests.BatchLineBytes, $"{LinesAtOnce * Requests.BatchLineBytes:x}\r\n");
+        var chunk = Encoding.ASCII.GetBytes($"{head}{new string(' ', LinesAtOnce * length)}\r\n");
+        for (var sent = 0L; goesOn(sent); sent += LinesAtOnce)
         {
-            lines.Clear();
             for (var line = 0; line < LinesAtOnce; line++)
             {
-                lines.Append(nextLine());
+                Requests.BatchLine(chunk.AsSpan(head.Length + (line * length)), first + sent + line, keys);
             }
 
-            await SendAsync(socket, $"{lines.Length:x}\r\n{lines}\r\n");
+            await SendAsync(socket, chunk);
         }
 
         await SendAsync(socket, "0\r\n\r\n");
@@ -145,9 +145,11 @@ internal static class StreamLoad
         return socket;
     }
 
-    private static async Task SendAsync(Socket socket, string text)
+    private static Task SendAsync(Socket socket, string text) => SendAsync(socket, Encoding.ASCII.GetBytes(text));
+
+    private static async Task SendAsync(Socket socket, ReadOnlyMemory<byte> rest)
     {
-        for (ReadOnlyMemory<byte> rest = Encoding.ASCII.GetBytes(text); rest.Length > 0;)
+        while (rest.Length > 0)
         {
             rest = rest[await socket.SendAsync(rest)..];
         }
