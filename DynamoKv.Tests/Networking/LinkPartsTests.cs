@@ -73,10 +73,10 @@ public sealed class LinkPartsTests
         var queue = Queue();
         var waiting = queue.WaitAsync();
         Assert.False(waiting.IsCompleted);
-        queue.Ring();
+        queue.Ring(isHere: true);
         queue.TryAdd(new Message.Ping());
         Assert.False(waiting.IsCompleted);
-        queue.Ring();
+        queue.Ring(isHere: true);
         Assert.True(waiting.IsCompleted);
         queue.Clear();
 

@@ -1,4 +1,6 @@
 // What others ask of this node: conversations that they begin.
+using System.IO.Pipelines;
+using DynamoKv.Engine.Networking.Connections;
 using DynamoKv.Engine.Networking.Faults;
 using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Engine.Networking.Links;
@@ -15,12 +17,54 @@ public sealed partial class GrpcTransport
     /// <summary>What a web server has to offer, over HTTP/2.</summary>
     public ServerServiceDefinition Service { get; }
 
-    private ServerServiceDefinition MakeService() =>
-        ServerServiceDefinition.CreateBuilder().AddMethod(NodeService.Converse, ConverseAsync).Build();
-
-    private async Task ConverseAsync(IAsyncStreamReader<WireFrame> requests, IServerStreamWriter<WireFrame> responses, ServerCallContext context)
+    /// <summary>
+    /// Serves a connection on which a peer sends frames without HTTP/2 around them, until it ends. A web server that
+    /// never calls this gets the same frames through <see cref="Service"/>.
+    /// </summary>
+    /// <param name="connection">A new connection to the node's port, behind TLS if there is any.</param>
+    /// <param name="closing">The web server stops.</param>
+    /// <returns>False: it is no such connection, and nothing of it was consumed.</returns>
+    /// <exception cref="OperationCanceledException">When the caller says nothing, or the server stops.</exception>
+    /// <exception cref="IOException">When the caller is gone.</exception>
+    public async Task<bool> TryServeAsync(IDuplexPipe connection, CancellationToken closing)
     {
-        using var life = CancellationTokenSource.CreateLinkedTokenSource(context.CancellationToken, _life.Token);
+        if (!await WithinAsync(_options.ConnectWithin, within => FrameConnection.TryAcceptAsync(connection, within))
+            .ConfigureAwait(false))
+        {
+            return false;
+        }
+
+        using var frames = new FrameConnection(connection.Input, connection.Output, _options.PingAfter, _time);
+        var status = Status.DefaultSuccess;
+        try
+        {
+            await ConverseAsync(frames, frames, closing).ConfigureAwait(false);
+        }
+        catch (RpcException ended)
+        {
+            status = ended.Status;
+        }
+
+        await WithinAsync(_options.StopWithin, within => frames.TryTakeLeaveAsync(status, within))
+            .ConfigureAwait(false);
+        return true;
+
+        async Task<bool> WithinAsync(TimeSpan patience, Func<CancellationToken, Task<bool>> work)
+        {
+            using var late = new CancellationTokenSource(patience, _time);
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(closing, late.Token);
+            return await work(either.Token).ConfigureAwait(false);
+        }
+    }
+
+    private ServerServiceDefinition MakeService() => ServerServiceDefinition.CreateBuilder()
+        .AddMethod(NodeService.Converse, (heard, said, call) => ConverseAsync(heard, said, call.CancellationToken))
+        .Build();
+
+    private async Task ConverseAsync(
+        IAsyncStreamReader<WireFrame> requests, IServerStreamWriter<WireFrame> responses, CancellationToken ending)
+    {
+        using var life = CancellationTokenSource.CreateLinkedTokenSource(ending, _life.Token);
         try
         {
             var caller = await GreetAsync(requests, responses, life.Token).ConfigureAwait(false);

@@ -1,17 +1,19 @@
 using System.Net;
 using DynamoKv.Engine.Networking;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 
 namespace DynamoKv.Web.Hosting.Networking;
 
 /// <summary>
-/// The port on which nodes talk to each other: a web server of its own that knows HTTP/2 and this one service, no page
-/// and no API. Without TLS a port speaks either HTTP/1.1 or HTTP/2, so it can't be the port of the pages
-/// (docs/adr/0015).
+/// The port on which nodes talk to each other: a web server of its own that knows this one service, over HTTP/2 or on a
+/// connection for frames alone (docs/adr/0044), no page and no API. Without TLS a port speaks either HTTP/1.1 or
+/// HTTP/2, so it can't be the port of the pages (docs/adr/0015).
 /// </summary>
 public sealed class NodeListener : IAsyncDisposable
 {
@@ -43,7 +45,9 @@ public sealed class NodeListener : IAsyncDisposable
         }
 
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration().ConfigureKestrel(server => Configure(server, endpoint, transport.Certificates));
+        builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration()
+            .UseSockets(sockets => sockets.UnsafePreferInlineScheduling = true) // nothing here blocks
+            .ConfigureKestrel(server => Configure(server, endpoint, transport));
         builder.Services.AddSingleton<IMemoryPoolFactory<byte>, LongBlocks>();
         builder.Services.AddNodeService();
         if (logs is not null)
@@ -67,7 +71,7 @@ public sealed class NodeListener : IAsyncDisposable
         await _app.DisposeAsync();
     }
 
-    private static void Configure(KestrelServerOptions server, IPEndPoint endpoint, NodeCertificates? certificates)
+    private static void Configure(KestrelServerOptions server, IPEndPoint endpoint, GrpcTransport transport)
     {
         server.AddServerHeader = false;
         server.Limits.MaxConcurrentConnections = MaxConnections;
@@ -82,7 +86,7 @@ public sealed class NodeListener : IAsyncDisposable
         server.Listen(endpoint, listen =>
         {
             listen.Protocols = HttpProtocols.Http2;
-            if (certificates is not null)
+            if (transport.Certificates is { } certificates)
             {
                 listen.UseHttps(new HttpsConnectionAdapterOptions
                 {
@@ -91,6 +95,26 @@ public sealed class NodeListener : IAsyncDisposable
                     ClientCertificateValidation = (shown, _, _) => certificates.IsOfCluster(shown),
                 });
             }
+
+            listen.Use(http => connection => ServeAsync(connection, transport, http));
         });
+    }
+
+    private static async Task ServeAsync(ConnectionContext connection, GrpcTransport transport, ConnectionDelegate http)
+    {
+        try
+        {
+            var life = connection.Features.GetRequiredFeature<IConnectionLifetimeNotificationFeature>();
+            if (await transport.TryServeAsync(connection.Transport, life.ConnectionClosedRequested))
+            {
+                return;
+            }
+        }
+        catch (Exception gone) when (gone is OperationCanceledException or IOException)
+        {
+            return; // before it was known what the caller wanted
+        }
+
+        await http(connection);
     }
 }

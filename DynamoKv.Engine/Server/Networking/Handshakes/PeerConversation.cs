@@ -18,7 +18,7 @@ internal sealed class PeerConversation : IDisposable
     public Credentials Welcome { get; }
 
     /// <summary>Begins a conversation.</summary>
-    /// <param name="channel">The way to the callee.</param>
+    /// <param name="call">The way to the callee; it is the conversation's from now on.</param>
     /// <param name="self">Who calls.</param>
     /// <param name="purpose">What for.</param>
     /// <param name="receiver">Who has to answer; null: whoever does.</param>
@@ -27,10 +27,9 @@ internal sealed class PeerConversation : IDisposable
     /// <exception cref="HandshakeException">When the other side is not whom this node wants to talk to.</exception>
     /// <exception cref="RpcException">When nobody answers, or the callee refuses.</exception>
     public static async Task<PeerConversation> BeginAsync(
-        ChannelBase channel, Identity self, Purpose purpose, NodeId? receiver, Func<System.Collections.Immutable.ImmutableArray<KnownAddress>> places,
-        CancellationToken life)
+        AsyncDuplexStreamingCall<WireFrame, WireFrame> call, Identity self, Purpose purpose, NodeId? receiver,
+        Func<ImmutableArray<KnownAddress>> places, CancellationToken life)
     {
-        var call = channel.CreateCallInvoker().AsyncDuplexStreamingCall(NodeService.Converse, null, new CallOptions(cancellationToken: life));
         try
         {
             var hello = self.Hello(purpose, receiver).Encode();

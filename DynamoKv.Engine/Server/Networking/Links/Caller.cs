@@ -1,4 +1,5 @@
 // Begins conversations.
+using DynamoKv.Engine.Networking.Connections;
 using DynamoKv.Engine.Networking.Handshakes;
 using Grpc.Core;
 using Grpc.Net.Client;
@@ -29,10 +30,16 @@ internal sealed class Caller(Identity self, AddressBook book, TransportOptions o
 
         using var patience = new CancellationTokenSource(options.ConnectWithin, time);
         var life = CancellationTokenSource.CreateLinkedTokenSource(cancellation, patience.Token); // no timer is left once patience is disposed
-        var channel = Channels.To(known, options);
+        GrpcChannel? channel = null;
         try
         {
-            var conversation = await PeerConversation.BeginAsync(channel, self, purpose, receiver, () => book.All, life.Token).ConfigureAwait(false);
+            var call = purpose == Purpose.Messages
+                ? await FrameDialler.TryCallAsync(known, options, time, life.Token).ConfigureAwait(false)
+                : null;
+            call ??= (channel = Channels.To(known, options)).CreateCallInvoker()
+                .AsyncDuplexStreamingCall(NodeService.Converse, null, new CallOptions(cancellationToken: life.Token));
+            var conversation = await PeerConversation
+                .BeginAsync(call, self, purpose, receiver, () => book.All, life.Token).ConfigureAwait(false);
             if (purpose != Purpose.Probe)
             {
                 Learn(conversation, known);
@@ -42,7 +49,7 @@ internal sealed class Caller(Identity self, AddressBook book, TransportOptions o
         }
         catch (Exception broken)
         {
-            channel.Dispose();
+            channel?.Dispose();
             life.Dispose();
             if (patience.IsCancellationRequested && !cancellation.IsCancellationRequested)
             {
@@ -67,14 +74,15 @@ internal sealed class Caller(Identity self, AddressBook book, TransportOptions o
 }
 
 /// <summary>A conversation with all that belongs to it.</summary>
-internal sealed class Call(GrpcChannel channel, PeerConversation conversation, CancellationTokenSource life) : IDisposable
+internal sealed class Call(GrpcChannel? channel, PeerConversation conversation, CancellationTokenSource life)
+    : IDisposable
 {
     public PeerConversation Conversation => conversation;
 
     public void Dispose()
     {
         conversation.Dispose();
-        channel.Dispose();
+        channel?.Dispose();
         life.Dispose();
     }
 }

@@ -1,3 +1,4 @@
+using System.Net.Security;
 using Grpc.Core;
 using Grpc.Net.Client;
 
@@ -31,25 +32,24 @@ internal static class Channels
         });
     }
 
-    private static SocketsHttpHandler HandlerOf(TransportOptions options)
-    {
-        var handler = new SocketsHttpHandler
+    /// <summary>What a caller shows, and whom it believes.</summary>
+    public static SslClientAuthenticationOptions TermsOfTls(TransportOptions options) =>
+        options.Certificates is not { } certificates ? new() : new()
         {
-            AllowAutoRedirect = false,
-            UseProxy = false,
-            UseCookies = false,
-            ConnectTimeout = options.ConnectWithin,
-            KeepAlivePingDelay = options.PingAfter,
-            KeepAlivePingTimeout = options.PingAfter,
-            KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
-            PooledConnectionIdleTimeout = TimeSpan.FromMinutes(1),
+            LocalCertificateSelectionCallback = (_, _, _, _, _) => certificates.Own,
+            RemoteCertificateValidationCallback = (_, shown, _, _) => certificates.IsOfCluster(shown),
         };
-        if (options.Certificates is { } certificates)
-        {
-            handler.SslOptions.LocalCertificateSelectionCallback = (_, _, _, _, _) => certificates.Own;
-            handler.SslOptions.RemoteCertificateValidationCallback = (_, shown, _, _) => certificates.IsOfCluster(shown);
-        }
 
-        return handler;
-    }
+    private static SocketsHttpHandler HandlerOf(TransportOptions options) => new()
+    {
+        AllowAutoRedirect = false,
+        UseProxy = false,
+        UseCookies = false,
+        ConnectTimeout = options.ConnectWithin,
+        KeepAlivePingDelay = options.PingAfter,
+        KeepAlivePingTimeout = options.PingAfter,
+        KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
+        PooledConnectionIdleTimeout = TimeSpan.FromMinutes(1),
+        SslOptions = TermsOfTls(options),
+    };
 }

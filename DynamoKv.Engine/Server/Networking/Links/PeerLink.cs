@@ -43,7 +43,7 @@ internal sealed class PeerLink : IAsyncDisposable
     public void Send(Message message)
     {
         Post(message);
-        Flush();
+        _queue.Ring();
     }
 
     /// <summary>As above, but it leaves with <see cref="Flush"/>, if not before.</summary>
@@ -59,8 +59,8 @@ internal sealed class PeerLink : IAsyncDisposable
         }
     }
 
-    /// <summary>Lets what waits leave.</summary>
-    public void Flush() => _queue.Ring();
+    /// <summary>Lets what waits leave; what the system takes at once has left when this returns.</summary>
+    public void Flush() => _queue.Ring(isHere: true);
 
     /// <summary>The peer was heard, or is elsewhere: there is no need to rest any longer.</summary>
     public void Retry() => _retry.TrySetResult();
@@ -88,6 +88,7 @@ internal sealed class PeerLink : IAsyncDisposable
         while (!_isStopping)
         {
             await _queue.WaitAsync().ConfigureAwait(false);
+            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding); // no node's loop makes a call
             if (_queue.Count > 0 && !_life.IsCancellationRequested && !await TryConverseAsync().ConfigureAwait(false) && !_isStopping)
             {
                 await RestAsync().ConfigureAwait(false);

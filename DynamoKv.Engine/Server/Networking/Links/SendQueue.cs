@@ -62,8 +62,9 @@ internal sealed class SendQueue(int maxMessages, long maxBytes, int frameBytes, 
         }
     }
 
-    /// <summary>Wakes the one who takes, when something waits.</summary>
-    public void Ring()
+    /// <summary>Lets the one who takes go on, when something waits.</summary>
+    /// <param name="isHere">On the caller's thread, until he has to wait: that costs less than waking one.</param>
+    public void Ring(bool isHere = false)
     {
         if (Count == 0)
         {
@@ -76,7 +77,14 @@ internal sealed class SendQueue(int maxMessages, long maxBytes, int frameBytes, 
             (waiter, _waiter) = (_waiter, null);
         }
 
-        waiter?.TrySetResult();
+        if (isHere)
+        {
+            waiter?.TrySetResult();
+        }
+        else
+        {
+            GoOnElsewhere(waiter);
+        }
     }
 
     /// <summary>Takes everything; false: there was nothing.</summary>
@@ -131,7 +139,7 @@ internal sealed class SendQueue(int maxMessages, long maxBytes, int frameBytes, 
                 return Task.CompletedTask;
             }
 
-            _waiter ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            _waiter ??= new TaskCompletionSource();
             return _waiter.Task;
         }
     }
@@ -146,7 +154,15 @@ internal sealed class SendQueue(int maxMessages, long maxBytes, int frameBytes, 
             _isWoken = waiter is null; // whoever is about to wait must not miss it
         }
 
-        waiter?.TrySetResult();
+        GoOnElsewhere(waiter);
+    }
+
+    private static void GoOnElsewhere(TaskCompletionSource? waiter)
+    {
+        if (waiter is not null)
+        {
+            ThreadPool.UnsafeQueueUserWorkItem(static waiter => waiter.TrySetResult(), waiter, preferLocal: false);
+        }
     }
 
     private OutgoingFrame Open()

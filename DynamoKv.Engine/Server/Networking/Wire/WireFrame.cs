@@ -16,6 +16,17 @@ internal sealed class WireFrame : IDisposable
     /// <summary>The bytes.</summary>
     public ReadOnlySpan<byte> Bytes => _bytes.AsSpan(_start, _length);
 
+    /// <summary>The same, for whoever waits while he has them.</summary>
+    public ReadOnlyMemory<byte> Memory => _bytes.AsMemory(_start, _length);
+
+    /// <summary>A frame that is still to be filled, and to be given back.</summary>
+    public static WireFrame Borrowed(int length, out Memory<byte> room)
+    {
+        var bytes = ArrayPool<byte>.Shared.Rent(Math.Max(1, length));
+        room = bytes.AsMemory(0, length);
+        return new WireFrame(bytes, 0, length, isBorrowed: true);
+    }
+
     /// <summary>A frame of some bytes, which must not change before it is sent.</summary>
     public static WireFrame Of(ReadOnlyMemory<byte> bytes) =>
         System.Runtime.InteropServices.MemoryMarshal.TryGetArray(bytes, out var array)
@@ -51,8 +62,8 @@ internal sealed class WireFrame : IDisposable
 
     private static WireFrame Read(DeserializationContext context)
     {
-        var bytes = ArrayPool<byte>.Shared.Rent(Math.Max(1, context.PayloadLength));
-        context.PayloadAsReadOnlySequence().CopyTo(bytes);
-        return new WireFrame(bytes, 0, context.PayloadLength, isBorrowed: true);
+        var frame = Borrowed(context.PayloadLength, out var room);
+        context.PayloadAsReadOnlySequence().CopyTo(room.Span);
+        return frame;
     }
 }

@@ -1,0 +1,134 @@
+// Frames on a connection of their own, and what is done where the other end takes none.
+using System.IO.Pipelines;
+using System.Net;
+using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Networking.Connections;
+using DynamoKv.Engine.Networking.Handshakes;
+using DynamoKv.Engine.Networking.Wire;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Hosting.Networking;
+using Grpc.Core;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using static DynamoKv.Tests.Hosting.HostBench;
+
+namespace DynamoKv.Tests.Networking;
+
+public sealed class FrameConnectionTests : IDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(4);
+
+    private readonly Pipe _there = new(), _back = new();
+    private readonly ManualTime _time = new();
+    private readonly FrameConnection _callee;
+
+    public FrameConnectionTests() => _callee = new FrameConnection(_there.Reader, _back.Writer, Patience, _time);
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _callee.Dispose();
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_node_takes_such_a_connection_and_says_on_it_why_it_refuses(bool isEncrypted)
+    {
+        using var files = new CertificateFiles();
+        var options = Member.Options("b") with { Certificates = isEncrypted ? files.Load("b") : null };
+        await using var b = await Member.StartAsync(options);
+        var call = await FrameDialler.TryCallAsync(b.Address, options, TimeProvider.System, Token);
+        var stranger = RawCaller.Node("a", secret: "a secret of somebody else");
+
+        var refused = await Assert.ThrowsAsync<RpcException>(
+            () => PeerConversation.BeginAsync(call!, stranger, Purpose.Messages, b.Id, () => [], Token));
+        Assert.Equal(StatusCode.Unauthenticated, refused.StatusCode);
+        Assert.Equal("b does not believe that a knows this cluster's secret.", refused.Status.Detail);
+    }
+
+    [Fact]
+    public async Task Whoever_speaks_HTTP_2_only_gets_his_messages_by_gRPC()
+    {
+        var inbox = new Inbox();
+        await using var older = new GrpcTransport(Member.Options("older"), inbox, new Desk());
+        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(
+            server => server.Listen(IPAddress.Loopback, 0, listen => listen.Protocols = HttpProtocols.Http2));
+        builder.Services.AddNodeService();
+        await using var app = builder.Build();
+        app.MapNodeTransport(older);
+        await app.StartAsync(Token);
+        await using var a = await Member.StartAsync("a");
+        a.Transport.SetMembers([(new NodeId("older"), app.Urls.Single())]);
+
+        a.Transport.Send(new NodeId("older"), new Message.Ping());
+        Assert.Equal((a.Id, new Message.Ping()), await inbox.NextAsync());
+        Assert.Null(await FrameDialler.TryCallAsync(app.Urls.Single(), Member.Options("a"), _time, Token));
+    }
+
+    [Fact]
+    public async Task A_frame_that_comes_byte_by_byte_behind_a_sign_of_life_is_whole()
+    {
+        var next = _callee.MoveNext(Token);
+        foreach (var part in Convert.FromHexString("0200000000" + "0000000003AABBCC"))
+        {
+            Assert.False(next.IsCompleted);
+            await _there.Writer.WriteAsync(new[] { part }, Token);
+        }
+
+        Assert.True(await Soon(next));
+        Assert.Equal("AABBCC", Convert.ToHexString(_callee.Current.Bytes));
+    }
+
+    [Theory]
+    [InlineData("0000400001", StatusCode.ResourceExhausted)] // one byte more than a frame may have
+    [InlineData("00FFFFFFFF", StatusCode.ResourceExhausted)]
+    [InlineData("0000000003AA", StatusCode.Unavailable)]
+    [InlineData("0100000000", StatusCode.Unavailable)] // an end without a status
+    [InlineData("", StatusCode.Unavailable)]
+    public async Task What_is_too_long_or_cut_off_is_no_frame_and_no_good_end(string bytes, StatusCode status)
+    {
+        await _there.Writer.WriteAsync(Convert.FromHexString(bytes), Token);
+        await _there.Writer.CompleteAsync();
+
+        Assert.Equal(status, (await Assert.ThrowsAsync<RpcException>(() => _callee.MoveNext(Token))).StatusCode);
+    }
+
+    [Fact]
+    public async Task An_end_that_is_silent_is_given_signs_of_life_and_then_given_up()
+    {
+        var next = _callee.MoveNext(Token);
+        _time.Advance(2 * Patience);
+        Assert.True(_back.Reader.TryRead(out var heard));
+        Assert.Equal(4 * 5, heard.Buffer.Length);
+        Assert.False(next.IsCompleted);
+
+        _time.Advance(Patience / 2);
+        Assert.Equal(StatusCode.Unavailable, (await Assert.ThrowsAsync<RpcException>(() => Soon(next))).StatusCode);
+    }
+
+    [Fact]
+    public async Task A_write_that_a_silent_end_does_not_take_is_given_up_with_it()
+    {
+        var next = _callee.MoveNext(Token);
+        var writing = _callee.WriteAsync(WireFrame.Of(new byte[1 << 20]), Token);
+        Assert.False(writing.IsCompleted);
+        _time.Advance(3 * Patience);
+
+        await Assert.ThrowsAsync<RpcException>(() => Soon(writing));
+        await Assert.ThrowsAsync<RpcException>(() => Soon(next));
+        await Assert.ThrowsAsync<RpcException>(() => Soon(_callee.WriteAsync(WireFrame.Of(new byte[1]), Token)));
+    }
+
+    [Fact]
+    public async Task How_long_nobody_listens_is_no_silence_of_the_other_end()
+    {
+        using var caller = new FrameConnection(_back.Reader, _there.Writer, Patience, new ManualTime());
+        _time.Advance(10 * Patience);
+        await caller.WriteAsync(WireFrame.Of(new byte[] { 1 }), Token);
+        await caller.CompleteAsync();
+
+        Assert.True(await _callee.MoveNext(Token));
+        Assert.False(await _callee.MoveNext(Token));
+    }
+}
