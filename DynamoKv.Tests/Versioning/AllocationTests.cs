@@ -13,11 +13,11 @@ public sealed class AllocationTests
 
     [Fact]
     public void A_blind_put_of_a_new_key_allocates_its_version_and_no_clock() =>
-        Assert.InRange(BytesOf(static () => Put(SiblingSet.Empty, null, 1)), 1, 192);
+        Assert.InRange(BytesOf(static () => Put(SiblingSet.Empty, null, 1)), 1, 200);
 
     [Fact]
     public void A_put_over_one_version_allocates_no_more_than_a_new_key() =>
-        Assert.InRange(BytesOf(static () => Put(Once, Once.Context, 2)), 1, 192);
+        Assert.InRange(BytesOf(static () => Put(Once, Once.Context, 2)), 1, 200);
 
     [Fact]
     public void A_replica_that_takes_a_newer_set_allocates_nothing() =>

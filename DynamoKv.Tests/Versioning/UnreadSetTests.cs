@@ -41,8 +41,38 @@ public sealed class UnreadSetTests
             },
             iter: PropertyRuns.Many);
 
-    private static void AssertSame(VersionRules rules, SiblingSet held, SiblingSet next) =>
+    [Fact]
+    public void Bytes_are_taken_unread_only_where_reading_them_finds_nothing_wrong() =>
+        Gen.Select(Versions.AnySibling, Gen.Int[0, 999], Gen.Byte).Sample(
+            (any, at, changed) =>
+            {
+                var text = new Sibling(any.Dot, any.Past, any.Value, WriteContent.TextContentType, any.WrittenAt, false);
+                var bytes = SiblingSet.Of([text]).Encode();
+                bytes[at % bytes.Length] = changed;
+                Assert.Equal(
+                    Summary(() => SiblingSet.FromSorted(SiblingSetFormat.Siblings(bytes))),
+                    Summary(() => SiblingSet.Decode(bytes)));
+            },
+            iter: PropertyRuns.Fuzz);
+
+    private static string Summary(Func<SiblingSet> read)
+    {
+        try
+        {
+            var set = read();
+            return $"{set.Count} {set.LiveCount} {set.ValueBytes} {set.Context}";
+        }
+        catch (FormatException bad)
+        {
+            return bad.Message;
+        }
+    }
+
+    private static void AssertSame(VersionRules rules, SiblingSet held, SiblingSet next)
+    {
         Assert.Equal(rules.Merge(held, next), rules.Merge(Unread(held), next));
+        Assert.Equal(rules.Merge(held, next), rules.Merge(Unread(held), Unread(next)));
+    }
 
     private static SiblingSet Unread(SiblingSet set) => SiblingSet.OfKnown(set.Encode());
 }

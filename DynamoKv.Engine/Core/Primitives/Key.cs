@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text.Unicode;
 
 namespace DynamoKv.Engine.Primitives;
 
@@ -8,7 +9,9 @@ public readonly record struct Key : IComparable<Key>
     /// <summary>The longest key, in bytes of UTF-8.</summary>
     public const int MaxBytes = 1024;
 
-    private Key(string text) => Text = text;
+    private readonly int _hash; // a put looks its key up in half a dozen tables
+
+    private Key(string text) => (Text, _hash) = (text, text.GetHashCode(StringComparison.Ordinal));
 
     /// <summary>The key as text.</summary>
     public string Text { get; }
@@ -36,6 +39,20 @@ public readonly record struct Key : IComparable<Key>
 
         return error is null;
     }
+
+    /// <summary>Reads a key's UTF-8; false: it spells none.</summary>
+    public static bool TryRead(ReadOnlySpan<byte> utf8, out Key key)
+    {
+        var isKey = utf8.Length is > 0 and <= MaxBytes && Utf8.IsValid(utf8);
+        key = isKey ? new Key(Encoding.UTF8.GetString(utf8)) : default;
+        return isKey;
+    }
+
+    /// <summary>Same text.</summary>
+    public bool Equals(Key other) => _hash == other._hash && Text == other.Text;
+
+    /// <summary>A hash for tables of this process; differs from process to process.</summary>
+    public override int GetHashCode() => _hash;
 
     /// <summary>Ordinal order of the texts.</summary>
     public int CompareTo(Key other) => string.CompareOrdinal(Text, other.Text);

@@ -52,6 +52,21 @@ public readonly record struct NodeId : IComparable<NodeId>
     /// <summary>Ordinal order.</summary>
     public static bool operator >=(NodeId left, NodeId right) => left.CompareTo(right) >= 0;
 
+    /// <summary>
+    /// A hash for tables. Names are short, looked up several times for each message, and given by whoever runs the
+    /// cluster: a string's own hash, which holds against chosen texts, would cost more than the rest of a look-up.
+    /// </summary>
+    public override int GetHashCode()
+    {
+        var hash = 0;
+        foreach (var letter in Value.AsSpan())
+        {
+            hash = unchecked((hash * 31) + letter);
+        }
+
+        return hash;
+    }
+
     /// <summary>The name.</summary>
     public override string ToString() => Value;
 

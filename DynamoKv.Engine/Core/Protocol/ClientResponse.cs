@@ -44,7 +44,8 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
         /// saw, the new version's clock may cover that too; then the writer gets only what it had, and has to read
         /// before it can merge.
         /// </remarks>
-        public CausalContext Context => new(ContextOf(NewVersion), Coordinator);
+        public CausalContext Context =>
+            new(Versions.Count == 1 ? Versions.Context : ContextOf(NewVersion), Coordinator);
 
         private VectorClock ContextOf(Sibling? own) => own is null ? Versions.Context : IsSafe(own) ? own.Clock : own.Past;
 

@@ -39,7 +39,7 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
     public long Number(long least, string what)
     {
         var start = _position;
-        var value = Varint(what);
+        var value = Unsigned(what);
         return value <= long.MaxValue && (long)value >= least
             ? (long)value
             : throw Bad($"{what} is out of range", start);
@@ -47,7 +47,7 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
 
     public Instant Time(string what)
     {
-        var folded = Varint(what);
+        var folded = Unsigned(what);
         return new Instant((long)(folded >> 1) ^ -(long)(folded & 1));
     }
 
@@ -99,6 +99,24 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
             : throw Bad("a clock says it has times and has none", start);
     }
 
+    /// <summary>Passes a clock. False: it has times, or is not in order; <see cref="Clock"/> tells.</summary>
+    public bool TryPassClock()
+    {
+        var (left, hasTimes) = ClockSize(int.MaxValue);
+        for (VersionActor? before = null; left > 0 && !hasTimes; left--)
+        {
+            var actor = Entry(hasTimes).Actor;
+            if (before?.CompareTo(actor) >= 0)
+            {
+                return false;
+            }
+
+            before = actor;
+        }
+
+        return !hasTimes;
+    }
+
     public readonly void End()
     {
         if (Left > 0)
@@ -124,10 +142,17 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
     private ClockEntry Entry(bool hasTimes) =>
         new(Actor(), Number(1, "a counter"), hasTimes ? Time("the time of a pair") : Instant.Zero);
 
-    private ulong Varint(string what) =>
+    private ulong Unsigned(string what) =>
         Left > 0 && _bytes[_position] < 0x80 ? _bytes[_position++] : LongVarint(what); // most have one byte
 
     private ulong LongVarint(string what)
+    {
+        var length = Varint.TryRead(_bytes[_position..], out var value);
+        _position += length;
+        return length > 0 ? value : VarintByteByByte(what);
+    }
+
+    private ulong VarintByteByByte(string what)
     {
         var start = _position;
         ulong value = 0;

@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Versioning;
 internal ref struct CanonicalWriter(Span<byte> buffer)
 {
     /// <summary>The longest varint, in bytes.</summary>
-    public const int MaxVarintBytes = 10;
+    public const int MaxVarintBytes = Varint.MaxBytes;
 
     /// <summary>The longest node name with its length, in bytes.</summary>
     public const int MaxNodeBytes = NodeId.MaxLength + 1;
@@ -24,9 +24,9 @@ internal ref struct CanonicalWriter(Span<byte> buffer)
 
     public void Byte(byte value) => _buffer[_position++] = value;
 
-    public void Number(long value) => Varint((ulong)value);
+    public void Number(long value) => Unsigned((ulong)value);
 
-    public void Time(Instant time) => Varint((ulong)((time.Microseconds << 1) ^ (time.Microseconds >> 63)));
+    public void Time(Instant time) => Unsigned((ulong)((time.Microseconds << 1) ^ (time.Microseconds >> 63)));
 
     public void Bytes(ReadOnlySpan<byte> bytes)
     {
@@ -37,7 +37,13 @@ internal ref struct CanonicalWriter(Span<byte> buffer)
     public void ShortText(string ascii)
     {
         Byte((byte)ascii.Length);
-        _position += Encoding.ASCII.GetBytes(ascii, _buffer[_position..]);
+        var room = _buffer.Slice(_position, ascii.Length);
+        for (var index = 0; index < room.Length; index++)
+        {
+            room[index] = (byte)ascii[index]; // a name is over before an encoder has begun
+        }
+
+        _position += room.Length;
     }
 
     public void Text(string text)
@@ -81,16 +87,5 @@ internal ref struct CanonicalWriter(Span<byte> buffer)
         return false;
     }
 
-    private void Varint(ulong value)
-    {
-        var buffer = _buffer;
-        var position = _position; // as a local it is written back once
-        for (; value >= 0x80; value >>= 7)
-        {
-            buffer[position++] = (byte)(value | 0x80);
-        }
-
-        buffer[position] = (byte)value;
-        _position = position + 1;
-    }
+    private void Unsigned(ulong value) => _position += Varint.Write(_buffer[_position..], value);
 }

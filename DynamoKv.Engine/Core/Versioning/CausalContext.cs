@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Text;
 using System.Diagnostics.CodeAnalysis;
 
@@ -24,30 +25,30 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
     public const int MaxTextLength = ((MaxBytes * 4) + 2) / 3;
 
     private const byte Version = 1;
+    private const int OnStack = 1024;
     private const int MaxBytes = 1 + CanonicalWriter.MaxNodeBytes + CanonicalWriter.MaxVarintBytes
         + (MaxEntries * CanonicalWriter.MaxEntryBytes);
 
     private const string Remedy = "read the key again and send the context that comes with it.";
 
+    private int Bound => 1 + CanonicalWriter.MaxNodeBytes + CanonicalWriter.MaxVarintBytes
+        + (Clock.Count * CanonicalWriter.MaxEntryBytes);
+
     /// <summary>The text for the client.</summary>
     /// <exception cref="InvalidOperationException">
     /// When the clock has more than <see cref="MaxEntries"/> pairs.
     /// </exception>
-    public string Encode()
-    {
-        if (Clock.Count > MaxEntries)
-        {
-            throw new InvalidOperationException(
-                $"A context carries at most {MaxEntries} pairs, this one has {Clock.Count}.");
-        }
+    public string Encode() =>
+        Base64Url.EncodeToString(Write(Bound <= OnStack ? stackalloc byte[Bound] : new byte[Bound]));
 
-        var size = 1 + CanonicalWriter.MaxNodeBytes + CanonicalWriter.MaxVarintBytes
-            + (Clock.Count * CanonicalWriter.MaxEntryBytes);
-        var writer = new CanonicalWriter(size <= 1024 ? stackalloc byte[size] : new byte[size]);
-        writer.Byte(Version);
-        writer.ShortText(FastestReplica?.Value ?? "");
-        writer.Clock(Clock);
-        return Base64Url.EncodeToString(writer.Written);
+    /// <summary>Writes the same text in ASCII, without making a string of it.</summary>
+    /// <exception cref="InvalidOperationException">
+    /// When the clock has more than <see cref="MaxEntries"/> pairs.
+    /// </exception>
+    public void Encode(IBufferWriter<byte> to)
+    {
+        var bytes = Write(Bound <= OnStack ? stackalloc byte[Bound] : new byte[Bound]);
+        to.Advance(Base64Url.EncodeToUtf8(bytes, to.GetSpan(Base64Url.GetEncodedLength(bytes.Length))));
     }
 
     /// <summary>Reads a text that a client sent; the error is one sentence that says what to do.</summary>
@@ -67,6 +68,21 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
         }
 
         return context is not null;
+    }
+
+    private ReadOnlySpan<byte> Write(Span<byte> room)
+    {
+        if (Clock.Count > MaxEntries)
+        {
+            throw new InvalidOperationException(
+                $"A context carries at most {MaxEntries} pairs, this one has {Clock.Count}.");
+        }
+
+        var writer = new CanonicalWriter(room);
+        writer.Byte(Version);
+        writer.ShortText(FastestReplica?.Value ?? "");
+        writer.Clock(Clock);
+        return writer.Written;
     }
 
     private static bool TryRead(string text, out CausalContext? context)

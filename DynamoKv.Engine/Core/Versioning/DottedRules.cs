@@ -12,13 +12,18 @@ internal sealed class DottedRules : VersionRules
         SiblingSet current, VectorClock? context, WriteContent content, bool isTombstone, Dot dot, Instant now)
     {
         var past = context is null ? current.Context : WithoutTimes(context);
+        if (!isTombstone && content.IsLastingText && current.TryReadSole(out var held) && past.Covers(held.Dot))
+        {
+            return SiblingSetFormat.SoleText(dot, past, now, content.Value.Span); // who keeps bytes wants bytes
+        }
+
         var version = Sibling.Of(dot, past, content, isTombstone, now);
         var kept = ReferenceEquals(past, current.Context) ? 0 : NotCovered(current, past);
         return kept == 0 ? SiblingSet.Single(version) : Beside(current, version, kept);
     }
 
     public override SiblingSet Merge(SiblingSet left, SiblingSet right) =>
-        left.TryReadSole(out var held) && right.Count == 1 && Supersedes(right.Span[0], held) ? right : SiblingMerge.Merge(left, right, Supersedes);
+        left.TryReadSole(out var held) && Supersedes(right, held) ? right : SiblingMerge.Merge(left, right, Supersedes);
 
     private static int NotCovered(SiblingSet current, VectorClock past)
     {
@@ -53,7 +58,9 @@ internal sealed class DottedRules : VersionRules
     private static bool Supersedes(Sibling newer, Sibling older) =>
         newer.Past.Covers(older.Dot) && !older.Past.Covers(newer.Dot);
 
-    private static bool Supersedes(Sibling newer, SoleVersion older) => newer.Past.Covers(older.Dot) && !older.HasSeen(newer.Dot);
+    private static bool Supersedes(SiblingSet newer, SoleVersion older) => newer.TryReadSole(out var sole)
+        ? sole.HasSeen(older.Dot) && !older.HasSeen(sole.Dot)
+        : newer.Span is [var only] && only.Past.Covers(older.Dot) && !older.HasSeen(only.Dot);
 
     // A context from the times of another mode must not make two sets differ that have seen the same.
     private static VectorClock WithoutTimes(VectorClock context) =>

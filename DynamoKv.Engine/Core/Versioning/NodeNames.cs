@@ -11,12 +11,12 @@ internal static class NodeNames
 
     private static readonly Name?[] Known = new Name?[Slots];
 
-    private sealed record Name(NodeId Id);
+    private sealed record Name(NodeId Id, byte[] Ascii);
 
     public static bool TryRead(ReadOnlySpan<byte> ascii, out NodeId id)
     {
         ref var slot = ref Known[SlotOf(ascii)];
-        if (slot is { } known && Ascii.Equals(ascii, known.Id.Value))
+        if (slot is { } known && ascii.SequenceEqual(known.Ascii))
         {
             id = known.Id;
             return true;
@@ -28,7 +28,7 @@ internal static class NodeNames
             return false;
         }
 
-        slot = new Name(id);
+        slot = new Name(id, ascii.ToArray());
         return true;
     }
 

@@ -17,9 +17,14 @@ internal static class SiblingMerge
 
     public static SiblingSet Merge(SiblingSet left, SiblingSet right, Supersession supersedes)
     {
-        if (ReferenceEquals(left, right) || right.IsEmpty)
+        if (ReferenceEquals(left, right) || right.IsEmpty || left.HasBytesOf(right))
         {
             return left;
+        }
+
+        if (left.IsEmpty)
+        {
+            return right;
         }
 
         var total = left.Count + right.Count;

@@ -13,6 +13,7 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     private byte[]? _bytes; // null: nobody has asked for them yet
     private VectorClock? _context;
     private ulong _digest;
+    private int? _soleText; // known to be one live text of so many bytes, though nobody has looked
 
     private SiblingSet(Sibling[]? sorted, byte[]? bytes = null) => (_siblings, _bytes) = (sorted, bytes);
 
@@ -23,7 +24,7 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     public ImmutableArray<Sibling> Siblings => ImmutableCollectionsMarshal.AsImmutableArray(Opened);
 
     /// <summary>How many versions there are, tombstones included.</summary>
-    public int Count => Opened.Length;
+    public int Count => _soleText is null ? Opened.Length : 1;
 
     /// <summary>True when no version is known.</summary>
     public bool IsEmpty => _siblings is [];
@@ -36,6 +37,11 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     {
         get
         {
+            if (_soleText is not null)
+            {
+                return 1;
+            }
+
             var count = 0;
             foreach (var sibling in Opened)
             {
@@ -51,6 +57,11 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     {
         get
         {
+            if (_soleText is { } length)
+            {
+                return length;
+            }
+
             var sum = 0L;
             foreach (var sibling in Opened)
             {
@@ -171,6 +182,13 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     /// The set of bytes that are known to be canonical, from memory or under their checksum: they are read when somebody looks at the versions.
     /// </summary>
     internal static SiblingSet OfKnown(byte[] bytes) => SiblingSetFormat.IsEmpty(bytes) ? Empty : new(null, bytes);
+
+    /// <summary>The same of bytes that were found to spell one text that lives until it is deleted.</summary>
+    internal static SiblingSet OfSoleText(byte[] bytes, int length) => new(null, bytes) { _soleText = length };
+
+    /// <summary>Whether both are known by their bytes, and these are the same.</summary>
+    internal bool HasBytesOf(SiblingSet other) =>
+        _bytes is { } bytes && other._bytes is { } others && bytes.AsSpan().SequenceEqual(others);
 
     /// <summary>The only version as far as its bytes tell; false: there are several, or they were looked at and are at hand.</summary>
     internal bool TryReadSole(out SoleVersion sole)

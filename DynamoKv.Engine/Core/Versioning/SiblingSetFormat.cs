@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Versioning;
 /// its dot, past, time, flags, end of life (if it has one), content type (unless it is plain text), metadata with its
 /// length (if it has any) and value with its length. What a flag adds came later: sets without it keep their bytes.
 /// </summary>
-internal static class SiblingSetFormat
+internal static partial class SiblingSetFormat
 {
     /// <summary>Raised with every change of the layout; other versions are refused.</summary>
     public const byte Version = 1;
@@ -21,6 +21,8 @@ internal static class SiblingSetFormat
 
     private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
+    private const int OnStack = 1024;
+
     // A dot (4), an empty past, a time, flags and an empty value.
     private const int MinSiblingBytes = 8;
 
@@ -29,7 +31,13 @@ internal static class SiblingSetFormat
 
     public static byte[] Encode(SiblingSet set)
     {
-        var buffer = ArrayPool<byte>.Shared.Rent(Bound(set));
+        var bound = Bound(set);
+        if (bound <= OnStack)
+        {
+            return Write(set, stackalloc byte[bound]).ToArray();
+        }
+
+        var buffer = ArrayPool<byte>.Shared.Rent(bound);
         var bytes = Write(set, buffer).ToArray();
         ArrayPool<byte>.Shared.Return(buffer);
         return bytes;
@@ -51,7 +59,9 @@ internal static class SiblingSetFormat
     public static SiblingSet Decode(ReadOnlySpan<byte> bytes)
     {
         byte[] own = [.. bytes];
-        return SiblingSet.FromSorted(Siblings(own), own);
+        return BytesOfSoleText(own) is { } length
+            ? SiblingSet.OfSoleText(own, length)
+            : SiblingSet.FromSorted(Siblings(own), own);
     }
 
     /// <summary>The versions that these bytes spell; their values are parts of them.</summary>
@@ -140,10 +150,7 @@ internal static class SiblingSetFormat
     private static void Write(ref CanonicalWriter writer, Sibling sibling)
     {
         var isPlainText = sibling.ContentType == WriteContent.TextContentType;
-        writer.Actor(sibling.Dot.Actor);
-        writer.Number(sibling.Dot.Counter);
-        writer.Clock(sibling.Past);
-        writer.Time(sibling.WrittenAt);
+        WriteName(ref writer, sibling.Dot, sibling.Past, sibling.WrittenAt);
         writer.Byte(Flags(sibling, isPlainText));
         if (sibling.ExpiresAt is { } due)
         {
@@ -162,6 +169,14 @@ internal static class SiblingSetFormat
 
         writer.Number(sibling.Value.Length);
         writer.Bytes(sibling.Value.Span);
+    }
+
+    private static void WriteName(ref CanonicalWriter writer, Dot dot, VectorClock past, Instant writtenAt)
+    {
+        writer.Actor(dot.Actor);
+        writer.Number(dot.Counter);
+        writer.Clock(past);
+        writer.Time(writtenAt);
     }
 
     private static byte Flags(Sibling sibling, bool isPlainText) => (byte)(

@@ -35,6 +35,6 @@ internal readonly ref struct SoleVersion
     public VectorClock Clock()
     {
         var reader = _past;
-        return reader.Clock(int.MaxValue).Including(Dot);
+        return reader.Clock(int.MaxValue).IncludingInPlace(Dot);
     }
 }

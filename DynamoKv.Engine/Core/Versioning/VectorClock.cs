@@ -96,6 +96,18 @@ public sealed partial class VectorClock : IEquatable<VectorClock>
         return hash;
     }
 
+    /// <summary>As <see cref="Including"/>, of a clock that nobody else has: it may be changed.</summary>
+    internal VectorClock IncludingInPlace(Dot dot)
+    {
+        if (IndexOf(dot.Actor) is var index && (index < 0 || _entries[index].Counter >= dot.Counter))
+        {
+            return Including(dot);
+        }
+
+        _entries[index] = new ClockEntry(dot.Actor, dot.Counter);
+        return this;
+    }
+
     internal static VectorClock FromSorted(ClockEntry[] sorted) => sorted.Length == 0 ? Empty : new(sorted);
 
     internal static void CheckDot(Dot dot, string parameter)
@@ -109,7 +121,12 @@ public sealed partial class VectorClock : IEquatable<VectorClock>
 
     private VectorClock WithReplaced(int index, in ClockEntry entry)
     {
-        var entries = (ClockEntry[])_entries.Clone();
+        var entries = new ClockEntry[_entries.Length];
+        for (var i = 0; i < entries.Length; i++)
+        {
+            entries[i] = _entries[i]; // a clock is short: Clone and CopyTo take longer to begin
+        }
+
         entries[index] = entry;
         return new VectorClock(entries);
     }

@@ -51,6 +51,9 @@ public sealed record WriteContent(ReadOnlyMemory<byte> Value, string ContentType
         init => field = CheckedMetadata(value);
     } = "";
 
+    /// <summary>Whether it is plain text that lives until it is deleted, with nothing beside it.</summary>
+    internal bool IsLastingText => this is { ContentType: TextContentType, Metadata.Length: 0, TimeToLive: null };
+
     /// <summary>Plain text as UTF-8.</summary>
     public static WriteContent Text(string value) => new(Encoding.UTF8.GetBytes(value), TextContentType);
 

@@ -47,7 +47,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
     {
         _ = _type switch
         {
-            WireType.Varint => (long)Varint(),
+            WireType.Varint => (long)Unsigned(),
             WireType.Fixed64 => Take(sizeof(ulong)).Length,
             WireType.Length => TakeLength().Length,
             WireType.Fixed32 => Take(sizeof(uint)).Length,
@@ -157,7 +157,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
 
     /// <summary>A key that has to be there.</summary>
     public Key Key(int field) =>
-        Primitives.Key.TryCreate(Text(field), out var key, out _) ? key : throw Bad("holds no key where one has to be");
+        Primitives.Key.TryRead(BytesOrNone(field), out var key) ? key : throw Bad("holds no key where one has to be");
 
     /// <summary>The same, optional.</summary>
     public Key? KeyOrNull(int field) => Has(field) ? Key(field) : null;
@@ -182,7 +182,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
     {
         Expect(WireType.Varint);
         _field = NotRead;
-        return Varint();
+        return Unsigned();
     }
 
     private readonly void Expect(WireType type)
@@ -201,14 +201,14 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
             return;
         }
 
-        var tag = Varint();
+        var tag = Unsigned();
         _type = (WireType)(tag & 7);
         _field = tag is >= 8 and <= uint.MaxValue ? (int)(tag >> 3) : throw Bad("has a field without a number");
     }
 
     private ReadOnlySpan<byte> TakeLength()
     {
-        var length = Varint();
+        var length = Unsigned();
         return length <= (ulong)(_bytes.Length - _position) ? Take((int)length) : throw Bad("is cut off");
     }
 
@@ -223,7 +223,17 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
         return _bytes.Slice(_position - bytes, bytes);
     }
 
-    private ulong Varint()
+    private ulong Unsigned() =>
+        _position < _bytes.Length && _bytes[_position] < 0x80 ? _bytes[_position++] : LongVarint(); // most are short
+
+    private ulong LongVarint()
+    {
+        var length = Varint.TryRead(_bytes[_position..], out var value);
+        _position += length;
+        return length > 0 ? value : VarintByteByByte();
+    }
+
+    private ulong VarintByteByByte()
     {
         ulong value = 0;
         for (var shift = 0; shift < 70; shift += 7)

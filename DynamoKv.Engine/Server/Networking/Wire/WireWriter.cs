@@ -10,8 +10,6 @@ namespace DynamoKv.Engine.Networking.Wire;
 internal sealed class WireWriter
 {
     private const int KeptBytes = 1 << 20;
-    private const int MaxTagBytes = 5;
-    private const int MaxVarintBytes = 10;
 
     private byte[] _bytes = new byte[1024];
     private int _position;
@@ -85,7 +83,16 @@ internal sealed class WireWriter
     }
 
     /// <summary>The name of a node, as string; null is left out.</summary>
-    public void Node(int field, NodeId? node) => Text(field, node?.Value);
+    public void Node(int field, NodeId? node)
+    {
+        if (node?.Value is { } name)
+        {
+            Tag(field, WireType.Length);
+            var writer = new CanonicalWriter(Room(CanonicalWriter.MaxNodeBytes));
+            writer.ShortText(name);
+            _position += writer.Written.Length;
+        }
+    }
 
     /// <summary>A key, as string; null is left out.</summary>
     public void Key(int field, Key? key) => Text(field, key?.Text);
@@ -94,7 +101,7 @@ internal sealed class WireWriter
     public void Bytes(int field, ReadOnlySpan<byte> value)
     {
         Tag(field, WireType.Length);
-        Varint((ulong)value.Length);
+        Unsigned((ulong)value.Length);
         value.CopyTo(Room(value.Length));
         _position += value.Length;
     }
@@ -136,16 +143,13 @@ internal sealed class WireWriter
             _position += more;
         }
 
-        var end = _position;
-        _position = mark;
-        Varint((ulong)length);
-        _position = end;
+        Varint.Write(_bytes.AsSpan(mark, SizeOf((uint)length)), (ulong)length);
     }
 
     private void NumberAlways(int field, long value)
     {
         Tag(field, WireType.Varint);
-        Varint((ulong)value);
+        Unsigned((ulong)value);
     }
 
     private void TextAlways(int field, string value)
@@ -159,28 +163,13 @@ internal sealed class WireWriter
             return;
         }
 
-        Varint((ulong)Encoding.UTF8.GetByteCount(value));
+        Unsigned((ulong)Encoding.UTF8.GetByteCount(value));
         _position += Encoding.UTF8.GetBytes(value, Room(Encoding.UTF8.GetMaxByteCount(value.Length)));
     }
 
-    private void Tag(int field, WireType type)
-    {
-        Room(MaxTagBytes);
-        Varint(((uint)field << 3) | (uint)type);
-    }
+    private void Tag(int field, WireType type) => Unsigned(((uint)field << 3) | (uint)type);
 
-    private void Varint(ulong value)
-    {
-        var room = Room(MaxVarintBytes);
-        var count = 0;
-        for (; value >= 0x80; value >>= 7)
-        {
-            room[count++] = (byte)(value | 0x80);
-        }
-
-        room[count] = (byte)value;
-        _position += count + 1;
-    }
+    private void Unsigned(ulong value) => _position += Varint.Write(Room(Varint.MaxBytes), value);
 
     private static int SizeOf(uint value) => value < 1 << 14 ? value < 1 << 7 ? 1 : 2 : value < 1 << 21 ? 3 : value < 1 << 28 ? 4 : 5;
 

@@ -1,5 +1,4 @@
 using System.IO.Hashing;
-using System.Text.Unicode;
 
 namespace DynamoKv.Engine.Storage.Sqlite;
 
@@ -36,6 +35,5 @@ internal sealed class RowCodec
     }
 
     /// <summary>The key that these bytes spell; null: they spell none.</summary>
-    public static Key? TryKey(ReadOnlySpan<byte> key) =>
-        Utf8.IsValid(key) && Key.TryCreate(Encoding.UTF8.GetString(key), out var known, out _) ? known : null;
+    public static Key? TryKey(ReadOnlySpan<byte> key) => Key.TryRead(key, out var known) ? known : null;
 }

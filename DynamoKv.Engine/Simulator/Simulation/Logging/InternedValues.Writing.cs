@@ -105,7 +105,7 @@ internal sealed partial class InternedValues
     }
 
     private static bool IsPlain(WriteContent content) =>
-        content is { ContentType: WriteContent.TextContentType, Metadata.Length: 0, TimeToLive: null, Value.Length: <= MostValue };
+        content is { IsLastingText: true, Value.Length: <= MostValue };
 
     private long Write(ClientResponse response)
     {

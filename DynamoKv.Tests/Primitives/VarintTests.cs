@@ -1,0 +1,43 @@
+// Numbers that are written and read as one word, beside the same byte by byte.
+using CsCheck;
+using DynamoKv.Tests.Versioning;
+
+namespace DynamoKv.Tests.Primitives;
+
+public sealed class VarintTests
+{
+    private static readonly Gen<ulong> OfAnyLength = Gen.Select(Gen.ULong, Gen.Int[0, 63], (bits, less) => bits >> less);
+
+    [Fact]
+    public void A_number_is_written_alike_with_room_to_spare_and_with_none() =>
+        OfAnyLength.Sample(
+            number =>
+            {
+                var expected = ByteByByte(number);
+                var (wide, tight) = (new byte[Varint.MaxBytes], new byte[expected.Length]);
+                Assert.Equal(expected, wide[..Varint.Write(wide, number)]);
+                Assert.Equal(expected, tight[..Varint.Write(tight, number)]);
+            },
+            iter: PropertyRuns.Many);
+
+    [Fact]
+    public void A_number_of_up_to_eight_bytes_is_read_whatever_follows_it() =>
+        Gen.Select(OfAnyLength, Gen.Byte.Array[8]).Sample(
+            (number, rest) =>
+            {
+                var written = ByteByByte(number);
+                var length = Varint.TryRead([.. written, .. rest], out var read);
+                return written.Length > 8 ? length == 0 : (length, read) == (written.Length, number);
+            },
+            iter: PropertyRuns.Many);
+
+    [Theory]
+    [InlineData("8000FFFFFFFFFFFF")] // longer than it needs
+    [InlineData("FFFFFFFFFFFFFF00")]
+    [InlineData("8101")] // no whole word
+    public void What_is_not_plain_is_left_to_whoever_reads_byte_by_byte(string bytes) =>
+        Assert.Equal(0, Varint.TryRead(Convert.FromHexString(bytes), out _));
+
+    private static byte[] ByteByByte(ulong number) =>
+        number < 0x80 ? [(byte)number] : [(byte)(number | 0x80), .. ByteByByte(number >> 7)];
+}
