@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.InteropServices;
 
 namespace DynamoKv.Engine.Quorums;
 
@@ -44,12 +45,12 @@ internal static class NodeBits
             return [];
         }
 
-        var chosen = ImmutableArray.CreateBuilder<NodeId>(BitOperations.PopCount(bits));
-        for (; bits != 0; bits &= bits - 1)
+        var chosen = new NodeId[BitOperations.PopCount(bits)];
+        for (var index = 0; bits != 0; bits &= bits - 1)
         {
-            chosen.Add(list[BitOperations.TrailingZeroCount(bits)]);
+            chosen[index++] = list[BitOperations.TrailingZeroCount(bits)];
         }
 
-        return chosen.MoveToImmutable();
+        return ImmutableCollectionsMarshal.AsImmutableArray(chosen);
     }
 }

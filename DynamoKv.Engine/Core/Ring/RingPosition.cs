@@ -15,6 +15,9 @@ public readonly record struct RingPosition(uint Value) : IComparable<RingPositio
 
     private const int LongestNumber = 10;
 
+    [ThreadStatic]
+    private static IncrementalHash? _hasher; // making one takes longer than hashing a key
+
     /// <summary>Smaller first; the wrap at 2^32 is the ring's business, not this order's.</summary>
     public int CompareTo(RingPosition other) => Value.CompareTo(other.Value);
 
@@ -43,7 +46,9 @@ public readonly record struct RingPosition(uint Value) : IComparable<RingPositio
     private static RingPosition OfBytes(ReadOnlySpan<byte> text)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
-        SHA256.HashData(text, hash);
+        var hasher = _hasher ??= IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        hasher.AppendData(text);
+        hasher.GetHashAndReset(hash);
         return new RingPosition(BinaryPrimitives.ReadUInt32BigEndian(hash));
     }
 }

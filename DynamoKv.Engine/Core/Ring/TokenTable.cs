@@ -76,21 +76,22 @@ internal sealed class TokenTable
     /// </summary>
     public static int FirstAtOrAfter(uint[] positions, uint position)
     {
-        var low = 0;
-        var high = positions.Length;
-        while (low < high)
+        if (positions.Length == 0)
         {
-            var middle = (int)((uint)(low + high) >> 1);
-            if (positions[middle] < position)
-            {
-                low = middle + 1;
-            }
-            else
-            {
-                high = middle;
-            }
+            return 0;
         }
 
+        // Without a branch: which way a hash goes no processor can guess.
+        var low = 0;
+        for (var left = positions.Length; left > 1; left -= left >> 1)
+        {
+            low += (left >> 1) & Before(positions[low + (left >> 1) - 1], position);
+        }
+
+        low -= Before(positions[low], position);
         return low == positions.Length ? 0 : low;
     }
+
+    /// <summary>All bits when the first is before the second, else none.</summary>
+    private static int Before(uint first, uint second) => (int)(((long)first - second) >> 63);
 }

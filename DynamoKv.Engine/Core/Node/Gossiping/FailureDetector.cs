@@ -9,7 +9,8 @@ internal sealed class FailureDetector(NodeScope scope, GossipOptions options)
     private const double SuspectShare = 0.5;
     private const int RoundsToListen = 10;
 
-    private readonly SortedDictionary<NodeId, Watched> _peers = [];
+    private readonly Dictionary<NodeId, Watched> _peers = []; // asked several times for each operation
+    private readonly List<NodeId> _inOrder = [];
 
     /// <summary>A peer that counted as down was heard again; null: nobody waits for it.</summary>
     public Action<NodeId>? Returned { get; set; }
@@ -20,6 +21,7 @@ internal sealed class FailureDetector(NodeScope scope, GossipOptions options)
         if (!_peers.TryGetValue(peer, out var watched))
         {
             _peers.Add(peer, watched = new Watched(new PhiAccrual(options.Every * 2, options.Every)));
+            _inOrder.Insert(~_inOrder.BinarySearch(peer), peer);
         }
         else if (IsDown(watched))
         {
@@ -34,9 +36,9 @@ internal sealed class FailureDetector(NodeScope scope, GossipOptions options)
     /// <summary>Looks at everybody: a silence makes no noise of its own.</summary>
     public void Look()
     {
-        foreach (var (peer, watched) in _peers)
+        foreach (var peer in _inOrder)
         {
-            Compare(peer, watched);
+            Compare(peer, _peers[peer]);
         }
     }
 

@@ -18,9 +18,10 @@ internal sealed class HintKeeper(NodeScope scope, LocalReplica local)
     /// <summary>What a row and all hints of its key hold together.</summary>
     public SiblingSet AddTo(SiblingSet row, Key key)
     {
-        foreach (var hint in local.Store.HintsOf(key))
+        var kept = local.Store.HintsOf(key);
+        for (var index = 0; index < kept.Count; index++)
         {
-            row = local.Rules.Merge(row, hint.Versions);
+            row = local.Rules.Merge(row, kept[index].Versions);
         }
 
         return row;

@@ -38,7 +38,9 @@ internal sealed class SqliteHintTable : IDisposable
     public Hint? Read(NodeId target, Key key) =>
         _counts.ContainsKey(target) && Page(_read.Bind(1, Bytes(target)).Bind(2, Bytes(key)), 1) is [var hint] ? hint : null;
 
-    public IReadOnlyList<Hint> Of(Key key) => _counts.Count == 0 ? [] : Page(_ofKey.Bind(1, Bytes(key)), int.MaxValue);
+    public bool IsEmpty => _counts.Count == 0;
+
+    public IReadOnlyList<Hint> Of(Key key) => Page(_ofKey.Bind(1, Bytes(key)), int.MaxValue);
 
     public IReadOnlyList<Hint> For(NodeId target, int limit) =>
         _counts.ContainsKey(target) ? Page(_forTarget.Bind(1, Bytes(target)), limit) : [];

@@ -10,7 +10,11 @@ internal sealed partial class SqliteReplicaStore
 
     public Hint? ReadHint(NodeId target, Key key) => Ask(() => _hints.Read(target, key), "read a hint");
 
-    public IReadOnlyList<Hint> HintsOf(Key key) => Ask(() => _hints.Of(key), "read its hints");
+    public IReadOnlyList<Hint> HintsOf(Key key)
+    {
+        ThrowIfUnusable();
+        return _hints.IsEmpty ? [] : ReadHintsOf(key); // every operation asks
+    }
 
     public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) =>
         Ask(() => _hints.For(target, limit), "read its hints");
@@ -23,6 +27,8 @@ internal sealed partial class SqliteReplicaStore
 
     public void WriteNote(string name, ReadOnlyMemory<byte>? content) =>
         Change(() => _notes.Write(name, content), "A note", "write a note");
+
+    private IReadOnlyList<Hint> ReadHintsOf(Key key) => Ask(() => _hints.Of(key), "read its hints");
 
     private T Ask<T>(Func<T> question, string deed)
     {
