@@ -60,6 +60,7 @@ public sealed class LiveBatchTests(LiveServer server) : IClassFixture<LiveServer
         var pipe = new Pipe();
         using var answers = new BatchWriter(pipe.Writer);
         answers.Write(step);
+        Assert.True(answers.FlushAsync(CancellationToken.None).AsTask().IsCompletedSuccessfully);
         pipe.Writer.Complete();
         Assert.True(pipe.Reader.TryRead(out var read));
         return Encoding.UTF8.GetString(read.Buffer);

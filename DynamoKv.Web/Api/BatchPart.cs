@@ -9,7 +9,7 @@ internal sealed class BatchPart
     private const int MaxLines = 128;
     private const int MaxBytes = 64 * 1024;
 
-    private readonly List<BatchStep> _steps = [];
+    private readonly List<BatchStep> _steps = new(MaxLines);
 
     /// <summary>The lines, in their order.</summary>
     public IReadOnlyList<BatchStep> Steps => _steps;

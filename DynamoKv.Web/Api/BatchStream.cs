@@ -15,8 +15,6 @@ internal sealed class BatchStream(ApiCall call) : IResult
     /// <summary>The most bytes of lines that are under way; one line alone may have more.</summary>
     public const long MaxBytes = 16 * 1024 * 1024;
 
-    private const int FlushBytes = 64 * 1024;
-
     private readonly BatchWindow _window = new(MaxOperations, MaxBytes);
     private readonly BatchOperations _operations = new(call.Client, MaxOperations);
     private readonly BatchLineReader _reader = new(RequiredScope.ScopesOf(call.Http), missing => RequiredScope.NoteRefusal(call.Http, missing));
@@ -103,9 +101,9 @@ internal sealed class BatchStream(ApiCall call) : IResult
             {
                 foreach (var step in part.Steps)
                 {
-                    if (!step.IsOver || output.UnflushedBytes > FlushBytes)
+                    if (!step.IsOver || answers.IsFull)
                     {
-                        await output.FlushAsync(stop);
+                        await answers.FlushAsync(stop);
                         await step.WaitAsync(stop);
                     }
 
@@ -115,7 +113,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
                 _window.Leave();
             }
 
-            await output.FlushAsync(stop); // no line is under way: whoever waits for the answer before it sends more shall have it
+            await answers.FlushAsync(stop); // no line is under way: whoever waits for the answer before it sends more shall have it
         }
     }
 }

@@ -19,7 +19,7 @@ internal static class PlainLine
             }
         }
 
-        return json.TryEnd() && parts is { IsPut: true, Value: not null, Key: not null } && Key.TryCreate(parts.Key, out var key, out _)
+        return json.TryEnd() && parts is { IsPut: true, Value: not null, Key: { } key }
             ? new BatchLine(OperationKind.Put, key, new WriteContent(parts.Value, WriteContent.TextContentType), parts.Context)
             : null;
     }
@@ -27,7 +27,7 @@ internal static class PlainLine
     private struct Parts
     {
         public bool IsPut;
-        public string? Key;
+        public Key? Key;
         public byte[]? Value;
         public CausalContext? Context;
 
@@ -40,7 +40,7 @@ internal static class PlainLine
 
             if (name.SequenceEqual("key"u8))
             {
-                return Key is null && (Key = Encoding.UTF8.GetString(text)) is not null;
+                return Key is null && Engine.Primitives.Key.TryRead(text, out var key) && (Key = key) is not null;
             }
 
             if (name.SequenceEqual("value"u8))

@@ -36,12 +36,13 @@ internal static class ReadAnswers
 
     private static JsonAnswer Json(ApiCall call, ClientResponse.Read read, string context, bool isConflict)
     {
-        var (value, encoding) = Shapes.Value(read.Versions.Siblings[0].Value);
+        var siblings = Shapes.Siblings(read.Versions);
+        var only = isConflict ? null : siblings[0];
         return JsonAnswer.Of(
             new GetAnswer(
-                call.Key.Text, isConflict ? null : value, isConflict ? null : encoding, context, Shapes.Siblings(read.Versions), isConflict,
+                call.Key.Text, only?.Value, only?.Encoding, context, siblings, isConflict,
                 DataAnswers.Responsible(call), read.Coordinator.Value, DataAnswers.Asked(read), Shapes.Read(read.Replicas, true, read.Repaired),
-                Shapes.Clock(read.Versions.Context), call.Now),
+                only?.VectorClock ?? Shapes.Clock(read.Versions.Context), call.Now),
             isConflict ? StatusCodes.Status300MultipleChoices : StatusCodes.Status200OK);
     }
 

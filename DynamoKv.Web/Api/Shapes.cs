@@ -15,7 +15,7 @@ internal static class Shapes
     /// </summary>
     public static IReadOnlyDictionary<string, long> Clock(VectorClock clock)
     {
-        var counters = new SortedDictionary<string, long>(StringComparer.Ordinal);
+        var counters = new SortedList<string, long>(clock.Count, StringComparer.Ordinal);
         var entries = clock.Entries;
         for (var index = 0; index < entries.Length; index++)
         {
@@ -43,7 +43,8 @@ internal static class Shapes
         };
     }
 
-    public static IReadOnlyList<SiblingInfo> Siblings(SiblingSet versions) => [.. versions.Siblings.Select(Sibling)];
+    public static IReadOnlyList<SiblingInfo> Siblings(SiblingSet versions) =>
+        versions.Siblings is [var only] ? new[] { Sibling(only) } : [.. versions.Siblings.Select(Sibling)];
 
     public static IReadOnlyList<string> Names(IEnumerable<NodeId> nodes) => [.. nodes.Select(node => node.Value)];
 
@@ -63,6 +64,6 @@ internal static class Shapes
         key.Text, Names(replicas.Succeeded), Names(replicas.Failed), Names(replicas.Silent),
         replicas.Hinted.IsEmpty ? [] : [.. replicas.Hinted.Select(standIn => new HintInfo(standIn.Intended.Value, standIn.Holder.Value))], replicas.Succeeded.Length, isAchieved, replicas.Required);
 
-    public static ReadResult Read(Participation replicas, bool isAchieved, IEnumerable<NodeId> repaired) =>
+    public static ReadResult Read(Participation replicas, bool isAchieved, ImmutableArray<NodeId> repaired) =>
         new(replicas.Succeeded.Length, replicas.Required, isAchieved, Names(repaired));
 }

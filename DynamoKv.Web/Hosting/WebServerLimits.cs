@@ -27,5 +27,8 @@ internal static class WebServerLimits
     /// <summary>
     /// The headers that Riak clients have kept are bytes, and come back as they went; null: as usual.
     /// </summary>
-    private static Encoding? EncodingOf(string header) => header.StartsWith("X-Riak-", StringComparison.OrdinalIgnoreCase) ? Encoding.Latin1 : null;
+    private static Encoding? EncodingOf(string header) => // asked of every header of every request and answer
+        header is [_, '-', ..] && header.StartsWith("X-Riak-", StringComparison.OrdinalIgnoreCase)
+            ? Encoding.Latin1
+            : null;
 }
