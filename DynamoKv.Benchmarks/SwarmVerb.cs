@@ -7,7 +7,8 @@ namespace DynamoKv.Benchmarks;
 
 /// <summary>
 /// "swarm --from 1 --count 10000" or "swarm --seed 123", all with "--log true" or "--mode
-/// dotted|vector_clock|last_write_wins"; "--grows true" runs clusters that begin with one or two members, "--loses true" such that lose a machine for good.
+/// dotted|vector_clock|last_write_wins"; "--grows true" runs clusters that begin with one or two members, "--loses true" such that lose a machine for good,
+/// "--bulk true" such that send puts in bulk.
 /// </summary>
 internal sealed class SwarmVerb
 {
@@ -25,6 +26,7 @@ internal sealed class SwarmVerb
     public static int Run(string[] arguments)
     {
         var (first, count, mode, showsLog, grows, loses) = (1UL, 200, VersionMode.Dotted, false, false, false);
+        var isBulk = false;
         for (var index = 1; index + 1 < arguments.Length; index += 2)
         {
             switch (arguments[index])
@@ -33,13 +35,15 @@ internal sealed class SwarmVerb
                 case "--log" when bool.TryParse(arguments[index + 1], out showsLog): break;
                 case "--grows" when bool.TryParse(arguments[index + 1], out grows): break;
                 case "--loses" when bool.TryParse(arguments[index + 1], out loses): break;
+                case "--bulk" when bool.TryParse(arguments[index + 1], out isBulk): break;
                 case "--from" when ulong.TryParse(arguments[index + 1], CultureInfo.InvariantCulture, out first): break;
                 case "--count" when int.TryParse(arguments[index + 1], CultureInfo.InvariantCulture, out count): break;
                 case "--mode" when Enum.TryParse(arguments[index + 1].Replace("_", "", StringComparison.Ordinal), ignoreCase: true, out mode): break;
                 default:
                     Console.Error.WriteLine(
                         "Say which: swarm --from 1 --count 10000, or swarm --seed 123; and --mode vector_clock for another mode, "
-                        + "--grows true for clusters that grow, --loses true for machines that are lost.");
+                        + "--grows true for clusters that grow, --loses true for machines that are lost, "
+                        + "--bulk true for puts in bulk.");
                     return 2;
             }
         }
@@ -50,7 +54,8 @@ internal sealed class SwarmVerb
             return 2;
         }
 
-        return new SwarmVerb { ShowsLog = showsLog, Grows = grows, Loses = loses }.Run(first, count, mode);
+        return new SwarmVerb { ShowsLog = showsLog, Grows = grows, Loses = loses, IsBulk = isBulk }
+            .Run(first, count, mode);
     }
 
     private bool ShowsLog { get; init; }
@@ -58,6 +63,8 @@ internal sealed class SwarmVerb
     private bool Grows { get; init; }
 
     private bool Loses { get; init; }
+
+    private bool IsBulk { get; init; }
 
     private int Run(ulong first, int count, VersionMode mode)
     {
@@ -75,7 +82,10 @@ internal sealed class SwarmVerb
     {
         try
         {
-            Count(Grows ? SwarmJudge.JudgeGrowth(seed) : Loses ? SwarmJudge.JudgeLoss(seed) : SwarmJudge.Judge(seed, mode));
+            Count(Grows ? SwarmJudge.JudgeGrowth(seed)
+                : Loses ? SwarmJudge.JudgeLoss(seed)
+                : IsBulk ? SwarmJudge.JudgeBulk(seed)
+                : SwarmJudge.Judge(seed, mode));
         }
         catch (Exception broken) when (broken is InvalidOperationException or ArgumentException or KeyNotFoundException or NullReferenceException or IndexOutOfRangeException)
         {

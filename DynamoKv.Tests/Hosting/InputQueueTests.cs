@@ -40,13 +40,22 @@ public sealed class InputQueueTests
     }
 
     [Fact]
+    public void A_long_message_fills_a_batch_like_the_rows_that_it_may_hold()
+    {
+        var queue = Opened(maxMessages: 100, maxBytes: 1_000_000);
+        Assert.All(Enumerable.Range(0, 3), _ => Assert.True(queue.TryAdd(Two, new Together(1, bytes: 100 * 256))));
+
+        Assert.Equal([1, 1], Taken(queue, room: 250));
+    }
+
+    [Fact]
     public void Frames_that_wait_hold_no_more_bytes_than_the_bound_but_one_alone_always_may()
     {
         var queue = Opened(maxMessages: 100, maxBytes: 1_000);
 
         Assert.Equal([true, false], new[] { 5_000, 1 }.Select(bytes => queue.TryAdd(Two, new Together(1, bytes))));
         Assert.True(queue.TryAdd(Two, new Message.Ping()), "A message alone has been read already.");
-        Assert.Equal([1, 1], Taken(queue, room: 10));
+        Assert.Equal([1, 1], Taken(queue, room: 100));
         Assert.Equal([true, true, false], new[] { 600, 400, 1 }.Select(bytes => queue.TryAdd(Two, new Together(1, bytes))));
         Assert.Equal([1, 1], Taken(queue, room: 10));
         Assert.True(queue.TryAdd(Two, new Together(1, 1)));

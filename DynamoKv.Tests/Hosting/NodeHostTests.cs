@@ -50,6 +50,25 @@ public sealed class NodeHostTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_answer_that_is_due_does_not_hang_on_the_commit_of_a_later_request()
+    {
+        await StartAsync(Founded(One, Two, Three), Quick with { RequestTimeout = TimeSpan.FromSeconds(30) });
+        _lever.Hold();
+        var name = default(OperationId);
+        var first = _host.SubmitAsync(
+            id => new ClientRequest.Put(name = id, Key.Of("a"), RequestOptions.None, WriteContent.None, null, false),
+            CancellationToken.None);
+        await _lever.ArrivedAsync();
+        _lever.BadKey = "b";
+        _host.TryReceive(Two, new Message.ReplicaPutAcknowledged(name));
+        var later = _host.PutAsync("b", "1");
+        _lever.Release();
+
+        Assert.IsType<ClientResponse.Written>(await Soon(first));
+        await Assert.ThrowsAsync<NodeStoppedException>(() => Soon(later));
+    }
+
+    [Fact]
     public async Task What_waits_during_a_commit_shares_the_next_one()
     {
         _lever.Hold();

@@ -102,6 +102,8 @@ internal sealed class WatchedStore(IReplicaStore inner, DiskLever lever) : IRepl
 
     public void WriteNote(string name, ReadOnlyMemory<byte>? content) => inner.WriteNote(name, content);
 
+    public bool IsCommitFree => !_holdsRows;
+
     public void Commit()
     {
         var holdsRows = _holdsRows;

@@ -22,7 +22,7 @@ internal static class MutantList
             "newer.Past.Covers(older.Dot) && !older.Past.Covers(newer.Dot)", "older.Past.Covers(newer.Dot) && !newer.Past.Covers(older.Dot)", 1),
         new("Tombstones count for nothing in a merge", "Core/Versioning/DottedRules.cs",
             "SiblingMerge.Merge(left, right, Supersedes)", "!left.HasLiveValue ? right : !right.HasLiveValue ? left : SiblingMerge.Merge(left, right, Supersedes)", 1),
-        new("A put ignores its context", "Core/Node/WriteCoordinator.cs",
+        new("A put ignores its context", "Core/Node/VersionMaker.cs",
             "local.Rules.Put(held, write.Context,", "local.Rules.Put(held, null,", 1),
         new("A blind put supersedes nothing", "Core/Versioning/DottedRules.cs",
             "context is null ? current.Context :", "context is null ? VectorClock.Empty :", 1),

@@ -67,6 +67,20 @@ public sealed class FrameConnectionTests : IDisposable
     }
 
     [Fact]
+    public async Task A_peer_is_known_to_take_puts_in_bulk_while_it_is_connected_and_no_longer()
+    {
+        await using var a = await Member.StartAsync("a");
+        var b = await Member.StartAsync("b");
+        Member.Introduce(a, b);
+        Assert.False(a.Transport.KnowsBulk(b.Id));
+
+        await a.SendUntilReceivedAsync(b);
+        Assert.True(a.Transport.KnowsBulk(b.Id));
+        await b.DisposeAsync();
+        await Member.UntilAsync(() => !a.Transport.KnowsBulk(b.Id), "whoever comes in its place is not known");
+    }
+
+    [Fact]
     public async Task A_frame_that_comes_byte_by_byte_behind_a_sign_of_life_is_whole()
     {
         var next = _callee.MoveNext(Token);

@@ -101,7 +101,7 @@ public sealed class HandshakeTests
     {
         await using var callee = await Member.StartAsync("callee");
         using var caller = new RawCaller(callee.Address);
-        var newer = RawCaller.Node("caller").Hello(Purpose.Messages, Callee) with { Versions = new WireVersions(9, 2) };
+        var newer = RawCaller.Node("caller").Hello(Purpose.Messages, Callee) with { Versions = new WireVersions(9, 3) };
 
         await caller.SendAsync(FrameField.Hello, newer.Encode());
 

@@ -47,6 +47,11 @@ internal static class MessageSamples
         new Message.ReplicaPut(new OperationId(A, 0), Key1, SiblingSet.Empty, 0),
         new Message.ReplicaPutAcknowledged(Operation),
         .. Enum.GetValues<RefusalReason>().Select(reason => new Message.ReplicaPutRefused(Operation, reason)),
+        new Message.BulkPut(
+            Operation, [new(Operation.Number, Key1, default, Set), new(7, Key2, new(uint.MaxValue), Set)], 12),
+        new Message.BulkPutAnswered(Operation, []),
+        new Message.BulkPutAnswered(
+            Operation, [new(Operation.Number, RefusalReason.DiskFull), new(long.MaxValue, RefusalReason.StaleRing)]),
         new Message.ReplicaGet(Operation, Key1, long.MaxValue),
         new Message.ReplicaGetAnswered(Operation, Set),
         .. Enum.GetValues<RefusalReason>().Select(reason => new Message.ReplicaGetRefused(Operation, reason)),

@@ -1,3 +1,5 @@
+using DynamoKv.Tests.Node.Transfers;
+
 namespace DynamoKv.Tests.Node;
 
 /// <summary>Nodes A, B, C, ... on memory stores. Nothing is delivered unless the test says so.</summary>
@@ -35,6 +37,9 @@ internal sealed class TestCluster : IDisposable
 
     public HashSet<NodeId> Dead { get; } = [];
 
+    /// <summary>Whether a node's disk has no room for the next row.</summary>
+    public Func<NodeId, bool> IsFull { get; set; } = _ => false;
+
     /// <summary>The replicas of a key in preference order.</summary>
     public ImmutableArray<NodeId> ReplicasOf(string key) => Ring.PreferenceListOf(Key.Of(key), _options.Quorum.N);
 
@@ -49,6 +54,14 @@ internal sealed class TestCluster : IDisposable
 
     public OperationId Put(NodeId via, string key, string value, CausalContext? context = null, RequestOptions? options = null, bool onlyIfAbsent = false) =>
         Ask(via, new ClientRequest.Put(default, Key.Of(key), options ?? RequestOptions.None, WriteContent.Text(value), context, onlyIfAbsent));
+
+    /// <summary>Requests that have waited for a node together; without a word of it everybody knows bulk.</summary>
+    public OperationId[] AskTogether(NodeId via, IEnumerable<ClientRequest> requests, Func<NodeId, bool>? knowsBulk = null)
+    {
+        ImmutableArray<ClientRequest> named = [.. requests.Select(one => one with { Operation = new(via, ++_lastOperation) })];
+        Step(via, NodeInput.RequestsReceived(new RequestBatch(named, knowsBulk ?? (_ => true))));
+        return [.. named.Select(one => one.Operation)];
+    }
 
     public OperationId Get(NodeId via, string key, RequestOptions? options = null) =>
         Ask(via, new ClientRequest.Get(default, Key.Of(key), options ?? RequestOptions.None));
@@ -136,12 +149,12 @@ internal sealed class TestCluster : IDisposable
 
     private void Start(NodeId node)
     {
-        _stores[node] = _disks.Open(node);
+        _stores[node] = new FillableStore(_disks.Open(node), () => IsFull(node));
         _nodes[node] = new DynamoNode(node, _options, new RingCatalogue(Ring), _stores[node], new DeterministicRandom(1));
         Step(node, NodeInput.Started);
     }
 
-    private OperationId Ask(NodeId via, ClientRequest request)
+    public OperationId Ask(NodeId via, ClientRequest request)
     {
         var id = new OperationId(via, ++_lastOperation);
         Step(via, NodeInput.RequestReceived(request with { Operation = id }));

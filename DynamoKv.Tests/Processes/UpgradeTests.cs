@@ -79,6 +79,19 @@ public sealed class UpgradeTests : IDisposable
                 .Count(member => member.Value.GetProperty("phase").GetString() == "joined") == _nodes.Count(node => node.IsUp),
             $"{newcomer.Id} has joined");
         await WriteAsync($"with-{newcomer.Id}", "");
+        await WriteTogetherAsync(_nodes.First(node => node.Program == RealNode.OwnProgram), $"beside-{newcomer.Id}");
+    }
+
+    // An older replica would skip puts in bulk: where it is one of two, none of them would have its quorum.
+    private async Task WriteTogetherAsync(RealNode node, string name)
+    {
+        string[] keys = [.. Enumerable.Range(0, 50).Select(number => $"{name}-{number}")];
+        var lines = string.Concat(keys.Select(key => $$"""{"op":"put","key":"{{key}}","value":"v"}""" + "\n"));
+        using var body = new StringContent(lines, Encoding.UTF8, "application/x-ndjson");
+        using var answer = await _http.PostAsync(new Uri(node.Address, "/api/v1/data:batch"), body);
+
+        Assert.Equal(keys.Length, (await answer.Content.ReadAsStringAsync()).AsSpan().Count("\"status\":200"));
+        Array.ForEach(keys, _acknowledged.Add);
     }
 
     private async Task UpgradeAsync(RealNode node)

@@ -71,6 +71,25 @@ public sealed class MerkleForest
         return Ranges[index].Contains(position) ? index : -1;
     }
 
+    /// <summary>Brings the leaves of a few positions into the processor's cache (<see cref="CacheLine"/>).</summary>
+    internal void Prefetch(ReadOnlySpan<RingPosition> positions)
+    {
+        Span<(int Tree, int Leaf)> places = stackalloc (int, int)[positions.Length];
+        var count = 0;
+        foreach (var position in positions)
+        {
+            if (IndexOf(position) is var tree and >= 0)
+            {
+                places[count++] = (tree, _trees[tree].LeafOf(position));
+            }
+        }
+
+        foreach (var (tree, leaf) in places[..count])
+        {
+            _trees[tree].Prefetch(leaf);
+        }
+    }
+
     private static int DepthOf(RingRange range, int leaves)
     {
         var wanted = ((range.Length * leaves) + RingPosition.Count - 1) / RingPosition.Count;

@@ -70,6 +70,9 @@ internal struct MerkleLeaf
         return [.. keys];
     }
 
+    /// <summary>Brings its first entries into the processor's cache.</summary>
+    public readonly void Prefetch() => CacheLine.Fetch(_entries.AsSpan(0, _used));
+
     private static int LengthOf(ReadOnlySpan<byte> entry) =>
         TextAt + BinaryPrimitives.ReadUInt16LittleEndian(entry[LengthAt..]);
 

@@ -117,6 +117,16 @@ public sealed class MerkleTree
         return Walk(1, levels);
     }
 
+    /// <summary>Brings what a write to a leaf reads into the processor's cache.</summary>
+    internal void Prefetch(int leaf)
+    {
+        if (_leaves.Length > 0)
+        {
+            _leaves[leaf - LeafCount].Prefetch();
+            Volatile.Read(ref _isStale[leaf >> 1]);
+        }
+    }
+
     private MerkleNode Walk(int node, int levels)
     {
         var level = LevelOf(node);

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Bulk;
 using DynamoKv.Engine.Node.Handoff;
 
 namespace DynamoKv.Engine.Node;
@@ -21,6 +22,8 @@ internal sealed class Coordinator
     private readonly ReplicaChooser _chooser;
     private readonly ReadCoordinator _reads;
     private readonly WriteCoordinator _writes;
+    private readonly BulkCoordinator _bulks;
+    private readonly BulkGatherer _gathered;
 
     public Coordinator(NodeScope scope, LocalReplica local, HintKeeper hints, PeerProber peers, ResponseRouter answers)
     {
@@ -30,7 +33,10 @@ internal sealed class Coordinator
         _hints = hints;
         _chooser = new ReplicaChooser(scope);
         _reads = new ReadCoordinator(scope, local, hints, _chooser, peers, answers, OnReadReached);
-        _writes = new WriteCoordinator(scope, local, hints, _chooser, peers, answers);
+        var maker = new VersionMaker(scope, local, hints, _chooser, answers);
+        _writes = new WriteCoordinator(scope, maker, _chooser, peers, answers);
+        _bulks = new BulkCoordinator(scope, _writes, answers);
+        _gathered = new BulkGatherer(scope, _chooser, maker, _bulks);
         scope.PlacementChanged += _reads.OnPlacementChanged;
         scope.PlacementChanged += _writes.OnPlacementChanged;
     }
@@ -39,7 +45,23 @@ internal sealed class Coordinator
 
     public WriteCoordinator Writes => _writes;
 
-    public int PendingCount => _reads.PendingCount + _writes.PendingCount;
+    public BulkCoordinator Bulks => _bulks;
+
+    public int PendingCount => _reads.PendingCount + _writes.PendingCount + _bulks.PendingCount;
+
+    private bool IsFull =>
+        _reads.OpenCount + _writes.OpenCount + _bulks.OpenCount + _gathered.Count
+        >= _scope.Options.MaxPendingOperations;
+
+    /// <summary>
+    /// Takes up a request that has entered here together with others, until <see cref="SendGathered"/>; false: it has
+    /// to <see cref="Begin"/> by itself.
+    /// </summary>
+    public bool TryGather(ClientRequest request, ImmutableArray<NodeId> primaries, Func<NodeId, bool> knowsBulk) =>
+        request is ClientRequest.Put put && !IsFull && (put.Context is null || _local.CanHaveGiven(put.Context.Clock))
+        && _gathered.TryAdd(put, primaries, knowsBulk);
+
+    public void SendGathered() => _gathered.Send();
 
     /// <summary>Takes up a request whose terms were found good by the node where it entered.</summary>
     public void Begin(ClientRequest request, NodeId entry)
@@ -52,7 +74,7 @@ internal sealed class Coordinator
         }
 
         _scope.Outbox.Schedule(_scope.Options.TimeoutFor(request.Options), new NodeTimer.OperationTimeout(operation.Id));
-        if (_reads.OpenCount + _writes.OpenCount >= _scope.Options.MaxPendingOperations)
+        if (IsFull)
         {
             var nobody = Participation.NotAsked(replicas.Nodes, operation.Required);
             _answers.Settle(operation, new ClientResponse.Overloaded(operation.Id, _scope.Self, nobody, _scope.Options.MaxPendingOperations));
@@ -78,7 +100,7 @@ internal sealed class Coordinator
     {
         _forwarded.Remove(timer.Operation);
         _reads.On(timer);
-        _writes.On(timer);
+        _bulks.On(timer);
     }
 
     private void Carry(CoordinatedOperation operation)

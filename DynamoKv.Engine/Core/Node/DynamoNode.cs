@@ -49,7 +49,7 @@ public sealed class DynamoNode
         _scope.MayWorkInBackground = _admission is null ? null : _admission.MayWork;
         var answers = new ResponseRouter(_scope, _admission);
         _coordinator = new Coordinator(_scope, _local, hints, _peers, answers);
-        _router = new RequestRouter(_scope, _coordinator, _peers, answers);
+        _router = new RequestRouter(_scope, _local, _coordinator, _peers, answers);
         _peers.Returned = _handoff.OnReturned;
         hints.Kept = _handoff.KeepTrying;
         _antiEntropy = new AntiEntropyRole(_scope, _local);
@@ -78,6 +78,9 @@ public sealed class DynamoNode
                 break;
             case ClientRequest request:
                 _router.On(request);
+                break;
+            case RequestBatch batch:
+                _router.On(batch);
                 break;
             case NodeCommand command:
                 On(command);
@@ -148,6 +151,8 @@ public sealed class DynamoNode
             case Message.ReplicaPut put: _replica.On(put, sender); break;
             case Message.ReplicaPutAcknowledged acknowledged: _coordinator.Writes.On(acknowledged, sender); break;
             case Message.ReplicaPutRefused refused: _coordinator.Writes.On(refused, sender); break;
+            case Message.BulkPut bulk: _replica.On(bulk, sender); break;
+            case Message.BulkPutAnswered answered: _coordinator.Bulks.On(answered, sender); break;
             case Message.ReplicaGet get: _replica.On(get, sender); break;
             case Message.ReplicaGetAnswered answered: _coordinator.Reads.On(answered, sender); break;
             case Message.ReplicaGetRefused refused: _coordinator.Reads.On(refused, sender); break;
@@ -171,7 +176,7 @@ public sealed class DynamoNode
         switch (timer)
         {
             case NodeTimer.OperationTimeout timeout: _coordinator.On(timeout); break;
-            case NodeTimer.FallbackDue due: _coordinator.Writes.On(due); break;
+            case NodeTimer.FallbackDue due: _coordinator.Bulks.On(due); break;
             case NodeTimer.ForwardTimeout timeout: _router.On(timeout); break;
             case NodeTimer.StragglersDue due: _coordinator.Reads.On(due); break;
             case NodeTimer.ProbeSuspects probe: _peers.On(probe); break;

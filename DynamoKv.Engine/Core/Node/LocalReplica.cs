@@ -10,6 +10,9 @@ namespace DynamoKv.Engine.Node;
 /// </remarks>
 internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 {
+    /// <summary>So many keys are best told to <see cref="Expect"/> at a time.</summary>
+    public const int Ahead = 32;
+
     private const int MostUnkept = 10_000;
 
     private readonly VersionRules _rules = scope.Options.VersionRules;
@@ -34,6 +37,9 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// Hears of every row that is found damaged, each time it is met anew. Null: nobody wants to know.
     /// </summary>
     public Action<Key>? FoundDamaged { get; set; }
+
+    /// <summary>Hears where keys lie that are about to be written. Null: nobody wants to know.</summary>
+    public Action<ReadOnlySpan<RingPosition>>? Expected { get; set; }
 
     public long Incarnation { get; private set; }
 
@@ -115,6 +121,13 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 
     /// <summary>Writes what waits in memory. False: the disk is full, and some of it still waits.</summary>
     public bool Flush() => _buffer.Flush(FlushReason.Scan);
+
+    /// <summary>These keys are about to be read and written: what that looks at is fetched for all together.</summary>
+    public void Expect(ReadOnlySpan<Key> keys, ReadOnlySpan<RingPosition> positions)
+    {
+        store.Prefetch(keys);
+        Expected?.Invoke(positions);
+    }
 
     /// <summary>What is held of the key; null: the row is damaged and counts as missing.</summary>
     public SiblingSet? Read(Key key)

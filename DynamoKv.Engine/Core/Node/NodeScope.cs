@@ -35,6 +35,9 @@ internal sealed class NodeScope(NodeId self, NodeOptions options, RingCatalogue 
     /// <summary>What the node has done so far; never read by it.</summary>
     public NodeCounters Counters { get; set; } = new();
 
+    /// <summary>How many requests of clients it has begun in this life; never read by it.</summary>
+    public long RequestsBegun { get; set; }
+
     /// <summary>The time that the running step was given.</summary>
     public Instant Now { get; private set; }
 

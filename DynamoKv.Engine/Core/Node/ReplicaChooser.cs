@@ -71,6 +71,30 @@ internal sealed class ReplicaChooser(NodeScope scope)
         return null;
     }
 
+    /// <summary>
+    /// With buffered writes one of the N writes before it acknowledges: the last that looks up, so that the answer,
+    /// which waits for W, need not wait for its disk (Dynamo 6.1); the coordinator itself when nobody else looks up.
+    /// Hints are always durable.
+    /// </summary>
+    public bool IsDurableAt(NodeId replica, AskedReplicas replicas)
+    {
+        if (scope.Options.BufferedWrites is null || replicas.IntendedOf(replica) is not null)
+        {
+            return true;
+        }
+
+        for (var i = replicas.Nodes.Length - 1; i >= 0; i--)
+        {
+            var candidate = replicas.Nodes[i];
+            if (candidate != scope.Self && replicas.IntendedOf(candidate) is null && scope.IsReachable(candidate))
+            {
+                return candidate == replica;
+            }
+        }
+
+        return replica == scope.Self;
+    }
+
     private AskedReplicas WithFallbacks(AskedReplicas asked, Key key)
     {
         foreach (var owner in asked.Nodes)

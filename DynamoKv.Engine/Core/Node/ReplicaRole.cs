@@ -7,11 +7,22 @@ namespace DynamoKv.Engine.Node;
 /// </summary>
 internal sealed class ReplicaRole(NodeScope scope, LocalReplica local, HintKeeper hints, HintedHandoffRole handoff)
 {
+    private readonly Key[] _keys = new Key[LocalReplica.Ahead];
+    private readonly RingPosition[] _positions = new RingPosition[LocalReplica.Ahead];
+
     public void On(Message.ReplicaPut message, NodeId sender)
     {
         scope.Outbox.Send(sender, Refusal(message, sender) is { } reason
             ? new Message.ReplicaPutRefused(message.Operation, reason)
             : new Message.ReplicaPutAcknowledged(message.Operation));
+    }
+
+    public void On(Message.BulkPut message, NodeId sender)
+    {
+        ImmutableArray<RefusedRow> refused = IsStale(message.RingEpoch, sender)
+            ? [.. message.Rows.Select(row => new RefusedRow(row.Number, RefusalReason.StaleRing))]
+            : Store(message.Operation.Entry, message.Rows.AsSpan());
+        scope.Outbox.Send(sender, new Message.BulkPutAnswered(message.Operation, refused));
     }
 
     public void On(Message.ReplicaGet message, NodeId sender)
@@ -37,6 +48,37 @@ internal sealed class ReplicaRole(NodeScope scope, LocalReplica local, HintKeepe
         }
 
         return epoch < scope.RingEpoch;
+    }
+
+    private ImmutableArray<RefusedRow> Store(NodeId entry, ReadOnlySpan<BulkRow> rows)
+    {
+        ImmutableArray<RefusedRow> refused = [];
+        for (var index = 0; index < rows.Length; index++)
+        {
+            if (index % LocalReplica.Ahead == 0)
+            {
+                LookAhead(rows[index..Math.Min(rows.Length, index + LocalReplica.Ahead)]);
+            }
+
+            var (number, key, position, versions) = rows[index];
+            scope.Rings.Positions.Know(key, position);
+            if (!local.Merge(new OperationId(entry, number), key, versions, StoreReason.Replicated))
+            {
+                refused = refused.Add(new RefusedRow(number, RefusalReason.DiskFull));
+            }
+        }
+
+        return refused;
+    }
+
+    private void LookAhead(ReadOnlySpan<BulkRow> rows)
+    {
+        for (var index = 0; index < rows.Length; index++)
+        {
+            (_keys[index], _positions[index]) = (rows[index].Key, rows[index].Position);
+        }
+
+        local.Expect(_keys.AsSpan(0, rows.Length), _positions.AsSpan(0, rows.Length));
     }
 
     private RefusalReason? Refusal(Message.ReplicaPut message, NodeId sender)

@@ -4,15 +4,37 @@ namespace DynamoKv.Engine.Node;
 /// Any node takes any request (Dynamo 4.5, 5). A replica of the key coordinates it; another node forwards it, once, to
 /// the first primary that it can reach.
 /// </summary>
-internal sealed class RequestRouter(NodeScope scope, Coordinator coordinator, PeerProber peers, ResponseRouter answers)
+internal sealed class RequestRouter(
+    NodeScope scope, LocalReplica local, Coordinator coordinator, PeerProber peers, ResponseRouter answers)
 {
     private readonly Dictionary<OperationId, Forwarded> _forwarded = [];
     private readonly DeterministicRandom _chance = scope.Random.Stream("coordinator");
+    private readonly Key[] _keys = new Key[LocalReplica.Ahead];
+    private readonly RingPosition[] _positions = new RingPosition[LocalReplica.Ahead];
 
     public int PendingCount => _forwarded.Count;
 
-    public void On(ClientRequest request)
+    public void On(RequestBatch batch)
     {
+        var requests = batch.Requests.AsSpan();
+        for (var index = 0; index < requests.Length; index++)
+        {
+            if (index % LocalReplica.Ahead == 0)
+            {
+                LookAhead(requests[index..Math.Min(requests.Length, index + LocalReplica.Ahead)]);
+            }
+
+            scope.Rings.Positions.Know(requests[index].Key, _positions[index % LocalReplica.Ahead]);
+            On(requests[index], batch.KnowsBulk);
+        }
+
+        coordinator.SendGathered();
+    }
+
+    /// <param name="knowsBulk">As in <see cref="RequestBatch"/>; null: the request has come alone.</param>
+    public void On(ClientRequest request, Func<NodeId, bool>? knowsBulk = null)
+    {
+        scope.RequestsBegun++;
         if (scope.Outbox.IsTracing || (scope.Outbox.IsNotingChanges && request.Kind != OperationKind.Get))
         {
             scope.Outbox.Trace(new TraceEvent.RequestEntered(request));
@@ -28,13 +50,13 @@ internal sealed class RequestRouter(NodeScope scope, Coordinator coordinator, Pe
             var missed = new Participation(primaries, [], [], primaries, 1);
             answers.Answer(new ClientResponse.QuorumMissed(request.Operation, scope.Self, missed, request.Kind, MayBeSeen: false));
         }
-        else if (coordinating == scope.Self)
-        {
-            coordinator.Begin(request, scope.Self);
-        }
-        else
+        else if (coordinating != scope.Self)
         {
             Forward(request, primaries, coordinating);
+        }
+        else if (knowsBulk is null || !coordinator.TryGather(request, primaries, knowsBulk))
+        {
+            coordinator.Begin(request, scope.Self);
         }
     }
 
@@ -77,6 +99,17 @@ internal sealed class RequestRouter(NodeScope scope, Coordinator coordinator, Pe
         var silent = new Participation(forwarded.Primaries, [], [], [timer.Coordinator], 0);
         answers.Answer(new ClientResponse.TimedOut(
             timer.Operation, timer.Coordinator, silent, forwarded.Request.Kind, scope.Now - forwarded.Since));
+    }
+
+    private void LookAhead(ReadOnlySpan<ClientRequest> requests)
+    {
+        for (var index = 0; index < requests.Length; index++)
+        {
+            _keys[index] = requests[index].Key;
+            _positions[index] = scope.PositionOf(_keys[index]);
+        }
+
+        local.Expect(_keys.AsSpan(0, requests.Length), _positions.AsSpan(0, requests.Length));
     }
 
     // A copy of a request may come when the operation is long over, or in the life after the one that carried it out.

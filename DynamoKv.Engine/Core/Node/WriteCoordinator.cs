@@ -1,18 +1,10 @@
-// The coordinator of a write: makes the new version, stores it, sends it out, counts acknowledgements.
-using DynamoKv.Engine.Node.Handoff;
-
 namespace DynamoKv.Engine.Node;
-
-/// <summary>
-/// What a write stores: content over what the client has seen (null: over what the coordinator holds).
-/// </summary>
-internal readonly record struct NewVersion(WriteContent Content, VectorClock? Context, bool IsTombstone);
 
 /// <summary>
 /// Coordinates puts and deletes (Dynamo 4.5): N replicas are sent the write, W acknowledgements settle it.
 /// </summary>
 internal sealed class WriteCoordinator(
-    NodeScope scope, LocalReplica local, HintKeeper hints, ReplicaChooser chooser, PeerProber peers, ResponseRouter answers)
+    NodeScope scope, VersionMaker maker, ReplicaChooser chooser, PeerProber peers, ResponseRouter answers)
 {
     private const string RingMoved =
         "The key has moved to other nodes since the request came, and this cluster keeps no hints: nothing was written, send it again.";
@@ -41,23 +33,19 @@ internal sealed class WriteCoordinator(
             return;
         }
 
-        var row = local.Read(operation.Key) ?? SiblingSet.Empty; // reading first: a damaged row changes the next dot's actor
-        var held = hints.AddTo(row, operation.Key);
-        var dot = local.NextDot(operation.Key, write.Context ?? held.Context);
-        var versions = local.Rules.Put(held, write.Context, write.Content, write.IsTombstone, dot, scope.Now);
-        if (IsTooMany(held, versions))
+        if (maker.Make(operation, write) is { } made)
         {
-            answers.Settle(operation, TooMany(operation, held));
+            Replicate(new PendingWrite(operation, tally, made.Versions, made.Dot));
         }
-        else if (!StoreOwn(operation, row, versions, dot))
+    }
+
+    /// <summary>Goes on with a write that was sent together with others.</summary>
+    public void TakeOver(PendingWrite write)
+    {
+        _pending.Add(write.Operation.Id, write);
+        if (write.IsSettled && _late.Add(write.Operation.Id, _pending) is { } oldest)
         {
-            // A version that its own coordinator does not hold must not go out: later contexts would seem to cover it.
-            var self = new Participation(tally.Asked, [], [scope.Self], [], operation.Required);
-            answers.Settle(operation, Missed(operation, self, mayBeSeen: false));
-        }
-        else
-        {
-            Replicate(new PendingWrite(operation, tally, versions, dot));
+            NoteSilence(oldest);
         }
     }
 
@@ -145,27 +133,8 @@ internal sealed class WriteCoordinator(
         scope.Options.Handoff is not null || scope.Options.Coordinator == CoordinatorChoice.EntryNode
         || operation.Replicas.Primaries.Contains(scope.Self) || operation.Replicas.Next.Contains(scope.Self);
 
-    // A coordinator that is no primary keeps its own copy as a hint, in the place of the first primary that is missing.
-    private bool StoreOwn(CoordinatedOperation operation, SiblingSet row, SiblingSet versions, Dot dot)
-    {
-        var replicas = operation.Replicas;
-        if (replicas.Primaries.Contains(scope.Self) || replicas.Next.Contains(scope.Self))
-        {
-            return local.Replace(
-                operation.Id, operation.Key, row, versions, StoreReason.Coordinated, IsDurableAt(scope.Self, replicas));
-        }
-
-        if (scope.Options.Coordinator == CoordinatorChoice.EntryNode && replicas.IntendedOf(scope.Self) is null)
-        {
-            local.OnUnkept(operation.Key, dot); // it never holds what it names
-            return true;
-        }
-
-        var intended = replicas.IntendedOf(scope.Self) ?? replicas.Primaries[0];
-        return hints.Keep(operation.Id, intended, operation.Key, versions);
-    }
-
-    private void Replicate(PendingWrite write)
+    /// <summary>Sends out what this node has stored.</summary>
+    public void Replicate(PendingWrite write)
     {
         var (id, replicas) = (write.Operation.Id, write.Operation.Replicas);
         _pending.Add(id, write);
@@ -174,7 +143,7 @@ internal sealed class WriteCoordinator(
         {
             if (replica != scope.Self)
             {
-                var (intended, isDurable) = (replicas.IntendedOf(replica), IsDurableAt(replica, replicas));
+                var (intended, isDurable) = (replicas.IntendedOf(replica), chooser.IsDurableAt(replica, replicas));
                 scope.Outbox.Send(replica, intended is null && isDurable ? message : message with { IntendedFor = intended, IsDurable = isDurable });
             }
         }
@@ -188,28 +157,6 @@ internal sealed class WriteCoordinator(
         {
             Count(id, scope.Self, isSuccess: true);
         }
-    }
-
-    // With buffered writes one of the N writes before it acknowledges: the last that looks up, so that the answer,
-    // which waits for W, need not wait for its disk (Dynamo 6.1); the coordinator itself when nobody else looks up.
-    // Hints are always durable.
-    private bool IsDurableAt(NodeId replica, AskedReplicas replicas)
-    {
-        if (scope.Options.BufferedWrites is null || replicas.IntendedOf(replica) is not null)
-        {
-            return true;
-        }
-
-        for (var i = replicas.Nodes.Length - 1; i >= 0; i--)
-        {
-            var candidate = replicas.Nodes[i];
-            if (candidate != scope.Self && replicas.IntendedOf(candidate) is null && scope.IsReachable(candidate))
-            {
-                return candidate == replica;
-            }
-        }
-
-        return replica == scope.Self;
     }
 
     private void AskFallbackFor(PendingWrite write, NodeId replica)
@@ -280,11 +227,4 @@ internal sealed class WriteCoordinator(
 
     private ClientResponse.QuorumMissed Missed(CoordinatedOperation operation, Participation replicas, bool mayBeSeen) =>
         new(operation.Id, scope.Self, replicas, operation.Request.Kind, mayBeSeen);
-
-    private bool IsTooMany(SiblingSet held, SiblingSet next) =>
-        next.LiveCount > scope.Options.MaxSiblings && next.LiveCount > held.LiveCount;
-
-    private ClientResponse.TooManySiblings TooMany(CoordinatedOperation operation, SiblingSet held) =>
-        new(operation.Id, scope.Self, Participation.NotAsked(operation.Replicas.Nodes, operation.Required),
-            held.LiveCount, scope.Options.MaxSiblings, new CausalContext(held.Context, scope.Self));
 }

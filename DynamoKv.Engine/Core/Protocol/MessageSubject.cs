@@ -17,6 +17,7 @@ public static class MessageSubject
     /// <summary>Whether a message names a key, alone or among others.</summary>
     public static bool Names(Message message, Key key) => message switch
     {
+        Message.BulkPut bulk => bulk.Rows.Any(row => row.Key == key),
         Message.KeysListed listed => listed.Keys.Any(row => row.Key == key),
         Message.SwapVersions swap => swap.Offered.Any(row => row.Key == key) || swap.Wanted.Contains(key),
         Message.VersionsSwapped swapped => swapped.Rows.Any(row => row.Key == key),

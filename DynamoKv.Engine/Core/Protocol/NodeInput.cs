@@ -17,8 +17,8 @@ public readonly record struct NodeInput
     public static NodeInput Started => default;
 
     /// <summary>
-    /// A <see cref="Message"/>, <see cref="ClientRequest"/>, <see cref="NodeCommand"/> or <see cref="NodeTimer"/>;
-    /// null: the life begins.
+    /// A <see cref="Message"/>, <see cref="ClientRequest"/>, <see cref="RequestBatch"/>, <see cref="NodeCommand"/> or
+    /// <see cref="NodeTimer"/>; null: the life begins.
     /// </summary>
     public object? What { get; }
 
@@ -30,6 +30,9 @@ public readonly record struct NodeInput
 
     /// <summary>A client's request arrived.</summary>
     public static NodeInput RequestReceived(ClientRequest request) => new(request);
+
+    /// <summary>Several requests have arrived.</summary>
+    public static NodeInput RequestsReceived(RequestBatch batch) => new(batch);
 
     /// <summary>An administrator's command arrived.</summary>
     public static NodeInput CommandReceived(NodeCommand command) => new(command);

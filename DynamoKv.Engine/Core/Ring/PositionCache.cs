@@ -23,9 +23,12 @@ internal sealed class PositionCache
         return _last.Position;
     }
 
+    /// <summary>The key that is asked for next lies here.</summary>
+    public void Know(Key key, RingPosition position) => _last = (key.Text, position);
+
     private RingPosition Find(Key key)
     {
-        var hash = key.Text.GetHashCode(StringComparison.Ordinal);
+        var hash = key.GetHashCode();
         var place = _known.AsSpan(hash & (Slots - Together), Together);
         foreach (ref readonly var known in place)
         {

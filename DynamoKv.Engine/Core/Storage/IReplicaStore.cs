@@ -37,6 +37,14 @@ public interface IReplicaStore : IDisposable
     /// <summary>What is stored under a key.</summary>
     StoredRow Read(Key key);
 
+    /// <summary>
+    /// These keys are about to be read: rows that are in memory may be brought into the processor's cache, side by
+    /// side. Changes nothing, and never asks the disk.
+    /// </summary>
+    void Prefetch(ReadOnlySpan<Key> keys)
+    {
+    }
+
     /// <summary>Replaces what is stored under a key; the empty set removes the row.</summary>
     /// <exception cref="StoreFullException">When the disk is full: nothing was changed by this call.</exception>
     /// <exception cref="StoreFailedException">
@@ -88,6 +96,9 @@ public interface IReplicaStore : IDisposable
     /// <summary>Replaces a small named record; null removes it.</summary>
     /// <exception cref="StoreFullException">When the disk is full: nothing was changed by this call.</exception>
     void WriteNote(string name, ReadOnlyMemory<byte>? content);
+
+    /// <summary>Whether <see cref="Commit"/> is known to have nothing to wait for just now.</summary>
+    bool IsCommitFree => false;
 
     /// <summary>
     /// Makes all writes since the last commit durable; all of them or none. When it throws, none of them is stored and

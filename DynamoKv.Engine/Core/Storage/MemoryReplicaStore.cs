@@ -49,6 +49,17 @@ internal sealed class MemoryReplicaStore : IReplicaStore
             : new StoredRow(RowState.Missing, SiblingSet.Empty);
     }
 
+    public void Prefetch(ReadOnlySpan<Key> keys)
+    {
+        foreach (var key in keys)
+        {
+            if (_disk.Rows.TryGetValue(key, out var row) && row.Held is byte[] bytes)
+            {
+                CacheLine.Fetch(bytes);
+            }
+        }
+    }
+
     public void Write(Key key, SiblingSet versions)
     {
         ObjectDisposedException.ThrowIf(_isClosed, this);

@@ -8,11 +8,16 @@ namespace DynamoKv.Engine.Hosting;
 /// </summary>
 internal readonly record struct QueuedInput(NodeId Sender, Message? Message, IReceivedMessages? Several, IHostWork? Work)
 {
+    private const int BytesOfARow = 256;
+
     /// <summary>When it came, by the monotonic clock.</summary>
     public long At { get; init; }
 
     /// <summary>How many inputs of the node it is.</summary>
     public int Count => Several?.Count ?? 1;
+
+    /// <summary>How much of a batch it fills: one message may hold hundreds of rows.</summary>
+    public int Weight => Several is null ? 1 : Math.Max(Several.Count, Several.Bytes / BytesOfARow);
 
     /// <summary>How many messages it is.</summary>
     public int Messages => Work is null ? Count : 0;
@@ -136,10 +141,10 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
         lock (_gate)
         {
             var (taken, room) = (0, into.Length);
-            while (_count > 0 && (room >= _ring[_first].Count || (room > 0 && room == into.Length)))
+            while (_count > 0 && (room >= _ring[_first].Weight || (room > 0 && room == into.Length)))
             {
                 into[taken] = TakeFirst();
-                room -= into[taken++].Count;
+                room -= into[taken++].Weight;
             }
 
             return taken;

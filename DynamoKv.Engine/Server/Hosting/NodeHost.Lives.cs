@@ -76,6 +76,8 @@ public sealed partial class NodeHost
     // Nothing of this was begun.
     private void RefuseWaiting()
     {
+        _requests.ForEach(request => _pending.Take(request.Operation)?.Fail(Refusal()));
+        _requests.Clear();
         var rest = _batch.Select(input => input.Work).OfType<IHostWork>().ToList();
         Array.Clear(_batch);
         foreach (var work in rest.Concat(_queue.Close()))

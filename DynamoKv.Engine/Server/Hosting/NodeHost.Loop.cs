@@ -15,9 +15,6 @@ public sealed partial class NodeHost
     private readonly Outbox _tracing = new(isTracing: true);
     private readonly AnswerRound _round;
     private readonly QueuedInput[] _batch;
-    private readonly List<IPendingLook> _looks = [];
-    private readonly Action<Message> _stepRead;
-    private (NodeLife Life, Outbox Outbox, NodeId Sender) _reading; // good while messages that came together are read
     private TimeSpan _quietSince;
     private long _quietInputs;
     private long _batches, _inputs, _commitTicks, _lives;
@@ -79,6 +76,14 @@ public sealed partial class NodeHost
             stepped += input.Count;
         }
 
+        if (_requests.Count > 0 && outbox.Responses.Count > 0 && life.Store.IsCommitFree)
+        {
+            Release(life, outbox); // answers that are due wait for no commit of what was asked after them
+            outbox.Clear();
+        }
+
+        StepRequests(life, outbox);
+
         if (stepped == 0)
         {
             return false;
@@ -98,67 +103,6 @@ public sealed partial class NodeHost
         outbox.Clear();
         Volatile.Write(ref _timers, life.Timers.Count);
         return outbox;
-    }
-
-    private void Step(NodeLife life, in QueuedInput input, Outbox outbox)
-    {
-        switch (input.Work)
-        {
-            case null when input.Several is { } several:
-                _reading = (life, outbox, input.Sender);
-                several.Read(_stepRead);
-                break;
-            case null:
-                Step(life, input.Sender, input.Message!, outbox);
-                break;
-            case IPendingRequest request:
-                Step(life, request, outbox);
-                break;
-            case PendingCommand command:
-                Step(life, command, outbox);
-                break;
-            case IPendingLook look:
-                _looks.Add(look);
-                break;
-            default:
-                throw new InvalidOperationException($"{Id} does not know the work {input.Work.GetType().Name}.");
-        }
-    }
-
-    private void StepRead(Message message) => Step(_reading.Life, _reading.Sender, message, _reading.Outbox);
-
-    private void Step(NodeLife life, NodeId sender, Message message, Outbox outbox) =>
-        life.Node.Step(NodeInput.MessageReceived(sender, RequestAge.Arrived(message, _clock.Now)), _clock.Now, outbox);
-
-    private void Step(NodeLife life, IPendingRequest pending, Outbox outbox)
-    {
-        var number = _numbers.Next();
-        if (pending.IsOver || pending.TryName(new OperationId(Id, number)) is not { } request)
-        {
-            _pending.GiveSeatsBack(1);
-            return;
-        }
-
-        _pending.Add(number, pending);
-        life.Node.Step(NodeInput.RequestReceived(request), _clock.Now, outbox);
-    }
-
-    private void Step(NodeLife life, PendingCommand pending, Outbox outbox)
-    {
-        var number = _numbers.Next();
-        if (pending.IsOver || pending.TryMake(number) is not { } command)
-        {
-            return;
-        }
-
-        if (_pending.TryAdd(number, pending))
-        {
-            life.Node.Step(NodeInput.CommandReceived(command), _clock.Now, outbox);
-        }
-        else
-        {
-            pending.Fail(Refusal());
-        }
     }
 
     // Nothing leaves before the commit that it promises.
@@ -233,7 +177,7 @@ public sealed partial class NodeHost
 
     private void Settle(ClientResponse response)
     {
-        if (_pending.Take(response) is not { } request)
+        if (_pending.Take(response.Operation) is not { } request)
         {
             return;
         }

@@ -43,10 +43,10 @@ internal sealed class PendingAnswers(int maxRequests, int maxCommands)
         return _commands.Count < maxCommands && _commands.TryAdd(number, command);
     }
 
-    /// <summary>Whose answer it is, who waits here no more; null: nobody's.</summary>
-    public IPendingRequest? Take(ClientResponse response)
+    /// <summary>Who has waited for an operation, and waits here no more; null: nobody.</summary>
+    public IPendingRequest? Take(OperationId operation)
     {
-        if (!_requests.Remove(response.Operation.Number, out var request))
+        if (!_requests.Remove(operation.Number, out var request))
         {
             return null;
         }

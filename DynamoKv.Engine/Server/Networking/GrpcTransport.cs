@@ -8,9 +8,9 @@ using DynamoKv.Engine.Networking.Links;
 namespace DynamoKv.Engine.Networking;
 
 /// <summary>
-/// Carries messages and questions between the processes of a real cluster over gRPC (docs/adr/0015): to each peer one
-/// stream that carries batches, begun with a handshake in which both sides prove that they know the cluster's secret.
-/// Thread-safe.
+/// Carries messages and questions between the processes of a real cluster (docs/adr/0015): to each peer one stream
+/// that carries batches, begun with a handshake in which both sides prove that they know the cluster's secret. It is a
+/// connection of its own where the peer takes one (docs/adr/0044); else, and for questions, it is gRPC. Thread-safe.
 /// </summary>
 /// <remarks>
 /// A web server has to offer <see cref="Service"/> at the address given to <see cref="Advertise"/>. Only members (see
@@ -119,6 +119,9 @@ public sealed partial class GrpcTransport : ITransport, IPeerQuestions, ISeedQue
             link.Flush();
         }
     }
+
+    /// <inheritdoc/>
+    public bool KnowsBulk(NodeId peer) => _links.TryGetValue(peer, out var link) && link.KnowsBulk;
 
     /// <summary>Where a node was found last; null: unknown.</summary>
     public string? AddressOf(NodeId node) => node == _self.Self ? _self.Process.Address : _book.Find(node);

@@ -16,6 +16,9 @@ public interface ITransport
     /// </summary>
     void Post(NodeId receiver, Message message) => Send(receiver, message);
 
+    /// <summary>Whether a peer is known to understand <see cref="Message.BulkPut"/>: older ones skip it.</summary>
+    bool KnowsBulk(NodeId peer) => false;
+
     /// <summary>Nothing follows for now: what was posted has to leave.</summary>
     void Flush()
     {

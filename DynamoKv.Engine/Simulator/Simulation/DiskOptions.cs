@@ -10,4 +10,10 @@ public sealed record DiskOptions
 
     /// <summary>Most inputs that one commit covers; the size of each batch is drawn from 1..this.</summary>
     public int MaxBatch { get; init; } = 256;
+
+    /// <summary>
+    /// Whether the requests of a batch reach the node together, as those of a real one do (docs/adr/0045). For random
+    /// runs; what people watch tells each put by itself.
+    /// </summary>
+    internal bool GathersRequests { get; init; }
 }

@@ -16,6 +16,8 @@ internal sealed class StaleRingsAreRefused(CausalLedger ledger, RunVerdict verdi
             case TraceEvent.PlacementChanged changed when entry.Node is { } node: _epochs[node] = changed.Epoch; break;
             case WorldEvent.NodeCrashed when entry.Node is { } node: _epochs.Remove(node); break; // it has to say it anew
             case WorldEvent.MessageSent { Message: Message.ReplicaPut put } sent: _asked[sent.Number] = put.RingEpoch; break;
+            case WorldEvent.MessageSent { Message: Message.BulkPut put } sent: _asked[sent.Number] = put.RingEpoch; break;
+            case WorldEvent.MessageSent { Message: Message.BulkPutAnswered { Refused: [] } } sent: Judge(sent, entry); break;
             case WorldEvent.MessageSent { Message: Message.ReplicaGet get } sent: _asked[sent.Number] = get.RingEpoch; break;
             case WorldEvent.MessageSent { Message: Message.ReplicaPutAcknowledged or Message.ReplicaGetAnswered } sent: Judge(sent, entry); break;
             case WorldEvent.MessageDuplicated copied when _asked.TryGetValue(copied.Number, out var epoch): _asked[copied.CopyNumber] = epoch; break;

@@ -18,7 +18,10 @@ internal enum Purpose
 internal readonly record struct WireVersions(int Newest, int Oldest)
 {
     /// <summary>Ours.</summary>
-    public static WireVersions Ours => new(1, 1);
+    public static WireVersions Ours => new(2, 1);
+
+    /// <summary>Whether puts in bulk are understood, which came with version 2.</summary>
+    public bool KnowsBulk => Newest >= 2;
 
     /// <summary>Whether there is one that both speak.</summary>
     public bool Meets(WireVersions other) => Newest >= other.Oldest && other.Newest >= Oldest;

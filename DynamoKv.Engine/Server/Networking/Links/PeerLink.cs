@@ -20,7 +20,7 @@ internal sealed class PeerLink : IAsyncDisposable
     private int _tries;
     private volatile TaskCompletionSource _retry = new();
     private volatile LinkState _state;
-    private volatile bool _isStopping;
+    private volatile bool _isStopping, _knowsBulk;
 
     /// <summary>Begins to wait for something to send.</summary>
     public PeerLink(NodeId peer, LinkWorld world, PeerCounters counters)
@@ -36,6 +36,9 @@ internal sealed class PeerLink : IAsyncDisposable
     public PeerCounters Counters { get; }
 
     public LinkState State => _state;
+
+    /// <summary>Whether the process that is connected just now understands puts in bulk.</summary>
+    public bool KnowsBulk => _knowsBulk && _state == LinkState.Connected;
 
     public int Queued => _queue.Count;
 
@@ -118,6 +121,7 @@ internal sealed class PeerLink : IAsyncDisposable
         var address = await _world.FindAsync(_peer, _tries++, _life.Token).ConfigureAwait(false);
         using var call = await _world.Caller.CallAsync(address, Purpose.Messages, _peer, _life.Token).ConfigureAwait(false);
         var since = _world.Time.GetTimestamp();
+        _knowsBulk = call.Conversation.Callee.Versions.KnowsBulk;
         (_state, _tries, Counters.Trouble) = (LinkState.Connected, 0, null);
         Counters.Connected();
         _world.Noticed(new TransportNotice(TransportNoticeKind.Connected, _peer, $"{_peer} was reached at {Channels.Called(address, _world.Options)}."));

@@ -16,6 +16,8 @@ internal static class OperationWire
                 to.Node(5, put.IntendedFor);
                 to.Flag(6, !put.IsDurable);
                 break;
+            case Message.BulkPut bulk: BulkWire.Write(to, bulk); break;
+            case Message.BulkPutAnswered answered: BulkWire.Write(to, answered); break;
             case Message.ReplicaGet get:
                 to.Key(2, get.Key);
                 to.Number(3, get.RingEpoch);
@@ -44,6 +46,8 @@ internal static class OperationWire
             from.Operation(1), from.Key(2), from.Versions(3), from.Number(4), from.NodeOrNull(5), !from.Flag(6)),
         WireKind.ReplicaPutAcknowledged => new Message.ReplicaPutAcknowledged(from.Operation(1)),
         WireKind.ReplicaPutRefused => new Message.ReplicaPutRefused(from.Operation(1), from.Word<RefusalReason>(2)),
+        WireKind.BulkPut => BulkWire.ReadPut(ref from),
+        WireKind.BulkPutAnswered => BulkWire.ReadAnswer(ref from),
         WireKind.ReplicaGet => new Message.ReplicaGet(from.Operation(1), from.Key(2), from.Number(3)),
         WireKind.ReplicaGetAnswered => new Message.ReplicaGetAnswered(from.Operation(1), from.Versions(2)),
         WireKind.ReplicaGetRefused => new Message.ReplicaGetRefused(from.Operation(1), from.Word<RefusalReason>(2)),
@@ -58,6 +62,8 @@ internal static class OperationWire
     {
         Message.ReplicaPut => WireKind.ReplicaPut,
         Message.ReplicaPutAcknowledged => WireKind.ReplicaPutAcknowledged,
+        Message.BulkPut => WireKind.BulkPut,
+        Message.BulkPutAnswered => WireKind.BulkPutAnswered,
         Message.ReplicaGet => WireKind.ReplicaGet,
         Message.ReplicaGetAnswered => WireKind.ReplicaGetAnswered,
         Message.ReadRepair => WireKind.ReadRepair,

@@ -15,6 +15,8 @@ internal static class WireKind
     public const int ReadRepairAcknowledged = 10;
     public const int Ping = 11;
     public const int Pong = 12;
+    public const int BulkPut = 13;
+    public const int BulkPutAnswered = 14;
 
     public const int CompareHashes = 20;
     public const int HashesCompared = 21;

@@ -20,6 +20,10 @@ internal sealed class SqliteCommitLog(SqliteConnection connection) : IDisposable
         INSERT OR REPLACE INTO log (id, key, checksum, tombstones, bytes, versions) SELECT ?1, ?2, ?3, ?4, ?5, ?6 WHERE true
         """);
 
+    private readonly SqliteStatement _putLast = new(connection, """
+        INSERT OR REPLACE INTO log (id, key, checksum, tombstones, bytes, versions) VALUES (?1, x'', 0, 0, 0, ?2)
+        """);
+
     private readonly SqliteStatement _remove = new(connection, "DELETE FROM log WHERE id = ?1");
     private readonly SqliteStatement _trim = new(connection, "DELETE FROM log WHERE id <= ?1");
     private readonly SqliteStatement _load = new(connection, $"SELECT {RowLine.Columns} FROM log ORDER BY id");
@@ -66,6 +70,21 @@ internal sealed class SqliteCommitLog(SqliteConnection connection) : IDisposable
             Insert(_lastWaiting, _waiting);
             _waiting.Clear();
         }
+    }
+
+    /// <summary>
+    /// The same right before the commit, which fails with it: so SQLite need not keep a copy of each page that it
+    /// takes, as it does for a statement that may be taken back alone.
+    /// </summary>
+    public void WriteLast()
+    {
+        if (_waiting.Count > 1)
+        {
+            _putLast.Bind(1, _lastWaiting).Bind(2, _waiting.Bytes).Run();
+            _waiting.Clear();
+        }
+
+        Write();
     }
 
     /// <summary>A transaction is over; what waits was not wanted.</summary>
@@ -145,6 +164,7 @@ internal sealed class SqliteCommitLog(SqliteConnection connection) : IDisposable
     public void Dispose()
     {
         _put.Dispose();
+        _putLast.Dispose();
         _remove.Dispose();
         _trim.Dispose();
         _load.Dispose();

@@ -54,6 +54,17 @@ internal sealed class SqliteLoggedRows : IDisposable
             : new StoredRow(versions.IsEmpty ? RowState.Missing : RowState.Present, versions);
     }
 
+    public void Prefetch(ReadOnlySpan<Key> keys)
+    {
+        foreach (var key in keys)
+        {
+            if (_unfolded.TryGet(key, out var row))
+            {
+                CacheLine.Fetch(row.Bytes.Span);
+            }
+        }
+    }
+
     public RowWeight Weigh(Key key) => _unfolded.TryGet(key, out var row) ? row.Weight : _table.Weigh(key);
 
     /// <summary>Writes a row; the empty set removes it.</summary>
@@ -109,7 +120,7 @@ internal sealed class SqliteLoggedRows : IDisposable
     }
 
     /// <summary>Writes what waits for the end of the commit.</summary>
-    public void Write() => _log.Write();
+    public void Write() => _log.WriteLast();
 
     public void Commit()
     {

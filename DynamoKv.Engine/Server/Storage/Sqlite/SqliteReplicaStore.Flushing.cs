@@ -17,7 +17,7 @@ internal sealed partial class SqliteReplicaStore
     public void Tidy()
     {
         ThrowIfUnusable();
-        if (IsInTransaction || _incarnation != _committedIncarnation)
+        if (!IsCommitFree)
         {
             return;
         }

@@ -79,6 +79,8 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         }
     }
 
+    public void Prefetch(ReadOnlySpan<Key> keys) => _rows.Prefetch(keys);
+
     public void Write(Key key, SiblingSet versions)
     {
         ThrowIfUnusable();
@@ -117,10 +119,12 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
 
     public IReadOnlyList<Key> DamagedKeys => _rows.Damage.Keys;
 
+    public bool IsCommitFree => !IsInTransaction && _incarnation == _committedIncarnation;
+
     public void Commit()
     {
         ThrowIfUnusable();
-        if (!IsInTransaction && _incarnation == _committedIncarnation)
+        if (IsCommitFree)
         {
             return;
         }

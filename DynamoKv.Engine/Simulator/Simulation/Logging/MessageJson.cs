@@ -64,6 +64,14 @@ internal static class MessageJson
     {
         switch (message)
         {
+            case Message.BulkPut bulk:
+                json.WriteOperation(bulk.Operation);
+                json.WriteKeys(bulk.Rows.Select(row => row.Key));
+                break;
+            case Message.BulkPutAnswered answered:
+                json.WriteOperation(answered.Operation);
+                json.WriteNumber("refused", answered.Refused.Length);
+                break;
             case Message.OfHandoff handoff:
                 HandoffJson.Write(json, handoff);
                 break;

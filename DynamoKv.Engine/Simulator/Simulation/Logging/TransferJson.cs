@@ -128,7 +128,7 @@ internal static class TransferJson
         }
     }
 
-    private static void WriteKeys(this LineWriter json, IEnumerable<Key> keys, string name = "keys")
+    public static void WriteKeys(this LineWriter json, IEnumerable<Key> keys, string name = "keys")
     {
         json.WriteStartArray(name);
         foreach (var key in keys)

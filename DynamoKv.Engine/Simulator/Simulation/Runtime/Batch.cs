@@ -3,27 +3,45 @@ namespace DynamoKv.Engine.Simulation.Runtime;
 /// <summary>
 /// The outbox of a batch, with the share of each step, so that each line of the log gets the cause it has. Reused.
 /// </summary>
-internal sealed class Batch(bool isTracing)
+/// <param name="isTracing">Whether the run has a log.</param>
+/// <param name="gathers">As <see cref="DiskOptions.GathersRequests"/>.</param>
+internal sealed class Batch(bool isTracing, bool gathers)
 {
     private readonly Outbox _outbox = new(isTracing);
     private readonly List<OutboxMark> _marks = [];
+    private readonly List<ClientRequest> _gathered = [];
 
     /// <summary>How many inputs the batch has.</summary>
     public int Count => _marks.Count;
 
-    /// <summary>Steps a node once and notes what it asked for.</summary>
-    public void Step(DynamoNode node, in WaitingInput waiting, Instant now)
+    /// <summary>Steps a node with an input, or keeps it for <see cref="StepGathered"/>.</summary>
+    public void Take(DynamoNode node, in WaitingInput waiting, Instant now)
     {
-        node.Step(waiting.Input, now, _outbox);
-        _marks.Add(new OutboxMark(
-            waiting.Cause, _outbox.Traced.Count, _outbox.Messages.Count, _outbox.Timers.Count, _outbox.Responses.Count,
-            _outbox.Answers.Count));
+        if (gathers && waiting.Input.What is ClientRequest request)
+        {
+            _gathered.Add(request);
+        }
+        else
+        {
+            Step(node, waiting, now);
+        }
+    }
+
+    /// <summary>Steps a node with the requests that were kept, all in one.</summary>
+    public void StepGathered(DynamoNode node, Instant now)
+    {
+        if (_gathered.Count > 0)
+        {
+            var requests = new RequestBatch([.. _gathered], KnowsBulk: static _ => true);
+            Step(node, new WaitingInput(NodeInput.RequestsReceived(requests), Cause: 0), now);
+        }
     }
 
     /// <summary>Forgets everything.</summary>
     public void Clear()
     {
         _marks.Clear();
+        _gathered.Clear();
         _outbox.Clear();
     }
 
@@ -56,6 +74,14 @@ internal sealed class Batch(bool isTracing)
                 }
             }
         }
+    }
+
+    private void Step(DynamoNode node, in WaitingInput waiting, Instant now)
+    {
+        node.Step(waiting.Input, now, _outbox);
+        _marks.Add(new OutboxMark(
+            waiting.Cause, _outbox.Traced.Count, _outbox.Messages.Count, _outbox.Timers.Count, _outbox.Responses.Count,
+            _outbox.Answers.Count));
     }
 
     private void Release(SimulatedNode process, in OutboxMark begin, in OutboxMark end)

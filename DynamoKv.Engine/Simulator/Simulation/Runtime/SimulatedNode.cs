@@ -10,7 +10,7 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
 {
     private readonly DeterministicRandom _chance = world.Root.Stream($"disk/{id}");
     private readonly Queue<WaitingInput> _waiting = new();
-    private readonly Batch _batch = new(world.Log.IsTracing);
+    private readonly Batch _batch = new(world.Log.IsTracing, world.Scenario.Disk.GathersRequests);
     private DynamoNode? _node;
     private SimulatedDisk? _disk;
     private long _life;
@@ -213,8 +213,10 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
         _ahead = now - world.Now;
         for (var taken = 0; taken < size; taken++)
         {
-            _batch.Step(_node!, Understood(_waiting.Dequeue()), now);
+            _batch.Take(_node!, Understood(_waiting.Dequeue()), now);
         }
+
+        _batch.StepGathered(_node!, now);
     }
 
     // A forwarded request says when it entered, and the clocks of two nodes may be far apart: on its way it has the

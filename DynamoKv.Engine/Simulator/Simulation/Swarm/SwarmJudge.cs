@@ -23,6 +23,13 @@ public static class SwarmJudge
         return run.Judge() with { Line = LineFor(seed) + " --grows true" };
     }
 
+    /// <summary>Runs the cluster of a seed with puts in bulk.</summary>
+    internal static SwarmOutcome JudgeBulk(ulong seed)
+    {
+        using var run = new SwarmRun(SwarmBulk.Draw(seed));
+        return run.Judge() with { Line = LineFor(seed) + " --bulk true" };
+    }
+
     /// <summary>Runs the cluster of a seed that loses a machine for good.</summary>
     internal static SwarmOutcome JudgeLoss(ulong seed)
     {

@@ -1,0 +1,66 @@
+using System.Runtime.InteropServices;
+
+namespace DynamoKv.Engine.Networking.Wire;
+
+/// <summary>Puts that travel together, behind the name of the first; each says how far its own is from that.</summary>
+internal static class BulkWire
+{
+    public static void Write(WireWriter to, Message.BulkPut bulk)
+    {
+        foreach (ref readonly var row in bulk.Rows.AsSpan())
+        {
+            var mark = to.Open(2);
+            to.Signed(1, row.Number - bulk.Operation.Number);
+            to.Key(2, row.Key);
+            to.Number(3, row.Position.Value);
+            to.Versions(4, row.Versions);
+            to.Close(mark);
+        }
+
+        to.Number(3, bulk.RingEpoch);
+    }
+
+    public static void Write(WireWriter to, Message.BulkPutAnswered answered)
+    {
+        foreach (var (number, reason) in answered.Refused)
+        {
+            var mark = to.Open(2);
+            to.Signed(1, number - answered.Operation.Number);
+            to.Number(2, (int)reason);
+            to.Close(mark);
+        }
+    }
+
+    public static Message.BulkPut ReadPut(ref WireReader from)
+    {
+        var operation = from.Operation(1);
+        var rows = new BulkRow[CountRows(from)];
+        for (var index = 0; index < rows.Length; index++)
+        {
+            var row = from.Message(2);
+            var (number, key) = (operation.Number + row.Signed(1), row.Key(2));
+            rows[index] = new BulkRow(number, key, new RingPosition(checked((uint)row.Number(3))), row.Versions(4));
+            row.End();
+        }
+
+        return new Message.BulkPut(operation, ImmutableCollectionsMarshal.AsImmutableArray(rows), from.Number(3));
+    }
+
+    public static Message.BulkPutAnswered ReadAnswer(ref WireReader from)
+    {
+        var operation = from.Operation(1);
+        return new Message.BulkPutAnswered(operation, from.List(
+            2, (ref WireReader row) => new RefusedRow(operation.Number + row.Signed(1), row.Word<RefusalReason>(2))));
+    }
+
+    private static int CountRows(WireReader from)
+    {
+        var count = 0;
+        for (; from.Next() == 2; count++)
+        {
+            from.Bytes(2);
+        }
+
+        return count;
+    }
+}

@@ -1,0 +1,153 @@
+// Puts that wait for a node together share their messages, and come out as if each had gone alone.
+using CsCheck;
+using DynamoKv.Engine.Node.Bulk;
+using DynamoKv.Tests.Networking;
+using DynamoKv.Tests.Versioning;
+
+namespace DynamoKv.Tests.Node;
+
+public sealed class BulkPutTests
+{
+    private static readonly NodeId A = new("A"), B = new("B"), C = new("C");
+    private static readonly NodeOptions Sloppy = new() { Handoff = new HandoffOptions() };
+
+    [Fact]
+    public void Puts_with_the_same_replicas_are_one_message_to_each_and_each_has_its_own_answer()
+    {
+        using var cluster = new TestCluster(3);
+        var puts = cluster.AskTogether(A, Puts(20));
+
+        Assert.Equal([B, C], cluster.Wire.Select(sent => sent.Receiver).Order());
+        Assert.All(cluster.Wire, sent => Assert.Equal(20, Assert.IsType<Message.BulkPut>(sent.Message).Rows.Length));
+        Assert.Empty(cluster.Answers);
+        cluster.Deliver((_, receiver) => receiver != C);
+        Assert.All(puts, (put, index) =>
+        {
+            var written = Assert.IsType<ClientResponse.Written>(cluster.Answers[put]);
+            Assert.Equal(cluster.ReplicasOf($"k{index}"), written.Replicas.Asked);
+            Assert.Equal([C], written.Replicas.Silent);
+            Assert.Equal($"v{index}", written.NewVersion!.ValueAsText());
+            Assert.Equal(written.Versions, cluster.Held(B, $"k{index}"));
+        });
+        Assert.Equal(20, cluster.Snapshot(A).PendingOperations);
+        Assert.Equal(0, cluster.Deliver().Snapshot(A).PendingOperations);
+    }
+
+    [Fact]
+    public void A_replica_that_does_not_know_bulk_gets_each_put_alone()
+    {
+        using var cluster = new TestCluster(3);
+        cluster.AskTogether(A, Puts(5), knowsBulk: peer => peer != C);
+
+        Assert.Equal(10, cluster.Wire.Count(sent => sent.Message is Message.ReplicaPut));
+        Assert.Equal(10, cluster.Wire.Count);
+    }
+
+    [Theory]
+    [InlineData(1, BulkGatherer.MaxPuts + 2, BulkGatherer.MaxPuts)]
+    [InlineData(BulkGatherer.MaxBytes / 4, 6, 4)]
+    public void A_bulk_is_bounded_in_puts_and_in_bytes(int bytes, int puts, int inFirst)
+    {
+        using var cluster = new TestCluster(3);
+        cluster.AskTogether(A, Enumerable.Range(0, puts).Select(index => Put($"k{index}", new string('v', bytes))));
+
+        var toB = cluster.Wire.Where(sent => sent.Receiver == B).Select(sent => (Message.BulkPut)sent.Message);
+        Assert.Equal([inFirst, 2], toB.Select(bulk => bulk.Rows.Length));
+    }
+
+    [Fact]
+    public void A_row_that_finds_no_room_fails_alone()
+    {
+        using var cluster = new TestCluster(3, new NodeOptions { Quorum = new Quorum(3, 1, 3) });
+        var rows = 0;
+        cluster.IsFull = node => node == B && ++rows == 2;
+        var puts = cluster.AskTogether(A, Puts(3));
+        cluster.Deliver();
+
+        Assert.IsType<ClientResponse.Written>(cluster.Answers[puts[0]]);
+        Assert.Equal([B], Assert.IsType<ClientResponse.QuorumMissed>(cluster.Answers[puts[1]]).Replicas.Failed);
+        Assert.IsType<ClientResponse.Written>(cluster.Answers[puts[2]]);
+    }
+
+    [Fact]
+    public void An_answer_that_comes_twice_counts_once()
+    {
+        using var cluster = new TestCluster(3, new NodeOptions { Quorum = new Quorum(3, 1, 3) });
+        cluster.AskTogether(A, Puts(3));
+        cluster.Lose((_, receiver) => receiver == C).Deliver((message, _) => message is Message.BulkPut);
+        cluster.Wire.Add(Assert.Single(cluster.Wire));
+
+        Assert.Empty(cluster.Deliver().Answers);
+    }
+
+    [Fact]
+    public void Puts_in_bulk_take_the_places_that_a_node_has()
+    {
+        using var cluster = new TestCluster(3, new NodeOptions { MaxPendingOperations = 4 });
+        var puts = cluster.AskTogether(A, Puts(6));
+
+        Assert.Equal(puts[4..], cluster.Answers.Keys);
+        Assert.All(cluster.Answers.Values, answer => Assert.IsType<ClientResponse.Overloaded>(answer));
+    }
+
+    [Fact]
+    public void A_replica_that_stands_still_leaves_no_more_behind_than_twice_those_places()
+    {
+        using var cluster = new TestCluster(3, new NodeOptions { MaxPendingOperations = 10 });
+        cluster.Dead.Add(C);
+        for (var round = 0; round < 10; round++)
+        {
+            cluster.AskTogether(A, Puts(5));
+            cluster.Deliver();
+        }
+
+        Assert.Equal(50, cluster.Answers.Values.OfType<ClientResponse.Written>().Count());
+        Assert.InRange(cluster.Snapshot(A).PendingOperations, 1, 20);
+    }
+
+    [Fact]
+    public void Whoever_is_dead_or_full_requests_together_end_as_they_do_one_by_one()
+    {
+        var trouble = Gen.Select(Gen.Int[0, 5], Gen.Int[0, 5], Gen.Int[0, 5]);
+        var requests = Gen.Select(Gen.Int[0, 11], Gen.Int[0, 9]).Array[2, 30];
+        Gen.Select(Gen.Int[3, 5], Gen.Int[1, 3], Gen.Bool, trouble, requests).Sample(
+            (nodes, write, isSloppy, troubled, asked) =>
+            {
+                var options = (isSloppy ? Sloppy : new()) with { Quorum = new Quorum(3, 2, write), MaxSiblings = 2 };
+                Assert.Equal(
+                    Outcome(new TestCluster(nodes, options), troubled, asked, isTogether: false),
+                    Outcome(new TestCluster(nodes, options), troubled, asked, isTogether: true));
+            },
+            iter: PropertyRuns.Few);
+    }
+
+    /// <summary>What clients are told, and what all nodes hold in the end.</summary>
+    private static List<string> Outcome(
+        TestCluster cluster, (int Dead, int AlsoDead, int Full) trouble, (int Key, int Kind)[] asked, bool isTogether)
+    {
+        using var _ = cluster;
+        cluster.Dead.UnionWith(cluster.Names.Skip(1).Where((_, at) => at == trouble.Dead || at == trouble.AlsoDead));
+        cluster.IsFull = node => cluster.Names.IndexOf(node) == trouble.Full;
+        var requests = asked.Select((one, index) => Put($"k{one.Key}", $"v{index}") with
+        {
+            Context = one.Kind < 4 ? new CausalContext(VectorClock.Empty, null) : null, // these pile up as siblings
+        });
+        var puts = isTogether ? cluster.AskTogether(A, requests) : [.. requests.Select(put => cluster.Ask(A, put))];
+        cluster.Deliver().Pass(TimeSpan.FromSeconds(2), delivering: true);
+
+        Assert.Equal(0, cluster.Snapshot(A).PendingOperations);
+        var keys = asked.Select(one => Key.Of($"k{one.Key}"));
+        return
+        [
+            .. puts.Select(put => cluster.Answers[put]).Select(told => $"{told.GetType().Name} {told.GivenContext()}"),
+            .. cluster.Names.Select(cluster.Disk).SelectMany(
+                disk => keys.Select(key => $"{disk.Read(key).Versions} {DeepText.Of(disk.HintsOf(key).ToArray())}")),
+        ];
+    }
+
+    private static IEnumerable<ClientRequest> Puts(int count) =>
+        Enumerable.Range(0, count).Select(index => Put($"k{index}", $"v{index}"));
+
+    private static ClientRequest.Put Put(string key, string value) =>
+        new(default, Key.Of(key), RequestOptions.None, WriteContent.Text(value), null, OnlyIfAbsent: false);
+}

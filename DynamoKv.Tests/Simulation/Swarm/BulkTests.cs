@@ -1,0 +1,32 @@
+// Storms over nodes that send puts in bulk.
+using DynamoKv.Engine.Simulation.Swarm;
+using DynamoKv.Tests.Architecture;
+
+namespace DynamoKv.Tests.Simulation.Swarm;
+
+public sealed class BulkTests
+{
+    private const int Seeds = 30;
+
+    [Fact]
+    public void Puts_in_bulk_keep_every_promise_also_where_rows_are_refused()
+    {
+        var failures = new List<string>();
+        var answers = new List<Message.BulkPutAnswered>();
+        for (var seed = 1UL; seed <= Seeds; seed++)
+        {
+            var outcome = SwarmJudge.JudgeBulk(seed);
+            var sent = outcome.Log.Select(entry => entry.What).OfType<WorldEvent.MessageSent>();
+            answers.AddRange(sent.Select(one => one.Message).OfType<Message.BulkPutAnswered>());
+            if (outcome.Report is { } report)
+            {
+                failures.Add(report);
+            }
+        }
+
+        Problems.None(failures);
+        Assert.True(answers.Count > Seeds * 20, $"Only {answers.Count} bulks were answered.");
+        var reasons = answers.SelectMany(answer => answer.Refused).Select(row => row.Reason).Distinct().Order();
+        Assert.Equal([RefusalReason.DiskFull, RefusalReason.StaleRing], reasons);
+    }
+}
