@@ -12,7 +12,7 @@ internal sealed class IdleMemory(TimeProvider time) : BackgroundService
 
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(5);
 
-    private readonly LoadEnd _load = new(busy: 128 * Mebi, quiet: 16 * Mebi);
+    private readonly LoadEnd _load = new(busy: 128 * Mebi, quiet: 4 * Mebi);
     private long _needed; // what lived when all was collected last
 
     /// <inheritdoc/>
