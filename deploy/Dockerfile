@@ -19,6 +19,7 @@ ENV ASPNETCORE_URLS=http://0.0.0.0:8080 \
     ASPNETCORE_HTTP_PORTS= \
     DOTNET_EnableDiagnostics=0 \
     DOTNET_TieredPGO=1 \
+    DOTNET_GCWriteBarrier=3 \
     DynamoKv__Storage__Folder=/data
 RUN mkdir /data && chown "$APP_UID" /data
 VOLUME /data

@@ -54,10 +54,15 @@ internal static class ClusterVerb
     }
 
     /// <summary>
-    /// For a node that is to run for long: the runtime compiles again what is used most, by what it saw of it. That is
-    /// slower for some 20 s of load, and faster ever after (docs/adr/0022). What the environment says counts more.
+    /// For a node that is to run for long: the runtime compiles again what is used most, by what it saw of it, which is
+    /// slower for some 20 s of load and faster ever after; and it notes changed references in its cheapest way
+    /// (docs/adr/0022). What the environment says counts more.
     /// </summary>
-    internal static void PrepareForLong(ProcessStartInfo start) => start.Environment.TryAdd("DOTNET_TieredPGO", "1");
+    internal static void PrepareForLong(ProcessStartInfo start)
+    {
+        start.Environment.TryAdd("DOTNET_TieredPGO", "1");
+        start.Environment.TryAdd("DOTNET_GCWriteBarrier", "3");
+    }
 
     private static string AddressOf(StartArguments order, int number) =>
         $"http://127.0.0.1:{order.FirstPort + number - 1}";
