@@ -31,7 +31,7 @@ public sealed class ConditionTests(ServerFixture server) : IClassFixture<ServerF
     public async Task The_tag_of_a_put_is_that_of_the_read_after_it_and_good_for_the_next_write()
     {
         var path = Path();
-        var first = await PutAsync(path, "one");
+        var first = await PutAsync(path + "?w=3", "one"); // whoever coordinates the next one has it
         var second = await server.PutAsync(path, new { value = "two" });
 
         Assert.Equal(await TagAsync(path), second.Headers["ETag"]);
