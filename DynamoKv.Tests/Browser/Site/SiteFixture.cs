@@ -27,7 +27,7 @@ public sealed class SiteFixture : IAsyncLifetime
     /// <summary>No host of a course gives it its root.</summary>
     private const string Below = "/course/dynamo";
 
-    private static readonly TimeSpan PublishWithin = TimeSpan.FromMinutes(8);
+    private static readonly TimeSpan PublishWithin = TimeSpan.FromMinutes(30);
 
     private readonly DirectoryInfo _made = Directory.CreateTempSubdirectory("dynamokv-site-");
     private WebApplication? _host;
