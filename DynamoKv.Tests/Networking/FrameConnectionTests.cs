@@ -135,6 +135,18 @@ public sealed class FrameConnectionTests : IDisposable
     }
 
     [Fact]
+    public async Task Giving_up_an_end_that_was_closed_meanwhile_throws_nothing_at_the_timer()
+    {
+        var (time, output) = (new ManualTime(), PipeWriter.Create(Stream.Null));
+        using var frames = new FrameConnection(_there.Reader, output, Patience, time);
+        _ = frames.MoveNext(Token);
+        time.Advance(2 * Patience);
+        await output.CompleteAsync();
+
+        Assert.Null(Record.Exception(() => time.Advance(Patience)));
+    }
+
+    [Fact]
     public async Task How_long_nobody_listens_is_no_silence_of_the_other_end()
     {
         using var caller = new FrameConnection(_back.Reader, _there.Writer, Patience, new ManualTime());

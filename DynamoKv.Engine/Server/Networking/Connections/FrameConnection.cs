@@ -232,8 +232,15 @@ internal sealed class FrameConnection
     private void GiveUp()
     {
         _isGivenUp = true;
-        _input.CancelPendingRead();
-        _output.CancelPendingFlush();
+        try
+        {
+            _output.CancelPendingFlush();
+            _input.CancelPendingRead(); // last: whoever reads may close both at once
+        }
+        catch (ObjectDisposedException)
+        {
+            // Closed meanwhile. On a timer's thread this would end the process.
+        }
     }
 
     // Whoever writes just now gives a sign of life with it.
