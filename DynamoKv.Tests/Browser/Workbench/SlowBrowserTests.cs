@@ -1,6 +1,5 @@
-// A browser that draws slower than it is told: it is not told what has grown old meanwhile.
+// A browser that is slower than it is told.
 using System.Text.RegularExpressions;
-using Microsoft.Playwright;
 
 namespace DynamoKv.Tests.Browser.Workbench;
 
@@ -31,6 +30,32 @@ public sealed class SlowBrowserTests(BrowserFixture fixture) : BrowserTest
         watched.AssertClean();
     }
 
+    [Fact]
+    public async Task A_view_that_is_closed_while_its_script_begins_leaves_no_script_behind()
+    {
+        var run = LabPage.Begin(fixture);
+        await using var watched = await WatchedPage.OpenAsync(fixture, "/help");
+        var page = watched.Page;
+        var line = new HeldLine();
+        await page.RouteWebSocketAsync(new Regex("/_blazor"), line.Join);
+        await LabPage.GoAsync(page, fixture, $"/lab/{run.Name}?e={run.LastEvent / 2}&v=log");
+
+        var beginning = line.HoldFromAsync("__dotNetObject");
+        await page.Keyboard.PressAsync("2");
+        await beginning;
+        var closing = line.HoldFromAsync("v=state");
+        await page.Keyboard.PressAsync("5");
+        await closing;
+        line.LetGo();
+        await LabPage.ShowsAsync(page, "State");
+
+        await page.SetViewportSizeAsync(1100, 650); // the script of the flow would tell how much room there is now
+        await page.EvaluateAsync("() => new Promise(requestAnimationFrame)");
+        await page.Keyboard.PressAsync("6");
+        await LabPage.ShowsAsync(page, "Log");
+        watched.AssertClean();
+    }
+
     /// <summary>Waits until the run has told so often that it has moved on.</summary>
     private static async Task TicksAsync(IClusterSession run, int count)
     {
@@ -39,80 +64,6 @@ public sealed class SlowBrowserTests(BrowserFixture fixture) : BrowserTest
             if (--count == 0)
             {
                 return;
-            }
-        }
-    }
-
-    /// <summary>The line from the server to a page, on which all can be held up.</summary>
-    private sealed class HeldLine
-    {
-        private readonly Lock _gate = new();
-        private readonly Queue<IWebSocketFrame> _waiting = new();
-        private IWebSocketRoute? _page;
-        private bool _isHeld;
-
-        /// <summary>How many pictures wait on it.</summary>
-        public int PicturesHeld
-        {
-            get
-            {
-                lock (_gate)
-                {
-                    return _waiting.Count(frame => Encoding.Latin1.GetString(frame.Binary ?? []).Contains("JS.RenderBatch", StringComparison.Ordinal));
-                }
-            }
-        }
-
-        public void Join(IWebSocketRoute page)
-        {
-            _page = page;
-            page.ConnectToServer().OnMessage(Pass);
-        }
-
-        public void Hold()
-        {
-            lock (_gate)
-            {
-                _isHeld = true;
-            }
-        }
-
-        public void LetGo()
-        {
-            lock (_gate)
-            {
-                _isHeld = false;
-                while (_waiting.TryDequeue(out var frame))
-                {
-                    Send(frame);
-                }
-            }
-        }
-
-        private void Pass(IWebSocketFrame frame)
-        {
-            lock (_gate)
-            {
-                if (_isHeld)
-                {
-                    _waiting.Enqueue(frame);
-                }
-                else
-                {
-                    Send(frame);
-                }
-            }
-        }
-
-        private void Send(IWebSocketFrame frame)
-        {
-            if (frame.Binary is { } bytes)
-            {
-                _page!.Send(bytes);
-            }
-            else
-            {
-                _page!.Send(frame.Text!);
             }
         }
     }

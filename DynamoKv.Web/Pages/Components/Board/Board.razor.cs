@@ -11,10 +11,8 @@ namespace DynamoKv.Web.Components.Board;
 public sealed partial class Board : IAsyncDisposable
 {
     private readonly BoardModel _model = new();
+    private readonly BrowserScript _hands = new("./js/board.js", "watch");
     private ElementReference _host;
-    private bool _isGone;
-    private IJSObjectReference? _hands;
-    private DotNetObjectReference<Board>? _self;
 
     /// <summary>Between two messages of a drag.</summary>
     public static TimeSpan DragInterval { get; } = TimeSpan.FromMilliseconds(100);
@@ -84,47 +82,12 @@ public sealed partial class Board : IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    public ValueTask DisposeAsync()
-    {
-        _isGone = true;
-        return LetGoAsync();
-    }
+    public ValueTask DisposeAsync() => _hands.DisposeAsync();
 
     /// <inheritdoc/>
     protected override void OnParametersSet() => _model.Show(Things, Wires);
 
     /// <inheritdoc/>
-    protected override async Task OnAfterRenderAsync(bool firstRender)
-    {
-        if (firstRender)
-        {
-            await BrowserCalls.BeginAsync(WatchHandsAsync, () => _isGone);
-        }
-    }
-
-    private async ValueTask WatchHandsAsync()
-    {
-        await using var script = await Browser.InvokeAsync<IJSObjectReference>("import", "./js/board.js");
-        if (_isGone)
-        {
-            return;
-        }
-
-        _self = DotNetObjectReference.Create(this);
-        _hands = await script.InvokeAsync<IJSObjectReference>("watch", _host, _self, DragInterval.TotalMilliseconds);
-        if (_isGone)
-        {
-            await LetGoAsync(); // it was closed while its script began
-        }
-    }
-
-    private async ValueTask LetGoAsync()
-    {
-        if (_hands is { } hands)
-        {
-            _hands = null;
-            await BrowserCalls.TryAsync(() => hands.InvokeVoidAsync("stop"));
-            _self?.Dispose();
-        }
-    }
+    protected override Task OnAfterRenderAsync(bool firstRender) =>
+        firstRender ? _hands.BeginAsync(Browser, () => [_host, _hands.Calling(this), DragInterval.TotalMilliseconds]) : Task.CompletedTask;
 }

@@ -19,11 +19,8 @@ public sealed partial class FlowPicture : IAsyncDisposable
     /// <summary>For more entries the cones are not worked out while pointing.</summary>
     private const int MaxOrder = 6_000;
 
+    private readonly BrowserScript _flow = new("./js/flow.js", "start");
     private ElementReference _host;
-    private IJSObjectReference? _module;
-    private bool _isGone;
-    private IJSObjectReference? _flow;
-    private DotNetObjectReference<FlowPicture>? _self;
     private FlowOrder? _told;
 
     /// <summary>The keys in force.</summary>
@@ -58,33 +55,16 @@ public sealed partial class FlowPicture : IAsyncDisposable
     public Task OnRoomAsync(double height) => OnRoom.InvokeAsync(height);
 
     /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
-    {
-        _isGone = true;
-        if (_flow is { } flow)
-        {
-            await BrowserCalls.TryAsync(() => flow.InvokeVoidAsync("stop"));
-            await BrowserCalls.TryAsync(flow.DisposeAsync);
-        }
-
-        if (_module is { } module)
-        {
-            await BrowserCalls.TryAsync(module.DisposeAsync);
-        }
-
-        _self?.Dispose();
-    }
+    public ValueTask DisposeAsync() => _flow.DisposeAsync();
 
     /// <inheritdoc/>
-    protected override Task OnAfterRenderAsync(bool firstRender) => firstRender
-        ? BrowserCalls.BeginAsync(StartAsync, () => _isGone).AsTask()
-        : BrowserCalls.TryAsync(TellAsync).AsTask();
-
-    private async ValueTask StartAsync()
+    protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        _module = await Browser.InvokeAsync<IJSObjectReference>("import", "./js/flow.js");
-        _self = DotNetObjectReference.Create(this);
-        _flow = await _module.InvokeAsync<IJSObjectReference>("start", _host, _self);
+        if (firstRender)
+        {
+            await _flow.BeginAsync(Browser, () => [_host, _flow.Calling(this)]);
+        }
+
         await TellAsync();
     }
 
@@ -95,10 +75,10 @@ public sealed partial class FlowPicture : IAsyncDisposable
     private async ValueTask TellAsync()
     {
         var order = Scene.Facts.Order;
-        if (_flow is { } flow && !Context.State.IsPlaying && order != _told && order.Causes.Count <= MaxOrder)
+        if (_flow.IsRunning && !Context.State.IsPlaying && order != _told && order.Causes.Count <= MaxOrder)
         {
             _told = order;
-            await flow.InvokeVoidAsync("order", order.First, order.Causes, order.Previous);
+            await _flow.TellAsync("order", order.First, order.Causes, order.Previous);
         }
     }
 

@@ -16,12 +16,14 @@ public sealed partial class MainLayout : IAsyncDisposable
 {
     private const string OwnerName = "dynamokv-visitor";
 
+    private readonly BrowserScript _helpKey = new("./js/settings.js", "hearHelp");
     private MudThemeProvider _theme = null!;
     private HelpDialog? _help;
-    private DotNetObjectReference<MainLayout>? _self;
-    private IJSObjectReference? _helpKey;
     private bool _isSystemDark;
     private bool _isReady;
+
+    [Inject]
+    private IJSRuntime Browser { get; set; } = null!;
 
     [Inject]
     private BrowserSettings Settings { get; set; } = null!;
@@ -65,15 +67,10 @@ public sealed partial class MainLayout : IAsyncDisposable
     public void HideHelp() => _help?.Hide();
 
     /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         Settings.Changed -= Repaint;
-        if (_helpKey is { } key)
-        {
-            await BrowserCalls.TryAsync(() => key.InvokeVoidAsync("stop"));
-        }
-
-        _self?.Dispose();
+        return _helpKey.DisposeAsync();
     }
 
     /// <inheritdoc/>
@@ -85,13 +82,13 @@ public sealed partial class MainLayout : IAsyncDisposable
 
     private async ValueTask ReadSettingsAsync()
     {
+        var hearing = _helpKey.BeginAsync(Browser, () => [_helpKey.Calling(this)]);
         await Settings.ReadAsync();
         await Seats.ReadAsync(); // before any page: a class's runs are acted in by who teaches it
         await ReadOwnerAsync(); // and others by who opened them
         _isSystemDark = await _theme.GetSystemDarkModeAsync();
         await _theme.WatchSystemDarkModeAsync(FollowSystemAsync);
-        _self = DotNetObjectReference.Create(this);
-        _helpKey = await Settings.HearHelpAsync(_self);
+        await hearing;
         _isReady = true;
         StateHasChanged();
     }

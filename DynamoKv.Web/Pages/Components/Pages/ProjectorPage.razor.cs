@@ -17,12 +17,11 @@ public sealed partial class ProjectorPage
 
     private const int LongCaption = 56; // letters that find room in two large lines beside a bet
 
+    private readonly BrowserScript _fitting = new("./js/wall.js", "start");
     private (int Number, long At) _revealed;
     private bool _isRevealedShown;
     private FollowStage? _stage;
     private ElementReference _wall, _place, _bet;
-    private IJSObjectReference? _module;
-    private IJSObjectReference? _fitting;
     private (string? Wall, string? Place, string? Bet) _fitted;
 
     /// <summary>The code of the class.</summary>
@@ -50,16 +49,7 @@ public sealed partial class ProjectorPage
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
-        if (_fitting is { } fitting)
-        {
-            await BrowserCalls.TryAsync(() => fitting.InvokeVoidAsync("stop"));
-            await BrowserCalls.TryAsync(fitting.DisposeAsync);
-        }
-
-        if (_module is { } module)
-        {
-            await BrowserCalls.TryAsync(module.DisposeAsync);
-        }
+        await _fitting.DisposeAsync();
     }
 
     /// <inheritdoc/>
@@ -83,7 +73,8 @@ public sealed partial class ProjectorPage
         if (drawn.Wall is not null && drawn != _fitted)
         {
             _fitted = drawn;
-            await BrowserCalls.TryAsync(FitAsync);
+            await _fitting.BeginAsync(Browser, () => []);
+            await _fitting.TellAsync("look", _wall);
         }
     }
 
@@ -116,11 +107,4 @@ public sealed partial class ProjectorPage
 
     private protected override ValueTask MoveAsync(FollowedWindow window) =>
         _stage?.MoveAsync(window) ?? ValueTask.CompletedTask;
-
-    private async ValueTask FitAsync()
-    {
-        _module ??= await Browser.InvokeAsync<IJSObjectReference>("import", "./js/wall.js");
-        _fitting ??= await _module.InvokeAsync<IJSObjectReference>("start");
-        await _fitting.InvokeVoidAsync("look", _wall);
-    }
 }

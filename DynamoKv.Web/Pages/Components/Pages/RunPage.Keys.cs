@@ -1,6 +1,5 @@
 // The part of the page that answers to keys.
 using DynamoKv.Engine.Simulation;
-using DynamoKv.Web.Components.Interop;
 using DynamoKv.Web.Components.Panels;
 using DynamoKv.Web.Components.Viewing;
 using Microsoft.AspNetCore.Components;
@@ -97,16 +96,7 @@ public abstract partial class RunPage
     /// <summary>Moves the page until a picture is in view, where it is far below or above what tells of it. False: it was near enough.</summary>
     private protected Task<bool> ShowPictureAsync(string id) => AskPageAsync("showPicture", id);
 
-    private async Task<bool> AskPageAsync(string what, string id)
-    {
-        var isThere = false;
-        if (_page is { } page)
-        {
-            await BrowserCalls.TryAsync(async () => isThere = await page.InvokeAsync<bool>(what, id));
-        }
-
-        return isThere;
-    }
+    private async Task<bool> AskPageAsync(string what, string id) => await _page.AskModuleAsync(what, id) ?? false;
 
     /// <summary>Does it at once.</summary>
     protected static Task Do(Action act)

@@ -1,7 +1,6 @@
 // The part of the page that lets time pass: frames for the browser, and now and then a repaint.
 using DynamoKv.Web.Components.Interop;
 using DynamoKv.Web.Components.Viewing;
-using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.Components.Pages;
 
@@ -11,14 +10,12 @@ public abstract partial class RunPage
     private static readonly TimeSpan FrameInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly ComponentLife _stopping = new();
+    private readonly BrowserScript _page = new("./js/page.js", "listen");
     private Task _pump = Task.CompletedTask;
 
     /// <summary>Ends when the page is left.</summary>
     private protected CancellationToken Stopping => _stopping.Token;
 
-    private IJSObjectReference? _page;
-    private IJSObjectReference? _keys;
-    private DotNetObjectReference<RunPage>? _self;
     private bool _wasPlaying;
     private (string? Run, OperationId Operation) _own; // what was asked last from here, and of which run
 
@@ -30,12 +27,7 @@ public abstract partial class RunPage
         await _pump;
         await _acting;
         _viewer?.Dispose();
-        if (_keys is { } keys)
-        {
-            await BrowserCalls.TryAsync(() => keys.InvokeVoidAsync("stop"));
-        }
-
-        _self?.Dispose();
+        await _page.DisposeAsync();
         _stopping.Dispose();
     }
 
@@ -45,19 +37,12 @@ public abstract partial class RunPage
         if (firstRender)
         {
             _pump = PumpAsync();
-            await BrowserCalls.TryAsync(ListenAsync);
+            await _page.BeginAsync(Browser, () => [_page.Calling(this), Keys.Lines.SelectMany(line => line.Keys).ToArray()]);
         }
     }
 
     /// <summary>What moves by itself in the browser is told what is new.</summary>
     protected virtual ValueTask MoveAsync(IRunWindow viewer) => ValueTask.CompletedTask;
-
-    private async ValueTask ListenAsync()
-    {
-        _page = await Browser.InvokeAsync<IJSObjectReference>("import", "./js/page.js");
-        _self = DotNetObjectReference.Create(this);
-        _keys = await _page.InvokeAsync<IJSObjectReference>("listen", _self, Keys.Lines.SelectMany(line => line.Keys).ToArray());
-    }
 
     /// <summary>Runs on the circuit's own turn: nothing here is shared with other threads.</summary>
     private async Task PumpAsync()

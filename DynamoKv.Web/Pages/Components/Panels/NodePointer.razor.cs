@@ -9,11 +9,8 @@ namespace DynamoKv.Web.Components.Panels;
 /// <summary>What can be done to the node that is pointed at or has the focus, right beside it.</summary>
 public sealed partial class NodePointer
 {
+    private readonly BrowserScript _watch = new("./js/nodes.js", "watch");
     private ElementReference _place;
-    private IJSObjectReference? _module;
-    private bool _isGone;
-    private IJSObjectReference? _watch;
-    private DotNetObjectReference<NodePointer>? _self;
     private NodeId? _pointed;
     private bool _takesFocus;
 
@@ -53,51 +50,26 @@ public sealed partial class NodePointer
     public async Task LetGoAsync()
     {
         PointAt(-1, false);
-        if (_watch is { } watch)
-        {
-            await BrowserCalls.TryAsync(() => watch.InvokeVoidAsync("forget"));
-        }
+        await _watch.TellAsync("forget");
     }
 
     /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
-    {
-        _isGone = true;
-        if (_watch is { } watch)
-        {
-            await BrowserCalls.TryAsync(() => watch.InvokeVoidAsync("stop"));
-            await BrowserCalls.TryAsync(watch.DisposeAsync);
-        }
-
-        if (_module is { } module)
-        {
-            await BrowserCalls.TryAsync(module.DisposeAsync);
-        }
-
-        _self?.Dispose();
-    }
+    public ValueTask DisposeAsync() => _watch.DisposeAsync();
 
     /// <inheritdoc/>
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         if (firstRender)
         {
-            await BrowserCalls.BeginAsync(WatchAsync, () => _isGone);
+            await _watch.BeginAsync(Browser, () => [_place, _watch.Calling(this)]);
         }
 
-        if (_takesFocus && _module is { } module)
+        if (_takesFocus)
         {
             // The picture with the card may wait behind others on a browser that is slow: the next one asks again.
             _takesFocus = false;
-            await BrowserCalls.TryAsync(async () => _takesFocus = !await module.InvokeAsync<bool>("enter", _place) && _pointed is not null);
+            _takesFocus = await _watch.AskModuleAsync("enter", _place) == false && _pointed is not null;
         }
-    }
-
-    private async ValueTask WatchAsync()
-    {
-        _module = await Browser.InvokeAsync<IJSObjectReference>("import", "./js/nodes.js");
-        _self = DotNetObjectReference.Create(this);
-        _watch = await _module.InvokeAsync<IJSObjectReference>("watch", _place, _self);
     }
 
     private static IEnumerable<NodeChoice> ChoicesOf(NodeView node) => FaultChoices.Of(node)

@@ -7,11 +7,8 @@ namespace DynamoKv.Web.Components.Plots;
 
 public sealed partial class PlotsView : IAsyncDisposable
 {
+    private readonly BrowserScript _brush = new("./js/brush.js", "start");
     private ElementReference _host;
-    private IJSObjectReference? _module;
-    private bool _isGone;
-    private IJSObjectReference? _brush;
-    private DotNetObjectReference<PlotsView>? _self;
     private bool _isBrushed;
 
     [Inject]
@@ -33,22 +30,7 @@ public sealed partial class PlotsView : IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
-    {
-        _isGone = true;
-        if (_brush is { } brush)
-        {
-            await BrowserCalls.TryAsync(() => brush.InvokeVoidAsync("stop"));
-            await BrowserCalls.TryAsync(brush.DisposeAsync);
-        }
-
-        if (_module is { } module)
-        {
-            await BrowserCalls.TryAsync(module.DisposeAsync);
-        }
-
-        _self?.Dispose();
-    }
+    public ValueTask DisposeAsync() => _brush.DisposeAsync();
 
     /// <inheritdoc/>
     protected override async Task OnAfterRenderAsync(bool firstRender)
@@ -57,14 +39,7 @@ public sealed partial class PlotsView : IAsyncDisposable
         if (!_isBrushed && !_plots.IsEmpty)
         {
             _isBrushed = true;
-            await BrowserCalls.BeginAsync(StartAsync, () => _isGone);
+            await _brush.BeginAsync(Browser, () => [_host, _brush.Calling(this)]);
         }
-    }
-
-    private async ValueTask StartAsync()
-    {
-        _module = await Browser.InvokeAsync<IJSObjectReference>("import", "./js/brush.js");
-        _self = DotNetObjectReference.Create(this);
-        _brush = await _module.InvokeAsync<IJSObjectReference>("start", _host, _self);
     }
 }

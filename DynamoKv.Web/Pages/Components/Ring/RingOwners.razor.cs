@@ -8,10 +8,8 @@ namespace DynamoKv.Web.Components.Ring;
 /// <summary>Who owns what. The browser says where on the ring a pointer rests: a node has too many parts for an element each.</summary>
 public sealed partial class RingOwners : IAsyncDisposable
 {
+    private readonly BrowserScript _watch = new("./js/bands.js", "watch");
     private ElementReference _bands;
-    private IJSObjectReference? _watch;
-    private DotNetObjectReference<RingOwners>? _self;
-    private bool _isGone;
 
     /// <summary>The ring that is drawn.</summary>
     [Parameter, EditorRequired]
@@ -38,28 +36,11 @@ public sealed partial class RingOwners : IAsyncDisposable
     public Task PointAt(double turn) => PointedChanged.InvokeAsync(new RingPointer(Position: new RingPosition((uint)(turn * RingPosition.Count))));
 
     /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
-    {
-        _isGone = true;
-        if (_watch is { } watch)
-        {
-            await BrowserCalls.TryAsync(() => watch.InvokeVoidAsync("stop"));
-            await BrowserCalls.TryAsync(watch.DisposeAsync);
-        }
-
-        _self?.Dispose();
-    }
+    public ValueTask DisposeAsync() => _watch.DisposeAsync();
 
     /// <inheritdoc/>
     protected override Task OnAfterRenderAsync(bool firstRender) =>
-        firstRender ? BrowserCalls.BeginAsync(WatchAsync, () => _isGone).AsTask() : Task.CompletedTask;
-
-    private async ValueTask WatchAsync()
-    {
-        await using var module = await Browser.InvokeAsync<IJSObjectReference>("import", "./js/bands.js");
-        _self = DotNetObjectReference.Create(this);
-        _watch = await module.InvokeAsync<IJSObjectReference>("watch", _bands, _self);
-    }
+        firstRender ? _watch.BeginAsync(Browser, () => [_bands, _watch.Calling(this)]) : Task.CompletedTask;
 
     /// <summary>Whether a part of the node is pointed at.</summary>
     private bool IsAt(NodeId node) => Pointed.Position is { } position && RingSteps.OwnerOf(Ring, position) == node;

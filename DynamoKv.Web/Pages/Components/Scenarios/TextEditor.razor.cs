@@ -15,11 +15,9 @@ public sealed partial class TextEditor : IAsyncDisposable
     /// <summary>The id of the field.</summary>
     public const string FieldId = "scenario-text";
 
+    private readonly BrowserScript _editor = new("./js/editor.js", "start");
     private ElementReference _area;
     private ElementReference _gutter;
-    private IJSObjectReference? _module;
-    private IJSObjectReference? _editor;
-    private DotNetObjectReference<TextEditor>? _self;
     private int _shown;
     private IReadOnlyList<int> _marked = [];
 
@@ -65,49 +63,33 @@ public sealed partial class TextEditor : IAsyncDisposable
     }
 
     /// <summary>Goes to a place of the text.</summary>
-    public Task GoToAsync(int line, int column) => CallAsync("goTo", line, column);
+    public Task GoToAsync(int line, int column) => _editor.TellAsync("goTo", line, column).AsTask();
 
     /// <summary>Gives the text to the person as it stands in the field, as a file.</summary>
-    public Task DownloadAsync(string name) => CallAsync("save", name);
+    public Task DownloadAsync(string name) => _editor.TellAsync("save", name).AsTask();
 
     /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
-    {
-        await CallAsync("stop");
-        _self?.Dispose();
-    }
+    public ValueTask DisposeAsync() => _editor.DisposeAsync();
 
     /// <inheritdoc/>
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         if (firstRender)
         {
-            await BrowserCalls.TryAsync(StartAsync);
+            await _editor.BeginAsync(Browser, () => [_area, _gutter, _editor.Calling(this), SavedScenarios.MaxTextLength]);
+            _shown = Revision;
+            await _editor.TellAsync("open", Text);
         }
         else if (_shown != Revision)
         {
             _shown = Revision;
-            await CallAsync("show", Text);
+            await _editor.TellAsync("show", Text);
         }
 
-        if (!_marked.SequenceEqual(Lines))
+        if (_editor.IsRunning && !_marked.SequenceEqual(Lines))
         {
             _marked = Lines;
-            await CallAsync("mark", Lines);
+            await _editor.TellAsync("mark", Lines);
         }
     }
-
-    private async ValueTask StartAsync()
-    {
-        _module = await Browser.InvokeAsync<IJSObjectReference>("import", "./js/editor.js");
-        _self = DotNetObjectReference.Create(this);
-        _editor = await _module.InvokeAsync<IJSObjectReference>(
-            "start", _area, _gutter, _self, SavedScenarios.MaxTextLength);
-        _shown = Revision;
-        await CallAsync("open", Text);
-    }
-
-    private Task CallAsync(string name, params object?[] arguments) => _editor is { } editor
-        ? BrowserCalls.TryAsync(() => editor.InvokeVoidAsync(name, arguments)).AsTask()
-        : Task.CompletedTask;
 }

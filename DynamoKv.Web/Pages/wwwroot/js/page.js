@@ -16,6 +16,8 @@ function isTaken(event) {
   return event.key === ' ' && target.closest('button, a, [role="button"], summary') !== null;
 }
 
+let listening = 0; // a page that was left may stop after the next one has begun
+
 // Keys: the table of keys of the page, in the names of browsers.
 export function listen(receiver, keys) {
   const handled = new Set(keys);
@@ -33,11 +35,12 @@ export function listen(receiver, keys) {
     receiver.invokeMethodAsync('OnKeyAsync', key);
   };
   document.addEventListener('keydown', onKey);
+  listening++;
   document.documentElement.dataset.keys = 'heard'; // who drives the page by keys can tell from when on
   return {
     stop: () => {
       document.removeEventListener('keydown', onKey);
-      delete document.documentElement.dataset.keys;
+      if (--listening === 0) delete document.documentElement.dataset.keys;
     },
   };
 }
