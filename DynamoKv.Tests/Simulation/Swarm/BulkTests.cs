@@ -29,4 +29,10 @@ public sealed class BulkTests
         var reasons = answers.SelectMany(answer => answer.Refused).Select(row => row.Reason).Distinct().Order();
         Assert.Equal([RefusalReason.DiskFull, RefusalReason.StaleRing], reasons);
     }
+
+    [Theory]
+    [InlineData(408UL)] // it was flushed
+    [InlineData(155UL)] // a durable write of its key took it along
+    public void The_log_has_a_buffered_row_that_reached_the_disk_with_the_commit_in_which_its_node_died(ulong seed) =>
+        Assert.Null(SwarmJudge.JudgeBulk(seed).Report);
 }

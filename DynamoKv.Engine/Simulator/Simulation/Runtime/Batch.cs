@@ -68,13 +68,22 @@ internal sealed class Batch(bool isTracing, bool gathers)
         {
             for (; index < end.Traces; index++)
             {
-                if (_outbox.Traced[index].IsOnDisk)
+                if (_outbox.Traced[index].IsOnDisk || GetsToDisk(index))
                 {
                     process.Log(end.Cause, _outbox.Traced[index]);
                 }
             }
         }
     }
+
+    // A row that was buffered goes along with a later flush or write of its key in the same batch.
+    private bool GetsToDisk(int index) => _outbox.Traced[index] is TraceEvent.VersionsStored { Key: var key }
+        && _outbox.Traced.Skip(index + 1).Any(later => later switch
+        {
+            TraceEvent.RowsFlushed flushed => flushed.Keys.Contains(key),
+            TraceEvent.VersionsStored stored => stored.IsOnDisk && stored.Key == key,
+            _ => false,
+        });
 
     private void Step(DynamoNode node, in WaitingInput waiting, Instant now)
     {
