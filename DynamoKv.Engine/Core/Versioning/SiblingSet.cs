@@ -147,9 +147,8 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
 
     /// <summary>Same versions.</summary>
     public bool Equals(SiblingSet? other) =>
-        ReferenceEquals(this, other) || (other is not null && (_bytes is { } bytes && other._bytes is { } others
-            ? bytes.AsSpan().SequenceEqual(others)
-            : Span.SequenceEqual(other.Span)));
+        ReferenceEquals(this, other)
+        || (other is not null && (_bytes is null || other._bytes is null ? Span.SequenceEqual(other.Span) : HasBytesOf(other)));
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as SiblingSet);

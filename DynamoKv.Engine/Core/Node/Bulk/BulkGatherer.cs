@@ -14,7 +14,7 @@ internal sealed class BulkGatherer(NodeScope scope, ReplicaChooser chooser, Vers
     /// <summary>The same, of the bytes of their values.</summary>
     public const int MaxBytes = 64 * 1024;
 
-    private readonly Dictionary<NodeId[], BulkLane?> _lanes = new(new SameList()); // null: these go alone
+    private readonly Dictionary<NodeId[], BulkLane?> _lanes = new(NodeListComparer.Instance); // null: these go alone
     private readonly List<PendingBulk> _open = [];
     private long _bytes;
 
@@ -102,21 +102,5 @@ internal sealed class BulkGatherer(NodeScope scope, ReplicaChooser chooser, Vers
 
         _open.Add(new PendingBulk(operation.NewWriteTally()));
         return _open[^1];
-    }
-
-    private sealed class SameList : IEqualityComparer<NodeId[]>
-    {
-        public bool Equals(NodeId[]? x, NodeId[]? y) => x.AsSpan().SequenceEqual(y);
-
-        public int GetHashCode(NodeId[] obj)
-        {
-            var hash = 0;
-            foreach (var node in obj)
-            {
-                hash = unchecked((hash * 397) + node.GetHashCode());
-            }
-
-            return hash;
-        }
     }
 }

@@ -5,22 +5,9 @@ internal sealed class SameNames : IEqualityComparer<object>
 {
     /// <inheritdoc/>
     public new bool Equals(object? left, object? right) =>
-        ReferenceEquals(left, right) || (left is NodeId[] nodes ? right is NodeId[] others && nodes.AsSpan().SequenceEqual(others) : left is string text && text.Equals(right));
+        ReferenceEquals(left, right) || (left is NodeId[] nodes ? right is NodeId[] others && NodeListComparer.Instance.Equals(nodes, others) : left is string text && text.Equals(right));
 
     /// <inheritdoc/>
-    public int GetHashCode(object names)
-    {
-        if (names is not NodeId[] nodes)
-        {
-            return names.GetHashCode();
-        }
-
-        var hash = 17;
-        foreach (var node in nodes)
-        {
-            hash = unchecked((hash * 31) + node.Value.GetHashCode(StringComparison.Ordinal));
-        }
-
-        return hash;
-    }
+    public int GetHashCode(object names) =>
+        names is NodeId[] nodes ? NodeListComparer.Instance.GetHashCode(nodes) : names.GetHashCode();
 }
