@@ -42,7 +42,7 @@ public sealed class MemtableTests
                     {
                         var id = table.LastId + 1;
                         var bytes = BytesOf(id);
-                        table.Put(K($"{number}"), new LoggedRow(id, bytes, default), 10);
+                        table.Put(Named($"{number}"), new LoggedRow(id, bytes, default));
                         bytes.AsSpan().Clear(); // whoever gives them uses them again
                         now[K($"{number}")] = id;
                     }
@@ -51,6 +51,21 @@ public sealed class MemtableTests
                 Assert.Equal(now, Listed(table));
             },
             iter: 100);
+
+    [Fact]
+    public void A_row_comes_back_with_all_that_was_said_of_it()
+    {
+        var table = new Memtable();
+        var longest = Named(new string('ä', Key.MaxBytes / 2));
+        table.Put(longest, new LoggedRow(long.MaxValue, default, new RowWeight(1, 1, int.MaxValue)) { IsDamaged = true });
+
+        Assert.True(table.TryGet(longest, out var row));
+        Assert.Equal((long.MaxValue, 0, new RowWeight(1, 1, int.MaxValue), true), (row.Id, row.Bytes.Length, row.Weight, row.IsDamaged));
+        Assert.False(table.TryGet(Named("ä"), out _));
+    }
+
+    // Hashes that many keys share, and that lie at the end of the index.
+    private static RowKey Named(string text) => new(Encoding.UTF8.GetBytes(text), -(text[0] * text[^1]));
 
     // Of any length, the longest too long for a block.
     private static byte[] BytesOf(long id)
@@ -66,14 +81,14 @@ public sealed class MemtableTests
 
     private static List<KeyValuePair<Key, long>> Listed(Memtable table)
     {
-        var keys = new KeyMerge(null);
+        var keys = new KeyMerge(default);
         table.Keys.AddTo(keys);
         var listed = new List<KeyValuePair<Key, long>>();
         while (keys.TryNext(out var key))
         {
             Assert.True(table.TryGet(key, out var row));
             Assert.Equal(BytesOf(row.Id), row.Bytes);
-            listed.Add(new(key, row.Id));
+            listed.Add(new(key.ToKey(), row.Id));
         }
 
         Assert.Equal(listed.Count, table.Keys.Count);

@@ -12,7 +12,7 @@ public sealed class SqliteFullLogTests : SqliteStoreTest
     [Fact]
     public void A_full_disk_puts_folding_off_and_loses_nothing()
     {
-        using (var store = Open(new() { FoldAfterRows = 10, TidyRows = 100 }))
+        using (var store = Open(new() { FoldAfterRows = 10, TidyRows = 100, MaxPages = 1_000_000 }))
         {
             for (var row = 0; row < 10; row++)
             {
@@ -74,7 +74,7 @@ public sealed class SqliteFullLogTests : SqliteStoreTest
     [Fact]
     public void Rows_that_were_committed_together_can_be_removed_one_by_one_from_a_full_disk()
     {
-        using (var store = Open())
+        using (var store = Open(new() { MaxPages = 1_000_000 }))
         {
             for (var row = 0; row < 10; row++)
             {

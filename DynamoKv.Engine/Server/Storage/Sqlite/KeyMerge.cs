@@ -1,49 +1,48 @@
 namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>Gives the keys of several sorted runs in order, each once.</summary>
-/// <param name="after">Keys up to this one are left out; null: none.</param>
-internal sealed class KeyMerge(Key? after)
+/// <param name="after">Keys up to this one are left out; looked at while runs are added.</param>
+internal sealed class KeyMerge(RowKey after)
 {
-    private readonly PriorityQueue<(Key[] Run, int Next), Key> _heads = new(Utf8KeyOrder.Instance);
-    private Key? _last;
+    private readonly PriorityQueue<(RowArena Arena, int[] Run, int Next), RowKey> _heads = new();
+    private RowKey _last;
 
-    public void Add(Key[] run)
+    /// <summary>Adds the keys at some places of an arena.</summary>
+    public void Add(RowArena arena, int[] run)
     {
-        var first = after is { } key ? PositionAfter(run, key) : 0;
+        var found = run.AsSpan().BinarySearch(new Sought(arena, after));
+        var first = found < 0 ? ~found : found + 1;
         if (first < run.Length)
         {
-            _heads.Enqueue((run, first + 1), run[first]);
+            _heads.Enqueue((arena, run, first + 1), arena.KeyAt(run[first]));
         }
     }
 
-    public bool TryNext(out Key key)
+    public bool TryNext(out RowKey key)
     {
         while (_heads.TryPeek(out var head, out key))
         {
             if (head.Next < head.Run.Length)
             {
-                _heads.DequeueEnqueue((head.Run, head.Next + 1), head.Run[head.Next]);
+                _heads.DequeueEnqueue(head with { Next = head.Next + 1 }, head.Arena.KeyAt(head.Run[head.Next]));
             }
             else
             {
                 _heads.Dequeue();
             }
 
-            if (_last == key)
+            if (!key.Bytes.SequenceEqual(_last.Bytes))
             {
-                continue;
+                _last = key;
+                return true;
             }
-
-            _last = key;
-            return true;
         }
 
         return false;
     }
 
-    private static int PositionAfter(Key[] run, Key key)
+    private readonly struct Sought(RowArena arena, RowKey key) : IComparable<int>
     {
-        var position = Array.BinarySearch(run, key, Utf8KeyOrder.Instance);
-        return position < 0 ? ~position : position + 1;
+        public int CompareTo(int place) => key.Bytes.SequenceCompareTo(arena.TextAt(place));
     }
 }

@@ -4,21 +4,22 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// Sorted runs of keys, and a tail that is sorted when it is long enough or when somebody asks. A tree would sort at
 /// each key, in cold memory; most keys are asked for in order only once, when they are folded. Each key is added once.
 /// </summary>
-internal sealed class KeyRuns
+/// <param name="arena">Has the keys; here are their places.</param>
+internal sealed class KeyRuns(RowArena arena)
 {
     private const int LeastRun = 512;
 
-    private readonly List<Key[]> _runs = [];
-    private readonly List<Key> _tail = [];
-    private Key[]? _sortedTail;
+    private readonly List<int[]> _runs = [];
+    private readonly List<int> _tail = [];
+    private int[]? _sortedTail;
     private int _inRuns;
 
     /// <summary>How many keys there are.</summary>
     public int Count => _inRuns + _tail.Count;
 
-    public void Add(Key key)
+    public void Add(int place)
     {
-        _tail.Add(key);
+        _tail.Add(place);
         _sortedTail = null;
     }
 
@@ -56,21 +57,21 @@ internal sealed class KeyRuns
     {
         foreach (var run in _runs)
         {
-            merge.Add(run);
+            merge.Add(arena, run);
         }
 
         if (_tail.Count > 0)
         {
-            merge.Add(SortedTail());
+            merge.Add(arena, SortedTail());
         }
     }
 
-    private Key[] SortedTail()
+    private int[] SortedTail()
     {
         if (_sortedTail is null)
         {
             _sortedTail = [.. _tail];
-            Array.Sort(_sortedTail, Utf8KeyOrder.Instance);
+            Array.Sort(_sortedTail, (left, right) => arena.TextAt(left).SequenceCompareTo(arena.TextAt(right)));
         }
 
         return _sortedTail;

@@ -22,13 +22,15 @@ internal sealed class Memtable
     // What a row costs besides its own bytes, in memory and in the file, about.
     private const int RowOverhead = 64;
 
-    private readonly Dictionary<Key, LoggedRow> _rows = [];
-    private readonly List<(Key Key, LoggedRow? Before)> _undo = [];
     private readonly RowArena _arena = new();
-    private (long LastId, long Bytes, int Keys) _committed;
+    private readonly RowIndex _index;
+    private readonly List<int> _places = []; // of all rows, in the order in which they came
+    private (long LastId, long Bytes, int Keys, int Rows) _committed;
+
+    public Memtable() => (_index, Keys) = (new RowIndex(_arena), new KeyRuns(_arena));
 
     /// <summary>The keys, to be listed in order.</summary>
-    public KeyRuns Keys { get; } = new();
+    public KeyRuns Keys { get; }
 
     /// <summary>The id before the first row's.</summary>
     public long StartId { get; private set; }
@@ -45,17 +47,28 @@ internal sealed class Memtable
     /// <summary>Damaged rows whose key can't be read either.</summary>
     public List<long> Nameless { get; } = [];
 
-    public bool TryGet(Key key, out LoggedRow row) => _rows.TryGetValue(key, out row);
-
-    /// <summary>Puts a row of the transaction that is open.</summary>
-    public void Put(Key key, in LoggedRow row, int bytes)
+    public bool TryGet(RowKey key, out LoggedRow row)
     {
-        var before = Set(key, row, bytes);
-        _undo.Add((key, before));
+        var place = _index.PlaceOf(key);
+        row = place == RowArena.Nowhere ? default : _arena.RowAt(place);
+        return place != RowArena.Nowhere;
     }
 
-    /// <summary>Puts a row that was found in the log.</summary>
-    public void Load(Key key, in LoggedRow row, int bytes) => Set(key, row, bytes);
+    /// <summary>Brings the rows of some keys into the processor's cache (<see cref="CacheLine"/>).</summary>
+    public void Prefetch(ReadOnlySpan<Key> keys) => _index.Prefetch(keys);
+
+    /// <summary>Puts a row of the transaction that is open, or one that was found in the log.</summary>
+    public void Put(RowKey key, in LoggedRow row)
+    {
+        var place = _arena.Keep(key, row);
+        _places.Add(place);
+        if (_index.Set(key, place))
+        {
+            Keys.Add(place);
+        }
+
+        Count(row.Id, key.Bytes.Length + row.Bytes.Length);
+    }
 
     /// <summary>Puts a row that was found in the log and whose key spells none.</summary>
     public void LoadNameless(long id, int bytes)
@@ -67,28 +80,21 @@ internal sealed class Memtable
     /// <summary>What was put is committed.</summary>
     public void Commit()
     {
-        _undo.Clear();
         _arena.Commit();
         Keys.Seal(isLast: false);
-        _committed = (LastId, Bytes, Keys.Count);
+        _committed = (LastId, Bytes, Keys.Count, _places.Count);
     }
 
-    /// <summary>What was put since the last commit is taken back.</summary>
+    /// <summary>What was put since the last commit is taken back: so rare that the index is made anew.</summary>
     public void TakeBack()
     {
-        for (var index = _undo.Count - 1; index >= 0; index--)
+        if (_places.Count > _committed.Rows)
         {
-            if (_undo[index].Before is { } before)
-            {
-                _rows[_undo[index].Key] = before;
-            }
-            else
-            {
-                _rows.Remove(_undo[index].Key);
-            }
+            CollectionsMarshal.SetCount(_places, _committed.Rows);
+            _index.Clear();
+            _places.ForEach(place => _index.Set(_arena.KeyAt(place), place));
         }
 
-        _undo.Clear();
         _arena.TakeBack();
         Keys.CutTo(_committed.Keys);
         (LastId, Bytes) = (_committed.LastId, _committed.Bytes);
@@ -97,27 +103,13 @@ internal sealed class Memtable
     /// <summary>Begins anew behind a row of the log.</summary>
     public void Restart(long startId)
     {
-        _rows.Clear();
-        _undo.Clear();
+        _index.Clear();
+        _places.Clear();
         _arena.Clear();
         Nameless.Clear();
         Keys.Clear();
         (StartId, LastId, Bytes) = (startId, startId, 0);
-        _committed = (startId, 0, 0);
-    }
-
-    private LoggedRow? Set(Key key, in LoggedRow row, int bytes)
-    {
-        ref var place = ref CollectionsMarshal.GetValueRefOrAddDefault(_rows, key, out var exists);
-        LoggedRow? before = exists ? place : null;
-        place = row with { Bytes = _arena.Keep(row.Bytes.Span) };
-        if (!exists)
-        {
-            Keys.Add(key);
-        }
-
-        Count(row.Id, bytes);
-        return before;
+        _committed = (startId, 0, 0, 0);
     }
 
     private void Count(long id, int bytes)

@@ -20,7 +20,7 @@ internal sealed class MemtableFlusher(SqliteRowTable table, SqliteCommitLog log,
     private Progress _now, _committed;
     private KeyMerge? _keys;
 
-    private readonly record struct Progress(int Folded, Key? Last, long TrimmedTo);
+    private readonly record struct Progress(int Folded, RowKey Last, long TrimmedTo);
 
     private double Fill => Math.Max(
         (double)rows.Active.LogRows / options.FoldAfterRows, (double)rows.Active.Bytes / options.FoldAfterBytes);
@@ -90,8 +90,8 @@ internal sealed class MemtableFlusher(SqliteRowTable table, SqliteCommitLog log,
     private void Freeze()
     {
         var frozen = rows.Freeze();
-        _now = _committed = new Progress(0, null, frozen.StartId);
-        _keys = KeysOf(frozen, null);
+        _now = _committed = new Progress(0, default, frozen.StartId);
+        _keys = KeysOf(frozen, default);
     }
 
     private void FoldTo(Memtable frozen, long target)
@@ -112,7 +112,7 @@ internal sealed class MemtableFlusher(SqliteRowTable table, SqliteCommitLog log,
     }
 
     // What was written again since is newer than the table in any case, and will be folded in its turn.
-    private void Fold(Memtable frozen, Key key)
+    private void Fold(Memtable frozen, RowKey key)
     {
         if (rows.Active.TryGet(key, out _) || !frozen.TryGet(key, out var row))
         {
@@ -125,7 +125,7 @@ internal sealed class MemtableFlusher(SqliteRowTable table, SqliteCommitLog log,
         }
         else
         {
-            table.Replace(key, row.Bytes.Span, row.Weight);
+            table.Replace(key.Bytes, row.Bytes.Span, row.Weight);
         }
     }
 
@@ -141,7 +141,7 @@ internal sealed class MemtableFlusher(SqliteRowTable table, SqliteCommitLog log,
         _now = _now with { TrimmedTo = target };
     }
 
-    private static KeyMerge KeysOf(Memtable frozen, Key? after)
+    private static KeyMerge KeysOf(Memtable frozen, RowKey after)
     {
         var keys = new KeyMerge(after);
         frozen.Keys.AddTo(keys);

@@ -1,52 +1,114 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+
 namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>
-/// Keeps the bytes of many rows in few arrays. As objects the rows of a log live just long enough to be moved from
-/// generation to generation by the garbage collector, each with all that it holds; bytes it does not look at.
+/// Keeps many rows with their keys in few arrays, and names each by a number, its place. As objects the rows of a log
+/// live just long enough to be moved from generation to generation by the garbage collector; bytes it does not look at.
 /// </summary>
 internal sealed class RowArena
 {
-    private const int BlockBytes = 64 << 10;
-    private const int LongBytes = BlockBytes / 8; // a row that gets an array of its own
+    /// <summary>The place of no row.</summary>
+    public const int Nowhere = 0;
+
+    private const int Grain = 8; // rows begin at multiples of it
+    private const int GrainsABlock = 1 << 13;
+    private const int BlockBytes = Grain * GrainsABlock;
+    private const int LongBytes = BlockBytes / 8; // versions that get an array of their own
     private const int SparedBlocks = 256;
 
     private readonly List<byte[]> _blocks = [];
-    private (int Block, int Used) _end, _committed;
+    private readonly List<byte[]> _long = [];
+    private (int Place, int Long) _end = (1, 0), _committed = (1, 0);
 
-    /// <summary>Keeps a copy; good until it is taken back or all are cleared.</summary>
-    public ReadOnlyMemory<byte> Keep(ReadOnlySpan<byte> bytes)
+    private static int HeadBytes => Unsafe.SizeOf<Head>();
+
+    /// <summary>Keeps a copy, and gives its place; good until it is taken back or all are cleared.</summary>
+    public int Keep(RowKey key, in LoggedRow row)
     {
-        if (bytes.Length > LongBytes)
+        var text = key.Bytes;
+        var versions = row.Bytes.Span;
+        var length = versions.Length;
+        if (length > LongBytes)
         {
-            return bytes.ToArray();
+            _long.Add(versions.ToArray());
+            length = ~_end.Long++;
+            versions = [];
         }
 
-        if (_end.Used + bytes.Length > BlockBytes)
-        {
-            _end = (_end.Block + 1, 0);
-        }
-
-        if (_end.Block == _blocks.Count)
-        {
-            _blocks.Add(GC.AllocateUninitializedArray<byte>(BlockBytes));
-        }
-
-        var place = _blocks[_end.Block].AsMemory(_end.Used, bytes.Length);
-        bytes.CopyTo(place.Span);
-        _end.Used += bytes.Length;
+        var place = MakeRoom(HeadBytes + text.Length + versions.Length);
+        var room = From(place).Span;
+        var weight = row.Weight;
+        MemoryMarshal.Write(room, new Head(
+            row.Id, key.Hash, length, checked((int)weight.Bytes), (ushort)text.Length, (byte)weight.Keys, (byte)weight.Tombstones, row.IsDamaged));
+        text.CopyTo(room[HeadBytes..]);
+        versions.CopyTo(room[(HeadBytes + text.Length)..]);
         return place;
     }
+
+    public RowKey KeyAt(int place)
+    {
+        var kept = From(place);
+        var head = MemoryMarshal.Read<Head>(kept.Span);
+        return new RowKey(kept.Slice(HeadBytes, head.KeyLength), head.Hash);
+    }
+
+    /// <summary>The same without its hash, for whoever compares many.</summary>
+    public ReadOnlySpan<byte> TextAt(int place)
+    {
+        var kept = SpanFrom(place);
+        return kept.Slice(HeadBytes, MemoryMarshal.AsRef<Head>(kept).KeyLength);
+    }
+
+    public LoggedRow RowAt(int place)
+    {
+        var kept = From(place);
+        var head = MemoryMarshal.Read<Head>(kept.Span);
+        var versions = head.Length < 0 ? _long[~head.Length] : kept.Slice(HeadBytes + head.KeyLength, head.Length);
+        return new LoggedRow(head.Id, versions, new RowWeight(head.Keys, head.Tombstones, head.Weight)) { IsDamaged = head.IsDamaged };
+    }
+
+    /// <summary>Brings the beginning of a row into the processor's cache.</summary>
+    public void Prefetch(int place) => CacheLine.Fetch(SpanFrom(place));
 
     /// <summary>What was kept stays.</summary>
     public void Commit() => _committed = _end;
 
     /// <summary>What was kept since the last commit makes room again.</summary>
-    public void TakeBack() => _end = _committed;
+    public void TakeBack()
+    {
+        _end = _committed;
+        CollectionsMarshal.SetCount(_long, _end.Long);
+    }
 
     /// <summary>All make room again; the arrays of a usual log stay for the next.</summary>
     public void Clear()
     {
-        _end = _committed = default;
-        _blocks.RemoveRange(Math.Min(SparedBlocks, _blocks.Count), Math.Max(0, _blocks.Count - SparedBlocks));
+        _end = _committed = (1, 0);
+        _long.Clear();
+        CollectionsMarshal.SetCount(_blocks, Math.Min(SparedBlocks, _blocks.Count));
     }
+
+    private Memory<byte> From(int place) => _blocks[place / GrainsABlock].AsMemory(place % GrainsABlock * Grain);
+
+    private ReadOnlySpan<byte> SpanFrom(int place) => _blocks[place / GrainsABlock].AsSpan(place % GrainsABlock * Grain);
+
+    private int MakeRoom(int bytes)
+    {
+        var grains = (bytes + Grain - 1) / Grain;
+        var left = GrainsABlock - (_end.Place % GrainsABlock);
+        var place = checked(_end.Place + (grains > left ? left : 0));
+        if (place / GrainsABlock == _blocks.Count)
+        {
+            _blocks.Add(GC.AllocateUninitializedArray<byte>(BlockBytes));
+        }
+
+        _end.Place = checked(place + grains);
+        return place;
+    }
+
+    // Stands before a row's key and versions. A length below 0 is the complement of the number of their own array.
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    private readonly record struct Head(long Id, int Hash, int Length, int Weight, ushort KeyLength, byte Keys, byte Tombstones, bool IsDamaged);
 }

@@ -11,6 +11,8 @@ internal sealed class RowCodec
 
     public ReadOnlySpan<byte> KeyBytes(Key key) => _key.AsSpan(0, Encoding.UTF8.GetBytes(key.Text, _key));
 
+    public RowKey KeyOf(Key key) => new(_key.AsMemory(0, KeyBytes(key).Length), key.GetHashCode());
+
     /// <summary>The canonical bytes; none for the empty set, which is no row.</summary>
     public static ReadOnlyMemory<byte> Encode(SiblingSet versions) => versions.IsEmpty ? default : versions.Bytes;
 

@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// row was removed. Written at its end and cut at its beginning, which both touch few pages.
 /// </summary>
 /// <remarks>The short rows of a commit wait for its end and then take one line of the table (<see cref="RowLine"/>).</remarks>
-internal sealed class SqliteCommitLog(SqliteConnection connection) : IDisposable
+internal sealed class SqliteCommitLog(SqliteConnection connection, bool isBounded) : IDisposable
 {
     // Rows longer than this one gain nothing in a pack.
     private const int LongRowBytes = 64 << 10;
@@ -29,24 +29,19 @@ internal sealed class SqliteCommitLog(SqliteConnection connection) : IDisposable
     private readonly SqliteStatement _load = new(connection, $"SELECT {RowLine.Columns} FROM log ORDER BY id");
     private readonly SqliteStatement _find = new(connection, $"SELECT {RowLine.Columns} FROM log WHERE id >= ?1 ORDER BY id LIMIT 1");
 
-    private readonly SqliteRoom _room = new(connection);
+    private readonly SqliteRoom _room = new(connection, isBounded);
     private readonly RowCodec _codec = new();
     private readonly RowPack _waiting = new();
     private long _lastWaiting;
 
-    /// <summary>
-    /// Puts a row at the end, by <see cref="Write"/> at the latest. Gives it with its bytes, which are good until the
-    /// next one is put, and how many they are with those of the key.
-    /// </summary>
-    public (LoggedRow Row, int Bytes) Put(long id, Key key, SiblingSet versions, RowWeight weight)
+    /// <summary>Puts a row at the end, by <see cref="Write"/> at the latest.</summary>
+    public void Put(ReadOnlySpan<byte> key, in LoggedRow row)
     {
-        var keyBytes = _codec.KeyBytes(key);
-        var row = new LoggedRow(id, RowCodec.Encode(versions), weight);
-        var entry = RawRow.Of(keyBytes, row.Bytes.Span, weight);
+        var entry = RawRow.Of(key, row.Bytes.Span, row.Weight);
         if (row.Bytes.Length > LongRowBytes || !_room.IsAmple)
         {
             Write();
-            Insert(id, entry);
+            Insert(row.Id, entry);
         }
         else
         {
@@ -56,10 +51,8 @@ internal sealed class SqliteCommitLog(SqliteConnection connection) : IDisposable
             }
 
             _waiting.Add(entry);
-            _lastWaiting = id;
+            _lastWaiting = row.Id;
         }
-
-        return (row, keyBytes.Length + row.Bytes.Length);
     }
 
     /// <summary>Writes the rows that wait for the end of the commit.</summary>
@@ -98,15 +91,12 @@ internal sealed class SqliteCommitLog(SqliteConnection connection) : IDisposable
     /// Says in the place of a row that its key was removed. The row is taken away first: that frees its pages, which
     /// replacing it would not.
     /// </summary>
-    public (LoggedRow Row, int Bytes) PutRemoval(long id, Key key)
+    public void PutRemoval(long id, ReadOnlySpan<byte> key)
     {
         Write();
-        var keyBytes = _codec.KeyBytes(key);
-        var removal = new LoggedRow(id, default, default);
-        var (line, rows) = Replaced(id, RawRow.Of(keyBytes, [], default));
+        var (line, rows) = Replaced(id, RawRow.Of(key, [], default));
         _remove.Bind(1, line).Run();
         Insert(line, rows);
-        return (removal, keyBytes.Length);
     }
 
     /// <summary>Forgets the rows up to one; of a pack all or none.</summary>
@@ -154,7 +144,7 @@ internal sealed class SqliteCommitLog(SqliteConnection connection) : IDisposable
 
         foreach (var key in damaged)
         {
-            if (into.TryGet(key, out var row) && row.IsDamaged)
+            if (into.TryGet(_codec.KeyOf(key), out var row) && row.IsDamaged)
             {
                 damage.Meet(_codec.KeyBytes(key));
             }
@@ -208,20 +198,19 @@ internal sealed class SqliteCommitLog(SqliteConnection connection) : IDisposable
         }
     }
 
-    private static void LoadRow(long id, in RawRow entry, Memtable into, DamagedRows damage, List<Key> damaged)
+    private void LoadRow(long id, in RawRow entry, Memtable into, DamagedRows damage, List<Key> damaged)
     {
-        var bytes = entry.Key.Length + entry.Versions.Length;
         if (RowCodec.TryKey(entry.Key) is not { } key)
         {
             damage.Meet(entry.Key);
-            into.LoadNameless(id, bytes);
+            into.LoadNameless(id, entry.Key.Length + entry.Versions.Length);
             return;
         }
 
         var isRemoval = entry.Versions.IsEmpty && entry.IsWhole;
         var isDamaged = !isRemoval && RowCodec.TryDecode(entry.Key, entry.Versions, entry.Checksum) is null;
-        var weight = entry.Versions.IsEmpty ? default : new RowWeight(1, (int)entry.Tombstones, entry.Bytes);
-        into.Load(key, new LoggedRow(id, isDamaged ? default : entry.Versions.ToArray(), weight) { IsDamaged = isDamaged }, bytes);
+        var weight = entry.Versions.IsEmpty ? default : new RowWeight(1, (int)entry.Tombstones, (int)entry.Bytes);
+        into.Put(_codec.KeyOf(key), new LoggedRow(id, isDamaged ? default : entry.Versions.ToArray(), weight) { IsDamaged = isDamaged });
         if (isDamaged)
         {
             damaged.Add(key);

@@ -24,8 +24,9 @@ internal sealed class SqliteLoggedRows : IDisposable
     public SqliteLoggedRows(SqliteConnection connection, SqliteStoreOptions options)
     {
         _connection = connection;
-        _table = new SqliteRowTable(connection, _damage);
-        _log = new SqliteCommitLog(connection);
+        var isBounded = options.MaxPages is not null;
+        _table = new SqliteRowTable(connection, _damage, isBounded);
+        _log = new SqliteCommitLog(connection, isBounded);
         _compactor = new MemtableFlusher(_table, _log, _unfolded, options);
         _rollback = new SqliteStatement(connection, "ROLLBACK");
         _log.Load(_unfolded.Active, _damage);
@@ -44,9 +45,10 @@ internal sealed class SqliteLoggedRows : IDisposable
 
     public StoredRow Read(Key key, out RowWeight weight)
     {
-        if (!_unfolded.TryGet(key, out var row))
+        var name = _codec.KeyOf(key);
+        if (!_unfolded.TryGet(name, out var row))
         {
-            return _table.Read(key, out weight);
+            return _table.Read(name.Bytes, out weight);
         }
 
         weight = row.Weight;
@@ -54,34 +56,30 @@ internal sealed class SqliteLoggedRows : IDisposable
             : new StoredRow(versions.IsEmpty ? RowState.Missing : RowState.Present, versions);
     }
 
-    public void Prefetch(ReadOnlySpan<Key> keys)
-    {
-        foreach (var key in keys)
-        {
-            if (_unfolded.TryGet(key, out var row))
-            {
-                CacheLine.Fetch(row.Bytes.Span);
-            }
-        }
-    }
+    public void Prefetch(ReadOnlySpan<Key> keys) => _unfolded.Prefetch(keys);
 
-    public RowWeight Weigh(Key key) => _unfolded.TryGet(key, out var row) ? row.Weight : _table.Weigh(key);
+    public RowWeight Weigh(Key key)
+    {
+        var name = _codec.KeyOf(key);
+        return _unfolded.TryGet(name, out var row) ? row.Weight : _table.Weigh(name.Bytes);
+    }
 
     /// <summary>Writes a row; the empty set removes it.</summary>
     public void Write(Key key, SiblingSet versions, RowWeight before, RowWeight after)
     {
-        if (versions.IsEmpty && before.Keys == 0 && !(_unfolded.TryGet(key, out var known) && known.IsDamaged))
+        var name = _codec.KeyOf(key);
+        if (versions.IsEmpty && before.Keys == 0 && !(_unfolded.TryGet(name, out var known) && known.IsDamaged))
         {
             return; // there is nothing to remove
         }
 
         if (versions.IsEmpty && _isTight)
         {
-            RemoveInPlace(key);
+            RemoveInPlace(name);
         }
         else
         {
-            Append(key, versions, after);
+            Append(name, new LoggedRow(_unfolded.Active.LastId + 1, RowCodec.Encode(versions), after));
         }
 
         _damage.Mend(key);
@@ -90,21 +88,22 @@ internal sealed class SqliteLoggedRows : IDisposable
     public List<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit)
     {
         var page = new List<KeyValuePair<Key, SiblingSet>>();
-        var keys = _unfolded.KeysAfter(after);
+        var start = after is { } last ? _codec.KeyOf(last) : default;
+        var keys = _unfolded.KeysAfter(start);
         try
         {
-            _table.BeginScan(after);
+            _table.BeginScan(start.Bytes);
             var (hasRow, hasKey) = (_table.StepScan(), keys.TryNext(out var key));
             while (page.Count < limit && (hasRow || hasKey))
             {
-                var order = !hasKey ? -1 : !hasRow ? 1 : _table.ScannedKey.SequenceCompareTo(_codec.KeyBytes(key));
+                var order = !hasKey ? -1 : !hasRow ? 1 : _table.ScannedKey.SequenceCompareTo(key.Bytes);
                 if (order < 0 && _table.ScannedRow() is { } row)
                 {
                     page.Add(row);
                 }
                 else if (order >= 0 && _unfolded.TryGet(key, out var logged) && logged.Versions() is { IsEmpty: false } versions)
                 {
-                    page.Add(new(key, versions));
+                    page.Add(new(key.ToKey(), versions));
                 }
 
                 hasRow = order <= 0 ? _table.StepScan() : hasRow;
@@ -145,11 +144,11 @@ internal sealed class SqliteLoggedRows : IDisposable
 
     private bool IsInTransaction => raw.sqlite3_get_autocommit(_connection.Handle) == 0;
 
-    private void Append(Key key, SiblingSet versions, RowWeight weight)
+    private void Append(RowKey key, in LoggedRow row)
     {
-        if (TryPut(_unfolded.Active.LastId + 1, key, versions, weight) is { } put)
+        if (TryPut(key, row))
         {
-            _unfolded.Active.Put(key, put.Row, put.Bytes);
+            _unfolded.Active.Put(key, row);
         }
         else
         {
@@ -157,21 +156,21 @@ internal sealed class SqliteLoggedRows : IDisposable
         }
     }
 
-    // Null: there is no room to say at the end that the row is gone.
-    private (LoggedRow Row, int Bytes)? TryPut(long id, Key key, SiblingSet versions, RowWeight weight)
+    // False: there is no room to say at the end that the row is gone.
+    private bool TryPut(RowKey key, in LoggedRow row)
     {
         try
         {
-            var put = _log.Put(id, key, versions, weight);
+            _log.Put(key.Bytes, row);
             _isTight = false;
-            return put;
+            return true;
         }
         catch (SqliteException error) when (error.SqliteErrorCode == raw.SQLITE_FULL && IsInTransaction)
         {
             _isTight = true;
-            if (versions.IsEmpty)
+            if (row.Bytes.IsEmpty)
             {
-                return null;
+                return false;
             }
 
             throw;
@@ -180,7 +179,7 @@ internal sealed class SqliteLoggedRows : IDisposable
 
     // On a full disk only fewer rows make room: that a row is gone is said where it stands, and takes less than the row
     // did.
-    private void RemoveInPlace(Key key)
+    private void RemoveInPlace(RowKey key)
     {
         var generation = _unfolded.Active.TryGet(key, out var known) ? _unfolded.Active
             : _unfolded.Frozen is { } frozen && frozen.TryGet(key, out known) ? frozen
@@ -189,11 +188,11 @@ internal sealed class SqliteLoggedRows : IDisposable
         {
             if (generation is not null)
             {
-                var (row, bytes) = _log.PutRemoval(known.Id, key);
-                generation.Put(key, row, bytes);
+                _log.PutRemoval(known.Id, key.Bytes);
+                generation.Put(key, new LoggedRow(known.Id, default, default));
             }
 
-            _table.Replace(key, [], default);
+            _table.Replace(key.Bytes, [], default);
         }
         catch (SqliteException) when (IsInTransaction)
         {

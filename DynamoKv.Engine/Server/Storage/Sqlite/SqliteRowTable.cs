@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// <summary>
 /// Reads and writes rows: a key, canonical bytes, their checksum, and what the row adds to the counts.
 /// </summary>
-internal sealed class SqliteRowTable(SqliteConnection connection, DamagedRows damage) : IDisposable
+internal sealed class SqliteRowTable(SqliteConnection connection, DamagedRows damage, bool isBounded) : IDisposable
 {
     private readonly SqliteStatement _read = new(
         connection, "SELECT checksum, tombstones, bytes, versions FROM rows WHERE key = ?1");
@@ -14,31 +14,29 @@ internal sealed class SqliteRowTable(SqliteConnection connection, DamagedRows da
     private readonly SqliteStatement _scan = new(
         connection, "SELECT checksum, key, versions FROM rows WHERE key > ?1 ORDER BY key");
 
-    // Written as a SELECT on purpose: SQLite then journals the statement, so that one that finds the disk full takes
-    // only itself back; a plain VALUES takes the whole transaction back.
-    private readonly SqliteStatement _replace = new(connection, """
-        INSERT INTO rows (key, checksum, tombstones, bytes, versions) SELECT ?1, ?2, ?3, ?4, ?5 WHERE true
+    // SQLite journals a SELECT, so that one that meets the largest size of the database takes only itself back. A plain
+    // VALUES takes the whole transaction back, as a full disk does anyway, and saves the copy of a page for each row.
+    private readonly SqliteStatement _replace = new(connection, $"""
+        INSERT INTO rows (key, checksum, tombstones, bytes, versions)
+        {(isBounded ? "SELECT ?1, ?2, ?3, ?4, ?5 WHERE true" : "VALUES (?1, ?2, ?3, ?4, ?5)")}
         ON CONFLICT (key) DO UPDATE SET checksum = ?2, tombstones = ?3, bytes = ?4, versions = ?5
         """);
-
-    private readonly RowCodec _codec = new();
 
     /// <summary>The key of the row at which a scan stands; good until the next step.</summary>
     public ReadOnlySpan<byte> ScannedKey => _scan.Blob(1);
 
-    public StoredRow Read(Key key, out RowWeight weight)
+    public StoredRow Read(ReadOnlySpan<byte> key, out RowWeight weight)
     {
-        var keyBytes = _codec.KeyBytes(key);
         try
         {
-            if (!_read.Bind(1, keyBytes).Step())
+            if (!_read.Bind(1, key).Step())
             {
                 weight = default;
                 return new StoredRow(RowState.Missing, SiblingSet.Empty);
             }
 
             weight = new RowWeight(1, (int)_read.Integer(1), _read.Integer(2));
-            return TryDecode(keyBytes, _read.Blob(3), _read.Integer(0)) is { } versions
+            return TryDecode(key, _read.Blob(3), _read.Integer(0)) is { } versions
                 ? new StoredRow(RowState.Present, versions)
                 : new StoredRow(RowState.Damaged, SiblingSet.Empty);
         }
@@ -48,11 +46,11 @@ internal sealed class SqliteRowTable(SqliteConnection connection, DamagedRows da
         }
     }
 
-    public RowWeight Weigh(Key key)
+    public RowWeight Weigh(ReadOnlySpan<byte> key)
     {
         try
         {
-            return _weigh.Bind(1, _codec.KeyBytes(key)).Step()
+            return _weigh.Bind(1, key).Step()
                 ? new RowWeight(1, (int)_weigh.Integer(0), _weigh.Integer(1))
                 : default;
         }
@@ -66,16 +64,15 @@ internal sealed class SqliteRowTable(SqliteConnection connection, DamagedRows da
     /// <param name="key">The key.</param>
     /// <param name="versions">The canonical bytes of its versions.</param>
     /// <param name="weight">What the row adds to the counts.</param>
-    public void Replace(Key key, ReadOnlySpan<byte> versions, RowWeight weight)
+    public void Replace(ReadOnlySpan<byte> key, ReadOnlySpan<byte> versions, RowWeight weight)
     {
-        var keyBytes = _codec.KeyBytes(key);
         if (versions.IsEmpty)
         {
-            _remove.Bind(1, keyBytes).Run();
+            _remove.Bind(1, key).Run();
             return;
         }
 
-        Put(RawRow.Of(keyBytes, versions, weight));
+        Put(RawRow.Of(key, versions, weight));
     }
 
     /// <summary>Puts a row as it is, damaged or not.</summary>
@@ -83,7 +80,7 @@ internal sealed class SqliteRowTable(SqliteConnection connection, DamagedRows da
         _replace.Bind(1, row.Key).Bind(2, row.Checksum).Bind(3, row.Tombstones).Bind(4, row.Bytes).Bind(5, row.Versions).Run();
 
     /// <summary>Begins a scan; each row of it is one <see cref="StepScan"/> away. To be ended.</summary>
-    public void BeginScan(Key? after) => _scan.Bind(1, after is { } key ? _codec.KeyBytes(key) : []);
+    public void BeginScan(ReadOnlySpan<byte> after) => _scan.Bind(1, after);
 
     public bool StepScan() => _scan.Step();
 

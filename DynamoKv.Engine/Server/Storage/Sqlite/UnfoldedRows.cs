@@ -17,11 +17,18 @@ internal sealed class UnfoldedRows
     /// <summary>How many rows the log holds, about: some that were folded may be gone already.</summary>
     public long LogRows => Active.LogRows + (Frozen?.LogRows ?? 0);
 
-    public bool TryGet(Key key, out LoggedRow row) =>
+    public bool TryGet(RowKey key, out LoggedRow row) =>
         Active.TryGet(key, out row) || (Frozen is { } frozen && frozen.TryGet(key, out row));
 
+    /// <summary>Brings the rows of some keys into the processor's cache.</summary>
+    public void Prefetch(ReadOnlySpan<Key> keys)
+    {
+        Active.Prefetch(keys);
+        Frozen?.Prefetch(keys);
+    }
+
     /// <summary>The keys after one, in order, each once.</summary>
-    public KeyMerge KeysAfter(Key? after)
+    public KeyMerge KeysAfter(RowKey after)
     {
         var keys = new KeyMerge(after);
         Active.Keys.AddTo(keys);
