@@ -20,7 +20,8 @@ public sealed class MerkleForest
         ArgumentOutOfRangeException.ThrowIfLessThan(leaves, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(leaves, 1 << MerkleTree.MaxDepth);
         Ranges = ranges;
-        _trees = [.. ranges.Select(range => new MerkleTree(range, DepthOf(range, leaves)))];
+        var chains = new ByteChains();
+        _trees = [.. ranges.Select(range => new MerkleTree(range, DepthOf(range, leaves), chains))];
         _ends = [.. ranges.Select(range => range.End.Value)];
         for (var index = 1; index < _ends.Length; index++)
         {

@@ -7,17 +7,16 @@ namespace DynamoKv.Engine.AntiEntropy;
 /// be read any more can still be taken out, and the keys of a bucket are named without a walk over the disk.
 /// </summary>
 /// <remarks>
-/// One array of bytes, an entry after the other: the key's digest, its length, its UTF-8. Millions of keys are so no
+/// One chain of bytes, an entry after the other: the key's digest, its length, its UTF-8. Millions of keys are so no
 /// objects that the collector has to look at.
 /// </remarks>
 internal struct MerkleLeaf
 {
     private const int LengthAt = sizeof(ulong);
     private const int TextAt = LengthAt + sizeof(ushort);
-    private const int FirstRoom = 32;
     private const int FewChars = 40;
 
-    private byte[]? _entries;
+    private int _chain;
     private int _used;
 
     /// <summary>How many keys it has.</summary>
@@ -27,37 +26,40 @@ internal struct MerkleLeaf
     public ulong Hash { get; private set; }
 
     /// <summary>Sets the digest of a key; 0 takes the key out. False: it was so already.</summary>
-    public bool Set(Key key, ulong digest)
+    public bool Set(ByteChains chains, Key key, ulong digest)
     {
-        Span<byte> room = stackalloc byte[key.Text.Length <= FewChars ? FewChars * 3 : Key.MaxBytes]; // clearing it costs time
-        ReadOnlySpan<byte> text = room[..Encoding.UTF8.GetBytes(key.Text, room)];
-        var hash = MerkleHash.OfKey(text);
-        var entries = _entries.AsSpan(0, _used);
-        while (entries.Length > 0)
+        Span<byte> entry = stackalloc byte[TextAt + (key.Text.Length <= FewChars ? FewChars * 3 : Key.MaxBytes)]; // clearing it costs time
+        entry = entry[..(TextAt + Encoding.UTF8.GetBytes(key.Text, entry[TextAt..]))];
+        BinaryPrimitives.WriteUInt64LittleEndian(entry, digest);
+        BinaryPrimitives.WriteUInt16LittleEndian(entry[LengthAt..], (ushort)(entry.Length - TextAt));
+        var found = From(chains.Read(_chain, _used), entry[TextAt..]);
+        var before = found.IsEmpty ? 0 : DigestOf(found);
+        if (before == digest)
         {
-            var length = LengthOf(entries);
-            if (entries[TextAt..length].SequenceEqual(text))
-            {
-                return Replace(entries, length, hash, digest);
-            }
-
-            entries = entries[length..];
+            return false;
         }
 
-        if (digest != 0)
+        var hash = MerkleHash.OfKey(entry[TextAt..]);
+        Hash += (digest == 0 ? 0 : MerkleHash.OfEntry(hash, digest)) - (before == 0 ? 0 : MerkleHash.OfEntry(hash, before));
+        chains.Write(ref _chain, _used - found.Length, digest == 0 ? found[entry.Length..] : entry);
+        if (before == 0)
         {
-            Add(text, digest);
-            Hash += MerkleHash.OfEntry(hash, digest);
+            (_used, Count) = (_used + entry.Length, Count + 1);
+        }
+        else if (digest == 0)
+        {
+            (_used, Count) = (_used - entry.Length, Count - 1);
+            chains.Cut(ref _chain, _used);
         }
 
-        return digest != 0;
+        return true;
     }
 
     /// <summary>The keys after one (default: all), in their order.</summary>
-    public readonly KeyDigest[] Keys(Key? after)
+    public readonly KeyDigest[] Keys(ByteChains chains, Key? after)
     {
         var keys = new List<KeyDigest>(Count);
-        for (var entries = _entries.AsSpan(0, _used); entries.Length > 0; entries = entries[LengthOf(entries)..])
+        for (var entries = chains.Read(_chain, _used); entries.Length > 0; entries = entries[LengthOf(entries)..])
         {
             var key = Key.Known(Encoding.UTF8.GetString(entries[TextAt..LengthOf(entries)]));
             if (after is null || key.CompareTo(after.Value) > 0)
@@ -71,47 +73,21 @@ internal struct MerkleLeaf
     }
 
     /// <summary>Brings its first entries into the processor's cache.</summary>
-    public readonly void Prefetch() => CacheLine.Fetch(_entries.AsSpan(0, _used));
+    public readonly void Prefetch(ByteChains chains) => chains.Prefetch(_chain);
 
     private static int LengthOf(ReadOnlySpan<byte> entry) =>
         TextAt + BinaryPrimitives.ReadUInt16LittleEndian(entry[LengthAt..]);
 
     private static ulong DigestOf(ReadOnlySpan<byte> entry) => BinaryPrimitives.ReadUInt64LittleEndian(entry);
 
-    /// <summary>Changes the first of some entries, or takes it out.</summary>
-    private bool Replace(Span<byte> entries, int length, ulong hash, ulong digest)
+    // The entries from that of a key on; none: it has no entry.
+    private static ReadOnlySpan<byte> From(ReadOnlySpan<byte> entries, scoped ReadOnlySpan<byte> text)
     {
-        var before = DigestOf(entries);
-        if (before == digest)
+        while (entries.Length > 0 && !entries[TextAt..LengthOf(entries)].SequenceEqual(text))
         {
-            return false;
+            entries = entries[LengthOf(entries)..];
         }
 
-        Hash -= MerkleHash.OfEntry(hash, before);
-        if (digest != 0)
-        {
-            BinaryPrimitives.WriteUInt64LittleEndian(entries, digest);
-            Hash += MerkleHash.OfEntry(hash, digest);
-            return true;
-        }
-
-        entries[length..].CopyTo(entries);
-        (_used, Count) = (_used - length, Count - 1);
-        return true;
-    }
-
-    private void Add(ReadOnlySpan<byte> text, ulong digest)
-    {
-        var needed = _used + TextAt + text.Length;
-        if (_entries is null || needed > _entries.Length)
-        {
-            Array.Resize(ref _entries, Math.Max(FirstRoom, needed + (needed / 2)));
-        }
-
-        var entry = _entries.AsSpan(_used);
-        BinaryPrimitives.WriteUInt64LittleEndian(entry, digest);
-        BinaryPrimitives.WriteUInt16LittleEndian(entry[LengthAt..], (ushort)text.Length);
-        text.CopyTo(entry[TextAt..]);
-        (_used, Count) = (needed, Count + 1);
+        return entries;
     }
 }

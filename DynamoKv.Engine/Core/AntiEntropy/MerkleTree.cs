@@ -11,13 +11,14 @@ namespace DynamoKv.Engine.AntiEntropy;
 /// A write changes one leaf and marks the way up to the first node that is marked already; hashes above leaves are made
 /// when somebody asks for them, so that many writes between two comparisons cost little more than one each. Marks stand
 /// apart from hashes, close together: a write finds them in the processor's cache. Costs about 41 bytes a leaf, once the
-/// first key comes, and 10 bytes a key beside the key's own UTF-8, with up to half as much again for keys that come.
+/// first key comes, and 10 bytes a key beside the key's own UTF-8, in chunks of 128 bytes.
 /// </remarks>
 public sealed class MerkleTree
 {
     /// <summary>The deepest tree: about a million leaves.</summary>
     public const int MaxDepth = 20;
 
+    private readonly ByteChains _chains;
     private MerkleLeaf[] _leaves = [];
     private (ulong Hash, int KeyCount)[] _inner = []; // as they were when last asked for
     private bool[] _isStale = []; // of inner nodes
@@ -29,11 +30,17 @@ public sealed class MerkleTree
     /// When the depth is outside 0 .. <see cref="MaxDepth"/>, or there are more leaves than positions.
     /// </exception>
     public MerkleTree(RingRange range, int depth)
+        : this(range, depth, new ByteChains())
+    {
+    }
+
+    /// <summary>The same, with the keys of its leaves beside those of other trees.</summary>
+    internal MerkleTree(RingRange range, int depth, ByteChains chains)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(depth);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(depth, MaxDepth);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(1L << depth, range.Length, nameof(depth));
-        (Range, Depth) = (range, depth);
+        (Range, Depth, _chains) = (range, depth, chains);
     }
 
     /// <summary>Which keys it covers.</summary>
@@ -77,7 +84,7 @@ public sealed class MerkleTree
         }
 
         var bucket = BucketOf(position);
-        if (!_leaves[bucket].Set(key, digest))
+        if (!_leaves[bucket].Set(_chains, key, digest))
         {
             return false;
         }
@@ -95,7 +102,7 @@ public sealed class MerkleTree
     /// ordinally.
     /// </summary>
     public IReadOnlyList<KeyDigest> KeysOf(int leaf, Key? after = null) =>
-        _leaves.Length == 0 ? [] : _leaves[leaf - LeafCount].Keys(after);
+        _leaves.Length == 0 ? [] : _leaves[leaf - LeafCount].Keys(_chains, after);
 
     /// <summary>The leaf of a position.</summary>
     public int LeafOf(RingPosition position) => LeafCount + BucketOf(position);
@@ -122,7 +129,7 @@ public sealed class MerkleTree
     {
         if (_leaves.Length > 0)
         {
-            _leaves[leaf - LeafCount].Prefetch();
+            _leaves[leaf - LeafCount].Prefetch(_chains);
             Volatile.Read(ref _isStale[leaf >> 1]);
         }
     }

@@ -1,0 +1,60 @@
+// The keys of leaves lie in chains of chunks that all trees of a node share.
+using CsCheck;
+
+namespace DynamoKv.Tests.AntiEntropy;
+
+public sealed class MerkleLeafTests
+{
+    private static readonly RingRange WholeRing = new(default, default);
+
+    [Fact]
+    public void Leaves_keep_keys_of_any_length_while_they_grow_and_shrink_beside_each_other() =>
+        Gen.Select(Gen.Int[0, 40], Gen.ULong[0, 2]).Array[1, 300].Sample(
+            steps =>
+            {
+                var chains = new ByteChains();
+                var leaves = new MerkleLeaf[3];
+                var model = new SortedDictionary<Key, ulong>();
+                foreach (var (number, digest) in steps)
+                {
+                    var key = Key.Of($"{number:D2}".PadRight(number % 10 == 0 ? Key.MaxBytes / 2 : number * 3, 'ä'));
+                    var leaf = key.Text[1] % leaves.Length;
+
+                    Assert.Equal(model.GetValueOrDefault(key) != digest, leaves[leaf].Set(chains, key, digest));
+                    model[key] = digest;
+                }
+
+                for (var leaf = 0; leaf < leaves.Length; leaf++)
+                {
+                    var held = model.Where(one => one.Value != 0 && one.Key.Text[1] % leaves.Length == leaf);
+                    Assert.Equal(held.Select(one => new KeyDigest(one.Key, one.Value)), leaves[leaf].Keys(chains, after: null));
+                    Assert.Equal(held.Count(), leaves[leaf].Count);
+                }
+            },
+            iter: 300);
+
+    [Fact]
+    public void Growing_leaves_no_garbage_and_removed_keys_make_room_for_others()
+    {
+        const int Count = 60_000, Bytes = 22; // a digest, a length and twelve letters
+        var forest = new MerkleForest([WholeRing], leaves: Count / 15);
+        var keys = Enumerable.Range(0, 2 * Count).Select(number => Key.Of($"key:{number:D8}"))
+            .Select(key => (RingPosition.OfKey(key), key)).ToArray();
+
+        Assert.InRange(Allocated(forest, keys[..Count], digest: 1), Count * Bytes, Count * Bytes * 1.5);
+        Allocated(forest, keys[..Count], digest: 0);
+        Assert.InRange(Allocated(forest, keys[Count..], digest: 1), 0, Count * Bytes * 0.05);
+        Assert.Equal(Count, forest.KeyCount);
+    }
+
+    private static double Allocated(MerkleForest forest, (RingPosition, Key)[] keys, ulong digest)
+    {
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        foreach (var (position, key) in keys)
+        {
+            forest.Set(position, key, digest);
+        }
+
+        return GC.GetAllocatedBytesForCurrentThread() - before;
+    }
+}
