@@ -11,7 +11,7 @@ internal static class SizePart
 {
     private const int Keys = 1_000_000;
     private const int Starts = 5;
-    private const double MostMegabytes = 300;
+    private const double MostMegabytes = 250;
     private const double MostSeconds = 3;
 
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(15); // by then an idle node has given back what it does not need
