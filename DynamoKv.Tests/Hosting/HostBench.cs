@@ -14,9 +14,13 @@ internal static class HostBench
     /// <summary>Everything on, with a gossip that a test need not wait for.</summary>
     public static NodeOptions Quick { get; } = NodeOptions.Everything with
     {
+        RequestTimeout = TimeSpan.FromSeconds(10), // a process full of tests can stand still for more than the usual second
         Gossip = new GossipOptions { Every = TimeSpan.FromMilliseconds(25), DownAfter = TimeSpan.FromSeconds(30) },
         Transfers = new TransferOptions { RetryAfter = TimeSpan.FromMilliseconds(100) },
     };
+
+    /// <summary>For tests that wait until a request's time is over.</summary>
+    public static NodeOptions Impatient { get; } = Quick with { RequestTimeout = TimeSpan.FromSeconds(1) };
 
     /// <summary>One replica is enough.</summary>
     public static NodeOptions Alone { get; } = Quick with { Quorum = new Quorum(1, 1, 1) };

@@ -52,7 +52,7 @@ public sealed class HostTimeTests
     public async Task A_jump_of_the_wall_clock_neither_ends_a_requests_patience_nor_stretches_it(int seconds)
     {
         using var stores = new MemoryStoreFactory();
-        using var host = Host(stores, Quick with { Handoff = null }, Founded(One, Two, Three), time: _time);
+        using var host = Host(stores, Impatient with { Handoff = null }, Founded(One, Two, Three), time: _time);
         await Soon(host.StartAsync(new InProcessNetwork().Join(host)));
         var put = host.PutAsync("cart", "milk"); // the others never answer
         await UntilAsync(() => host.Figures.Timers > 0 && host.Figures.WaitingInputs == 0, "the request is under way");

@@ -35,7 +35,7 @@ public sealed class NodeHostTests : IAsyncLifetime
     [Fact]
     public async Task Nothing_leaves_a_node_before_the_commit_that_it_promises()
     {
-        await StartAsync(Founded(One, Two, Three), Quick); // the others are silent
+        await StartAsync(Founded(One, Two, Three), Impatient); // the others are silent
         _lever.Hold();
         var before = _network.SentBy(One);
         var put = _host.PutAsync("cart", "milk");
@@ -123,7 +123,7 @@ public sealed class NodeHostTests : IAsyncLifetime
     [Fact]
     public async Task Requests_that_are_not_answered_yet_are_bounded_too()
     {
-        await StartAsync(Founded(One, Two) with { MaxOpenRequests = 2 }, behaviour: Quick with { Quorum = new(2, 2, 2), Handoff = null });
+        await StartAsync(Founded(One, Two) with { MaxOpenRequests = 2 }, behaviour: Impatient with { Quorum = new(2, 2, 2), Handoff = null });
         Task<ClientResponse>[] open = [_host.PutAsync("a", "1"), _host.PutAsync("b", "1")]; // the other founder never answers
         await Assert.ThrowsAsync<NodeBusyException>(() => _host.PutAsync("c", "1"));
 
