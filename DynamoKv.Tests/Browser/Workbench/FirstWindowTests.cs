@@ -29,11 +29,31 @@ public sealed class FirstWindowTests(BrowserFixture fixture) : BrowserTest
         Assert.Equal(740, await BottomOfAsync(page, Player));
         Assert.InRange(await TopOfAsync(page, Player), 580, 740);
 
+        await PlayPage.TimeButton(page, "Pause").ClickAsync();
+        await Expect(PlayPage.TimeButton(page, "Play")).ToBeVisibleAsync();
         await page.Locator(".faults .which").EvaluateAsync("buttons => buttons.scrollIntoView({ block: 'end' })"); // above the player
         Assert.InRange(await BottomOfAsync(page, ".faults .which"), 0, await TopOfAsync(page, Player));
         Assert.InRange(await TopOfAsync(page, "svg.ring"), 0, 740); // and the whole ring is above it
-        await PlayPage.TimeButton(page, "Pause").ClickAsync();
-        await Expect(PlayPage.TimeButton(page, "Play")).ToBeVisibleAsync();
+        watched.AssertClean();
+    }
+
+    [Theory]
+    [InlineData(375)]
+    [InlineData(1280)]
+    public async Task The_ring_and_the_buttons_stay_where_they_are_when_a_sentence_comes_above_them(int width)
+    {
+        var run = fixture.Runs.Create(null);
+        run.Controls!.MoveTo(Instant.Zero + TimeSpan.FromSeconds(1), TestContext.Current.CancellationToken);
+        var start = $"/lab/{run.Name}?e=1";
+        await using var watched = await OpenAsync(start, width, 740);
+        var page = watched.Page;
+        await Expect(page.Locator(".view-now")).ToHaveCountAsync(0);
+        var before = (await TopOfAsync(page, "svg.ring"), await TopOfAsync(page, ".faults .which"));
+
+        await LabPage.GoAsync(page, fixture, $"{start}&k=cart:mum");
+
+        await Expect(page.Locator(".view-now")).ToContainTextAsync("Nobody has written it yet."); // two lines on a phone
+        Assert.Equal(before, (await TopOfAsync(page, "svg.ring"), await TopOfAsync(page, ".faults .which")));
         watched.AssertClean();
     }
 
