@@ -72,6 +72,33 @@ public sealed class HostTimeTests
         await Soon(host.StopAsync());
     }
 
+    [Theory]
+    [InlineData(999, typeof(ClientResponse.Written))]
+    [InlineData(1_001, typeof(ClientResponse.TimedOut))]
+    public async Task An_answer_counts_by_when_it_came_however_long_a_slow_commit_lets_it_wait(int milliseconds, Type outcome)
+    {
+        using var lever = new DiskLever();
+        using var stores = new WatchedStores(new MemoryStoreFactory(), lever);
+        using var host = Host(stores, Impatient with { Handoff = null }, Founded(One, Two, Three), time: _time);
+        var network = new InProcessNetwork();
+        await Soon(host.StartAsync(network.Join(host)));
+        var name = default(OperationId);
+        var put = host.SubmitAsync(
+            id => new ClientRequest.Put(name = id, Key.Of("cart"), RequestOptions.None, WriteContent.None, null, false), CancellationToken.None);
+        await UntilAsync(() => network.SentBy(One) > 0, "the copies have left");
+        lever.Hold();
+        _ = host.PutAsync("list", "tea");
+        await lever.ArrivedAsync();
+
+        _time.Pass(TimeSpan.FromMilliseconds(milliseconds));
+        host.TryReceive(Two, new Message.ReplicaPutAcknowledged(name));
+        _time.Pass(TimeSpan.FromSeconds(5));
+        lever.Release();
+
+        Assert.IsType(outcome, await Soon(put));
+        await Soon(host.StopAsync());
+    }
+
     [Fact]
     public async Task A_request_is_forwarded_between_nodes_whose_clocks_are_years_apart()
     {

@@ -27,6 +27,9 @@ internal sealed class HostClock
     /// <summary>What the clock showed at the last reading.</summary>
     public Instant Now => new(_shownTicks / TimeSpan.TicksPerMicrosecond);
 
+    /// <summary>What <see cref="Elapsed"/> was at a timestamp; for one after the last reading, what it is.</summary>
+    public TimeSpan ElapsedAt(long timestamp) => _time.GetElapsedTime(_begin, Math.Min(timestamp, _last));
+
     /// <summary>Reads the clock.</summary>
     public Instant Read()
     {

@@ -42,6 +42,18 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
     /// <summary>How many wait.</summary>
     public int Count => Volatile.Read(ref _messages) + Volatile.Read(ref _work);
 
+    /// <summary>When the one came that has waited longest; null: none waits.</summary>
+    public long? FirstAt
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _count > 0 ? _ring[_first].At : null;
+            }
+        }
+    }
+
     /// <summary>Lets inputs in.</summary>
     public void Open()
     {

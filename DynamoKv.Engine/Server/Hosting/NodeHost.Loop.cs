@@ -60,12 +60,7 @@ public sealed partial class NodeHost
     private bool TakeBatch(NodeLife life)
     {
         var outbox = Begin(life);
-        var stepped = 0;
-        for (; stepped < _options.MaxBatch / 2 && life.Timers.TakeDue(_clock.Elapsed) is { } timer; stepped++)
-        {
-            life.Node.Step(NodeInput.TimerFired(timer), _clock.Now, outbox);
-        }
-
+        var stepped = StepTimers(life, outbox);
         var taken = _queue.Take(_batch.AsSpan(0, _batch.Length - stepped));
         var waited = taken > 0 ? _time.GetElapsedTime(_batch[0].At) : TimeSpan.Zero;
         for (var index = 0; index < taken; index++)
@@ -93,6 +88,19 @@ public sealed partial class NodeHost
         _inputPace.Count(_clock.Elapsed, stepped);
         Finish(life, outbox, stepped, waited);
         return true;
+    }
+
+    // A timer does not overtake what came before it was due: an answer that was in time counts, however long it has waited here.
+    private int StepTimers(NodeLife life, Outbox outbox)
+    {
+        var until = _queue.FirstAt is { } first ? _clock.ElapsedAt(first) : _clock.Elapsed;
+        var stepped = 0;
+        for (; stepped < _options.MaxBatch / 2 && life.Timers.TakeDue(until) is { } timer; stepped++)
+        {
+            life.Node.Step(NodeInput.TimerFired(timer), _clock.Now, outbox);
+        }
+
+        return stepped;
     }
 
     private Outbox Begin(NodeLife life)
