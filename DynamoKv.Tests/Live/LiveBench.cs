@@ -53,13 +53,11 @@ internal sealed class LiveBench : IAsyncDisposable
         WaitForMembers = TimeSpan.FromSeconds(5),
     };
 
-    public static NodeOptions Behaviour { get; } = NodeOptions.Everything with
+    public static NodeOptions Behaviour { get; } = Hosting.HostBench.Quick with
     {
         Quorum = new Quorum(2, 2, 2),
-        RequestTimeout = TimeSpan.FromSeconds(10), // a busy machine is no story of these tests
         Gossip = new GossipOptions { Every = TimeSpan.FromMilliseconds(25), DownAfter = TimeSpan.FromSeconds(60) },
         Handoff = new HandoffOptions { FallbackAfter = TimeSpan.FromMilliseconds(700), DeliverEvery = TimeSpan.FromSeconds(30) },
-        Transfers = new TransferOptions { RetryAfter = TimeSpan.FromMilliseconds(100) },
     };
 
     public HashRing Founders { get; }

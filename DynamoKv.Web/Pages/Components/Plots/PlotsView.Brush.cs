@@ -9,7 +9,6 @@ public sealed partial class PlotsView : IAsyncDisposable
 {
     private readonly BrowserScript _brush = new("./js/brush.js", "start");
     private ElementReference _host;
-    private bool _isBrushed;
 
     [Inject]
     private IJSRuntime Browser { get; set; } = null!;
@@ -36,9 +35,8 @@ public sealed partial class PlotsView : IAsyncDisposable
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         // The plots appear when there is something to plot, and stay.
-        if (!_isBrushed && !_plots.IsEmpty)
+        if (!_plots.IsEmpty)
         {
-            _isBrushed = true;
             await _brush.BeginAsync(Browser, () => [_host, _brush.Calling(this)]);
         }
     }
