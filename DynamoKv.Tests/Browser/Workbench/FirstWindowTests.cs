@@ -24,16 +24,16 @@ public sealed class FirstWindowTests(BrowserFixture fixture) : BrowserTest
     [Fact]
     public async Task On_a_phone_the_player_stays_at_the_bottom_and_what_breaks_something_follows_the_picture()
     {
-        await using var watched = await OpenAsync("/lab/main", 375, 740);
+        await using var watched = await OpenAsync(StillMoment(), 375, 740);
         var page = watched.Page;
         Assert.Equal(740, await BottomOfAsync(page, Player));
         Assert.InRange(await TopOfAsync(page, Player), 580, 740);
 
-        await PlayPage.TimeButton(page, "Pause").ClickAsync();
-        await Expect(PlayPage.TimeButton(page, "Play")).ToBeVisibleAsync();
         await page.Locator(".faults .which").EvaluateAsync("buttons => buttons.scrollIntoView({ block: 'end' })"); // above the player
         Assert.InRange(await BottomOfAsync(page, ".faults .which"), 0, await TopOfAsync(page, Player));
         Assert.InRange(await TopOfAsync(page, "svg.ring"), 0, 740); // and the whole ring is above it
+        await PlayPage.TimeButton(page, "Play").ClickAsync();
+        await Expect(PlayPage.TimeButton(page, "Pause")).ToBeVisibleAsync();
         watched.AssertClean();
     }
 
@@ -42,9 +42,7 @@ public sealed class FirstWindowTests(BrowserFixture fixture) : BrowserTest
     [InlineData(1280)]
     public async Task The_ring_and_the_buttons_stay_where_they_are_when_a_sentence_comes_above_them(int width)
     {
-        var run = fixture.Runs.Create(null);
-        run.Controls!.MoveTo(Instant.Zero + TimeSpan.FromSeconds(1), TestContext.Current.CancellationToken);
-        var start = $"/lab/{run.Name}?e=1";
+        var start = StillMoment();
         await using var watched = await OpenAsync(start, width, 740);
         var page = watched.Page;
         await Expect(page.Locator(".view-now")).ToHaveCountAsync(0);
@@ -70,6 +68,14 @@ public sealed class FirstWindowTests(BrowserFixture fixture) : BrowserTest
 
     private static Task<double> BottomOfAsync(IPage page, string what) =>
         page.Locator(what).EvaluateAsync<double>("it => it.getBoundingClientRect().bottom");
+
+    // The beginning of a run that has gone on: nothing changes between two looks at it.
+    private string StillMoment()
+    {
+        var run = fixture.Runs.Create(null);
+        run.Controls!.MoveTo(Instant.Zero + TimeSpan.FromSeconds(1), TestContext.Current.CancellationToken);
+        return $"/lab/{run.Name}?e=1";
+    }
 
     private async Task<WatchedPage> OpenAsync(string path, int width, int height)
     {
