@@ -35,6 +35,46 @@ public sealed class SqliteFullLogTests : SqliteStoreTest
     }
 
     [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    [InlineData(5)]
+    public void A_store_without_a_largest_size_fails_the_commit_that_can_not_fold_and_keeps_all_before_it(int pagesLeft)
+    {
+        using (var store = Open(new() { FoldAfterRows = 10 }))
+        {
+            for (var row = 0; row < 10; row++)
+            {
+                WriteOne(store, row, Long);
+            }
+
+            store.Connection.Execute($"PRAGMA max_page_count = {PagesOf(store) + pagesLeft}");
+            var written = 10;
+            Assert.Throws<StoreFullException>(() =>
+            {
+                for (; written < 20; written++)
+                {
+                    WriteOne(store, written, "short"); // has room in the log, where its share of the long ones has none in the table
+                }
+            });
+            store.Tidy();
+            Assert.Equal(Enumerable.Range(0, written), Numbers(store));
+            Assert.Equal(written, store.Statistics.Keys);
+
+            store.Connection.Execute("PRAGMA max_page_count = 1000000");
+            for (; written < 20; written++)
+            {
+                WriteOne(store, written, "short");
+            }
+
+            FoldAll(store);
+        }
+
+        using var reopened = Open();
+        AssertHasAll(reopened);
+        Assert.Equal(Enumerable.Range(0, 20), Numbers(reopened));
+    }
+
+    [Theory]
     [InlineData(1_000)]
     [InlineData(10)]
     [InlineData(3)]
