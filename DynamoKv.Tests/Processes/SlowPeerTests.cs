@@ -51,11 +51,12 @@ public sealed class SlowPeerTests(SharedCluster shared, ITestOutputHelper output
         for (var number = 0; number < Requests; number++)
         {
             var node = shared.Nodes[number % 2];
-            var watch = Stopwatch.StartNew();
+            var (watch, stood) = (Stopwatch.StartNew(), GC.GetTotalPauseDuration());
             var reply = number % 3 == 2
                 ? await shared.GetAsync(node, $"/data/{name}-{number - 2}?timeout_ms=500")
                 : await shared.PutAsync(node, $"{name}-{number}", value, query: "?timeout_ms=500");
-            longest = watch.Elapsed > longest ? watch.Elapsed : longest;
+            var took = watch.Elapsed - (GC.GetTotalPauseDuration() - stood); // what this process stands still is not the nodes' time
+            longest = took > longest ? took : longest;
             unsettled += reply.Status == 200 ? 0 : 1;
         }
 
