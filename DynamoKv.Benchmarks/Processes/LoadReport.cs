@@ -12,9 +12,12 @@ public sealed record LoadReport(int Answered, int Unsettled, int Acknowledged, i
     /// <summary>The share of requests that were settled, 0 to 1.</summary>
     public double Availability => Answered / (double)Math.Max(1, Answered + Unsettled);
 
+    // Rounded down: 100 % is said only of a load without a failure.
+    private long Permille => 1_000L * Answered / Math.Max(1, Answered + Unsettled);
+
     /// <inheritdoc/>
     public override string ToString() =>
-        $"{Answered:N0} requests settled, {Unsettled:N0} not ({Availability:P1} available), "
+        $"{Answered:N0} requests settled, {Unsettled:N0} not ({Permille / 1_000.0:P1} available), "
         + $"{Acknowledged:N0} writes and deletes acknowledged, {Versions:N0} versions seen, longest request {Longest.TotalSeconds:0.0} s; "
         + (Problems.Count == 0 ? "nothing is broken." : $"{Problems.Count} broken:\n" + string.Join('\n', Problems));
 }
