@@ -4,6 +4,14 @@ using DynamoKv.Engine.Simulation.Logging;
 
 namespace DynamoKv.Tests.Sessions;
 
+/// <summary>A collection of garbage that is forced stops the whole process for seconds: no other test is under way then.</summary>
+[CollectionDefinition(Name, DisableParallelization = true)]
+public sealed class ForcedGarbageCollection
+{
+    public const string Name = "garbage is collected by force";
+}
+
+[Collection(ForcedGarbageCollection.Name)]
 public sealed class ForkTests : IDisposable
 {
     private readonly SessionBench _bench = new();
