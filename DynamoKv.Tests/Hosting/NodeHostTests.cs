@@ -33,6 +33,10 @@ public sealed class NodeHostTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_real_node_paces_its_scans() =>
+        Assert.Equal(ScanPace.OfRealNode, await Soon(_host.LookAsync(node => node.Scope.Scans, CancellationToken.None)));
+
+    [Fact]
     public async Task Nothing_leaves_a_node_before_the_commit_that_it_promises()
     {
         await StartAsync(Founded(One, Two, Three), Impatient); // the others are silent

@@ -170,6 +170,25 @@ public abstract class ReplicaStoreContract : IDisposable
         Assert.Empty(store.Scan(K("g"), 2));
     }
 
+    [Theory]
+    [InlineData(0, "a")]
+    [InlineData(10, "a")]
+    [InlineData(11, "ab")]
+    [InlineData(21, "abc")]
+    [InlineData(1_000, "abcd")]
+    public void A_scan_stops_after_the_row_that_reaches_its_bytes(int bytes, string keys)
+    {
+        using var store = Factory.Open(NodeA);
+        store.Write(K("a"), Value("123456789"));
+        store.Write(K("c"), Value("123456789"));
+        store.Commit();
+        store.Tidy(); // some rows of a database are in its table now, the others in its log
+        store.Write(K("b"), Value("123456789"));
+        store.Write(K("d"), Value("123456789"));
+
+        Assert.Equal(keys, string.Concat(store.Scan(null, 10, bytes).Select(row => row.Key.Text)));
+    }
+
     [Fact]
     public void A_scan_of_no_rows_is_refused()
     {

@@ -13,7 +13,7 @@ public readonly struct DiskReader
     /// <summary>Counts of its rows.</summary>
     public StoreStatistics Statistics => _store.Statistics;
 
-    /// <summary>Up to so many whole rows after a key, as <see cref="IReplicaStore.Scan"/>.</summary>
+    /// <summary>Up to so many whole rows after a key, as <see cref="IReplicaStore.Scan(Key?, int)"/>.</summary>
     public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit) => _store.Scan(after, limit);
 
     /// <summary>What is stored under a key; empty when nothing, or when the row is damaged.</summary>

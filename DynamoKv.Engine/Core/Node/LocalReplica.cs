@@ -110,14 +110,10 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
         return true;
     }
 
-    /// <summary>
-    /// Up to so many whole rows after a key, as <see cref="IReplicaStore.Scan"/>; what waits in memory is written
-    /// first.
-    /// </summary>
-    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit)
-    {
-        return _buffer.Flush(FlushReason.Scan) ? store.Scan(after, limit) : _buffer.AddTo(store.Scan(after, limit), after, limit);
-    }
+    /// <summary>The whole rows after a key; what waits in memory is written first.</summary>
+    public ScannedRows Scan(Key? after, ScanSize size) => Flush()
+        ? ScannedRows.Of(store.Scan(after, size.Rows, size.Bytes), size)
+        : ScannedRows.Of(_buffer.AddTo(store.Scan(after, size.Rows), after, size.Rows), size);
 
     /// <summary>Writes what waits in memory. False: the disk is full, and some of it still waits.</summary>
     public bool Flush() => _buffer.Flush(FlushReason.Scan);

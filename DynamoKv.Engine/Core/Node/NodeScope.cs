@@ -75,6 +75,9 @@ internal sealed class NodeScope(NodeId self, NodeOptions options, RingCatalogue 
         PlacementChanged?.Invoke();
     }
 
+    /// <summary>How much of its disk the node reads in one step.</summary>
+    public ScanPace Scans { get; set; } = ScanPace.Unbounded;
+
     /// <summary>Asks for one slice of background work; null: there is always one (Dynamo 6.5).</summary>
     public Func<bool>? MayWorkInBackground { get; set; }
 

@@ -61,6 +61,13 @@ public interface IReplicaStore : IDisposable
     IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit);
 
     /// <summary>
+    /// The same, but it may stop after the row with which the page has so many <paramref name="bytes"/>, counted as in
+    /// <see cref="Statistics"/>: the end is a page that has reached neither bound.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException">When the limit is not positive.</exception>
+    IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes) => Scan(after, limit);
+
+    /// <summary>
     /// The keys of damaged rows met since the store was opened and not written since, sorted; those whose key itself
     /// can't be read are left out. Costs nothing while there are none.
     /// </summary>

@@ -14,13 +14,13 @@ internal readonly record struct MemoryRow(object? Held, RowWeight Weight)
 /// <summary>The rows, the counts and the incarnation of one node, in memory.</summary>
 internal sealed class MemoryDisk
 {
-    private Key[]? _sortedKeys;
+    private SortedSet<Key>? _sortedKeys; // made by the first scan: a disk that is never scanned pays nothing
 
     /// <summary>Whether rows are kept as bytes.</summary>
     public bool KeepsBytes { get; init; }
 
     /// <summary>
-    /// The rows; written by the open store only, which calls <see cref="KeysChanged"/> when it adds or removes a key.
+    /// The rows; written by the open store only, which calls <see cref="KeyAdded"/> and <see cref="KeyRemoved"/>.
     /// </summary>
     public Dictionary<Key, MemoryRow> Rows { get; } = [];
 
@@ -36,21 +36,18 @@ internal sealed class MemoryDisk
     /// <summary>The store that is open on this disk; null when there is none.</summary>
     public MemoryReplicaStore? OpenStore { get; set; }
 
-    /// <summary>Forgets the sorted keys: the next scan sorts them anew.</summary>
-    public void KeysChanged() => _sortedKeys = null;
+    /// <summary>A key has joined the rows.</summary>
+    public void KeyAdded(Key key) => _sortedKeys?.Add(key);
 
-    /// <summary>
-    /// All keys in the order of a scan; sorted when asked for after a change, so that writes pay nothing for it.
-    /// </summary>
-    public Key[] SortedKeys()
+    /// <summary>A key has left them.</summary>
+    public void KeyRemoved(Key key) => _sortedKeys?.Remove(key);
+
+    /// <summary>The keys after one (null: all), in the order of a scan.</summary>
+    public IEnumerable<Key> KeysAfter(Key? after)
     {
-        if (_sortedKeys is null)
-        {
-            _sortedKeys = new Key[Rows.Count];
-            Rows.Keys.CopyTo(_sortedKeys, 0);
-            Array.Sort(_sortedKeys, Utf8KeyOrder.Instance);
-        }
-
-        return _sortedKeys;
+        var keys = _sortedKeys ??= new SortedSet<Key>(Rows.Keys, Utf8KeyOrder.Instance);
+        return after is not { } last ? keys
+            : keys.Count == 0 || keys.Comparer.Compare(last, keys.Max) >= 0 ? []
+            : keys.GetViewBetween(last, keys.Max).SkipWhile(key => key == last);
     }
 }

@@ -69,17 +69,22 @@ internal sealed class MemoryReplicaStore : IReplicaStore
         _disk.Counts = _disk.Counts.Replace(before.Weight, after.Weight);
     }
 
-    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit)
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit) => Scan(after, limit, long.MaxValue);
+
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes)
     {
         ObjectDisposedException.ThrowIf(_isClosed, this);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
-        var keys = _disk.SortedKeys();
-        var first = after is null ? 0 : PositionAfter(keys, after.Value);
-        var count = Math.Min(limit, keys.Length - first);
-        var page = new KeyValuePair<Key, SiblingSet>[count];
-        for (var i = 0; i < count; i++)
+        var page = new List<KeyValuePair<Key, SiblingSet>>();
+        foreach (var key in _disk.KeysAfter(after))
         {
-            page[i] = new(keys[first + i], _disk.Rows[keys[first + i]].Versions);
+            var row = _disk.Rows[key];
+            page.Add(new(key, row.Versions));
+            bytes -= row.Weight.Bytes;
+            if (page.Count == limit || bytes <= 0)
+            {
+                break;
+            }
         }
 
         return page;
@@ -139,7 +144,7 @@ internal sealed class MemoryReplicaStore : IReplicaStore
         {
             if (_disk.Rows.Remove(key, out var removed))
             {
-                _disk.KeysChanged();
+                _disk.KeyRemoved(key);
             }
 
             return removed;
@@ -150,15 +155,9 @@ internal sealed class MemoryReplicaStore : IReplicaStore
         place = row;
         if (!exists)
         {
-            _disk.KeysChanged();
+            _disk.KeyAdded(key);
         }
 
         return before;
-    }
-
-    private static int PositionAfter(Key[] keys, Key key)
-    {
-        var position = Array.BinarySearch(keys, key, Utf8KeyOrder.Instance);
-        return position < 0 ? ~position : position + 1;
     }
 }

@@ -53,7 +53,9 @@ internal sealed class NodeLife : IDisposable
 
             FirstStart.Prepare(store, options.Founders, behaviour.Quorum);
             var chance = new DeterministicRandom(BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));
-            return new NodeLife(new DynamoNode(id, behaviour, new RingCatalogue(founders: null), store, chance) { Counters = counters }, store, began);
+            var node = new DynamoNode(id, behaviour, new RingCatalogue(founders: null), store, chance) { Counters = counters };
+            node.Scope.Scans = ScanPace.OfRealNode;
+            return new NodeLife(node, store, began);
         }
         catch
         {

@@ -3,6 +3,9 @@ namespace DynamoKv.Tests.Node.Transfers;
 /// <summary>Another store, which refuses to take anything while its disk is full.</summary>
 internal sealed class FillableStore(IReplicaStore inner, Func<bool> isFull) : IReplicaStore
 {
+    /// <summary>Hears of each page that is read.</summary>
+    public Action<IReadOnlyList<KeyValuePair<Key, SiblingSet>>>? Scanned { get; init; }
+
     public NodeId Node => inner.Node;
 
     public StoreStatistics Statistics => inner.Statistics;
@@ -18,6 +21,13 @@ internal sealed class FillableStore(IReplicaStore inner, Func<bool> isFull) : IR
     public void Write(Key key, SiblingSet versions) => WithRoom().Write(key, versions);
 
     public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit) => inner.Scan(after, limit);
+
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes)
+    {
+        var page = inner.Scan(after, limit, bytes);
+        Scanned?.Invoke(page);
+        return page;
+    }
 
     public Hint? ReadHint(NodeId target, Key key) => inner.ReadHint(target, key);
 

@@ -16,12 +16,18 @@ internal sealed class TransferWorld : IDisposable
     private readonly PriorityQueue<(NodeId Node, NodeInput Input, long Life), (Instant At, long Number)> _agenda = new();
     private readonly SortedDictionary<NodeId, long> _lives = [];
     private readonly NodeOptions _options;
+    private readonly ScanPace _scans;
     private Placement _placement;
     private long _number;
 
     public TransferWorld(string members, TransferOptions? transfers = null, ReapingOptions? reaping = null)
+        : this(members, new NodeOptions { Transfers = transfers ?? new TransferOptions { BatchKeys = 10 }, Reaping = reaping }, ScanPace.Unbounded)
     {
-        _options = new NodeOptions { Transfers = transfers ?? new TransferOptions { BatchKeys = 10 }, Reaping = reaping };
+    }
+
+    public TransferWorld(string members, NodeOptions options, ScanPace scans)
+    {
+        (_options, _scans) = (options, scans);
         var ring = HashRing.Build(members.Select(Member), new RingOptions());
         _placement = new Placement(ring, Next: null, Epoch: 1);
         foreach (var member in ring.Members)
@@ -39,6 +45,9 @@ internal sealed class TransferWorld : IDisposable
     public List<(Instant At, NodeId Sender, NodeId Receiver, Message Message)> Sent { get; } = [];
 
     public List<CommandAnswer> Answers { get; } = [];
+
+    /// <summary>The pages that nodes have read from their disks.</summary>
+    public List<(Instant At, NodeId Node, int Rows, long Bytes)> Scanned { get; } = [];
 
     /// <summary>How often a message arrives, and how much later each time; none: it is lost.</summary>
     public Func<Message, TimeSpan[]>? Fate { get; set; }
@@ -213,9 +222,13 @@ internal sealed class TransferWorld : IDisposable
     private void Start(NodeId node)
     {
         _lives[node] = _lives.GetValueOrDefault(node) + 1;
-        _stores[node] = new FillableStore(_disks.Open(node), () => _full.Contains(node));
+        _stores[node] = new FillableStore(_disks.Open(node), () => _full.Contains(node))
+        {
+            Scanned = page => Scanned.Add((Now, node, page.Count, page.Sum(row => RowWeight.Of(row.Key, row.Value).Bytes))),
+        };
         _nodes[node] = new DynamoNode(node, _options, new RingCatalogue(null), _stores[node], new DeterministicRandom(1));
         _nodes[node].Scope.IsDown = Dead.Contains;
+        _nodes[node].Scope.Scans = _scans;
         Step(node, NodeInput.Started);
         if (_placement.Next is null)
         {

@@ -33,6 +33,8 @@ internal sealed class ChaosStore(IReplicaStore inner, ChaosDisk disk) : IReplica
 
     public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit) => inner.Scan(after, limit);
 
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes) => inner.Scan(after, limit, bytes);
+
     public Hint? ReadHint(NodeId target, Key key) => inner.ReadHint(target, key);
 
     public IReadOnlyList<Hint> HintsOf(Key key) => inner.HintsOf(key);

@@ -68,11 +68,10 @@ internal sealed class ForestKeeper(NodeScope scope, LocalReplica local, AntiEntr
     /// <summary>Looks at the next rows only to find out whether they can still be read.</summary>
     public void On(NodeTimer.ScrubRows timer)
     {
-        var rows = local.Scan(_scrubAfter, options.BuildRows);
-        var isEnd = rows.Count < options.BuildRows;
-        _scrubAfter = isEnd ? null : rows[^1].Key;
+        var page = local.Scan(_scrubAfter, scope.Scans.Routine(options.BuildRows));
+        _scrubAfter = page.Next;
         NoteDamage();
-        scope.Outbox.Schedule(isEnd ? options.ScrubEvery : options.BuildEvery, timer);
+        scope.Outbox.Schedule(page.IsLast ? options.ScrubEvery : options.BuildEvery + scope.Scans.RestAfter(page.Bytes), timer);
     }
 
     private void Build()
@@ -92,22 +91,22 @@ internal sealed class ForestKeeper(NodeScope scope, LocalReplica local, AntiEntr
 
     private void ReadRows()
     {
-        var rows = local.Scan(_buildAfter, options.BuildRows);
-        foreach (var (key, versions) in rows)
+        var page = local.Scan(_buildAfter, scope.Scans.Page(options.BuildRows));
+        foreach (var (key, versions) in page.Rows)
         {
             Forest.Set(RingPosition.OfKey(key), key, versions.Digest);
         }
 
-        RowsRead += rows.Count;
+        RowsRead += page.Rows.Count;
         NoteDamage();
-        if (rows.Count < options.BuildRows)
+        if (page.IsLast)
         {
             IsReady = true;
             scope.Outbox.Trace(new TraceEvent.TreesReady(_shared.Own.Length, Forest.KeyCount, RowsRead));
             return;
         }
 
-        _buildAfter = rows[^1].Key;
+        _buildAfter = page.Next;
         scope.Outbox.Schedule(options.BuildEvery, new NodeTimer.BuildTrees(_build));
     }
 

@@ -83,9 +83,9 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local)
         }
 
         var options = scope.Options.Reaping!;
-        var page = local.Scan(_cursor, options.BatchKeys);
-        _cursor = page.Count == options.BatchKeys ? page[^1].Key : null;
-        var due = page.Where(row => IsDue(row.Value) && IsProposer(row.Key)).Select(row => new ReapedKey(row.Key, row.Value.Digest)).ToImmutableArray();
+        var page = local.Scan(_cursor, scope.Scans.Page(options.BatchKeys));
+        _cursor = page.Next;
+        var due = page.Rows.Where(row => IsDue(row.Value) && IsProposer(row.Key)).Select(row => new ReapedKey(row.Key, row.Value.Digest)).ToImmutableArray();
         if (due.IsEmpty)
         {
             return 0;

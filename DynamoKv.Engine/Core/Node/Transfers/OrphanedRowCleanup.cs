@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>
 /// Looks page by page for orphaned rows, of which this node is no replica, and removes a row only when all that are
-/// have said that they hold it. Never while a change is under way.
+/// have said that they hold it. Never while a change is under way. It hurries only as long as it finds some.
 /// </summary>
 internal sealed class OrphanedRowCleanup(NodeScope scope, LocalReplica local, TransferNotes notes, TransferPermit permit)
 {
@@ -12,6 +12,7 @@ internal sealed class OrphanedRowCleanup(NodeScope scope, LocalReplica local, Tr
     private bool _isAtEnd;
     private long _foundInPass;
     private long _number;
+    private long _hurriedRows; // how many more rows are looked at without a rest
 
     /// <summary>Orphaned rows that were found and are not handed over.</summary>
     public long Left { get; private set; }
@@ -99,14 +100,18 @@ internal sealed class OrphanedRowCleanup(NodeScope scope, LocalReplica local, Tr
 
     private void Look()
     {
-        var page = StoredPage.Read(local, _cursor, IsOrphaned, permit.MostKeys, Options.ScanRows);
+        var isRoutine = _hurriedRows <= 0;
+        var size = isRoutine ? scope.Scans.Routine(Options.ScanRows) : scope.Scans.Page(Options.ScanRows);
+        var page = StoredPage.Read(local, _cursor, IsOrphaned, permit.MostKeys, size);
         (_cursor, _isAtEnd) = (page.Next, page.IsLast);
         if (page.Rows.Count == 0)
         {
-            Schedule(TimeSpan.Zero); // lets in what arrived meanwhile
+            _hurriedRows -= page.Looked.Rows;
+            Schedule(isRoutine ? scope.Scans.RestAfter(page.Looked.Bytes) : TimeSpan.Zero); // zero lets in what arrived meanwhile
             return;
         }
 
+        _hurriedRows = Options.ScanRows;
         _page = new OrphanedRowPage(page.Rows, scope.PrimariesOf);
         _foundInPass += _page.Count;
         Left = Math.Max(Left, _foundInPass);
@@ -169,6 +174,7 @@ internal sealed class OrphanedRowCleanup(NodeScope scope, LocalReplica local, Tr
         _cursor = null;
         _isAtEnd = false;
         _foundInPass = 0;
+        _hurriedRows = 0;
     }
 
     private void Schedule(TimeSpan wait) => scope.Outbox.Schedule(wait, new NodeTimer.HandStraysOver(++_number));

@@ -85,7 +85,7 @@ internal sealed class SqliteLoggedRows : IDisposable
         _damage.Mend(key);
     }
 
-    public List<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit)
+    public List<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes)
     {
         var page = new List<KeyValuePair<Key, SiblingSet>>();
         var start = after is { } last ? _codec.KeyOf(last) : default;
@@ -94,16 +94,18 @@ internal sealed class SqliteLoggedRows : IDisposable
         {
             _table.BeginScan(start.Bytes);
             var (hasRow, hasKey) = (_table.StepScan(), keys.TryNext(out var key));
-            while (page.Count < limit && (hasRow || hasKey))
+            while (page.Count < limit && (bytes > 0 || page.Count == 0) && (hasRow || hasKey))
             {
                 var order = !hasKey ? -1 : !hasRow ? 1 : _table.ScannedKey.SequenceCompareTo(key.Bytes);
                 if (order < 0 && _table.ScannedRow() is { } row)
                 {
                     page.Add(row);
+                    bytes -= RowWeight.Of(row.Key, row.Value).Bytes;
                 }
                 else if (order >= 0 && _unfolded.TryGet(key, out var logged) && logged.Versions() is { IsEmpty: false } versions)
                 {
                     page.Add(new(key.ToKey(), versions));
+                    bytes -= logged.Weight.Bytes;
                 }
 
                 hasRow = order <= 0 ? _table.StepScan() : hasRow;

@@ -103,13 +103,15 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         }
     }
 
-    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit)
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit) => Scan(after, limit, long.MaxValue);
+
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes)
     {
         ThrowIfUnusable();
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
         try
         {
-            return _rows.Scan(after, limit);
+            return _rows.Scan(after, limit, bytes);
         }
         catch (SqliteException error)
         {
