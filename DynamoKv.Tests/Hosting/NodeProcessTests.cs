@@ -86,9 +86,9 @@ public sealed class NodeProcessTests : IDisposable
         await trial.WaitForExitAsync(TestContext.Current.CancellationToken);
         Assert.SkipUnless(trial.ExitCode == 0, "This machine lets nobody mount a small file system of his own.");
 
-        // 60 KiB are left: enough for the database, not for its write-ahead log. Only this process sees the file
+        // 92 KiB are left: enough for the database, not for its write-ahead log. Only this process sees the file
         // system.
-        const string SmallDisk = "mount -t tmpfs -o size=4096k tmpfs \"$0\" && head -c 4036k /dev/zero > \"$0/ballast\" && exec dotnet \"$@\"";
+        const string SmallDisk = "mount -t tmpfs -o size=4096k tmpfs \"$0\" && head -c 4004k /dev/zero > \"$0/ballast\" && exec dotnet \"$@\"";
         var port = FreePorts.InARow(1)[0];
         var node = Run(
             "unshare", "--user", "--map-root-user", "--mount", "sh", "-c", SmallDisk, _folder.Path,

@@ -32,7 +32,15 @@ public sealed class SqliteSchemaTests : SqliteStoreTest
         Assert.Equal(synchronous, Pragma<long>(store, "synchronous"));
         Assert.Equal(12_345, Pragma<long>(store, "journal_size_limit"));
         Assert.Equal(7, Pragma<long>(store, "wal_autocheckpoint"));
-        Assert.Equal(4096, Pragma<long>(store, "page_size"));
+        Assert.Equal(8192, Pragma<long>(store, "page_size"));
+    }
+
+    [Fact]
+    public void An_older_database_keeps_its_pages_and_is_checkpointed_at_the_same_bytes()
+    {
+        Open(new() { PageBytes = 4096 }).Dispose();
+        using var store = Open();
+        Assert.Equal((4096, 2_000), (Pragma<long>(store, "page_size"), Pragma<long>(store, "wal_autocheckpoint")));
     }
 
     [Fact]

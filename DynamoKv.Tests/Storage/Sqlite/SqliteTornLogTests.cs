@@ -9,7 +9,7 @@ public sealed class SqliteTornLogTests : IDisposable
 {
     private const int Commits = 10;
     private const int Flips = 150;
-    private const int RandomCuts = 60;
+    private const int RandomCuts = 90;
     private const int LeastRecoveries = 300;
 
     private static readonly SqliteStoreOptions Options = new() { Durability = SqliteDurability.Normal };

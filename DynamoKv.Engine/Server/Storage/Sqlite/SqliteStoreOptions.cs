@@ -22,14 +22,15 @@ public sealed record SqliteStoreOptions
 
     /// <summary>
     /// Bytes a page of a newly made database, a power of two from 512 to 65,536. Smaller ones write fewer bytes for a
-    /// row of its own page, larger ones fewer pages for rows that are neighbours (docs/adr/0028).
+    /// row of its own page, larger ones fewer pages for rows that are neighbours (docs/adr/0047).
     /// </summary>
-    public int PageBytes { get; init; } = 4096;
+    public int PageBytes { get; init; } = 8192;
 
     /// <summary>
-    /// Pages in the write-ahead log at which a commit also copies them into the database; late is cheaper a write.
+    /// Pages in the write-ahead log at which a commit also copies them into the database; late is cheaper a write, and
+    /// makes that commit longer. A database with other pages than <see cref="PageBytes"/> does so at the same bytes.
     /// </summary>
-    public int CheckpointPages { get; init; } = 10_000;
+    public int CheckpointPages { get; init; } = 1_000;
 
     /// <summary>Bytes to which the write-ahead log is cut back after it grew beyond them.</summary>
     public long JournalLimitBytes { get; init; } = 64 << 20;
