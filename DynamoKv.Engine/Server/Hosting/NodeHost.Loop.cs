@@ -93,6 +93,11 @@ public sealed partial class NodeHost
     // A timer does not overtake what came before it was due: an answer that was in time counts, however long it has waited here.
     private int StepTimers(NodeLife life, Outbox outbox)
     {
+        if (life.Timers.NextAt is not { } next || next > _clock.Elapsed)
+        {
+            return 0;
+        }
+
         var until = _queue.FirstAt is { } first ? _clock.ElapsedAt(first) : _clock.Elapsed;
         var stepped = 0;
         for (; stepped < _options.MaxBatch / 2 && life.Timers.TakeDue(until) is { } timer; stepped++)
