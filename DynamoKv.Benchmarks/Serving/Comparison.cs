@@ -2,7 +2,8 @@
 namespace DynamoKv.Benchmarks.Serving;
 
 /// <summary>One side of a row: what it is, and how a round of it is measured.</summary>
-internal sealed record Side(string Name, Func<TimeSpan, Task<LoadFigures>> RoundAsync);
+/// <param name="Work">Equal for sides that ask the same of the same processes; null: no other does.</param>
+internal sealed record Side(string Name, Func<TimeSpan, Task<LoadFigures>> RoundAsync, object? Work = null);
 
 /// <summary>What a row must reach.</summary>
 /// <param name="Target">The ratio that is wanted.</param>
@@ -13,12 +14,13 @@ internal sealed record Aim(double Target, double Floor);
 internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
 {
     /// <summary>
-    /// How long each side is asked before it is measured: as long as its methods are still compiled anew, it is
-    /// slower than it will be.
+    /// How long each side is asked before it is measured for the first time: as long as its methods are still compiled
+    /// anew, it is slower than it will be. After 30 s that can still be a tenth of the processors' time.
     /// </summary>
-    public static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(20);
+    public static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(45);
 
     private readonly List<string> _belowFloor = [];
+    private readonly HashSet<object> _warm = [];
 
     /// <summary>Names the machine's state and opens the table.</summary>
     public void Open()
@@ -41,8 +43,8 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
     /// <summary>One row: ours over the other.</summary>
     public async Task LineAsync(string row, Side ours, Side other, Aim aim)
     {
-        await ours.RoundAsync(WarmUp);
-        await other.RoundAsync(WarmUp);
+        await WarmAsync(ours);
+        await WarmAsync(other);
         var (mine, theirs) = (new List<LoadFigures>(), new List<LoadFigures>());
         for (var round = 0; round < rounds; round++)
         {
@@ -77,7 +79,7 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
     /// <summary>A figure that is compared with no other side.</summary>
     public async Task LineAsync(string row, Side ours, Func<LoadFigures, (string Text, bool IsReached, bool IsAboveFloor)> judge, string target)
     {
-        await ours.RoundAsync(WarmUp);
+        await WarmAsync(ours);
         var mine = new List<LoadFigures>();
         for (var round = 0; round < rounds; round++)
         {
@@ -87,6 +89,8 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
         var (text, isReached, isAboveFloor) = judge(LoadFigures.Median(mine));
         Line(row, text, target, isReached, isAboveFloor);
     }
+
+    private Task<LoadFigures> WarmAsync(Side side) => side.RoundAsync(_warm.Add(side.Work ?? side) ? WarmUp : length);
 
     private static string Text(Side side, List<LoadFigures> rounds)
     {

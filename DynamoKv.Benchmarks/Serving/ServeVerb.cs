@@ -84,11 +84,12 @@ internal static class ServeVerb
 
     private static async Task HalfLoadAsync(Comparison table, string kind, RealCluster cluster, double milliseconds)
     {
-        var full = await Puts("three", cluster).RoundAsync(TimeSpan.FromSeconds(3));
+        var puts = Puts("three", cluster);
+        var full = await puts.RoundAsync(TimeSpan.FromSeconds(3));
         var load = new Load(PortOf(cluster), Requests.Put);
         await table.LineAsync(
             $"{kind}: 99th percentile of puts at half load",
-            new Side("three", length => load.RunAsync(length, full.PerSecond / 2)),
+            puts with { RoundAsync = length => load.RunAsync(length, full.PerSecond / 2) },
             figures => (Tail(figures), figures.Milliseconds(0.99) < milliseconds, true),
             $"< {milliseconds} ms");
     }
@@ -101,15 +102,16 @@ internal static class ServeVerb
     {
         var bare = FreePorts.InARow(1)[0];
         using var server = await PeerProcess.BareAsync(bare);
+        var barePuts = Side("bare", bare, Requests.Put);
         using (var memory = await StartAsync(3, folder, "batch-memory", InMemory))
         {
             await table.LineAsync("in memory: batch stream through one of three", Batches(memory), Rate(300_000, 100_000), ">= 300,000 keys/s, floor 100,000");
-            await table.LineAsync("in memory: batch stream, keys / puts of bare Kestrel", Batches(memory), Side("bare", bare, Requests.Put), BatchBesideBare);
+            await table.LineAsync("in memory: batch stream, keys / puts of bare Kestrel", Batches(memory), barePuts, BatchBesideBare);
         }
 
         using var durable = await StartAsync(3, folder, "batch-durable", []);
         await table.LineAsync("durable: batch stream through one of three", Batches(durable), Rate(150_000, 50_000), ">= 150,000 keys/s, floor 50,000");
-        await table.LineAsync("durable: batch stream, keys / puts of bare Kestrel", Batches(durable), Side("bare", bare, Requests.Put), DurableBatchBesideBare);
+        await table.LineAsync("durable: batch stream, keys / puts of bare Kestrel", Batches(durable), barePuts, DurableBatchBesideBare);
         if (Peer("redis-server"))
         {
             var port = FreePorts.InARow(1)[0];

@@ -9,14 +9,12 @@ internal static class TroublePart
     {
         using var three = await StartAsync(3, folder, "trouble", InMemory);
         var load = new Load(PortOf(three), Requests.Put);
-        var last = three.Nodes[2];
+        var (last, healthy) = (three.Nodes[2], Puts("healthy", three));
         await table.LineAsync(
-            "in memory: put with one replica paused / all healthy", Away("paused", load, last.PauseAsync, last.ResumeAsync), Healthy(load), new Aim(0.8, 0.5));
+            "in memory: put with one replica paused / all healthy", Away("paused", load, last.PauseAsync, last.ResumeAsync), healthy, new Aim(0.8, 0.5));
         await table.LineAsync(
-            "in memory: put with one replica killed / all healthy", Away("killed", load, last.KillAsync, last.StartAsync), Healthy(load), new Aim(0.8, 0.5));
+            "in memory: put with one replica killed / all healthy", Away("killed", load, last.KillAsync, last.StartAsync), healthy, new Aim(0.8, 0.5));
     }
-
-    private static Side Healthy(Load load) => new("healthy", length => load.RunAsync(length));
 
     private static Side Away(string name, Load load, Func<Task> leave, Func<Task> comeBack) => new(name, async length =>
     {
