@@ -71,6 +71,7 @@ public sealed class PlotsViewTests : ViewBench
         ];
         PlotBucket[] many = [buckets[0] with { Operations = [.. Enumerable.Repeat(buckets[0].Operations[1], 300)] }, buckets[1]];
 
+        Assert.Equal("The only one took 500.0 ms.", Note([buckets[1]]));
         Assert.Equal("Each point is one of 4: half took at most 0.0 ms, the slowest 500.0 ms.", Note(buckets));
         Assert.Equal("All 301 together: half took at most 0.0 ms, the slowest 500.0 ms. A point stands for 1 to 300 of them.", Note(many));
 
@@ -98,8 +99,10 @@ public sealed class PlotsViewTests : ViewBench
         var (fresh, stale) = (ReadAt(0) with { IsStale = false, Age = TimeSpan.FromSeconds(1) }, ReadAt(0) with { IsStale = true, Age = TimeSpan.FromSeconds(1) });
         PlotBucket[] buckets = [new(AtSecond(0), AtSecond(1), [fresh, fresh]), new(AtSecond(1), AtSecond(2), [fresh, stale])];
 
-        var plot = new PlotSeries(buckets, [], [], [], new Engine.Experiments.Statistics.Sample([0, 500, 900, 2000])).Of(PlotKind.Staleness);
+        var series = new PlotSeries(buckets, [], [], [], new Engine.Experiments.Statistics.Sample([0, 500, 900, 2000]));
+        var plot = series.Of(PlotKind.Staleness);
 
+        Assert.Null((series with { Buckets = [buckets[0] with { Operations = [fresh] }] }).Of(PlotKind.Staleness).Note); // one read has no share
         Assert.Equal(
             "All 4 reads together: 25.0 % were stale, 25.0 % were predicted. From so many reads one can only say that the true share is between 4.6 % and 69.9 %.", plot.Note);
     }

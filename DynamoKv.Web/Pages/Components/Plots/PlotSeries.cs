@@ -88,7 +88,12 @@ public sealed record PlotSeries(
 
         var points = answered.OrderBy(fact => fact.EnteredAt).Select(fact => (fact.EnteredAt.SinceStart.TotalSeconds - Offset, Wait(fact)));
         var plot = Make(title, PlotsText.LatencyY, new PlotLine(PlotsText.EachRequest, [.. points]) { IsMarksOnly = true });
-        return answered.Length == 0 ? plot : plot with { Note = TextTemplate.Fill(PlotsText.WaitsOfEach, waits.Count, waits.Quantile(0.5), waits.Quantile(1)) };
+        return answered switch
+        {
+            [] => plot,
+            [var only] => plot with { Note = TextTemplate.Fill(PlotsText.WaitOfOne, Wait(only)) },
+            _ => plot with { Note = TextTemplate.Fill(PlotsText.WaitsOfEach, waits.Count, waits.Quantile(0.5), waits.Quantile(1)) },
+        };
     }
 
     /// <summary>For how many operations a point stands: "2", "1 to 3".</summary>
@@ -131,7 +136,7 @@ public sealed record PlotSeries(
     {
         OperationFact[] reads = [.. Buckets.SelectMany(Reads)];
         var stale = new Proportion(reads.Count(read => read.IsStale == true), reads.Length);
-        return Predicted(reads) is { } predicted
+        return reads.Length > 1 && Predicted(reads) is { } predicted
             ? TextTemplate.Fill(PlotsText.Together, reads.Length, 100 * stale.Share, 100 * stale.Wilson().Low, 100 * stale.Wilson().High, predicted)
             : null;
     }
