@@ -153,7 +153,7 @@ public sealed class SpeedTests(BrowserFixture fixture, ITestOutputHelper output)
     {
         var run = fixture.Runs.Create(seed: 12);
         var count = IsMeasured ? 30 : 3;
-        var bytes = GC.GetTotalMemory(forceFullCollection: true);
+        var bytes = GC.GetTotalMemory(forceFullCollection: IsMeasured); // it would stop all other tests for seconds
         await using var context = await fixture.Browser.NewContextAsync();
         await context.AddInitScriptAsync(LagWatch.Script);
         var pages = new List<IPage>();
@@ -165,7 +165,7 @@ public sealed class SpeedTests(BrowserFixture fixture, ITestOutputHelper output)
             pages.Add(page);
         }
 
-        var each = (GC.GetTotalMemory(forceFullCollection: true) - bytes) / 1048576.0 / count;
+        var each = (GC.GetTotalMemory(forceFullCollection: IsMeasured) - bytes) / 1048576.0 / count;
         var process = Process.GetCurrentProcess();
         var (busy, clock) = (process.TotalProcessorTime, Stopwatch.StartNew());
         var lags = await LagWatch.LagsAsync(run, pages, TimeSpan.FromSeconds(IsMeasured ? 20 : 2));
@@ -177,7 +177,10 @@ public sealed class SpeedTests(BrowserFixture fixture, ITestOutputHelper output)
         var (median, late) = (all[all.Length / 2], all[(int)(all.Length * 0.95)]);
         Tell($"{count} browsers on one run: {cores:0.00} cores of the server and the test together", cores < 1);
         Tell($"{count} browsers on one run: lag median {median:0} ms, 95th percentile {late:0} ms of {all.Length:N0} paints", late < 300);
-        Tell($"{count} browsers on one run: {each:0.0} MiB of the server each", each < 5);
+        if (IsMeasured)
+        {
+            Tell($"{count} browsers on one run: {each:0.0} MiB of the server each", each < 5);
+        }
     }
 
     /// <summary>A run of its own of the usual cluster under load, moved on until it has so many events.</summary>
