@@ -46,6 +46,17 @@ public sealed class ScanPaceTests
     }
 
     [Fact]
+    public void A_node_looks_for_tombstones_among_100_rows_a_minute()
+    {
+        using var world = new TransferWorld("A", new NodeOptions { Reaping = new ReapingOptions() }, ScanPace.OfRealNode).Fill(1_000);
+        world.Command(A, new NodeCommand.PauseTransfers(1));
+
+        world.RunFor(180);
+
+        Assert.Equal([100, 100, 100], world.Scanned.Select(page => page.Rows));
+    }
+
+    [Fact]
     public void Orphaned_rows_are_handed_over_without_a_rest_as_long_as_there_are_some()
     {
         using var world = new TransferWorld("ABCD", new NodeOptions(), ScanPace.OfRealNode).Fill(4_000);
