@@ -73,11 +73,11 @@ public sealed class ScanPaceTests
     [Fact]
     public void Trees_are_built_and_ranges_are_moved_in_pages_of_4_mebibytes()
     {
-        using var world = Large("AB", WithTrees with { Reaping = new ReapingOptions() });
+        using var world = Large("AB", WithTrees);
         var newcomer = TransferWorld.Id('C');
 
         world.Restart(A);
-        world.RunFor(61).Change(ring => ring.Join(TransferWorld.Member('C')));
+        world.RunFor(5).Change(ring => ring.Join(TransferWorld.Member('C')));
 
         Assert.True(world.RunUntil(world.AllHoldTheirShare));
         Assert.Contains(world.Said<TraceEvent.TreesReady>(A), ready => ready.Keys == 20);

@@ -83,7 +83,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local)
         }
 
         var options = scope.Options.Reaping!;
-        var page = local.Scan(_cursor, scope.Scans.Page(options.BatchKeys));
+        var page = local.Scan(_cursor, ScanPace.Unbounded.Page(options.BatchKeys)); // one page in a long while: large values would hardly ever go
         _cursor = page.Next;
         var due = page.Rows.Where(row => IsDue(row.Value) && IsProposer(row.Key)).Select(row => new ReapedKey(row.Key, row.Value.Digest)).ToImmutableArray();
         if (due.IsEmpty)
