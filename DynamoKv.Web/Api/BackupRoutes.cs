@@ -27,6 +27,7 @@ internal sealed record BackupHeader(int DynamokvBackup, string Node, long Incarn
 internal sealed class BackupStream(INodeHost host, TimeProvider time, IBackupWatch? watch) : IResult
 {
     private const int PageRows = 64;
+    private const int PageBytes = 1 << 20;
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
@@ -38,7 +39,7 @@ internal sealed class BackupStream(INodeHost host, TimeProvider time, IBackupWat
         response.Headers.ContentDisposition = $"attachment; filename=\"{host.Id}.backup\"";
         var text = new BackupText(host.Id, incarnation);
         await WriteAsync(response, text.Header(keys, madeAt), ending);
-        for (Key? last = null; await host.LookAsync(node => node.Disk.Scan(last, PageRows), ending) is { Count: > 0 } page; last = page[^1].Key)
+        for (Key? last = null; await PageAsync(last, ending) is { Count: > 0 } page; last = page[^1].Key)
         {
             foreach (var (key, versions) in page)
             {
@@ -49,6 +50,9 @@ internal sealed class BackupStream(INodeHost host, TimeProvider time, IBackupWat
         await WriteAsync(response, text.Footer(), ending);
         watch?.Done(time.GetUtcNow());
     }
+
+    private Task<IReadOnlyList<KeyValuePair<Key, SiblingSet>>> PageAsync(Key? after, CancellationToken ending) =>
+        host.LookAsync(node => node.Disk.Scan(after, PageRows, PageBytes), ending);
 
     private async Task<(long Incarnation, long Keys)> FirstAsync(CancellationToken ending)
     {

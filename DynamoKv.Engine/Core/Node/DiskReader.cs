@@ -16,6 +16,10 @@ public readonly struct DiskReader
     /// <summary>Up to so many whole rows after a key, as <see cref="IReplicaStore.Scan(Key?, int)"/>.</summary>
     public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit) => _store.Scan(after, limit);
 
+    /// <summary>The same, ending with the row that reaches so many bytes.</summary>
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes) =>
+        _store.Scan(after, limit, bytes);
+
     /// <summary>What is stored under a key; empty when nothing, or when the row is damaged.</summary>
     public SiblingSet Read(Key key) => _store.Read(key).Versions;
 

@@ -65,8 +65,8 @@ internal sealed class LocalMemberClient(
 
         for (var bytes = 0L; rows.Count < query.Limit && bytes < BytesOfAPage;)
         {
-            var (from, count) = (after, Math.Min(RowsOfALook, query.Limit - rows.Count));
-            var found = await host.LookAsync(node => node.Disk.Scan(from, count), cancellation);
+            var (from, count, room) = (after, Math.Min(RowsOfALook, query.Limit - rows.Count), BytesOfAPage - bytes);
+            var found = await host.LookAsync(node => node.Disk.Scan(from, count, room), cancellation);
             foreach (var (key, versions) in found)
             {
                 if (!key.Text.StartsWith(query.Prefix, StringComparison.Ordinal))
@@ -75,11 +75,11 @@ internal sealed class LocalMemberClient(
                 }
 
                 rows.Add(new HeldRow(key, versions));
-                bytes += BytesOf(versions);
+                bytes += BytesOf(key, versions);
                 after = key;
             }
 
-            if (found.Count < count)
+            if (found.Count < count && bytes < BytesOfAPage)
             {
                 return new RowPage(rows.ToImmutable(), IsLast: true);
             }
@@ -142,9 +142,10 @@ internal sealed class LocalMemberClient(
         return clock;
     }
 
-    private static long BytesOf(SiblingSet versions)
+    // No less than a store counts: a scan that has ended for its bytes has filled the page.
+    private static long BytesOf(Key key, SiblingSet versions)
     {
-        var bytes = 64L;
+        var bytes = 64L + Encoding.UTF8.GetByteCount(key.Text);
         foreach (var sibling in versions.Siblings)
         {
             bytes += sibling.Value.Length + 64;

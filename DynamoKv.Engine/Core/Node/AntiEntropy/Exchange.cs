@@ -12,6 +12,7 @@ internal sealed class Exchange(
     private readonly Queue<DifferingKey> _toSwap = new();
     private readonly ExchangeTerms _terms = new(scope.RingEpoch, view.Shape, IsByHand: goal.Command is not null);
     private Message.OfExchange? _question; // null: none is open
+    private ImmutableArray<Key> _stillWanted = []; // for which the last answer had no room
     private int _step;
     private int _retries;
     private int _nextLeaf;
@@ -51,8 +52,8 @@ internal sealed class Exchange(
             case Message.KeysListed listed when _question is Message.ListKeys asked:
                 Take(listed, asked);
                 break;
-            case Message.VersionsSwapped swapped:
-                Take(swapped);
+            case Message.VersionsSwapped swapped when _question is Message.SwapVersions asked:
+                Take(swapped, asked);
                 break;
             default:
                 return;
@@ -124,6 +125,7 @@ internal sealed class Exchange(
         _step++;
         _retries = 0;
         _question = !_descent.IsOver ? new Message.CompareHashes(id, _step, _terms, _descent.Next(options.BatchKeys))
+            : !_stillWanted.IsEmpty ? new Message.SwapVersions(id, _step, _terms, [], _stillWanted)
             : _toSwap.Count > 0 ? Swap()
             : _nextLeaf < _descent.Leaves.Count ? new Message.ListKeys(id, _step, _terms, LeavesToList(), _after)
             : null;
@@ -147,7 +149,8 @@ internal sealed class Exchange(
     {
         var offered = ImmutableArray.CreateBuilder<KeyVersions>();
         var wanted = ImmutableArray.CreateBuilder<Key>();
-        for (var taken = 0; taken < options.BatchKeys && _toSwap.TryDequeue(out var differing); taken++)
+        var room = scope.Scans.PageBytes;
+        for (var taken = 0; taken < options.BatchKeys && room > 0 && _toSwap.TryDequeue(out var differing); taken++)
         {
             var (key, difference) = differing;
             if (goal.Pulls(difference))
@@ -158,6 +161,7 @@ internal sealed class Exchange(
             if (goal.Pushes(difference) && local.Read(key) is { IsEmpty: false } held)
             {
                 offered.Add(new KeyVersions(key, held));
+                room -= RowWeight.Of(key, held).Bytes;
             }
         }
 
@@ -221,8 +225,10 @@ internal sealed class Exchange(
         }
     }
 
-    private void Take(Message.VersionsSwapped swapped)
+    private void Take(Message.VersionsSwapped swapped, Message.SwapVersions asked)
     {
+        var isFull = swapped.Rows.Sum(row => RowWeight.Of(row.Key, row.Versions).Bytes) >= scope.Scans.PageBytes;
+        _stillWanted = isFull ? asked.Wanted[(asked.Wanted.IndexOf(swapped.Rows[^1].Key) + 1)..] : [];
         var pulled = swapped.Rows.Count(row => merger.MergeCounted(row.Key, row.Versions));
         _tally.Counts = _tally.Counts with { Pulled = _tally.Counts.Pulled + pulled, Pushed = _tally.Counts.Pushed + swapped.Merged };
     }

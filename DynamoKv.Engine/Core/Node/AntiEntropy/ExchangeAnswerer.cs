@@ -64,11 +64,13 @@ internal sealed class ExchangeAnswerer(NodeScope scope, LocalReplica local, Fore
         }
 
         var rows = ImmutableArray.CreateBuilder<KeyVersions>();
+        var room = scope.Scans.PageBytes; // who gets that much asks again for the keys behind the last row
         foreach (var key in question.Wanted)
         {
-            if (local.Read(key) is { IsEmpty: false } held)
+            if (room > 0 && local.Read(key) is { IsEmpty: false } held)
             {
                 rows.Add(new KeyVersions(key, held));
+                room -= RowWeight.Of(key, held).Bytes;
             }
         }
 

@@ -14,6 +14,7 @@ namespace DynamoKv.Engine.Storage.Backup;
 public static class NodeBackup
 {
     private const int PageRows = 256;
+    private const int PageBytes = 4 << 20;
 
     /// <summary>Writes what a store holds now. One page of rows is in memory at a time.</summary>
     /// <param name="store">The store; damaged rows are left out.</param>
@@ -25,7 +26,7 @@ public static class NodeBackup
         var text = new BackupText(store.Node, store.Incarnation);
         sink(text.Header(store.Statistics.Keys, madeAt));
         var rows = 0L;
-        for (Key? last = null; store.Scan(last, PageRows) is { Count: > 0 } page; last = page[^1].Key)
+        for (Key? last = null; store.Scan(last, PageRows, PageBytes) is { Count: > 0 } page; last = page[^1].Key)
         {
             foreach (var (key, versions) in page)
             {
