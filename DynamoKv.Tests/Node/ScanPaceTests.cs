@@ -10,6 +10,8 @@ public sealed class ScanPaceTests
 
     private static readonly NodeId A = TransferWorld.Id('A');
     private static readonly NodeOptions WithTrees = new() { AntiEntropy = new AntiEntropyOptions { Every = TimeSpan.FromHours(1), Leaves = 256 } };
+    private static readonly NodeOptions Reaping =
+        new() { Reaping = ReapingOptions.OfRealNode with { Grace = TimeSpan.FromSeconds(30) } };
 
     [Fact]
     public void A_look_for_orphaned_rows_reads_1000_rows_a_second_and_finds_the_last()
@@ -46,14 +48,66 @@ public sealed class ScanPaceTests
     }
 
     [Fact]
-    public void A_node_looks_for_tombstones_among_100_rows_a_minute()
+    public void A_look_for_tombstones_reads_1000_rows_a_second_and_finds_the_last()
     {
-        using var world = new TransferWorld("A", new NodeOptions { Reaping = new ReapingOptions() }, ScanPace.OfRealNode).Fill(1_000);
+        using var world = new TransferWorld("A", Reaping, ScanPace.OfRealNode).Fill(5_000);
         world.Command(A, new NodeCommand.PauseTransfers(1));
+        world.Put(A, Key.Of("last"), Expired("value"));
 
-        world.RunFor(180);
+        Assert.True(world.RunUntil(() => world.Held(A, Key.Of("last")).IsEmpty, seconds: 60));
+        Assert.Equal(5_000, world.KeysAt(A).Length);
+        Assert.Equal(1_000, MostInASecond(world, page => page.Rows));
+    }
 
-        Assert.Equal([100, 100, 100], world.Scanned.Select(page => page.Rows));
+    [Fact]
+    public void Each_node_has_up_to_1000_tombstones_removed_every_15_seconds()
+    {
+        using var world = Filled("ABC", Reaping, 9_000, Expired("value"));
+
+        world.RunFor(120);
+
+        Assert.All("ABC", name => Assert.Empty(world.KeysAt(TransferWorld.Id(name))));
+        Assert.InRange(world.Said<TraceEvent.ReapingProposed>().Max(round => round.Keys), 801, 1_000);
+    }
+
+    [Fact]
+    public void Large_values_that_have_expired_go_16_mebibytes_a_round()
+    {
+        using var world = Filled("A", Reaping, 40, Expired(new string('v', Mebibyte)));
+
+        world.RunFor(90);
+
+        Assert.Empty(world.KeysAt(A));
+        Assert.Equal(16, world.Said<TraceEvent.ReapingProposed>().Max(round => round.Keys));
+    }
+
+    [Fact]
+    public void A_key_that_is_written_again_after_its_tombstone_was_found_stays()
+    {
+        using var world = Filled("A", Reaping, 1_000, Expired("value")).RunFor(44);
+        var key = world.KeysAt(A)[^1];
+        world.Put(A, key, TransferWorld.Value("again", counter: 2));
+
+        world.RunFor(60);
+
+        Assert.Contains(world.Said<TraceEvent.ReapingEnded>(), round => round.Agreed == round.Keys - 1);
+        Assert.Equal(key, Assert.Single(world.KeysAt(A)));
+    }
+
+    [Theory]
+    [InlineData('A', 'B')]
+    [InlineData('B', 'A')]
+    public void One_comparison_mends_all_large_rows_4_mebibytes_at_a_time(char asking, char asked)
+    {
+        using var world = Large("AB", WithTrees);
+        world.Restart(A, losingItsDisk: true);
+        world.Restart(TransferWorld.Id('B'));
+
+        world.RunFor(1).Command(TransferWorld.Id(asking), new NodeCommand.ExchangeWith(1, TransferWorld.Id(asked)));
+        world.RunFor(1);
+
+        Assert.Equal(20, world.KeysAt(A).Length);
+        Assert.Equal([4, 4, 4, 4, 4], world.Sent.Select(sent => RowsOf(sent.Message)).Where(rows => rows > 0));
     }
 
     [Fact]
@@ -85,20 +139,20 @@ public sealed class ScanPaceTests
         Assert.Equal(4 * LargeRow, world.Scanned.Max(page => page.Bytes));
     }
 
-    private static TransferWorld Large(string members, NodeOptions options)
-    {
-        var world = new TransferWorld(members, options, ScanPace.OfRealNode);
-        var value = TransferWorld.Value(new string('v', Mebibyte));
-        foreach (var key in Enumerable.Range(0, 20).Select(TransferWorld.KeyOf))
-        {
-            foreach (var node in world.PrimariesOf(key))
-            {
-                world.Put(node, key, value);
-            }
-        }
+    private static int RowsOf(Message message) =>
+        (message as Message.SwapVersions)?.Offered.Length ?? (message as Message.VersionsSwapped)?.Rows.Length ?? 0;
 
-        return world;
-    }
+    private static SiblingSet Expired(string value) => SiblingSet.Of([
+        new Sibling(
+            new Dot(new VersionActor(A, 1), 1), VectorClock.Empty, Encoding.UTF8.GetBytes(value),
+            WriteContent.TextContentType, Instant.Zero, isTombstone: false)
+        { ExpiresAt = Instant.Zero }]);
+
+    private static TransferWorld Large(string members, NodeOptions options) =>
+        Filled(members, options, 20, TransferWorld.Value(new string('v', Mebibyte)));
+
+    private static TransferWorld Filled(string members, NodeOptions options, int keys, SiblingSet versions) =>
+        new TransferWorld(members, options, ScanPace.OfRealNode).Fill(keys, _ => versions);
 
     private static long MostInASecond(TransferWorld world, Func<(int Rows, long Bytes), long> measure) => world.Scanned
         .Where(page => page.Node == A)

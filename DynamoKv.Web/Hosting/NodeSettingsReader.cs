@@ -120,6 +120,7 @@ internal static partial class NodeSettingsReader
     private static NodeOptions BehaviourOf(Quorum quorum, ImmutableArray<Founder> founders) => NodeOptions.Everything with
     {
         Quorum = quorum,
+        Reaping = ReapingOptions.OfRealNode,
         Gossip = NodeOptions.Everything.Gossip! with { Seeds = [.. founders.Select(founder => founder.Member.Id)] },
     };
 

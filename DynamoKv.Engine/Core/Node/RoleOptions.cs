@@ -119,10 +119,13 @@ public sealed record TransferOptions
 /// <summary>Removing tombstones for good.</summary>
 public sealed record ReapingOptions
 {
+    /// <summary>For a real node: four rounds a minute, of up to 1,000 keys.</summary>
+    public static ReapingOptions OfRealNode { get; } = new() { Every = TimeSpan.FromSeconds(15), BatchKeys = 1_000 };
+
     /// <summary>How old a tombstone (or an expired value) is at least when it is removed.</summary>
     public TimeSpan Grace { get; init; } = TimeSpan.FromHours(1);
 
-    /// <summary>How often a node looks for some.</summary>
+    /// <summary>How often a node proposes some.</summary>
     public TimeSpan Every { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>The pause between the two questions to everybody; longer than any message travels.</summary>

@@ -23,7 +23,7 @@ internal readonly record struct ScannedRows(IReadOnlyList<KeyValuePair<Key, Sibl
 
 /// <summary>
 /// Clients wait while a node scans (docs/adr/0047). So work that somebody waits for is done in pages of bounded bytes,
-/// and a routine look for damage or orphaned rows in small ones with a rest between them.
+/// and a routine look for damage, orphaned rows or tombstones in small ones with a rest between them.
 /// </summary>
 /// <param name="PageBytes">The bytes of a page.</param>
 /// <param name="RoutineSize">The bounds of a routine look.</param>
@@ -35,6 +35,9 @@ internal sealed record ScanPace(long PageBytes, ScanSize RoutineSize, TimeSpan R
 
     /// <summary>A routine look reads 1,000 rows or 1 MiB a second.</summary>
     public static ScanPace OfRealNode { get; } = new(4 << 20, new ScanSize(200, (1 << 20) / 5), TimeSpan.FromMilliseconds(200));
+
+    /// <summary>Whether routine looks rest.</summary>
+    public bool IsPaced => RoutineRest > TimeSpan.Zero;
 
     /// <summary>A page of at most so many rows.</summary>
     public ScanSize Page(int rows) => new(rows, PageBytes);

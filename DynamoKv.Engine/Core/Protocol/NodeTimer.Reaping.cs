@@ -9,6 +9,9 @@ public abstract partial record NodeTimer
     /// <summary>Time to look for tombstones that have had their time.</summary>
     public sealed record ReapingDue : OfReaping;
 
+    /// <summary>Time to look at the next rows between two rounds.</summary>
+    internal sealed record SearchTombstones : OfReaping;
+
     /// <summary>Everybody agreed some time ago: time to ask a second time.</summary>
     public sealed record ReapAgainDue(long Round) : OfReaping;
 }

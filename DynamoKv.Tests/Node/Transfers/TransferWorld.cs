@@ -70,13 +70,15 @@ internal sealed class TransferWorld : IDisposable
             WriteContent.TextContentType, at, false)]);
 
     /// <summary>Stores keys with all their replicas, as if they had been written long ago.</summary>
-    public TransferWorld Fill(int keys)
+    public TransferWorld Fill(int keys) => Fill(keys, key => Value(key.Text));
+
+    public TransferWorld Fill(int keys, Func<Key, SiblingSet> versionsOf)
     {
         foreach (var key in Enumerable.Range(0, keys).Select(KeyOf))
         {
             foreach (var node in PrimariesOf(key))
             {
-                Put(node, key, Value(key.Text));
+                Put(node, key, versionsOf(key));
             }
         }
 

@@ -9,7 +9,7 @@ namespace DynamoKv.Engine.Node.Reaping;
 internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local)
 {
     private readonly ReapAnswerer _witness = new(scope, local);
-    private Key? _cursor;
+    private readonly TombstoneSearch _search = new(scope, local);
     private ReapRound? _round;
     private long _lastRound;
 
@@ -22,6 +22,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local)
         if (scope.Options.Reaping is { } options)
         {
             scope.Outbox.Schedule(options.Every, new NodeTimer.ReapingDue());
+            _search.OnStarted();
         }
     }
 
@@ -38,19 +39,12 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local)
 
     public void On(NodeTimer.OfReaping timer)
     {
-        if (timer is NodeTimer.ReapAgainDue again)
+        switch (timer)
         {
-            AskAgain(again.Round);
-            return;
+            case NodeTimer.ReapAgainDue again: AskAgain(again.Round); break;
+            case NodeTimer.SearchTombstones search: _search.On(search); break;
+            default: OnDue(timer); break;
         }
-
-        EndSilent();
-        if (_round is null && scope.MayWork())
-        {
-            Propose();
-        }
-
-        scope.Outbox.Schedule(scope.Options.Reaping!.Every, timer);
     }
 
     public void On(NodeCommand.OfReaping command)
@@ -69,23 +63,30 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local)
             return;
         }
 
-        var found = Propose();
+        var found = Propose(isByHand: true);
         scope.Outbox.Answer(new CommandAnswer.Done(
             command.Number, found == 0 ? $"{scope.Self} finds no tombstone past its grace period." : $"{scope.Self} asks everybody about {found} key(s)."));
     }
 
-    // The next page of rows; the cursor goes round and round.
-    private int Propose()
+    private void OnDue(NodeTimer timer)
+    {
+        EndSilent();
+        if (_round is null && scope.MayWork())
+        {
+            Propose(isByHand: false);
+        }
+
+        scope.Outbox.Schedule(scope.Options.Reaping!.Every, timer);
+    }
+
+    private int Propose(bool isByHand)
     {
         if (scope.Placement is not { } placement)
         {
             return 0;
         }
 
-        var options = scope.Options.Reaping!;
-        var page = local.Scan(_cursor, ScanPace.Unbounded.Page(options.BatchKeys)); // one page in a long while: large values would hardly ever go
-        _cursor = page.Next;
-        var due = page.Rows.Where(row => IsDue(row.Value) && IsProposer(row.Key)).Select(row => new ReapedKey(row.Key, row.Value.Digest)).ToImmutableArray();
+        var due = _search.Take(isByHand);
         if (due.IsEmpty)
         {
             return 0;
@@ -182,30 +183,4 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local)
         [.. placement.Current.Members.Concat(placement.Next?.Members ?? []).Select(member => member.Id)
             .Concat(placement.Former.Where(node => !scope.IsSilent(node)))
             .Where(node => node != scope.Self).Distinct().Order()];
-
-    private bool IsDue(SiblingSet versions)
-    {
-        foreach (var sibling in versions.Siblings)
-        {
-            if (!sibling.IsDeletedAt(scope.Now) || scope.Now - (sibling.ExpiresAt ?? sibling.WrittenAt) < scope.Options.Reaping!.Grace)
-            {
-                return false;
-            }
-        }
-
-        return !versions.IsEmpty;
-    }
-
-    private bool IsProposer(Key key)
-    {
-        foreach (var primary in scope.PrimariesOf(key))
-        {
-            if (scope.IsReachable(primary))
-            {
-                return primary == scope.Self;
-            }
-        }
-
-        return false;
-    }
 }
