@@ -1,9 +1,10 @@
 // Two sides of a row, measured in turns.
 namespace DynamoKv.Benchmarks.Serving;
 
-/// <summary>One side of a row: what it is, and how a round of it is measured.</summary>
-/// <param name="Work">Equal for sides that ask the same of the same processes; null: no other does.</param>
-internal sealed record Side(string Name, Func<TimeSpan, Task<LoadFigures>> RoundAsync, object? Work = null);
+/// <summary>
+/// One side of a row: what it is, and how a round of it is measured. It is warmed once, however many rows it is in.
+/// </summary>
+internal sealed record Side(string Name, Func<TimeSpan, Task<LoadFigures>> RoundAsync);
 
 /// <summary>What a row must reach.</summary>
 /// <param name="Target">The ratio that is wanted.</param>
@@ -20,7 +21,7 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
     public static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(45);
 
     private readonly List<string> _belowFloor = [];
-    private readonly HashSet<object> _warm = [];
+    private readonly HashSet<Side> _warm = [];
 
     /// <summary>Names the machine's state and opens the table.</summary>
     public void Open()
@@ -90,7 +91,7 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
         Line(row, text, target, isReached, isAboveFloor);
     }
 
-    private Task<LoadFigures> WarmAsync(Side side) => side.RoundAsync(_warm.Add(side.Work ?? side) ? WarmUp : length);
+    private Task<LoadFigures> WarmAsync(Side side) => side.RoundAsync(_warm.Add(side) ? WarmUp : length);
 
     private static string Text(Side side, List<LoadFigures> rounds)
     {

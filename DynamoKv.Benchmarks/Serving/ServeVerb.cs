@@ -68,8 +68,9 @@ internal static class ServeVerb
         var bare = FreePorts.InARow(1)[0];
         using var server = await PeerProcess.BareAsync(bare);
         await Task.WhenAll(FillAsync(three), FillAsync(one));
-        await table.LineAsync("in memory: put through one of three / one node alone", Puts("three", three), Puts("one", one), new Aim(0.60, 0.45));
-        await table.LineAsync("in memory: put on one node / bare Kestrel", Puts("one", one), Side("bare", bare, Requests.Put), new Aim(0.9, 0.6));
+        var (ofThree, ofOne) = (Puts("three", three), Puts("one", one));
+        await table.LineAsync("in memory: put through one of three / one node alone", ofThree, ofOne, new Aim(0.60, 0.45));
+        await table.LineAsync("in memory: put on one node / bare Kestrel", ofOne, Side("bare", bare, Requests.Put), new Aim(0.9, 0.6));
         await table.LineAsync("in memory: get with R=2 of three / one node alone", Gets("three", three), Gets("one", one), new Aim(0.70, 0.5));
         await HalfLoadAsync(table, "in memory", three, 3);
     }
@@ -105,19 +106,21 @@ internal static class ServeVerb
         var barePuts = Side("bare", bare, Requests.Put);
         using (var memory = await StartAsync(3, folder, "batch-memory", InMemory))
         {
-            await table.LineAsync("in memory: batch stream through one of three", Batches(memory), Rate(300_000, 100_000), ">= 300,000 keys/s, floor 100,000");
-            await table.LineAsync("in memory: batch stream, keys / puts of bare Kestrel", Batches(memory), barePuts, BatchBesideBare);
+            var inMemory = Batches(memory);
+            await table.LineAsync("in memory: batch stream through one of three", inMemory, Rate(300_000, 100_000), ">= 300,000 keys/s, floor 100,000");
+            await table.LineAsync("in memory: batch stream, keys / puts of bare Kestrel", inMemory, barePuts, BatchBesideBare);
         }
 
         using var durable = await StartAsync(3, folder, "batch-durable", []);
-        await table.LineAsync("durable: batch stream through one of three", Batches(durable), Rate(150_000, 50_000), ">= 150,000 keys/s, floor 50,000");
-        await table.LineAsync("durable: batch stream, keys / puts of bare Kestrel", Batches(durable), barePuts, DurableBatchBesideBare);
+        var synced = Batches(durable);
+        await table.LineAsync("durable: batch stream through one of three", synced, Rate(150_000, 50_000), ">= 150,000 keys/s, floor 50,000");
+        await table.LineAsync("durable: batch stream, keys / puts of bare Kestrel", synced, barePuts, DurableBatchBesideBare);
         if (Peer("redis-server"))
         {
             var port = FreePorts.InARow(1)[0];
             using var redis = await PeerProcess.RedisAsync(port, folder);
             await table.LineAsync(
-                "durable: batch stream / redis that syncs always, pipelined by 16", Batches(durable),
+                "durable: batch stream / redis that syncs always, pipelined by 16", synced,
                 new Side("redis", length => StreamLoad.RedisAsync(port, length)), new Aim(0.5, 0));
         }
     }

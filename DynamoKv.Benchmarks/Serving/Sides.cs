@@ -11,11 +11,11 @@ internal static class Sides
     public static Func<LoadFigures, (string, bool, bool)> Rate(double target, double floor) =>
         figures => ($"{figures.PerSecond:N0} keys/s, {figures.Failed} failed", figures.PerSecond >= target, figures.PerSecond >= floor);
 
-    public static Side Puts(string name, RealCluster cluster) => Side(name, PortOf(cluster), Requests.Put) with { Work = (cluster, nameof(Puts)) };
+    public static Side Puts(string name, RealCluster cluster) => Side(name, PortOf(cluster), Requests.Put);
 
     public static Side Gets(string name, RealCluster cluster) => Side(name, PortOf(cluster), Requests.Get);
 
-    public static Side Batches(RealCluster cluster) => new("three", length => StreamLoad.BatchAsync(PortOf(cluster), length), (cluster, nameof(Batches)));
+    public static Side Batches(RealCluster cluster) => new("three", length => StreamLoad.BatchAsync(PortOf(cluster), length));
 
     public static Side Side(string name, int port, RequestMaker requests)
     {
