@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace DynamoKv.Engine.Primitives;
 
@@ -15,14 +16,20 @@ internal static class Varint
     private const ulong TopBits = 0x8080_8080_8080_8080;
 
     /// <summary>Writes a number and gives its length. Bytes behind it, up to the tenth, may be changed.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)] // most have one byte, and a call costs more than that
     public static int Write(Span<byte> to, ulong value)
     {
-        if (value < 0x80)
+        if (value >= 0x80)
         {
-            to[0] = (byte)value;
-            return 1;
+            return WriteLong(to, value);
         }
 
+        to[0] = (byte)value;
+        return 1;
+    }
+
+    private static int WriteLong(Span<byte> to, ulong value)
+    {
         if (value >> 56 != 0 || to.Length < sizeof(ulong))
         {
             to[0] = (byte)(value | 0x80);

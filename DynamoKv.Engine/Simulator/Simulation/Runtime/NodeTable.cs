@@ -47,7 +47,7 @@ internal sealed class NodeTable
     public int PositionOrAny(NodeId? node) => node is { } named ? _positions[named] : -1;
 
     /// <summary>Whether a name is a member's.</summary>
-    public bool Contains(NodeId node) => node.Value is not null && _positions.ContainsKey(node);
+    public bool Contains(NodeId node) => node.Value is not null && TryFind(node, out _);
 
     /// <summary>"A, B, C", at most ten names.</summary>
     public override string ToString() =>

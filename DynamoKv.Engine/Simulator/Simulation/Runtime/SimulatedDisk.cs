@@ -54,7 +54,7 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
     /// <inheritdoc/>
     public void Write(Key key, SiblingSet versions)
     {
-        RefuseWhenFull($"'{key}'");
+        RefuseWhenFull(key, static key => $"'{key}'");
         if (KeepsBefore && !_before.ContainsKey(key))
         {
             _before.Add(key, Read(key).Versions);
@@ -108,7 +108,7 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
     /// <inheritdoc/>
     public void WriteHint(Hint hint)
     {
-        RefuseWhenFull($"the hint of '{hint.Key}' for {hint.Target}");
+        RefuseWhenFull(hint, static hint => $"the hint of '{hint.Key}' for {hint.Target}");
         KeepBefore(hint.Target, hint.Key);
         inner.WriteHint(hint);
         HasWrites = true;
@@ -128,7 +128,7 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
     /// <inheritdoc/>
     public void WriteNote(string name, ReadOnlyMemory<byte>? content)
     {
-        RefuseWhenFull($"the note '{name}'");
+        RefuseWhenFull(name, static name => $"the note '{name}'");
         inner.WriteNote(name, content);
         HasWrites = true;
     }
@@ -233,11 +233,12 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
         return true;
     }
 
-    private void RefuseWhenFull(string what)
+    // The words are made only then: they cost more than a write.
+    private void RefuseWhenFull<T>(T what, Func<T, string> words)
     {
         if (faults.IsFull)
         {
-            throw new StoreFullException($"The disk of {Node} is full: {what} was not written.");
+            throw new StoreFullException($"The disk of {Node} is full: {words(what)} was not written.");
         }
     }
 }

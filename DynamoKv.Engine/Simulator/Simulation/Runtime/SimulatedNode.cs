@@ -146,9 +146,9 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
     /// <summary>Sends a message of the node. One to a member that nobody ever started reaches nobody.</summary>
     public void Send(in OutgoingMessage outgoing, long cause)
     {
-        if (world.Nodes.Contains(outgoing.Receiver))
+        if (world.Nodes.TryFind(outgoing.Receiver, out var receiver))
         {
-            world.Network.Send(position, world.Nodes[outgoing.Receiver], Leaving(outgoing.Message), world.Now, cause);
+            world.Network.Send(position, receiver, Leaving(outgoing.Message), world.Now, cause);
         }
     }
 
