@@ -14,7 +14,7 @@ internal readonly record struct MemoryRow(object? Held, RowWeight Weight)
 /// <summary>The rows, the counts and the incarnation of one node, in memory.</summary>
 internal sealed class MemoryDisk
 {
-    private SortedSet<Key>? _sortedKeys; // made by the first scan: a disk that is never scanned pays nothing
+    private SortedSet<Key>? _sortedKeys; // made by the first scan
 
     /// <summary>Whether rows are kept as bytes.</summary>
     public bool KeepsBytes { get; init; }

@@ -14,8 +14,8 @@ internal sealed class IdleMemory(NodeHost host, TimeProvider time) : BackgroundS
 
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(5);
 
-    // A node that nobody asks still looks through its rows, at up to 2 MiB a second.
-    private readonly LoadEnd _load = new(busy: 128 * Mebi, quiet: 32 * Mebi, fewInputs: 1_000);
+    // A node that nobody asks still looks through its rows, at up to 3 MiB a second, and makes more than one copy of each.
+    private readonly LoadEnd _load = new(busy: 128 * Mebi, quiet: 64 * Mebi, fewInputs: 1_000);
     private long _needed; // what lived when all was collected last
 
     /// <inheritdoc/>
