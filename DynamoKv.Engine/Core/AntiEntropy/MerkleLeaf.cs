@@ -28,7 +28,7 @@ internal struct MerkleLeaf
     /// <summary>Sets the digest of a key; 0 takes the key out. False: it was so already.</summary>
     public bool Set(ByteChains chains, Key key, ulong digest)
     {
-        Span<byte> entry = stackalloc byte[TextAt + (key.Text.Length <= FewChars ? FewChars * 3 : Key.MaxBytes)]; // clearing it costs time
+        Span<byte> entry = stackalloc byte[TextAt + RoomFor(key)];
         entry = entry[..(TextAt + Encoding.UTF8.GetBytes(key.Text, entry[TextAt..]))];
         BinaryPrimitives.WriteUInt64LittleEndian(entry, digest);
         BinaryPrimitives.WriteUInt16LittleEndian(entry[LengthAt..], (ushort)(entry.Length - TextAt));
@@ -55,6 +55,13 @@ internal struct MerkleLeaf
         return true;
     }
 
+    /// <summary>Whether it has a key.</summary>
+    public readonly bool Has(ByteChains chains, Key key)
+    {
+        Span<byte> text = stackalloc byte[RoomFor(key)];
+        return !From(chains.Read(_chain, _used), text[..Encoding.UTF8.GetBytes(key.Text, text)]).IsEmpty;
+    }
+
     /// <summary>The keys after one (default: all), in their order.</summary>
     public readonly KeyDigest[] Keys(ByteChains chains, Key? after)
     {
@@ -74,6 +81,9 @@ internal struct MerkleLeaf
 
     /// <summary>Brings its first entries into the processor's cache.</summary>
     public readonly void Prefetch(ByteChains chains) => chains.Prefetch(_chain);
+
+    // Room on the stack is cleared first, which costs time.
+    private static int RoomFor(Key key) => key.Text.Length <= FewChars ? FewChars * 3 : Key.MaxBytes;
 
     private static int LengthOf(ReadOnlySpan<byte> entry) =>
         TextAt + BinaryPrimitives.ReadUInt16LittleEndian(entry[LengthAt..]);

@@ -124,6 +124,10 @@ public sealed class MerkleTree
         return Walk(1, levels);
     }
 
+    /// <summary>Whether it has a key that lies in <see cref="Range"/>.</summary>
+    internal bool Has(RingPosition position, Key key) =>
+        _leaves.Length > 0 && _leaves[BucketOf(position)].Has(_chains, key);
+
     /// <summary>Brings what a write to a leaf reads into the processor's cache.</summary>
     internal void Prefetch(int leaf)
     {

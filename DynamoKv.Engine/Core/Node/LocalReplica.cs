@@ -41,6 +41,9 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// <summary>Hears where keys lie that are about to be written. Null: nobody wants to know.</summary>
     public Action<ReadOnlySpan<RingPosition>>? Expected { get; set; }
 
+    /// <summary>Tells from memory whether a key may have a whole row, so that a new key costs no read of the disk.</summary>
+    public Func<Key, bool> MayHold { get; set; } = static _ => true;
+
     public long Incarnation { get; private set; }
 
     public VersionRules Rules => _rules;
@@ -133,7 +136,7 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
             return waiting;
         }
 
-        var row = store.Read(key);
+        var row = store.Read(key, MayHold);
         if (row.State != RowState.Damaged)
         {
             return row.Versions;

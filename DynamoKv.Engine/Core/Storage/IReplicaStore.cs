@@ -38,6 +38,13 @@ public interface IReplicaStore : IDisposable
     StoredRow Read(Key key);
 
     /// <summary>
+    /// The same for a caller who knows which keys have rows: a store may ask him before it goes to its disk.
+    /// </summary>
+    /// <param name="key">The key.</param>
+    /// <param name="mayHold">False only for a key that has no row, or one among <see cref="DamagedKeys"/>.</param>
+    StoredRow Read(Key key, Func<Key, bool> mayHold) => Read(key);
+
+    /// <summary>
     /// These keys are about to be read: rows that are in memory may be brought into the processor's cache, side by
     /// side. Changes nothing, and never asks the disk.
     /// </summary>

@@ -23,6 +23,9 @@ internal sealed class MemoryReplicaStore : IReplicaStore
 
     public NodeId Node { get; }
 
+    /// <summary>As <see cref="MemoryStoreFactory.ChecksCallers"/>.</summary>
+    public bool ChecksCallers { get; init; }
+
     public StoreStatistics Statistics
     {
         get
@@ -48,6 +51,9 @@ internal sealed class MemoryReplicaStore : IReplicaStore
             ? new StoredRow(RowState.Present, row.Versions)
             : new StoredRow(RowState.Missing, SiblingSet.Empty);
     }
+
+    public StoredRow Read(Key key, Func<Key, bool> mayHold) =>
+        ChecksCallers && _disk.Rows.ContainsKey(key) && !mayHold(key) ? throw Overlooked(key) : Read(key);
 
     public void Prefetch(ReadOnlySpan<Key> keys)
     {
@@ -134,6 +140,8 @@ internal sealed class MemoryReplicaStore : IReplicaStore
         _disk.Incarnation = _committedIncarnation;
         _disk.OpenStore = null;
     }
+
+    private InvalidOperationException Overlooked(Key key) => new($"{Node} takes '{key}' for missing, and has a row of it.");
 
     /// <summary>
     /// Stores a row (one that weighs nothing: removes it) and gives what stood there; one look-up for an overwrite.

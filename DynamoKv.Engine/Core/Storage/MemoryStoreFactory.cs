@@ -13,6 +13,11 @@ public sealed class MemoryStoreFactory : IStoreFactory
     /// </summary>
     public bool KeepsBytes { get; init; }
 
+    /// <summary>
+    /// Whether a read throws when its caller takes a key for missing that has a row: a database would believe him.
+    /// </summary>
+    internal bool ChecksCallers { get; init; }
+
     /// <inheritdoc />
     public IReplicaStore Open(NodeId node)
     {
@@ -22,7 +27,7 @@ public sealed class MemoryStoreFactory : IStoreFactory
         }
 
         RefuseIfOpen(node, disk);
-        return disk.OpenStore = new MemoryReplicaStore(node, disk);
+        return disk.OpenStore = new MemoryReplicaStore(node, disk) { ChecksCallers = ChecksCallers };
     }
 
     /// <inheritdoc />

@@ -6,6 +6,9 @@ internal sealed class FillableStore(IReplicaStore inner, Func<bool> isFull) : IR
     /// <summary>Hears of each page that is read.</summary>
     public Action<IReadOnlyList<KeyValuePair<Key, SiblingSet>>>? Scanned { get; init; }
 
+    /// <summary>Hears of each key whose row a database would have looked for.</summary>
+    public Action<Key>? LookedFor { get; init; }
+
     public NodeId Node => inner.Node;
 
     public StoreStatistics Statistics => inner.Statistics;
@@ -17,6 +20,16 @@ internal sealed class FillableStore(IReplicaStore inner, Func<bool> isFull) : IR
     public long BeginIncarnation(long atLeast) => inner.BeginIncarnation(atLeast);
 
     public StoredRow Read(Key key) => inner.Read(key);
+
+    public StoredRow Read(Key key, Func<Key, bool> mayHold)
+    {
+        if (mayHold(key))
+        {
+            LookedFor?.Invoke(key);
+        }
+
+        return inner.Read(key);
+    }
 
     public void Write(Key key, SiblingSet versions) => WithRoom().Write(key, versions);
 

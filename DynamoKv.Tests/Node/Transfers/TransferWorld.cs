@@ -49,6 +49,9 @@ internal sealed class TransferWorld : IDisposable
     /// <summary>The pages that nodes have read from their disks.</summary>
     public List<(Instant At, NodeId Node, int Rows, long Bytes)> Scanned { get; } = [];
 
+    /// <summary>The keys that nodes could not tell from memory to be missing.</summary>
+    public List<Key> LookedFor { get; } = [];
+
     /// <summary>How often a message arrives, and how much later each time; none: it is lost.</summary>
     public Func<Message, TimeSpan[]>? Fate { get; set; }
 
@@ -150,6 +153,10 @@ internal sealed class TransferWorld : IDisposable
 
     public void Command(NodeId node, NodeCommand command) => Step(node, NodeInput.CommandReceived(command));
 
+    /// <summary>A client's put enters at a node.</summary>
+    public void Write(NodeId node, Key key) => Step(node, NodeInput.RequestReceived(new ClientRequest.Put(
+        new OperationId(node, ++_number), key, RequestOptions.None, WriteContent.Text("new"), null, OnlyIfAbsent: false)));
+
     public TransferSnapshot SnapshotOf(NodeId node) => _nodes[node].Snapshot().Transfers;
 
     public NodeScope ScopeOf(NodeId node) => _nodes[node].Scope;
@@ -226,6 +233,7 @@ internal sealed class TransferWorld : IDisposable
         _lives[node] = _lives.GetValueOrDefault(node) + 1;
         _stores[node] = new FillableStore(_disks.Open(node), () => _full.Contains(node))
         {
+            LookedFor = LookedFor.Add,
             Scanned = page => Scanned.Add((Now, node, page.Count, page.Sum(row => RowWeight.Of(row.Key, row.Value).Bytes))),
         };
         _nodes[node] = new DynamoNode(node, _options, new RingCatalogue(null), _stores[node], new DeterministicRandom(1));

@@ -31,6 +31,21 @@ public sealed class SqliteDamageTests : SqliteStoreTest
     }
 
     [Fact]
+    public void Whoever_knows_that_a_key_is_missing_is_believed_unless_rows_are_damaged()
+    {
+        FillIn(isFolded: true, ("bad", "milk"), ("good", "bread"));
+        Tamper(FlipLastByte(isFolded: true), new { key = "bad" });
+        using var store = Open();
+        RowState Unknown(string key) => store.Read(K(key), mayHold: _ => false).State;
+
+        Assert.Equal(RowState.Missing, Unknown("good")); // the table was not asked
+        Assert.Single(store.Scan(null, 9));
+        Assert.Equal(RowState.Damaged, Unknown("bad"));
+        store.Write(K("bad"), Value("new"));
+        Assert.Equal((RowState.Present, RowState.Missing), (Unknown("bad"), Unknown("good")));
+    }
+
+    [Fact]
     public void Damaged_rows_that_were_met_are_named_until_they_are_written()
     {
         FillIn(isFolded: true, ("b", "1"), ("a", "2"), ("c", "3"));

@@ -29,6 +29,8 @@ internal sealed class ChaosStore(IReplicaStore inner, ChaosDisk disk) : IReplica
 
     public StoredRow Read(Key key) => inner.Read(key);
 
+    public StoredRow Read(Key key, Func<Key, bool> mayHold) => inner.Read(key, mayHold);
+
     public void Prefetch(ReadOnlySpan<Key> keys) => inner.Prefetch(keys);
 
     public void Write(Key key, SiblingSet versions) => inner.Write(key, versions);

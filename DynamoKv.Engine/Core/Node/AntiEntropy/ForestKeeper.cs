@@ -38,6 +38,7 @@ internal sealed class ForestKeeper(NodeScope scope, LocalReplica local, AntiEntr
     {
         local.Changed += Take;
         local.Expected += positions => Forest.Prefetch(positions);
+        local.MayHold = key => !IsReady || !Forest.Lacks(scope.PositionOf(key), key);
         local.FoundDamaged += key => Forest.Set(scope.PositionOf(key), key, 0);
         scope.Outbox.Schedule(options.ScrubEvery, new NodeTimer.ScrubRows());
         OnPlacementChanged();

@@ -8,8 +8,11 @@ internal sealed class DamagedRows
     /// <summary>How many were met.</summary>
     public long Count { get; private set; }
 
+    /// <summary>Whether all of them were written since.</summary>
+    public bool IsEmpty => _keys.Count == 0;
+
     /// <summary>The keys of those not written since, sorted; without those that are no keys any more.</summary>
-    public IReadOnlyList<Key> Keys => _keys.Count == 0
+    public IReadOnlyList<Key> Keys => IsEmpty
         ? []
         : [.. _keys.Select(hex => RowCodec.TryKey(Convert.FromHexString(hex))).OfType<Key>().Order(Utf8KeyOrder.Instance)];
 
@@ -25,7 +28,7 @@ internal sealed class DamagedRows
     /// <summary>A row was written, which mends it.</summary>
     public void Mend(Key key)
     {
-        if (_keys.Count > 0)
+        if (!IsEmpty)
         {
             _keys.Remove(Convert.ToHexString(Encoding.UTF8.GetBytes(key.Text)));
         }

@@ -43,12 +43,15 @@ internal sealed class SqliteLoggedRows : IDisposable
     /// <summary>How many of their keys are held in memory, those that were written in two generations twice.</summary>
     public int Held => _unfolded.Active.Keys.Count + (_unfolded.Frozen?.Keys.Count ?? 0);
 
-    public StoredRow Read(Key key, out RowWeight weight)
+    public StoredRow Read(Key key, Func<Key, bool> mayHold, out RowWeight weight)
     {
         var name = _codec.KeyOf(key);
         if (!_unfolded.TryGet(name, out var row))
         {
-            return _table.Read(name.Bytes, out weight);
+            weight = default;
+            return _damage.IsEmpty && !mayHold(key)
+                ? new StoredRow(RowState.Missing, SiblingSet.Empty)
+                : _table.Read(name.Bytes, out weight);
         }
 
         weight = row.Weight;

@@ -64,12 +64,14 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         return _incarnation = Math.Max(_incarnation + 1, atLeast);
     }
 
-    public StoredRow Read(Key key)
+    public StoredRow Read(Key key) => Read(key, static _ => true);
+
+    public StoredRow Read(Key key, Func<Key, bool> mayHold)
     {
         ThrowIfUnusable();
         try
         {
-            var row = _rows.Read(key, out var weight);
+            var row = _rows.Read(key, mayHold, out var weight);
             _lastSeen = (key, weight);
             return row;
         }

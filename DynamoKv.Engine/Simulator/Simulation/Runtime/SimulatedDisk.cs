@@ -52,6 +52,9 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
     }
 
     /// <inheritdoc/>
+    public StoredRow Read(Key key, Func<Key, bool> mayHold) => faults.HasFlipped ? Read(key) : inner.Read(key, mayHold);
+
+    /// <inheritdoc/>
     public void Write(Key key, SiblingSet versions)
     {
         RefuseWhenFull(key, static key => $"'{key}'");
