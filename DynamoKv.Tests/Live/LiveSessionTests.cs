@@ -112,6 +112,24 @@ public sealed class LiveSessionTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_page_of_large_rows_ends_with_the_one_that_fills_it_and_is_not_the_last()
+    {
+        var keys = Enumerable.Range(10, 90).Select(number => Key.Of($"key-{number}"))
+            .Where(key => _bench.Founders.PreferenceListOf(key, Behaviour.Quorum.N).Contains(N1)).Take(3).ToArray();
+        foreach (var key in keys)
+        {
+            await _bench.SubmitAsync(N1, Put(key.Text, new string('v', 300 * 1024)));
+        }
+
+        async Task<RowPage> After(Key? key) =>
+            (await _bench[N1].Rows.ReadAsync(N1, new RowQuery(key, "", 10), CancellationToken.None))!;
+        var (first, second) = (await After(null), await After(keys[1]));
+
+        Assert.Equal((2, false), (first.Rows.Length, first.IsLast));
+        Assert.Equal((1, true), (second.Rows.Length, second.IsLast));
+    }
+
+    [Fact]
     public async Task A_silent_member_is_shown_as_silent_and_never_waited_for_again()
     {
         for (var number = 0; number < 60; number++)
