@@ -1,4 +1,5 @@
 // The settings of a real node, right and wrong, and what it does not do without secrets.
+using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Tests.Networking;
 using DynamoKv.Web.Hosting;
 using Microsoft.Extensions.Configuration;
@@ -100,6 +101,17 @@ public sealed class NodeSettingsTests
         Assert.Null(Read(("DynamoKv:Storage:Kind", "memory")).DataFolder);
         var node = Read(("DynamoKv:Storage:Folder", "/here"), ("DynamoKv:Storage:Durability", "normal"));
         Assert.Equal(("/here", false), (node.DataFolder, node.IsFullyDurable));
+        Assert.Equal(SqliteStoreOptions.Default with { Durability = SqliteDurability.Normal }, node.Database);
+    }
+
+    [Theory]
+    [InlineData(1_000, 32 << 20)]
+    [InlineData(500_000, 256_000_000)]
+    public void A_memtable_has_512_bytes_for_each_of_its_rows_and_at_least_32_mebibytes(int rows, long bytes)
+    {
+        var database = Read(("DynamoKv:Storage:MemtableRows", $"{rows}")).Database;
+
+        Assert.Equal((rows, bytes), (database.FoldAfterRows, database.FoldAfterBytes));
     }
 
     [Theory]
@@ -116,6 +128,7 @@ public sealed class NodeSettingsTests
     [InlineData("DynamoKv:Cluster:Founders", "node-1=http://127.0.0.1:1,node-1=http://127.0.0.1:2", "names each node once")]
     [InlineData("DynamoKv:Cluster:Join", "maybe", "one of: true, false")]
     [InlineData("DynamoKv:Storage:Durability", "some", "one of: full, normal")]
+    [InlineData("DynamoKv:Storage:MemtableRows", "999", "from 1000 to 1000000")]
     [InlineData("DynamoKv:Limits:MaxOpenRequests", "0", "from 1 to")]
     [InlineData("DynamoKv:Quorum:N", "17", "from 1 to 16")]
     public void A_wrong_setting_is_one_sentence(string name, string? value, string words) =>

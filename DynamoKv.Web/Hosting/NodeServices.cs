@@ -59,10 +59,7 @@ internal static partial class NodeServices
     }
 
     private static IStoreFactory StoresOf(NodeSettings settings) => settings.DataFolder is { } folder
-        ? new SqliteStoreFactory(folder, SqliteStoreOptions.Default with
-        {
-            Durability = settings.IsFullyDurable ? SqliteDurability.Full : SqliteDurability.Normal,
-        })
+        ? new SqliteStoreFactory(folder, settings.Database)
         : new MemoryStoreFactory { KeepsBytes = true };
 
     private static NodeHost HostOf(IServiceProvider parts)

@@ -2,6 +2,7 @@
 using System.Net;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Storage.Sqlite;
 
 namespace DynamoKv.Web.Hosting;
 
@@ -38,6 +39,17 @@ public sealed record NodeSettings(NodeId Id, string Address, int Tokens, string?
 
     /// <summary>Whether every commit waits for the disk.</summary>
     public bool IsFullyDurable { get; init; } = true;
+
+    /// <summary>How many written rows wait in memory before they are moved into the table together.</summary>
+    public int MemtableRows { get; init; } = SqliteStoreOptions.Default.FoldAfterRows;
+
+    /// <summary>How its database is kept: for more rows than usual there is more room in bytes, too.</summary>
+    public SqliteStoreOptions Database => SqliteStoreOptions.Default with
+    {
+        Durability = IsFullyDurable ? SqliteDurability.Full : SqliteDurability.Normal,
+        FoldAfterRows = MemtableRows,
+        FoldAfterBytes = Math.Max(SqliteStoreOptions.Default.FoldAfterBytes, MemtableRows * 512L),
+    };
 
     /// <summary>
     /// Whether the process stops when its standard input ends: the cluster command holds the other end.

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Storage.Sqlite;
 
 namespace DynamoKv.Web.Hosting;
 
@@ -32,6 +33,7 @@ internal static partial class NodeSettingsReader
             Behaviour = BehaviourOf(quorum, founders),
             DataFolder = ReadFolder(reader),
             IsFullyDurable = reader.Choice("Storage:Durability", "full", "normal") == "full",
+            MemtableRows = (int)reader.Whole("Storage:MemtableRows", SqliteStoreOptions.Default.FoldAfterRows, 1_000, 1_000_000),
             StopsWithParent = reader.Flag("Node:StopsWithParent", false),
             EnablesChaos = reader.Flag("Node:EnableChaos", false),
             Security = new NodeSecurity(reader.Secret("Security:ClusterSecret"), reader.Flag("Security:Insecure", false))

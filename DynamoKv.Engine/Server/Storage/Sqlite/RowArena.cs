@@ -16,7 +16,6 @@ internal sealed class RowArena
     private const int GrainsABlock = 1 << 13;
     private const int BlockBytes = Grain * GrainsABlock;
     private const int LongBytes = BlockBytes / 8; // versions that get an array of their own
-    private const int SparedBlocks = 256;
 
     private readonly List<byte[]> _blocks = [];
     private readonly List<byte[]> _long = [];
@@ -82,12 +81,16 @@ internal sealed class RowArena
         CollectionsMarshal.SetCount(_long, _end.Long);
     }
 
-    /// <summary>All make room again; the arrays of a usual log stay for the next.</summary>
+    /// <summary>All make room again; the arrays that they needed stay for the next.</summary>
     public void Clear()
     {
+        if (_end.Place > 1)
+        {
+            CollectionsMarshal.SetCount(_blocks, ((_end.Place - 1) / GrainsABlock) + 1);
+        }
+
         _end = _committed = (1, 0);
         _long.Clear();
-        CollectionsMarshal.SetCount(_blocks, Math.Min(SparedBlocks, _blocks.Count));
     }
 
     private Memory<byte> From(int place) => _blocks[place / GrainsABlock].AsMemory(place % GrainsABlock * Grain);

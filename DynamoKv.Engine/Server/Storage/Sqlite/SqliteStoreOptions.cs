@@ -36,13 +36,13 @@ public sealed record SqliteStoreOptions
     public long JournalLimitBytes { get; init; } = 64 << 20;
 
     /// <summary>Memory for pages, in KiB; used as far as needed.</summary>
-    public int CacheKibibytes { get; init; } = 16 << 10;
+    public int CacheKibibytes { get; init; } = 8 << 10;
 
     /// <summary>
     /// Rows of the log after which they are folded into the table, a share of them with each later commit. Twice as
     /// many, and those of one commit, are held in memory at most; and read when the store is opened.
     /// </summary>
-    public int FoldAfterRows { get; init; } = 50_000;
+    public int FoldAfterRows { get; init; } = 64_000;
 
     /// <summary>
     /// Bytes of the log after which its rows are folded; as with <see cref="FoldAfterRows"/>, whichever comes first.
