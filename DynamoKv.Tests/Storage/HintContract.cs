@@ -61,7 +61,9 @@ public abstract class HintContract : IDisposable
         store.WriteHint(Hint(C, "cart:4", "milk", 1));
         Assert.Equal(["cart:3", "cart:1", "cart:2"], store.HintsFor(B, 10).Select(hint => hint.Key.Text));
         Assert.Equal(["cart:3", "cart:1"], store.HintsFor(B, 2).Select(hint => hint.Key.Text));
+        Assert.Equal([K("cart:3"), K("cart:1")], store.HintKeysFor(B, 2));
         Assert.Empty(store.HintsFor(new NodeId("D"), 10));
+        Assert.Empty(store.HintKeysFor(new NodeId("D"), 10));
     }
 
     [Fact]
@@ -77,6 +79,19 @@ public abstract class HintContract : IDisposable
         store.RemoveHint(B, K("cart"));
         Assert.Equal([C], store.HintTargets.Select(target => target.Target));
         Assert.Null(store.ReadHint(B, K("cart")));
+    }
+
+    [Fact]
+    public void The_oldest_hint_of_a_target_is_the_oldest_that_is_left()
+    {
+        using var store = Factory.Open(NodeA);
+        store.WriteHint(Hint(B, "a", "milk", 1));
+        store.WriteHint(Hint(B, "b", "milk", 2));
+        store.WriteHint(Hint(B, "c", "milk", 3));
+        store.RemoveHint(B, K("a"));
+        store.WriteHint(Hint(B, "b", "tea", 4));
+        Assert.Equal([new HintTarget(B, 2, 9, new Instant(3))], store.HintTargets);
+        Assert.Equal([K("c"), K("b")], store.HintKeysFor(B, 10));
     }
 
     [Fact]

@@ -31,4 +31,7 @@ public readonly struct DiskReader
 
     /// <summary>Up to so many hints of a target, the oldest first.</summary>
     public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) => _store.HintsFor(target, limit);
+
+    /// <summary>Their keys alone.</summary>
+    public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => _store.HintKeysFor(target, limit);
 }

@@ -51,7 +51,7 @@ public sealed class DynamoNode
         _coordinator = new Coordinator(_scope, _local, hints, _peers, answers);
         _router = new RequestRouter(_scope, _local, _coordinator, _peers, answers);
         _peers.Returned = _handoff.OnReturned;
-        hints.Kept = _handoff.KeepTrying;
+        hints.Kept = _handoff.OnKept;
         _antiEntropy = new AntiEntropyRole(_scope, _local);
         _membership = new MembershipRole(_scope, _local);
         _membership.Watch.Returned = _handoff.OnReturned;

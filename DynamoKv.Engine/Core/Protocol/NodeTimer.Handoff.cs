@@ -11,4 +11,7 @@ public abstract partial record NodeTimer
 
     /// <summary>Background work was not admitted (Dynamo 6.5): try the hints of this target again.</summary>
     public sealed record HintsMayFlow(NodeId Target) : OfHandoff;
+
+    /// <summary>More hints of this target are too old than one step has dropped.</summary>
+    internal sealed record DropExpiredHints(NodeId Target) : OfHandoff;
 }

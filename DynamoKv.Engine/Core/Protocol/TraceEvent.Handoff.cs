@@ -44,4 +44,7 @@ public enum HintLoss
 
     /// <summary>It was a tombstone that everybody has agreed to forget.</summary>
     Reaped,
+
+    /// <summary>Its disk no longer gives it as it was written.</summary>
+    Damaged,
 }

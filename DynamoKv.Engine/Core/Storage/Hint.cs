@@ -7,7 +7,11 @@ namespace DynamoKv.Engine.Storage;
 /// <param name="Key">The key.</param>
 /// <param name="Versions">All versions kept for the target so far, merged; never empty.</param>
 /// <param name="KeptSince">When the first of them was kept: the age of the hint counts from here.</param>
-public sealed record Hint(NodeId Target, Key Key, SiblingSet Versions, Instant KeptSince);
+public sealed record Hint(NodeId Target, Key Key, SiblingSet Versions, Instant KeptSince)
+{
+    /// <summary>Of its key and values.</summary>
+    internal long Bytes => RowWeight.Of(Key, Versions).Bytes;
+}
 
 /// <summary>What a store keeps for one target.</summary>
 /// <param name="Target">For whom.</param>

@@ -86,7 +86,7 @@ public interface IReplicaStore : IDisposable
     /// <summary>For whom hints are kept, sorted by target; targets without hints are not in it.</summary>
     IReadOnlyList<HintTarget> HintTargets { get; }
 
-    /// <summary>The hint of a target and key; null: none.</summary>
+    /// <summary>The hint of a target and key; null: none, or a damaged one.</summary>
     Hint? ReadHint(NodeId target, Key key);
 
     /// <summary>All hints of a key, sorted by target. Costs next to nothing when no hint is kept at all.</summary>
@@ -94,6 +94,9 @@ public interface IReplicaStore : IDisposable
 
     /// <summary>Up to <paramref name="limit"/> hints of a target, the oldest first (then in key order).</summary>
     IReadOnlyList<Hint> HintsFor(NodeId target, int limit);
+
+    /// <summary>Their keys, for which no value is read: so those of damaged hints are among them.</summary>
+    IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => [.. HintsFor(target, limit).Select(hint => hint.Key)];
 
     /// <summary>Keeps a hint in the place of the one of its target and key, if any.</summary>
     /// <exception cref="StoreFullException">When the disk is full: nothing was changed by this call.</exception>

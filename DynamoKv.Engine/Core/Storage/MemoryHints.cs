@@ -3,25 +3,20 @@ namespace DynamoKv.Engine.Storage;
 /// <summary>The hints and notes of one node; what is not committed can be undone.</summary>
 internal sealed class MemoryHints
 {
-    private readonly SortedDictionary<NodeId, SortedDictionary<Key, Hint>> _byTarget = [];
+    private readonly SortedDictionary<NodeId, MemoryHintQueue> _byTarget = [];
     private readonly SortedDictionary<string, byte[]> _notes = new(StringComparer.Ordinal);
     private readonly List<Action> _undo = [];
 
-    public IReadOnlyList<HintTarget> Targets => _byTarget.Count == 0
-        ? []
-        : [.. _byTarget.Select(pair => new HintTarget(
-            pair.Key, pair.Value.Count, pair.Value.Values.Sum(Weigh), pair.Value.Values.Min(hint => hint.KeptSince)))];
+    public IReadOnlyList<HintTarget> Targets =>
+        _byTarget.Count == 0 ? [] : [.. _byTarget.Values.Select(hints => hints.Counts)];
 
-    public Hint? Read(NodeId target, Key key) =>
-        _byTarget.TryGetValue(target, out var hints) ? hints.GetValueOrDefault(key) : null;
+    public Hint? Read(NodeId target, Key key) => _byTarget.GetValueOrDefault(target)?.Read(key);
 
-    public IReadOnlyList<Hint> Of(Key key) => _byTarget.Count == 0
-        ? []
-        : [.. _byTarget.Values.Where(hints => hints.ContainsKey(key)).Select(hints => hints[key])];
+    public IReadOnlyList<Hint> Of(Key key) =>
+        _byTarget.Count == 0 ? [] : [.. _byTarget.Values.Select(hints => hints.Read(key)).OfType<Hint>()];
 
-    public IReadOnlyList<Hint> For(NodeId target, int limit) => _byTarget.TryGetValue(target, out var hints)
-        ? [.. hints.Values.OrderBy(hint => hint.KeptSince).ThenBy(hint => hint.Key, Utf8KeyOrder.Instance).Take(limit)]
-        : [];
+    public IReadOnlyList<Hint> For(NodeId target, int limit) =>
+        _byTarget.TryGetValue(target, out var hints) ? [.. hints.Oldest(limit)] : [];
 
     public void Write(NodeId target, Key key, Hint? hint)
     {
@@ -55,19 +50,11 @@ internal sealed class MemoryHints
     {
         if (!_byTarget.TryGetValue(target, out var hints))
         {
-            _byTarget.Add(target, hints = new SortedDictionary<Key, Hint>(Utf8KeyOrder.Instance));
+            _byTarget.Add(target, hints = new MemoryHintQueue(target));
         }
 
-        if (hint is null)
-        {
-            hints.Remove(key);
-        }
-        else
-        {
-            hints[key] = hint;
-        }
-
-        if (hints.Count == 0)
+        hints.Put(key, hint);
+        if (hints.IsEmpty)
         {
             _byTarget.Remove(target);
         }
@@ -84,6 +71,4 @@ internal sealed class MemoryHints
             _notes[name] = content;
         }
     }
-
-    private static long Weigh(Hint hint) => Encoding.UTF8.GetByteCount(hint.Key.Text) + hint.Versions.ValueBytes;
 }

@@ -17,6 +17,8 @@ internal static class HandoffNarration
         TraceEvent.HintDropped { Loss: HintLoss.Overflow } dropped => new(
             CaptionTone.Fault, Fill("{0} keeps too much for {1} and drops its hint of {2}: anti-entropy has to mend it.", entry.Node, dropped.Target, dropped.Key), null),
         TraceEvent.HintDropped { Loss: HintLoss.Reaped } => null, // told with the round
+        TraceEvent.HintDropped { Loss: HintLoss.Damaged } dropped => new(
+            CaptionTone.Fault, Fill("{0} finds its hint of {2} for {1} damaged and drops it: anti-entropy has to mend it.", entry.Node, dropped.Target, dropped.Key), null),
         TraceEvent.HintDropped dropped => new(
             CaptionTone.Fault, Fill("{0} has kept {2} for {1} too long and drops the hint: anti-entropy has to mend it.", entry.Node, dropped.Target, dropped.Key), null),
         TraceEvent.HintRedirected redirected => new(

@@ -9,6 +9,12 @@ internal sealed class FillableStore(IReplicaStore inner, Func<bool> isFull) : IR
     /// <summary>Hears of each key whose row a database would have looked for.</summary>
     public Action<Key>? LookedFor { get; init; }
 
+    /// <summary>Hears of each hint whose values are read.</summary>
+    public Action<Hint>? HintRead { get; init; }
+
+    /// <summary>The keys whose hints are listed, and can't be read.</summary>
+    public IReadOnlySet<Key> DamagedHints { get; init; } = new HashSet<Key>();
+
     public NodeId Node => inner.Node;
 
     public StoreStatistics Statistics => inner.Statistics;
@@ -42,11 +48,14 @@ internal sealed class FillableStore(IReplicaStore inner, Func<bool> isFull) : IR
         return page;
     }
 
-    public Hint? ReadHint(NodeId target, Key key) => inner.ReadHint(target, key);
+    public Hint? ReadHint(NodeId target, Key key) =>
+        !DamagedHints.Contains(key) && inner.ReadHint(target, key) is { } hint ? Tell([hint])[0] : null;
 
     public IReadOnlyList<Hint> HintsOf(Key key) => inner.HintsOf(key);
 
-    public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) => inner.HintsFor(target, limit);
+    public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) => Tell(inner.HintsFor(target, limit));
+
+    public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => inner.HintKeysFor(target, limit);
 
     public void WriteHint(Hint hint) => WithRoom().WriteHint(hint);
 
@@ -59,6 +68,16 @@ internal sealed class FillableStore(IReplicaStore inner, Func<bool> isFull) : IR
     public void Commit() => inner.Commit();
 
     public void Dispose() => inner.Dispose();
+
+    private IReadOnlyList<Hint> Tell(IReadOnlyList<Hint> hints)
+    {
+        foreach (var hint in hints)
+        {
+            HintRead?.Invoke(hint);
+        }
+
+        return hints;
+    }
 
     private IReplicaStore WithRoom() => isFull() ? throw new StoreFullException("The disk is full.") : inner;
 }

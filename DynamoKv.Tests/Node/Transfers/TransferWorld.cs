@@ -52,6 +52,12 @@ internal sealed class TransferWorld : IDisposable
     /// <summary>The keys that nodes could not tell from memory to be missing.</summary>
     public List<Key> LookedFor { get; } = [];
 
+    /// <summary>The hints whose values nodes have read from their disks.</summary>
+    public List<Hint> HintsRead { get; } = [];
+
+    /// <summary>Hints of these keys are listed, and can't be read.</summary>
+    public HashSet<Key> DamagedHints { get; } = [];
+
     /// <summary>How often a message arrives, and how much later each time; none: it is lost.</summary>
     public Func<Message, TimeSpan[]>? Fate { get; set; }
 
@@ -93,6 +99,15 @@ internal sealed class TransferWorld : IDisposable
         _stores[node].Write(key, versions);
         _stores[node].Commit();
     }
+
+    /// <summary>Stores a hint, as if an earlier life had kept it.</summary>
+    public void Keep(NodeId node, Hint hint)
+    {
+        _stores[node].WriteHint(hint);
+        _stores[node].Commit();
+    }
+
+    public long HintsAt(NodeId node) => _stores[node].HintTargets.Sum(kept => kept.Count);
 
     public ImmutableArray<NodeId> PrimariesOf(Key key) => _placement.Current.PreferenceListOf(key, 3);
 
@@ -234,6 +249,8 @@ internal sealed class TransferWorld : IDisposable
         _stores[node] = new FillableStore(_disks.Open(node), () => _full.Contains(node))
         {
             LookedFor = LookedFor.Add,
+            HintRead = HintsRead.Add,
+            DamagedHints = DamagedHints,
             Scanned = page => Scanned.Add((Now, node, page.Count, page.Sum(row => RowWeight.Of(row.Key, row.Value).Bytes))),
         };
         _nodes[node] = new DynamoNode(node, _options, new RingCatalogue(null), _stores[node], new DeterministicRandom(1));

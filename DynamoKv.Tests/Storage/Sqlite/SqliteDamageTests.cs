@@ -162,6 +162,19 @@ public sealed class SqliteDamageTests : SqliteStoreTest
         }
     }
 
+    [Fact]
+    public void A_damaged_hint_is_listed_and_not_read_until_it_is_removed()
+    {
+        var target = new NodeId("B");
+        using var store = Open();
+        store.WriteHint(new Hint(target, K("cart"), Value("milk"), Instant.Zero));
+        store.Connection.Execute("UPDATE hints SET checksum = checksum + 1");
+        Assert.Equal([K("cart")], store.HintKeysFor(target, 9));
+        Assert.Null(store.ReadHint(target, K("cart")));
+        store.RemoveHint(target, K("cart"));
+        Assert.Empty(store.HintTargets);
+    }
+
     private byte[] TheLine()
     {
         using var store = Open();

@@ -45,6 +45,8 @@ internal sealed class ChaosStore(IReplicaStore inner, ChaosDisk disk) : IReplica
 
     public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) => inner.HintsFor(target, limit);
 
+    public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => inner.HintKeysFor(target, limit);
+
     public void WriteHint(Hint hint) => inner.WriteHint(hint);
 
     public void RemoveHint(NodeId target, Key key) => inner.RemoveHint(target, key);

@@ -34,7 +34,7 @@ internal sealed class NodeMeter
         Count("read.repairs", () => done.ReadRepairs, "{copy}", "Copies mended after a read.");
         Count("hints.kept", () => done.HintsKept, "{hint}", "Hints taken for other nodes.");
         Count("hints.delivered", () => done.HintsDelivered, "{hint}", "Hints that their targets have acknowledged.");
-        Count("hints.dropped", () => done.HintsDropped, "{hint}", "Hints dropped: too many, too old, or reaped.");
+        Count("hints.dropped", () => done.HintsDropped, "{hint}", "Hints dropped: too many, too old, damaged, or reaped.");
         Count("merkle.exchanges", () => done.ExchangesEnded, "{exchange}", "Merkle comparisons begun here that came to their end.");
         Count("merkle.exchanges.abandoned", () => done.ExchangesAbandoned, "{exchange}", "Merkle comparisons begun here that did not.");
         Count("merkle.hashes", () => done.HashesCompared, "{hash}", "Hashes that ended comparisons have compared.");

@@ -96,7 +96,7 @@ internal sealed class LocalMemberClient(
 
     public Task<IReadOnlyList<HintsKept>> HintsAsync(CancellationToken cancellation) => host.LookAsync<IReadOnlyList<HintsKept>>(
         node => [.. node.Disk.HintTargets.Select(kept => new HintsKept(
-            kept.Target, kept.Count, kept.Oldest, [.. node.Disk.HintsFor(kept.Target, HintsKept.MaxKeys).Select(hint => hint.Key)]))],
+            kept.Target, kept.Count, kept.Oldest, [.. node.Disk.HintKeysFor(kept.Target, HintsKept.MaxKeys)]))],
         cancellation);
 
     public async Task<StorageFacts> StorageAsync(CancellationToken cancellation)

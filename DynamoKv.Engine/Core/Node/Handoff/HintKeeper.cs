@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Node.Handoff;
 internal sealed class HintKeeper(NodeScope scope, LocalReplica local)
 {
     /// <summary>Something new is kept; null: nobody waits for it.</summary>
-    public Action? Kept { get; set; }
+    public Action<Hint>? Kept { get; set; }
 
     /// <summary>Hints dropped in this life because there were too many.</summary>
     public long Overflowed { get; private set; }
@@ -50,8 +50,21 @@ internal sealed class HintKeeper(NodeScope scope, LocalReplica local)
         }
 
         DropWhatIsTooMuch(target);
-        Kept?.Invoke();
+        Kept?.Invoke(hint);
         return true;
+    }
+
+    /// <summary>The hint of a key that the store has listed; null: it is damaged, and was dropped.</summary>
+    public Hint? ReadListed(NodeId target, Key key)
+    {
+        var hint = local.Store.ReadHint(target, key);
+        if (hint is null)
+        {
+            local.Store.RemoveHint(target, key);
+            TellDropped(target, key, HintLoss.Damaged);
+        }
+
+        return hint;
     }
 
     /// <summary>Forgets a hint that was handed over.</summary>
@@ -61,11 +74,19 @@ internal sealed class HintKeeper(NodeScope scope, LocalReplica local)
         local.OnForgotten(hint.Versions);
     }
 
-    /// <summary>Drops the hints of a target that are too old.</summary>
+    /// <summary>Drops the hints of a target that are too old; where those are many, in several steps.</summary>
     public void DropExpired(NodeId target)
     {
+        var (rows, bytes) = scope.Scans.RoutineSize;
         while (local.Store.HintsFor(target, 1) is [var oldest] && scope.Now - oldest.KeptSince >= Options.MaxAge)
         {
+            if (rows <= 0 || bytes <= 0)
+            {
+                scope.Outbox.Schedule(TimeSpan.Zero, new NodeTimer.DropExpiredHints(target)); // lets in what arrived meanwhile
+                return;
+            }
+
+            (rows, bytes) = (rows - 1, bytes - oldest.Bytes);
             Expired++;
             Drop(oldest, HintLoss.Expired);
         }
@@ -98,7 +119,12 @@ internal sealed class HintKeeper(NodeScope scope, LocalReplica local)
     private void Drop(Hint hint, HintLoss loss)
     {
         Forget(hint);
+        TellDropped(hint.Target, hint.Key, loss);
+    }
+
+    private void TellDropped(NodeId target, Key key, HintLoss loss)
+    {
         scope.Counters.HintsDropped++;
-        scope.Outbox.Trace(new TraceEvent.HintDropped(hint.Target, hint.Key, loss));
+        scope.Outbox.Trace(new TraceEvent.HintDropped(target, key, loss));
     }
 }

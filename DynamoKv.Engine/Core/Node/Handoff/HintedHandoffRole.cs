@@ -16,14 +16,11 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     /// <summary>A replica that a coordinator sends to this node in the place of another.</summary>
     public bool Take(Message.ReplicaPut put, NodeId target) => hints.Keep(put.Operation, target, put.Key, put.Versions);
 
-    /// <summary>Sees to it that hints are tried again as long as there are any.</summary>
-    public void KeepTrying()
+    /// <summary>A hint was written, by whatever role.</summary>
+    public void OnKept(Hint hint)
     {
-        if (!_isTimed && scope.Options.Handoff is { } options && local.Store.HintTargets.Count > 0)
-        {
-            _isTimed = true;
-            scope.Outbox.Schedule(options.DeliverEvery, new NodeTimer.HandoffDue());
-        }
+        _underWay.GetValueOrDefault(hint.Target)?.OnKept(hint);
+        KeepTrying();
     }
 
     /// <summary>A peer that looked down was heard again.</summary>
@@ -46,27 +43,21 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
 
     public void On(NodeTimer.OfHandoff timer)
     {
-        if (timer is NodeTimer.HintsMayFlow again)
+        switch (timer)
         {
-            _underWay.GetValueOrDefault(again.Target)?.IsPaced = false;
-            Deliver(again.Target);
-            return;
+            case NodeTimer.HandoffDue:
+                TryAllAgain();
+                break;
+            case NodeTimer.HintsMayFlow again:
+                _underWay.GetValueOrDefault(again.Target)?.IsPaced = false;
+                Deliver(again.Target);
+                break;
+            case NodeTimer.DropExpiredHints more:
+                hints.DropExpired(more.Target);
+                break;
+            default:
+                throw new InvalidOperationException($"{scope.Self} does not know the timer {timer.GetType().Name}.");
         }
-
-        if (timer is not NodeTimer.HandoffDue)
-        {
-            throw new InvalidOperationException($"{scope.Self} does not know the timer {timer.GetType().Name}.");
-        }
-
-        _isTimed = false;
-        foreach (var kept in local.Store.HintTargets)
-        {
-            hints.DropExpired(kept.Target);
-            _underWay.Remove(kept.Target); // a whole period without an acknowledgement: send again
-            Deliver(kept.Target);
-        }
-
-        KeepTrying();
     }
 
     public void On(NodeCommand.OfHandoff command)
@@ -99,6 +90,29 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         hints.Overflowed,
         hints.Expired);
 
+    // Hints are tried again as long as there are any.
+    private void KeepTrying()
+    {
+        if (!_isTimed && scope.Options.Handoff is { } options && local.Store.HintTargets.Count > 0)
+        {
+            _isTimed = true;
+            scope.Outbox.Schedule(options.DeliverEvery, new NodeTimer.HandoffDue());
+        }
+    }
+
+    private void TryAllAgain()
+    {
+        _isTimed = false;
+        foreach (var kept in local.Store.HintTargets)
+        {
+            hints.DropExpired(kept.Target);
+            _underWay.Remove(kept.Target); // a whole period without an acknowledgement: send again
+            Deliver(kept.Target);
+        }
+
+        KeepTrying();
+    }
+
     private void Deliver(NodeId target, bool evenIfDown = false)
     {
         if (scope.Options.Handoff is not { } options)
@@ -119,12 +133,12 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
 
         if (!_underWay.TryGetValue(target, out var window))
         {
-            _underWay.Add(target, window = new HandoffWindow());
+            _underWay.Add(target, window = new HandoffWindow(options.Window, scope.Scans.PageBytes));
         }
 
-        foreach (var hint in local.Store.HintsFor(target, options.Window))
+        foreach (var key in local.Store.HintKeysFor(target, options.Window))
         {
-            if (window.Count >= options.Window || window.Contains(hint))
+            if (window.IsFull || window.Contains(key) || hints.ReadListed(target, key) is not { } hint)
             {
                 continue;
             }
@@ -153,29 +167,47 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     // Whom the hints were meant for has left for good: they belong to the key's replicas of now.
     private void GiveToOwners(NodeId target)
     {
-        var some = local.Store.HintsFor(target, scope.Options.Handoff!.Window);
-        foreach (var hint in some)
+        var keys = local.Store.HintKeysFor(target, scope.Options.Handoff!.Window);
+        var (given, room) = (0, scope.Scans.PageBytes);
+        foreach (var key in keys)
         {
-            var group = scope.GroupOf(hint.Key);
-            foreach (var owner in group.Primaries)
+            if (room <= 0 || hints.ReadListed(target, key) is not { } hint)
             {
-                var isKept = owner == scope.Self
-                    ? local.Merge(null, hint.Key, hint.Versions, StoreReason.HandedOff)
-                    : hints.Keep(null, owner, hint.Key, hint.Versions);
-                if (!isKept)
-                {
-                    return;
-                }
+                continue;
             }
 
-            hints.Forget(hint);
-            scope.Outbox.Trace(new TraceEvent.HintRedirected(target, hint.Key, group.Primaries));
+            if (!GiveToOwners(hint))
+            {
+                return;
+            }
+
+            (given, room) = (given + 1, room - hint.Bytes);
         }
 
-        if (some.Count >= scope.Options.Handoff.Window)
+        if (given > 0 && (keys.Count >= scope.Options.Handoff.Window || room <= 0))
         {
             scope.Outbox.Schedule(TimeSpan.Zero, new NodeTimer.HintsMayFlow(target)); // lets in what arrived meanwhile
         }
+    }
+
+    // False: the disk is full, and the hint stays.
+    private bool GiveToOwners(Hint hint)
+    {
+        var owners = scope.GroupOf(hint.Key).Primaries;
+        foreach (var owner in owners)
+        {
+            var isKept = owner == scope.Self
+                ? local.Merge(null, hint.Key, hint.Versions, StoreReason.HandedOff)
+                : hints.Keep(null, owner, hint.Key, hint.Versions);
+            if (!isKept)
+            {
+                return false;
+            }
+        }
+
+        hints.Forget(hint);
+        scope.Outbox.Trace(new TraceEvent.HintRedirected(hint.Target, hint.Key, owners));
+        return true;
     }
 
     // Who was removed is not always asked before a tombstone is removed for good.

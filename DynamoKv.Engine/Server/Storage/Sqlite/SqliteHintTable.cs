@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.IO.Hashing;
 using Microsoft.Data.Sqlite;
 
@@ -6,7 +7,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// <summary>Reads and writes hints; how many there are for each target is counted in memory.</summary>
 internal sealed class SqliteHintTable : IDisposable
 {
-    private readonly SqliteStatement _read, _weigh, _ofKey, _forTarget, _oldest, _replace, _remove, _count;
+    private readonly SqliteStatement _read, _weigh, _ofKey, _forTarget, _keys, _oldest, _replace, _remove, _count;
     private readonly SortedDictionary<NodeId, (long Count, long Bytes)> _counts = [];
 
     public SqliteHintTable(SqliteConnection connection)
@@ -16,6 +17,7 @@ internal sealed class SqliteHintTable : IDisposable
         _weigh = new SqliteStatement(connection, "SELECT bytes FROM hints WHERE target = ?1 AND key = ?2");
         _ofKey = new SqliteStatement(connection, $"{Columns} WHERE key = ?1 ORDER BY target");
         _forTarget = new SqliteStatement(connection, $"{Columns} WHERE target = ?1 ORDER BY kept_since, key");
+        _keys = new SqliteStatement(connection, "SELECT key FROM hints WHERE target = ?1 ORDER BY kept_since, key");
         _oldest = new SqliteStatement(connection, "SELECT min(kept_since) FROM hints WHERE target = ?1");
         _count = new SqliteStatement(connection, "SELECT target, count(*), sum(bytes) FROM hints GROUP BY target");
         _remove = new SqliteStatement(connection, "DELETE FROM hints WHERE target = ?1 AND key = ?2");
@@ -28,8 +30,7 @@ internal sealed class SqliteHintTable : IDisposable
         Recount();
     }
 
-    /// <summary>Hints met whose checksum was wrong: they count as lost.</summary>
-    public long Damaged { get; private set; }
+    private delegate bool RowReader<T>(SqliteStatement row, [MaybeNullWhen(false)] out T read);
 
     public IReadOnlyList<HintTarget> Targets => _counts.Count == 0
         ? []
@@ -45,11 +46,14 @@ internal sealed class SqliteHintTable : IDisposable
     public IReadOnlyList<Hint> For(NodeId target, int limit) =>
         _counts.ContainsKey(target) ? Page(_forTarget.Bind(1, Bytes(target)), limit) : [];
 
+    public IReadOnlyList<Key> KeysFor(NodeId target, int limit) =>
+        _counts.ContainsKey(target) ? Page<Key>(_keys.Bind(1, Bytes(target)), limit, TryReadKey) : [];
+
     public void Write(Hint hint)
     {
         var (target, key, versions) = (Bytes(hint.Target), Bytes(hint.Key), hint.Versions.Encode());
         var before = Weigh(target, key);
-        var after = RowWeight.Of(hint.Key, hint.Versions).Bytes;
+        var after = hint.Bytes;
         _replace.Bind(1, target).Bind(2, key).Bind(3, hint.KeptSince.Microseconds).Bind(4, after)
             .Bind(5, Checksum(target, key, versions)).Bind(6, versions).Run();
         Add(hint.Target, before is null ? 1 : 0, after - (before ?? 0));
@@ -78,27 +82,29 @@ internal sealed class SqliteHintTable : IDisposable
 
     public void Dispose()
     {
-        SqliteStatement[] statements = [_read, _weigh, _ofKey, _forTarget, _oldest, _replace, _remove, _count];
+        SqliteStatement[] statements = [_read, _weigh, _ofKey, _forTarget, _keys, _oldest, _replace, _remove, _count];
         foreach (var statement in statements)
         {
             statement.Dispose();
         }
     }
 
-    private List<Hint> Page(SqliteStatement statement, int limit)
+    private static List<Hint> Page(SqliteStatement statement, int limit) => Page<Hint>(statement, limit, TryReadHint);
+
+    private static List<T> Page<T>(SqliteStatement statement, int limit, RowReader<T> tryRead)
     {
-        var hints = new List<Hint>();
+        var found = new List<T>();
         try
         {
-            while (hints.Count < limit && statement.Step())
+            while (found.Count < limit && statement.Step())
             {
-                if (TryDecode(statement) is { } hint)
+                if (tryRead(statement, out var one))
                 {
-                    hints.Add(hint);
+                    found.Add(one);
                 }
             }
 
-            return hints;
+            return found;
         }
         finally
         {
@@ -106,15 +112,17 @@ internal sealed class SqliteHintTable : IDisposable
         }
     }
 
-    private Hint? TryDecode(SqliteStatement row)
+    private static bool TryReadKey(SqliteStatement row, out Key key) => Key.TryRead(row.Blob(0), out key);
+
+    private static bool TryReadHint(SqliteStatement row, [MaybeNullWhen(false)] out Hint hint)
     {
+        hint = null;
         try
         {
-            if (Checksum(row.Blob(0), row.Blob(1), row.Blob(4)) == row.Integer(3))
+            if (Checksum(row.Blob(0), row.Blob(1), row.Blob(4)) == row.Integer(3) && Key.TryRead(row.Blob(1), out var key))
             {
-                return new Hint(
-                    new NodeId(Encoding.UTF8.GetString(row.Blob(0))), Key.Of(Encoding.UTF8.GetString(row.Blob(1))),
-                    SiblingSet.Decode(row.Blob(4)), new Instant(row.Integer(2)));
+                var target = new NodeId(Encoding.UTF8.GetString(row.Blob(0)));
+                hint = new Hint(target, key, SiblingSet.Decode(row.Blob(4)), new Instant(row.Integer(2)));
             }
         }
         catch (Exception error) when (error is FormatException or ArgumentException)
@@ -122,8 +130,7 @@ internal sealed class SqliteHintTable : IDisposable
             // As with a row: whoever it was meant for is mended by anti-entropy.
         }
 
-        Damaged++;
-        return null;
+        return hint is not null;
     }
 
     private long? Weigh(byte[] target, byte[] key)

@@ -19,6 +19,9 @@ internal sealed partial class SqliteReplicaStore
     public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) =>
         Ask(() => _hints.For(target, limit), "read its hints");
 
+    public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) =>
+        Ask(() => _hints.KeysFor(target, limit), "read its hints");
+
     public void WriteHint(Hint hint) => Change(() => _hints.Write(hint), "A hint", "write a hint");
 
     public void RemoveHint(NodeId target, Key key) => Change(() => _hints.Remove(target, key), "The removal of a hint", "remove a hint");

@@ -109,6 +109,9 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
     public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) => inner.HintsFor(target, limit);
 
     /// <inheritdoc/>
+    public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => inner.HintKeysFor(target, limit);
+
+    /// <inheritdoc/>
     public void WriteHint(Hint hint)
     {
         RefuseWhenFull(hint, static hint => $"the hint of '{hint.Key}' for {hint.Target}");
