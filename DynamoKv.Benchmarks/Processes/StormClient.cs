@@ -17,6 +17,8 @@ internal sealed class StormClient(RealCluster cluster, string name, Deterministi
     private const int MaxSiblings = 3;
     private const string ContextHeader = "X-Dynamo-Context";
 
+    // Padded with spaces: a disk keeps short, long and large rows each in a way of their own.
+    private static readonly int[] ValueLengths = [0, 0, 0, 1_500, 0, 0, 6_000];
     private static readonly TimeSpan Grudge = TimeSpan.FromMilliseconds(100);
 
     private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(10) };
@@ -108,7 +110,8 @@ internal sealed class StormClient(RealCluster cluster, string name, Deterministi
     private async Task<bool> WriteAsync(KeyRecord record, Uri address)
     {
         var value = string.Create(CultureInfo.InvariantCulture, $"{name}-{++_written}");
-        using var request = new HttpRequestMessage(HttpMethod.Put, address) { Content = JsonContent.Create(new { value, context = record.Context }) };
+        var padded = value.PadRight(ValueLengths[_written % ValueLengths.Length]);
+        using var request = new HttpRequestMessage(HttpMethod.Put, address) { Content = JsonContent.Create(new { value = padded, context = record.Context }) };
         return await ChangeAsync(request, record, value, history.Begin(name, HistoryKind.Write, record.Key, value, record.Context));
     }
 
@@ -189,7 +192,7 @@ internal sealed class StormClient(RealCluster cluster, string name, Deterministi
         {
             foreach (var sibling in body.GetProperty("siblings").EnumerateArray())
             {
-                siblings.Add((sibling.GetProperty("deleted").GetBoolean() ? null : sibling.GetProperty("value").GetString(), sibling.GetProperty("dot").GetString()!));
+                siblings.Add((sibling.GetProperty("deleted").GetBoolean() ? null : sibling.GetProperty("value").GetString()!.TrimEnd(), sibling.GetProperty("dot").GetString()!));
             }
         }
 

@@ -64,7 +64,7 @@ internal sealed class LiveDatabase
     private static void WriteSomething(SqliteReplicaStore store, DeterministicRandom random, int commit)
     {
         var key = Key.Of($"key-{random.NextInt32(40)}");
-        var value = Value(new string('v', random.NextInt32(3_000)), commit);
+        var value = Value(new string('v', random.NextInt32(6_000)), commit);
         store.Write(key, random.NextBool(0.15) ? SiblingSet.Empty : value);
     }
 

@@ -9,6 +9,9 @@ public sealed class ReplicaStoreModelTests
 {
     private static readonly Key[] Keys = [K("a"), K("b"), K("ba"), K("é"), K("\uFFFD"), K("\U0001F600"), K("z")];
 
+    // So that a key's rows are short, long, and too long for the log by turns.
+    private static readonly int[] Scales = [1, 1, 50, 400];
+
     private static readonly Gen<Operation> AnyOperation = Gen.Select(
         Gen.Frequency(
             (10, OperationKind.Write), (3, OperationKind.Bury), (3, OperationKind.Remove), (3, OperationKind.Begin),
@@ -137,13 +140,13 @@ public sealed class ReplicaStoreModelTests
     }
 
     private static string Describe(IEnumerable<KeyValuePair<Key, SiblingSet>> rows, StoreStatistics statistics) =>
-        string.Join(' ', rows.Select(row => $"{row.Key}={Convert.ToHexString(row.Value.Encode())}")) + $" {statistics}";
+        string.Join(' ', rows.Select(row => $"{row.Key}={row.Value.Digest}")) + $" {statistics}";
 
     private sealed record Operation(OperationKind Kind, Key Key, int Number)
     {
         public SiblingSet? Written => Kind switch
         {
-            OperationKind.Write => Value(new string('v', Number), Number),
+            OperationKind.Write => Value(new string('v', Number * Scales[Number % Scales.Length]), Number),
             OperationKind.Bury => Tombstone(Number),
             OperationKind.Remove => SiblingSet.Empty,
             _ => null,

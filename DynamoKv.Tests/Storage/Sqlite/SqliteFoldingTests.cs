@@ -167,9 +167,7 @@ public sealed class SqliteFoldingTests : SqliteStoreTest
     [Fact]
     public void A_database_without_a_log_gets_one()
     {
-        Fill(("cart", "milk"));
-        Fold();
-        Tamper("DROP TABLE log; PRAGMA user_version = 2");
+        MakeOlder(schema: 2, Value("milk"));
         using (var store = Open())
         {
             Assert.Equal([("cart", Value("milk"))], All(store));

@@ -40,20 +40,21 @@ public sealed class SqliteFullLogTests : SqliteStoreTest
     [InlineData(5)]
     public void A_store_without_a_largest_size_fails_the_commit_that_can_not_fold_and_keeps_all_before_it(int pagesLeft)
     {
-        using (var store = Open(new() { FoldAfterRows = 10 }))
+        var wide = new string('v', SqliteRowWriter.LongBytes - 100); // long rows are put off as above
+        using (var store = Open(new() { FoldAfterRows = 80 }))
         {
-            for (var row = 0; row < 10; row++)
+            for (var row = 0; row < 80; row++)
             {
-                WriteOne(store, row, Long);
+                WriteOne(store, row, wide);
             }
 
             store.Connection.Execute($"PRAGMA max_page_count = {PagesOf(store) + pagesLeft}");
-            var written = 10;
+            var written = 80;
             Assert.Throws<StoreFullException>(() =>
             {
-                for (; written < 20; written++)
+                for (; written < 160; written++)
                 {
-                    WriteOne(store, written, "short"); // has room in the log, where its share of the long ones has none in the table
+                    WriteOne(store, written, "short"); // has room in the log, where its share of the wide ones has none in the table
                 }
             });
             store.Tidy();
@@ -61,7 +62,7 @@ public sealed class SqliteFullLogTests : SqliteStoreTest
             Assert.Equal(written, store.Statistics.Keys);
 
             store.Connection.Execute("PRAGMA max_page_count = 1000000");
-            for (; written < 20; written++)
+            for (; written < 160; written++)
             {
                 WriteOne(store, written, "short");
             }
@@ -70,8 +71,7 @@ public sealed class SqliteFullLogTests : SqliteStoreTest
         }
 
         using var reopened = Open();
-        AssertHasAll(reopened);
-        Assert.Equal(Enumerable.Range(0, 20), Numbers(reopened));
+        Assert.Equal(Enumerable.Range(0, 160).Select(row => ($"key-{row:D3}", Value(row < 80 ? wide : "short"))), All(reopened));
     }
 
     [Theory]
@@ -124,7 +124,7 @@ public sealed class SqliteFullLogTests : SqliteStoreTest
             store.Commit();
             Assert.Equal(1, store.Connection.QuerySingle<int>("SELECT count(*) FROM log"));
             store.Connection.Execute($"PRAGMA max_page_count = {PagesOf(store)}");
-            Assert.Throws<StoreFullException>(() => store.Write(K("more"), Value(Long + Long)));
+            Assert.Throws<StoreFullException>(() => store.Write(K("more"), Value(new string('v', 20_000))));
             for (var row = 0; row < 9; row += 2)
             {
                 store.Write(K($"key-{row:D3}"), SiblingSet.Empty);

@@ -26,7 +26,7 @@ public sealed class SqliteRefusalTests : SqliteStoreTest
     {
         Fill(("cart", "milk"));
         Tamper("PRAGMA user_version = 99");
-        Assert.Contains("has schema 99, this program knows up to 4", Refusal(), StringComparison.Ordinal);
+        Assert.Contains("has schema 99, this program knows up to 5", Refusal(), StringComparison.Ordinal);
     }
 
     [Fact]

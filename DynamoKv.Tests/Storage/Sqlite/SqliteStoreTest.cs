@@ -57,6 +57,21 @@ public abstract class SqliteStoreTest : IDisposable
         connection.Execute(sql, parameters);
     }
 
+    /// <summary>Makes a database as an earlier program did, with one row of these versions under "cart".</summary>
+    private protected void MakeOlder(int schema, SiblingSet versions)
+    {
+        Directory.CreateDirectory(Files.Folder);
+        var (key, bytes, weight) = ("cart"u8.ToArray(), versions.Encode(), RowWeight.Of(K("cart"), versions).Bytes);
+        Tamper(
+            $"""
+            PRAGMA application_id = {SqliteSchema.ApplicationId}; PRAGMA user_version = {schema}; PRAGMA journal_mode = WAL;
+            {string.Concat(SqliteSchema.Steps.Take(schema))}
+            INSERT INTO store VALUES (1, @node, 1, 1, 1, 0, @weight);
+            INSERT INTO rows VALUES (@key, @sum, 0, @weight, @bytes);
+            """,
+            new { node = NodeA.Value, key, bytes, weight, sum = RowCodec.Checksum(key, bytes) });
+    }
+
     /// <summary>Expects that the store is refused and its files are left as they were; gives the sentence.</summary>
     private protected string Refusal(NodeId? node = null)
     {

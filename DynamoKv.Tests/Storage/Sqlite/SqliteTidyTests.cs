@@ -15,7 +15,7 @@ public sealed class SqliteTidyTests : SqliteStoreTest
         var before = new FileInfo(Files.Database).Length;
         store.Tidy();
 
-        Assert.True(new FileInfo(Files.Database).Length > before + 100_000, "The log stayed where it was.");
+        Assert.True(new FileInfo(Files.Database).Length > before + 90_000, "The log stayed where it was.");
         Assert.Equal(RowState.Present, store.Read(K("cart")).State);
     }
 

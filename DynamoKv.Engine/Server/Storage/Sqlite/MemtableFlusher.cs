@@ -9,7 +9,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// The log is only ever cut from its beginning, and a row is cut when its key's newest row of that part is in the
 /// table: so a replay of what is left gives the same rows, at whatever moment the process ends.
 /// </remarks>
-internal sealed class MemtableFlusher(SqliteRowTable table, SqliteCommitLog log, UnfoldedRows rows, SqliteStoreOptions options)
+internal sealed class MemtableFlusher(SqliteRowWriter table, SqliteCommitLog log, UnfoldedRows rows, SqliteStoreOptions options)
 {
     // The younger generation is this full when the older one is folded, and when its log is cut.
     private const double FoldedAt = 0.8, TrimmedAt = 0.95;

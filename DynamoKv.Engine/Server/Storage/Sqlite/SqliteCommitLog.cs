@@ -103,7 +103,7 @@ internal sealed class SqliteCommitLog(SqliteConnection connection, bool isBounde
     public void TrimTo(long id) => _trim.Bind(1, id).Run();
 
     /// <summary>Copies a row into the table as it is: what was damaged in the log is damaged there.</summary>
-    public void CopyTo(SqliteRowTable table, long id)
+    public void CopyTo(SqliteRowWriter table, long id)
     {
         try
         {

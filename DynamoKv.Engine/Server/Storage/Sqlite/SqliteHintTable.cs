@@ -25,7 +25,7 @@ internal sealed class SqliteHintTable : IDisposable
         // Written as a SELECT for the same reason as in the table of rows.
         _replace = new SqliteStatement(connection, """
             INSERT INTO hints (target, key, kept_since, bytes, checksum, versions) SELECT ?1, ?2, ?3, ?4, ?5, ?6 WHERE true
-            ON CONFLICT (target, key) DO UPDATE SET kept_since = ?3, bytes = ?4, checksum = ?5, versions = ?6
+            ON CONFLICT (key, target) DO UPDATE SET kept_since = ?3, bytes = ?4, checksum = ?5, versions = ?6
             """);
         Recount();
     }
@@ -89,6 +89,9 @@ internal sealed class SqliteHintTable : IDisposable
         }
     }
 
+    internal static long Checksum(ReadOnlySpan<byte> target, ReadOnlySpan<byte> key, ReadOnlySpan<byte> versions) =>
+        (long)XxHash3.HashToUInt64(versions, (long)XxHash3.HashToUInt64(key, (long)XxHash3.HashToUInt64(target)));
+
     private static List<Hint> Page(SqliteStatement statement, int limit) => Page<Hint>(statement, limit, TryReadHint);
 
     private static List<T> Page<T>(SqliteStatement statement, int limit, RowReader<T> tryRead)
@@ -133,30 +136,9 @@ internal sealed class SqliteHintTable : IDisposable
         return hint is not null;
     }
 
-    private long? Weigh(byte[] target, byte[] key)
-    {
-        try
-        {
-            return _weigh.Bind(1, target).Bind(2, key).Step() ? _weigh.Integer(0) : null;
-        }
-        finally
-        {
-            _weigh.Reset();
-        }
-    }
+    private long? Weigh(byte[] target, byte[] key) => _weigh.Bind(1, target).Bind(2, key).Number();
 
-    private Instant OldestOf(NodeId target)
-    {
-        try
-        {
-            _oldest.Bind(1, Bytes(target)).Step();
-            return new Instant(_oldest.Integer(0));
-        }
-        finally
-        {
-            _oldest.Reset();
-        }
-    }
+    private Instant OldestOf(NodeId target) => new(_oldest.Bind(1, Bytes(target)).Number() ?? 0);
 
     private void Add(NodeId target, int count, long bytes)
     {
@@ -167,9 +149,6 @@ internal sealed class SqliteHintTable : IDisposable
             _counts.Remove(target);
         }
     }
-
-    private static long Checksum(ReadOnlySpan<byte> target, ReadOnlySpan<byte> key, ReadOnlySpan<byte> versions) =>
-        (long)XxHash3.HashToUInt64(versions, (long)XxHash3.HashToUInt64(key, (long)XxHash3.HashToUInt64(target)));
 
     private static byte[] Bytes(NodeId node) => Encoding.UTF8.GetBytes(node.Value);
 

@@ -9,10 +9,14 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// </summary>
 internal sealed class SqliteLoggedRows : IDisposable
 {
+    /// <summary>Values of so many bytes have their pages to themselves: the log would only write them once more.</summary>
+    public const int UnloggedBytes = 4 << 10;
+
     private readonly SqliteConnection _connection;
     private readonly DamagedRows _damage = new();
     private readonly UnfoldedRows _unfolded = new();
-    private readonly SqliteRowTable _table;
+    private readonly SqliteRowReader _table;
+    private readonly SqliteRowWriter _writer;
     private readonly SqliteCommitLog _log;
     private readonly MemtableFlusher _compactor;
     private readonly RowCodec _codec = new();
@@ -25,9 +29,10 @@ internal sealed class SqliteLoggedRows : IDisposable
     {
         _connection = connection;
         var isBounded = options.MaxPages is not null;
-        _table = new SqliteRowTable(connection, _damage, isBounded);
+        _table = new SqliteRowReader(connection, _damage);
+        _writer = new SqliteRowWriter(connection, isBounded);
         _log = new SqliteCommitLog(connection, isBounded);
-        _compactor = new MemtableFlusher(_table, _log, _unfolded, options);
+        _compactor = new MemtableFlusher(_writer, _log, _unfolded, options);
         _rollback = new SqliteStatement(connection, "ROLLBACK");
         _log.Load(_unfolded.Active, _damage);
         _unfolded.Commit();
@@ -79,6 +84,10 @@ internal sealed class SqliteLoggedRows : IDisposable
         if (versions.IsEmpty && _isTight)
         {
             RemoveInPlace(name);
+        }
+        else if (versions.ValueBytes >= UnloggedBytes && !_unfolded.TryGet(name, out _)) // an older row of the log would hide it
+        {
+            _writer.Replace(name.Bytes, RowCodec.Encode(versions).Span, after);
         }
         else
         {
@@ -143,6 +152,7 @@ internal sealed class SqliteLoggedRows : IDisposable
     public void Dispose()
     {
         _table.Dispose();
+        _writer.Dispose();
         _log.Dispose();
         _rollback.Dispose();
     }
@@ -197,7 +207,7 @@ internal sealed class SqliteLoggedRows : IDisposable
                 generation.Put(key, new LoggedRow(known.Id, default, default));
             }
 
-            _table.Replace(key.Bytes, [], default);
+            _writer.Remove(key.Bytes);
         }
         catch (SqliteException) when (IsInTransaction)
         {

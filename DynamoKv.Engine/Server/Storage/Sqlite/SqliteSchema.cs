@@ -64,8 +64,37 @@ internal static class SqliteSchema
     // The rows of a commit take one line of the log: the tables stay, an older program could not read them.
     private const string FourthVersion = "";
 
+    // Long values leave the trees that are searched by key (docs/adr/0049). Long rows of before stay until they are written.
+    private const string FifthVersion = """
+        DROP INDEX hints_by_age;
+        DROP INDEX hints_by_key;
+        ALTER TABLE hints RENAME TO older_hints;
+        CREATE TABLE hints (
+            target BLOB NOT NULL,
+            key BLOB NOT NULL,
+            kept_since INTEGER NOT NULL,
+            bytes INTEGER NOT NULL,
+            checksum INTEGER NOT NULL,
+            versions BLOB NOT NULL,
+            UNIQUE (key, target)
+        ) STRICT;
+        INSERT INTO hints SELECT target, key, kept_since, bytes, checksum, versions FROM older_hints;
+        DROP TABLE older_hints;
+        CREATE INDEX hints_by_age ON hints (target, kept_since, key);
+        CREATE TABLE long_rows (
+            id INTEGER PRIMARY KEY,
+            key BLOB NOT NULL,
+            checksum INTEGER NOT NULL,
+            tombstones INTEGER NOT NULL,
+            bytes INTEGER NOT NULL,
+            versions BLOB NOT NULL
+        ) STRICT;
+        ALTER TABLE rows ADD COLUMN long_row INTEGER;
+        """;
+
     /// <summary>The step at index i leads from version i to i + 1.</summary>
-    public static IReadOnlyList<string> Steps { get; } = [FirstVersion, SecondVersion, ThirdVersion, FourthVersion];
+    public static IReadOnlyList<string> Steps { get; } =
+        [FirstVersion, SecondVersion, ThirdVersion, FourthVersion, FifthVersion];
 
     /// <summary>The version that this program writes.</summary>
     public static int CurrentVersion => Steps.Count;

@@ -62,6 +62,26 @@ internal sealed class SqliteStatement : IDisposable
         Reset();
     }
 
+    /// <summary>The same; false: it has changed no row.</summary>
+    public bool RunChanging()
+    {
+        Run();
+        return raw.sqlite3_changes(_database) > 0;
+    }
+
+    /// <summary>Runs a statement that gives one number or no row.</summary>
+    public long? Number()
+    {
+        try
+        {
+            return Step() ? Integer(0) : null;
+        }
+        finally
+        {
+            Reset();
+        }
+    }
+
     public long Integer(int column) => raw.sqlite3_column_int64(_statement, column);
 
     /// <summary>A column's bytes; only good until the next step or reset.</summary>

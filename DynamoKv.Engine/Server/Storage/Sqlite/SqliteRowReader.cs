@@ -3,24 +3,26 @@ using Microsoft.Data.Sqlite;
 namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>
-/// Reads and writes rows: a key, canonical bytes, their checksum, and what the row adds to the counts.
+/// Reads rows, short or long (<see cref="SqliteRowWriter"/>): a key, canonical bytes, their checksum, and what the row
+/// adds to the counts.
 /// </summary>
-internal sealed class SqliteRowTable(SqliteConnection connection, DamagedRows damage, bool isBounded) : IDisposable
+internal sealed class SqliteRowReader(SqliteConnection connection, DamagedRows damage) : IDisposable
 {
-    private readonly SqliteStatement _read = new(
-        connection, "SELECT checksum, tombstones, bytes, versions FROM rows WHERE key = ?1");
-    private readonly SqliteStatement _weigh = new(connection, "SELECT tombstones, bytes FROM rows WHERE key = ?1");
-    private readonly SqliteStatement _remove = new(connection, "DELETE FROM rows WHERE key = ?1");
-    private readonly SqliteStatement _scan = new(
-        connection, "SELECT checksum, key, versions FROM rows WHERE key > ?1 ORDER BY key");
+    // A long row that is lost leaves its key without versions, which is damage as any other.
+    private const string Rows = """
+        (SELECT rows.key,
+            coalesce(long.checksum, rows.checksum) AS checksum,
+            coalesce(long.tombstones, rows.tombstones) AS tombstones,
+            coalesce(long.bytes, rows.bytes) AS bytes,
+            coalesce(long.versions, rows.versions) AS versions
+        FROM rows LEFT JOIN long_rows AS long ON long.id = rows.long_row AND long.key = rows.key)
+        """;
 
-    // SQLite journals a SELECT, so that one that meets the largest size of the database takes only itself back. A plain
-    // VALUES takes the whole transaction back, as a full disk does anyway, and saves the copy of a page for each row.
-    private readonly SqliteStatement _replace = new(connection, $"""
-        INSERT INTO rows (key, checksum, tombstones, bytes, versions)
-        {(isBounded ? "SELECT ?1, ?2, ?3, ?4, ?5 WHERE true" : "VALUES (?1, ?2, ?3, ?4, ?5)")}
-        ON CONFLICT (key) DO UPDATE SET checksum = ?2, tombstones = ?3, bytes = ?4, versions = ?5
-        """);
+    private readonly SqliteStatement _read = new(
+        connection, $"SELECT checksum, tombstones, bytes, versions FROM {Rows} WHERE key = ?1");
+    private readonly SqliteStatement _weigh = new(connection, $"SELECT tombstones, bytes FROM {Rows} WHERE key = ?1");
+    private readonly SqliteStatement _scan = new(
+        connection, $"SELECT checksum, key, versions FROM {Rows} WHERE key > ?1 ORDER BY key");
 
     /// <summary>The key of the row at which a scan stands; good until the next step.</summary>
     public ReadOnlySpan<byte> ScannedKey => _scan.Blob(1);
@@ -60,25 +62,6 @@ internal sealed class SqliteRowTable(SqliteConnection connection, DamagedRows da
         }
     }
 
-    /// <summary>Puts a row in the place of the one of its key; one without bytes removes it.</summary>
-    /// <param name="key">The key.</param>
-    /// <param name="versions">The canonical bytes of its versions.</param>
-    /// <param name="weight">What the row adds to the counts.</param>
-    public void Replace(ReadOnlySpan<byte> key, ReadOnlySpan<byte> versions, RowWeight weight)
-    {
-        if (versions.IsEmpty)
-        {
-            _remove.Bind(1, key).Run();
-            return;
-        }
-
-        Put(RawRow.Of(key, versions, weight));
-    }
-
-    /// <summary>Puts a row as it is, damaged or not.</summary>
-    public void Put(in RawRow row) =>
-        _replace.Bind(1, row.Key).Bind(2, row.Checksum).Bind(3, row.Tombstones).Bind(4, row.Bytes).Bind(5, row.Versions).Run();
-
     /// <summary>Begins a scan; each row of it is one <see cref="StepScan"/> away. To be ended.</summary>
     public void BeginScan(ReadOnlySpan<byte> after) => _scan.Bind(1, after);
 
@@ -95,9 +78,7 @@ internal sealed class SqliteRowTable(SqliteConnection connection, DamagedRows da
     {
         _read.Dispose();
         _weigh.Dispose();
-        _remove.Dispose();
         _scan.Dispose();
-        _replace.Dispose();
     }
 
     private SiblingSet? TryDecode(ReadOnlySpan<byte> key, ReadOnlySpan<byte> versions, long checksum)

@@ -1,0 +1,114 @@
+using Microsoft.Data.Sqlite;
+using SQLitePCL;
+
+namespace DynamoKv.Engine.Storage.Sqlite;
+
+/// <summary>
+/// Writes rows into the table. A long one stands in a table of its own, and under its key is only its number there:
+/// SQLite reads all of each row that a search by key passes (docs/adr/0049).
+/// </summary>
+internal sealed class SqliteRowWriter(SqliteConnection connection, bool isBounded) : IDisposable
+{
+    /// <summary>With so many bytes of versions a row is long. Shorter ones fit a cell of the smallest pages in use.</summary>
+    public const int LongBytes = 900;
+
+    private const string Row = "key, checksum, tombstones, bytes, versions";
+    private const string SetRow = "checksum = ?2, tombstones = ?3, bytes = ?4, versions = ?5";
+
+    // SQLite journals a SELECT, so that one that meets the largest size of the database takes only itself back. A plain
+    // VALUES takes the whole transaction back, as a full disk does anyway, and saves the copy of a page for each row.
+    private readonly SqliteStatement _putShort = new(connection, $"""
+        INSERT INTO rows ({Row}) {(isBounded ? "SELECT ?1, ?2, ?3, ?4, ?5 WHERE true" : "VALUES (?1, ?2, ?3, ?4, ?5)")}
+        ON CONFLICT (key) DO UPDATE SET {SetRow} WHERE long_row IS NULL
+        """);
+
+    private readonly SqliteStatement _putLong = new(connection, $"""
+        INSERT INTO long_rows ({Row}, id) SELECT ?1, ?2, ?3, ?4, ?5, ?6 WHERE true
+        ON CONFLICT (id) DO UPDATE SET {SetRow}
+        """);
+
+    private readonly SqliteStatement _name = new(connection, $"""
+        INSERT INTO rows ({Row}, long_row) SELECT ?1, 0, 0, 0, x'', ?2 WHERE true
+        ON CONFLICT (key) DO UPDATE SET checksum = 0, tombstones = 0, bytes = 0, versions = x'', long_row = ?2
+        """);
+
+    private readonly SqliteStatement _findLong = new(
+        connection, "SELECT id FROM long_rows WHERE id = (SELECT long_row FROM rows WHERE key = ?1) AND key = ?1");
+    private readonly SqliteStatement _lastLong = new(connection, "SELECT id FROM long_rows ORDER BY id DESC LIMIT 1");
+    private readonly SqliteStatement _removeLong = new(connection, "DELETE FROM long_rows WHERE id = ?1");
+    private readonly SqliteStatement _remove = new(connection, "DELETE FROM rows WHERE key = ?1");
+
+    /// <summary>Puts a row in the place of the one of its key; one without bytes removes it.</summary>
+    /// <param name="key">The key.</param>
+    /// <param name="versions">The canonical bytes of its versions.</param>
+    /// <param name="weight">What the row adds to the counts.</param>
+    public void Replace(ReadOnlySpan<byte> key, ReadOnlySpan<byte> versions, RowWeight weight)
+    {
+        if (versions.IsEmpty)
+        {
+            Remove(key);
+        }
+        else
+        {
+            Put(RawRow.Of(key, versions, weight));
+        }
+    }
+
+    /// <summary>Puts a row as it is, damaged or not.</summary>
+    public void Put(in RawRow row)
+    {
+        if (row.Versions.Length >= LongBytes)
+        {
+            PutLong(row);
+        }
+        else if (!Bind(_putShort, row).RunChanging()) // a long one stands there
+        {
+            Remove(row.Key);
+            Bind(_putShort, row).Run();
+        }
+    }
+
+    public void Remove(ReadOnlySpan<byte> key)
+    {
+        if (_findLong.Bind(1, key).Number() is { } id)
+        {
+            _removeLong.Bind(1, id).Run();
+        }
+
+        _remove.Bind(1, key).Run();
+    }
+
+    public void Dispose()
+    {
+        SqliteStatement[] statements = [_putShort, _putLong, _name, _findLong, _lastLong, _removeLong, _remove];
+        foreach (var statement in statements)
+        {
+            statement.Dispose();
+        }
+    }
+
+    private static SqliteStatement Bind(SqliteStatement put, in RawRow row) =>
+        put.Bind(1, row.Key).Bind(2, row.Checksum).Bind(3, row.Tombstones).Bind(4, row.Bytes).Bind(5, row.Versions);
+
+    // Where there is no room for it, nothing is changed.
+    private void PutLong(in RawRow row)
+    {
+        var known = _findLong.Bind(1, row.Key).Number();
+        var id = known ?? (_lastLong.Number() ?? 0) + 1;
+        Bind(_putLong, row).Bind(6, id).Run();
+        if (known is not null)
+        {
+            return;
+        }
+
+        try
+        {
+            _name.Bind(1, row.Key).Bind(2, id).Run();
+        }
+        catch (SqliteException) when (raw.sqlite3_get_autocommit(connection.Handle) == 0)
+        {
+            _removeLong.Bind(1, id).Run();
+            throw;
+        }
+    }
+}
