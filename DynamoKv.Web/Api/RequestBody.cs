@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.Json;
 using System.Text.Unicode;
 
@@ -18,6 +19,9 @@ internal static class RequestBody
     public const int MaxDepth = 16;
 
     public const string TooLargeSentence = "The body is larger than 4 MiB: a value may have at most 1 MiB.";
+
+    // A length that is only declared gets no more room than this.
+    private const int MostRoomAhead = 128 * 1024;
 
     private static readonly JsonDocumentOptions Strict = new() { MaxDepth = MaxDepth, AllowDuplicateProperties = false };
 
@@ -124,18 +128,17 @@ internal static class RequestBody
             throw new ApiException(StatusCodes.Status413PayloadTooLarge, TooLargeSentence);
         }
 
-        using var body = new MemoryStream();
-        var buffer = new byte[16 * 1024];
-        int read;
-        while ((read = await from.ReadAsync(buffer, http.RequestAborted)) > 0)
+        // One byte more than is declared, so that the end is seen without growing.
+        var body = new ArrayBufferWriter<byte>((int)Math.Min(http.Request.ContentLength ?? 1024, MostRoomAhead) + 1);
+        while (await from.ReadAsync(body.GetMemory(), http.RequestAborted) is > 0 and var read)
         {
-            body.Write(buffer, 0, read);
-            if (body.Length > MaxBodyBytes)
+            body.Advance(read);
+            if (body.WrittenCount > MaxBodyBytes)
             {
                 throw new ApiException(StatusCodes.Status413PayloadTooLarge, TooLargeSentence);
             }
         }
 
-        return body.ToArray();
+        return body.FreeCapacity <= 1 ? body.WrittenMemory : body.WrittenSpan.ToArray(); // a value may be kept for long
     }
 }
