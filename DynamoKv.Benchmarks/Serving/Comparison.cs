@@ -77,18 +77,29 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
         writer.WriteLine($"| {row} | {figure} | | | {target} | | {(isReached ? "reached" : isAboveFloor ? "missed" : "BELOW THE FLOOR")} |");
     }
 
+    /// <summary>A figure that has no target.</summary>
+    public void Line(string row, string figure) => writer.WriteLine($"| {row} | {figure} | | | | | |");
+
+    /// <summary>A side by itself, without a target.</summary>
+    public async Task LineAsync(string row, Side ours) => Line(row, Text(ours, await RoundsAsync(ours)));
+
     /// <summary>A figure that is compared with no other side.</summary>
     public async Task LineAsync(string row, Side ours, Func<LoadFigures, (string Text, bool IsReached, bool IsAboveFloor)> judge, string target)
     {
-        await WarmAsync(ours);
-        var mine = new List<LoadFigures>();
+        var (text, isReached, isAboveFloor) = judge(LoadFigures.Median(await RoundsAsync(ours)));
+        Line(row, text, target, isReached, isAboveFloor);
+    }
+
+    private async Task<List<LoadFigures>> RoundsAsync(Side side)
+    {
+        await WarmAsync(side);
+        var figures = new List<LoadFigures>();
         for (var round = 0; round < rounds; round++)
         {
-            mine.Add(await ours.RoundAsync(length));
+            figures.Add(await side.RoundAsync(length));
         }
 
-        var (text, isReached, isAboveFloor) = judge(LoadFigures.Median(mine));
-        Line(row, text, target, isReached, isAboveFloor);
+        return figures;
     }
 
     private Task<LoadFigures> WarmAsync(Side side) => side.RoundAsync(_warm.Add(side) ? WarmUp : length);

@@ -29,19 +29,25 @@ internal static class Requests
     public static int BatchLineBytes => EmptyLine.Length;
 
     /// <summary>Puts of our own API, and of the bare server that imitates it.</summary>
-    public static ReadOnlyMemory<byte> Put(long number) => Put(number, Keys);
+    public static ReadOnlyMemory<byte> Put(long number) => Put(number, Keys, ValueLength);
 
-    /// <summary>Puts spread over so many keys.</summary>
-    public static RequestMaker PutsOver(int keys) => number => Put(number, keys);
+    /// <summary>Puts spread over so many keys, of values that have so many bytes.</summary>
+    public static RequestMaker PutsOver(int keys, int bytes = ValueLength) => number => Put(number, keys, bytes);
 
-    private static ReadOnlyMemory<byte> Put(long number, int keys)
+    /// <summary>Gets spread over so many keys.</summary>
+    public static RequestMaker GetsOver(int keys) => number => Get(number, keys);
+
+    private static ReadOnlyMemory<byte> Put(long number, int keys, int bytes)
     {
-        var body = "{\"value\":\"" + Value(number) + "\"}";
+        var body = "{\"value\":\"" + Value(number, bytes) + "\"}";
         return Bytes($"PUT /api/v1/data/{Key(number, keys)} HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: {body.Length}\r\n\r\n{body}");
     }
 
     /// <summary>Gets of our own API.</summary>
-    public static ReadOnlyMemory<byte> Get(long number) => Bytes($"GET /api/v1/data/{Key(number)} HTTP/1.1\r\nHost: localhost\r\n\r\n");
+    public static ReadOnlyMemory<byte> Get(long number) => Get(number, Keys);
+
+    private static ReadOnlyMemory<byte> Get(long number, int keys) =>
+        Bytes($"GET /api/v1/data/{Key(number, keys)} HTTP/1.1\r\nHost: localhost\r\n\r\n");
 
     /// <summary>Puts through etcd's JSON gateway.</summary>
     public static ReadOnlyMemory<byte> EtcdPut(long number) =>
@@ -71,7 +77,8 @@ internal static class Requests
     private static string Key(long number, int keys = Keys) =>
         string.Create(CultureInfo.InvariantCulture, $"key:{KeyNumber(number, keys):D8}");
 
-    private static string Value(long number) => number.ToString("x16", CultureInfo.InvariantCulture).PadRight(ValueLength, '.');
+    private static string Value(long number, int bytes = ValueLength) =>
+        number.ToString("x16", CultureInfo.InvariantCulture).PadRight(bytes, '.');
 
     private static ReadOnlyMemory<byte> Etcd(string what, string body) =>
         Bytes($"POST /v3/kv/{what} HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: {body.Length}\r\n\r\n{body}");

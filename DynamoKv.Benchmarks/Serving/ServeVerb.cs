@@ -4,12 +4,12 @@ using static DynamoKv.Benchmarks.Serving.Sides;
 namespace DynamoKv.Benchmarks.Serving;
 
 /// <summary>
-/// "serve memory durable batch peers trouble growth size tail [--quick]": the table of real nodes, each row with both
+/// "serve memory durable batch peers trouble hints values growth size tail [--quick]": the table of real nodes, each row with both
 /// sides in one go.
 /// </summary>
 internal static class ServeVerb
 {
-    private const string Usage = "Say: serve, or serve with some of memory, durable, batch, peers, trouble, growth, size, tail; --quick for short rounds.";
+    private const string Usage = "Say: serve, or serve with some of memory, durable, batch, peers, trouble, hints, values, growth, size, tail; --quick for short rounds.";
 
     /// <summary>
     /// The aims of the row before it, for a machine of any speed: they were set where a bare server with a minimal API
@@ -20,7 +20,7 @@ internal static class ServeVerb
     /// <summary>The same with a database.</summary>
     private static readonly Aim DurableBatchBesideBare = new(150_000 / 35_000.0, 50_000 / 35_000.0);
 
-    private static readonly string[] Parts = ["memory", "durable", "batch", "peers", "trouble", "growth", "size", "tail"];
+    private static readonly string[] Parts = ["memory", "durable", "batch", "peers", "trouble", "hints", "values", "growth", "size", "tail"];
 
     /// <summary>Runs the verb; 2 when the arguments are wrong.</summary>
     public static async Task<int> RunAsync(string[] arguments)
@@ -47,6 +47,8 @@ internal static class ServeVerb
                     "batch" => BatchAsync(table, folder.FullName),
                     "peers" => PeersAsync(table, folder.FullName),
                     "trouble" => TroublePart.RunAsync(table, folder.FullName),
+                    "hints" => HintsPart.RunAsync(table, folder.FullName),
+                    "values" => ValuesPart.RunAsync(table, folder.FullName),
                     "tail" => TailPart.RunAsync(folder.FullName),
                     "growth" => GrowthPart.RunAsync(table, folder.FullName),
                     _ => SizePart.RunAsync(table, folder.FullName),
@@ -68,8 +70,8 @@ internal static class ServeVerb
         var bare = FreePorts.InARow(1)[0];
         using var server = await PeerProcess.BareAsync(bare);
         await Task.WhenAll(FillAsync(three), FillAsync(one));
-        var (ofThree, ofOne) = (Puts("three", three), Puts("one", one));
-        await table.LineAsync("in memory: put through one of three / one node alone", ofThree, ofOne, new Aim(0.60, 0.45));
+        var ofOne = Puts("one", one);
+        await table.LineAsync("in memory: put through one of three / one node alone", Puts("three", three), ofOne, new Aim(0.60, 0.45));
         await table.LineAsync("in memory: put on one node / bare Kestrel", ofOne, Side("bare", bare, Requests.Put), new Aim(0.9, 0.6));
         await table.LineAsync("in memory: get with R=2 of three / one node alone", Gets("three", three), Gets("one", one), new Aim(0.70, 0.5));
         await HalfLoadAsync(table, "in memory", three, 3);

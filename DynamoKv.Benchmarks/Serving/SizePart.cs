@@ -23,7 +23,7 @@ internal static class SizePart
         var filling = Stopwatch.StartNew();
         await StreamLoad.FillAsync(PortOf(one), Keys, Keys);
         var rate = string.Create(CultureInfo.InvariantCulture, $"{Keys / filling.Elapsed.TotalSeconds:N0} keys/s");
-        Console.WriteLine($"| durable: one stream of {Keys:N0} new keys into one node | {rate} | | | | | |");
+        table.Line($"durable: one stream of {Keys:N0} new keys into one node", rate);
         Tell($"memory of a node that has taken {Keys:N0} keys of 100 B", Megabytes(node.ProcessId));
         await Task.Delay(Rest);
         Tell($"the same, {Rest.TotalSeconds:0} s later", Megabytes(node.ProcessId));

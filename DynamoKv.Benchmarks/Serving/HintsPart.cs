@@ -1,0 +1,45 @@
+using System.Diagnostics;
+using DynamoKv.Benchmarks.Processes;
+using static DynamoKv.Benchmarks.Serving.Sides;
+
+namespace DynamoKv.Benchmarks.Serving;
+
+/// <summary>What it costs three of four nodes to keep hints for the fourth, and how fast it gets them when it is back.</summary>
+internal static class HintsPart
+{
+    private const int Keys = 1_000_000; // nearly every put makes a hint of its own
+
+    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+
+    public static async Task RunAsync(Comparison table, string folder)
+    {
+        using var four = await StartAsync(4, folder, "hints", []);
+        var away = four.Nodes[3];
+        await away.KillAsync();
+        using (var healthy = await StartAsync(4, folder, "no-hints", []))
+        {
+            await table.LineAsync(
+                "durable: put with one of four killed / all four healthy",
+                Side("killed", PortOf(four), Requests.PutsOver(Keys)), Side("healthy", PortOf(healthy), Requests.PutsOver(Keys)), new Aim(0.8, 0.5));
+        }
+
+        var kept = await KeptAsync(four);
+        var watch = Stopwatch.StartNew();
+        await away.StartAsync();
+        using var looks = new PeriodicTimer(Look);
+        var left = kept;
+        while (left > 0 && watch.Elapsed < Patience && await looks.WaitForNextTickAsync())
+        {
+            left = await KeptAsync(four);
+        }
+
+        var seconds = watch.Elapsed.TotalSeconds;
+        table.Line(
+            "durable: from the start of the fourth until it has its hints",
+            string.Create(CultureInfo.InvariantCulture, $"{kept - left:N0} of {kept:N0} in {seconds:0} s"));
+    }
+
+    private static async Task<double> KeptAsync(RealCluster cluster) =>
+        (await NodeFigures.OfAsync(cluster.Nodes.Take(3).Select(node => node.Address)))["dynamokv_hints_pending"];
+}
