@@ -8,7 +8,7 @@ namespace DynamoKv.Benchmarks;
 /// <summary>
 /// "swarm --from 1 --count 10000" or "swarm --seed 123", all with "--log true" or "--mode
 /// dotted|vector_clock|last_write_wins"; "--grows true" runs clusters that begin with one or two members, "--loses true" such that lose a machine for good,
-/// "--bulk true" such that send puts in bulk.
+/// "--bulk true" such that send puts in bulk, "--paced true" such that read their disks in small pages.
 /// </summary>
 internal sealed class SwarmVerb
 {
@@ -26,7 +26,7 @@ internal sealed class SwarmVerb
     public static int Run(string[] arguments)
     {
         var (first, count, mode, showsLog, grows, loses) = (1UL, 200, VersionMode.Dotted, false, false, false);
-        var isBulk = false;
+        var (isBulk, isPaced) = (false, false);
         for (var index = 1; index + 1 < arguments.Length; index += 2)
         {
             switch (arguments[index])
@@ -36,6 +36,7 @@ internal sealed class SwarmVerb
                 case "--grows" when bool.TryParse(arguments[index + 1], out grows): break;
                 case "--loses" when bool.TryParse(arguments[index + 1], out loses): break;
                 case "--bulk" when bool.TryParse(arguments[index + 1], out isBulk): break;
+                case "--paced" when bool.TryParse(arguments[index + 1], out isPaced): break;
                 case "--from" when ulong.TryParse(arguments[index + 1], CultureInfo.InvariantCulture, out first): break;
                 case "--count" when int.TryParse(arguments[index + 1], CultureInfo.InvariantCulture, out count): break;
                 case "--mode" when Enum.TryParse(arguments[index + 1].Replace("_", "", StringComparison.Ordinal), ignoreCase: true, out mode): break;
@@ -43,7 +44,7 @@ internal sealed class SwarmVerb
                     Console.Error.WriteLine(
                         "Say which: swarm --from 1 --count 10000, or swarm --seed 123; and --mode vector_clock for another mode, "
                         + "--grows true for clusters that grow, --loses true for machines that are lost, "
-                        + "--bulk true for puts in bulk.");
+                        + "--bulk true for puts in bulk, --paced true for small pages.");
                     return 2;
             }
         }
@@ -54,7 +55,7 @@ internal sealed class SwarmVerb
             return 2;
         }
 
-        return new SwarmVerb { ShowsLog = showsLog, Grows = grows, Loses = loses, IsBulk = isBulk }
+        return new SwarmVerb { ShowsLog = showsLog, Grows = grows, Loses = loses, IsBulk = isBulk, IsPaced = isPaced }
             .Run(first, count, mode);
     }
 
@@ -65,6 +66,8 @@ internal sealed class SwarmVerb
     private bool Loses { get; init; }
 
     private bool IsBulk { get; init; }
+
+    private bool IsPaced { get; init; }
 
     private int Run(ulong first, int count, VersionMode mode)
     {
@@ -85,6 +88,7 @@ internal sealed class SwarmVerb
             Count(Grows ? SwarmJudge.JudgeGrowth(seed)
                 : Loses ? SwarmJudge.JudgeLoss(seed)
                 : IsBulk ? SwarmJudge.JudgeBulk(seed)
+                : IsPaced ? SwarmJudge.JudgePaced(seed)
                 : SwarmJudge.Judge(seed, mode));
         }
         catch (Exception broken) when (broken is InvalidOperationException or ArgumentException or KeyNotFoundException or NullReferenceException or IndexOutOfRangeException)

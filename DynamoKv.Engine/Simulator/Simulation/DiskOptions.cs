@@ -16,4 +16,7 @@ public sealed record DiskOptions
     /// runs; what people watch tells each put by itself.
     /// </summary>
     internal bool GathersRequests { get; init; }
+
+    /// <summary>How much a node reads in one step; bounded in random runs only (docs/adr/0047).</summary>
+    internal ScanPace Scans { get; init; } = ScanPace.Unbounded;
 }

@@ -48,6 +48,7 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
         _disk = new SimulatedDisk(world.Stores.Open(id), DiskFaults);
         var chance = world.Root.Stream(string.Create(CultureInfo.InvariantCulture, $"node/{id}/{_life}"));
         _node = new DynamoNode(id, world.Scenario.Node, world.RingsOf(id), _disk, chance);
+        _node.Scope.Scans = world.Scenario.Disk.Scans;
         Take(NodeInput.Started, cause);
     }
 

@@ -30,6 +30,13 @@ public static class SwarmJudge
         return run.Judge() with { Line = LineFor(seed) + " --bulk true" };
     }
 
+    /// <summary>Runs the cluster of a seed whose nodes read their disks in small pages.</summary>
+    internal static SwarmOutcome JudgePaced(ulong seed)
+    {
+        using var run = new SwarmRun(SwarmPace.Draw(seed));
+        return run.Judge() with { Line = LineFor(seed) + " --paced true" };
+    }
+
     /// <summary>Runs the cluster of a seed that loses a machine for good.</summary>
     internal static SwarmOutcome JudgeLoss(ulong seed)
     {
