@@ -79,7 +79,7 @@ internal sealed class LocalMemberClient(
                 after = key;
             }
 
-            if (found.Count < count && bytes < BytesOfAPage)
+            if (found.Count == 0)
             {
                 return new RowPage(rows.ToImmutable(), IsLast: true);
             }
@@ -142,7 +142,7 @@ internal sealed class LocalMemberClient(
         return clock;
     }
 
-    // No less than a store counts: a scan that has ended for its bytes has filled the page.
+    // About what the row takes in an answer.
     private static long BytesOf(Key key, SiblingSet versions)
     {
         var bytes = 64L + Encoding.UTF8.GetByteCount(key.Text);

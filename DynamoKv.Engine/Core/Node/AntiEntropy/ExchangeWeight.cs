@@ -21,5 +21,5 @@ internal static class ExchangeWeight
 
     private static long Of(Key key) => Encoding.UTF8.GetByteCount(key.Text);
 
-    private static long Of(KeyVersions row) => Of(row.Key) + row.Versions.Encode().Length;
+    private static long Of(KeyVersions row) => Of(row.Key) + row.Versions.Bytes.Length;
 }
