@@ -74,9 +74,54 @@ public sealed class BatchWindowTests
         await Assert.ThrowsAsync<IOException>(async () => await window.WaitAsync(Token));
     }
 
+    [Theory]
+    [InlineData(0, 0, 3)] // nothing is known
+    [InlineData(1 << 20, 100, 3)]
+    [InlineData(100, 100, 384)]
+    public async Task Gets_take_the_room_of_the_values_that_those_before_them_have_read(int bytes, int answered, int underWay)
+    {
+        var expected = new ExpectedValue();
+        for (var get = 0; get < answered; get++)
+        {
+            expected.Learn(Storage.Rows.Value(new string('v', bytes)));
+        }
+
+        var window = new BatchWindow(BatchStream.MaxOperations, BatchStream.MaxBytes);
+        var added = 0;
+        for (var part = Gets(expected); window.AddAsync(part, Token).AsTask().IsCompleted; part = Gets(expected))
+        {
+            added += part.Steps.Count;
+        }
+
+        Assert.Equal(underWay, added);
+    }
+
+    [Fact]
+    public void One_large_value_among_small_ones_is_expected_again_at_once()
+    {
+        var expected = new ExpectedValue();
+        foreach (var bytes in Enumerable.Repeat(100, 50).Append(500_000))
+        {
+            expected.Learn(Storage.Rows.Value(new string('v', bytes)));
+        }
+
+        Assert.Equal(500_000, expected.Bytes);
+    }
+
+    private static BatchPart Gets(ExpectedValue expected)
+    {
+        var part = new BatchPart(expected);
+        while (!part.IsFull)
+        {
+            part.Add(new BatchStep(30, new BatchLine(OperationKind.Get, Key.Of("k"), null, null)));
+        }
+
+        return part;
+    }
+
     private static BatchPart Part(int lines, int size = 1)
     {
-        var part = new BatchPart();
+        var part = new BatchPart(new ExpectedValue());
         for (var line = 0; line < lines; line++)
         {
             part.Add(new BatchStep(size, new BatchAnswer("get", "k", 200)));

@@ -58,7 +58,7 @@ public sealed class LiveBatchTests(LiveServer server) : IClassFixture<LiveServer
     private static string Written(BatchStep step)
     {
         var pipe = new Pipe();
-        using var answers = new BatchWriter(pipe.Writer);
+        using var answers = new BatchWriter(pipe.Writer, new ExpectedValue());
         answers.Write(step);
         Assert.True(answers.FlushAsync(CancellationToken.None).AsTask().IsCompletedSuccessfully);
         pipe.Writer.Complete();

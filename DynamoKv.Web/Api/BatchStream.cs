@@ -12,10 +12,14 @@ internal sealed class BatchStream(ApiCall call) : IResult
     /// <summary>The most operations of one batch that are under way.</summary>
     public const int MaxOperations = 1_024;
 
-    /// <summary>The most bytes of lines that are under way; one line alone may have more.</summary>
-    public const long MaxBytes = 16 * 1024 * 1024;
+    /// <summary>
+    /// The most bytes of lines, and of the values that they read, that are under way; one line alone may have more.
+    /// Other clients wait behind them.
+    /// </summary>
+    public const long MaxBytes = 4 * 1024 * 1024;
 
     private readonly BatchWindow _window = new(MaxOperations, MaxBytes);
+    private readonly ExpectedValue _expected = new();
     private readonly BatchOperations _operations = new(call.Client, MaxOperations);
     private readonly BatchLineReader _reader = new(RequiredScope.ScopesOf(call.Http), missing => RequiredScope.NoteRefusal(call.Http, missing));
 
@@ -51,13 +55,13 @@ internal sealed class BatchStream(ApiCall call) : IResult
             var lines = new NdjsonLines(body, RequestBody.MaxBodyBytes);
             while (await lines.FillAsync(stop))
             {
-                var part = new BatchPart();
+                var part = new BatchPart(_expected);
                 while (lines.TryTake(out var line))
                 {
                     if (part.IsFull)
                     {
                         await BeginAsync(part, stop);
-                        part = new BatchPart();
+                        part = new BatchPart(_expected);
                     }
 
                     part.Add(_reader.Read(line));
@@ -72,7 +76,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
         catch (Exception problem) when (hasBegun && !stop.IsCancellationRequested && ApiErrors.IsKnown(problem))
         {
             var (status, error) = ApiErrors.Judge(problem);
-            var part = new BatchPart();
+            var part = new BatchPart(_expected);
             part.Add(new BatchStep(0, BatchAnswers.Failed(null, null, status, error)));
             await BeginAsync(part, stop);
             _window.Complete(null);
@@ -94,7 +98,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
 
     private async Task WriteAsync(PipeWriter output, CancellationToken stop)
     {
-        using var answers = new BatchWriter(output);
+        using var answers = new BatchWriter(output, _expected);
         while (await _window.WaitAsync(stop))
         {
             while (_window.First is { } part)

@@ -6,7 +6,7 @@ using System.Text.Json;
 namespace DynamoKv.Web.Api;
 
 /// <summary>Writes the answers to lines.</summary>
-internal sealed class BatchWriter(PipeWriter output) : IDisposable
+internal sealed class BatchWriter(PipeWriter output, ExpectedValue expected) : IDisposable
 {
     private const int FlushBytes = 64 * 1024;
 
@@ -25,6 +25,11 @@ internal sealed class BatchWriter(PipeWriter output) : IDisposable
     public void Write(BatchStep step)
     {
         var (line, outcome) = step.Take();
+        if (outcome is ClientResponse.Read read)
+        {
+            expected.Learn(read.Versions);
+        }
+
         if (outcome is not ClientResponse.Stored stored || !TryWritePlain(line!, stored.Context))
         {
             Write(outcome switch
