@@ -104,6 +104,22 @@ public sealed class ExportRouteTests(SharedServer server)
     }
 
     [Fact]
+    public async Task Of_many_lines_of_one_key_the_last_stays_and_bad_ones_are_told_in_their_order()
+    {
+        var run = server.OwnRun();
+        var text = Enumerable.Range(1, 60).Select(line => line % 20 == 0 ? "bad" : $$"""{"key":"mine-{{line % 7}}","value":"{{line}}"}""");
+
+        var lines = Lines(await ImportAsync(run, string.Join('\n', text)));
+
+        Assert.Equal([20, 40, 60], lines[..^1].Select(line => line.GetProperty("line").GetInt64()));
+        Assert.Equal(57, Count(lines[^1], "imported"));
+        var exported = Lines(await server.SendAsync(HttpMethod.Get, run + "/export?prefix=mine-"));
+        Assert.Equal(
+            ["56", "57", "58", "59", "53", "54", "55"],
+            exported.Select(line => line.GetProperty("siblings").EnumerateArray().Single().GetProperty("value").GetString()));
+    }
+
+    [Fact]
     public async Task A_line_that_is_too_long_is_told_and_passed_over()
     {
         var import = await ImportAsync(

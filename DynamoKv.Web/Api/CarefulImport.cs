@@ -24,16 +24,17 @@ internal sealed class CarefulImport(ApiCall call)
 {
     private static readonly CausalContext SeenNothing = new(VectorClock.Empty, null);
 
-    private readonly Dictionary<ImportJudgement, long> _skipped = [];
+    private readonly long[] _skipped = new long[Enum.GetValues<ImportJudgement>().Length];
+    private long _maybeDeleted;
 
     /// <summary>See <see cref="ImportSummary.MaybeDeleted"/>.</summary>
-    public long MaybeDeleted { get; private set; }
+    public long MaybeDeleted => _maybeDeleted;
 
     /// <summary>The lines of which nothing was written.</summary>
     public ImportSkips Skips => new(
         Count(ImportJudgement.Same), Count(ImportJudgement.Older), Count(ImportJudgement.Deleted), Count(ImportJudgement.Unknown));
 
-    /// <summary>Takes a line.</summary>
+    /// <summary>Takes a line, while those of other keys may be under way.</summary>
     /// <exception cref="ApiException">When the cluster did not do it.</exception>
     public async Task<ImportOutcome> TakeAsync(ImportLine line)
     {
@@ -62,7 +63,7 @@ internal sealed class CarefulImport(ApiCall call)
             await PutAsync(line.Key, version, SeenNothing, onlyIfAbsent: false);
         }
 
-        MaybeDeleted += read.Versions.IsEmpty && IsBeyondMemory(line) ? 1 : 0;
+        Interlocked.Add(ref _maybeDeleted, read.Versions.IsEmpty && IsBeyondMemory(line) ? 1 : 0);
         return ImportOutcome.Imported;
     }
 
@@ -98,11 +99,11 @@ internal sealed class CarefulImport(ApiCall call)
 
     private ImportOutcome Skip(ImportJudgement reason)
     {
-        _skipped[reason] = Count(reason) + 1;
+        Interlocked.Increment(ref _skipped[(int)reason]);
         return ImportOutcome.Skipped;
     }
 
-    private long Count(ImportJudgement reason) => _skipped.GetValueOrDefault(reason);
+    private long Count(ImportJudgement reason) => _skipped[(int)reason];
 
     private static ApiException Failed(ClientResponse response)
     {

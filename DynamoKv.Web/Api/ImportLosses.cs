@@ -12,14 +12,14 @@ internal sealed class ImportLosses
     /// <summary>What was replaced so far.</summary>
     public ImportReplacements Replaced => new(_newer, _unknown);
 
-    /// <summary>A line was written.</summary>
+    /// <summary>A line was written; lines end side by side.</summary>
     /// <param name="line">The line, which may say what its export had seen of the key.</param>
     /// <param name="put">The put that has superseded what was there.</param>
     public void Add(ImportLine line, ClientResponse.Written put)
     {
         if (put.NewVersion is not { } version)
         {
-            _unknown++;
+            Interlocked.Increment(ref _unknown);
             return;
         }
 
@@ -30,7 +30,6 @@ internal sealed class ImportLosses
         }
 
         var isNewer = exported is not null && version.Past.Covers(exported);
-        _newer += isNewer ? 1 : 0;
-        _unknown += isNewer ? 0 : 1;
+        Interlocked.Increment(ref isNewer ? ref _newer : ref _unknown);
     }
 }

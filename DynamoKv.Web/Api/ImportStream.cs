@@ -1,7 +1,7 @@
 namespace DynamoKv.Web.Api;
 
 /// <summary>
-/// Reads lines as they come and puts them one after the other; keeps one line and at most <see cref="MaxProblems"/>
+/// Reads lines as they come and puts them side by side; keeps a window of lines and at most <see cref="MaxProblems"/>
 /// problems in memory.
 /// </summary>
 internal sealed class ImportStream(ApiCall call) : IResult
@@ -15,7 +15,6 @@ internal sealed class ImportStream(ApiCall call) : IResult
     // Null: other modes do not keep apart what a write made and what it replaced.
     private readonly ImportLosses? _losses = call.Session.Options.VersionMode == VersionMode.Dotted ? new ImportLosses() : null;
     private readonly List<ImportProblem> _problems = [];
-    private NdjsonLines? _body;
     private long _lines;
     private long _imported;
     private long _expired;
@@ -24,38 +23,53 @@ internal sealed class ImportStream(ApiCall call) : IResult
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         ExportRoutes.RequireLines(httpContext.Request);
-        _body = new NdjsonLines(PatientBody.Of(httpContext, call.Time), RequestBody.MaxBodyBytes);
+        var body = new NdjsonLines(PatientBody.Of(httpContext, call.Time), RequestBody.MaxBodyBytes);
+        var window = new ImportWindow(CountAsync);
         try
         {
-            await foreach (var line in _body.ReadAsync(httpContext.RequestAborted))
+            await foreach (var line in body.ReadAsync(httpContext.RequestAborted))
             {
                 _lines++;
-                await TakeAsync(line);
+                await BeginAsync(window, body.Number, line);
             }
+
+            await window.EndAsync();
         }
         catch (Exception problem) when (_lines > 0 && problem is (ApiException or BadHttpRequestException or DecoderFallbackException))
         {
+            await window.EndAsync(); // what came before is written, and counted
             var (status, error) = ApiErrors.Judge(problem);
-            Note(null, status, error); // what came before is written, and counted
+            Note(new ImportProblem(body.Number, null, status, error));
         }
 
         await AnswerAsync(httpContext);
     }
 
-    private async Task TakeAsync(ReadOnlyMemory<byte>? line)
+    private Task BeginAsync(ImportWindow window, long number, ReadOnlyMemory<byte>? bytes)
     {
-        string? key = null;
         try
         {
-            var read = ImportLine.Parse(line ?? throw new ApiException(StatusCodes.Status413PayloadTooLarge, "The line is longer than 4 MiB."));
-            key = read.Key.Text;
-            var outcome = _careful is null ? await PutAsync(read) : await _careful.TakeAsync(read);
+            var text = bytes ?? throw new ApiException(StatusCodes.Status413PayloadTooLarge, "The line is longer than 4 MiB.");
+            var line = ImportLine.Parse(text);
+            return window.BeginAsync(new BegunLine(number, line.Key, text.Length), () => _careful?.TakeAsync(line) ?? PutAsync(line));
+        }
+        catch (ApiException problem)
+        {
+            return window.BeginAsync(new BegunLine(number, Key: null, Bytes: 0), () => Task.FromException<ImportOutcome>(problem));
+        }
+    }
+
+    private async Task CountAsync(BegunLine line, Task<ImportOutcome> ending)
+    {
+        try
+        {
+            var outcome = await ending;
             _imported += outcome == ImportOutcome.Imported ? 1 : 0;
             _expired += outcome == ImportOutcome.Expired ? 1 : 0;
         }
         catch (ApiException problem)
         {
-            Note(key, problem.Status, problem.Message);
+            Note(new ImportProblem(line.Number, line.Key?.Text, problem.Status, problem.Message));
         }
     }
 
@@ -87,12 +101,12 @@ internal sealed class ImportStream(ApiCall call) : IResult
         return isFirst ? ImportOutcome.Expired : ImportOutcome.Imported;
     }
 
-    private void Note(string? key, int status, string error)
+    private void Note(ImportProblem problem)
     {
         _failed++;
         if (_problems.Count < MaxProblems)
         {
-            _problems.Add(new ImportProblem(_body!.Number, key, status, error));
+            _problems.Add(problem);
         }
     }
 

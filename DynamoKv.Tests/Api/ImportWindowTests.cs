@@ -1,0 +1,61 @@
+// How much of an import may be under way.
+using DynamoKv.Web.Api;
+
+namespace DynamoKv.Tests.Api;
+
+public sealed class ImportWindowTests
+{
+    private readonly List<string> _told = [];
+    private readonly ImportWindow _window;
+    private int _underWay;
+    private int _most;
+
+    public ImportWindowTests() => _window = new ImportWindow((line, _) =>
+    {
+        _underWay--;
+        _told.Add($"end {line.Number}");
+        return Task.CompletedTask;
+    });
+
+    [Fact]
+    public async Task It_begins_with_one_line_and_takes_one_more_for_each_that_is_over()
+    {
+        await ImportAsync(["a", "b", "c", "d", "e"]);
+
+        Assert.Equal("1, end 1, 2, 3, end 2, 4, 5, end 3, end 4, end 5", string.Join(", ", _told));
+    }
+
+    [Theory]
+    [InlineData(100, 128)]
+    [InlineData(1 << 20, 4)]
+    [InlineData(5 << 20, 1)]
+    public async Task At_most_128_lines_or_4_mebibytes_are_under_way(int bytes, int most)
+    {
+        await ImportAsync([.. Enumerable.Range(0, 1_000).Select(number => $"key-{number}")], bytes);
+
+        Assert.Equal((most, 0), (_most, _underWay));
+    }
+
+    [Fact]
+    public async Task A_line_waits_for_the_one_of_its_key_before_it()
+    {
+        await ImportAsync(["a", "b", "c", "d", "d"]);
+
+        Assert.Equal(["4", "end 3", "end 4", "5", "end 5"], _told[^5..]);
+    }
+
+    private async Task ImportAsync(string[] keys, int bytes = 1)
+    {
+        foreach (var (index, key) in keys.Index())
+        {
+            await _window.BeginAsync(new BegunLine(index + 1, Key.Of(key), bytes), () =>
+            {
+                _most = Math.Max(_most, ++_underWay);
+                _told.Add($"{index + 1}");
+                return Task.FromResult(ImportOutcome.Imported);
+            });
+        }
+
+        await _window.EndAsync();
+    }
+}
