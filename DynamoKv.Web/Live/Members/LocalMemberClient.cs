@@ -8,7 +8,7 @@ namespace DynamoKv.Web.Live.Members;
 /// <param name="watch">Who counts what clients are answered; null: nobody.</param>
 internal sealed class LocalMemberClient(
     INodeHost host, LiveOptions options, TimeProvider time, INodeFaults? faults = null, IOperationWatch? watch = null)
-    : IMemberClient, IDataClient
+    : IMemberClient, IDataClient, IDisposable
 {
     /// <summary>Rows of one look: a look holds the node's loop up.</summary>
     private const int RowsOfALook = 32;
@@ -19,6 +19,7 @@ internal sealed class LocalMemberClient(
     private static readonly TimeSpan ClockFresh = TimeSpan.FromSeconds(2);
     private readonly TraceFeed _feed = new(host, options.MaxTraceWaiting, options.MaxTraceReaders);
     private readonly ProcessMeter _meter = new(time);
+    private readonly LargePutQueue _largePuts = new();
     private volatile KnownClock? _clock;
 
     public NodeId Node => host.Id;
@@ -110,7 +111,9 @@ internal sealed class LocalMemberClient(
         host.LookAsync(node => node.MerkleTree(position, levels), cancellation);
 
     public Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation) =>
-        OperationTraces.SubmitAsync(host, request, cancellation);
+        request is ClientRequest.Put put && LargePutQueue.IsLarge(put)
+            ? _largePuts.SubmitAsync(put, SubmitNowAsync, cancellation)
+            : SubmitNowAsync(request, cancellation);
 
     public Task<CommandAnswer> SendCommandAsync(NodeCommand command, CancellationToken cancellation) =>
         host.SendCommandAsync(command, cancellation);
@@ -120,6 +123,11 @@ internal sealed class LocalMemberClient(
         : Task.FromException<FaultTold>(new FaultRefusedException($"{host.Id} was not started with --enable-chaos."));
 
     public IAsyncEnumerable<TraceBatch> FollowAsync(CancellationToken cancellation) => _feed.FollowAsync(cancellation);
+
+    public void Dispose() => _largePuts.Dispose();
+
+    private Task<ClientResponse> SubmitNowAsync(ClientRequest request, CancellationToken cancellation) =>
+        OperationTraces.SubmitAsync(host, request, cancellation);
 
     private async Task<VectorClock> ClockAsync(CancellationToken cancellation)
     {

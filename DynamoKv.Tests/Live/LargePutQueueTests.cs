@@ -1,0 +1,65 @@
+using DynamoKv.Engine.Hosting;
+using DynamoKv.Web.Live.Members;
+
+namespace DynamoKv.Tests.Live;
+
+public sealed class LargePutQueueTests : IDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly ClientRequest.Put Mebibyte = PutOf(1 << 20);
+
+    private readonly LargePutQueue _queue = new();
+    private readonly TaskCompletionSource<ClientResponse> _node = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private int _submitted;
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _queue.Dispose();
+
+    [Fact]
+    public async Task Four_mebibytes_are_under_way_256_wait_and_one_more_is_refused()
+    {
+        var puts = Enumerable.Range(0, 4 + 256).Select(_ => SubmitAsync(Token)).ToArray();
+
+        var refusal = await Assert.ThrowsAsync<NodeBusyException>(() => SubmitAsync(Token));
+        Assert.Equal(4, _submitted);
+        Assert.EndsWith("was not written: send fewer at a time.", refusal.Message, StringComparison.Ordinal);
+
+        _node.SetException(new NodeStoppedException("stopped")); // a put that fails makes room, too
+        await Assert.ThrowsAsync<NodeStoppedException>(() => Task.WhenAll(puts).WaitAsync(Patience, Token));
+        Assert.Equal(puts.Length, _submitted);
+    }
+
+    [Fact]
+    public async Task A_put_whose_client_has_gone_while_it_waited_is_not_written()
+    {
+        using var gone = new CancellationTokenSource();
+        var puts = Enumerable.Range(0, 4).Select(_ => SubmitAsync(Token)).ToArray();
+        var waiting = SubmitAsync(gone.Token);
+
+        await gone.CancelAsync();
+        _node.SetException(new NodeStoppedException("stopped"));
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting.WaitAsync(Patience, Token));
+        await Assert.ThrowsAsync<NodeStoppedException>(() => Task.WhenAll(puts).WaitAsync(Patience, Token));
+        Assert.Equal(4, _submitted);
+    }
+
+    [Theory]
+    [InlineData((16 << 10) - 1, false)]
+    [InlineData(16 << 10, true)]
+    public void A_put_is_large_from_16_kibibytes_on(int bytes, bool isLarge) =>
+        Assert.Equal(isLarge, LargePutQueue.IsLarge(PutOf(bytes)));
+
+    private static ClientRequest.Put PutOf(int bytes) =>
+        new(default, Key.Of("file"), RequestOptions.None, WriteContent.Text(new string('v', bytes)), null, OnlyIfAbsent: false);
+
+    private Task<ClientResponse> SubmitAsync(CancellationToken cancellation) => _queue.SubmitAsync(
+        Mebibyte,
+        (_, _) =>
+        {
+            Interlocked.Increment(ref _submitted);
+            return _node.Task;
+        },
+        cancellation);
+}
