@@ -9,19 +9,18 @@ namespace DynamoKv.Engine.Checking;
 internal sealed record DiskState(
     NodeId Node, IReadOnlyList<KeyValuePair<Key, SiblingSet>> Rows, IReadOnlyList<Hint> Hints)
 {
-    /// <summary>Its copy of a key.</summary>
-    public SiblingSet RowOf(Key key)
-    {
-        foreach (var row in Rows)
-        {
-            if (row.Key == key)
-            {
-                return row.Value;
-            }
-        }
+    private Dictionary<Key, SiblingSet>? _rows; // judges ask for every key
+    private ILookup<Key, Hint>? _hints;
 
-        return SiblingSet.Empty;
-    }
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Rows { get; } = Rows;
+
+    public IReadOnlyList<Hint> Hints { get; } = Hints;
+
+    /// <summary>Its copy of a key.</summary>
+    public SiblingSet RowOf(Key key) => (_rows ??= new(Rows)).GetValueOrDefault(key, SiblingSet.Empty);
+
+    /// <summary>What it keeps of a key for others.</summary>
+    public IEnumerable<Hint> HintsOf(Key key) => (_hints ??= Hints.ToLookup(hint => hint.Key))[key];
 }
 
 /// <summary>The root of one node's Merkle tree over a range (Dynamo 4.7).</summary>

@@ -35,6 +35,9 @@ public sealed partial class SimulationRun
     public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Rows(NodeId node) =>
         _world.Processes[PositionOf(node)].ReadRows();
 
+    /// <summary>One of those rows, without a walk through the others; empty: there is none.</summary>
+    internal SiblingSet Row(NodeId node, Key key) => _world.Processes[PositionOf(node)].ReadRow(key);
+
     /// <summary>
     /// What a node's disk keeps for others, sorted by target, the oldest first; a batch under way included.
     /// </summary>

@@ -19,7 +19,7 @@ internal static class DisksHoldWhatWasSaid
 
             foreach (var (target, versions) in said.Hints)
             {
-                var hint = disk.Hints.FirstOrDefault(one => one.Target == target && one.Key == history.Key)?.Versions ?? SiblingSet.Empty;
+                var hint = disk.HintsOf(history.Key).FirstOrDefault(one => one.Target == target)?.Versions ?? SiblingSet.Empty;
                 if (!hint.Equals(versions))
                 {
                     Add($"{disk.Node} has said to keep {versions} of '{history.Key}' for {target}, and its disk holds {hint}.");

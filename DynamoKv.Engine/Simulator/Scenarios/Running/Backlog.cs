@@ -36,12 +36,12 @@ internal sealed class Backlog
     /// </summary>
     public Divergence? Shrink(SimulationRun run)
     {
-        var rows = run.Nodes.Where(run.IsUp).ToDictionary(node => node, node => run.Rows(node).ToDictionary(row => row.Key, row => row.Value));
-        _keys.RemoveAll(one => LackingOne(run, rows, one.Key, one.Held) is null);
+        var up = run.Nodes.Where(run.IsUp).ToHashSet();
+        _keys.RemoveAll(one => LackingOne(run, up, one.Key, one.Held) is null);
         _hints.IntersectWith(HintsOf(run));
         if (_keys is [var first, ..])
         {
-            var lacking = LackingOne(run, rows, first.Key, first.Held)!.Value;
+            var lacking = LackingOne(run, up, first.Key, first.Held)!.Value;
             return new Divergence($"{lacking} did not hold what had been written to '{first.Key}' before.", first.Key, run.Nodes);
         }
 
@@ -55,14 +55,14 @@ internal sealed class Backlog
         [.. run.Nodes.SelectMany(node => run.Hints(node).Select(hint => (node, hint.Target, hint.Key)))];
 
     // Replicas that are equal lack nothing: what all of them removed is over too.
-    private NodeId? LackingOne(SimulationRun run, Dictionary<NodeId, Dictionary<Key, SiblingSet>> rows, Key key, SiblingSet held)
+    private NodeId? LackingOne(SimulationRun run, HashSet<NodeId> up, Key key, SiblingSet held)
     {
         NodeId? lacking = null;
         SiblingSet? first = null;
         var areEqual = true;
         foreach (var primary in Disks.PrimariesOf(run, key))
         {
-            var own = rows.TryGetValue(primary, out var known) ? known.GetValueOrDefault(key, SiblingSet.Empty) : SiblingSet.Empty;
+            var own = up.Contains(primary) ? run.Row(primary, key) : SiblingSet.Empty;
             first ??= own;
             areEqual &= own.Equals(first);
             lacking ??= _rules.Merge(own, held).Equals(own) ? null : primary;

@@ -28,13 +28,13 @@ internal static class Disks
 
     /// <summary>Whether a node holds a live version of a key; one whose time to live is over is none.</summary>
     public static bool Holds(SimulationRun run, NodeId node, Key key) =>
-        run.Nodes.Contains(node) && run.Rows(node).Any(row => row.Key == key && row.Value.AsOf(run.Now).HasLiveValue);
+        run.Nodes.Contains(node) && run.Row(node, key).AsOf(run.Now).HasLiveValue;
 
     /// <summary>What keeps the replicas from being equal; null: nothing.</summary>
     public static Divergence? Difference(SimulationRun run)
     {
         var disks = Of(run);
-        var rows = disks.Nodes.ToDictionary(node => node.Node, node => node.Rows.ToDictionary(row => row.Key, row => row.Value));
+        var rows = disks.Nodes.ToDictionary(node => node.Node);
         foreach (var key in Keys(disks))
         {
             NodeId? first = null;
@@ -46,7 +46,7 @@ internal static class Disks
                     return new Divergence($"{primary}, a primary of '{key}', is down.", key, [primary]);
                 }
 
-                var own = held.GetValueOrDefault(key, SiblingSet.Empty);
+                var own = held.RowOf(key);
                 if (first is null)
                 {
                     (first, expected) = (primary, own);

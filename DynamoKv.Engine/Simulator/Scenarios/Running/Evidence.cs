@@ -43,9 +43,10 @@ internal sealed record Evidence
         var disks = run.Disks;
         var history = WithAdds(logged, run);
         var number = history.Rows.Select(row => row.Number).DefaultIfEmpty(0).Max();
+        var intents = new Lazy<Func<ClientRecord, string?>>(() => Intents(run, history));
         HistoryRow[] turnedAway =
         [
-            .. run.ClientRecords.Where(record => record.Operation is null).Select(record => FoundNobody(run, record, ++number) with { Intent = IntentOf(record, run, history) }),
+            .. run.ClientRecords.Where(record => record.Operation is null).Select(record => FoundNobody(run, record, ++number) with { Intent = intents.Value(record) }),
         ];
         var sets = history.Keys.Where(key => key.IsSet).Select(key => key.Key).ToHashSet();
         HistoryRow[] atRest = [.. Running.Disks.Keys(disks).Select(key => ReadAtRest(disks, key, ++number, run.Now, sets.Contains(key), history.TellsCausality))];
@@ -88,10 +89,14 @@ internal sealed record Evidence
     }
 
     // Who found nobody at the second attempt has a row of the first one.
-    private static string? IntentOf(ClientRecord lost, StillRun run, History history) =>
-        lost.Attempt > 1 && run.ClientRecords.FirstOrDefault(record => record.Intent == lost.Intent && record.Operation is not null).Operation?.ToString() is { } first
-            ? history.Rows.FirstOrDefault(row => row.Operation == first)?.Intent
+    private static Func<ClientRecord, string?> Intents(StillRun run, History history)
+    {
+        var attempts = run.ClientRecords.Where(record => record.Operation is not null).ToLookup(record => record.Intent);
+        var rows = history.Rows.ToLookup(row => row.Operation);
+        return lost => lost.Attempt > 1 && attempts[lost.Intent].FirstOrDefault().Operation?.ToString() is { } first
+            ? rows[first].FirstOrDefault()?.Intent
             : null;
+    }
 
     // No node was up to be asked, so the nodes' log has no such operation; the client has one that was not done.
     private static HistoryRow FoundNobody(StillRun run, ClientRecord record, int number) => new()
@@ -111,7 +116,7 @@ internal sealed record Evidence
     // What all disks together hold of a key, as if a client had read it from everybody after the end.
     private static HistoryRow ReadAtRest(FinalState disks, Key key, int number, Instant end, bool isSet, bool tellsCausality)
     {
-        var held = disks.Nodes.Select(node => node.RowOf(key)).Concat(disks.Nodes.SelectMany(node => node.Hints.Where(hint => hint.Key == key).Select(hint => hint.Versions)));
+        var held = disks.Nodes.Select(node => node.RowOf(key)).Concat(disks.Nodes.SelectMany(node => node.HintsOf(key).Select(hint => hint.Versions)));
         var siblings = held.SelectMany(versions => versions.Siblings).DistinctBy(sibling => sibling.Dot).OrderBy(sibling => sibling.Dot).ToArray();
         var context = siblings.Aggregate(VectorClock.Empty, (clock, sibling) => clock.Merge(sibling.Clock));
         var live = siblings.Where(sibling => !siblings.Any(other => other.Dot != sibling.Dot && other.Past.Covers(sibling.Dot)));

@@ -21,7 +21,7 @@ internal static class UnderReplicationAssertion
         List<(HistoryRow Write, int Disks)> lost = [];
         foreach (var key in evidence.Asked.Keys)
         {
-            var clocks = evidence.Disks.Nodes.Select(node => node.Hints.Where(hint => hint.Key == key.Key)
+            var clocks = evidence.Disks.Nodes.Select(node => node.HintsOf(key.Key)
                 .Aggregate(node.RowOf(key.Key).Context, (clock, hint) => clock.Merge(hint.Versions.Context))).ToArray();
             foreach (var write in key.Writes.Where(row => row is { IsOk: true, Kind: HistoryKind.Write, Written.Dot: not null }))
             {

@@ -187,6 +187,10 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
         return rows;
     }
 
+    /// <summary>One of them; empty: there is none.</summary>
+    public SiblingSet ReadCommitted(Key key) =>
+        faults.IsFlipped(key) ? SiblingSet.Empty : _before.GetValueOrDefault(key) ?? inner.Read(key).Versions;
+
     /// <summary>All hints as they were at the last commit.</summary>
     public List<Hint> ReadCommittedHints()
     {

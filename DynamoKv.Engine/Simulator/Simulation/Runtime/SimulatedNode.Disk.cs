@@ -16,6 +16,18 @@ internal sealed partial class SimulatedNode
         return [.. store.Scan(null, int.MaxValue).Where(row => !DiskFaults.IsFlipped(row.Key))];
     }
 
+    /// <summary>One of those rows; empty: there is none.</summary>
+    public SiblingSet ReadRow(Key key)
+    {
+        if (_disk is not null)
+        {
+            return _disk.ReadCommitted(key);
+        }
+
+        using var store = world.Stores.Open(id);
+        return DiskFaults.IsFlipped(key) ? SiblingSet.Empty : store.Read(key).Versions;
+    }
+
     /// <summary>What the disk keeps for others.</summary>
     public IReadOnlyList<Hint> ReadHints()
     {

@@ -1,0 +1,63 @@
+// Judges ask disks for single keys, as often as there are keys.
+using System.Collections;
+using DynamoKv.Engine.Checking;
+
+namespace DynamoKv.Tests.Simulation;
+
+public sealed class RowLookUpTests
+{
+    [Fact]
+    public void One_row_is_what_all_rows_say_of_its_key_at_any_moment_of_a_storm()
+    {
+        var found = 0;
+        for (var seed = 1UL; seed <= 20; seed++)
+        {
+            using var run = Worlds.Start(SwarmScenario.Create(seed));
+            var keys = new HashSet<Key> { Key.Of("never written") };
+            while (run.Now < SwarmScenario.Calm)
+            {
+                run.RunUntil(run.Now + TimeSpan.FromMilliseconds(23));
+                foreach (var node in run.Nodes)
+                {
+                    var rows = run.Rows(node).ToDictionary();
+                    keys.UnionWith(rows.Keys);
+                    found += rows.Count;
+                    Assert.All(keys, key => Assert.Equal(rows.GetValueOrDefault(key, SiblingSet.Empty), run.Row(node, key)));
+                }
+            }
+        }
+
+        Assert.True(found > 10_000, $"Only {found} rows were compared.");
+    }
+
+    [Fact]
+    public void A_disk_at_rest_is_walked_through_once_however_many_keys_are_asked_for()
+    {
+        var (target, versions) = (new NodeId("B"), Storage.Rows.Value("milk"));
+        Key[] keys = [.. Enumerable.Range(0, 100).Select(number => Key.Of($"key-{number}"))];
+        var rows = new Walked<KeyValuePair<Key, SiblingSet>>([.. keys.Select(key => KeyValuePair.Create(key, versions))]);
+        var hints = new Walked<Hint>([.. keys.Select(key => new Hint(target, key, versions, Instant.Zero))]);
+        var disk = new DiskState(new NodeId("A"), rows, hints);
+
+        Assert.All(keys, key => Assert.Equal((versions, key), (disk.RowOf(key), Assert.Single(disk.HintsOf(key)).Key)));
+
+        Assert.Equal((1, 1), (rows.Walks, hints.Walks));
+    }
+
+    private sealed class Walked<T>(T[] items) : IReadOnlyList<T>
+    {
+        public int Walks { get; private set; }
+
+        public int Count => items.Length;
+
+        public T this[int index] => items[index];
+
+        public IEnumerator<T> GetEnumerator()
+        {
+            Walks++;
+            return items.AsEnumerable().GetEnumerator();
+        }
+
+        IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+    }
+}
