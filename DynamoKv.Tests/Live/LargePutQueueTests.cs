@@ -1,3 +1,4 @@
+// How many large puts reach a node at a time.
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Live.Members;
 

@@ -1,3 +1,4 @@
+// The lines of an import that are under way.
 namespace DynamoKv.Web.Api;
 
 /// <summary>A line of an import that was begun.</summary>
