@@ -70,7 +70,7 @@ public sealed class SqliteLongRowTests : SqliteStoreTest
     }
 
     [Fact]
-    public void A_large_value_passes_the_log_by_unless_its_key_waits_there()
+    public void A_large_value_skips_the_log_unless_its_key_waits_there()
     {
         Fill(("waits", "short"));
         Fill(("new", Unlogged), ("waits", Unlogged));

@@ -8,38 +8,23 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// </summary>
 internal sealed class SqliteRowReader(SqliteConnection connection, DamagedRows damage) : IDisposable
 {
-    // A long row that is lost leaves its key without versions, which is damage as any other.
-    private const string Rows = """
-        (SELECT rows.key,
-            coalesce(long.checksum, rows.checksum) AS checksum,
-            coalesce(long.tombstones, rows.tombstones) AS tombstones,
-            coalesce(long.bytes, rows.bytes) AS bytes,
-            coalesce(long.versions, rows.versions) AS versions
-        FROM rows LEFT JOIN long_rows AS long ON long.id = rows.long_row AND long.key = rows.key)
-        """;
+    private const string Row = "checksum, tombstones, bytes, versions";
+    private const int LongRowColumn = 4, KeyColumn = 5;
 
-    private readonly SqliteStatement _read = new(
-        connection, $"SELECT checksum, tombstones, bytes, versions FROM {Rows} WHERE key = ?1");
-    private readonly SqliteStatement _weigh = new(connection, $"SELECT tombstones, bytes FROM {Rows} WHERE key = ?1");
-    private readonly SqliteStatement _scan = new(
-        connection, $"SELECT checksum, key, versions FROM {Rows} WHERE key > ?1 ORDER BY key");
+    private readonly SqliteStatement _read = new(connection, $"SELECT {Row}, long_row FROM rows WHERE key = ?1");
+    private readonly SqliteStatement _readLong = new(connection, $"SELECT {Row} FROM long_rows WHERE id = ?1 AND key = ?2");
+    private readonly SqliteStatement _scan = new(connection, $"SELECT {Row}, long_row, key FROM rows WHERE key > ?1 ORDER BY key");
 
     /// <summary>The key of the row at which a scan stands; good until the next step.</summary>
-    public ReadOnlySpan<byte> ScannedKey => _scan.Blob(1);
+    public ReadOnlySpan<byte> ScannedKey => _scan.Blob(KeyColumn);
 
     public StoredRow Read(ReadOnlySpan<byte> key, out RowWeight weight)
     {
         try
         {
-            if (!_read.Bind(1, key).Step())
-            {
-                weight = default;
-                return new StoredRow(RowState.Missing, SiblingSet.Empty);
-            }
-
-            weight = new RowWeight(1, (int)_read.Integer(1), _read.Integer(2));
-            return TryDecode(key, _read.Blob(3), _read.Integer(0)) is { } versions
-                ? new StoredRow(RowState.Present, versions)
+            weight = default;
+            return !_read.Bind(1, key).Step() ? new StoredRow(RowState.Missing, SiblingSet.Empty)
+                : TryDecode(_read, key, out weight) is { } versions ? new StoredRow(RowState.Present, versions)
                 : new StoredRow(RowState.Damaged, SiblingSet.Empty);
         }
         finally
@@ -48,17 +33,17 @@ internal sealed class SqliteRowReader(SqliteConnection connection, DamagedRows d
         }
     }
 
+    /// <summary>What a row adds to the counts, damaged or not.</summary>
     public RowWeight Weigh(ReadOnlySpan<byte> key)
     {
         try
         {
-            return _weigh.Bind(1, key).Step()
-                ? new RowWeight(1, (int)_weigh.Integer(0), _weigh.Integer(1))
-                : default;
+            return _read.Bind(1, key).Step() ? WeightOf(Whole(_read, key)) : default;
         }
         finally
         {
-            _weigh.Reset();
+            _readLong.Reset();
+            _read.Reset();
         }
     }
 
@@ -68,7 +53,7 @@ internal sealed class SqliteRowReader(SqliteConnection connection, DamagedRows d
     public bool StepScan() => _scan.Step();
 
     /// <summary>The row at which the scan stands; null: it is damaged.</summary>
-    public KeyValuePair<Key, SiblingSet>? ScannedRow() => TryDecode(ScannedKey, _scan.Blob(2), _scan.Integer(0)) is { } versions
+    public KeyValuePair<Key, SiblingSet>? ScannedRow() => TryDecode(_scan, ScannedKey, out _) is { } versions
         ? new(RowCodec.TryKey(ScannedKey)!.Value, versions)
         : null;
 
@@ -77,18 +62,33 @@ internal sealed class SqliteRowReader(SqliteConnection connection, DamagedRows d
     public void Dispose()
     {
         _read.Dispose();
-        _weigh.Dispose();
+        _readLong.Dispose();
         _scan.Dispose();
     }
 
-    private SiblingSet? TryDecode(ReadOnlySpan<byte> key, ReadOnlySpan<byte> versions, long checksum)
-    {
-        var decoded = RowCodec.TryDecode(key, versions, checksum);
-        if (decoded is null)
-        {
-            damage.Meet(key);
-        }
+    private static RowWeight WeightOf(SqliteStatement row) => new(1, (int)row.Integer(1), row.Integer(2));
 
-        return decoded;
+    // A long row that is lost leaves its key without versions, which is damage as any other.
+    private SqliteStatement Whole(SqliteStatement row, ReadOnlySpan<byte> key) =>
+        row.Integer(LongRowColumn) is not 0 and var id && _readLong.Bind(1, id).Bind(2, key).Step() ? _readLong : row;
+
+    private SiblingSet? TryDecode(SqliteStatement found, ReadOnlySpan<byte> key, out RowWeight weight)
+    {
+        try
+        {
+            var row = Whole(found, key);
+            weight = WeightOf(row);
+            var decoded = RowCodec.TryDecode(key, row.Blob(3), row.Integer(0));
+            if (decoded is null)
+            {
+                damage.Meet(key);
+            }
+
+            return decoded;
+        }
+        finally
+        {
+            _readLong.Reset();
+        }
     }
 }
