@@ -140,7 +140,7 @@ public sealed class ReplicaStoreModelTests
     }
 
     private static string Describe(IEnumerable<KeyValuePair<Key, SiblingSet>> rows, StoreStatistics statistics) =>
-        string.Join(' ', rows.Select(row => $"{row.Key}={row.Value.Digest}")) + $" {statistics}";
+        string.Join(' ', rows.Select(row => $"{row.Key}={Convert.ToHexString(row.Value.Encode())}")) + $" {statistics}";
 
     private sealed record Operation(OperationKind Kind, Key Key, int Number)
     {

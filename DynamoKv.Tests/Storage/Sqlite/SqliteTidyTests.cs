@@ -10,12 +10,13 @@ public sealed class SqliteTidyTests : SqliteStoreTest
     public void When_it_is_idle_the_log_moves_into_the_database()
     {
         using var store = Open();
+        store.Write(K("cart"), Value("milk")); // a large value takes the log only behind a row of its key
         store.Write(K("cart"), Value(new string('v', 100_000)));
         store.Commit();
         var before = new FileInfo(Files.Database).Length;
         store.Tidy();
 
-        Assert.True(new FileInfo(Files.Database).Length > before + 90_000, "The log stayed where it was.");
+        Assert.True(new FileInfo(Files.Database).Length > before + 100_000, "The log stayed where it was.");
         Assert.Equal(RowState.Present, store.Read(K("cart")).State);
     }
 
