@@ -163,7 +163,7 @@ internal sealed class SqliteCommitLog(SqliteConnection connection, bool isBounde
     }
 
     private void Insert(long id, in RawRow row) =>
-        _put.Bind(1, id).Bind(2, row.Key).Bind(3, row.Checksum).Bind(4, row.Tombstones).Bind(5, row.Bytes).Bind(6, row.Versions).Run();
+        _put.Bind(1, id).Bind(2, row).Run();
 
     // A single row stands there by itself.
     private void Insert(long id, RowPack pack)

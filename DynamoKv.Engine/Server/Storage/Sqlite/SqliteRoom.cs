@@ -30,11 +30,5 @@ internal sealed class SqliteRoom(SqliteConnection connection, bool isBounded) : 
         _free.Dispose();
     }
 
-    private static long Ask(SqliteStatement question)
-    {
-        question.Step();
-        var answer = question.Integer(0);
-        question.Reset();
-        return answer;
-    }
+    private static long Ask(SqliteStatement question) => question.Number() ?? 0;
 }

@@ -61,10 +61,10 @@ internal sealed class SqliteRowWriter(SqliteConnection connection, bool isBounde
         {
             PutLong(row);
         }
-        else if (!Bind(_putShort, row).RunChanging()) // a long one stands there
+        else if (!_putShort.Bind(1, row).RunChanging()) // a long one stands there
         {
             Remove(row.Key);
-            Bind(_putShort, row).Run();
+            _putShort.Bind(1, row).Run();
         }
     }
 
@@ -87,15 +87,12 @@ internal sealed class SqliteRowWriter(SqliteConnection connection, bool isBounde
         }
     }
 
-    private static SqliteStatement Bind(SqliteStatement put, in RawRow row) =>
-        put.Bind(1, row.Key).Bind(2, row.Checksum).Bind(3, row.Tombstones).Bind(4, row.Bytes).Bind(5, row.Versions);
-
     // Where there is no room for it, nothing is changed.
     private void PutLong(in RawRow row)
     {
         var known = _findLong.Bind(1, row.Key).Number();
         var id = known ?? (_lastLong.Number() ?? 0) + 1;
-        Bind(_putLong, row).Bind(6, id).Run();
+        _putLong.Bind(1, row).Bind(6, id).Run();
         if (known is not null)
         {
             return;

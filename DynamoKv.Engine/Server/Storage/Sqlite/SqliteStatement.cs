@@ -34,6 +34,10 @@ internal sealed class SqliteStatement : IDisposable
         return this;
     }
 
+    /// <summary>Binds key, checksum, tombstones, bytes and versions, from a parameter on.</summary>
+    public SqliteStatement Bind(int first, in RawRow row) => Bind(first, row.Key)
+        .Bind(first + 1, row.Checksum).Bind(first + 2, row.Tombstones).Bind(first + 3, row.Bytes).Bind(first + 4, row.Versions);
+
     /// <summary>Goes to the next row; false when there is none. Reset afterwards.</summary>
     public bool Step()
     {
