@@ -43,11 +43,8 @@ internal sealed record Evidence
         var disks = run.Disks;
         var history = WithAdds(logged, run);
         var number = history.Rows.Select(row => row.Number).DefaultIfEmpty(0).Max();
-        var intents = new Lazy<Func<ClientRecord, string?>>(() => Intents(run, history));
-        HistoryRow[] turnedAway =
-        [
-            .. run.ClientRecords.Where(record => record.Operation is null).Select(record => FoundNobody(run, record, ++number) with { Intent = intents.Value(record) }),
-        ];
+        var turnedAway = TurnedAway(run, history, number);
+        number += turnedAway.Length;
         var sets = history.Keys.Where(key => key.IsSet).Select(key => key.Key).ToHashSet();
         HistoryRow[] atRest = [.. Running.Disks.Keys(disks).Select(key => ReadAtRest(disks, key, ++number, run.Now, sets.Contains(key), history.TellsCausality))];
         return new Evidence
@@ -89,13 +86,22 @@ internal sealed record Evidence
     }
 
     // Who found nobody at the second attempt has a row of the first one.
-    private static Func<ClientRecord, string?> Intents(StillRun run, History history)
+    private static HistoryRow[] TurnedAway(StillRun run, History history, int number)
     {
+        ClientRecord[] lost = [.. run.ClientRecords.Where(record => record.Operation is null)];
+        if (lost.Length == 0)
+        {
+            return [];
+        }
+
         var attempts = run.ClientRecords.Where(record => record.Operation is not null).ToLookup(record => record.Intent);
         var rows = history.Rows.ToLookup(row => row.Operation);
-        return lost => lost.Attempt > 1 && attempts[lost.Intent].FirstOrDefault().Operation?.ToString() is { } first
-            ? rows[first].FirstOrDefault()?.Intent
-            : null;
+        return [.. lost.Select(record => FoundNobody(run, record, ++number) with { Intent = IntentOf(record) })];
+
+        string? IntentOf(ClientRecord record) =>
+            record.Attempt > 1 && attempts[record.Intent].FirstOrDefault().Operation?.ToString() is { } first
+                ? rows[first].FirstOrDefault()?.Intent
+                : null;
     }
 
     // No node was up to be asked, so the nodes' log has no such operation; the client has one that was not done.
