@@ -178,7 +178,7 @@ public sealed class ArchiveDatabase : IDisposable
     // A full disk may have rolled it back already.
     private void RollBack()
     {
-        if (raw.sqlite3_get_autocommit(_connection.Handle) == 0)
+        if (_connection.IsInTransaction())
         {
             _connection.Execute("ROLLBACK");
         }

@@ -1,5 +1,6 @@
 // What a store does when nothing else is to be done.
 using Dapper;
+using Microsoft.Data.Sqlite;
 using static DynamoKv.Tests.Storage.Rows;
 
 namespace DynamoKv.Tests.Storage.Sqlite;
@@ -20,6 +21,29 @@ public sealed class SqliteTidyTests : SqliteStoreTest
         Assert.Equal(RowState.Present, store.Read(K("cart")).State);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Reads_of_the_table_keep_nobody_from_emptying_the_log_once_they_are_over(bool isOfBatch)
+    {
+        using var store = Open();
+        store.Write(K("cart"), Value(new string('v', 100_000)));
+        store.Commit();
+
+        if (isOfBatch)
+        {
+            store.Read(K("cart"), _ => true);
+            Assert.True(IsInTheWay());
+            store.Commit();
+        }
+        else
+        {
+            store.Read(K("cart"));
+        }
+
+        Assert.False(IsInTheWay());
+    }
+
     [Fact]
     public void What_is_not_committed_is_left_alone()
     {
@@ -38,5 +62,11 @@ public sealed class SqliteTidyTests : SqliteStoreTest
     {
         using var store = Open();
         Assert.Equal(5_000, store.Connection.QuerySingle<long>("PRAGMA busy_timeout"));
+    }
+
+    private bool IsInTheWay()
+    {
+        using var other = new SqliteConnection($"Data Source={Files.Database};Pooling=False");
+        return other.ExecuteScalar<bool>("PRAGMA wal_checkpoint(TRUNCATE)"); // its first column: "busy"
     }
 }

@@ -34,6 +34,7 @@ internal sealed class SqliteLoggedRows : IDisposable
         _log = new SqliteCommitLog(connection, isBounded);
         _compactor = new MemtableFlusher(_writer, _log, _unfolded, options);
         _rollback = new SqliteStatement(connection, "ROLLBACK");
+        ReadLock = new SqliteReadLock(connection);
         _log.Load(_unfolded.Active, _damage);
         _unfolded.Commit();
     }
@@ -41,6 +42,9 @@ internal sealed class SqliteLoggedRows : IDisposable
     public DamagedRows Damage => _damage;
 
     public MemtableFlusher Compactor => _compactor;
+
+    /// <summary>Taken by a read of the table; whoever ends a batch releases it.</summary>
+    public SqliteReadLock ReadLock { get; }
 
     /// <summary>How many rows wait in the log, about.</summary>
     public long Unfolded => _unfolded.LogRows;
@@ -54,9 +58,13 @@ internal sealed class SqliteLoggedRows : IDisposable
         if (!_unfolded.TryGet(name, out var row))
         {
             weight = default;
-            return _damage.IsEmpty && !mayHold(key)
-                ? new StoredRow(RowState.Missing, SiblingSet.Empty)
-                : _table.Read(name.Bytes, out weight);
+            if (_damage.IsEmpty && !mayHold(key))
+            {
+                return new StoredRow(RowState.Missing, SiblingSet.Empty);
+            }
+
+            ReadLock.Hold();
+            return _table.Read(name.Bytes, out weight);
         }
 
         weight = row.Weight;
@@ -144,6 +152,7 @@ internal sealed class SqliteLoggedRows : IDisposable
 
     public void TakeBack()
     {
+        ReadLock.Release();
         _log.Forget();
         _unfolded.TakeBack();
         _compactor.TakeBack();
@@ -155,9 +164,10 @@ internal sealed class SqliteLoggedRows : IDisposable
         _writer.Dispose();
         _log.Dispose();
         _rollback.Dispose();
+        ReadLock.Dispose();
     }
 
-    private bool IsInTransaction => raw.sqlite3_get_autocommit(_connection.Handle) == 0;
+    private bool IsInTransaction => _connection.IsInTransaction();
 
     private void Append(RowKey key, in LoggedRow row)
     {

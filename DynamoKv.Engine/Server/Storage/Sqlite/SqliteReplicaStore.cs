@@ -54,7 +54,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
     /// <summary>The connection, for tests that break it.</summary>
     internal SqliteConnection Connection => _connection;
 
-    private bool IsInTransaction => raw.sqlite3_get_autocommit(_connection.Handle) == 0;
+    private bool IsInTransaction => _connection.IsInTransaction();
 
     public long Incarnation => _incarnation;
 
@@ -64,7 +64,13 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         return _incarnation = Math.Max(_incarnation + 1, atLeast);
     }
 
-    public StoredRow Read(Key key) => Read(key, static _ => true);
+    // People ask between two batches, where no commit follows.
+    public StoredRow Read(Key key)
+    {
+        var row = Read(key, static _ => true);
+        _rows.ReadLock.Release();
+        return row;
+    }
 
     public StoredRow Read(Key key, Func<Key, bool> mayHold)
     {
@@ -128,6 +134,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
     public void Commit()
     {
         ThrowIfUnusable();
+        _rows.ReadLock.Release();
         if (IsCommitFree)
         {
             return;
@@ -183,6 +190,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
     {
         if (!IsInTransaction)
         {
+            _rows.ReadLock.Release();
             _begin.Run();
         }
     }

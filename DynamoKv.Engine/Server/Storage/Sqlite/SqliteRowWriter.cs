@@ -1,5 +1,4 @@
 using Microsoft.Data.Sqlite;
-using SQLitePCL;
 
 namespace DynamoKv.Engine.Storage.Sqlite;
 
@@ -102,7 +101,7 @@ internal sealed class SqliteRowWriter(SqliteConnection connection, bool isBounde
         {
             _name.Bind(1, row.Key).Bind(2, id).Run();
         }
-        catch (SqliteException) when (raw.sqlite3_get_autocommit(connection.Handle) == 0)
+        catch (SqliteException) when (connection.IsInTransaction())
         {
             _removeLong.Bind(1, id).Run();
             throw;
