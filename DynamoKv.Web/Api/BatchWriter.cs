@@ -1,24 +1,20 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Runtime.ExceptionServices;
-using System.Text.Json;
 
 namespace DynamoKv.Web.Api;
 
 /// <summary>Writes the answers to lines.</summary>
 internal sealed class BatchWriter(PipeWriter output, ExpectedValue expected) : IDisposable
 {
-    private const int FlushBytes = 64 * 1024;
-
     /// <summary>What stands in JSON as it is.</summary>
     private static readonly SearchValues<char> Plain = SearchValues.Create(
         [.. Enumerable.Range(' ', '~' - ' ' + 1).Select(code => (char)code).Where(letter => letter is not ('"' or '\\'))]);
 
-    private readonly Utf8JsonWriter _json = new(Stream.Null, ApiJson.Readable);
-    private ArrayBufferWriter<byte> _lines = new(); // the web server takes a lock for each piece that it is given
+    private readonly NdjsonWriter _lines = new(output);
 
     /// <summary>Whether so much was written that it should leave.</summary>
-    public bool IsFull => _lines.WrittenCount > FlushBytes;
+    public bool IsFull => _lines.IsFull;
 
     /// <summary>Writes the answer to a line that is over.</summary>
     /// <exception cref="Exception">When the line ended in a fault of the server's own.</exception>
@@ -42,18 +38,10 @@ internal sealed class BatchWriter(PipeWriter output, ExpectedValue expected) : I
     }
 
     /// <summary>Lets what was written leave.</summary>
-    public async ValueTask FlushAsync(CancellationToken cancellation)
-    {
-        await output.WriteAsync(_lines.WrittenMemory, cancellation);
-        _lines.ResetWrittenCount();
-        if (_lines.Capacity > 4 * FlushBytes)
-        {
-            _lines = new ArrayBufferWriter<byte>(); // it has held a long value
-        }
-    }
+    public ValueTask FlushAsync(CancellationToken cancellation) => _lines.FlushAsync(cancellation);
 
     /// <inheritdoc/>
-    public void Dispose() => _json.Dispose();
+    public void Dispose() => _lines.Dispose();
 
     /// <summary>The answer that most lines get, without an object for it; false: the key has to be escaped.</summary>
     private bool TryWritePlain(BatchLine line, CausalContext context)
@@ -63,22 +51,16 @@ internal sealed class BatchWriter(PipeWriter output, ExpectedValue expected) : I
             return false;
         }
 
-        var isPut = line.Kind == OperationKind.Put;
-        _lines.Write(isPut ? "{\"op\":\"put\",\"key\":\""u8 : "{\"op\":\"delete\",\"key\":\""u8);
-        _lines.Advance(Encoding.ASCII.GetBytes(line.Key.Text, _lines.GetSpan(line.Key.Text.Length)));
-        _lines.Write("\",\"status\":200,\"context\":\""u8);
-        context.Encode(_lines);
-        _lines.Write("\"}\n"u8);
+        var (to, isPut) = (_lines.Bytes, line.Kind == OperationKind.Put);
+        to.Write(isPut ? "{\"op\":\"put\",\"key\":\""u8 : "{\"op\":\"delete\",\"key\":\""u8);
+        to.Advance(Encoding.ASCII.GetBytes(line.Key.Text, to.GetSpan(line.Key.Text.Length)));
+        to.Write("\",\"status\":200,\"context\":\""u8);
+        context.Encode(to);
+        to.Write("\"}\n"u8);
         return true;
     }
 
-    private void Write(BatchAnswer answer)
-    {
-        _json.Reset(_lines);
-        JsonSerializer.Serialize(_json, answer, BatchJson.Default.BatchAnswer);
-        _json.Flush();
-        _lines.Write("\n"u8);
-    }
+    private void Write(BatchAnswer answer) => _lines.Write(answer, BatchJson.Default.BatchAnswer);
 
     private static BatchAnswer Failed(BatchLine line, Exception problem)
     {

@@ -15,7 +15,7 @@ internal sealed class ExportStream(IClusterSession session, IReadOnlyList<NodeId
     /// <summary>What a client adds that takes a part.</summary>
     public const string PartialQuery = "partial=true";
 
-    private const int PageRows = 500;
+    private const int PageRows = 2_000;
 
     /// <summary>The export that is asked for.</summary>
     /// <exception cref="ApiException">When members are silent and nobody said that a part will do.</exception>
@@ -43,13 +43,21 @@ internal sealed class ExportStream(IClusterSession session, IReadOnlyList<NodeId
         var rows = RowWalk.MergedAsync(
             session.Rows, [.. Sources()], VersionRules.For(session.Options.VersionMode), session.Now, new RowQuery(null, prefix, PageRows), lost: null,
             httpContext.RequestAborted);
+        using var lines = new NdjsonWriter(response.BodyWriter);
         await foreach (var (key, versions) in rows)
         {
             if (versions.HasLiveValue)
             {
-                await response.Body.WriteAsync((byte[])[.. ApiJson.Bytes(Line(key, versions)), (byte)'\n'], httpContext.RequestAborted);
+                lines.Write(Line(key, versions), ApiJson.Default.ExportedKey);
+            }
+
+            if (lines.IsFull)
+            {
+                await lines.FlushAsync(httpContext.RequestAborted);
             }
         }
+
+        await lines.FlushAsync(httpContext.RequestAborted);
     }
 
     /// <summary>All that are up: who has left may still hold what has not reached its new owner.</summary>

@@ -114,17 +114,15 @@ internal sealed class ImportStream(ApiCall call) : IResult
     {
         http.Response.ContentType = ExportRoutes.ContentType;
         http.Response.Headers.CacheControl = "no-store";
-        foreach (var problem in _problems)
-        {
-            await http.Response.Body.WriteAsync((byte[])[.. ApiJson.Bytes(problem), (byte)'\n'], http.RequestAborted);
-        }
-
+        using var lines = new NdjsonWriter(http.Response.BodyWriter);
+        _problems.ForEach(problem => lines.Write(problem, ApiJson.Default.ImportProblem));
         var summary = new ImportSummary(_failed == 0, _lines, _imported, _expired, _failed, _failed - _problems.Count, call.Now)
         {
             Replaced = _careful is null ? _losses?.Replaced : null,
             Skipped = _careful?.Skips,
             MaybeDeleted = _careful?.MaybeDeleted,
         };
-        await http.Response.Body.WriteAsync((byte[])[.. ApiJson.Bytes(summary), (byte)'\n'], http.RequestAborted);
+        lines.Write(summary, ApiJson.Default.ImportSummary);
+        await lines.FlushAsync(http.RequestAborted);
     }
 }

@@ -10,8 +10,8 @@ internal sealed class LocalMemberClient(
     INodeHost host, LiveOptions options, TimeProvider time, INodeFaults? faults = null, IOperationWatch? watch = null)
     : IMemberClient, IDataClient, IDisposable
 {
-    /// <summary>Rows of one look: a look holds the node's loop up.</summary>
-    private const int RowsOfALook = 32;
+    /// <summary>Rows of one look, which holds the node's loop up; finding its first row costs as much as a hundred more.</summary>
+    private const int RowsOfALook = 250;
 
     /// <summary>About the most bytes of one page.</summary>
     private const int BytesOfAPage = 512 * 1024;

@@ -2,31 +2,45 @@ using System.Runtime.CompilerServices;
 
 namespace DynamoKv.Web.Sessions;
 
-/// <summary>Goes through the rows of nodes in key order, a page a node in memory.</summary>
+/// <summary>Goes through the rows of nodes in key order, with two pages of each in memory at most.</summary>
 public static class RowWalk
 {
     private const int PageRows = 500;
 
-    /// <summary>The rows of one node.</summary>
+    /// <summary>
+    /// The rows of one node. Who takes more than its first page probably takes all: from then on the next one is asked
+    /// for ahead, so that nodes read while their rows are used, and side by side.
+    /// </summary>
     /// <exception cref="NodeSilentException">When it stops answering on the way.</exception>
     public static async IAsyncEnumerable<HeldRow> OfAsync(
         IClusterRows rows, NodeId node, RowQuery query, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        while (true)
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        Task<RowPage?>? ahead = null;
+        try
         {
-            var page = await rows.ReadAsync(node, query, cancellation)
-                ?? throw new NodeSilentException($"{node} does not answer: what it holds nobody can tell now.");
-            foreach (var row in page.Rows)
+            for (var isFirst = true; ; isFirst = false)
             {
-                yield return row;
-            }
+                var page = await (ahead ?? rows.ReadAsync(node, query, over.Token).AsTask())
+                    ?? throw new NodeSilentException($"{node} does not answer: what it holds nobody can tell now.");
+                var isLast = page.IsLast || page.Rows.IsEmpty;
+                query = isLast ? query : query with { After = page.Rows[^1].Key };
+                ahead = isFirst || isLast ? null : rows.ReadAsync(node, query, over.Token).AsTask();
+                foreach (var row in page.Rows)
+                {
+                    yield return row;
+                }
 
-            if (page.IsLast || page.Rows.IsEmpty)
-            {
-                yield break;
+                if (isLast)
+                {
+                    yield break;
+                }
             }
-
-            query = query with { After = page.Rows[^1].Key };
+        }
+        finally
+        {
+            await over.CancelAsync();
+            await (ahead ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
