@@ -43,10 +43,14 @@ public sealed record LiveOptions
     /// <summary>A picture of this age is of now: many readers cause no more questions than one.</summary>
     public TimeSpan FreshFor { get; init; } = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>
-    /// How long a reader waits for members that answered the last time; those that did not are not waited for.
-    /// </summary>
+    /// <summary>How long a reader waits for members that answered the last time.</summary>
     public TimeSpan WaitForMembers { get; init; } = TimeSpan.FromMilliseconds(400);
+
+    /// <summary>
+    /// For so long a member that did not answer is not waited for, even if gossip hears it; more than
+    /// <see cref="RefreshEvery"/>, so that nobody who watches waits again.
+    /// </summary>
+    public TimeSpan SilenceHolds { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>How long a member may take to answer before it counts as silent.</summary>
     public TimeSpan AskTimeout { get; init; } = TimeSpan.FromSeconds(2);

@@ -33,10 +33,11 @@ internal sealed partial class LiveSession
     {
         await Task.Yield(); // not under the caller's lock
         await PollAsync(_self);
-        Task[] awaited;
+        Task[] awaited, expected;
         lock (_gate)
         {
             awaited = [.. Others().Where(member => Ask(member).IsWaitedFor).Select(member => member.Poll!)];
+            expected = [.. Others().Where(IsExpected).Select(member => member.Poll!)];
         }
 
         if (awaited.Length > 0)
@@ -46,6 +47,7 @@ internal sealed partial class LiveSession
             await enough.CancelAsync();
         }
 
+        await Task.WhenAll(expected);
         lock (_gate)
         {
             _refreshedAt = _time.GetTimestamp();
@@ -53,6 +55,15 @@ internal sealed partial class LiveSession
     }
 
     private IEnumerable<LiveMember> Others() => _members.Values.Where(member => member != _self);
+
+    /// <summary>
+    /// Whether a member would be told as silent against all that is known: gossip hears it, and it was never asked, or not
+    /// for a while. Its answer is waited for as long as it may take.
+    /// </summary>
+    private bool IsExpected(LiveMember member) =>
+        member.Account is null
+        && RecordOf(member.Node) is { Status: PeerStatus.Up, LastHeard: { } heard }
+        && (member.SilentAt is not { } since || (heard > since && Now - since >= _options.SilenceHolds));
 
     private LiveMember Ask(LiveMember member)
     {
@@ -139,6 +150,7 @@ internal sealed partial class LiveSession
     private void TakeSilence(LiveMember member)
     {
         (member.Account, member.Trouble, member.Build, member.Load) = (null, null, null, null);
+        member.SilentAt = Now;
         Say(_faults.TakeSilence(member.Node, _time.GetUtcNow()));
         SayIfNews(member, new WorldEvent.MemberSilent(member.Node, _host.Id, RecordOf(member.Node)?.Status == PeerStatus.Down));
     }

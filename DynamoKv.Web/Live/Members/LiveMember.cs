@@ -27,6 +27,9 @@ internal sealed class LiveMember(IMemberClient client)
     /// <summary>When it answered last; null: never.</summary>
     public Instant? AnsweredAt { get; set; }
 
+    /// <summary>When it failed to answer last; null: never.</summary>
+    public Instant? SilentAt { get; set; }
+
     /// <summary>By how much its clock is ahead of this machine's, as far as that is taken off its times.</summary>
     public TimeSpan ClockAhead => Clock?.Ahead ?? TimeSpan.Zero;
 
@@ -54,8 +57,6 @@ internal sealed class LiveMember(IMemberClient client)
     /// <summary>How many entries of the log are its own.</summary>
     public long Events { get; set; }
 
-    /// <summary>
-    /// Whether readers wait for its answer: a member that did not give one is not waited for until it does.
-    /// </summary>
+    /// <summary>Whether readers wait a moment for its answer: not when it gave none the last time.</summary>
     public bool IsWaitedFor => Account is not null || LastSaid is null;
 }
