@@ -6,11 +6,9 @@ using DynamoKv.Engine.Simulation.Swarm;
 namespace DynamoKv.Benchmarks;
 
 /// <summary>
-/// "swarm --from 1 --count 10000" or "swarm --seed 123", all with "--log true" or "--mode
-/// dotted|vector_clock|last_write_wins"; "--grows true" runs clusters that begin with one or two members, "--loses true" such that lose a machine for good,
-/// "--bulk true" such that send puts in bulk, "--paced true" such that read their disks in small pages.
+/// "swarm --from 1 --count 10000" or "swarm --seed 123", with "--log true" and the words of one <see cref="SwarmKind"/>.
 /// </summary>
-internal sealed class SwarmVerb
+internal sealed class SwarmVerb(SwarmKind kind, bool showsLog)
 {
     private readonly Lock _gate = new();
     private readonly Coverage _coverage = new();
@@ -25,54 +23,59 @@ internal sealed class SwarmVerb
     /// </summary>
     public static int Run(string[] arguments)
     {
-        var (first, count, mode, showsLog, grows, loses) = (1UL, 200, VersionMode.Dotted, false, false, false);
-        var (isBulk, isPaced) = (false, false);
-        for (var index = 1; index + 1 < arguments.Length; index += 2)
+        var (first, count, showsLog) = (1UL, 200, false);
+        var kinds = new List<SwarmKind>();
+        foreach (var pair in arguments.Skip(1).Chunk(2))
         {
-            switch (arguments[index])
+            switch (pair)
             {
-                case "--seed" when ulong.TryParse(arguments[index + 1], CultureInfo.InvariantCulture, out first): count = 1; break;
-                case "--log" when bool.TryParse(arguments[index + 1], out showsLog): break;
-                case "--grows" when bool.TryParse(arguments[index + 1], out grows): break;
-                case "--loses" when bool.TryParse(arguments[index + 1], out loses): break;
-                case "--bulk" when bool.TryParse(arguments[index + 1], out isBulk): break;
-                case "--paced" when bool.TryParse(arguments[index + 1], out isPaced): break;
-                case "--from" when ulong.TryParse(arguments[index + 1], CultureInfo.InvariantCulture, out first): break;
-                case "--count" when int.TryParse(arguments[index + 1], CultureInfo.InvariantCulture, out count): break;
-                case "--mode" when Enum.TryParse(arguments[index + 1].Replace("_", "", StringComparison.Ordinal), ignoreCase: true, out mode): break;
+                case ["--seed", var word] when ulong.TryParse(word, CultureInfo.InvariantCulture, out first): count = 1; break;
+                case ["--log", var word] when bool.TryParse(word, out showsLog): break;
+                case ["--from", var word] when ulong.TryParse(word, CultureInfo.InvariantCulture, out first): break;
+                case ["--count", var word] when int.TryParse(word, CultureInfo.InvariantCulture, out count): break;
+                case [var name, var word] when KindOf(name, word) is { } kind: kinds.Add(kind); break;
                 default:
-                    Console.Error.WriteLine(
+                    return Refuse(
                         "Say which: swarm --from 1 --count 10000, or swarm --seed 123; and --mode vector_clock for another mode, "
                         + "--grows true for clusters that grow, --loses true for machines that are lost, "
                         + "--bulk true for puts in bulk, --paced true for small pages.");
-                    return 2;
             }
         }
 
-        if (count < 1)
-        {
-            Console.Error.WriteLine($"--count is {count}: at least one seed has to be run.");
-            return 2;
-        }
-
-        return new SwarmVerb { ShowsLog = showsLog, Grows = grows, Loses = loses, IsBulk = isBulk, IsPaced = isPaced }
-            .Run(first, count, mode);
+        SwarmKind[] asked = [.. kinds.Except([SwarmKind.Plain])];
+        return count < 1 ? Refuse($"--count is {count}: at least one seed has to be run.")
+            : asked.Length > 1 ? Refuse($"{asked[0].Words} and {asked[1].Words} are two kinds of runs: ask for one at a time.")
+            : new SwarmVerb(asked.FirstOrDefault(SwarmKind.Plain), showsLog).Run(first, count);
     }
 
-    private bool ShowsLog { get; init; }
+    private static SwarmKind? KindOf(string name, string word) => name switch
+    {
+        "--mode" when Enum.TryParse(word.Replace("_", "", StringComparison.Ordinal), ignoreCase: true, out VersionMode mode) => mode switch
+        {
+            VersionMode.Dotted => SwarmKind.Plain,
+            VersionMode.VectorClock => SwarmKind.PlainClocks,
+            VersionMode.LastWriteWins => SwarmKind.LastWriteWins,
+            _ => null,
+        },
+        "--grows" => If(word, SwarmKind.Growth),
+        "--loses" => If(word, SwarmKind.Loss),
+        "--bulk" => If(word, SwarmKind.Bulk),
+        "--paced" => If(word, SwarmKind.Paced),
+        _ => null,
+    };
 
-    private bool Grows { get; init; }
+    private static SwarmKind? If(string word, SwarmKind kind) => !bool.TryParse(word, out var isSo) ? null : isSo ? kind : SwarmKind.Plain;
 
-    private bool Loses { get; init; }
+    private static int Refuse(string sentence)
+    {
+        Console.Error.WriteLine(sentence);
+        return 2;
+    }
 
-    private bool IsBulk { get; init; }
-
-    private bool IsPaced { get; init; }
-
-    private int Run(ulong first, int count, VersionMode mode)
+    private int Run(ulong first, int count)
     {
         var watch = Stopwatch.StartNew();
-        Parallel.For(0, count, index => Judge(first + (ulong)index, mode));
+        Parallel.For(0, count, index => Judge(first + (ulong)index));
         Console.Write(_coverage.ToTable());
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
@@ -81,22 +84,18 @@ internal sealed class SwarmVerb
         return _failures == 0 ? 0 : 1;
     }
 
-    private void Judge(ulong seed, VersionMode mode)
+    private void Judge(ulong seed)
     {
         try
         {
-            Count(Grows ? SwarmJudge.JudgeGrowth(seed)
-                : Loses ? SwarmJudge.JudgeLoss(seed)
-                : IsBulk ? SwarmJudge.JudgeBulk(seed)
-                : IsPaced ? SwarmJudge.JudgePaced(seed)
-                : SwarmJudge.Judge(seed, mode));
+            Count(kind.Judge(seed));
         }
         catch (Exception broken) when (broken is InvalidOperationException or ArgumentException or KeyNotFoundException or NullReferenceException or IndexOutOfRangeException)
         {
             lock (_gate)
             {
                 _failures++;
-                Console.WriteLine($"Seed {seed} broke the engine: {broken}\nRepeat it: {SwarmJudge.LineFor(seed)}");
+                Console.WriteLine($"Seed {seed} broke the engine: {broken}\nRepeat it: {kind.LineFor(seed)}");
             }
         }
     }
@@ -105,7 +104,7 @@ internal sealed class SwarmVerb
     {
         lock (_gate)
         {
-            foreach (var entry in ShowsLog ? outcome.Log : [])
+            foreach (var entry in showsLog ? outcome.Log : [])
             {
                 Console.WriteLine(LogLine.Format(entry));
             }

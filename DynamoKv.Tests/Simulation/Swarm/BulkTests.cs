@@ -15,7 +15,7 @@ public sealed class BulkTests
         var answers = new List<Message.BulkPutAnswered>();
         for (var seed = 1UL; seed <= Seeds; seed++)
         {
-            var outcome = SwarmJudge.JudgeBulk(seed);
+            var outcome = SwarmKind.Bulk.Judge(seed);
             var sent = outcome.Log.Select(entry => entry.What).OfType<WorldEvent.MessageSent>();
             answers.AddRange(sent.Select(one => one.Message).OfType<Message.BulkPutAnswered>());
             if (outcome.Report is { } report)
@@ -34,5 +34,5 @@ public sealed class BulkTests
     [InlineData(408UL)] // it was flushed
     [InlineData(155UL)] // a durable write of its key took it along
     public void The_log_has_a_buffered_row_that_reached_the_disk_with_the_commit_in_which_its_node_died(ulong seed) =>
-        Assert.Null(SwarmJudge.JudgeBulk(seed).Report);
+        Assert.Null(SwarmKind.Bulk.Judge(seed).Report);
 }

@@ -15,7 +15,7 @@ public sealed class GrowthTests
         var failures = new List<string>();
         for (var seed = 1UL; seed <= Seeds; seed++)
         {
-            var outcome = SwarmJudge.JudgeGrowth(seed);
+            var outcome = SwarmKind.Growth.Judge(seed);
             acknowledged += outcome.Verdict.AcknowledgedWrites;
             if (outcome.Report is { } report)
             {

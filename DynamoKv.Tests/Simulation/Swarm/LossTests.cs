@@ -15,7 +15,7 @@ public sealed class LossTests
         var failures = new List<string>();
         for (var seed = 1UL; seed <= Seeds; seed++)
         {
-            var outcome = SwarmJudge.JudgeLoss(seed);
+            var outcome = SwarmKind.Loss.Judge(seed);
             acknowledged += outcome.Verdict.AcknowledgedWrites;
             if (outcome.Report is { } report)
             {

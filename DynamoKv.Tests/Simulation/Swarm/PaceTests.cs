@@ -13,7 +13,7 @@ public sealed class PaceTests
         var (pieces, proposals) = (0, 0);
         for (var seed = 1UL; seed <= 30; seed++)
         {
-            var outcome = SwarmJudge.JudgePaced(seed);
+            var outcome = SwarmKind.Paced.Judge(seed);
             var events = outcome.Log.Select(entry => entry.What).ToList();
             pieces += AskedAgain([.. events.OfType<WorldEvent.MessageSent>().Select(sent => sent.Message).OfType<Message.SwapVersions>()]);
             proposals += events.OfType<TraceEvent.ReapingProposed>().Count();

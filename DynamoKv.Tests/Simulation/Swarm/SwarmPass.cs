@@ -15,7 +15,7 @@ public sealed class SwarmPass
     {
         var outcomes = new ConcurrentBag<SwarmOutcome>();
         Parallel.For(1, Seeds + 1, new ParallelOptions { MaxDegreeOfParallelism = 2 }, seed =>
-            outcomes.Add(SwarmJudge.Judge((ulong)seed, VersionMode.Dotted) with { Log = [] }));
+            outcomes.Add(SwarmKind.Plain.Judge((ulong)seed) with { Log = [] }));
 
         foreach (var outcome in outcomes.OrderBy(one => one.Seed))
         {

@@ -29,7 +29,7 @@ public sealed class SwarmTests(SwarmPass pass) : IClassFixture<SwarmPass>
     {
         for (var seed = 1UL; seed <= 25; seed++)
         {
-            var outcome = SwarmJudge.Judge(seed, VersionMode.VectorClock);
+            var outcome = SwarmKind.PlainClocks.Judge(seed);
             Assert.True(outcome.Verdict.Holds, outcome.Report);
         }
     }
@@ -37,6 +37,10 @@ public sealed class SwarmTests(SwarmPass pass) : IClassFixture<SwarmPass>
     [Fact]
     public void A_seed_that_fails_is_reported_with_the_line_that_repeats_it() =>
         Assert.Equal("dotnet run --project DynamoKv.Benchmarks -c Release -- swarm --seed 123", SwarmJudge.LineFor(123));
+
+    [Fact]
+    public void The_line_that_repeats_a_seed_names_its_kind() =>
+        Assert.EndsWith(" swarm --seed 1 --mode vector_clock", SwarmKind.PlainClocks.Judge(1).Line, StringComparison.Ordinal);
 
     [Fact]
     public void When_calm_weather_begins_everybody_is_up_and_nothing_is_broken()

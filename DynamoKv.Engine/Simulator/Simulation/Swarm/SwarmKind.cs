@@ -1,0 +1,30 @@
+namespace DynamoKv.Engine.Simulation.Swarm;
+
+/// <summary>One kind of random runs.</summary>
+/// <param name="Words">What asks the verb "swarm" for it; none for the plain kind.</param>
+/// <param name="Draw">Draws the run of a seed.</param>
+internal sealed record SwarmKind(string Words, Func<ulong, SwarmPlan> Draw)
+{
+    public static SwarmKind Plain { get; } = new("", seed => SwarmPlan.Draw(seed, VersionMode.Dotted));
+
+    public static SwarmKind PlainClocks { get; } = new("--mode vector_clock", seed => SwarmPlan.Draw(seed, VersionMode.VectorClock));
+
+    public static SwarmKind LastWriteWins { get; } = new("--mode last_write_wins", seed => SwarmPlan.Draw(seed, VersionMode.LastWriteWins));
+
+    public static SwarmKind Growth { get; } = new("--grows true", SwarmGrowth.Draw);
+
+    public static SwarmKind Loss { get; } = new("--loses true", SwarmLoss.Draw);
+
+    public static SwarmKind Bulk { get; } = new("--bulk true", SwarmBulk.Draw);
+
+    public static SwarmKind Paced { get; } = new("--paced true", SwarmPace.Draw);
+
+    /// <summary>The command that repeats a seed.</summary>
+    public string LineFor(ulong seed) => $"{SwarmJudge.LineFor(seed)} {Words}".TrimEnd();
+
+    public SwarmOutcome Judge(ulong seed)
+    {
+        using var run = new SwarmRun(Draw(seed));
+        return run.Judge() with { Line = LineFor(seed) };
+    }
+}
