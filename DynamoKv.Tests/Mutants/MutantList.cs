@@ -65,7 +65,7 @@ internal static class MutantList
         new("One hint more than allowed is kept", "Core/Node/Handoff/HintKeeper.cs",
             "kept.Count > Options.MaxHints ||", "kept.Count > Options.MaxHints + 1 ||", 23),
         new("A replica does not show the hints that it keeps", "Core/Node/ReplicaRole.cs",
-            "hints.AddTo(held, message.Key)", "held", 2),
+            "hints.AddTo(held, get.Key)", "held", 2),
         new("A hint keeps the first versions that were kept, whatever comes", "Core/Node/Handoff/HintKeeper.cs",
             "known is null ? versions : local.Rules.Merge(known.Versions, versions)", "known is null ? versions : known.Versions", 2),
     ];
@@ -77,11 +77,11 @@ internal static class MutantList
         new("A Merkle leaf takes no notice of tombstones", "Core/Node/AntiEntropy/ForestKeeper.cs",
             "Forest.Set(scope.PositionOf(key), key, versions.Digest)", "Forest.Set(scope.PositionOf(key), key, versions.HasLiveValue ? versions.Digest : 0)", 19),
         new("A Merkle tree misses every other change of a key", "Core/Node/AntiEntropy/ForestKeeper.cs",
-            "=> Forest.Set(scope.PositionOf(key), key, versions.Digest);", "{ if (held.Count == 1) Forest.Set(scope.PositionOf(key), key, versions.Digest); }", 1),
+            "=> Forest.Set(scope.PositionOf(key), key, versions.Digest);", "{ if (versions.Digest % 2 == 0) Forest.Set(scope.PositionOf(key), key, versions.Digest); }", 1),
         new("A transfer is finished after its first batch", "Core/Node/Transfers/TransferReceiver.cs",
             "var progress = stream.Progress.After(batch);", "var progress = stream.Progress.After(batch with { IsLast = true });", 100),
         new("Rows that come with a transfer replace what is held", "Core/Node/Transfers/TransferReceiver.cs",
-            "local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)", "local.Replace(null, row.Key, row.Versions, row.Versions, StoreReason.Transferred)", 10),
+            "local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)", "local.Replace(null, row.Key, row.Versions, StoreReason.Transferred)", 10),
     ];
 
     private static Mutant[] Extras() =>

@@ -43,17 +43,19 @@ internal static class MessageSamples
     [
         .. Requests().Select(request => new Message.ForwardedRequest(Operation, request, new Instant(-17))),
         .. Responses().Select(response => new Message.ForwardedResponse(Operation, response)),
-        new Message.ReplicaPut(Operation, Key2, Set, 12, B, IsDurable: false),
+        new Message.ReplicaPut(Operation, Key2, Set, 12, B, IsDurable: false) { Replaces = new(ulong.MaxValue, 300) },
         new Message.ReplicaPut(new OperationId(A, 0), Key1, SiblingSet.Empty, 0),
         new Message.ReplicaPutAcknowledged(Operation),
         .. Enum.GetValues<RefusalReason>().Select(reason => new Message.ReplicaPutRefused(Operation, reason)),
         new Message.BulkPut(
-            Operation, [new(Operation.Number, Key1, default, Set), new(7, Key2, new(uint.MaxValue), Set)], 12),
+            Operation, [new(Operation.Number, Key1, default, Set), new(7, Key2, new(uint.MaxValue), Set, new(5, 0))], 12),
         new Message.BulkPutAnswered(Operation, []),
         new Message.BulkPutAnswered(
             Operation, [new(Operation.Number, RefusalReason.DiskFull), new(long.MaxValue, RefusalReason.StaleRing)]),
         new Message.ReplicaGet(Operation, Key1, long.MaxValue),
+        new Message.ReplicaGet(Operation, Key2, 0) { Digest = ulong.MaxValue },
         new Message.ReplicaGetAnswered(Operation, Set),
+        new Message.ReplicaGetMatched(Operation, ulong.MaxValue),
         .. Enum.GetValues<RefusalReason>().Select(reason => new Message.ReplicaGetRefused(Operation, reason)),
         new Message.ReadRepair(Operation, Key2, Set),
         new Message.ReadRepair(Operation, Key2, Set, C),

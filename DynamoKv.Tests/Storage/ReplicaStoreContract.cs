@@ -3,7 +3,7 @@ using static DynamoKv.Tests.Storage.Rows;
 namespace DynamoKv.Tests.Storage;
 
 /// <summary>Run once for each kind of store; a test here may use nothing but the port.</summary>
-public abstract class ReplicaStoreContract : IDisposable
+public abstract partial class ReplicaStoreContract : IDisposable
 {
     protected abstract IStoreFactory Factory { get; }
 
@@ -132,16 +132,6 @@ public abstract class ReplicaStoreContract : IDisposable
 
         using var reopened = Factory.Open(NodeA);
         Assert.Equal(1, reopened.BeginIncarnation(0));
-    }
-
-    [Fact]
-    public void Statistics_count_rows_tombstones_and_the_bytes_of_keys_and_values()
-    {
-        using var store = Factory.Open(NodeA);
-        store.Write(K("é"), Siblings("12345", "678"));
-        store.Write(K("gone"), Value("1"));
-        store.Write(K("gone"), Tombstone(2));
-        Assert.Equal(new StoreStatistics(2, 1, 0, 2 + 8 + 4), store.Statistics);
     }
 
     [Fact]

@@ -72,9 +72,9 @@ public sealed class MerkleForest
         return Ranges[index].Contains(position) ? index : -1;
     }
 
-    /// <summary>Whether a tree covers a key's position and does not have the key.</summary>
-    internal bool Lacks(RingPosition position, Key key) =>
-        IndexOf(position) is var index and >= 0 && !_trees[index].Has(position, key);
+    /// <summary>The digest of a key; 0: its tree does not have it; null: no tree covers its position.</summary>
+    internal ulong? DigestOf(RingPosition position, Key key) =>
+        IndexOf(position) is var index and >= 0 ? _trees[index].DigestOf(position, key) : null;
 
     /// <summary>Brings the leaves of a few positions into the processor's cache (<see cref="CacheLine"/>).</summary>
     internal void Prefetch(ReadOnlySpan<RingPosition> positions)

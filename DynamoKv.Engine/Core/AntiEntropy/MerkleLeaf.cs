@@ -33,7 +33,7 @@ internal struct MerkleLeaf
         BinaryPrimitives.WriteUInt64LittleEndian(entry, digest);
         BinaryPrimitives.WriteUInt16LittleEndian(entry[LengthAt..], (ushort)(entry.Length - TextAt));
         var found = From(chains.Read(_chain, _used), entry[TextAt..]);
-        var before = found.IsEmpty ? 0 : DigestOf(found);
+        var before = DigestOf(found);
         if (before == digest)
         {
             return false;
@@ -55,11 +55,11 @@ internal struct MerkleLeaf
         return true;
     }
 
-    /// <summary>Whether it has a key.</summary>
-    public readonly bool Has(ByteChains chains, Key key)
+    /// <summary>The digest of a key; 0: it has no such key.</summary>
+    public readonly ulong DigestOf(ByteChains chains, Key key)
     {
         Span<byte> text = stackalloc byte[RoomFor(key)];
-        return !From(chains.Read(_chain, _used), text[..Encoding.UTF8.GetBytes(key.Text, text)]).IsEmpty;
+        return DigestOf(From(chains.Read(_chain, _used), text[..Encoding.UTF8.GetBytes(key.Text, text)]));
     }
 
     /// <summary>The keys after one (default: all), in their order.</summary>
@@ -88,7 +88,8 @@ internal struct MerkleLeaf
     private static int LengthOf(ReadOnlySpan<byte> entry) =>
         TextAt + BinaryPrimitives.ReadUInt16LittleEndian(entry[LengthAt..]);
 
-    private static ulong DigestOf(ReadOnlySpan<byte> entry) => BinaryPrimitives.ReadUInt64LittleEndian(entry);
+    private static ulong DigestOf(ReadOnlySpan<byte> entry) =>
+        entry.IsEmpty ? 0 : BinaryPrimitives.ReadUInt64LittleEndian(entry);
 
     // The entries from that of a key on; none: it has no entry.
     private static ReadOnlySpan<byte> From(ReadOnlySpan<byte> entries, scoped ReadOnlySpan<byte> text)

@@ -124,9 +124,9 @@ public sealed class MerkleTree
         return Walk(1, levels);
     }
 
-    /// <summary>Whether it has a key that lies in <see cref="Range"/>.</summary>
-    internal bool Has(RingPosition position, Key key) =>
-        _leaves.Length > 0 && _leaves[BucketOf(position)].Has(_chains, key);
+    /// <summary>The digest of a key that lies in <see cref="Range"/>; 0: it has no such key.</summary>
+    internal ulong DigestOf(RingPosition position, Key key) =>
+        _leaves.Length > 0 ? _leaves[BucketOf(position)].DigestOf(_chains, key) : 0;
 
     /// <summary>Brings what a write to a leaf reads into the processor's cache.</summary>
     internal void Prefetch(int leaf)

@@ -155,6 +155,7 @@ public sealed class DynamoNode
             case Message.BulkPutAnswered answered: _coordinator.Bulks.On(answered, sender); break;
             case Message.ReplicaGet get: _replica.On(get, sender); break;
             case Message.ReplicaGetAnswered answered: _coordinator.Reads.On(answered, sender); break;
+            case Message.ReplicaGetMatched matched: _coordinator.Reads.On(matched, sender); break;
             case Message.ReplicaGetRefused refused: _coordinator.Reads.On(refused, sender); break;
             case Message.ReadRepair repair: _replica.On(repair, sender); break;
             case Message.ReadRepairAcknowledged acknowledged: _coordinator.Reads.On(acknowledged, sender); break;

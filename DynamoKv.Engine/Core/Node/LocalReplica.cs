@@ -28,10 +28,8 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// <summary>The node's disk; rows that wait in <see cref="Buffer"/> are not on it.</summary>
     public IReplicaStore Store => store;
 
-    /// <summary>
-    /// Hears of every row that changes: the key, what was held, what is held now. Null: nobody wants to know.
-    /// </summary>
-    public Action<Key, SiblingSet, SiblingSet>? Changed { get; set; }
+    /// <summary>Hears of every row that changes, with what is held now. Null: nobody wants to know.</summary>
+    public Action<Key, SiblingSet>? Changed { get; set; }
 
     /// <summary>
     /// Hears of every row that is found damaged, each time it is met anew. Null: nobody wants to know.
@@ -41,14 +39,16 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// <summary>Hears where keys lie that are about to be written. Null: nobody wants to know.</summary>
     public Action<ReadOnlySpan<RingPosition>>? Expected { get; set; }
 
-    /// <summary>Tells from memory whether a key may have a whole row, so that a new key costs no read of the disk.</summary>
-    public Func<Key, bool> MayHold { get; set; } = static _ => true;
+    /// <summary>Tells the digest of a key's row from memory. 0: there is no whole row; null: only the disk knows.</summary>
+    public Func<Key, ulong?> DigestOf { get; set; } = static _ => null;
 
     public long Incarnation { get; private set; }
 
     public VersionRules Rules => _rules;
 
     public StoreStatistics Statistics => store.Statistics;
+
+    private Func<Key, bool> MayHold => field ??= key => DigestOf(key) != 0;
 
     public void BeginLife()
     {
@@ -153,13 +153,24 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
         return null;
     }
 
+    /// <summary>Whether the key's row is known to have this digest; the disk is not asked. 0 is that of no row.</summary>
+    public bool Holds(Key key, ulong digest) => digest != 0 && DigestOf(key) == digest;
+
     /// <summary>Merges versions into what is held. False: the disk is full, nothing changed.</summary>
-    public bool Merge(OperationId? operation, Key key, SiblingSet versions, StoreReason reason, bool isDurable = true)
+    /// <param name="replaces">A row that the versions leave nothing of: where that is held, it is not read.</param>
+    public bool Merge(
+        OperationId? operation, Key key, SiblingSet versions, StoreReason reason, bool isDurable = true, ReplacedRow replaces = default)
     {
+        if (!_buffer.IsOn && Holds(key, replaces.Digest))
+        {
+            store.Assume(key, replaces.ValueBytes);
+            return Replace(operation, key, versions, reason);
+        }
+
         var held = Read(key);
         var merged = held is null ? versions : _rules.Merge(held, versions);
         var isStored = held is not null && merged.Equals(held) && !(isDurable && _buffer.TryRead(key, out _));
-        return isStored || Replace(operation, key, held ?? SiblingSet.Empty, merged, reason, isDurable);
+        return isStored || Replace(operation, key, merged, reason, isDurable);
     }
 
     /// <summary>Removes a row for good. False: the disk is full, nothing changed.</summary>
@@ -181,7 +192,7 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
         }
 
         _damaged.Remove(key);
-        Changed?.Invoke(key, held, SiblingSet.Empty);
+        Changed?.Invoke(key, SiblingSet.Empty);
         scope.Outbox.Trace(new TraceEvent.RowRemoved(key, reason));
         return true;
     }
@@ -190,7 +201,7 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// Replaces what is held; a damaged row counts as empty. False: the disk is full, nothing changed.
     /// </summary>
     /// <param name="isDurable">False: with buffered writes on, memory is enough (Dynamo 6.1).</param>
-    public bool Replace(OperationId? operation, Key key, SiblingSet held, SiblingSet versions, StoreReason reason, bool isDurable = true)
+    public bool Replace(OperationId? operation, Key key, SiblingSet versions, StoreReason reason, bool isDurable = true)
     {
         var isBuffered = !isDurable && _buffer.IsOn;
         if (!(isBuffered ? _buffer.TryAdd(key, versions) : TryWrite(operation, key, versions)))
@@ -198,7 +209,7 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
             return false;
         }
 
-        Changed?.Invoke(key, held, versions);
+        Changed?.Invoke(key, versions);
         if (scope.Outbox.IsNotingChanges)
         {
             scope.Outbox.Trace(new TraceEvent.VersionsStored(operation, key, versions, reason, isBuffered));

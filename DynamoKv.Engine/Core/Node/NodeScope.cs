@@ -78,6 +78,9 @@ internal sealed class NodeScope(NodeId self, NodeOptions options, RingCatalogue 
     /// <summary>How much of its disk the node reads in one step.</summary>
     public ScanPace Scans { get; set; } = ScanPace.Unbounded;
 
+    /// <summary>Whether it names its own row by the digest to the replicas that it asks (docs/adr/0051).</summary>
+    public bool SendsDigests { get; set; }
+
     /// <summary>Asks for one slice of background work; null: there is always one (Dynamo 6.5).</summary>
     public Func<bool>? MayWorkInBackground { get; set; }
 

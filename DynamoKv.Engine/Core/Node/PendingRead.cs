@@ -11,6 +11,9 @@ internal sealed class PendingRead(CoordinatedOperation operation)
 
     public Tally Tally { get; } = operation.NewReadTally();
 
+    /// <summary>The coordinator's row, where it has named its digest to the others.</summary>
+    public SiblingSet? Named { get; set; }
+
     /// <summary>The merge of all answers so far.</summary>
     public SiblingSet Merged { get; private set; } = SiblingSet.Empty;
 

@@ -1,14 +1,11 @@
 namespace DynamoKv.Engine.Node;
 
 /// <summary>The state of one write: what is stored, and who has stored it.</summary>
-internal sealed class PendingWrite(CoordinatedOperation operation, Tally tally, SiblingSet versions, Dot dot)
+internal sealed class PendingWrite(CoordinatedOperation operation, Tally tally, MadeVersion made)
 {
     public CoordinatedOperation Operation { get; } = operation;
 
-    /// <summary>What the coordinator holds after the write, the new version among it: always sent whole.</summary>
-    public SiblingSet Versions { get; } = versions;
-
-    public Dot Dot { get; } = dot;
+    public MadeVersion Made { get; } = made;
 
     public Tally Tally { get; } = tally;
 

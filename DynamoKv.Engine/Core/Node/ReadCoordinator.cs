@@ -34,7 +34,10 @@ internal sealed class ReadCoordinator(
         }
 
         _pending.Add(operation.Id, read);
-        var message = new Message.ReplicaGet(operation.Id, operation.Key, scope.RingEpoch);
+        var isReplica = operation.Replicas.Nodes.Contains(scope.Self);
+        var own = isReplica ? local.Read(operation.Key) : null;
+        read.Named = scope.SendsDigests ? own : null;
+        var message = new Message.ReplicaGet(operation.Id, operation.Key, scope.RingEpoch) { Digest = read.Named?.Digest ?? 0 };
         foreach (var replica in operation.Replicas.Nodes)
         {
             if (replica != scope.Self)
@@ -43,14 +46,23 @@ internal sealed class ReadCoordinator(
             }
         }
 
-        if (operation.Replicas.Nodes.Contains(scope.Self))
+        if (isReplica)
         {
-            Take(operation.Id, scope.Self, local.Read(operation.Key) is { } row ? hints.AddTo(row, operation.Key) : null);
+            Take(operation.Id, scope.Self, own is null ? null : hints.AddTo(own, operation.Key));
         }
     }
 
     public void On(Message.ReplicaGetAnswered message, NodeId sender) =>
         Take(message.Operation, sender, message.Versions);
+
+    // A read that began again may have named another row since.
+    public void On(Message.ReplicaGetMatched message, NodeId sender)
+    {
+        if (_pending.GetValueOrDefault(message.Operation)?.Named is { } row && row.Digest == message.Digest)
+        {
+            Take(message.Operation, sender, row);
+        }
+    }
 
     public void On(Message.ReplicaGetRefused message, NodeId sender)
     {

@@ -25,18 +25,20 @@ internal sealed class ReplicaRole(NodeScope scope, LocalReplica local, HintKeepe
         scope.Outbox.Send(sender, new Message.BulkPutAnswered(message.Operation, refused));
     }
 
-    public void On(Message.ReplicaGet message, NodeId sender)
+    public void On(Message.ReplicaGet message, NodeId sender) => scope.Outbox.Send(sender, IsStale(message.RingEpoch, sender)
+        ? new Message.ReplicaGetRefused(message.Operation, RefusalReason.StaleRing)
+        : AnswerTo(message));
+
+    private Message AnswerTo(Message.ReplicaGet get)
     {
-        if (IsStale(message.RingEpoch, sender))
+        if (local.Holds(get.Key, get.Digest) && local.Store.HintsOf(get.Key).Count == 0)
         {
-            scope.Outbox.Send(sender, new Message.ReplicaGetRefused(message.Operation, RefusalReason.StaleRing));
-            return;
+            return new Message.ReplicaGetMatched(get.Operation, get.Digest);
         }
 
-        var held = local.Read(message.Key);
-        scope.Outbox.Send(sender, held is null
-            ? new Message.ReplicaGetRefused(message.Operation, RefusalReason.RowDamaged)
-            : new Message.ReplicaGetAnswered(message.Operation, hints.AddTo(held, message.Key)));
+        return local.Read(get.Key) is { } held
+            ? new Message.ReplicaGetAnswered(get.Operation, hints.AddTo(held, get.Key))
+            : new Message.ReplicaGetRefused(get.Operation, RefusalReason.RowDamaged);
     }
 
     // A coordinator that chose its replicas by an older membership could miss those who have the keys now.
@@ -60,9 +62,9 @@ internal sealed class ReplicaRole(NodeScope scope, LocalReplica local, HintKeepe
                 LookAhead(rows[index..Math.Min(rows.Length, index + LocalReplica.Ahead)]);
             }
 
-            var (number, key, position, versions) = rows[index];
+            var (number, key, position, versions, replaces) = rows[index];
             scope.Rings.Positions.Know(key, position);
-            if (!local.Merge(new OperationId(entry, number), key, versions, StoreReason.Replicated))
+            if (!local.Merge(new OperationId(entry, number), key, versions, StoreReason.Replicated, replaces: replaces))
             {
                 refused = refused.Add(new RefusedRow(number, RefusalReason.DiskFull));
             }
@@ -90,7 +92,7 @@ internal sealed class ReplicaRole(NodeScope scope, LocalReplica local, HintKeepe
 
         var isStored = message.IntendedFor is { } target
             ? handoff.Take(message, target)
-            : local.Merge(message.Operation, message.Key, message.Versions, StoreReason.Replicated, message.IsDurable);
+            : local.Merge(message.Operation, message.Key, message.Versions, StoreReason.Replicated, message.IsDurable, message.Replaces);
         return isStored ? null : RefusalReason.DiskFull;
     }
 

@@ -8,12 +8,16 @@ namespace DynamoKv.Engine.Node;
 /// </summary>
 internal readonly record struct NewVersion(WriteContent Content, VectorClock? Context, bool IsTombstone);
 
+/// <summary>What a write came to at its coordinator.</summary>
+/// <param name="Versions">What the coordinator holds after it, the new version among them: always sent whole.</param>
+internal readonly record struct MadeVersion(SiblingSet Versions, Dot Dot, ReplacedRow Replaces);
+
 /// <summary>Names a write and lets it supersede what its client has seen (Dynamo 4.4), alone or among many.</summary>
 internal sealed class VersionMaker(
     NodeScope scope, LocalReplica local, HintKeeper hints, ReplicaChooser chooser, ResponseRouter answers)
 {
     /// <summary>Makes the new version and stores it here. Null: it could not be, and the client is told why.</summary>
-    public (SiblingSet Versions, Dot Dot)? Make(CoordinatedOperation operation, NewVersion write)
+    public MadeVersion? Make(CoordinatedOperation operation, NewVersion write)
     {
         var row = local.Read(operation.Key) ?? SiblingSet.Empty; // reading first: a damaged row changes the next dot's actor
         var held = hints.AddTo(row, operation.Key);
@@ -25,7 +29,7 @@ internal sealed class VersionMaker(
             return null;
         }
 
-        if (!StoreOwn(operation, row, versions, dot))
+        if (!StoreOwn(operation, versions, dot))
         {
             // A version that its own coordinator does not hold must not go out: later contexts would seem to cover it.
             var self = new Participation(operation.Replicas.Nodes, [], [scope.Self], [], operation.Required);
@@ -34,17 +38,21 @@ internal sealed class VersionMaker(
             return null;
         }
 
-        return (versions, dot);
+        return new MadeVersion(versions, dot, scope.SendsDigests ? Replaced(row, versions) : default);
     }
 
+    // A replica has to come to what a merge would give it, and that may keep what a put drops: by a truncated clock, say.
+    private ReplacedRow Replaced(SiblingSet row, SiblingSet versions) =>
+        ReferenceEquals(local.Rules.Merge(row, versions), versions) && row.LiveValueBytes is { } bytes ? new(row.Digest, bytes) : default;
+
     // A coordinator that is no primary keeps its own copy as a hint, in the place of the first primary that is missing.
-    private bool StoreOwn(CoordinatedOperation operation, SiblingSet row, SiblingSet versions, Dot dot)
+    private bool StoreOwn(CoordinatedOperation operation, SiblingSet versions, Dot dot)
     {
         var replicas = operation.Replicas;
         if (replicas.Primaries.Contains(scope.Self) || replicas.Next.Contains(scope.Self))
         {
             return local.Replace(
-                operation.Id, operation.Key, row, versions, StoreReason.Coordinated, chooser.IsDurableAt(scope.Self, replicas));
+                operation.Id, operation.Key, versions, StoreReason.Coordinated, chooser.IsDurableAt(scope.Self, replicas));
         }
 
         if (scope.Options.Coordinator == CoordinatorChoice.EntryNode && replicas.IntendedOf(scope.Self) is null)

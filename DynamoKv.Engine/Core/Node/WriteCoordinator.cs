@@ -35,7 +35,7 @@ internal sealed class WriteCoordinator(
 
         if (maker.Make(operation, write) is { } made)
         {
-            Replicate(new PendingWrite(operation, tally, made.Versions, made.Dot));
+            Replicate(new PendingWrite(operation, tally, made));
         }
     }
 
@@ -79,7 +79,7 @@ internal sealed class WriteCoordinator(
             {
                 _pending.Remove(id);
                 var again = chooser.Again(write.Operation);
-                Replicate(new PendingWrite(again, again.NewWriteTally(), write.Versions, write.Dot));
+                Replicate(new PendingWrite(again, again.NewWriteTally(), write.Made));
             }
         }
 
@@ -138,7 +138,7 @@ internal sealed class WriteCoordinator(
     {
         var (id, replicas) = (write.Operation.Id, write.Operation.Replicas);
         _pending.Add(id, write);
-        var message = new Message.ReplicaPut(id, write.Operation.Key, write.Versions, scope.RingEpoch);
+        var message = new Message.ReplicaPut(id, write.Operation.Key, write.Made.Versions, scope.RingEpoch) { Replaces = write.Made.Replaces };
         foreach (var replica in replicas.Nodes)
         {
             if (replica != scope.Self)
@@ -172,7 +172,7 @@ internal sealed class WriteCoordinator(
         write.Tally.Ask(new StandIn(fallback, intended));
         scope.Outbox.Trace(new TraceEvent.FallbackAsked(write.Operation.Id, write.Operation.Key, fallback, intended));
         scope.Outbox.Send(fallback, new Message.ReplicaPut(
-            write.Operation.Id, write.Operation.Key, write.Versions, scope.RingEpoch, intended));
+            write.Operation.Id, write.Operation.Key, write.Made.Versions, scope.RingEpoch, intended));
     }
 
     private void Count(OperationId id, NodeId replica, bool isSuccess)
@@ -219,10 +219,10 @@ internal sealed class WriteCoordinator(
 
     private ClientResponse Success(PendingWrite write, Participation replicas)
     {
-        var id = write.Operation.Id;
+        var (id, (versions, dot, _)) = (write.Operation.Id, write.Made);
         return write.Operation.Request is ClientRequest.Delete
-            ? new ClientResponse.Deleted(id, scope.Self, replicas, write.Versions, write.Dot)
-            : new ClientResponse.Written(id, scope.Self, replicas, write.Versions, write.Dot);
+            ? new ClientResponse.Deleted(id, scope.Self, replicas, versions, dot)
+            : new ClientResponse.Written(id, scope.Self, replicas, versions, dot);
     }
 
     private ClientResponse.QuorumMissed Missed(CoordinatedOperation operation, Participation replicas, bool mayBeSeen) =>

@@ -23,7 +23,8 @@ public abstract partial record Message
 /// <param name="Key">Its key.</param>
 /// <param name="Position">Where the key lies on the ring, so that no replica has to hash it again.</param>
 /// <param name="Versions">What the coordinator holds after it.</param>
-public readonly record struct BulkRow(long Number, Key Key, RingPosition Position, SiblingSet Versions);
+/// <param name="Replaces">What they take the place of.</param>
+public readonly record struct BulkRow(long Number, Key Key, RingPosition Position, SiblingSet Versions, ReplacedRow Replaces = default);
 
 /// <summary>A put among many that a replica did not write.</summary>
 /// <param name="Number">As in <see cref="BulkRow"/>.</param>

@@ -30,7 +30,11 @@ public abstract partial record Message
     /// <param name="IsDurable">False: with buffered writes on, the replica may acknowledge from memory (Dynamo 6.1).</param>
     public sealed record ReplicaPut(
         OperationId Operation, Key Key, SiblingSet Versions, long RingEpoch, NodeId? IntendedFor = null, bool IsDurable = true)
-        : OfOperation(Operation);
+        : OfOperation(Operation)
+    {
+        /// <summary>What they take the place of.</summary>
+        public ReplacedRow Replaces { get; init; }
+    }
 
     /// <summary>The replica holds them durably, or in memory when that was enough.</summary>
     public sealed record ReplicaPutAcknowledged(OperationId Operation) : OfOperation(Operation);
@@ -40,10 +44,17 @@ public abstract partial record Message
 
     /// <summary>Asks a replica what it holds, hints included.</summary>
     /// <param name="RingEpoch">As in <see cref="ReplicaPut"/>.</param>
-    public sealed record ReplicaGet(OperationId Operation, Key Key, long RingEpoch) : OfOperation(Operation);
+    public sealed record ReplicaGet(OperationId Operation, Key Key, long RingEpoch) : OfOperation(Operation)
+    {
+        /// <summary>The digest of the coordinator's own row, which nobody has to send it; 0: it names none.</summary>
+        public ulong Digest { get; init; }
+    }
 
     /// <summary>What the replica holds; empty when nothing.</summary>
     public sealed record ReplicaGetAnswered(OperationId Operation, SiblingSet Versions) : OfOperation(Operation);
+
+    /// <summary>The replica holds just the row whose digest a <see cref="ReplicaGet"/> has named (docs/adr/0051).</summary>
+    public sealed record ReplicaGetMatched(OperationId Operation, ulong Digest) : OfOperation(Operation);
 
     /// <summary>The replica can't tell what it holds.</summary>
     public sealed record ReplicaGetRefused(OperationId Operation, RefusalReason Reason) : OfOperation(Operation);

@@ -52,6 +52,14 @@ public interface IReplicaStore : IDisposable
     {
     }
 
+    /// <summary>
+    /// The next write goes over a row with a live value, and with so many bytes of values: a store need not read the row
+    /// to keep its <see cref="Statistics"/>.
+    /// </summary>
+    void Assume(Key key, long valueBytes)
+    {
+    }
+
     /// <summary>Replaces what is stored under a key; the empty set removes the row.</summary>
     /// <exception cref="StoreFullException">When the disk is full: nothing was changed by this call.</exception>
     /// <exception cref="StoreFailedException">

@@ -66,6 +66,14 @@ internal sealed class MemoryReplicaStore : IReplicaStore
         }
     }
 
+    public void Assume(Key key, long valueBytes)
+    {
+        if (ChecksCallers && _disk.Rows.GetValueOrDefault(key).Weight != RowWeight.OfLive(key, valueBytes))
+        {
+            throw new InvalidOperationException($"{Node} takes '{key}' for a live row of {valueBytes} bytes, and it is none.");
+        }
+    }
+
     public void Write(Key key, SiblingSet versions)
     {
         ObjectDisposedException.ThrowIf(_isClosed, this);

@@ -6,10 +6,11 @@ namespace DynamoKv.Engine.Storage;
 internal readonly record struct RowWeight(int Keys, int Tombstones, long Bytes)
 {
     /// <summary>The weight of a row that holds these versions; none for the empty set, which is not stored.</summary>
-    public static RowWeight Of(Key key, SiblingSet versions)
-    {
-        return versions.IsEmpty ? default : new RowWeight(1, versions.HasLiveValue ? 0 : 1, Encoding.UTF8.GetByteCount(key.Text) + versions.ValueBytes);
-    }
+    public static RowWeight Of(Key key, SiblingSet versions) =>
+        versions.IsEmpty ? default : OfLive(key, versions.ValueBytes) with { Tombstones = versions.HasLiveValue ? 0 : 1 };
+
+    /// <summary>The weight of a row with a live value.</summary>
+    public static RowWeight OfLive(Key key, long valueBytes) => new(1, 0, Encoding.UTF8.GetByteCount(key.Text) + valueBytes);
 }
 
 /// <summary>The counts of a store; kept row by row, so that asking for them never walks the rows.</summary>

@@ -14,6 +14,9 @@ internal sealed partial class CausalLedger
             case WorldEvent.MessageSent { Message: Message.ReplicaGetAnswered answer } sent:
                 _underWay[sent.Number] = answer;
                 break;
+            case WorldEvent.MessageSent { Message: Message.ReplicaGetMatched matched } sent when TryFindRequest(matched.Operation, out var request):
+                _underWay[sent.Number] = new Message.ReplicaGetAnswered(matched.Operation, Of(request.Key).At(sent.Sender).Row);
+                break;
             case WorldEvent.MessageDuplicated copied when _underWay.TryGetValue(copied.Number, out var answer):
                 _underWay[copied.CopyNumber] = answer;
                 break;

@@ -55,6 +55,7 @@ internal sealed class NodeLife : IDisposable
             var chance = new DeterministicRandom(BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));
             var node = new DynamoNode(id, behaviour, new RingCatalogue(founders: null), store, chance) { Counters = counters };
             node.Scope.Scans = ScanPace.OfRealNode;
+            node.Scope.SendsDigests = true;
             return new NodeLife(node, store, began);
         }
         catch

@@ -17,6 +17,9 @@ public sealed record DiskOptions
     /// </summary>
     internal bool GathersRequests { get; init; }
 
+    /// <summary>Whether nodes spare each other reads by digests, as real ones do (docs/adr/0051). For random runs.</summary>
+    internal bool SendsDigests { get; init; }
+
     /// <summary>How much a node reads in one step; bounded in random runs only (docs/adr/0047).</summary>
     internal ScanPace Scans { get; init; } = ScanPace.Unbounded;
 }

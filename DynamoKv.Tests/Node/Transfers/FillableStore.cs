@@ -37,6 +37,8 @@ internal sealed class FillableStore(IReplicaStore inner, Func<bool> isFull) : IR
         return inner.Read(key);
     }
 
+    public void Assume(Key key, long valueBytes) => inner.Assume(key, valueBytes);
+
     public void Write(Key key, SiblingSet versions) => WithRoom().Write(key, versions);
 
     public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit) => inner.Scan(after, limit);

@@ -5,7 +5,7 @@ namespace DynamoKv.Tests.Node.Transfers;
 /// <summary>
 /// Real nodes on memory stores. Each message arrives after a millisecond unless the test decides otherwise.
 /// </summary>
-internal sealed class TransferWorld : IDisposable
+internal sealed partial class TransferWorld : IDisposable
 {
     private static readonly TimeSpan Travel = TimeSpan.FromMilliseconds(1);
 
@@ -166,12 +166,6 @@ internal sealed class TransferWorld : IDisposable
         Tell(node);
     }
 
-    public void Command(NodeId node, NodeCommand command) => Step(node, NodeInput.CommandReceived(command));
-
-    /// <summary>A client's put enters at a node.</summary>
-    public void Write(NodeId node, Key key) => Step(node, NodeInput.RequestReceived(new ClientRequest.Put(
-        new OperationId(node, ++_number), key, RequestOptions.None, WriteContent.Text("new"), null, OnlyIfAbsent: false)));
-
     public TransferSnapshot SnapshotOf(NodeId node) => _nodes[node].Snapshot().Transfers;
 
     public NodeScope ScopeOf(NodeId node) => _nodes[node].Scope;
@@ -283,6 +277,7 @@ internal sealed class TransferWorld : IDisposable
         _stores[node].Commit();
         Traced.AddRange(outbox.Traced.Select(what => (Now, node, what)));
         Answers.AddRange(outbox.Answers);
+        Responses.AddRange(outbox.Responses);
         foreach (var timer in outbox.Timers)
         {
             _agenda.Enqueue((node, NodeInput.TimerFired(timer.Timer), _lives[node]), (Now + timer.Delay, ++_number));

@@ -1,4 +1,4 @@
-// Storms over nodes that send puts in bulk.
+// Storms over nodes that send puts in bulk, and digests.
 using DynamoKv.Engine.Simulation.Swarm;
 using DynamoKv.Tests.Architecture;
 
@@ -13,11 +13,13 @@ public sealed class BulkTests
     {
         var failures = new List<string>();
         var answers = new List<Message.BulkPutAnswered>();
+        var matches = 0;
         for (var seed = 1UL; seed <= Seeds; seed++)
         {
             var outcome = SwarmKind.Bulk.Judge(seed);
             var sent = outcome.Log.Select(entry => entry.What).OfType<WorldEvent.MessageSent>();
             answers.AddRange(sent.Select(one => one.Message).OfType<Message.BulkPutAnswered>());
+            matches += sent.Count(one => one.Message is Message.ReplicaGetMatched);
             if (outcome.Report is { } report)
             {
                 failures.Add(report);
@@ -26,6 +28,7 @@ public sealed class BulkTests
 
         Problems.None(failures);
         Assert.True(answers.Count > Seeds * 20, $"Only {answers.Count} bulks were answered.");
+        Assert.True(matches > Seeds * 20, $"Only {matches} gets were answered by a digest.");
         var reasons = answers.SelectMany(answer => answer.Refused).Select(row => row.Reason).Distinct().Order();
         Assert.Equal([RefusalReason.DiskFull, RefusalReason.StaleRing], reasons);
     }

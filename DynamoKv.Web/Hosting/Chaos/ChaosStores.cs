@@ -33,6 +33,8 @@ internal sealed class ChaosStore(IReplicaStore inner, ChaosDisk disk) : IReplica
 
     public void Prefetch(ReadOnlySpan<Key> keys) => inner.Prefetch(keys);
 
+    public void Assume(Key key, long valueBytes) => inner.Assume(key, valueBytes);
+
     public void Write(Key key, SiblingSet versions) => inner.Write(key, versions);
 
     public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit) => inner.Scan(after, limit);

@@ -38,7 +38,7 @@ internal sealed class ForestKeeper(NodeScope scope, LocalReplica local, AntiEntr
     {
         local.Changed += Take;
         local.Expected += positions => Forest.Prefetch(positions);
-        local.MayHold = key => !IsReady || !Forest.Lacks(scope.PositionOf(key), key);
+        local.DigestOf = key => IsReady ? Forest.DigestOf(scope.PositionOf(key), key) : null;
         local.FoundDamaged += key => Forest.Set(scope.PositionOf(key), key, 0);
         scope.Outbox.Schedule(options.ScrubEvery, new NodeTimer.ScrubRows());
         OnPlacementChanged();
@@ -121,5 +121,5 @@ internal sealed class ForestKeeper(NodeScope scope, LocalReplica local, AntiEntr
         }
     }
 
-    private void Take(Key key, SiblingSet held, SiblingSet versions) => Forest.Set(scope.PositionOf(key), key, versions.Digest);
+    private void Take(Key key, SiblingSet versions) => Forest.Set(scope.PositionOf(key), key, versions.Digest);
 }

@@ -105,7 +105,7 @@ internal sealed class BulkCoordinator(NodeScope scope, WriteCoordinator writes, 
         for (var index = 0; index < rows.Length; index++)
         {
             ref readonly var put = ref members[index];
-            rows[index] = new BulkRow(put.Request.Operation.Number, put.Request.Key, put.Position, put.Versions);
+            rows[index] = new BulkRow(put.Request.Operation.Number, put.Request.Key, put.Position, put.Made.Versions, put.Made.Replaces);
         }
 
         return ImmutableCollectionsMarshal.AsImmutableArray(rows);
@@ -173,7 +173,7 @@ internal sealed class BulkCoordinator(NodeScope scope, WriteCoordinator writes, 
         foreach (ref readonly var put in CollectionsMarshal.AsSpan(bulk.Members))
         {
             var (id, lane) = (put.Request.Operation, put.Lane);
-            var written = new ClientResponse.Written(id, scope.Self, lane.Replicas, put.Versions, put.Dot);
+            var written = new ClientResponse.Written(id, scope.Self, lane.Replicas, put.Made.Versions, put.Made.Dot);
             answers.Settle(lane.First, written);
         }
     }

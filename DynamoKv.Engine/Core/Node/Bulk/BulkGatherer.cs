@@ -38,7 +38,7 @@ internal sealed class BulkGatherer(NodeScope scope, ReplicaChooser chooser, Vers
 
         if (maker.Make(operation, new NewVersion(put.Content, put.Context?.Clock, IsTombstone: false)) is { } made)
         {
-            lane.Bulk.Members.Add(new BulkMember(put, lane, position, made.Versions, made.Dot));
+            lane.Bulk.Members.Add(new BulkMember(put, lane, position, made));
             _bytes += made.Versions.ValueBytes;
             if (++Count == MaxPuts || _bytes >= MaxBytes)
             {

@@ -26,14 +26,13 @@ internal sealed class PendingBulk(Tally tally)
 }
 
 /// <summary>A put that its coordinator has stored.</summary>
-internal readonly record struct BulkMember(
-    ClientRequest Request, BulkLane Lane, RingPosition Position, SiblingSet Versions, Dot Dot)
+internal readonly record struct BulkMember(ClientRequest Request, BulkLane Lane, RingPosition Position, MadeVersion Made)
 {
     /// <summary>The write as it would stand had it gone alone.</summary>
     public PendingWrite Alone()
     {
         var operation = Lane.OperationOf(Request);
-        var write = new PendingWrite(operation, operation.NewWriteTally(), Versions, Dot);
+        var write = new PendingWrite(operation, operation.NewWriteTally(), Made);
         foreach (var replica in Lane.Bulk.Tally.Succeeded)
         {
             write.Tally.Succeed(replica);

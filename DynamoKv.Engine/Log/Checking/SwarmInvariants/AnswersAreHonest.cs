@@ -7,15 +7,27 @@ internal sealed class AnswersAreHonest(CausalLedger ledger, RunVerdict verdict) 
 {
     public override void After(LogEntry entry)
     {
-        if (entry.What is not WorldEvent.MessageSent { Message: Message.ReplicaGetAnswered answer } sent
-            || Expectations.LosesConcurrentWrites
-            || !Ledger.TryFindRequest(answer.Operation, out var request))
+        if (entry.What is not WorldEvent.MessageSent { Message: Message.ReplicaGetAnswered or Message.ReplicaGetMatched } sent
+            || !Ledger.TryFindRequest(sent.Message.About!.Value, out var request))
         {
             return;
         }
 
         var history = Ledger.Of(request.Key);
-        var (shown, held) = (history.ClosureOf(answer.Versions), history.HeldBy(sent.Sender));
+        var row = history.At(sent.Sender).Row;
+        if (sent.Message is Message.ReplicaGetMatched matched && matched.Digest != row.Digest)
+        {
+            Violate($"{sent.Sender} says that it holds the row of '{history.Key}' that {sent.Receiver} holds, and it has another.", entry.Cause, entry.Number);
+        }
+        else if (!Expectations.LosesConcurrentWrites)
+        {
+            Compare(history, sent, sent.Message is Message.ReplicaGetAnswered answer ? answer.Versions : row, entry);
+        }
+    }
+
+    private void Compare(KeyHistory history, WorldEvent.MessageSent sent, SiblingSet versions, LogEntry entry)
+    {
+        var (shown, held) = (history.ClosureOf(versions), history.HeldBy(sent.Sender));
         if (shown.FirstMissingOf(held) is { } hidden)
         {
             Violate($"{sent.Sender} holds the {history.Writes[hidden]} of '{history.Key}' and did not show it.", history.Writes[hidden].StoredAt, entry.Number);

@@ -19,7 +19,7 @@ internal sealed class StaleRingsAreRefused(CausalLedger ledger, RunVerdict verdi
             case WorldEvent.MessageSent { Message: Message.BulkPut put } sent: _asked[sent.Number] = put.RingEpoch; break;
             case WorldEvent.MessageSent { Message: Message.BulkPutAnswered { Refused: [] } } sent: Judge(sent, entry); break;
             case WorldEvent.MessageSent { Message: Message.ReplicaGet get } sent: _asked[sent.Number] = get.RingEpoch; break;
-            case WorldEvent.MessageSent { Message: Message.ReplicaPutAcknowledged or Message.ReplicaGetAnswered } sent: Judge(sent, entry); break;
+            case WorldEvent.MessageSent { Message: Message.ReplicaPutAcknowledged or Message.ReplicaGetAnswered or Message.ReplicaGetMatched } sent: Judge(sent, entry); break;
             case WorldEvent.MessageDuplicated copied when _asked.TryGetValue(copied.Number, out var epoch): _asked[copied.CopyNumber] = epoch; break;
             case WorldEvent.MessageDelivered delivered when _asked.Remove(delivered.Number, out var epoch): _delivered[entry.Number] = epoch; break;
             default: break;

@@ -14,6 +14,7 @@ internal static class BulkWire
             to.Key(2, row.Key);
             to.Number(3, row.Position.Value);
             to.Versions(4, row.Versions);
+            OperationWire.Write(to, 5, row.Replaces);
             to.Close(mark);
         }
 
@@ -38,8 +39,8 @@ internal static class BulkWire
         for (var index = 0; index < rows.Length; index++)
         {
             var row = from.Message(2);
-            var (number, key) = (operation.Number + row.Signed(1), row.Key(2));
-            rows[index] = new BulkRow(number, key, new RingPosition(checked((uint)row.Number(3))), row.Versions(4));
+            var (number, key, position) = (operation.Number + row.Signed(1), row.Key(2), new RingPosition(checked((uint)row.Number(3))));
+            rows[index] = new BulkRow(number, key, position, row.Versions(4), OperationWire.ReadReplaced(ref row, 5));
             row.End();
         }
 

@@ -17,6 +17,7 @@ internal static class WireKind
     public const int Pong = 12;
     public const int BulkPut = 13;
     public const int BulkPutAnswered = 14;
+    public const int ReplicaGetMatched = 15;
 
     public const int CompareHashes = 20;
     public const int HashesCompared = 21;

@@ -89,6 +89,8 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
 
     public void Prefetch(ReadOnlySpan<Key> keys) => _rows.Prefetch(keys);
 
+    public void Assume(Key key, long valueBytes) => _lastSeen = (key, RowWeight.OfLive(key, valueBytes));
+
     public void Write(Key key, SiblingSet versions)
     {
         ThrowIfUnusable();

@@ -127,8 +127,8 @@ internal sealed partial class LogEntries
 
     private static object? AboutOf(Message message) => message switch
     {
-        Message.ReplicaPutAcknowledged or Message.ReplicaGet => null,
-        Message.ReplicaPut put => put.Versions,
+        Message.ReplicaPutAcknowledged or Message.ReplicaGet { Digest: 0 } => null,
+        Message.ReplicaPut { Replaces.Digest: 0 } put => put.Versions,
         Message.ForwardedRequest forwarded => forwarded.Request,
         Message.ForwardedResponse forwarded => forwarded.Response,
         Message.ReplicaGetAnswered answered => answered.Versions,
@@ -142,7 +142,7 @@ internal sealed partial class LogEntries
             case Message.ReplicaPutAcknowledged acknowledged:
                 Begin(ref writer, MessageKind.PutAcknowledged, acknowledged.Operation);
                 break;
-            case Message.ReplicaPut put:
+            case Message.ReplicaPut { Replaces.Digest: 0 } put:
                 Begin(ref writer, MessageKind.Put, put.Operation);
                 writer.Key(put.Key);
                 writer.About();
@@ -159,7 +159,7 @@ internal sealed partial class LogEntries
                 Begin(ref writer, MessageKind.ForwardedResponse, forwarded.Operation);
                 writer.About();
                 break;
-            case Message.ReplicaGet get:
+            case Message.ReplicaGet { Digest: 0 } get:
                 Begin(ref writer, MessageKind.Get, get.Operation);
                 writer.Key(get.Key);
                 writer.Signed(get.RingEpoch);

@@ -49,7 +49,7 @@ internal static class MessageJson
                 json.WriteOperation(refused.Operation);
                 json.WriteString("reason", refused.Reason.ToString());
                 break;
-            case Message.ReplicaPutAcknowledged or Message.ReadRepairAcknowledged:
+            case Message.ReplicaPutAcknowledged or Message.ReplicaGetMatched or Message.ReadRepairAcknowledged:
                 json.WriteOperation(message.About!.Value);
                 break;
             case Message.Ping or Message.Pong:

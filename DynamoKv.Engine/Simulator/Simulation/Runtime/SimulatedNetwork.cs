@@ -153,7 +153,7 @@ internal sealed class SimulatedNetwork
         Message.ReplicaPut or Message.ReadRepair => legs.Write,
         Message.ReplicaPutAcknowledged or Message.ReplicaPutRefused or Message.ReadRepairAcknowledged => legs.Acknowledgement,
         Message.ReplicaGet => legs.Read,
-        Message.ReplicaGetAnswered or Message.ReplicaGetRefused => legs.Reply,
+        Message.ReplicaGetAnswered or Message.ReplicaGetMatched or Message.ReplicaGetRefused => legs.Reply,
         _ => null,
     };
 

@@ -49,6 +49,7 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
         var chance = world.Root.Stream(string.Create(CultureInfo.InvariantCulture, $"node/{id}/{_life}"));
         _node = new DynamoNode(id, world.Scenario.Node, world.RingsOf(id), _disk, chance);
         _node.Scope.Scans = world.Scenario.Disk.Scans;
+        _node.Scope.SendsDigests = world.Scenario.Disk.SendsDigests;
         Take(NodeInput.Started, cause);
     }
 

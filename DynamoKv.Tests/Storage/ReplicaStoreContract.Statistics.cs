@@ -1,0 +1,35 @@
+// What every store counts of its rows.
+using static DynamoKv.Tests.Storage.Rows;
+
+namespace DynamoKv.Tests.Storage;
+
+public abstract partial class ReplicaStoreContract
+{
+    [Fact]
+    public void Statistics_count_rows_tombstones_and_the_bytes_of_keys_and_values()
+    {
+        using var store = Factory.Open(NodeA);
+        store.Write(K("é"), Siblings("12345", "678"));
+        store.Write(K("gone"), Value("1"));
+        store.Write(K("gone"), Tombstone(2));
+        Assert.Equal(new StoreStatistics(2, 1, 0, 2 + 8 + 4), store.Statistics);
+    }
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(5_000)] // such values pass the log of a database by
+    public void Statistics_stay_right_where_a_row_is_written_over_unread(int bytes)
+    {
+        using var store = Factory.Open(NodeA);
+        store.Write(K("é"), Value(new string('v', bytes)));
+        store.Write(K("other"), Value("1"));
+        store.Commit();
+
+        store.Assume(K("é"), bytes);
+        store.Write(K("é"), Tombstone(2));
+        store.Assume(K("other"), 1); // and then it is not written
+        store.Write(K("new"), Value("12"));
+
+        Assert.Equal(new StoreStatistics(3, 1, 0, 2 + 6 + 5), store.Statistics);
+    }
+}
