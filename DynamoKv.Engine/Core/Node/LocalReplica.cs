@@ -48,7 +48,11 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 
     public StoreStatistics Statistics => store.Statistics;
 
-    private Func<Key, bool> MayHold => field ??= key => DigestOf(key) != 0;
+    /// <summary>Whether the store did not have the row at hand that was read last.</summary>
+    public bool HadToFetch { get; private set; }
+
+    // A store asks this before it goes to its disk.
+    private Func<Key, bool> MayHold => field ??= key => HadToFetch = DigestOf(key) != 0;
 
     public void BeginLife()
     {
@@ -131,6 +135,7 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// <summary>What is held of the key; null: the row is damaged and counts as missing.</summary>
     public SiblingSet? Read(Key key)
     {
+        HadToFetch = false;
         if (_buffer.TryRead(key, out var waiting))
         {
             return waiting;

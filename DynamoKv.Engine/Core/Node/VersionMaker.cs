@@ -20,6 +20,7 @@ internal sealed class VersionMaker(
     public MadeVersion? Make(CoordinatedOperation operation, NewVersion write)
     {
         var row = local.Read(operation.Key) ?? SiblingSet.Empty; // reading first: a damaged row changes the next dot's actor
+        var isWorthNaming = scope.SendsDigests && local.HadToFetch; // the others would have to, too
         var held = hints.AddTo(row, operation.Key);
         var dot = local.NextDot(operation.Key, write.Context ?? held.Context);
         var versions = local.Rules.Put(held, write.Context, write.Content, write.IsTombstone, dot, scope.Now);
@@ -38,7 +39,7 @@ internal sealed class VersionMaker(
             return null;
         }
 
-        return new MadeVersion(versions, dot, scope.SendsDigests ? Replaced(row, versions) : default);
+        return new MadeVersion(versions, dot, isWorthNaming ? Replaced(row, versions) : default);
     }
 
     // A replica has to come to what a merge would give it, and that may keep what a put drops: by a truncated clock, say.
