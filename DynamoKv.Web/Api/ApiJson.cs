@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.IO.Pipelines;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -69,10 +70,9 @@ internal sealed partial class ApiJson : JsonSerializerContext
     /// <summary>Escapes what JSON wants escaped, and no quotes, letters of other scripts or signs of HTML.</summary>
     public static readonly JsonWriterOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    private const int LargestKeptBuffer = 64 * 1024;
-
+    // A pipe borrows its memory and gives it back: the writer asks for three times as much as a text may need.
     [ThreadStatic]
-    private static (ArrayBufferWriter<byte> Buffer, Utf8JsonWriter Json)? _kept;
+    private static (Pipe Buffer, Utf8JsonWriter Json)? _kept;
 
     /// <summary>UTF-8 bytes of an answer.</summary>
     public static byte[] Bytes<T>(T answer)
@@ -81,20 +81,19 @@ internal sealed partial class ApiJson : JsonSerializerContext
         _kept = null;
         JsonSerializer.Serialize(json, answer, typeof(T), Default); // with a writer of its own, so that the code made at build time stays in use
         json.Flush();
-        var bytes = buffer.WrittenSpan.ToArray();
-        if (buffer.Capacity <= LargestKeptBuffer)
-        {
-            buffer.ResetWrittenCount();
-            json.Reset();
-            _kept = (buffer, json);
-        }
-
+        json.Reset();
+        buffer.Writer.Complete();
+        buffer.Reader.TryRead(out var written);
+        var bytes = written.Buffer.ToArray();
+        buffer.Reader.Complete();
+        buffer.Reset();
+        _kept = (buffer, json);
         return bytes;
     }
 
-    private static (ArrayBufferWriter<byte> Buffer, Utf8JsonWriter Json) Writer()
+    private static (Pipe Buffer, Utf8JsonWriter Json) Writer()
     {
-        var buffer = new ArrayBufferWriter<byte>(1024);
-        return (buffer, new Utf8JsonWriter(buffer, Readable));
+        var buffer = new Pipe();
+        return (buffer, new Utf8JsonWriter(buffer.Writer, Readable));
     }
 }

@@ -9,9 +9,10 @@ namespace DynamoKv.Engine.Networking.Wire;
 /// </summary>
 internal sealed class WireWriter
 {
+    private const int FirstBytes = 1024;
     private const int KeptBytes = 1 << 20;
 
-    private byte[] _bytes = new byte[1024];
+    private byte[] _bytes = new byte[FirstBytes];
     private int _position;
 
     /// <summary>How much was written.</summary>
@@ -26,7 +27,7 @@ internal sealed class WireWriter
         _position = 0;
         if (_bytes.Length > KeptBytes)
         {
-            _bytes = new byte[1024];
+            _bytes = new byte[FirstBytes];
         }
     }
 
@@ -177,7 +178,8 @@ internal sealed class WireWriter
     {
         if (_bytes.Length - _position < bytes)
         {
-            Array.Resize(ref _bytes, (int)Math.Min(Array.MaxLength, Math.Max(2L * _bytes.Length, (long)_position + bytes)));
+            // With room to spare: else the field after a long value would double it.
+            Array.Resize(ref _bytes, (int)Math.Min(Array.MaxLength, Math.Max(2L * _bytes.Length, (long)_position + bytes + FirstBytes)));
         }
 
         return _bytes.AsSpan(_position);
