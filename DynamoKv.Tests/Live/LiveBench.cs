@@ -9,6 +9,7 @@ namespace DynamoKv.Tests.Live;
 internal sealed class LiveBench : IAsyncDisposable
 {
     private readonly MemoryStoreFactory _stores = new();
+    private readonly NodeOptions _behaviour;
     private readonly LiveOptions _options;
     private readonly Func<NodeId, BuildInfo?> _build;
     private readonly SortedDictionary<NodeId, (LoopHost Host, LiveSession Session)> _members = [];
@@ -24,8 +25,20 @@ internal sealed class LiveBench : IAsyncDisposable
     /// <param name="options">What bounds the sessions.</param>
     /// <param name="broken">Who was started to be broken on purpose; nobody unless said.</param>
     public LiveBench(Func<NodeId, BuildInfo?> build, LiveOptions? options = null, params NodeId[] broken)
+        : this(build, Behaviour, options, broken)
     {
-        _build = build;
+    }
+
+    /// <param name="behaviour">How the nodes behave.</param>
+    /// <param name="options">What bounds the sessions.</param>
+    public LiveBench(NodeOptions behaviour, LiveOptions options)
+        : this(_ => BuildInfo.Own, behaviour, options, [])
+    {
+    }
+
+    private LiveBench(Func<NodeId, BuildInfo?> build, NodeOptions behaviour, LiveOptions? options, NodeId[] broken)
+    {
+        (_build, _behaviour) = (build, behaviour);
         Faults = broken.ToDictionary(node => node, _ => new KeptFaults());
         _options = options ?? Quick;
         Founders = HashRing.Build(new[] { N1, N2, N3 }.Select(id => new RingMember(id, 8)), new RingOptions());
@@ -73,7 +86,7 @@ internal sealed class LiveBench : IAsyncDisposable
     /// <summary>Starts a further node that knows no cluster.</summary>
     public void Start(NodeId id, HashRing? founders)
     {
-        var host = new LoopHost(id, Behaviour, new RingCatalogue(Founders).For(founders), _stores.Open(id), Network);
+        var host = new LoopHost(id, _behaviour, new RingCatalogue(Founders).For(founders), _stores.Open(id), Network);
         var options = _options with { Address = $"http://{id}", Build = _build(id) };
         var client = new LocalMemberClient(host, options, TimeProvider.System, Faults.GetValueOrDefault(id));
         Network.Join(id, new PeerQuestionHandler(client));

@@ -10,6 +10,7 @@ internal sealed class LoopNetwork : IDisposable
     private readonly ConcurrentDictionary<NodeId, LoopHost> _hosts = new();
     private readonly ConcurrentDictionary<NodeId, IPeerAnswers> _desks = new();
     private readonly ConcurrentDictionary<NodeId, bool> _cut = new();
+    private readonly ConcurrentDictionary<NodeId, bool> _frozen = new();
     private CancellationTokenSource _breaks = new();
 
     public void Join(LoopHost host) => _hosts[host.Id] = host;
@@ -31,6 +32,13 @@ internal sealed class LoopNetwork : IDisposable
         Interlocked.Exchange(ref _breaks, new CancellationTokenSource()).Cancel();
     }
 
+    /// <summary>The same for good, and whoever asks it a question waits in vain.</summary>
+    public void Freeze(NodeId node)
+    {
+        _frozen[node] = true;
+        Cut(node);
+    }
+
     public void Mend(NodeId node) => _cut.TryRemove(node, out _);
 
     public void Dispose() => _breaks.Dispose();
@@ -45,7 +53,9 @@ internal sealed class LoopNetwork : IDisposable
                 : throw new SeedSilentException(address, $"Nobody answers at {address}.");
 
         public Task<ReadOnlyMemory<byte>> AskAsync(NodeId peer, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation) =>
-            DeskOf(peer).AnswerAsync(asker, subject, question, cancellation);
+            network._frozen.ContainsKey(peer)
+                ? new TaskCompletionSource<ReadOnlyMemory<byte>>().Task.WaitAsync(cancellation)
+                : DeskOf(peer).AnswerAsync(asker, subject, question, cancellation);
 
         public async IAsyncEnumerable<ReadOnlyMemory<byte>> FollowAsync(
             NodeId peer, string subject, ReadOnlyMemory<byte> question, [EnumeratorCancellation] CancellationToken cancellation)

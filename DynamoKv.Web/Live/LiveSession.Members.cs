@@ -50,6 +50,12 @@ internal sealed partial class LiveSession
         await Task.WhenAll(expected);
         lock (_gate)
         {
+            foreach (var member in Others().Where(IsOverdue))
+            {
+                TakeSilence(member);
+            }
+
+            Publish();
             _refreshedAt = _time.GetTimestamp();
         }
     }
@@ -64,6 +70,10 @@ internal sealed partial class LiveSession
         member.Account is null
         && RecordOf(member.Node) is { Status: PeerStatus.Up, LastHeard: { } heard }
         && (member.SilentAt is not { } since || (heard > since && Now - since >= _options.SilenceHolds));
+
+    /// <summary>The opposite: its last answer would be told as of now, though gossip counts it as down and no new one has come.</summary>
+    private bool IsOverdue(LiveMember member) =>
+        member is { Account: not null, Poll.IsCompleted: false } && RecordOf(member.Node)?.Status == PeerStatus.Down;
 
     private LiveMember Ask(LiveMember member)
     {
