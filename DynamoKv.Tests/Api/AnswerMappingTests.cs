@@ -14,6 +14,15 @@ public sealed class AnswerMappingTests(ScriptedServer server) : IClassFixture<Sc
     private static readonly CausalContext Nothing = new(VectorClock.Empty, null);
 
     [Fact]
+    public async Task A_quorum_that_could_not_be_reached_does_not_blame_those_who_were_not_asked()
+    {
+        var hopeless = new Participation(OneOfThree.Asked, [], [], [new("C")], 3);
+
+        (await Put(new ClientResponse.QuorumMissed(Operation, A, hopeless, OperationKind.Put, MayBeSeen: false)))
+            .IsProblem(503, "3 have to answer and C can't be reached, so nobody was asked: try again later, or with a smaller r or w.");
+    }
+
+    [Fact]
     public async Task A_missed_write_quorum_that_may_be_seen_is_503_and_says_so()
     {
         var reply = (await Put(new ClientResponse.QuorumMissed(Operation, A, OneOfThree, OperationKind.Put, MayBeSeen: true)))

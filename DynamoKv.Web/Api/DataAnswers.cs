@@ -118,6 +118,11 @@ internal static class DataAnswers
             return $"{replicas.Succeeded.Length} answered, but {standIns} only stood in for the key's own replicas, of which more are needed";
         }
 
+        if (replicas is { Required: > 0, Succeeded: [], Failed: [], Silent: [_, ..] away } && away.Length < replicas.Asked.Length)
+        {
+            return $"{replicas.Required} have to answer and {string.Join(", ", away)} can't be reached, so nobody was asked: try again later, or with a smaller r or w";
+        }
+
         // Without a coordinator nobody knows how many are needed.
         var parts = new[]
         {
