@@ -19,7 +19,17 @@ public sealed class RowWalkTests
         var keys = await Walk(node).Take(taken).Select(row => row.Key.Text).ToListAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(Enumerable.Range(0, taken).Select(number => $"{number}"), keys);
-        Assert.Equal(asked, node.Asked);
+        Assert.Equal(asked, node.Limits.Count);
+    }
+
+    [Fact]
+    public async Task Who_wanted_few_rows_and_needs_more_gets_them_in_large_pages()
+    {
+        var node = new PagedRows(rows: 8);
+
+        await Walk(node).Take(3).ToListAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal([PageRows, 500, 500], node.Limits);
     }
 
     [Fact]
@@ -51,33 +61,29 @@ public sealed class RowWalkTests
         Assert.True(third?.IsCanceled);
     }
 
-    private static IAsyncEnumerable<HeldRow> Walk(PagedRows node) =>
-        RowWalk.OfAsync(node, Rows.NodeA, new RowQuery(null, "", PageRows), CancellationToken.None);
+    private static IAsyncEnumerable<HeldRow> Walk(PagedRows node) => RowWalk.OfAsync(
+        new ScriptedRows((_, query, cancellation) => node.ReadAsync(query, cancellation)), Rows.NodeA, new RowQuery(null, "", PageRows), CancellationToken.None);
 
-    /// <summary>A node whose keys are the digits from 0.</summary>
-    private sealed class PagedRows(int rows) : IClusterRows
+    /// <summary>A node whose keys are the digits from 0, and whose pages are small whatever is asked.</summary>
+    private sealed class PagedRows(int rows)
     {
-        public int Asked { get; private set; }
+        /// <summary>How many rows it was asked for, each time.</summary>
+        public List<int> Limits { get; } = [];
 
         /// <summary>What it answers in place of its third page.</summary>
         public Func<CancellationToken, Task<RowPage?>>? Third { get; init; }
 
-        public ValueTask<RowPage?> ReadAsync(NodeId node, RowQuery query, CancellationToken cancellation)
+        public Task<RowPage?> ReadAsync(RowQuery query, CancellationToken cancellation)
         {
-            if (++Asked == 3 && Third is not null)
+            Limits.Add(query.Limit);
+            if (Limits.Count == 3 && Third is not null)
             {
-                return new(Third(cancellation));
+                return Third(cancellation);
             }
 
             var first = query.After is { } last ? last.Text[0] - '0' + 1 : 0;
-            var page = Enumerable.Range(first, query.Limit).Select(number => new HeldRow(Rows.K($"{number}"), Rows.Value("v")));
-            return new(new RowPage([.. page], IsLast: first + query.Limit == rows));
+            var page = Enumerable.Range(first, PageRows).Select(number => new HeldRow(Rows.K($"{number}"), Rows.Value("v")));
+            return Task.FromResult<RowPage?>(new RowPage([.. page], IsLast: first + PageRows == rows));
         }
-
-        public ValueTask<KeyHolding?> HoldingAsync(NodeId node, Key key, CancellationToken cancellation) => throw new NotSupportedException();
-
-        public ValueTask<IReadOnlyList<HintsKept>?> HintsAsync(NodeId node, CancellationToken cancellation) => throw new NotSupportedException();
-
-        public ValueTask<StorageFacts?> StorageAsync(NodeId node, CancellationToken cancellation) => throw new NotSupportedException();
     }
 }

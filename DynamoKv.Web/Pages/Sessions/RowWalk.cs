@@ -8,8 +8,8 @@ public static class RowWalk
     private const int PageRows = 500;
 
     /// <summary>
-    /// The rows of one node. Who takes more than its first page probably takes all: from then on the next one is asked
-    /// for ahead, so that nodes read while their rows are used, and side by side.
+    /// The rows of one node. Who takes more than its first page probably takes many: from then on pages are not small, and
+    /// the next one is asked for ahead, so that nodes read while their rows are used, and side by side.
     /// </summary>
     /// <exception cref="NodeSilentException">When it stops answering on the way.</exception>
     public static async IAsyncEnumerable<HeldRow> OfAsync(
@@ -24,7 +24,7 @@ public static class RowWalk
                 var page = await (ahead ?? rows.ReadAsync(node, query, over.Token).AsTask())
                     ?? throw new NodeSilentException($"{node} does not answer: what it holds nobody can tell now.");
                 var isLast = page.IsLast || page.Rows.IsEmpty;
-                query = isLast ? query : query with { After = page.Rows[^1].Key };
+                query = isLast ? query : query with { After = page.Rows[^1].Key, Limit = Math.Max(query.Limit, PageRows) };
                 ahead = isFirst || isLast ? null : rows.ReadAsync(node, query, over.Token).AsTask();
                 foreach (var row in page.Rows)
                 {
