@@ -150,7 +150,7 @@ internal sealed class ApiCall
 }
 
 /// <summary>
-/// A route that tells nothing of the cluster but the outcome of one request: nobody is asked how he stands before it.
+/// A route that tells nothing of how the members stand: nobody is asked before it.
 /// </summary>
 internal sealed class NeedsNoPicture
 {
