@@ -23,15 +23,22 @@ internal sealed class FailureDetector(NodeScope scope, GossipOptions options)
             _peers.Add(peer, watched = new Watched(new PhiAccrual(options.Every * 2, options.Every)));
             _inOrder.Insert(~_inOrder.BinarySearch(peer), peer);
         }
-        else if (IsDown(watched))
+        else
         {
-            // Not only who is known as down: a node that stood still itself hears its peers before it looks at them.
-            watched.Detector.Restart();
+            watched.IsHearsay = false;
+            if (IsDown(watched))
+            {
+                // Not only who is known as down: a node that stood still itself hears its peers before it looks at them.
+                watched.Detector.Restart();
+            }
         }
 
         watched.Detector.Heard(scope.Now);
         Compare(peer, watched);
     }
+
+    /// <summary>A peer has spoken itself.</summary>
+    public void Met(NodeId peer) => _peers.GetValueOrDefault(peer)?.IsHearsay = false;
 
     /// <summary>Looks at everybody: a silence makes no noise of its own.</summary>
     public void Look()
@@ -63,7 +70,8 @@ internal sealed class FailureDetector(NodeScope scope, GossipOptions options)
 
     public double PhiOf(NodeId peer) => _peers.TryGetValue(peer, out var watched) ? watched.Detector.Phi(scope.Now) : 0;
 
-    public Instant? LastHeardOf(NodeId peer) => _peers.TryGetValue(peer, out var watched) ? watched.Detector.LastHeard : null;
+    /// <summary>When a peer was last known to be alive; null: never, for hearsay is of unknown age.</summary>
+    public Instant? LastHeardOf(NodeId peer) => _peers.GetValueOrDefault(peer) is { IsHearsay: false } watched ? watched.Detector.LastHeard : null;
 
     private void Compare(NodeId peer, Watched watched)
     {
@@ -99,5 +107,8 @@ internal sealed class FailureDetector(NodeScope scope, GossipOptions options)
         public PhiAccrual Detector { get; } = detector;
 
         public PeerStatus Known { get; set; }
+
+        /// <summary>Only one heartbeat has come, and by way of others: it may be the last of a peer that is long dead.</summary>
+        public bool IsHearsay { get; set; } = true;
     }
 }

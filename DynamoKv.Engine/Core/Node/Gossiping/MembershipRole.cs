@@ -78,6 +78,7 @@ internal sealed class MembershipRole
         }
 
         Learn(message.View);
+        Watch.Met(sender);
         if (message is Message.Gossip)
         {
             _scope.Outbox.Send(sender, new Message.GossipReply(View));

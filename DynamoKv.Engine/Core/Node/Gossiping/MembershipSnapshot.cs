@@ -34,7 +34,7 @@ public sealed record MembershipSnapshot(
 /// <param name="Record">What is kept of it.</param>
 /// <param name="Status">What the node thinks of it.</param>
 /// <param name="Phi">How suspicious its silence is.</param>
-/// <param name="LastHeard">When a fresh heartbeat came; null: never.</param>
+/// <param name="LastHeard">When a fresh heartbeat came; null: never, or only one that others passed on, of unknown age.</param>
 /// <param name="Life">Its newest incarnation; 0: never heard.</param>
 /// <param name="Heartbeat">Its newest heartbeat.</param>
 public sealed record MemberView(MemberRecord Record, PeerStatus Status, double Phi, Instant? LastHeard, long Life, long Heartbeat)
