@@ -53,7 +53,7 @@ internal sealed class ScriptedSession(IClusterSession inner, Func<ClientRequest,
 
     public long FirstEvent => inner.FirstEvent;
 
-    public IClusterRows Rows => inner.Rows;
+    public IClusterRows Rows { get; init; } = inner.Rows;
 
     public long KeyCount => inner.KeyCount;
 

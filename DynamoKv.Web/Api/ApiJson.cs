@@ -52,6 +52,7 @@ namespace DynamoKv.Web.Api;
 [JsonSerializable(typeof(RumorsAnswer))]
 [JsonSerializable(typeof(ClockComparisonAnswer))]
 [JsonSerializable(typeof(ExportedKey))]
+[JsonSerializable(typeof(ExportBreak))]
 [JsonSerializable(typeof(ImportProblem))]
 [JsonSerializable(typeof(ImportSummary))]
 [JsonSerializable(typeof(Dictionary<string, string>))]

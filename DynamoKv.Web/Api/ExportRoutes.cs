@@ -30,7 +30,8 @@ internal static class ExportRoutes
             .DescribeLines<ExportedKey>("Export all live data", "A JSON object a line, in key order, as the merge of what the members hold. "
                 + "503 while a member does not answer, "
                 + "as keys could be missing, unless partial=true. "
-                + "X-Dynamo-Coverage says who answered, X-Dynamo-Hints how many copies still wait for their node and are not in it.", 400, 404, 503);
+                + "X-Dynamo-Coverage says who answered, X-Dynamo-Hints how many copies still wait for their node and are not in it.", 400, 404, 503, 504)
+            .WithMetadata(new OtherShapes(typeof(ExportBreak)));
         routes.MapApi("POST", "/import", call => new ImportStream(call), Parameters.Overwrite)
             .DescribeLines<ImportSummary>(
                 "Import data",

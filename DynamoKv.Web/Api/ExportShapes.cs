@@ -1,5 +1,6 @@
 // The JSON lines of an export and of an import's answer. Names become snake_case.
 using System.ComponentModel;
+using System.Text.Json;
 using System.Text.Json.Serialization;
 
 namespace DynamoKv.Web.Api;
@@ -33,6 +34,17 @@ internal sealed record ExportedValue(string Value, string Encoding, string Conte
     /// <summary>When it counts as deleted, in seconds of the cluster that wrote it; left out where it stays.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? ExpiresAt { get; init; }
+}
+
+/// <summary>The last line of an export that is not whole.</summary>
+[Description("The last line where a member stopped answering on the way; the connection is broken after it.")]
+internal sealed record ExportBreak(string Error)
+{
+    /// <summary>Reads such a line; null: it is another, or cut off.</summary>
+    public static ExportBreak? Of(string? line) =>
+        line is not null && line.StartsWith("{\"error\":", StringComparison.Ordinal) && line.EndsWith('}')
+            ? JsonSerializer.Deserialize(line, ApiJson.Default.ExportBreak)
+            : null;
 }
 
 /// <summary>A line that was not imported.</summary>

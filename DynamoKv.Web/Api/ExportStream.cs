@@ -40,11 +40,12 @@ internal sealed class ExportStream(IClusterSession session, IReadOnlyList<NodeId
         response.Headers[CoverageHeader] = $"{members.Count - silent.Count} of {members.Count}";
         response.Headers["X-Dynamo-Hints"] = session.Current.Head.Nodes.Values.Sum(node => node.HintCount).ToString(CultureInfo.InvariantCulture);
         var prefix = httpContext.Request.Query.Text(Parameters.Prefix.Name) ?? "";
+        var lost = new List<NodeId>();
         var rows = RowWalk.MergedAsync(
-            session.Rows, [.. Sources()], VersionRules.For(session.Options.VersionMode), session.Now, new RowQuery(null, prefix, PageRows), lost: null,
+            session.Rows, [.. Sources()], VersionRules.For(session.Options.VersionMode), session.Now, new RowQuery(null, prefix, PageRows), lost,
             httpContext.RequestAborted);
         using var lines = new NdjsonWriter(response.BodyWriter);
-        await foreach (var (key, versions) in rows)
+        await foreach (var (key, versions) in rows.TakeWhile(_ => lost.Count == 0))
         {
             if (versions.HasLiveValue)
             {
@@ -57,7 +58,26 @@ internal sealed class ExportStream(IClusterSession session, IReadOnlyList<NodeId
             }
         }
 
+        if (lost.Count > 0)
+        {
+            await BreakOffAsync(httpContext, lines, lost);
+        }
+
         await lines.FlushAsync(httpContext.RequestAborted);
+    }
+
+    // The status may have left: then a last line tells whoever keeps the file, and the exception ends the connection.
+    private static async Task BreakOffAsync(HttpContext http, NdjsonWriter lines, List<NodeId> lost)
+    {
+        var sentence = $"{string.Join(", ", lost)} stopped answering during the export, so keys could be missing: "
+            + $"export again, with ?{PartialQuery} while a member is away.";
+        if (http.Response.HasStarted)
+        {
+            lines.Write(new ExportBreak(sentence), ApiJson.Default.ExportBreak);
+            await lines.FlushAsync(http.RequestAborted);
+        }
+
+        throw new NodeSilentException(sentence);
     }
 
     /// <summary>All that are up: who has left may still hold what has not reached its new owner.</summary>

@@ -27,7 +27,9 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         var line = RequestBody.Parse(bytes, JsonProblem.Line, """{"key":"...","value":"..."}""");
         if (line.ValueKind != JsonValueKind.Object || line.Text("key") is not { } name)
         {
-            throw ApiException.BadRequest("The line is no JSON object with 'key' and 'siblings' (or 'value').");
+            throw ApiException.BadRequest(line.ValueKind == JsonValueKind.Object && line.TryGetProperty("error", out _)
+                ? "The export broke off here, so keys are missing: make a new one, or delete this line to take what came before it."
+                : "The line is no JSON object with 'key' and 'siblings' (or 'value').");
         }
 
         if (!Key.TryCreate(name, out var key, out var error))

@@ -147,7 +147,9 @@ internal static class BackupFiles
         }
         catch (Exception broken) when (broken is HttpRequestException or HttpIOException)
         {
-            throw new ServerUnreachableException($"{client.Url} broke off in the middle: nothing was written. {broken.Message}");
+            throw ExportBreak.Of(File.ReadLines(temporary).LastOrDefault()) is { } told
+                ? new ServerRefusedException($"{told.Error} Nothing was written.")
+                : new ServerUnreachableException($"{client.Url} broke off in the middle: nothing was written. {broken.Message}");
         }
     }
 

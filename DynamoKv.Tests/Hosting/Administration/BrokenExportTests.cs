@@ -1,0 +1,79 @@
+// An export during which a member stops answering.
+using DynamoKv.Tests.Api;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Tests.Storage;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.TestHost;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace DynamoKv.Tests.Hosting.Administration;
+
+public sealed class BrokenExportTests : IDisposable
+{
+    private const string Sentence = "B stopped answering during the export, so keys could be missing: export again, with ";
+
+    private readonly SessionBench _bench = new();
+    private readonly TemporaryFolder _folder = new();
+
+    private string FilePath => Path.Combine(_folder.Path, "all.ndjson");
+
+    public void Dispose()
+    {
+        _bench.Dispose();
+        _folder.Dispose();
+    }
+
+    [Theory]
+    [InlineData(10, "")] // no line has left yet
+    [InlineData(100_000, " Nothing was written.")]
+    public async Task The_command_names_the_member_and_leaves_no_file(int valueBytes, string more)
+    {
+        await using var server = Start(valueBytes);
+
+        var refused = await AdminBench.RunAsync(null, "backup", "--export", "--out", FilePath, "--url", server.Url);
+
+        Assert.Equal((1, $"{Sentence}--partial while a member is away.{more}"), (refused.Code, refused.Errors.TrimEnd()));
+        Assert.Empty(Directory.GetFiles(_folder.Path));
+    }
+
+    [Fact]
+    public async Task What_a_client_has_kept_of_it_ends_with_an_error_and_is_not_restored()
+    {
+        await using var server = Start(valueBytes: 100_000);
+        await using (var file = File.Create(FilePath))
+        {
+            await using var lines = await server.Client.GetStreamAsync(new Uri("/api/v1/export", UriKind.Relative), TestContext.Current.CancellationToken);
+            await Assert.ThrowsAsync<HttpIOException>(() => lines.CopyToAsync(file, TestContext.Current.CancellationToken));
+        }
+
+        var refused = await AdminBench.RunAsync(null, "restore", "--file", FilePath, "--url", server.Url);
+
+        Assert.Equal($$"""{"error":"{{Sentence}}?partial=true while a member is away."}""", File.ReadLines(FilePath).Last());
+        Assert.Equal(1, refused.Code);
+        Assert.StartsWith("Line 2 of all.ndjson: The export broke off here, so keys are missing", refused.Errors, StringComparison.Ordinal);
+    }
+
+    private Server Start(int valueBytes)
+    {
+        var value = Rows.Value(new string('v', valueBytes));
+        var rows = new ScriptedRows((node, query, _) => Task.FromResult(
+            query.After is null ? new RowPage([new(Rows.K("a"), value), new(Rows.K("b"), value)], IsLast: false)
+            : node == new NodeId("B") ? null
+            : new RowPage([], IsLast: true)));
+        var server = new Server(new ScriptedSession(_bench.Main, _ => throw new NotSupportedException()) { Rows = rows });
+        server.UseKestrel(0);
+        server.StartServer();
+        return server;
+    }
+
+    private sealed class Server(IRunRegistry runs) : ServerFixture
+    {
+        public string Url => ClientOptions.BaseAddress.GetLeftPart(UriPartial.Authority);
+
+        protected override void ConfigureWebHost(IWebHostBuilder builder)
+        {
+            base.ConfigureWebHost(builder);
+            builder.ConfigureTestServices(services => services.AddSingleton(runs));
+        }
+    }
+}
