@@ -10,7 +10,7 @@ internal sealed class LoopNetwork : IDisposable
     private readonly ConcurrentDictionary<NodeId, LoopHost> _hosts = new();
     private readonly ConcurrentDictionary<NodeId, IPeerAnswers> _desks = new();
     private readonly ConcurrentDictionary<NodeId, bool> _cut = new();
-    private readonly ConcurrentDictionary<NodeId, bool> _frozen = new();
+    private readonly ConcurrentDictionary<NodeId, Func<Task>> _holds = new();
     private CancellationTokenSource _breaks = new();
 
     public void Join(LoopHost host) => _hosts[host.Id] = host;
@@ -32,12 +32,8 @@ internal sealed class LoopNetwork : IDisposable
         Interlocked.Exchange(ref _breaks, new CancellationTokenSource()).Cancel();
     }
 
-    /// <summary>The same for good, and whoever asks it a question waits in vain.</summary>
-    public void Freeze(NodeId node)
-    {
-        _frozen[node] = true;
-        Cut(node);
-    }
+    /// <summary>From now on each question to a node waits for something first.</summary>
+    public void Hold(NodeId node, Func<Task> until) => _holds[node] = until;
 
     public void Mend(NodeId node) => _cut.TryRemove(node, out _);
 
@@ -52,10 +48,15 @@ internal sealed class LoopNetwork : IDisposable
                 ? desk.AnswerAsync(asker, subject, question, cancellation)
                 : throw new SeedSilentException(address, $"Nobody answers at {address}.");
 
-        public Task<ReadOnlyMemory<byte>> AskAsync(NodeId peer, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation) =>
-            network._frozen.ContainsKey(peer)
-                ? new TaskCompletionSource<ReadOnlyMemory<byte>>().Task.WaitAsync(cancellation)
-                : DeskOf(peer).AnswerAsync(asker, subject, question, cancellation);
+        public async Task<ReadOnlyMemory<byte>> AskAsync(NodeId peer, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation)
+        {
+            if (network._holds.TryGetValue(peer, out var until))
+            {
+                await until().WaitAsync(cancellation);
+            }
+
+            return await DeskOf(peer).AnswerAsync(asker, subject, question, cancellation);
+        }
 
         public async IAsyncEnumerable<ReadOnlyMemory<byte>> FollowAsync(
             NodeId peer, string subject, ReadOnlyMemory<byte> question, [EnumeratorCancellation] CancellationToken cancellation)

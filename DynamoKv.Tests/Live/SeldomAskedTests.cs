@@ -17,6 +17,7 @@ public sealed class SeldomAskedTests
     {
         await using var bench = new LiveBench(Impatient);
         await UntilHeardAsync(bench);
+        bench.Network.Hold(N3, () => UntilHeardAsync(bench)); // its answer takes a round of gossip
 
         Assert.Equal(NodeCondition.Up, await FirstPictureAsync(bench));
     }
@@ -29,6 +30,7 @@ public sealed class SeldomAskedTests
         await bench.UntilAsync(N1, _ => bench[N1].ReadLog(1, int.MaxValue).Any(entry => entry.What is WorldEvent.MemberSilent));
         bench.Network.Mend(N3);
         await UntilHeardAsync(bench);
+        bench.Network.Hold(N3, () => UntilHeardAsync(bench));
 
         Assert.Equal(NodeCondition.Up, await FirstPictureAsync(bench));
     }
@@ -40,7 +42,8 @@ public sealed class SeldomAskedTests
         await using var bench = new LiveBench(watchful, Impatient with { AskTimeout = TimeSpan.FromMinutes(1) });
         await UntilHeardAsync(bench);
         await bench.UntilAsync(N1, _ => bench[N1].Inspect(N3) is not null);
-        bench.Network.Freeze(N3);
+        bench.Network.Hold(N3, () => new TaskCompletionSource().Task);
+        bench.Network.Cut(N3);
         await UntilGossipAsync(bench, view => view.Status == PeerStatus.Down);
 
         Assert.Equal(NodeCondition.Down, await FirstPictureAsync(bench));
