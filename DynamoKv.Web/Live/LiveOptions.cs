@@ -48,9 +48,9 @@ public sealed record LiveOptions
 
     /// <summary>
     /// For so long a member that did not answer is not waited for, even if gossip hears it; more than
-    /// <see cref="RefreshEvery"/>, so that nobody who watches waits again.
+    /// <see cref="RefreshEvery"/> and <see cref="AskTimeout"/> together, so that nobody who watches waits again.
     /// </summary>
-    public TimeSpan SilenceHolds { get; init; } = TimeSpan.FromSeconds(2);
+    public TimeSpan SilenceHolds { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How long a member may take to answer before it counts as silent.</summary>
     public TimeSpan AskTimeout { get; init; } = TimeSpan.FromSeconds(2);
