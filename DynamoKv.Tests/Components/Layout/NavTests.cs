@@ -82,7 +82,7 @@ public sealed class NavTests : ComponentBench
         Assert.Equal("true", Expanded());
         menu.Find(".more").FocusOut();
         menu.WaitForAssertion(() => Assert.Equal("false", Expanded()));
-        menu.Find(".more-button").Click();
+        menu.Act(it => it.Find(".more-button").Click());
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo("/help");
         menu.WaitForAssertion(() => Assert.Equal("false", Expanded()));
         Assert.Contains("is-here", menu.Find(".more-button").ClassName, StringComparison.Ordinal);

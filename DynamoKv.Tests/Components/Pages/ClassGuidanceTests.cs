@@ -163,7 +163,7 @@ public sealed class ClassGuidanceTests : ClassPageBench
             Assert.Contains("On other pages: 1 of 1.", panel.Markup, StringComparison.Ordinal);
             Assert.DoesNotContain("Everybody follows you.", panel.Markup, StringComparison.Ordinal);
 
-            panel.FindAll("button").Single(button => button.TextContent == "Call back").Click();
+            await panel.ActAsync(it => it.FindAll("button").Single(button => button.TextContent == "Call back").Click());
             Bench.Time.Advance(TimeSpan.FromMilliseconds(200));
 
             reminder.WaitForAssertion(() => Assert.EndsWith($"/class/{room.Code}", browser.Uri, StringComparison.Ordinal));

@@ -19,7 +19,7 @@ public sealed class ClassPagesTests : ClassPageBench
         Keep(null, null);
         var page = Open("/class");
         page.WaitForElement(".doors");
-        page.FindAll("button").First(button => button.TextContent.Contains("Start a class", StringComparison.Ordinal)).Click();
+        page.Act(it => it.FindAll("button").First(button => button.TextContent.Contains("Start a class", StringComparison.Ordinal)).Click());
         var code = page.WaitForElement(".room-code").TextContent;
         Assert.Equal(1, Desk.Count);
         Assert.NotNull(Desk.Find(ClassroomCode.Read(code)!.Value));
@@ -82,7 +82,8 @@ public sealed class ClassPagesTests : ClassPageBench
         var room = Taught();
         Keep(null, "id-1", room);
         var page = Open($"/class/{room.Code}");
-        page.WaitForElements(".bet-choice input")[1].Change(true);
+        page.WaitForElements(".bet-choice input");
+        page.Act(it => it.FindAll(".bet-choice input")[1].Change(true));
         Assert.Equal(1, room.Now.Bet!.AnswerOf("id-1"));
         Assert.Single(room.Now.Bet.Answers);
     }
@@ -214,7 +215,7 @@ public sealed class ClassPagesTests : ClassPageBench
 
         room.Change(now => now.Release(true));
         page.Render();
-        page.FindAll("button").Single(button => button.TextContent == "Fork here (F)").Click();
+        await page.ActAsync(it => it.FindAll("button").Single(button => button.TextContent == "Fork here (F)").Click());
         Assert.Equal(3, Bench.Runs.All.Count);
     }
 

@@ -23,7 +23,7 @@ public sealed class ClassShowTests : ClassPageBench
         Bench.Time.Advance(TimeSpan.FromMilliseconds(200));
         page.WaitForAssertion(() => Assert.Contains("Show it", page.Find(".bet-desk").TextContent, StringComparison.Ordinal));
         var before = run.LastEvent;
-        page.FindAll(".bet-desk button").Single(button => button.TextContent == "Show it").Click();
+        page.Act(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == "Show it").Click());
         Bench.Time.Advance(TimeSpan.FromMilliseconds(200));
         Assert.True(run.LastEvent > before);
     }
@@ -64,8 +64,8 @@ public sealed class ClassShowTests : ClassPageBench
         Keep(room.Key, null, room);
         var page = Open($"/lab/{run.Name}?class={room.Code}");
         page.WaitForAssertion(() => Assert.Contains("Show it", page.Find(".bet-desk").TextContent, StringComparison.Ordinal));
-        page.FindAll(".bet-desk button").Single(button => button.TextContent == "Show it").Click();
-        page.FindAll(".bet-desk button").Single(button => button.TextContent == "Reveal").Click();
+        page.Act(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == "Show it").Click());
+        page.Act(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == "Reveal").Click());
         for (var tick = 0; tick < 20_000 && room.Now.Cursor is not { IsPlaying: false }; tick++) // it stops once all was shown
         {
             Bench.Time.Advance(TimeSpan.FromMilliseconds(100));
@@ -87,7 +87,7 @@ public sealed class ClassShowTests : ClassPageBench
         Keep(room.Key, null, room);
         var page = Open($"/lab/{run.Name}?class={room.Code}");
         page.WaitForAssertion(() => Assert.Contains("Show it", page.Find(".bet-desk").TextContent, StringComparison.Ordinal));
-        page.FindAll(".bet-desk button").Single(button => button.TextContent == "Show it").Click();
+        page.Act(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == "Show it").Click());
 
         var next = room.Runs.Teach(() => Bench.Runs.Create(null));
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo($"/lab/{next.Name}?class={room.Code}");

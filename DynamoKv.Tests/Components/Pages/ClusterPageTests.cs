@@ -25,7 +25,7 @@ public sealed class ClusterPageTests : LivePageBench
 
         Bench.Network.Mend(LiveBench.N3);
         page.WaitForAssertion(() => Assert.StartsWith("All 3 members answer", page.Find(".cluster-health").TextContent, StringComparison.Ordinal));
-        await ActAsync(page, it => Assert.Contains("up", Rows(it)[2].TextContent, StringComparison.Ordinal));
+        await page.ActAsync(it => Assert.Contains("up", Rows(it)[2].TextContent, StringComparison.Ordinal));
     }
 
     [Fact]

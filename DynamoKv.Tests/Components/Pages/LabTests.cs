@@ -83,12 +83,12 @@ public sealed partial class LabTests : ComponentBench
 
         await ToEnd(page).Single().ClickAsync();
         await page.WaitForElementAsync(".state-note progress");
-        await page.Find(".state-note button").ClickAsync();
+        await page.ActAsync(it => it.Find(".state-note button").Click());
         await page.WaitForStateAsync(() => page.FindAll(".state-note progress").Count == 0);
 
         Assert.InRange(run.Now.SinceStart, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(7_199));
         Assert.Empty(page.FindAll(".verdict-button"));
-        await page.FindAll(".verdicts button").Single(button => button.TextContent == "Judge it so far").ClickAsync();
+        await page.ActAsync(it => it.FindAll(".verdicts button").Single(button => button.TextContent == "Judge it so far").Click());
         await page.WaitForElementAsync(".verdict-button");
     }
 

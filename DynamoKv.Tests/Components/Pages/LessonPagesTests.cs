@@ -50,7 +50,7 @@ public sealed partial class LessonPagesTests : LessonPageBench
         GoOn(page);
         Assert.True(Button(page, "Next").HasAttribute("disabled"));
 
-        page.InvokeAsync(() => page.Find("#bet-option-0").Click());
+        page.Act(it => it.Find("#bet-option-0").Click());
         page.WaitForAssertion(() => Assert.Contains("Watch: it is being done now", page.Find(".bet .told").TextContent, StringComparison.Ordinal));
         Assert.DoesNotContain("a single broken computer", page.Find(".bet .told").TextContent, StringComparison.Ordinal);
         Assert.True(Button(page, "Next").HasAttribute("disabled"));
@@ -67,7 +67,7 @@ public sealed partial class LessonPagesTests : LessonPageBench
         GoOn(page);
         page.WaitForAssertion(() => Assert.StartsWith("cart:lena", page.Find(".key-dot.is-selected").GetAttribute("aria-label"), StringComparison.Ordinal));
         Assert.Empty(page.FindAll(".walk-stop"));
-        page.InvokeAsync(() => page.Find("#bet-option-1").Click());
+        page.Act(it => it.Find("#bet-option-1").Click());
         page.WaitForAssertion(() => Assert.Equal(3, page.FindAll(".walk-stop").Count));
     }
 
@@ -76,7 +76,7 @@ public sealed partial class LessonPagesTests : LessonPageBench
     {
         var page = Open("/lessons/two-calls", ".lesson-pane");
         GoOn(page);
-        page.InvokeAsync(() => page.Find("#bet-option-0").Click());
+        page.Act(it => it.Find("#bet-option-0").Click());
         Pass(() => !Button(page, "Show me").HasAttribute("disabled"));
 
         Click(page, "Show me");
@@ -107,7 +107,7 @@ public sealed partial class LessonPagesTests : LessonPageBench
     {
         var page = Open("/lessons/two-calls", ".lesson-pane");
         GoOn(page);
-        page.InvokeAsync(() => page.Find("#bet-option-0").Click());
+        page.Act(it => it.Find("#bet-option-0").Click());
         Pass(() => !Button(page, "Show me").HasAttribute("disabled"));
         Click(page, "Show me");
         page.WaitForState(() => Moment().IsMatch(Address));
@@ -128,7 +128,7 @@ public sealed partial class LessonPagesTests : LessonPageBench
         GoOn(page);
         Assert.Empty(page.FindAll("#request-key"));
 
-        page.InvokeAsync(() => page.Find("#bet-option-2").Click());
+        page.Act(it => it.Find("#bet-option-2").Click());
         Pass(() => !Button(page, "Next").HasAttribute("disabled"));
         Click(page, "Next");
 
@@ -145,10 +145,11 @@ public sealed partial class LessonPagesTests : LessonPageBench
         browser.Mode = JSRuntimeMode.Loose;
         var page = Open("/lessons/versions-that-disagree", ".lesson-pane");
         GoOn(page);
-        await page.InvokeAsync(() => page.Find("#bet-option-0").Click());
+        await page.ActAsync(it => it.Find("#bet-option-0").Click());
         Pass(() => !Button(page, "Next").HasAttribute("disabled"));
         Click(page, "Next");
-        page.WaitForElement("#request-key").Input("cart:alice");
+        await page.WaitForElementAsync("#request-key");
+        await page.ActAsync(it => it.Find("#request-key").Input("cart:alice"));
         Click(page, "Get");
         Pass(() => page.Find(".context").TextContent.Contains("[(A,2)]", StringComparison.Ordinal));
 
@@ -272,7 +273,7 @@ public sealed partial class LessonPagesTests : LessonPageBench
         run.SnapshotAt(number).Nodes.Values.Count(node => node.Rows.Keys.Any(key => key.Text == "cart:ann"));
 
     // Time passes meanwhile: found and clicked at once.
-    private static void Click(IRenderedComponent<Routes> page, string name) => page.InvokeAsync(() => Button(page, name).Click());
+    private static void Click(IRenderedComponent<Routes> page, string name) => page.Act(it => Button(it, name).Click());
 
     private static AngleSharp.Dom.IElement Button(IRenderedComponent<Routes> page, string name) =>
         page.FindAll("button").Single(button => button.TextContent.Trim() == name);

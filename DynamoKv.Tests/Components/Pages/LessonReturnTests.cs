@@ -18,9 +18,9 @@ public sealed class LessonReturnTests : LessonPageBench
 
         page.WaitForAssertion(() => Assert.Equal("cart:mum", page.Find(".key-dot.is-selected title").TextContent));
         Assert.Empty(page.FindAll(".view-now, .walk-stop")); // that is the question
-        page.FindAll(".lesson-pane .option").First(option => option.TextContent.EndsWith('A')).Click();
+        page.Act(it => it.FindAll(".lesson-pane .option").First(option => option.TextContent.EndsWith('A')).Click());
         Assert.Empty(page.FindAll(".view-now, .walk-stop"));
-        page.FindAll(".lesson-pane .option").First(option => option.TextContent.EndsWith('C')).Click();
+        page.Act(it => it.FindAll(".lesson-pane .option").First(option => option.TextContent.EndsWith('C')).Click());
         page.WaitForAssertion(() => Assert.Equal("cart:mum belongs on C, E, A. Nobody has written it yet.", page.Find(".view-now").TextContent));
     }
 
@@ -56,7 +56,7 @@ public sealed class LessonReturnTests : LessonPageBench
 
         page.WaitForAssertion(() => Assert.Equal("lesson-told", module.Invocations["bring"][^1].Arguments[0]));
         Assert.Empty(page.FindAll(".walk-stop"));
-        page.FindAll(".lesson-pane .option")[0].Click(); // right or wrong
+        page.Act(it => it.FindAll(".lesson-pane .option")[0].Click()); // right or wrong
         page.WaitForAssertion(() => Assert.Equal(3, page.FindAll(".walk-stop").Count));
     }
 

@@ -21,13 +21,13 @@ public sealed class LiveFaultToolsTests : LivePageBench
         Assert.True(Fault(page, "Crash").HasAttribute("disabled"));
         Assert.Contains("kill -9", Fault(page, "Crash").ParentElement!.GetAttribute("title"), StringComparison.Ordinal);
 
-        await ActAsync(page, it => it.Find(".lasts select").Change("600"));
-        await ActAsync(page, it => Fault(it, "Slow disk of n2").Click());
+        await page.ActAsync(it => it.Find(".lasts select").Change("600"));
+        await page.ActAsync(it => Fault(it, "Slow disk of n2").Click());
 
         page.WaitForAssertion(() => Assert.Contains("a slow disk at n2", page.Find(".fault-list li").TextContent, StringComparison.Ordinal));
         var put = Assert.Single(Bench.Faults[LiveBench.N2].InForce);
         Assert.InRange(put.ExpiresAt!.Value - DateTimeOffset.UtcNow, TimeSpan.Zero, TimeSpan.FromSeconds(600));
-        await ActAsync(page, it => it.Find(".fault-list button").Click());
+        await page.ActAsync(it => it.Find(".fault-list button").Click());
         page.WaitForAssertion(() => Assert.Empty(page.FindAll(".fault-list li")));
         Assert.Empty(Bench.Faults[LiveBench.N2].InForce);
     }
@@ -59,7 +59,7 @@ public sealed class LiveFaultToolsTests : LivePageBench
     {
         var page = await OpenToolsAsync();
         page.WaitForElements(".node-row", 3);
-        await ActAsync(page, it => it.FindAll(".node-row").Single(row => row.TextContent.Contains("n2", StringComparison.Ordinal)).Click());
+        await page.ActAsync(it => it.FindAll(".node-row").Single(row => row.TextContent.Contains("n2", StringComparison.Ordinal)).Click());
         page.WaitForAssertion(() => Assert.Contains("n2", page.Find(".node-row.is-selected").TextContent, StringComparison.Ordinal));
         return page;
     }

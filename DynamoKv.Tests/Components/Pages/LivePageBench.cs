@@ -49,16 +49,9 @@ public abstract class LivePageBench : IAsyncLifetime
         return Page.Render<Play>();
     }
 
-    /// <summary>
-    /// Finds something and acts on it while nothing is painted: pages of a live cluster are painted by themselves all
-    /// the time.
-    /// </summary>
-    private protected static Task ActAsync<TPage>(IRenderedComponent<TPage> page, Action<IRenderedComponent<TPage>> act)
-        where TPage : IComponent => page.InvokeAsync(() => act(page));
-
     /// <summary>Types the name of the cluster.</summary>
     private protected static Task TypeNameAsync<TPage>(IRenderedComponent<TPage> page, string name = "shop")
-        where TPage : IComponent => ActAsync(page, it => it.Find(".live-gate input").Input(name));
+        where TPage : IComponent => page.ActAsync(it => it.Find(".live-gate input").Input(name));
 
     public async ValueTask DisposeAsync()
     {

@@ -60,7 +60,7 @@ public sealed class LivePlayTests : LivePageBench
         var page = await OpenToolsAsync();
         await TypeNameAsync(page);
         page.WaitForAssertion(() => Assert.False(page.Find(".members form button").HasAttribute("disabled")));
-        await ActAsync(page, it => it.Find(".members form").Submit());
+        await page.ActAsync(it => it.Find(".members form").Submit());
         Assert.Contains("where the newcomer is reached", page.WaitForElement(".members [role=alert]").TextContent, StringComparison.Ordinal);
     }
 

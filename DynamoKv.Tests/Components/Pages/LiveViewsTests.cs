@@ -56,7 +56,7 @@ public sealed class LiveViewsTests : LivePageBench
         Assert.Equal(7, page.FindAll(".merkle-box.is-equal").Count); // the roots, and two levels below them
 
         Bench.Network.Cut(second);
-        await ActAsync(page, it => it.FindAll("button").Single(button => button.TextContent == "Ask again").Click());
+        await page.ActAsync(it => it.FindAll("button").Single(button => button.TextContent == "Ask again").Click());
         page.WaitForAssertion(() => Assert.Contains("has no tree of this range", page.Find(".merkle-view").TextContent, StringComparison.Ordinal));
         Assert.NotEqual(second, stranger);
     }
@@ -125,7 +125,7 @@ public sealed class LiveViewsTests : LivePageBench
             Assert.Contains("n4: 0.0 %", page.Find(".change-shares").TextContent, StringComparison.Ordinal);
         });
 
-        await ActAsync(page, it => it.FindAll("button").First(button => button.TextContent == "Table").Click());
+        await page.ActAsync(it => it.FindAll("button").First(button => button.TextContent == "Table").Click());
         page.WaitForAssertion(() =>
         {
             var row = page.FindAll(".ring-table tbody tr").Single(row => row.QuerySelector("th")!.TextContent == "n4");

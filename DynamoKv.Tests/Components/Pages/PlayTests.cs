@@ -185,7 +185,7 @@ public sealed class PlayTests : ComponentBench
     /// <summary>Time passes by turns for the run, which answers, and for the page, which tells.</summary>
     private async Task PressInStoryAsync(IRenderedComponent<Play> page, string word, string next)
     {
-        await page.InvokeAsync(() => page.FindAll(".prompt button").First(button => button.TextContent.Contains(word, StringComparison.Ordinal)).Click());
+        await page.ActAsync(it => it.FindAll(".prompt button").First(button => button.TextContent.Contains(word, StringComparison.Ordinal)).Click());
         PlayUntil(page, () => page.Find(".prompt").TextContent.Contains(next, StringComparison.Ordinal));
     }
 

@@ -31,7 +31,7 @@ public sealed class ScenarioPagesTests : ComponentBench
 
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo("scenarios?theme=disks");
         page.WaitForAssertion(() => Assert.Empty(Names(page)));
-        page.Find("input[type=search]").Input("full");
+        page.Act(it => it.Find("input[type=search]").Input("full"));
         Assert.Equal(["A full disk"], Names(page));
     }
 
