@@ -14,23 +14,21 @@ namespace DynamoKv.Web.Api;
 /// <param name="name">A file name, when it is to be kept as a file; null: it is only read.</param>
 internal sealed class RunLogStream(RunSource source, long from, long to, string? name = null) : IResult
 {
-    private const int FlushBytes = 64 * 1024;
-
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         FileHeaders.Set(httpContext.Response, ExportRoutes.ContentType, name);
-        var body = httpContext.Response.BodyWriter;
+        using var lines = new NdjsonWriter(httpContext.Response.BodyWriter);
         foreach (var entry in source.Read(from).TakeWhile(entry => entry.Number <= to))
         {
-            LogLine.Write(body, entry);
-            body.Write("\n"u8);
-            if (body.UnflushedBytes > FlushBytes)
+            LogLine.Write(lines.Bytes, entry);
+            lines.Bytes.Write("\n"u8);
+            if (lines.IsFull)
             {
-                await body.FlushAsync(httpContext.RequestAborted);
+                await lines.FlushAsync(httpContext.RequestAborted);
             }
         }
 
-        await body.FlushAsync(httpContext.RequestAborted);
+        await lines.FlushAsync(httpContext.RequestAborted);
     }
 }
 
