@@ -44,7 +44,7 @@ internal sealed class VersionMaker(
 
     // A replica has to come to what a merge would give it, and that may keep what a put drops: by a truncated clock, say.
     private ReplacedRow Replaced(SiblingSet row, SiblingSet versions) =>
-        ReferenceEquals(local.Rules.Merge(row, versions), versions) && row.LiveValueBytes is { } bytes ? new(row.Digest, bytes) : default;
+        ReferenceEquals(local.Rules.Merge(row, versions), versions) && row.HasLiveValue ? new(row.Digest, row.ValueBytes) : default;
 
     // A coordinator that is no primary keeps its own copy as a hint, in the place of the first primary that is missing.
     private bool StoreOwn(CoordinatedOperation operation, SiblingSet versions, Dot dot)

@@ -72,10 +72,6 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
         }
     }
 
-    /// <summary>The same where a value is live, else null; the bytes of a sole text tell without objects.</summary>
-    internal long? LiveValueBytes =>
-        _siblings is null && SiblingSetFormat.BytesOfSoleText(_bytes) is { } length ? length : HasLiveValue ? ValueBytes : null;
-
     /// <summary>Whether a context covers every version; without one only the empty set is seen.</summary>
     internal bool IsSeenWith(VectorClock? context)
     {

@@ -18,7 +18,7 @@ internal static partial class SiblingSetFormat
     }
 
     /// <summary>Checks such a set and gives the length of its text; null: it is another set, or none.</summary>
-    public static int? BytesOfSoleText(ReadOnlySpan<byte> bytes)
+    private static int? BytesOfSoleText(ReadOnlySpan<byte> bytes)
     {
         var reader = Versions(bytes, out var count);
         if (count != 1)
