@@ -25,6 +25,6 @@ internal sealed record SwarmKind(string Words, Func<ulong, SwarmPlan> Draw)
     public SwarmOutcome Judge(ulong seed)
     {
         using var run = new SwarmRun(Draw(seed));
-        return run.Judge() with { Line = LineFor(seed) };
+        return run.Judge(LineFor(seed));
     }
 }

@@ -5,17 +5,15 @@ namespace DynamoKv.Engine.Simulation.Swarm;
 
 /// <summary>What came of one seed.</summary>
 /// <param name="Seed">Where all of it comes from.</param>
+/// <param name="Line">The command that repeats it.</param>
 /// <param name="Verdict">What the checkers say.</param>
 /// <param name="Coverage">What happened.</param>
 /// <param name="Log">All that was said.</param>
 /// <param name="Steps">Events of the simulator.</param>
 /// <param name="SettledAfter">How long after the last fault was healed everything had come to rest.</param>
 internal sealed record SwarmOutcome(
-    ulong Seed, RunVerdict Verdict, Coverage Coverage, IReadOnlyList<LogEntry> Log, long Steps, TimeSpan SettledAfter)
+    ulong Seed, string Line, RunVerdict Verdict, Coverage Coverage, IReadOnlyList<LogEntry> Log, long Steps, TimeSpan SettledAfter)
 {
-    /// <summary>The command that repeats it.</summary>
-    public string Line { get; init; } = SwarmJudge.LineFor(Seed);
-
     /// <summary>What is wrong, with its witness and the one line that repeats it; null: nothing.</summary>
     public string? Report => Verdict.Holds
         ? null

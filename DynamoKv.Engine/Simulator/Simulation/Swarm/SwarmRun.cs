@@ -21,7 +21,8 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
     private readonly Coverage _coverage = new();
     private int _taken;
 
-    public SwarmOutcome Judge()
+    /// <param name="line">The command that repeats it.</param>
+    public SwarmOutcome Judge(string line)
     {
         StepUntil(SwarmScenario.Calm);
         Settle();
@@ -30,7 +31,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
             Rest();
         }
 
-        return new SwarmOutcome(plan.Scenario.Seed, _checker.Verdict, _coverage, _run.Log, _run.Steps, _run.Now - SwarmScenario.Calm);
+        return new SwarmOutcome(plan.Scenario.Seed, line, _checker.Verdict, _coverage, _run.Log, _run.Steps, _run.Now - SwarmScenario.Calm);
     }
 
     public void Dispose() => _run.Dispose();
