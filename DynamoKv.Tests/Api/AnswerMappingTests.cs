@@ -9,8 +9,10 @@ namespace DynamoKv.Tests.Api;
 public sealed class AnswerMappingTests(ScriptedServer server) : IClassFixture<ScriptedServer>
 {
     private static readonly NodeId A = new("A");
+    private static readonly NodeId B = new("B");
+    private static readonly NodeId C = new("C");
     private static readonly OperationId Operation = new(A, 1);
-    private static readonly Participation OneOfThree = new([A, new("B"), new("C")], [A], [new("B")], [new("C")], 2);
+    private static readonly Participation OneOfThree = new([A, B, C], [A], [B], [C], 2);
     private static readonly CausalContext Nothing = new(VectorClock.Empty, null);
 
     [Fact]
@@ -83,6 +85,18 @@ public sealed class AnswerMappingTests(ScriptedServer server) : IClassFixture<Sc
     [Fact]
     public async Task A_refused_request_is_400_with_the_engines_reason() =>
         (await Put(new ClientResponse.Refused(Operation, A, OneOfThree, "W is 9: choose 1 to 3."))).IsProblem(400, "W is 9: choose 1 to 3.");
+
+    [Fact]
+    public async Task A_refusal_that_is_no_fault_of_the_request_is_503()
+    {
+        (await Put(new ClientResponse.Refused(Operation, A, OneOfThree, PassingRefusal.OfStranger(A)))).IsProblem(503, "belongs to no cluster yet");
+        (await Put(new ClientResponse.Refused(Operation, A, OneOfThree, PassingRefusal.OfOtherRing(A, B)))).IsProblem(503, "rings disagree");
+    }
+
+    [Fact]
+    public async Task Enough_answers_that_were_not_the_right_ones_are_not_told_as_two_of_two() =>
+        (await Put(new ClientResponse.TimedOut(Operation, A, new Participation([A, B, C], [A, B], [], [C], 2), OperationKind.Put, TimeSpan.FromSeconds(1))))
+        .IsProblem(504, "2 answered, but not enough of those that are needed");
 
     [Fact]
     public async Task A_loaded_node_is_503() => (await Get(new ClientResponse.Overloaded(Operation, A, OneOfThree, 10))).IsProblem(503, "try again");

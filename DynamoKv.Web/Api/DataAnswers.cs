@@ -47,6 +47,7 @@ internal static class DataAnswers
             call, 412, "What is stored is not what the conditions ask for, so nothing was done: read the key, and go on with the ETag that comes with it.", changed.Context.Encode()),
         ClientResponse.TooManySiblings many => Problem(
             call, 409, $"The key has {many.Count} siblings, the limit is {many.Limit}: read it, merge, and put with the context of the read.", many.Context.Encode()),
+        ClientResponse.Refused refused when PassingRefusal.Is(refused) => Retry(call, Problem(call, 503, refused.Reason)),
         ClientResponse.Refused refused => Problem(call, 400, refused.Reason),
         ClientResponse.Overloaded loaded => Retry(call, Problem(
             call, 503, $"Node {loaded.Coordinator} has {loaded.Limit:N0} operations under way and takes no more: try again in a moment.")),
@@ -61,7 +62,7 @@ internal static class DataAnswers
         ClientResponse.AlreadyExists => (412, "The key already has a value."),
         ClientResponse.Changed => (412, "What is stored is not what the conditions ask for."),
         ClientResponse.TooManySiblings many => (409, $"The key has {many.Count} siblings, the limit is {many.Limit}."),
-        ClientResponse.Refused refused => (400, refused.Reason),
+        ClientResponse.Refused refused => (PassingRefusal.Is(refused) ? 503 : 400, refused.Reason),
         ClientResponse.Overloaded loaded => (503, $"Node {loaded.Coordinator} has {loaded.Limit:N0} operations under way."),
         ClientResponse.QuorumMissed missed => (503, $"The {Word(missed.Kind)} quorum was missed: {Count(missed.Replicas)}."),
         ClientResponse.TimedOut late => (504, $"No quorum within {late.Waited.TotalMilliseconds:N0} ms: {(late.Kind == OperationKind.Get ? "nothing was read" : "outcome unknown")}."),
@@ -121,6 +122,12 @@ internal static class DataAnswers
         if (replicas is { Required: > 0, Succeeded: [], Failed: [], Silent: [_, ..] away } && away.Length < replicas.Asked.Length)
         {
             return $"{replicas.Required} have to answer and {string.Join(", ", away)} can't be reached, so nobody was asked: try again later, or with a smaller r or w";
+        }
+
+        if (replicas is { Required: > 0, Silent: [_, ..] needed } && replicas.Succeeded.Length >= replicas.Required)
+        {
+            return $"{replicas.Succeeded.Length} answered, but not enough of those that are needed: while members or N, R and W change, "
+                + $"the old and the new replicas each need their quorum; silent: {string.Join(", ", needed)}";
         }
 
         // Without a coordinator nobody knows how many are needed.

@@ -74,7 +74,7 @@ internal sealed class RequestRouter(
             return;
         }
 
-        var reason = $"{sender} took {scope.Self} for a replica of this key and their rings disagree: try again in a moment.";
+        var reason = PassingRefusal.OfOtherRing(sender, scope.Self);
         var refused = new ClientResponse.Refused(message.Operation, scope.Self, Participation.NotAsked(primaries, 0), reason);
         scope.Outbox.Send(sender, new Message.ForwardedResponse(message.Operation, refused));
     }
@@ -120,9 +120,7 @@ internal sealed class RequestRouter(
     private ImmutableArray<NodeId> AskedOf(ClientRequest request) =>
         scope.PrimariesOf(request.Key) is var all && request.Options.Replicas is { } count && count > 0 && count < all.Length ? all[..count] : all;
 
-    private string? StrangerProblem => scope.Placement is null
-        ? $"{scope.Self} belongs to no cluster yet: join it to one first, or ask a member."
-        : null;
+    private string? StrangerProblem => scope.Placement is null ? PassingRefusal.OfStranger(scope.Self) : null;
 
     // Whoever keeps hints may coordinate anything: it keeps its own copy as a hint, which a strict quorum does not
     // count.

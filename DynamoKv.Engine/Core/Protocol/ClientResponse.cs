@@ -114,7 +114,8 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
         : ClientResponse(Operation, Coordinator, Replicas);
 
     /// <summary>
-    /// The request itself is wrong: nothing was done. The reason is one sentence that says what to change.
+    /// The request itself is wrong, unless it is a <see cref="PassingRefusal"/>: nothing was done. The reason is one
+    /// sentence that says what to change.
     /// </summary>
     public sealed record Refused(OperationId Operation, NodeId Coordinator, Participation Replicas, string Reason)
         : ClientResponse(Operation, Coordinator, Replicas);

@@ -15,4 +15,11 @@ public sealed class PlanWordsTests
     public void Two_join_and_numbers_come_with_their_risks() => Assert.Equal(
         "a, b join. N = 3, R = 1 and W = 1 will hold. Reads may miss the newest write, and one lost disk may lose an acknowledged one.",
         PlanWords.Summary([A, B], [], new Quorum(3, 1, 1), 3));
+
+    [Theory]
+    [InlineData(3, 2, "reads fail")]
+    [InlineData(2, 3, "writes fail")]
+    [InlineData(3, 3, "nothing works")]
+    public void What_needs_all_members_is_named(int read, int write, string failing) => Assert.Equal(
+        [$"With 3 members all of them have to answer: {failing} while one is down."], PlanWords.Risks(new Quorum(3, read, write), members: 3));
 }

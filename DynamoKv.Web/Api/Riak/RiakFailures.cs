@@ -18,6 +18,7 @@ internal static class RiakFailures
         ClientResponse.Overloaded => Unavailable("Error:\noverload\n"),
         ClientResponse.AlreadyExists or ClientResponse.Changed => RiakProblem.ConditionFailed(),
         ClientResponse.NothingToDelete => RiakProblem.NotFound(),
+        ClientResponse.Refused refused when PassingRefusal.Is(refused) => Unavailable(refused.Reason + "\n"),
         ClientResponse.Refused refused => RiakProblem.BadRequest(refused.Reason),
         ClientResponse.TooManySiblings many => new RiakProblem(
             StatusCodes.Status409Conflict, $"The object has {many.Count} siblings, the limit is {many.Limit}: read it, merge, and store it with its X-Riak-Vclock.\n"),

@@ -20,7 +20,8 @@ internal static class PlanWords
     {
         if (members > 1 && Math.Max(quorum.R, quorum.W) >= members)
         {
-            yield return $"With {members} members all of them have to answer: nothing works while one is down.";
+            var failing = quorum.W < members ? "reads fail" : quorum.R < members ? "writes fail" : "nothing works";
+            yield return $"With {members} members all of them have to answer: {failing} while one is down.";
         }
 
         if (quorum.Weakness is { } weakness)
