@@ -1,4 +1,5 @@
 using DynamoKv.Web.Components.Panels;
+using DynamoKv.Web.Components.Ring;
 
 namespace DynamoKv.Web.Components.Keys;
 
@@ -17,5 +18,5 @@ public static class SiblingLine
         return string.Join(" | ", rest > 0 ? shown.Append(TextTemplate.Fill(KeyText.MoreSiblings, rest)) : shown);
     }
 
-    private static string ShortValue(Sibling sibling) => AnswerText.Value(sibling) is var text && text.Length > LongestValue ? text[..LongestValue] + "…" : text;
+    private static string ShortValue(Sibling sibling) => HeldValue.Cut(AnswerText.Value(sibling), LongestValue + 1);
 }

@@ -3,6 +3,12 @@ namespace DynamoKv.Web.Components.Panels;
 /// <summary>An answer of the cluster in words.</summary>
 public static class AnswerText
 {
+    /// <summary>How much of a text is shown in a table or a list.</summary>
+    public const int MostBytes = 400;
+
+    /// <summary>How much of it is shown to whoever has asked for just this value.</summary>
+    public const int MostBytesRead = 4_000;
+
     /// <summary>The answer in one sentence; for errors it says what to do.</summary>
     public static string Sentence(Key key, ClientResponse response) => response switch
     {
@@ -66,8 +72,10 @@ public static class AnswerText
         return string.Join("; ", parts);
     }
 
-    /// <summary>A version's value in words.</summary>
-    public static string Value(Sibling sibling)
+    /// <summary>A version's value in words; of a long text its beginning and its size.</summary>
+    public static string Value(Sibling sibling) => Value(sibling, MostBytes);
+
+    private static string Value(Sibling sibling, int mostBytes)
     {
         if (sibling.IsTombstone)
         {
@@ -77,16 +85,31 @@ public static class AnswerText
         return sibling switch
         {
             { Value.IsEmpty: true } => RequestText.Empty,
-            _ when sibling.ContentType.StartsWith("text/", StringComparison.Ordinal) => sibling.ValueAsText(),
+            _ when sibling.ContentType.StartsWith("text/", StringComparison.Ordinal) => Text(sibling.Value.Span, mostBytes),
             _ => TextTemplate.Fill(RequestText.Bytes, sibling.Value.Length, sibling.ContentType),
         };
+    }
+
+    private static string Text(ReadOnlySpan<byte> text, int most)
+    {
+        if (text.Length <= most)
+        {
+            return Encoding.UTF8.GetString(text);
+        }
+
+        while (most > 0 && (text[most] & 0xC0) == 0x80)
+        {
+            most--; // not within a character
+        }
+
+        return TextTemplate.Fill(RequestText.ValueCut, Encoding.UTF8.GetString(text[..most]), text.Length);
     }
 
     private static string Read(Key key, SiblingSet versions) => versions switch
     {
         { IsEmpty: true } => TextTemplate.Fill(RequestText.AnswerNothing, key),
         { HasLiveValue: false } => TextTemplate.Fill(RequestText.AnswerDeleted, key),
-        { Siblings.Length: 1 } => TextTemplate.Fill(RequestText.AnswerRead, key, Value(versions.Siblings[0])),
+        { Siblings.Length: 1 } => TextTemplate.Fill(RequestText.AnswerRead, key, Value(versions.Siblings[0], MostBytesRead)),
         _ => TextTemplate.Fill(RequestText.AnswerSiblings, key, versions.Siblings.Length),
     };
 

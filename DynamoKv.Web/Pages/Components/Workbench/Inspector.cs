@@ -1,3 +1,4 @@
+using DynamoKv.Web.Components.Keys;
 using DynamoKv.Web.Components.Panels;
 using DynamoKv.Web.Components.Ring;
 using DynamoKv.Web.Components.Views;
@@ -9,8 +10,6 @@ namespace DynamoKv.Web.Components.Workbench;
 /// </summary>
 public static class Inspector
 {
-    private const int MaxValue = 60;
-
     /// <summary>One inspection a chosen thing.</summary>
     /// <param name="session">The run.</param>
     /// <param name="now">The cluster at the cursor.</param>
@@ -111,14 +110,8 @@ public static class Inspector
         {
             if (node.Rows.TryGetValue(key, out var versions))
             {
-                yield return (TextTemplate.Fill(LabText.At, node.Id), Versions(versions));
+                yield return (TextTemplate.Fill(LabText.At, node.Id), TextTemplate.Fill("{0} {1}", SiblingLine.Of(versions), versions.Context));
             }
         }
-    }
-
-    private static string Versions(SiblingSet versions)
-    {
-        var text = TextTemplate.List(versions.Siblings.Select(sibling => sibling.IsTombstone ? LabText.Deleted : System.Text.Encoding.UTF8.GetString(sibling.Value.Span)));
-        return TextTemplate.Fill("{0} {1}", text.Length <= MaxValue ? text : text[..MaxValue] + "…", versions.Context);
     }
 }
