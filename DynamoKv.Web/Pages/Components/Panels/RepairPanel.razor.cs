@@ -44,6 +44,8 @@ public sealed partial class RepairPanel
         }
     }
 
+    private static string Count(long count) => TextTemplate.Fill("{0:N0}", count);
+
     private static string StateOf(AntiEntropySnapshot said) => said switch
     {
         { IsReady: false } => TextTemplate.Fill(ClusterText.TreesBuilding, said.Progress * 100),
