@@ -93,6 +93,17 @@ internal sealed class LiveBench : IAsyncDisposable
         _members.Add(id, (host, new LiveSession(host, client, Network.QuestionsOf(id), options, TimeProvider.System)));
     }
 
+    /// <summary>Ends a founder, and starts it again with an empty disk.</summary>
+    public async Task RenewAsync(NodeId id)
+    {
+        _members.Remove(id, out var old);
+        old.Session.Dispose();
+        await Soon(old.Host.DisposeAsync().AsTask());
+        old.Host.Store.Dispose();
+        _stores.Erase(id);
+        Start(id, Founders);
+    }
+
     public static ClientRequest Put(string key, string value, CausalContext? context = null) =>
         new ClientRequest.Put(default, Key.Of(key), RequestOptions.None, WriteContent.Text(value), context, false);
 

@@ -34,6 +34,8 @@ internal sealed class LoopHost : INodeHost, IAsyncDisposable
 
     public NodeOptions Options { get; }
 
+    public IReplicaStore Store => _store;
+
     public HashRing Ring => _node.Scope.Placement?.Current ?? HashRing.Build([new RingMember(Id)], new RingOptions());
 
     public string? Trouble { get; set; }

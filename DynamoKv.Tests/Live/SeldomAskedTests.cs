@@ -50,6 +50,21 @@ public sealed class SeldomAskedTests
         Assert.Null(bench[N1].Inspect(N3));
     }
 
+    [Fact]
+    public async Task A_member_that_started_anew_while_nobody_looked_is_not_told_as_it_was()
+    {
+        await using var bench = new LiveBench(Impatient);
+        await bench.UntilAsync(N1, _ => bench[N1].Inspect(N3) is not null);
+        var before = bench[N1].Inspect(N3)!.Incarnation;
+        await bench.RenewAsync(N3);
+        await UntilGossipAsync(bench, view => view.Status == PeerStatus.Up && view.Life > before);
+        bench.Network.Hold(N3, () => UntilHeardAsync(bench));
+
+        await Soon(bench[N1].RefreshAsync(CancellationToken.None));
+
+        Assert.True(bench[N1].Inspect(N3)?.Incarnation > before);
+    }
+
     private static async Task<NodeCondition> FirstPictureAsync(LiveBench bench)
     {
         await Soon(bench[N1].RefreshAsync(CancellationToken.None));

@@ -7,8 +7,21 @@ namespace DynamoKv.Web.Live;
 
 internal sealed partial class LiveSession
 {
+    private readonly RecentAnswers _answers = new();
     private Task _refresh = Task.CompletedTask;
     private long? _refreshedAt;
+
+    /// <inheritdoc/>
+    public OperationRates? Rates
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _answers.RatesAt(Now);
+            }
+        }
+    }
 
     /// <inheritdoc/>
     public Task RefreshAsync(CancellationToken cancellation)
@@ -37,7 +50,7 @@ internal sealed partial class LiveSession
         lock (_gate)
         {
             awaited = [.. Others().Where(member => Ask(member).IsWaitedFor).Select(member => member.Poll!)];
-            expected = [.. Others().Where(IsExpected).Select(member => member.Poll!)];
+            expected = [.. Others().Where(member => IsExpected(member) || HasNewLife(member)).Select(member => member.Poll!)];
         }
 
         if (awaited.Length > 0)
@@ -70,6 +83,9 @@ internal sealed partial class LiveSession
         member.Account is null
         && RecordOf(member.Node) is { Status: PeerStatus.Up, LastHeard: { } heard }
         && (member.SilentAt is not { } since || (heard > since && Now - since >= _options.SilenceHolds));
+
+    /// <summary>Whether gossip hears a later life than the one that was asked: what was learnt of that says nothing of this one.</summary>
+    private bool HasNewLife(LiveMember member) => RecordOf(member.Node) is { Status: PeerStatus.Up } heard && heard.Life > member.AskedLife;
 
     /// <summary>The opposite: its last answer would be told as of now, though gossip counts it as down and no new one has come.</summary>
     private bool IsOverdue(LiveMember member) =>
@@ -129,7 +145,14 @@ internal sealed partial class LiveSession
         Say(_faults.TakeIn(member.Node, account.Faults));
         (member.Address, member.Build, member.Load) = (account.Address, account.Build, account.Load);
         var said = account.Whole(_rings);
+        if (member.Account?.LifeBegan != said.LifeBegan)
+        {
+            _answers.Forget(member.Node);
+        }
+
+        _answers.Add(member.Node, Now, account.Answers);
         (member.Account, member.Trouble, member.AnsweredAt) = (said, account.Trouble, LiveTime.Now(_time));
+        member.AskedLife = said.Incarnation;
         member.AnswerTime = member == _self ? null : roundTrip;
         var ahead = account.SaidAt - (asked + (roundTrip / 2));
         member.Clock = member == _self ? ClockReading.Own : ClockReading.Of(ahead, roundTrip);
@@ -140,7 +163,10 @@ internal sealed partial class LiveSession
 
         SayIfNews(member, new WorldEvent.MemberTold(
             member.Node, said.Incarnation, said.LifeBegan, said.Store.Keys,
-            [.. said.Handoff.Targets.Select(kept => new KeptFor(kept.Target, kept.Count, kept.Oldest))], said.Suspects));
+            [.. said.Handoff.Targets.Select(kept => new KeptFor(kept.Target, kept.Count, kept.Oldest))], said.Suspects)
+        {
+            Tombstones = said.Store.Tombstones,
+        });
         if (said.Placement is { } placement)
         {
             _placements.Learn(_log.Last, placement);
@@ -160,7 +186,8 @@ internal sealed partial class LiveSession
     private void TakeSilence(LiveMember member)
     {
         (member.Account, member.Trouble, member.Build, member.Load) = (null, null, null, null);
-        member.SilentAt = Now;
+        (member.SilentAt, member.AskedLife) = (Now, RecordOf(member.Node)?.Life);
+        _answers.Forget(member.Node);
         Say(_faults.TakeSilence(member.Node, _time.GetUtcNow()));
         SayIfNews(member, new WorldEvent.MemberSilent(member.Node, _host.Id, RecordOf(member.Node)?.Status == PeerStatus.Down));
     }
@@ -180,6 +207,7 @@ internal sealed partial class LiveSession
         foreach (var gone in Others().Where(member => !now.ContainsKey(member.Node)).ToList())
         {
             _members.Remove(gone.Node);
+            _answers.Forget(gone.Node);
             Say(_faults.Forget(gone.Node));
             Say(new WorldEvent.MemberGone(gone.Node));
         }

@@ -75,6 +75,7 @@ internal sealed partial class LiveSession
 
         _followers.Clear();
         _inbox.Clear();
+        _wanted.Clear();
         foreach (var member in _members.Values.Where(member => member.IsHeard))
         {
             member.IsHeard = false;
@@ -98,6 +99,7 @@ internal sealed partial class LiveSession
             foreach (var gap in gaps)
             {
                 Say(gap);
+                _members.GetValueOrDefault(gap.Node)?.HasShownRows = false; // what was missed may have changed them
             }
 
             foreach (var step in steps)
@@ -107,7 +109,11 @@ internal sealed partial class LiveSession
 
             Publish();
             isDue = _time.GetElapsedTime(_askedAt) >= _options.RefreshEvery;
-            _askedAt = isDue ? _time.GetTimestamp() : _askedAt;
+            if (isDue)
+            {
+                _askedAt = _time.GetTimestamp();
+                FetchWanted();
+            }
         }
 
         if (isDue)
@@ -177,7 +183,8 @@ internal sealed partial class LiveSession
                 if (_members.GetValueOrDefault(member.Node) == member && member is { IsHeard: true, HasShownRows: false })
                 {
                     member.HasShownRows = true;
-                    Say(new WorldEvent.RowsShown(member.Node, [.. page.Rows.Select(row => new ShownRow(row.Key, row.Versions))]));
+                    Say(new WorldEvent.RowsShown(member.Node, [.. page.Rows.Select(row => new ShownRow(row.Key, row.Versions))]) { HasMore = !page.IsLast });
+                    FetchWanted();
                     Publish();
                 }
             }

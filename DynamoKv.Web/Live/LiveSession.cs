@@ -114,16 +114,20 @@ internal sealed partial class LiveSession : IClusterSession, ITraceReader, IDisp
     /// <inheritdoc/>
     public NodeSnapshot? Inspect(NodeId node) => Known(node, member => member.Account);
 
-    /// <summary>About: what the members that answer hold, each a share of all copies.</summary>
+    /// <summary>
+    /// Where each member holds all keys, the most that one has: another may still lack some. Else about: what those that
+    /// answer hold, each a share of all copies.
+    /// </summary>
     public long KeyCount
     {
         get
         {
             lock (_gate)
             {
-                NodeSnapshot[] heard = [.. _members.Values.Select(member => member.Account).OfType<NodeSnapshot>()];
-                var share = (double)heard.Length / _members.Count * Math.Min(Options.Quorum.N, _members.Count);
-                return heard.Length == 0 ? 0 : (long)Math.Round(heard.Sum(said => said.Store.Keys - said.Store.Tombstones) / share);
+                long[] held = [.. _members.Values.Select(member => member.Account).OfType<NodeSnapshot>().Select(said => said.Store.Keys - said.Store.Tombstones)];
+                return held.Length == 0 ? 0
+                    : _members.Count <= Options.Quorum.N ? held.Max()
+                    : (long)Math.Round(held.Average() * _members.Count / Options.Quorum.N);
             }
         }
     }

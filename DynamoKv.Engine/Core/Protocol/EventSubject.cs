@@ -26,6 +26,7 @@ public static class EventSubject
         TraceEvent.KeyDiffers differs => differs.Key,
         WorldEvent.ClientAsked asked => asked.Key,
         WorldEvent.BitFlipped flipped => flipped.Key,
+        WorldEvent.KeyShown shown => shown.Key,
         WorldEvent.MessageSent sent => MessageSubject.KeyOf(sent.Message),
         _ => null,
     };

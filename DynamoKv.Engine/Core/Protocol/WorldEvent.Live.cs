@@ -24,10 +24,13 @@ public abstract partial record WorldEvent
     public sealed record MemberTold(
         NodeId Node, long Incarnation, Instant Since, long Keys, ImmutableArray<KeptFor> Kept, ImmutableArray<NodeId> Suspects) : OfLive(Node)
     {
+        /// <summary>Rows among them whose keys are deleted.</summary>
+        public long Tombstones { get; init; }
+
         /// <inheritdoc/>
         public bool Equals(MemberTold? other) =>
             other is not null && Node == other.Node && Incarnation == other.Incarnation && Since == other.Since && Keys == other.Keys
-            && Kept.AsSpan().SequenceEqual(other.Kept.AsSpan()) && Suspects.AsSpan().SequenceEqual(other.Suspects.AsSpan());
+            && Tombstones == other.Tombstones && Kept.AsSpan().SequenceEqual(other.Kept.AsSpan()) && Suspects.AsSpan().SequenceEqual(other.Suspects.AsSpan());
 
         /// <inheritdoc/>
         public override int GetHashCode() => unchecked((Node.GetHashCode() * 31) + (int)Keys);
@@ -42,7 +45,16 @@ public abstract partial record WorldEvent
     /// Rows that a member showed when somebody began to follow it: those that are in the picture from then on.
     /// </summary>
     /// <param name="Rows">The first ones, in key order.</param>
-    public sealed record RowsShown(NodeId Node, ImmutableArray<ShownRow> Rows) : OfLive(Node);
+    public sealed record RowsShown(NodeId Node, ImmutableArray<ShownRow> Rows) : OfLive(Node)
+    {
+        /// <summary>Whether others may come after them.</summary>
+        public bool HasMore { get; init; }
+    }
+
+    /// <summary>A member was asked for a row that somebody has chosen and the picture did not have.</summary>
+    /// <param name="Key">Which.</param>
+    /// <param name="Versions">What it holds.</param>
+    public sealed record KeyShown(NodeId Node, Key Key, SiblingSet Versions) : OfLive(Node);
 
     /// <summary>What a member said is missing here.</summary>
     /// <param name="Events">How many events; null: all from here on, until the member is followed again and shows its

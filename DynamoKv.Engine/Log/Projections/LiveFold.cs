@@ -14,7 +14,7 @@ internal static class LiveFold
     private static ImmutableSortedDictionary<NodeId, NodeView> Change(
         ImmutableSortedDictionary<NodeId, NodeView> nodes, WorldEvent.OfLive what, Instant now)
     {
-        var before = nodes.GetValueOrDefault(what.Node) ?? NodeView.Unheard(what.Node) with { IsTraced = false };
+        var before = nodes.GetValueOrDefault(what.Node) ?? NodeView.Unheard(what.Node) with { IsTraced = false, LacksRows = true };
         return what switch
         {
             WorldEvent.MemberFound => nodes.SetItem(what.Node, before),
@@ -24,8 +24,10 @@ internal static class LiveFold
             {
                 Condition = silent.CountsAsDown ? NodeCondition.Down : NodeCondition.Silent,
             }),
-            WorldEvent.RowsShown shown => nodes.SetItem(what.Node, before with { Rows = Rows(shown), IsTraced = true }),
+            WorldEvent.RowsShown shown => nodes.SetItem(what.Node, before with { Rows = Rows(shown), IsTraced = true, LacksRows = shown.HasMore }),
+            WorldEvent.KeyShown shown => nodes.SetItem(what.Node, before with { Rows = before.Rows.SetItem(shown.Key, shown.Versions) }),
             WorldEvent.TraceMissing { Events: null } => nodes.SetItem(what.Node, before with { IsTraced = false }),
+            WorldEvent.TraceMissing => nodes.SetItem(what.Node, before with { LacksRows = true }),
             _ => nodes,
         };
     }
@@ -36,7 +38,7 @@ internal static class LiveFold
         Incarnation = told.Incarnation,
         StartedAt = told.Since,
         Suspects = [.. told.Suspects],
-        Told = new NodeAccount(now, told.Keys, told.Kept),
+        Told = new NodeAccount(now, told.Keys, told.Kept) { Tombstones = told.Tombstones },
     };
 
     private static ImmutableSortedDictionary<Key, SiblingSet> Rows(WorldEvent.RowsShown shown) =>

@@ -75,7 +75,10 @@ public sealed record NodeView(
     /// <summary>
     /// Whether all its rows are known, as in a simulation: a key that is not among them is not there.
     /// </summary>
-    public bool IsWhole => KeyCount <= Rows.Count;
+    public bool IsWhole => !LacksRows && KeyCount <= Rows.Count;
+
+    /// <summary>Whether rows of a real member were left out or missed; what it has told of their number may be older.</summary>
+    internal bool LacksRows { get; init; }
 
     /// <summary>
     /// Whether it is a member of a real cluster that does not answer, for however long: nobody can tell whether it

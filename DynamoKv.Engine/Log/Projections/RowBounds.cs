@@ -33,7 +33,7 @@ internal static class RowBounds
 
         return ReferenceEquals(rows, node.Rows) && ReferenceEquals(buffered, node.Buffered) && ReferenceEquals(hints, node.Hints)
             ? node
-            : node with { Rows = rows, Buffered = buffered, Hints = hints };
+            : node with { Rows = rows, Buffered = buffered, Hints = hints, LacksRows = node.LacksRows || rows.Count < node.Rows.Count };
     }
 
     private static ImmutableSortedDictionary<Key, SiblingSet> Keep(ImmutableSortedDictionary<Key, SiblingSet> rows, int most) =>

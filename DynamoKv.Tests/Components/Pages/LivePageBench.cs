@@ -49,6 +49,15 @@ public abstract class LivePageBench : IAsyncLifetime
         return Page.Render<Play>();
     }
 
+    /// <summary>A page by its address, once all members are followed.</summary>
+    private protected async Task<IRenderedComponent<Routes>> OpenAsync(string address)
+    {
+        Page.Services.GetRequiredService<NavigationManager>().NavigateTo(address);
+        var page = Page.Render<Routes>();
+        await Bench.UntilAsync(LiveBench.N1, tick => tick.Head.Nodes.Values.All(node => node.IsTraced));
+        return page;
+    }
+
     /// <summary>Types the name of the cluster.</summary>
     private protected static Task TypeNameAsync<TPage>(IRenderedComponent<TPage> page, string name = "shop")
         where TPage : IComponent => page.ActAsync(it => it.Find(".live-gate input").Input(name));

@@ -4,8 +4,6 @@ using DynamoKv.Tests.Live;
 using DynamoKv.Web.Components.Flow;
 using DynamoKv.Web.Components.Pages;
 using DynamoKv.Web.Components.Plots;
-using Microsoft.AspNetCore.Components;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.Components.Pages;
 
@@ -144,12 +142,4 @@ public sealed class LiveViewsTests : LivePageBench
 
     private static FlowFacts Facts(IRenderedComponent<Routes> page) =>
         page.FindComponent<FlowPicture>().Instance.Scene.Facts;
-
-    private async Task<IRenderedComponent<Routes>> OpenAsync(string address)
-    {
-        Page.Services.GetRequiredService<NavigationManager>().NavigateTo(address);
-        var page = Page.Render<Routes>();
-        await Bench.UntilAsync(LiveBench.N1, tick => tick.Head.Nodes.Values.All(node => node.IsTraced));
-        return page;
-    }
 }

@@ -38,6 +38,9 @@ internal sealed class OperationMeter : IHostWatch, IOperationWatch
         _commitInputs = meter.CreateHistogram("dynamokv.commit.inputs", "{input}", "Inputs that shared a commit.", null, MeterNames.Counts);
     }
 
+    public AnswerCounts Counts => new(
+        Sum(OperationKind.Get), Sum(OperationKind.Put), Sum(OperationKind.Delete), Kinds.Sum(kind => Sum(kind, OperationOutcome.Success + 1)));
+
     public void Answered(OperationKind kind, ClientResponse response, TimeSpan latency)
     {
         var outcome = OperationOutcome.Of(response);
@@ -79,6 +82,9 @@ internal sealed class OperationMeter : IHostWatch, IOperationWatch
         from outcome in Enumerable.Range(0, OperationOutcome.Words.Count)
         select MeterNames.Labelled(
             Volatile.Read(ref _counts[IndexOf((int)kind, outcome)]), "kind", OperationOutcome.Of(kind), "outcome", OperationOutcome.Words[outcome]);
+
+    private long Sum(OperationKind kind, int from = 0) =>
+        Enumerable.Range(from, OperationOutcome.Words.Count - from).Sum(outcome => Volatile.Read(ref _counts[IndexOf((int)kind, outcome)]));
 
     private static int IndexOf(int kind, int outcome) => (kind * OperationOutcome.Words.Count) + outcome;
 }

@@ -30,6 +30,9 @@ internal sealed class LiveMember(IMemberClient client)
     /// <summary>When it failed to answer last; null: never.</summary>
     public Instant? SilentAt { get; set; }
 
+    /// <summary>Which of its lives answered last, or failed to; null: none is known.</summary>
+    public long? AskedLife { get; set; }
+
     /// <summary>By how much its clock is ahead of this machine's, as far as that is taken off its times.</summary>
     public TimeSpan ClockAhead => Clock?.Ahead ?? TimeSpan.Zero;
 

@@ -45,6 +45,7 @@ internal sealed class LocalMemberClient(
             Address = options.Address,
             Build = options.Build,
             Load = _meter.Look(),
+            Answers = watch?.Counts,
             Faults = [.. faults?.InForce ?? []],
         };
     }

@@ -20,6 +20,9 @@ internal sealed record MemberAccount(
     /// <summary>What its process takes of its machine; null: its version does not tell.</summary>
     public ProcessLoad? Load { get; init; }
 
+    /// <summary>What it has answered to clients; null: its version does not tell.</summary>
+    public AnswerCounts? Answers { get; init; }
+
     /// <summary>What is broken on purpose on its side now.</summary>
     public ImmutableArray<FaultInForce> Faults { get; init; } = [];
 

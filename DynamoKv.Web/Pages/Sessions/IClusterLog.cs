@@ -26,6 +26,14 @@ public interface IClusterLog
     /// </summary>
     IDisposable KeepAwake();
 
+    /// <summary>
+    /// Somebody looks at a key. The picture of a real cluster has only a part of the rows: members are asked for this one,
+    /// and the log tells what they hold.
+    /// </summary>
+    void LookAt(Key key)
+    {
+    }
+
     /// <summary>Entries first..first+count-1 (numbers from 1) as far as they exist.</summary>
     IReadOnlyList<LogEntry> ReadLog(long first, int count);
 

@@ -40,6 +40,9 @@ public interface IClusterMembers
     /// <summary>What a node's process takes of its machine; null: it does not tell, or it is simulated.</summary>
     ProcessLoad? LoadOf(NodeId node) => null;
 
+    /// <summary>What all nodes have answered lately, by their own counts; null: only the log can tell.</summary>
+    OperationRates? Rates => null;
+
     /// <summary>Where the nodes' databases are; null: in memory.</summary>
     string? DataFolder { get; }
 }

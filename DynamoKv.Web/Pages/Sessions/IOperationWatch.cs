@@ -3,6 +3,9 @@ namespace DynamoKv.Web.Sessions;
 /// <summary>Measures what clients are answered. Called on any thread; must be short and must not throw.</summary>
 public interface IOperationWatch
 {
+    /// <summary>All answers so far; null: they are not counted.</summary>
+    AnswerCounts? Counts => null;
+
     /// <summary>A request was answered.</summary>
     /// <param name="kind">What was asked.</param>
     /// <param name="response">The answer.</param>

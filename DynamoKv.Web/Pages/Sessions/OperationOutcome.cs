@@ -7,6 +7,9 @@ internal static class OperationOutcome
     public static IReadOnlyList<string> Words { get; } =
         ["success", "exists", "too_many_siblings", "quorum_missed", "timed_out", "refused", "overloaded", "changed"];
 
+    /// <summary>The number of "success"; all others are errors.</summary>
+    public const int Success = 0;
+
     /// <summary>The number of "changed": the conditions of a write did not hold.</summary>
     public const int Changed = 7;
 
@@ -20,7 +23,7 @@ internal static class OperationOutcome
         ClientResponse.Refused => 5,
         ClientResponse.Overloaded => 6,
         ClientResponse.Changed => Changed,
-        _ => 0,
+        _ => Success,
     };
 
     /// <summary>The word of a kind of request.</summary>

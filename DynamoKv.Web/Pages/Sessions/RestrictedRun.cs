@@ -91,6 +91,8 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
 
     public IReadOnlyList<LogEntry> ReadLog(long first, int count) => run.ReadLog(first, count);
 
+    public void LookAt(Key key) => run.LookAt(key);
+
     public ClusterSnapshot SnapshotAt(long eventNumber) => run.SnapshotAt(eventNumber);
 
     public long EventAt(Instant time) => run.EventAt(time);
@@ -114,6 +116,8 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
     public BuildInfo? BuildOf(NodeId node) => run.BuildOf(node);
 
     public ProcessLoad? LoadOf(NodeId node) => run.LoadOf(node);
+
+    public OperationRates? Rates => run.Rates;
 
     public NodeActivity ActivityOf(NodeId node) => run.ActivityOf(node);
 }

@@ -45,7 +45,7 @@ public static class EntryKinds
         TraceEvent.OfMembership or TraceEvent.PeerSuspected or TraceEvent.PeerHeardAgain => EntryKind.Membership,
         TraceEvent.OfReaping or TraceEvent.BackgroundPaced => EntryKind.Background,
         TraceEvent.VersionsStored or TraceEvent.RowRemoved or TraceEvent.RowDamaged or TraceEvent.RowsFlushed
-            or TraceEvent.WriteRefused or WorldEvent.BatchCommitted or WorldEvent.RowsShown => EntryKind.Storage,
+            or TraceEvent.WriteRefused or WorldEvent.BatchCommitted or WorldEvent.RowsShown or WorldEvent.KeyShown => EntryKind.Storage,
         WorldEvent.MessageSent or WorldEvent.MessageDelivered or WorldEvent.MessageDropped or WorldEvent.MessageDuplicated
             or WorldEvent.MessageSeen => EntryKind.Message,
         WorldEvent.OfClient => EntryKind.Request,

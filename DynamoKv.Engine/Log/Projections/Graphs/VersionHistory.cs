@@ -45,6 +45,7 @@ public sealed record VersionHistory(Key Key)
         TraceEvent.VersionsStored stored when stored.Key == Key => See(stored.Versions, stored.Operation, entry),
         TraceEvent.HintKept kept when kept.Key == Key => See(kept.Versions, kept.Operation, entry),
         TraceEvent.ClientAnswered { Response: ClientResponse.Stored answer } => Answer(answer, entry.At),
+        WorldEvent.KeyShown shown when shown.Key == Key => See(shown.Versions, null, entry),
         WorldEvent.RowsShown shown => shown.Rows.Where(row => row.Key == Key)
             .Aggregate(this, (history, row) => history.See(row.Versions, null, entry)),
         _ => this,

@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Projections.Series;
 
 /// <summary>What can be counted in a cluster at one line of its log.</summary>
 /// <param name="Hints">Copies that nodes keep for others.</param>
-/// <param name="Divergent">Keys of which the primaries' disks do not all hold the same.</param>
+/// <param name="Divergent">Keys of which the primaries' disks do not all hold the same, as far as their rows are known.</param>
 /// <param name="WithSiblings">Keys of which some disk holds more than one version.</param>
 /// <param name="MostSiblings">The most versions of a key on one disk.</param>
 public readonly record struct ClusterGauges(int Hints, int Divergent, int WithSiblings, int MostSiblings)
@@ -31,7 +31,13 @@ public readonly record struct ClusterGauges(int Hints, int Divergent, int WithSi
         var isFirst = true;
         foreach (var replica in replicas)
         {
-            var held = snapshot.Nodes.GetValueOrDefault(replica)?.Rows.GetValueOrDefault(key);
+            var node = snapshot.Nodes.GetValueOrDefault(replica);
+            var held = node?.Rows.GetValueOrDefault(key);
+            if (held is null && node is { IsWhole: false })
+            {
+                continue; // it may hold more than the picture has
+            }
+
             if (!isFirst && !Equals(first, held))
             {
                 return true;

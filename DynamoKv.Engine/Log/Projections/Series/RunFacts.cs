@@ -27,6 +27,9 @@ public sealed class RunFacts(VersionMode mode)
     /// <summary>The times in which a member of a real cluster was not heard; none in a simulation.</summary>
     public IReadOnlyList<TraceGap> Gaps => _gaps.All;
 
+    /// <summary>Whether events of a real cluster came faster than they could be read.</summary>
+    public bool HasMissed { get; private set; }
+
     /// <summary>How long messages travelled.</summary>
     public LegDelays Delays { get; } = new();
 
@@ -67,6 +70,7 @@ public sealed class RunFacts(VersionMode mode)
                 break;
             case WorldEvent.OfLive live:
                 _gaps.Add(live, entry.At);
+                HasMissed |= live is WorldEvent.TraceMissing { Events: > 0 };
                 break;
             default:
                 _faults.Add(entry);

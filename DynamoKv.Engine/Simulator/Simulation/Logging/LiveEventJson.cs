@@ -29,6 +29,10 @@ internal static class LiveEventJson
             case WorldEvent.RowsShown shown:
                 json.WriteNumber("rows", shown.Rows.Length);
                 break;
+            case WorldEvent.KeyShown shown:
+                json.WriteString("key", shown.Key.Text);
+                json.WriteNumber("versions", shown.Versions.Count);
+                break;
             case WorldEvent.TraceMissing missing:
                 if (missing.Events is { } events)
                 {

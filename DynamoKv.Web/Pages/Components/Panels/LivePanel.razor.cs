@@ -29,7 +29,8 @@ public sealed partial class LivePanel
         get
         {
             var up = Snapshot.Nodes.Values.Count(node => node.Condition == NodeCondition.Up);
-            return new(FigureText.Nodes, TextTemplate.Fill(FigureText.Of, up, Snapshot.Nodes.Count), up == Snapshot.Nodes.Count ? null : TextTemplate.List(Away)) { IsBad = up < Snapshot.Nodes.Count };
+            var away = up == Snapshot.Nodes.Count ? null : TextTemplate.Fill(FigureText.Away, TextTemplate.List(Away));
+            return new(FigureText.Nodes, TextTemplate.Fill(FigureText.Of, up, Snapshot.Nodes.Count), away) { IsBad = away is not null };
         }
     }
 
@@ -47,18 +48,19 @@ public sealed partial class LivePanel
         }
     }
 
-    private Figure Keys => new(FigureText.Keys, TextTemplate.Fill("{0:N0}", Session.KeyCount), null);
+    private Figure Keys => new(FigureText.Keys, TextTemplate.Fill("{0:N0}", Session.KeyCount),
+        IsLive && Snapshot.Nodes.Count > Session.Options.Quorum.N ? FigureText.About : null);
 
     private IEnumerable<Figure> Asked
     {
         get
         {
-            var rates = OperationRates.Count(Snapshot, Now, Session.ReadLog(Session.FirstEvent, 1) is [var first, ..] ? first.At : Now);
+            var rates = Session.Rates ?? OperationRates.Count(Snapshot, Now, Session.ReadLog(Session.FirstEvent, 1) is [var first, ..] ? first.At : Now);
             yield return new(
                 FigureText.Operations, rates is null ? null : TextTemplate.Fill(FigureText.PerSecond, rates.PerSecond),
                 rates is null ? null : TextTemplate.Fill(FigureText.Kinds, rates.Of(rates.Gets), rates.Of(rates.Puts), rates.Of(rates.Deletes)));
             yield return new(
-                FigureText.Errors, rates is null ? null : TextTemplate.Fill("{0}", rates.Errors), rates is null ? null : TextTemplate.Fill(FigureText.Lately, rates.Span.TotalSeconds))
+                FigureText.Errors, rates is null ? null : TextTemplate.Fill("{0:N0}", rates.Errors), rates is null ? null : TextTemplate.Fill(FigureText.Lately, rates.Span.TotalSeconds))
             {
                 IsBad = rates is { Errors: > 0 },
             };

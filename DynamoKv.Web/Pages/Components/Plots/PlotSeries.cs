@@ -29,6 +29,12 @@ public sealed record PlotSeries(
     /// <summary>When members of a real cluster were not heard: what is not known is no point.</summary>
     public IReadOnlyList<TraceGap> Gaps { get; init; } = [];
 
+    /// <summary>Whether the log of a real cluster has only a part of what happened in this time.</summary>
+    public bool HasPartOfRequests { get; init; }
+
+    /// <summary>Whether the picture of a real cluster has only a part of its keys.</summary>
+    public bool HasPartOfKeys { get; init; }
+
     /// <summary>All plots, in their order.</summary>
     /// <param name="first">The one that stands first; null: as always.</param>
     public ImmutableArray<Plot> All(PlotKind? first = null) =>
@@ -41,32 +47,33 @@ public sealed record PlotSeries(
         var parts = new (OperationState State, string Words)[]
         {
             (OperationState.Succeeded, PlotsText.LeadDone), (OperationState.Failed, PlotsText.LeadNotDone),
-            (OperationState.Unknown, PlotsText.LeadUnknown), (OperationState.Running, PlotsText.LeadRunning),
+            (OperationState.Unknown, PlotsText.LeadUnknown), (OperationState.Running, HasPartOfRequests ? PlotsText.LeadUnseen : PlotsText.LeadRunning),
         };
         var count = states.Sum(state => state.Count());
         var lead = TextTemplate.Fill(
             count == 1 ? PlotsText.LeadOne : PlotsText.Lead, count, Until - From,
             TextTemplate.List(parts.Where(part => part.State == OperationState.Succeeded || states.Contains(part.State))
                 .Select(part => TextTemplate.Fill(part.Words, states[part.State].Count()))));
+        lead += HasPartOfRequests ? " " + PlotsText.LeadPart : "";
         if (Buckets.SelectMany(Reads).ToArray() is { Length: > 0 } reads)
         {
             lead += " " + TextTemplate.Fill(PlotsText.LeadStale, reads.Count(read => read.IsStale == true), reads.Length);
         }
 
         return Gauges.Select(gauges => gauges.Divergent).DefaultIfEmpty(0).Max() is > 0 and var most
-            ? $"{lead} {TextTemplate.Fill(PlotsText.LeadDiffers, most, Gauges[^1].Divergent)}"
+            ? $"{lead} {TextTemplate.Fill(HasPartOfKeys ? PlotsText.LeadSeenDiffer : PlotsText.LeadDiffers, most, Gauges[^1].Divergent)}"
             : lead;
     }
 
     /// <summary>One plot.</summary>
     public Plot Of(PlotKind kind) => kind switch
     {
-        PlotKind.Replicas => Hints(),
+        PlotKind.Replicas => OfSeenKeys(Hints()),
         PlotKind.Operations => Outcomes(),
         PlotKind.Staleness => Staleness(),
         PlotKind.Gets => Waits(PlotsText.GetLatency, isGet: true),
         PlotKind.Puts => Waits(PlotsText.PutLatency, isGet: false),
-        PlotKind.Siblings => Siblings(),
+        PlotKind.Siblings => OfSeenKeys(Siblings()),
         _ => Load(),
     };
 
@@ -140,6 +147,8 @@ public sealed record PlotSeries(
             ? TextTemplate.Fill(PlotsText.Together, reads.Length, 100 * stale.Share, 100 * stale.Wilson().Low, 100 * stale.Wilson().High, predicted)
             : null;
     }
+
+    private Plot OfSeenKeys(Plot plot) => HasPartOfKeys ? plot with { Note = PlotsText.SeenKeys } : plot;
 
     private Plot Hints() => Make(
         PlotsText.Hints, PlotsText.HintsY, Count(PlotsText.HintCount, gauges => gauges.Hints), Count(PlotsText.Divergent, gauges => gauges.Divergent) with { IsFilled = true });

@@ -73,6 +73,8 @@ public sealed partial class PlotsView
         var series = new PlotSeries(buckets, [.. buckets.Select(GaugesAt)], [.. Context.Snapshot.Nodes.Keys], _faults, freshFrom)
         {
             Gaps = _gaps,
+            HasPartOfRequests = facts.HasMissed || Context.Session.FirstEvent > 1,
+            HasPartOfKeys = Context.Snapshot.Nodes.Values.Any(node => !node.IsWhole),
             Offset = Context.IsLive ? (facts.Since ?? Instant.Zero).SinceStart.TotalSeconds : 0,
         };
         _plots = series.All(Context.Selection.Plot);

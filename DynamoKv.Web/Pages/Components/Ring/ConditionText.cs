@@ -58,4 +58,11 @@ public static class ConditionText
 
     /// <summary>"no keys" is "0 keys" here: a table column wants the number.</summary>
     public static string Keys(long count) => count == 1 ? PlayText.OneKey : TextTemplate.Fill(PlayText.ManyKeys, count);
+
+    /// <summary>The keys of a node; of a real member without the deleted ones, as its own status counts them.</summary>
+    public static string Keys(NodeView node)
+    {
+        ArgumentNullException.ThrowIfNull(node);
+        return Keys(node.KeyCount - (node.Told?.Tombstones ?? 0));
+    }
 }

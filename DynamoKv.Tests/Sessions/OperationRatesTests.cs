@@ -1,9 +1,8 @@
 // How much is asked of a cluster, counted in its log.
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Projections;
-using DynamoKv.Web.Components.Panels;
 
-namespace DynamoKv.Tests.Components.Panels;
+namespace DynamoKv.Tests.Sessions;
 
 public sealed class OperationRatesTests
 {

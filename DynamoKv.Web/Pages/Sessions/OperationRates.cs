@@ -1,6 +1,6 @@
-namespace DynamoKv.Web.Components.Panels;
+namespace DynamoKv.Web.Sessions;
 
-/// <summary>How many operations began lately, counted in the log.</summary>
+/// <summary>How many operations there were lately.</summary>
 /// <param name="Span">The time in which they were counted.</param>
 /// <param name="Gets">Reads.</param>
 /// <param name="Puts">Writes.</param>
@@ -11,10 +11,13 @@ public sealed record OperationRates(TimeSpan Span, int Gets, int Puts, int Delet
     /// <summary>How far back is counted.</summary>
     public static TimeSpan Window { get; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>A shorter time tells nothing.</summary>
+    public static TimeSpan Shortest { get; } = TimeSpan.FromSeconds(1);
+
     /// <summary>All of them, in a second.</summary>
     public double PerSecond => Of(Gets + Puts + Deletes);
 
-    /// <summary>Counts; null: nothing was heard for long enough, or no member tells.</summary>
+    /// <summary>Counts in the log; null: nothing was heard for long enough, or no member tells.</summary>
     /// <param name="snapshot">The cluster.</param>
     /// <param name="now">What time it is there.</param>
     /// <param name="since">From when on the log is whole.</param>
@@ -28,7 +31,7 @@ public sealed record OperationRates(TimeSpan Span, int Gets, int Puts, int Delet
             from = snapshot.Operations[0].StartedAt; // older ones are not kept
         }
 
-        if (now - from < TimeSpan.FromSeconds(1) || !snapshot.Nodes.Values.Any(node => node.IsTraced))
+        if (now - from < Shortest || !snapshot.Nodes.Values.Any(node => node.IsTraced))
         {
             return null;
         }

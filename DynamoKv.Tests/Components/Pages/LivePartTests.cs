@@ -1,0 +1,78 @@
+using Bunit;
+using DynamoKv.Tests.Live;
+using DynamoKv.Web.Components.Pages;
+
+namespace DynamoKv.Tests.Components.Pages;
+
+/// <summary>A real cluster holds more keys than its picture: what the picture lacks is asked for, or not counted.</summary>
+public sealed class LivePartTests : LivePageBench
+{
+    [Fact]
+    public async Task A_chosen_key_that_was_written_before_anybody_watched_shows_its_siblings()
+    {
+        var first = Assert.IsType<ClientResponse.Written>(await Bench.SubmitAsync(Self, LiveBench.Put("zebra", "milk")));
+        await Bench.SubmitAsync(Self, LiveBench.Put("zebra", "milk, ham", first.Context));
+        await Bench.SubmitAsync(Self, LiveBench.Put("zebra", "milk, eggs", first.Context));
+
+        var page = await OpenFullAsync("/lab/main?v=versions,state&k=zebra");
+
+        page.WaitForAssertion(() => Assert.Equal(4, page.FindAll(".state-grid .is-chosen ~ td .state-value").Count)); // two at each replica
+        Assert.Contains("Take", page.Find(".reconcile").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Of_a_key_that_nobody_shows_nothing_is_claimed()
+    {
+        var page = await OpenFullAsync("/lab/main?v=versions&k=unicorn");
+
+        page.WaitForAssertion(() => Assert.Equal("No member has shown a version of unicorn up to here.", page.Find(".versions-view .empty-view").TextContent));
+        Assert.Empty(page.FindAll(".reconcile"));
+    }
+
+    [Fact]
+    public async Task Replicas_that_show_different_parts_of_the_same_rows_do_not_differ()
+    {
+        var page = await OpenFullAsync("/lab/main?v=plots");
+        await Bench.SubmitAsync(Self, LiveBench.Get("tea"));
+
+        page.WaitForAssertion(() => Assert.StartsWith("1 request in", page.Find(".plots-view .view-now").TextContent, StringComparison.Ordinal));
+        Assert.DoesNotContain("differ", page.Find(".plots-view .view-now").TextContent, StringComparison.Ordinal);
+        Assert.Contains("Only keys that were seen here are counted.", page.Find(".plots").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_list_of_members_counts_no_deleted_key()
+    {
+        await Bench.SubmitAsync(Self, LiveBench.Delete("tea"));
+
+        var page = await OpenToolsAsync();
+
+        await Bench.UntilAsync(Self, tick => tick.Head.Nodes.Values.Sum(node => node.Told!.Tombstones) == 2);
+        page.WaitForAssertion(() => Assert.Equal(["0 keys", "0 keys", "0 keys"], page.FindAll(".node-keys").Select(keys => keys.TextContent)));
+    }
+
+    [Theory]
+    [InlineData("/keys/tea")]
+    [InlineData("/lab/main?v=ring,versions,state&k=tea&sel=node:n1")]
+    [InlineData("/lab/main?v=flow,log,topology&k=tea")]
+    public async Task Of_a_long_value_a_page_has_the_beginning(string address)
+    {
+        var value = "begin " + string.Concat(Enumerable.Repeat("é ", 100_000)) + "finis";
+        await Bench.SubmitAsync(Self, LiveBench.Put("tea", value));
+        var page = await OpenAsync(address);
+        await Bench.SubmitAsync(Self, LiveBench.Put("tea", value));
+        await Bench.SubmitAsync(Self, LiveBench.Get("tea"));
+
+        page.WaitForAssertion(() => Assert.Contains("begin é", page.Markup, StringComparison.Ordinal));
+        await Bench.UntilAsync(Self, tick => tick.Head.Operations is [.., { Kind: OperationKind.Get, State: Engine.Projections.OperationState.Succeeded }]);
+        page.Render();
+        Assert.DoesNotContain("finis", page.Markup, StringComparison.Ordinal);
+        Assert.DoesNotContain('\uFFFD', page.Markup);
+    }
+
+    private async Task<IRenderedComponent<Routes>> OpenFullAsync(string address)
+    {
+        await Task.WhenAll(Enumerable.Range(0, 300).Select(number => Bench.SubmitAsync(Self, LiveBench.Put($"key-{number}", "milk"))));
+        return await OpenAsync(address);
+    }
+}
