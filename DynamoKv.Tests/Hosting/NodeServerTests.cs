@@ -61,7 +61,7 @@ public sealed class NodeServerTests : IDisposable
     }
 
     [Fact]
-    public async Task A_node_that_knows_no_ring_is_alive_and_not_ready()
+    public async Task A_node_that_knows_no_ring_is_alive_and_not_ready_and_requests_may_come_again()
     {
         await using var app = Build("--seeds=http://127.0.0.1:9", "--no-join");
         await Soon(app.StartAsync(Token));
@@ -71,6 +71,43 @@ public sealed class NodeServerTests : IDisposable
         var ready = await client.GetAsync(new Uri("/health/ready", UriKind.Relative), Token);
         Assert.Equal(HttpStatusCode.ServiceUnavailable, ready.StatusCode);
         Assert.Contains("belongs to no cluster yet", await ready.Content.ReadAsStringAsync(Token), StringComparison.Ordinal);
+        using var get = await client.GetAsync(new Uri("/api/v1/data/cart", UriKind.Relative), Token);
+        Assert.Equal((HttpStatusCode.ServiceUnavailable, TimeSpan.FromSeconds(1)), (get.StatusCode, get.Headers.RetryAfter?.Delta));
+        await Soon(app.StopAsync(Token));
+    }
+
+    [Fact]
+    public async Task A_member_on_an_empty_disk_says_that_it_is_not_filled_wherever_an_operator_looks()
+    {
+        await using var app = Build("--founders=node-1=http://127.0.0.1:8,node-2=http://127.0.0.1:9");
+        await Soon(app.StartAsync(Token));
+        using var client = ClientOf(app);
+        async Task<JsonElement> GetAsync(string path) => JsonElement.Parse(await client.GetStringAsync(new Uri(path, UriKind.Relative), Token));
+        const string Warning = "node-1 may not have all of its keys yet: take no other member's disk away until it is filled.";
+
+        Assert.EndsWith(Warning, (await GetAsync("/health/ready")).GetProperty("message").GetString(), StringComparison.Ordinal);
+        var status = await GetAsync("/api/v1/status");
+        Assert.Contains("began with an empty disk and is being filled by node-2", status.GetProperty("message").GetString(), StringComparison.Ordinal);
+        Assert.EndsWith(Warning, status.GetProperty("message").GetString(), StringComparison.Ordinal);
+        var wait = Assert.Single(status.GetProperty("waiting").EnumerateArray());
+        Assert.Equal(("the filling of node-1", "node-2"), (wait.GetProperty("what").GetString(), wait.GetProperty("for")[0].GetString()));
+        var transfer = Assert.Single((await GetAsync("/api/v1/cluster")).GetProperty("transfers").EnumerateArray());
+        Assert.Equal(("node-2", "node-1"), (transfer.GetProperty("from").GetString(), transfer.GetProperty("to").GetString()));
+        await Soon(app.StopAsync(Token));
+    }
+
+    [Fact]
+    public async Task All_of_a_burst_is_counted_though_a_picture_keeps_a_hundred_operations()
+    {
+        await using var app = Build();
+        await Soon(app.StartAsync(Token));
+        var (host, session) = (app.Services.GetRequiredService<INodeHost>(), app.Services.GetRequiredService<LiveSession>());
+        await session.RefreshAsync(Token);
+
+        await Soon(Task.WhenAll(Enumerable.Range(0, 500).Select(number => host.PutAsync($"key-{number}", "milk"))));
+
+        using var watching = session.KeepAwake();
+        await UntilAsync(() => session.Rates is { Puts: 500, Gets: 0, Errors: 0 }, "all puts are counted");
         await Soon(app.StopAsync(Token));
     }
 

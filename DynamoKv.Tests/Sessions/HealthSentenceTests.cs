@@ -59,6 +59,24 @@ public sealed class HealthSentenceTests
         Assert.Equal(sentence, DefaultRequests.Problem(Of((B, others, MemberPhase.Joined), (C, others, MemberPhase.Joined))));
 
     [Fact]
+    public void Who_has_missed_its_answers_is_not_asked_and_so_not_counted() => Assert.Equal(
+        "a hears 1 of 3 members, itself among them. " + TooFew,
+        DefaultRequests.Problem(Of((B, PeerStatus.Suspect, MemberPhase.Joined), (C, PeerStatus.Suspect, MemberPhase.Joined)) with { Suspects = [B, C] }));
+
+    [Theory]
+    [InlineData(PeerStatus.Up, "a, b, c")]
+    [InlineData(PeerStatus.Suspect, "c")]
+    [InlineData(PeerStatus.Down, "c")]
+    public void A_change_waits_for_the_silent_one_and_not_for_those_who_wait_for_it(PeerStatus last, string named)
+    {
+        var said = Of((B, PeerStatus.Up, MemberPhase.Joined), (C, last, MemberPhase.Joined));
+
+        var waiting = Assert.Single(Waiting.Of(said with { Membership = said.Membership with { WaitingFor = [A, B, C] } }));
+
+        Assert.Equal(named, string.Join(", ", waiting.For));
+    }
+
+    [Fact]
     public void Reads_and_writes_fail_each_for_themselves()
     {
         Assert.StartsWith("Default reads do", DefaultRequests.Problem(new Quorum(3, 3, 1), 2, 3), StringComparison.Ordinal);

@@ -34,8 +34,12 @@ internal static class ClusterRoutes
         return JsonAnswer.Of(new StatusAnswer(
             ClusterFacts.Node(session, tick, viewer), await ClusterFacts.StorageAsync(session, tick, viewer, call.Cancellation),
             ClusterFacts.Replication(session, tick, viewer), Mode(session), BuildInfo.Own.Version, call.Now, Message(session, tick, viewer), BuildInfo.Own.Commit,
-            [.. (session.Inspect(viewer) is { } said ? Waiting.Of(said) : []).Select(one => new WaitInfo(one.What, Shapes.Names(one.For), Math.Max(0, (session.Now - one.Since).TotalSeconds)))]));
+            [.. Waits(session, viewer).Select(one => new WaitInfo(one.What, Shapes.Names(one.For), Math.Max(0, (session.Now - one.Since).TotalSeconds)))]));
     }
+
+    // Whichever member an operator asks before he goes on to the next one has to tell who is not filled yet.
+    private static IEnumerable<Waiting> Waits(IClusterSession session, NodeId viewer) => MembershipFacts.Accounts(session)
+        .SelectMany(said => said.Self == viewer ? Waiting.Of(said) : Waiting.FillingOf(said) is { } filling ? [filling] : []);
 
     private static string Mode(IClusterSession session) => session.Mode == SessionMode.Live ? "node" : "simulation";
 
@@ -58,6 +62,7 @@ internal static class ClusterRoutes
         [
             HealthSentence.Of(session, tick.Head, viewer, session.Inspect(viewer), tick.Playback.Now), $"{alive} of {members} members answer.",
             quorum.Shortage(members), DefaultRequests.Problem(quorum, members - silent, Math.Max(1, members)), // who was not asked yet may be there
+            .. MembershipFacts.Accounts(session).Select(HealthSentence.Filling),
         ];
         return string.Join(' ', sentences.OfType<string>());
     }

@@ -13,12 +13,13 @@ internal static class MembershipFacts
     public static PendingMembers Pending(NodeSnapshot? viewer) => new(
         Names(viewer, MemberPhase.Joining), Names(viewer, MemberPhase.Leaving));
 
-    /// <summary>Each transfer once, as its target sees it where that is up.</summary>
+    /// <summary>Each transfer once, as its target sees it where that is up; and who fills an empty disk.</summary>
     public static List<TransferInfo> Transfers(IReadOnlyList<NodeSnapshot> accounts) =>
     [
         .. accounts.SelectMany(account => account.Transfers.Transfers.Select(transfer => (account.Self, Transfer: transfer)))
             .GroupBy(seen => (seen.Transfer.Source, seen.Transfer.InsteadOf, seen.Transfer.Target))
             .Select(seen => Shape(seen.OrderByDescending(one => one.Self == one.Transfer.Target).First().Transfer)),
+        .. accounts.SelectMany(said => (said.AntiEntropy?.FilledFrom ?? []).Select(source => Filling(said, source))),
     ];
 
     public static PlanInfo? Plan(NodeId at, MembershipPlan? plan, long keys)
@@ -62,6 +63,10 @@ internal static class MembershipFacts
 
     private static List<string> Names(NodeSnapshot? viewer, MemberPhase phase) =>
         [.. viewer?.Membership.Members.Where(member => member.Record.Phase == phase).Select(member => member.Record.Id.Value) ?? []];
+
+    private static TransferInfo Filling(NodeSnapshot said, NodeId source) => new(
+        source.Value, said.Self.Value, "all that both hold", "an empty disk is filled", said.Store.Keys, KeysTotal: null, BytesPerSecond: 0,
+        said.AntiEntropy!.ExchangingWith == source ? "running" : "waiting", Error: null);
 
     private static TransferInfo Shape(TransferView transfer) => new(
         transfer.Source.Value, transfer.Target.Value, transfer.Ranges == 1 ? "1 range" : $"{transfer.Ranges} ranges", transfer.Reason, transfer.KeysDone,

@@ -14,5 +14,9 @@ internal sealed class NodeReadiness(
         : settings is { MayJoin: true, Seeds.IsEmpty: false } ? joiner.State
         : $"{host.Id} belongs to no cluster yet: a member's administrator has to join it.");
 
-    public string? Shortage => samples.Latest is { } said ? DefaultRequests.Problem(said) : null;
+    public async ValueTask<string?> ShortageAsync(CancellationToken cancellation) =>
+        await samples.RecentAsync(cancellation) is { } said
+        && string.Join(' ', new[] { DefaultRequests.Problem(said), HealthSentence.Filling(said) }.OfType<string>()) is { Length: > 0 } sentences
+            ? sentences
+            : null;
 }

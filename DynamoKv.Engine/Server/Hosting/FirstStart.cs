@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.AntiEntropy;
 using DynamoKv.Engine.Node.Gossiping;
 
 namespace DynamoKv.Engine.Hosting;
@@ -9,8 +10,8 @@ namespace DynamoKv.Engine.Hosting;
 internal static class FirstStart
 {
     /// <summary>
-    /// Prepares a disk that knows no members: an empty one, or one that a backup was restored to. Another one stays as
-    /// it is.
+    /// Prepares a disk that knows no members: an empty one, or one that a backup was restored to. It may lack what others
+    /// hold, and is marked so. Another one stays as it is.
     /// </summary>
     /// <param name="store">The disk.</param>
     /// <param name="founders">Who founds the cluster; nobody: the node will join one.</param>
@@ -19,6 +20,11 @@ internal static class FirstStart
     /// </param>
     public static void Prepare(IReplicaStore store, ImmutableArray<Founder> founders, Quorum quorum)
     {
+        if (store.ReadNote(MembershipRole.Note) is null)
+        {
+            store.WriteNote(DiskFilling.Note, new byte[] { 1 });
+        }
+
         if (!founders.IsDefaultOrEmpty && store.ReadNote(MembershipRole.Note) is null)
         {
             store.WriteNote(MembershipRole.Note, MembershipFormat.Encode(founders.Select(founder => founder.ToRecord()).OrderBy(record => record.Id)));

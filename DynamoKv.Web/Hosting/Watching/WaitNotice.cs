@@ -3,7 +3,8 @@ using DynamoKv.Web.Live;
 namespace DynamoKv.Web.Hosting.Watching;
 
 /// <summary>
-/// Says in the log who counts as down, and what does not go on because somebody is silent: once, and when that is over.
+/// Says in the log who counts as down, that the disk is being filled, and what does not go on because somebody is silent:
+/// once, and when that is over.
 /// </summary>
 internal sealed partial class WaitNotice(ILogger<WaitNotice> log, TimeProvider time)
 {
@@ -12,11 +13,13 @@ internal sealed partial class WaitNotice(ILogger<WaitNotice> log, TimeProvider t
 
     private readonly SortedDictionary<string, string> _said = new(StringComparer.Ordinal);
     private readonly SortedSet<NodeId> _down = [];
+    private bool _wasFilling;
 
     /// <summary>The node has told how it stands.</summary>
     public void Update(NodeSnapshot said)
     {
         TellOfPeers(said);
+        TellOfFilling(said);
         // Who works on it, as a newcomer on its keys, needs no help.
         var working = said.Membership.Members.Where(member => member.Status == PeerStatus.Up).Select(member => member.Record.Id).ToHashSet();
         var waits = Waiting.Of(said).Where(one => LiveTime.Now(time) - one.Since >= WorthALine)
@@ -53,6 +56,21 @@ internal sealed partial class WaitNotice(ILogger<WaitNotice> log, TimeProvider t
         }
     }
 
+    private void TellOfFilling(NodeSnapshot said)
+    {
+        var filling = HealthSentence.Filling(said);
+        if (filling is not null && !_wasFilling)
+        {
+            Filling(log, filling);
+        }
+        else if (filling is null && _wasFilling)
+        {
+            Filled(log, said.Self.Value);
+        }
+
+        _wasFilling = filling is not null;
+    }
+
     /// <summary>Whoever stands in for a replica is none of the key's N itself.</summary>
     private static bool HasStandIns(NodeSnapshot said) => said.Placement is { } placement
         && said.Membership.Members.Count(member => member.Record.IsInCurrentRing && member.Status != PeerStatus.Down) >= placement.Quorum.N;
@@ -62,6 +80,12 @@ internal sealed partial class WaitNotice(ILogger<WaitNotice> log, TimeProvider t
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Node} counts as down no more")]
     private static partial void Back(ILogger log, string node);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Sentence}")]
+    private static partial void Filling(ILogger log, string sentence);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Node} is filled: it has compared itself with all who share keys with it")]
+    private static partial void Filled(ILogger log, string node);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Waiting: {What} for {Nodes}. Start it; if it never returns: admin forget, or admin replace")]
     private static partial void Waits(ILogger log, string what, string nodes);

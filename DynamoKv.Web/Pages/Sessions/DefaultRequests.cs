@@ -10,7 +10,7 @@ public static class DefaultRequests
     {
         ArgumentNullException.ThrowIfNull(said);
         var members = said.Membership.Members.Where(member => member.Record.IsInCurrentRing).ToList();
-        var heard = members.Count(member => member.Status is PeerStatus.Up or PeerStatus.Suspect);
+        var heard = members.Count(member => member.Status is PeerStatus.Up or PeerStatus.Suspect && !said.Suspects.Contains(member.Record.Id));
         return said.Placement is { } placement && Problem(placement.Quorum, heard, Math.Max(1, members.Count)) is { } problem
             ? $"{said.Self} hears {heard} of {members.Count} members, itself among them. {problem}"
             : null;

@@ -43,6 +43,10 @@ public static class HealthSentence
     public static long KeysOf(NodeView node, NodeSnapshot? said) =>
         said is null ? node.KeyCount : said.Store.Keys - said.Store.Tombstones;
 
+    /// <summary>What an operator must not do while a member is being filled, a sentence; null: it is not.</summary>
+    public static string? Filling(NodeSnapshot said) => Waiting.FillingOf(said) is null ? null
+        : $"{said.Self} may not have all of its keys yet: take no other member's disk away until it is filled.";
+
     // What goes wrong on the way to others is a node's trouble too, though it can't know.
     private static string Up(NodeView node, NodeSnapshot? said, Instant now, IEnumerable<NodeId> unanswered, NodeId[] deaf)
     {
@@ -111,6 +115,11 @@ public static class HealthSentence
         if (said.AntiEntropy is { IsReady: false } building)
         {
             troubles.Add(string.Create(CultureInfo.InvariantCulture, $"builds its trees ({building.Progress * 100:0} %)"));
+        }
+
+        if (said.AntiEntropy is { FilledFrom: [_, ..] sources })
+        {
+            troubles.Add($"began with an empty disk and is being filled by {Names(sources)}");
         }
 
         AddChanging(troubles, said, MemberPhase.Joining, "joining", "join");

@@ -10,7 +10,7 @@ public interface IReadiness
     /// <summary>
     /// What does not work although this server serves, one sentence for people; null: nothing is known of that kind.
     /// </summary>
-    string? Shortage => null;
+    ValueTask<string?> ShortageAsync(CancellationToken cancellation) => new((string?)null);
 }
 
 /// <summary>A simulating server serves until its main run has stopped for good.</summary>

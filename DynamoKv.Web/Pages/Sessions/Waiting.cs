@@ -1,7 +1,7 @@
 namespace DynamoKv.Web.Sessions;
 
-/// <summary>Something that does not go on because somebody is silent.</summary>
-/// <param name="What">"a change of the members", "hints", "reaping".</param>
+/// <summary>Something that is not over, and for whom it waits.</summary>
+/// <param name="What">"a change of the members", "hints", "reaping", "the filling of node-1".</param>
 /// <param name="For">Whom it waits for.</param>
 /// <param name="Since">Since when.</param>
 public sealed record Waiting(string What, ImmutableArray<NodeId> For, Instant Since)
@@ -25,7 +25,12 @@ public sealed record Waiting(string What, ImmutableArray<NodeId> For, Instant Si
         {
             var begun = membership.Members.Where(member => member.Record.Phase is MemberPhase.Joining or MemberPhase.Leaving)
                 .Select(member => member.Record.ChangedAt).Append(membership.Numbers is { IsChanging: true } numbers ? numbers.ChangedAt : Instant.Zero).Max();
-            all.Add(new Waiting(Change, membership.WaitingFor, begun));
+            all.Add(new Waiting(Change, SilentOrAll(said, membership.WaitingFor), begun));
+        }
+
+        if (FillingOf(said) is { } filling)
+        {
+            all.Add(filling);
         }
 
         all.AddRange(said.Handoff.Targets.Where(kept => !kept.IsReachable).Select(kept => new Waiting(Hints, [kept.Target], kept.Oldest)));
@@ -36,4 +41,19 @@ public sealed record Waiting(string What, ImmutableArray<NodeId> For, Instant Si
 
         return all;
     }
+
+    /// <summary>That a member whose disk began empty does not have all its keys yet; null: it has.</summary>
+    public static Waiting? FillingOf(NodeSnapshot said)
+    {
+        ArgumentNullException.ThrowIfNull(said);
+        return said.AntiEntropy is { FilledFrom: [_, ..] sources }
+            ? new Waiting($"the filling of {said.Self}", SilentOrAll(said, sources), said.LifeBegan)
+            : null;
+    }
+
+    // Where one is silent, those who work only wait for him, too.
+    private static ImmutableArray<NodeId> SilentOrAll(NodeSnapshot said, ImmutableArray<NodeId> nodes) =>
+        nodes.RemoveAll(node => said.Membership.Members.Any(member => member.Record.Id == node && member.Status == PeerStatus.Up)) is [_, ..] silent
+            ? silent
+            : nodes;
 }

@@ -14,9 +14,11 @@ internal sealed class AntiEntropyRole
     private readonly AntiEntropyOptions? _options;
     private readonly ForestKeeper _trees;
     private readonly ExchangeAnswerer _answerer;
+    private readonly DiskFilling _filling;
     private readonly ExchangeHistory _history = new();
     private Exchange? _current;
     private NodeId? _lastPeer;
+    private Instant _routineAt;
     private long _exchanges;
     private bool _isPaused;
 
@@ -26,7 +28,10 @@ internal sealed class AntiEntropyRole
         var options = _options ?? new AntiEntropyOptions();
         _trees = new ForestKeeper(scope, local, options);
         _answerer = new ExchangeAnswerer(scope, local, _trees, options);
+        _filling = new DiskFilling(scope, local.Store, _trees);
     }
+
+    private TimeSpan LookEvery => _filling.IsOn && DiskFilling.LookEvery < _options!.Every ? DiskFilling.LookEvery : _options!.Every;
 
     /// <summary>A life begins.</summary>
     public void OnStarted()
@@ -38,8 +43,9 @@ internal sealed class AntiEntropyRole
 
         _lastPeer = _scope.Self; // the turn begins with whoever follows by name, so that not all ask the same one
         _trees.OnStarted();
+        _filling.OnStarted();
         _scope.PlacementChanged += OnPlacementChanged;
-        _scope.Outbox.Schedule(_options.Every * _scope.Random.Stream("anti-entropy").NextDouble(), new NodeTimer.ExchangeDue());
+        _scope.Outbox.Schedule(LookEvery * _scope.Random.Stream("anti-entropy").NextDouble(), new NodeTimer.ExchangeDue());
     }
 
     public void On(Message.OfAntiEntropy message, NodeId sender)
@@ -94,7 +100,10 @@ internal sealed class AntiEntropyRole
     public AntiEntropySnapshot? Snapshot() => _options is null ? null : new AntiEntropySnapshot(
         _trees.IsReady, _trees.RowsRead, _local.Statistics.Keys, _isPaused, _current?.Goal.Peer, _history.Ended, _history.Abandoned,
         _history.Totals, _history.FullCopyBytes, _history.LastWith(_trees.Peers),
-        [.. _trees.Forest.Trees.Select(tree => new TreeSummary(tree.Range, tree.Walk(0).Hash, tree.KeyCount, tree.Depth))]);
+        [.. _trees.Forest.Trees.Select(tree => new TreeSummary(tree.Range, tree.Walk(0).Hash, tree.KeyCount, tree.Depth))])
+    {
+        FilledFrom = [.. _filling.Sources],
+    };
 
     /// <summary>The tree over the range that has a position; null: there is none, or it is being built.</summary>
     public MerkleNode? Walk(RingPosition position, int levels) =>
@@ -102,18 +111,23 @@ internal sealed class AntiEntropyRole
 
     private void OnDue(NodeTimer.ExchangeDue due)
     {
-        _scope.Outbox.Schedule(_options!.Every, due);
+        _filling.EndIfFull();
+        _scope.Outbox.Schedule(LookEvery, due);
         if (!_isPaused && _trees.IsReady && _current is null && NextPeer() is { } peer && _scope.MayWork())
         {
-            _lastPeer = peer;
+            (_lastPeer, _routineAt) = (peer, _scope.Now + _options!.Every);
             Begin(new ExchangeGoal(peer, IsDryRun: false, SyncMode.Both, Command: null));
         }
     }
 
-    private NodeId? NextPeer()
+    // Whoever can fill an empty disk is asked at once; all others in their usual turns.
+    private NodeId? NextPeer() =>
+        NextOf(_filling.Sources) ?? (_filling.IsOn && _scope.Now < _routineAt ? null : NextOf(_trees.Peers));
+
+    private NodeId? NextOf(IEnumerable<NodeId> peers)
     {
         NodeId? first = null;
-        foreach (var peer in _trees.Peers)
+        foreach (var peer in peers)
         {
             if (!_scope.IsReachable(peer))
             {
@@ -188,6 +202,11 @@ internal sealed class AntiEntropyRole
         _current = null;
         var result = exchange.Result();
         _history.Add(result, _scope.Now);
+        if (exchange.HasAllOfPeer)
+        {
+            _filling.OnEven(result.Target);
+        }
+
         Count(result.Counts);
         _scope.Outbox.Trace(new TraceEvent.ExchangeEnded(
             exchange.Id, result.Target, result.IsDryRun, result.Counts, result.FullCopyKeys, result.FullCopyBytes));

@@ -18,6 +18,7 @@ internal sealed class Exchange(
     private int _nextLeaf;
     private Key? _after;
     private bool _hasToldBuckets;
+    private bool _hasDropped;
 
     public ExchangeId Id => id;
 
@@ -27,6 +28,9 @@ internal sealed class Exchange(
 
     /// <summary>Whether nothing is left to be asked.</summary>
     public bool IsOver { get; private set; }
+
+    /// <summary>Whether all that the peer was found to hold is held here when it is over.</summary>
+    public bool HasAllOfPeer => goal.Pulls(KeyDifference.Missing) && !_hasDropped;
 
     public void Begin()
     {
@@ -229,7 +233,9 @@ internal sealed class Exchange(
     {
         var isFull = swapped.Rows.Sum(row => RowWeight.Of(row.Key, row.Versions).Bytes) >= scope.Scans.PageBytes;
         _stillWanted = isFull ? asked.Wanted[(asked.Wanted.IndexOf(swapped.Rows[^1].Key) + 1)..] : [];
+        var refused = merger.RefusedRows;
         var pulled = swapped.Rows.Count(row => merger.MergeCounted(row.Key, row.Versions));
+        _hasDropped |= merger.RefusedRows > refused;
         _tally.Counts = _tally.Counts with { Pulled = _tally.Counts.Pulled + pulled, Pushed = _tally.Counts.Pushed + swapped.Merged };
     }
 

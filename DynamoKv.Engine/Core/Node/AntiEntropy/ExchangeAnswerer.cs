@@ -6,6 +6,9 @@ namespace DynamoKv.Engine.Node.AntiEntropy;
 /// </summary>
 internal sealed class ExchangeAnswerer(NodeScope scope, LocalReplica local, ForestKeeper trees, AntiEntropyOptions options)
 {
+    /// <summary>How many rows of peers found no room on the disk.</summary>
+    public long RefusedRows { get; private set; }
+
     /// <summary>Answers a question.</summary>
     /// <param name="isPaused">Whether this node takes part only when a person asks.</param>
     public void On(Message.OfExchange question, NodeId sender, bool isPaused)
@@ -88,7 +91,7 @@ internal sealed class ExchangeAnswerer(NodeScope scope, LocalReplica local, Fore
         }
 
         var before = trees.Forest.Version;
-        local.Merge(null, key, versions, StoreReason.Exchanged);
+        RefusedRows += local.Merge(null, key, versions, StoreReason.Exchanged) ? 0 : 1;
         return trees.Forest.Version != before;
     }
 }

@@ -18,6 +18,11 @@ public sealed record AntiEntropySnapshot(
     bool IsReady, long RowsRead, long RowsToRead, bool IsPaused, NodeId? ExchangingWith, long Exchanges, long Abandoned,
     ComparisonCounts Totals, long FullCopyBytes, ImmutableArray<PeerComparison> Peers, ImmutableArray<TreeSummary> Trees)
 {
+    /// <summary>
+    /// Of a real member whose disk began empty: the peers that may still hold what it lacks, sorted. Empty: it is full.
+    /// </summary>
+    public ImmutableArray<NodeId> FilledFrom { get; init; } = [];
+
     /// <summary>How much of the building is done, 0 .. 1.</summary>
     public double Progress => IsReady ? 1 : RowsToRead == 0 ? 0 : Math.Min(1, (double)RowsRead / RowsToRead);
 }

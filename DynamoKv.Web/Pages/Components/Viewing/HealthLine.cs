@@ -1,8 +1,8 @@
 namespace DynamoKv.Web.Components.Viewing;
 
 /// <summary>
-/// How a cluster is, in one sentence. Worked out again when a member has changed, not at every repaint: it goes through
-/// the whole ring.
+/// How a cluster is, in one sentence, and who is not filled yet. Worked out again when a member has changed,
+/// not at every repaint: it goes through the whole ring.
 /// </summary>
 public sealed class HealthLine
 {
@@ -21,6 +21,7 @@ public sealed class HealthLine
             _sentence = ClusterHealth.Of(state.Snapshot, of.Item2, session.Options.Quorum);
         }
 
-        return _sentence;
+        var filling = state.Snapshot.Nodes.Keys.Select(session.Inspect).OfType<NodeSnapshot>().Select(HealthSentence.Filling).OfType<string>();
+        return session.Mode == SessionMode.Live ? string.Join(' ', filling.Prepend(_sentence)) : _sentence;
     }
 }
