@@ -11,6 +11,9 @@ internal sealed class InProcessNetwork
     private readonly ConcurrentDictionary<NodeId, IMessageReceiver> _receivers = new();
     private readonly ConcurrentDictionary<NodeId, int> _sent = new();
 
+    /// <summary>Who takes messages in place of their receivers; false: it leaves one to go its way.</summary>
+    public Func<NodeId, NodeId, Message, bool>? Catches { get; set; }
+
     public ITransport Join(INodeHost host)
     {
         _receivers[host.Id] = host;
@@ -32,7 +35,8 @@ internal sealed class InProcessNetwork
                 network._sent.AddOrUpdate(sender, 1, (_, count) => count + 1);
             }
 
-            if (network._receivers.ContainsKey(sender) && network._receivers.TryGetValue(receiver, out var there))
+            if (network.Catches?.Invoke(sender, receiver, message) != true
+                && network._receivers.ContainsKey(sender) && network._receivers.TryGetValue(receiver, out var there))
             {
                 there.TryReceive(sender, message);
             }

@@ -41,7 +41,7 @@ internal static class MessageSamples
     /// <summary>At least one of each kind; of kinds with optional fields, one with and one without.</summary>
     public static IReadOnlyList<Message> All { get; } =
     [
-        .. Requests().Select(request => new Message.ForwardedRequest(Operation, request, new Instant(-17))),
+        .. Requests().Select(request => new Message.ForwardedRequest(Operation, request, new Instant(-17)) { SentAt = new Instant(1_798_000_000_000_000) }),
         .. Responses().Select(response => new Message.ForwardedResponse(Operation, response)),
         new Message.ReplicaPut(Operation, Key2, Set, 12, B, IsDurable: false) { Replaces = new(ulong.MaxValue, 300) },
         new Message.ReplicaPut(new OperationId(A, 0), Key1, SiblingSet.Empty, 0),
@@ -66,7 +66,7 @@ internal static class MessageSamples
         new Message.HintDelivery(Key1, Set),
         new Message.HintAcknowledged(Key1, ulong.MaxValue),
         new Message.HintRefused(Key2),
-        new Message.Gossip(View),
+        new Message.Gossip(View) { SentAt = new Instant(1_798_000_000_000_000) },
         new Message.GossipReply(MembershipView.Empty),
         new Message.ReapProposed(4, 5, [new ReapedKey(Key1, 6), new ReapedKey(Key2, 0)]),
         new Message.ReapAnswered(4, [true, false, true]),

@@ -19,7 +19,11 @@ public abstract partial record Message
 
     /// <summary>Asks a replica of the key to coordinate a request. Forwarded once at most (Dynamo 5).</summary>
     /// <param name="EnteredAt">When the request entered the cluster: a copy that comes after its time is over is not carried out.</param>
-    public sealed record ForwardedRequest(OperationId Operation, ClientRequest Request, Instant EnteredAt) : OfOperation(Operation);
+    public sealed record ForwardedRequest(OperationId Operation, ClientRequest Request, Instant EnteredAt) : OfOperation(Operation)
+    {
+        /// <summary>When it left a real node, by a clock of its own that nobody sets; zero: it does not say.</summary>
+        internal Instant SentAt { get; init; }
+    }
 
     /// <summary>The coordinator's answer on its way back to where the request entered.</summary>
     public sealed record ForwardedResponse(OperationId Operation, ClientResponse Response) : OfOperation(Operation);

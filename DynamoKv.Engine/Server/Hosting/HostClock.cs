@@ -11,6 +11,7 @@ internal sealed class HostClock
 
     private readonly TimeProvider _time;
     private readonly long _begin;
+    private readonly Instant _began;
     private long _last;
     private long _shownTicks; // since 1970, of 100 ns
 
@@ -19,6 +20,7 @@ internal sealed class HostClock
         _time = time;
         _begin = _last = time.GetTimestamp();
         _shownTicks = WallTicks();
+        _began = Now;
     }
 
     /// <summary>Time since the clock was made, monotonic, as of the last reading: what timers are due by.</summary>
@@ -26,6 +28,12 @@ internal sealed class HostClock
 
     /// <summary>What the clock showed at the last reading.</summary>
     public Instant Now => new(_shownTicks / TimeSpan.TicksPerMicrosecond);
+
+    /// <summary>What it would show if it never followed the wall clock, as of the last reading.</summary>
+    public Instant Steady => _began + Elapsed;
+
+    /// <summary>The same at this very moment; it is no reading.</summary>
+    public Instant PeekSteady() => _began + _time.GetElapsedTime(_begin);
 
     /// <summary>What <see cref="Elapsed"/> was at a timestamp; for one after the last reading, what it is.</summary>
     public TimeSpan ElapsedAt(long timestamp) => _time.GetElapsedTime(_begin, Math.Min(timestamp, _last));

@@ -201,13 +201,14 @@ public sealed partial class NodeHost
 
     private void Send(in OutgoingMessage outgoing)
     {
+        var message = _travel.Stamped(RequestAge.Leaving(outgoing.Message, _clock.Now));
         if (outgoing.Receiver == Id)
         {
-            TryReceive(Id, RequestAge.Leaving(outgoing.Message, _clock.Now));
+            TryReceive(Id, message);
         }
         else
         {
-            _transport!.Post(outgoing.Receiver, RequestAge.Leaving(outgoing.Message, _clock.Now));
+            _transport!.Post(outgoing.Receiver, message);
         }
     }
 

@@ -6,6 +6,7 @@ public sealed partial class NodeHost
     private readonly List<IPendingLook> _looks = [];
     private readonly List<ClientRequest> _requests = []; // admitted, and not begun
     private readonly Action<Message> _stepRead;
+    private readonly TravelTimes _travel;
     private (NodeLife Life, Outbox Outbox, NodeId Sender) _reading; // good while messages that came together are read
 
     private void Step(NodeLife life, in QueuedInput input, Outbox outbox)
@@ -36,8 +37,11 @@ public sealed partial class NodeHost
 
     private void StepRead(Message message) => Step(_reading.Life, _reading.Sender, message, _reading.Outbox);
 
-    private void Step(NodeLife life, NodeId sender, Message message, Outbox outbox) =>
-        life.Node.Step(NodeInput.MessageReceived(sender, RequestAge.Arrived(message, _clock.Now)), _clock.Now, outbox);
+    private void Step(NodeLife life, NodeId sender, Message message, Outbox outbox)
+    {
+        var due = _clock.Now + -_travel.DelayOf(sender, message);
+        life.Node.Step(NodeInput.MessageReceived(sender, RequestAge.Arrived(message, due)), _clock.Now, outbox);
+    }
 
     // Requests wait for the end of the batch, so that puts among them can go together.
     private void Admit(IPendingRequest pending)

@@ -55,6 +55,7 @@ public sealed partial class NodeHost : INodeHost, IDisposable
         _pending = new PendingAnswers(options.MaxOpenRequests, options.MaxOpenCommands);
         _batch = new QueuedInput[options.MaxBatch];
         _stepRead = StepRead;
+        _travel = new TravelTimes(_clock);
         _recent = new RecentEvents(options.MaxEventsOfKey, options.MaxEventsKept, options.MaxBytesOfEvents);
         _pace = new EventPace(options.MaxEventsKept / 2);
         _noting = new Outbox(isTracing: false) { IsNotingChanges = options.MaxEventsOfKey > 0 };

@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Hosting;
 
 /// <summary>
 /// A forwarded request says when it entered, and whoever gets it drops what is too old. Two machines' clocks may be
-/// hours apart, so between hosts it says how old it is instead; the time that it travels is not counted.
+/// hours apart, so between hosts it says how old it is instead; <see cref="TravelTimes"/> adds how long it was held up.
 /// </summary>
 internal static class RequestAge
 {

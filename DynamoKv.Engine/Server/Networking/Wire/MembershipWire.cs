@@ -21,13 +21,14 @@ internal static class MembershipWire
         }
 
         to.Close(view);
+        to.Time(2, message.SentAt);
         to.Close(mark);
     }
 
     public static Message? Read(int kind, ref WireReader from) => kind switch
     {
-        WireKind.Gossip => new Message.Gossip(ReadView(from.Message(1))),
-        WireKind.GossipReply => new Message.GossipReply(ReadView(from.Message(1))),
+        WireKind.Gossip => new Message.Gossip(ReadView(from.Message(1))) { SentAt = from.Time(2) },
+        WireKind.GossipReply => new Message.GossipReply(ReadView(from.Message(1))) { SentAt = from.Time(2) },
         _ => null,
     };
 

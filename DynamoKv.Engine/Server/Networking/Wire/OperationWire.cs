@@ -36,6 +36,7 @@ internal static class OperationWire
             case Message.ForwardedRequest forwarded:
                 RequestWire.Write(to, 2, forwarded.Request);
                 to.Time(3, forwarded.EnteredAt);
+                to.Time(4, forwarded.SentAt);
                 break;
             case Message.ForwardedResponse forwarded: ResponseWire.Write(to, 2, forwarded.Response); break;
         }
@@ -60,7 +61,7 @@ internal static class OperationWire
         WireKind.ReplicaGetRefused => new Message.ReplicaGetRefused(from.Operation(1), from.Word<RefusalReason>(2)),
         WireKind.ReadRepair => new Message.ReadRepair(from.Operation(1), from.Key(2), from.Versions(3), from.NodeOrNull(4)),
         WireKind.ReadRepairAcknowledged => new Message.ReadRepairAcknowledged(from.Operation(1)),
-        WireKind.ForwardedRequest => new Message.ForwardedRequest(from.Operation(1), RequestWire.Read(from.Message(2)), from.Time(3)),
+        WireKind.ForwardedRequest => new Message.ForwardedRequest(from.Operation(1), RequestWire.Read(from.Message(2)), from.Time(3)) { SentAt = from.Time(4) },
         WireKind.ForwardedResponse => new Message.ForwardedResponse(from.Operation(1), ResponseWire.Read(from.Message(2))),
         _ => null,
     };
