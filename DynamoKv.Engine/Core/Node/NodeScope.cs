@@ -29,6 +29,9 @@ internal sealed class NodeScope(NodeId self, NodeOptions options, RingCatalogue 
     /// </summary>
     public Func<bool>? HoldsItsShare { get; set; }
 
+    /// <summary>Tells whether its disk began empty and is not filled yet; null: it never is so.</summary>
+    public Func<bool>? LacksItsKeys { get; set; }
+
     /// <summary>When this life of the node began.</summary>
     public Instant LifeBegan { get; set; }
 

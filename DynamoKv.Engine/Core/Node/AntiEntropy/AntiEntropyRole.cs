@@ -31,7 +31,7 @@ internal sealed class AntiEntropyRole
         _filling = new DiskFilling(scope, local.Store, _trees);
     }
 
-    private TimeSpan LookEvery => _filling.IsOn && DiskFilling.LookEvery < _options!.Every ? DiskFilling.LookEvery : _options!.Every;
+    private TimeSpan LookEvery => _filling.IsUrgent && DiskFilling.LookEvery < _options!.Every ? DiskFilling.LookEvery : _options!.Every;
 
     /// <summary>A life begins.</summary>
     public void OnStarted()
@@ -44,6 +44,7 @@ internal sealed class AntiEntropyRole
         _lastPeer = _scope.Self; // the turn begins with whoever follows by name, so that not all ask the same one
         _trees.OnStarted();
         _filling.OnStarted();
+        _scope.LacksItsKeys = () => _filling.Sources.Any();
         _scope.PlacementChanged += OnPlacementChanged;
         _scope.Outbox.Schedule(LookEvery * _scope.Random.Stream("anti-entropy").NextDouble(), new NodeTimer.ExchangeDue());
     }
@@ -122,7 +123,7 @@ internal sealed class AntiEntropyRole
 
     // Whoever can fill an empty disk is asked at once; all others in their usual turns.
     private NodeId? NextPeer() =>
-        NextOf(_filling.Sources) ?? (_filling.IsOn && _scope.Now < _routineAt ? null : NextOf(_trees.Peers));
+        NextOf(_filling.Sources) ?? (_filling.IsUrgent && _scope.Now < _routineAt ? null : NextOf(_trees.Peers));
 
     private NodeId? NextOf(IEnumerable<NodeId> peers)
     {
@@ -245,6 +246,7 @@ internal sealed class AntiEntropyRole
     {
         Abandon(ExchangeRefusal.Interrupted); // before the trees change under it
         _trees.OnPlacementChanged();
+        _filling.OnPlacementChanged();
     }
 
     private void Pause(long number)

@@ -12,16 +12,18 @@ internal sealed class DiskFilling(NodeScope scope, IReplicaStore store, ForestKe
     /// <summary>How often a comparison may begin meanwhile.</summary>
     public static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(250);
 
-    private readonly HashSet<NodeId> _even = []; // in this life; looked up only
+    private readonly HashSet<NodeId> _even = []; // in this life and placement; looked up only
 
     /// <summary>Whether the note is there.</summary>
     public bool IsOn { get; private set; }
 
     /// <summary>Who may still hold what this node lacks, sorted.</summary>
-    public IEnumerable<NodeId> Sources => IsOn && IsOwner ? trees.Peers.Where(peer => !_even.Contains(peer)) : [];
+    public IEnumerable<NodeId> Sources => IsOn && scope.Placement is { } placement && Has(placement.Current, scope.Self)
+        ? trees.Peers.Where(peer => !_even.Contains(peer) && Has(placement.Current, peer) && !IsGivenUp(placement, peer))
+        : []; // a newcomer gets its share by transfers, and its join waits for those
 
-    // A newcomer gets its share by transfers, and its join waits for those.
-    private bool IsOwner => scope.Placement?.Current.Members.Any(member => member.Id == scope.Self) == true;
+    /// <summary>Whether comparisons are due at once, or will be when the cluster is known.</summary>
+    public bool IsUrgent => IsOn && (scope.Placement is null || Sources.Any());
 
     public void OnStarted() => IsOn = store.ReadNote(Note) is not null;
 
@@ -35,10 +37,20 @@ internal sealed class DiskFilling(NodeScope scope, IReplicaStore store, ForestKe
         }
     }
 
-    /// <summary>Removes the note when nobody is left to be asked.</summary>
+    /// <summary>Keys may have moved to a peer since it was asked.</summary>
+    public void OnPlacementChanged()
+    {
+        _even.Clear();
+        EndIfFull();
+    }
+
+    /// <summary>
+    /// Removes the note when nobody is left to be asked. Not while the node is alone: it may have been started without its
+    /// seeds, and be found by its cluster.
+    /// </summary>
     public void EndIfFull()
     {
-        if (!IsOn || scope.Placement is null || Sources.Any())
+        if (!IsOn || scope.Placement is null or { Current.Members.Length: 1, Next: null } || Sources.Any())
         {
             return;
         }
@@ -53,4 +65,9 @@ internal sealed class DiskFilling(NodeScope scope, IReplicaStore store, ForestKe
             // tried again with the next look
         }
     }
+
+    private static bool Has(HashRing ring, NodeId node) => ring.Members.Any(member => member.Id == node);
+
+    // The change that lets a lost member go waits for this node's transfers, and those for the end of the filling.
+    private bool IsGivenUp(Placement placement, NodeId peer) => placement.Next is { } next && !Has(next, peer) && scope.IsSilent(peer);
 }

@@ -164,9 +164,10 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
         scope.Outbox.Schedule(wait, new NodeTimer.ServeTransfers());
     }
 
+    // What a node gives that is still being filled would be taken for all that there is.
     private void Answer(OutgoingMove outgoing, Message.TransferRequest request)
     {
-        if (permit.IsPaused)
+        if (permit.IsPaused || scope.LacksItsKeys?.Invoke() == true)
         {
             scope.Outbox.Send(outgoing.Move.Target, new Message.TransferPaused(request.Epoch, request.Move, request.InsteadOf));
         }
