@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Hosting.Administration;
 
 namespace DynamoKv.Tests.Processes;
 
@@ -47,6 +48,7 @@ public sealed class UpgradeTests : IDisposable
         _nodes[0].Program = _old;
         await _nodes[0].StartAsync();
         await WriteAsync("alone", "?w=1");
+        await BackUpAsync(_nodes[0]);
         await GrowAsync(_nodes[1]);
 
         // From here on somebody writes all the time.
@@ -69,6 +71,13 @@ public sealed class UpgradeTests : IDisposable
                 await Eventually.IsSoAsync(async () => (await SendAsync(node, HttpMethod.Get, $"/api/v1/data/{key}")).Status == 200, $"{node.Id} reads {key}");
             }
         }
+    }
+
+    private async Task BackUpAsync(RealNode old)
+    {
+        using var said = new StringWriter();
+        var code = await AdminVerb.RunAsync(["backup", "--all", "--out", Path.Combine(_folder.Path, "backup"), "--url", old.Address.ToString()], _ => null, said, said);
+        Assert.True(code == 0, said.ToString());
     }
 
     private async Task GrowAsync(RealNode newcomer)

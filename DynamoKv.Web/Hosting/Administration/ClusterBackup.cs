@@ -25,8 +25,8 @@ internal static class ClusterBackup
         }
 
         WritableFolder.Prepare(folder, "--out");
-        var quorum = (await call.Client.GetAsync("/api/v1/cluster/quorum")).GetProperty("quorum");
-        var copies = quorum.GetProperty("n").GetInt32();
+        var quorum = (await call.Client.GetAsync("/api/v1/status")).GetProperty("replication"); // every version has this route
+        var copies = quorum.GetProperty("replication_factor").GetInt32();
         var known = await call.Client.GetAsync("/gossip/members");
         var members = known.GetProperty("cluster_members").EnumerateObject().Select(member => member.Value).ToList();
         var (parts, missing) = (new List<ManifestPart>(), new List<string>());
@@ -51,7 +51,7 @@ internal static class ClusterBackup
             throw new ServerRefusedException($"{string.Join(", ", missing)} did not answer, and keys have {copies} copies: some may be missing, so this is no backup.");
         }
 
-        var manifest = new Manifest(Format, DateTimeOffset.UtcNow, copies, quorum.GetProperty("r").GetInt32(), quorum.GetProperty("w").GetInt32(), parts, missing);
+        var manifest = new Manifest(Format, DateTimeOffset.UtcNow, copies, quorum.GetProperty("read_quorum").GetInt32(), quorum.GetProperty("write_quorum").GetInt32(), parts, missing);
         AtomicFile.Write(Path.Combine(folder, ManifestName), JsonSerializer.Serialize(manifest, Json) + "\n");
         return await SayAsync(call, "written", parts, folder);
     }
