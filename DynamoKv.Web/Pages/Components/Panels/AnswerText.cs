@@ -73,9 +73,10 @@ public static class AnswerText
     }
 
     /// <summary>A version's value in words; of a long text its beginning and its size.</summary>
-    public static string Value(Sibling sibling) => Value(sibling, MostBytes);
+    public static string Value(Sibling sibling) => ValueUpTo(sibling, MostBytes);
 
-    private static string Value(Sibling sibling, int mostBytes)
+    /// <summary>The same where there is room for more of it.</summary>
+    public static string ValueUpTo(Sibling sibling, int mostBytes)
     {
         if (sibling.IsTombstone)
         {
@@ -109,7 +110,7 @@ public static class AnswerText
     {
         { IsEmpty: true } => TextTemplate.Fill(RequestText.AnswerNothing, key),
         { HasLiveValue: false } => TextTemplate.Fill(RequestText.AnswerDeleted, key),
-        { Siblings.Length: 1 } => TextTemplate.Fill(RequestText.AnswerRead, key, Value(versions.Siblings[0], MostBytesRead)),
+        { Siblings.Length: 1 } => TextTemplate.Fill(RequestText.AnswerRead, key, ValueUpTo(versions.Siblings[0], MostBytesRead)),
         _ => TextTemplate.Fill(RequestText.AnswerSiblings, key, versions.Siblings.Length),
     };
 
