@@ -42,7 +42,7 @@ public sealed record Placement(HashRing Current, HashRing? Next, long Epoch)
     public ImmutableArray<NodeId> Former { get; init; } = [];
 
     /// <summary>Whether a node owns keys, or will when the change that is under way has ended.</summary>
-    public bool HasMember(NodeId node) => Has(Current, node) || (Next is not null && Has(Next, node));
+    public bool HasMember(NodeId node) => Current.HasMember(node) || Next?.HasMember(node) == true;
 
     /// <summary>Whether a node is a replica of a position, in either ring.</summary>
     public bool IsReplica(NodeId node, RingPosition position) => IsIn(GroupOf(position), node);
@@ -58,19 +58,6 @@ public sealed record Placement(HashRing Current, HashRing? Next, long Epoch)
         var primaries = Current.PreferenceList(position, count);
         var next = Next?.PreferenceList(position, nextCount) ?? primaries;
         return new ReplicaGroup(primaries, primaries.AsSpan().SequenceEqual(next.AsSpan()) ? primaries : next);
-    }
-
-    private static bool Has(HashRing ring, NodeId node)
-    {
-        foreach (var member in ring.Members)
-        {
-            if (member.Id == node)
-            {
-                return true;
-            }
-        }
-
-        return false;
     }
 }
 

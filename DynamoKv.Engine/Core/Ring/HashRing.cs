@@ -62,6 +62,20 @@ public sealed class HashRing
         return new HashRing(ordered, options, isAssigned ? TokenAssignment.Deal(ordered, options.Partitions) : null);
     }
 
+    /// <summary>Whether a node is among the members.</summary>
+    public bool HasMember(NodeId node)
+    {
+        foreach (var member in Members)
+        {
+            if (member.Id == node)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     /// <summary>
     /// The ring after a member joined. A partition's first replica changes to the new member or not at all. Strategy 3
     /// lets it steal

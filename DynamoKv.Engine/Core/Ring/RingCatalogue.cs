@@ -86,13 +86,11 @@ public sealed class RingCatalogue
     // by every node alike.
     private HashRing? AfterJoin(HashRing? ring, RingMember member) =>
         ring is null ? HashRing.Build([member], Options)
-        : Has(ring, member) || ring.Members.Length == Options.Partitions ? ring
+        : ring.HasMember(member.Id) || ring.Members.Length == Options.Partitions ? ring
         : ring.Join(member);
 
     private static HashRing? AfterLeave(HashRing? ring, RingMember member) =>
-        ring is null || !Has(ring, member) ? ring : ring.Members.Length == 1 ? null : ring.Leave(member.Id);
-
-    private static bool Has(HashRing ring, RingMember member) => ring.Members.Any(known => known.Id == member.Id);
+        ring is null || !ring.HasMember(member.Id) ? ring : ring.Members.Length == 1 ? null : ring.Leave(member.Id);
 
     private static List<RingMember> Survivors(ImmutableArray<RingChange> history)
     {

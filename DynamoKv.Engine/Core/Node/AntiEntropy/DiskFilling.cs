@@ -18,8 +18,8 @@ internal sealed class DiskFilling(NodeScope scope, IReplicaStore store, ForestKe
     public bool IsOn { get; private set; }
 
     /// <summary>Who may still hold what this node lacks, sorted.</summary>
-    public IEnumerable<NodeId> Sources => IsOn && scope.Placement is { } placement && Has(placement.Current, scope.Self)
-        ? trees.Peers.Where(peer => !_even.Contains(peer) && Has(placement.Current, peer) && !IsGivenUp(placement, peer))
+    public IEnumerable<NodeId> Sources => IsOn && scope.Placement is { } placement && placement.Current.HasMember(scope.Self)
+        ? trees.Peers.Where(peer => !_even.Contains(peer) && placement.Current.HasMember(peer) && !IsGivenUp(placement, peer))
         : []; // a newcomer gets its share by transfers, and its join waits for those
 
     /// <summary>Whether comparisons are due at once, or will be when the cluster is known.</summary>
@@ -66,8 +66,6 @@ internal sealed class DiskFilling(NodeScope scope, IReplicaStore store, ForestKe
         }
     }
 
-    private static bool Has(HashRing ring, NodeId node) => ring.Members.Any(member => member.Id == node);
-
     // The change that lets a lost member go waits for this node's transfers, and those for the end of the filling.
-    private bool IsGivenUp(Placement placement, NodeId peer) => placement.Next is { } next && !Has(next, peer) && scope.IsSilent(peer);
+    private bool IsGivenUp(Placement placement, NodeId peer) => placement.Next is { } next && !next.HasMember(peer) && scope.IsSilent(peer);
 }

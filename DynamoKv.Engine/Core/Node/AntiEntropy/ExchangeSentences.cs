@@ -24,7 +24,5 @@ internal static class ExchangeSentences
         _ => $"Something else came first at {self}: ask again.",
     };
 
-    private static bool IsMember(NodeScope scope, NodeId node) => scope.Placement is { } placement
-        && (placement.Current.Members.Any(member => member.Id == node)
-            || (placement.Next?.Members.Any(member => member.Id == node) ?? false));
+    private static bool IsMember(NodeScope scope, NodeId node) => scope.Placement?.HasMember(node) == true;
 }

@@ -40,7 +40,7 @@ internal sealed class TransferPlan
     /// what it alone holds may be missed by the smaller reads to come.
     /// </summary>
     public bool CanReplace(NodeId source) =>
-        Placement.Quorum == Placement.NextQuorum || !_next.Members.Any(member => member.Id == source);
+        Placement.Quorum == Placement.NextQuorum || !_next.HasMember(source);
 
     /// <summary>About how many of this node's keys move, when they lie evenly on the ranges that it holds.</summary>
     public long Estimate(RangeMove move, long keys)

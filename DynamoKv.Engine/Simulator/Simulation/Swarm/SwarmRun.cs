@@ -161,7 +161,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
 
     private FinalState FinalState() => new([.. _run.Nodes.Select(StateOf)], PrimariesOf, Trees(), plan.IsConverging)
     {
-        HandsHintsOver = node => plan.Scenario.Node.Reaping is null || _run.Ring.Members.Any(member => member.Id == node),
+        HandsHintsOver = node => plan.Scenario.Node.Reaping is null || _run.Ring.HasMember(node),
     };
 
     private ImmutableArray<TreeRoot> Trees() =>

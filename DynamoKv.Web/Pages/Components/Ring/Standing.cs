@@ -23,7 +23,7 @@ public static class Standings
 {
     /// <summary>How a node stands.</summary>
     public static Standing Of(Placement placement, NodeId node) =>
-        (IsIn(placement.Current, node), placement.Next is { } next ? IsIn(next, node) : IsIn(placement.Current, node)) switch
+        (placement.Current.HasMember(node), (placement.Next ?? placement.Current).HasMember(node)) switch
         {
             (true, true) => Standing.Member,
             (true, false) => Standing.Leaving,
@@ -39,6 +39,4 @@ public static class Standings
         Standing.Outside => ClusterText.Outside,
         _ => null,
     };
-
-    private static bool IsIn(HashRing ring, NodeId node) => ring.Members.Any(member => member.Id == node);
 }
