@@ -38,8 +38,12 @@ internal static class ClusterRoutes
     }
 
     // Whichever member an operator asks before he goes on to the next one has to tell who is not filled yet.
-    private static IEnumerable<Waiting> Waits(IClusterSession session, NodeId viewer) => MembershipFacts.Accounts(session)
-        .SelectMany(said => said.Self == viewer ? Waiting.Of(said) : Waiting.FillingOf(said) is { } filling ? [filling] : []);
+    private static IEnumerable<Waiting> Waits(IClusterSession session, NodeId viewer)
+    {
+        var asked = session.Mode == SessionMode.Live ? session.Current.Head.Nodes.Keys : [viewer];
+        return asked.Select(session.Inspect).OfType<NodeSnapshot>()
+            .SelectMany(said => said.Self == viewer ? Waiting.Of(said) : Waiting.FillingOf(said) is { } filling ? [filling] : []);
+    }
 
     private static string Mode(IClusterSession session) => session.Mode == SessionMode.Live ? "node" : "simulation";
 
@@ -62,7 +66,7 @@ internal static class ClusterRoutes
         [
             HealthSentence.Of(session, tick.Head, viewer, session.Inspect(viewer), tick.Playback.Now), $"{alive} of {members} members answer.",
             quorum.Shortage(members), DefaultRequests.Problem(quorum, members - silent, Math.Max(1, members)), // who was not asked yet may be there
-            .. MembershipFacts.Accounts(session).Select(HealthSentence.Filling),
+            .. HealthSentence.Fillings(session, tick.Head),
         ];
         return string.Join(' ', sentences.OfType<string>());
     }

@@ -19,7 +19,7 @@ internal static class MembershipFacts
         .. accounts.SelectMany(account => account.Transfers.Transfers.Select(transfer => (account.Self, Transfer: transfer)))
             .GroupBy(seen => (seen.Transfer.Source, seen.Transfer.InsteadOf, seen.Transfer.Target))
             .Select(seen => Shape(seen.OrderByDescending(one => one.Self == one.Transfer.Target).First().Transfer))
-            .Select(transfer => accounts.Any(said => said.Self.Value == transfer.From && Waiting.FillingOf(said) is not null)
+            .Select(transfer => accounts.Any(said => said.IsBeingFilled && said.Self.Value == transfer.From)
                 ? transfer with { Error = $"{transfer.From} is still being filled itself" }
                 : transfer),
         .. accounts.SelectMany(said => (said.AntiEntropy?.FilledFrom ?? []).Select(source => Filling(said, source))),

@@ -37,6 +37,9 @@ public sealed record NodeSnapshot(
     /// <summary>What its anti-entropy does; null: it is off.</summary>
     public AntiEntropySnapshot? AntiEntropy { get; init; }
 
+    /// <summary>Whether its disk began empty and may still lack keys.</summary>
+    public bool IsBeingFilled => AntiEntropy is { FilledFrom: [_, ..] };
+
     /// <summary>Who holds up the removal of tombstones; null: nobody does, or its version does not tell.</summary>
     public SilentWitnesses? Reaping { get; init; }
 

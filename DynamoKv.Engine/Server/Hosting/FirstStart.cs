@@ -23,11 +23,10 @@ internal static class FirstStart
         if (store.ReadNote(MembershipRole.Note) is null)
         {
             store.WriteNote(DiskFilling.Note, new byte[] { 1 });
-        }
-
-        if (!founders.IsDefaultOrEmpty && store.ReadNote(MembershipRole.Note) is null)
-        {
-            store.WriteNote(MembershipRole.Note, MembershipFormat.Encode(founders.Select(founder => founder.ToRecord()).OrderBy(record => record.Id)));
+            if (!founders.IsDefaultOrEmpty)
+            {
+                store.WriteNote(MembershipRole.Note, MembershipFormat.Encode(founders.Select(founder => founder.ToRecord()).OrderBy(record => record.Id)));
+            }
         }
 
         if (store.ReadNote(MembershipRole.Note) is not null && store.ReadNote(MembershipRole.NumbersNote) is null)

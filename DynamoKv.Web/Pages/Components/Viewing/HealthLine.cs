@@ -21,7 +21,6 @@ public sealed class HealthLine
             _sentence = ClusterHealth.Of(state.Snapshot, of.Item2, session.Options.Quorum);
         }
 
-        var filling = state.Snapshot.Nodes.Keys.Select(session.Inspect).OfType<NodeSnapshot>().Select(HealthSentence.Filling).OfType<string>();
-        return session.Mode == SessionMode.Live ? string.Join(' ', filling.Prepend(_sentence)) : _sentence;
+        return string.Join(' ', HealthSentence.Fillings(session, state.Snapshot).Prepend(_sentence));
     }
 }
