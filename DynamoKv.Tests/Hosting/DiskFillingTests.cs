@@ -112,7 +112,7 @@ public sealed class DiskFillingTests : IAsyncLifetime
     [Fact]
     public async Task A_member_that_was_started_as_if_alone_is_filled_when_its_cluster_finds_it()
     {
-        _network.Catches = (_, _, _) => true;
+        _network.Catches = _ => true;
         await EmptyThreeUnfilledAsync(Founded(Three), Behaviour with { AntiEntropy = new AntiEntropyOptions { Every = TimeSpan.FromMilliseconds(5) } });
         await UntilAsync(() => _hosts[Three].Figures.Inputs > 20, "it has had its turns alone");
 

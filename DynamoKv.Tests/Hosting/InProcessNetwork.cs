@@ -12,7 +12,7 @@ internal sealed class InProcessNetwork
     private readonly ConcurrentDictionary<NodeId, int> _sent = new();
 
     /// <summary>Who takes messages in place of their receivers; false: it leaves one to go its way.</summary>
-    public Func<NodeId, NodeId, Message, bool>? Catches { get; set; }
+    public Func<Message, bool>? Catches { get; set; }
 
     public ITransport Join(INodeHost host)
     {
@@ -35,7 +35,7 @@ internal sealed class InProcessNetwork
                 network._sent.AddOrUpdate(sender, 1, (_, count) => count + 1);
             }
 
-            if (network.Catches?.Invoke(sender, receiver, message) != true
+            if (network.Catches?.Invoke(message) != true
                 && network._receivers.ContainsKey(sender) && network._receivers.TryGetValue(receiver, out var there))
             {
                 there.TryReceive(sender, message);

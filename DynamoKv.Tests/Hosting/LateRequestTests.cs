@@ -21,7 +21,7 @@ public sealed class LateRequestTests
         await UntilAsync(() => coordinator.LookAsync(node => node.Snapshot().Membership.Members.Any(
             member => member.Record.Id == entry.Id && member.AnswerTime is not null), CancellationToken.None), "the two have gossiped");
         var caught = new TaskCompletionSource<Message>();
-        cluster.Network.Catches = (_, _, message) => message is Message.ForwardedRequest && caught.TrySetResult(message);
+        cluster.Network.Catches = message => message is Message.ForwardedRequest && caught.TrySetResult(message);
         var terms = new RequestOptions(Timeout: TimeSpan.FromMilliseconds(200));
         ClientRequest write = kind == OperationKind.Put
             ? new ClientRequest.Put(default, key, terms, WriteContent.Text("old"), null, false)

@@ -44,22 +44,15 @@ internal sealed partial class LiveSession
     private async Task ShowKeyAsync(LiveMember member, Key key)
     {
         await Task.Yield(); // not under the caller's lock
-        try
+        using var late = new CancellationTokenSource(_options.AskTimeout, _time);
+        var held = await AnswerOrNullAsync(member.Node, client => client.HoldingAsync(key, late.Token), CancellationToken.None);
+        lock (_gate)
         {
-            using var late = new CancellationTokenSource(_options.AskTimeout, _time);
-            var held = await member.Client.HoldingAsync(key, late.Token);
-            lock (_gate)
+            if (!_isDisposed && held is { Versions.IsEmpty: false } && MayHoldUnseen(member, key))
             {
-                if (!_isDisposed && !held.Versions.IsEmpty && MayHoldUnseen(member, key))
-                {
-                    Say(new WorldEvent.KeyShown(member.Node, key, held.Versions));
-                    Publish();
-                }
+                Say(new WorldEvent.KeyShown(member.Node, key, held.Versions));
+                Publish();
             }
-        }
-        catch (Exception silent) when (IsSilence(silent))
-        {
-            // It is asked again while somebody looks.
         }
     }
 }
