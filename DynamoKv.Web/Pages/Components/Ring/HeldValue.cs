@@ -10,9 +10,6 @@ public sealed record HeldValue(Dot Dot, string Text)
     /// <summary>How many letters of a value stand on a slip.</summary>
     public const int MostLetters = 10;
 
-    /// <summary>How many letters of a value are shown where there is room for a text.</summary>
-    public const int MostText = 400;
-
     private const int LettersOfHint = 8;
     private const int LettersOfLine = 14; // of two
 
@@ -64,7 +61,7 @@ public sealed record HeldValue(Dot Dot, string Text)
     {
         ArgumentNullException.ThrowIfNull(version);
         var isDeleted = version.IsDeletedAt(now);
-        return new HeldValue(version.Dot, isDeleted ? RingText.SlipDeleted : Cut(AnswerText.Value(version), MostText)) { IsDeleted = isDeleted };
+        return new HeldValue(version.Dot, isDeleted ? RingText.SlipDeleted : AnswerText.Value(version)) { IsDeleted = isDeleted };
     }
 
     /// <summary>The beginning of a text: at most so many letters, the last of them "…" when some are left out.</summary>
