@@ -26,6 +26,13 @@ public sealed class HeldValuesTests : ComponentBench
     }
 
     [Fact]
+    public void A_long_value_is_cut_once_and_keeps_its_size()
+    {
+        var held = HeldValues.Of(Cluster((A, Write(SiblingSet.Empty, A, new string('x', 900), 1))), Drink, VersionMode.Dotted);
+        Assert.Equal(new string('x', 400) + "… (900 bytes in all)", Assert.Single(held[A]).Text);
+    }
+
+    [Fact]
     public void Of_concurrent_versions_none_is_old_unless_the_last_write_wins()
     {
         var cluster = Cluster((A, Write(SiblingSet.Empty, A, "milk", 1)), (B, Write(SiblingSet.Empty, B, "oat", 2)));
