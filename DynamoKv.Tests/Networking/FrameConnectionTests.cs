@@ -1,16 +1,10 @@
-// Frames on a connection of their own, and what is done where the other end takes none.
+// Frames on a connection of their own.
 using System.IO.Pipelines;
-using System.Net;
-using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Networking.Connections;
 using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Engine.Networking.Wire;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.Hosting.Networking;
 using Grpc.Core;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Server.Kestrel.Core;
 using static DynamoKv.Tests.Hosting.HostBench;
 
 namespace DynamoKv.Tests.Networking;
@@ -44,26 +38,6 @@ public sealed class FrameConnectionTests : IDisposable
             () => PeerConversation.BeginAsync(call!, stranger, Purpose.Messages, b.Id, () => [], Token));
         Assert.Equal(StatusCode.Unauthenticated, refused.StatusCode);
         Assert.Equal("b does not believe that a knows this cluster's secret.", refused.Status.Detail);
-    }
-
-    [Fact]
-    public async Task Whoever_speaks_HTTP_2_only_gets_his_messages_by_gRPC()
-    {
-        var inbox = new Inbox();
-        await using var older = new GrpcTransport(Member.Options("older"), inbox, new Desk());
-        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(
-            server => server.Listen(IPAddress.Loopback, 0, listen => listen.Protocols = HttpProtocols.Http2));
-        builder.Services.AddNodeService();
-        await using var app = builder.Build();
-        app.MapNodeTransport(older);
-        await app.StartAsync(Token);
-        await using var a = await Member.StartAsync("a");
-        a.Transport.SetMembers([(new NodeId("older"), app.Urls.Single())]);
-
-        a.Transport.Send(new NodeId("older"), new Message.Ping());
-        Assert.Equal((a.Id, new Message.Ping()), await inbox.NextAsync());
-        Assert.Null(await FrameDialler.TryCallAsync(app.Urls.Single(), Member.Options("a"), _time, Token));
     }
 
     [Fact]

@@ -9,9 +9,12 @@ internal sealed class Inbox(int capacity = int.MaxValue) : IMessageReceiver
 {
     private readonly Channel<(NodeId Sender, Message Message)> _received = Channel.CreateUnbounded<(NodeId, Message)>();
     private readonly Channel<(NodeId Sender, IReceivedMessages Messages)> _unread = Channel.CreateUnbounded<(NodeId, IReceivedMessages)>();
-    private int _count;
+    private int _count, _brought;
 
     public int Count => Volatile.Read(ref _count);
+
+    /// <summary>How many were brought, those that wait for <see cref="Pass"/> included.</summary>
+    public int Brought => Volatile.Read(ref _brought);
 
     /// <summary>While set, whoever brings a message waits, as if the process stood still.</summary>
     public ManualResetEventSlim Pass { get; } = new(initialState: true);
@@ -40,6 +43,7 @@ internal sealed class Inbox(int capacity = int.MaxValue) : IMessageReceiver
 
     public bool TryReceive(NodeId sender, Message message)
     {
+        Interlocked.Increment(ref _brought);
         Pass.Wait(TimeSpan.FromSeconds(30), Xunit.TestContext.Current.CancellationToken);
         return Interlocked.Increment(ref _count) <= capacity && _received.Writer.TryWrite((sender, message));
     }

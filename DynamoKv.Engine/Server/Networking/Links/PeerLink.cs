@@ -141,12 +141,13 @@ internal sealed class PeerLink : IAsyncDisposable
 
     private async Task PumpAsync(PeerConversation conversation)
     {
+        using var writes = CancellationTokenSource.CreateLinkedTokenSource(_life.Token);
         var ended = WatchAsync(conversation);
         while (!ended.IsCompleted && !(_isStopping && _queue.Count == 0))
         {
             if (_queue.Take(ref _taken))
             {
-                await SendAsync(conversation, ended).ConfigureAwait(false);
+                await SendAsync(conversation, ended, writes).ConfigureAwait(false);
             }
             else
             {
@@ -166,11 +167,17 @@ internal sealed class PeerLink : IAsyncDisposable
         }
     }
 
-    private async Task SendAsync(PeerConversation conversation, Task ended)
+    private async Task SendAsync(PeerConversation conversation, Task ended, CancellationTokenSource writes)
     {
         try
         {
-            await _sender.SendAsync(conversation, _taken, _life.Token).ConfigureAwait(false);
+            var sending = _sender.SendAsync(conversation, _taken, writes.Token);
+            if (!sending.IsCompleted && await Task.WhenAny(sending, ended).ConfigureAwait(false) == ended)
+            {
+                await writes.CancelAsync().ConfigureAwait(false); // a write of gRPC may wait for room for ever on a call that has ended
+            }
+
+            await sending.ConfigureAwait(false);
         }
         catch (Exception broken) when (TransportTrouble.IsExpected(broken))
         {
