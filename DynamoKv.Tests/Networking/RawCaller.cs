@@ -11,6 +11,7 @@ namespace DynamoKv.Tests.Networking;
 /// </summary>
 internal sealed class RawCaller : IDisposable
 {
+    private readonly CancellationTokenSource _refused = new();
     private readonly GrpcChannel _channel;
     private readonly AsyncDuplexStreamingCall<WireFrame, WireFrame> _call;
 
@@ -24,7 +25,7 @@ internal sealed class RawCaller : IDisposable
     public static Identity Node(string id, string? secret = Member.Secret, string cluster = "test-cluster") =>
         new(new NodeId(id), cluster, 1, secret is null ? ClusterSecrets.None : ClusterSecrets.Of(secret));
 
-    public Task SendAsync(int field, byte[] bytes) => _call.RequestStream.WriteAsync(WireFrame.Of(field, bytes));
+    public Task SendAsync(int field, byte[] bytes) => _call.RequestStream.WriteAsync(WireFrame.Of(field, bytes), _refused.Token);
 
     public async Task<byte[]> ReceiveAsync(int field)
     {
@@ -44,19 +45,24 @@ internal sealed class RawCaller : IDisposable
         return (bytes, proof);
     }
 
-    /// <summary>How the callee refuses.</summary>
-    public async Task<Status> RefusalAsync() =>
-        (await Assert.ThrowsAsync<RpcException>(async () =>
+    /// <summary>How the callee refuses. A write that still waits for room is given up: the end of the call does not always end it.</summary>
+    public async Task<Status> RefusalAsync()
+    {
+        var refusal = await Assert.ThrowsAsync<RpcException>(async () =>
         {
             while (await _call.ResponseStream.MoveNext(default).WaitAsync(TimeSpan.FromSeconds(15)))
             {
                 _call.ResponseStream.Current.Dispose();
             }
-        })).Status;
+        });
+        await _refused.CancelAsync();
+        return refusal.Status;
+    }
 
     public void Dispose()
     {
         _call.Dispose();
         _channel.Dispose();
+        _refused.Dispose();
     }
 }

@@ -10,6 +10,8 @@ namespace DynamoKv.Tests.Networking;
 
 public sealed class TroubledPeerTests
 {
+    private static readonly NodeId Mute = new("mute");
+
     [Fact]
     public async Task A_peer_that_stands_still_costs_nobody_else_anything()
     {
@@ -44,17 +46,29 @@ public sealed class TroubledPeerTests
     {
         using var mute = new TcpListener(IPAddress.Loopback, 0);
         mute.Start();
-        await using var a = await Member.StartAsync(Member.Options("a") with { ConnectWithin = TimeSpan.FromMilliseconds(300) });
+        await using var a = await Member.StartAsync(Member.Options("a") with { ConnectWithin = TimeSpan.FromHours(1) });
         await using var b = await Member.StartAsync("b");
-        var silent = new NodeId("mute");
-        a.Transport.SetMembers([(b.Id, b.Address), (silent, $"http://127.0.0.1:{((IPEndPoint)mute.LocalEndpoint).Port}")]);
+        a.Transport.SetMembers([(b.Id, b.Address), (Mute, $"http://{mute.LocalEndpoint}")]);
 
-        a.Send(silent, 1);
+        a.Send(Mute, 1);
         a.Send(b.Id, 1);
 
         await b.Inbox.NextAsync();
-        await Member.UntilAsync(() => a.Of(silent).Dropped.Unreachable == 1, "the message to the mute one is dropped");
-        Assert.Contains("within 0.3 s", a.Of(silent).Trouble, StringComparison.Ordinal);
+        Assert.Equal(0, a.Of(Mute).Dropped.Unreachable); // it is still waited for
+    }
+
+    [Fact]
+    public async Task A_peer_that_takes_the_call_and_says_nothing_is_given_up_in_time()
+    {
+        using var mute = new TcpListener(IPAddress.Loopback, 0);
+        mute.Start();
+        await using var a = await Member.StartAsync(Member.Options("a") with { ConnectWithin = TimeSpan.FromMilliseconds(300) });
+        a.Transport.SetMembers([(Mute, $"http://{mute.LocalEndpoint}")]);
+
+        a.Send(Mute, 1);
+
+        await Member.UntilAsync(() => a.Of(Mute).Dropped.Unreachable == 1, "the message to the mute one is dropped");
+        Assert.Contains("within 0.3 s", a.Of(Mute).Trouble, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -100,7 +114,7 @@ public sealed class TroubledPeerTests
         var sending = broken.SendAsync(FrameField.Envelopes, new byte[GrpcTransport.MaxFrameBytes]);
 
         Assert.Equal(StatusCode.ResourceExhausted, (await broken.RefusalAsync()).StatusCode);
-        await Record.ExceptionAsync(() => sending); // broken off in the middle, or all of it left
+        await Hosting.HostBench.Soon(Record.ExceptionAsync(() => sending).AsTask()); // broken off in the middle, or all of it left
         Assert.Equal(0, b.Inbox.Count);
     }
 
