@@ -94,7 +94,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> words) :
     {
         IsUp = false;
         _process!.Kill();
-        await _process.WaitForExitAsync();
+        await _process.WaitForExitAsync().WaitAsync(StartWithin);
     }
 
     /// <summary>Asks it to end (SIGTERM); gives its exit code.</summary>
@@ -137,7 +137,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> words) :
     private async Task SignalAsync(string signal)
     {
         using var kill = Process.Start("kill", [$"-{signal}", _process!.Id.ToString(CultureInfo.InvariantCulture)]);
-        await kill.WaitForExitAsync();
+        await kill.WaitForExitAsync().WaitAsync(StartWithin);
     }
 
     private async Task ReadyAsync(Process process)

@@ -29,7 +29,7 @@ public sealed class LateRequestTests
         Assert.IsType<ClientResponse.TimedOut>(await Soon(entry.SubmitAsync(write, CancellationToken.None)));
         Assert.IsType<ClientResponse.Written>(await Soon(coordinator.PutAsync("cart", "new")));
 
-        Assert.True(coordinator.TryReceive(entry.Id, await caught.Task));
+        Assert.True(coordinator.TryReceive(entry.Id, await Soon(caught.Task)));
 
         await coordinator.ValuesAsync("cart"); // a delete reads first: what it would write is there by the next read
         Assert.Equal(["new"], await coordinator.ValuesAsync("cart"));

@@ -1,4 +1,5 @@
 // What a picture says is in sight: no bar covers it, no edge cuts it, no click moves it away.
+using DynamoKv.Tests.Sessions;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -168,7 +169,7 @@ public sealed class FitTests(BrowserFixture fixture) : BrowserTest
     public async Task That_a_message_was_lost_is_not_written_across_a_value()
     {
         await using var watched = await WatchedPage.OpenAsync(fixture, "/help");
-        var place = await watched.Page.EvaluateAsync<double[]>(WriteBesideASlip);
+        var place = await SessionBench.Soon(watched.Page.EvaluateAsync<double[]>(WriteBesideASlip));
         Assert.True(place[1] is < 332 or > 408, $"It stands at {place[0]}, {place[1]}.");
         watched.AssertClean();
     }

@@ -1,5 +1,6 @@
 // A browser that is slower than it is told.
 using System.Text.RegularExpressions;
+using DynamoKv.Tests.Sessions;
 
 namespace DynamoKv.Tests.Browser.Workbench;
 
@@ -21,7 +22,7 @@ public sealed class SlowBrowserTests(BrowserFixture fixture) : BrowserTest
         await PlayPage.HasLeftAsync(page, 0);
 
         line.Hold();
-        await TicksAsync(run, 40);
+        await SessionBench.Soon(TicksAsync(run, 40));
         var late = run.LastEvent;
 
         Assert.InRange(line.PicturesHeld, 1, 2);

@@ -1,6 +1,7 @@
 // What the workbench costs, in a real browser. Small without a switch; with DYNAMOKV_MEASURE=1 in the size of docs/performance.md, with figures.
 using System.Diagnostics;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Tests.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -51,17 +52,17 @@ public sealed class SpeedTests(BrowserFixture fixture, ITestOutputHelper output)
         await Expect(page.Locator(".flow-strands path").First).ToBeAttachedAsync(new() { Timeout = 60_000 });
         var drawn = await page.EvaluateAsync<int>("() => [...document.querySelectorAll('.flow-strands path')].reduce((sum, path) => sum + Number(path.dataset.count), 0)");
         Assert.InRange(drawn, 4_900, 5_100);
-        await page.EvaluateAsync(
+        await SessionBench.Soon(page.EvaluateAsync(
             """
             async () => {
               const placed = () => document.querySelector('.flow-host').dataset.placed;
               let last;
               do { last = placed(); await new Promise(requestAnimationFrame); } while (last !== placed());
             }
-            """);
+            """));
         var before = (Calls: calls, Placed: await PlacedAsync(page));
 
-        var rate = await page.EvaluateAsync<double>(TurnTheWheel, IsMeasured ? 5_000 : 500);
+        var rate = await SessionBench.Soon(page.EvaluateAsync<double>(TurnTheWheel, IsMeasured ? 5_000 : 500));
 
         Assert.True(await PlacedAsync(page) > before.Placed + 2);
         Assert.Equal(before.Calls, calls);
@@ -129,7 +130,7 @@ public sealed class SpeedTests(BrowserFixture fixture, ITestOutputHelper output)
             for (var seek = 0; seek < (IsMeasured ? 10 : 2); seek++)
             {
                 var number = 1 + random.NextInt32((int)run.LastEvent);
-                times.Add(await page.EvaluateAsync<double>(
+                times.Add(await SessionBench.Soon(page.EvaluateAsync<double>(
                     """
                     ([address, text]) => new Promise(done => {
                       const begin = performance.now();
@@ -138,7 +139,7 @@ public sealed class SpeedTests(BrowserFixture fixture, ITestOutputHelper output)
                       look();
                     })
                     """,
-                    new[] { $"/lab/{run.Name}?e={number}&v={view.ToLowerInvariant()}&sel=node:A&k={Uri.EscapeDataString(key.Text)}", $"event {number} of" }));
+                    new[] { $"/lab/{run.Name}?e={number}&v={view.ToLowerInvariant()}&sel=node:A&k={Uri.EscapeDataString(key.Text)}", $"event {number} of" })));
             }
 
             times.Sort();

@@ -92,14 +92,7 @@ public sealed class LimitTests(SharedServer server)
             run.Controls.Apply(new StartNodeAction(new NodeId($"node-{number}")));
         }
 
-        using var awake = run.KeepAwake();
-        await foreach (var tick in run.WatchAsync(TestContext.Current.CancellationToken))
-        {
-            if (tick.Head.Nodes.Count == 100)
-            {
-                break; // each has said that it is there
-            }
-        }
+        await run.UntilAsync(tick => tick.Head.Nodes.Count == 100); // each has said that it is there
 
         (await server.PostAsync($"/api/v1/runs/{run.Name}/cluster/join", new { node_id = "one-more", address = "http://one-more" })).IsProblem(409, "100 nodes already");
     }
