@@ -15,6 +15,9 @@ namespace DynamoKv.Tests.Browser.Site;
 [Collection(SiteCollection.Name)]
 public sealed class SiteTests(SiteFixture fixture) : BrowserTest
 {
+    /// <summary>Milliseconds in which the browser makes a whole run, or its log: it interprets the engine, beside other tests.</summary>
+    private const float Computing = 60_000;
+
     private static readonly BuiltInScenarios Library = new(Repository.PathOf("scenarios"));
 
     /// <summary>All others run with DYNAMOKV_SCENARIOS=all.</summary>
@@ -116,7 +119,7 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
     {
         var loading = Stopwatch.StartNew();
         var watched = await WatchedPage.OpenAsync(fixture.Browser, fixture.Address, path, options);
-        await Expect(watched.Page.Locator("main h1")).ToBeVisibleAsync(new LocatorAssertionsToBeVisibleOptions { Timeout = 60_000 }); // it is loaded, and the run made
+        await Expect(watched.Page.Locator("main h1")).ToBeVisibleAsync(new LocatorAssertionsToBeVisibleOptions { Timeout = Computing }); // it is loaded, and the run made
         TestContext.Current.TestOutputHelper?.WriteLine($"{path}: there after {loading.Elapsed.TotalSeconds:0.0} s");
         return watched;
     }
@@ -136,7 +139,9 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
     private static async Task<byte[]> SaveAsync(IPage page, string what)
     {
         await page.Locator("[aria-controls=lab-more]").ClickAsync();
-        var download = await page.RunAndWaitForDownloadAsync(() => page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = $"Save as a file: {what}" }).ClickAsync());
+        var download = await page.RunAndWaitForDownloadAsync(
+            () => page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = $"Save as a file: {what}" }).ClickAsync(new LocatorClickOptions { Timeout = Computing }),
+            new PageRunAndWaitForDownloadOptions { Timeout = Computing });
         await using var content = await download.CreateReadStreamAsync();
         using var bytes = new MemoryStream();
         await content.CopyToAsync(bytes);

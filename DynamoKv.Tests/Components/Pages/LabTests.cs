@@ -1,6 +1,7 @@
 // The workbench, whole.
 using System.Text.RegularExpressions;
 using Bunit;
+using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Components.Pages;
 using DynamoKv.Web.Components.Viewing;
@@ -70,9 +71,10 @@ public sealed partial class LabTests : ComponentBench
         var page = Open($"/lab/{run.Name}");
 
         await ToEnd(page).Single().ClickAsync();
-        await page.WaitForStateAsync(() => page.FindAll(".verdict-button").Count == 1 && !ToEnd(page).Any());
 
-        Assert.Equal(run.End, run.Now);
+        // The run is asked first: a look at the page parses all of it anew, after each of its parts that was drawn.
+        await page.WaitForStateAsync(() => run.Now == run.End && page.FindAll(".verdict-button").Count == 1 && !ToEnd(page).Any());
+        Assert.Equal(VerdictOutcome.Pass, Assert.Single(run.JudgeSoFar()).Outcome);
     }
 
     [Fact]
