@@ -4,7 +4,7 @@ namespace DynamoKv.Web.Hosting.Watching;
 
 /// <summary>
 /// What a node says of itself. Instruments can't await, so the node is asked before somebody collects: whoever scrapes
-/// waits a quarter of a second at most. What is old is not told.
+/// waits a quarter of a second at most, and of a slower node gets the answer before. What is old is not told.
 /// </summary>
 internal sealed class NodeSamples(INodeHost host, TimeProvider time)
 {
@@ -15,9 +15,11 @@ internal sealed class NodeSamples(INodeHost host, TimeProvider time)
     private static readonly TimeSpan RecentFor = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(250);
 
+    private readonly Lock _gate = new();
+    private Task _asking = Task.CompletedTask;
     private volatile Said? _said;
 
-    /// <summary>The newest; null: the node does not work, or was not asked for a while.</summary>
+    /// <summary>The newest; null: the node does not work, or has not answered for a while.</summary>
     public NodeSnapshot? Latest => host.Trouble is null && _said is { } said && time.GetElapsedTime(said.At) < FreshFor ? said.Snapshot : null;
 
     /// <summary>The same of the last second, and of a node that knows its cluster; else the node is asked first.</summary>
@@ -31,18 +33,27 @@ internal sealed class NodeSamples(INodeHost host, TimeProvider time)
         return Latest;
     }
 
-    /// <summary>Asks the node.</summary>
+    /// <summary>Asks the node, unless a question is open. An answer that comes too late for this caller is there for the next.</summary>
     public async Task RefreshAsync(CancellationToken cancellation)
     {
-        using var late = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        late.CancelAfter(Patience);
+        Task asking;
+        lock (_gate)
+        {
+            asking = _asking = _asking.IsCompleted ? AskAsync() : _asking;
+        }
+
+        await asking.WaitAsync(Patience, time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private async Task AskAsync()
+    {
         try
         {
-            _said = new Said(await host.LookAsync(node => node.Snapshot(), late.Token), time.GetTimestamp());
+            _said = new Said(await host.LookAsync(node => node.Snapshot(), CancellationToken.None), time.GetTimestamp());
         }
-        catch (Exception silent) when (silent is NodeBusyException or NodeStoppedException or OperationCanceledException)
+        catch (Exception silent) when (silent is NodeBusyException or NodeStoppedException)
         {
-            _said = null; // nothing is told that is not known
+            // What it said last holds until it is old.
         }
     }
 
