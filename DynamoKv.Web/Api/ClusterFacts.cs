@@ -40,10 +40,14 @@ internal static class ClusterFacts
     public static async ValueTask<StorageStats> StorageAsync(IClusterSession session, SessionTick tick, NodeId id, CancellationToken cancellation)
     {
         var view = tick.Head.Nodes[id];
-        var facts = await session.Rows.StorageAsync(id, cancellation) ?? new StorageFacts(view.KeyCount, 0, 0, view.HintCount, null);
+        var said = await session.Rows.StorageAsync(id, cancellation);
+        var facts = said ?? new StorageFacts(view.KeyCount, 0, 0, view.HintCount, null);
         return new StorageStats(
             id.Value, session.DataFolder is { } folder ? Path.Combine(folder, id.Value) : facts.Path, facts.LiveKeys, Shapes.Clock(facts.Clock ?? VectorClock.Empty),
-            session.ActivityOf(id).Events, Shapes.Names(tick.Head.Nodes.Keys), Shapes.Seconds(tick.Playback.Now), facts.Hints, facts.Tombstones, facts.Bytes);
+            session.ActivityOf(id).Events, Shapes.Names(tick.Head.Nodes.Keys), Shapes.Seconds(tick.Playback.Now), facts.Hints, facts.Tombstones, facts.Bytes)
+        {
+            Stale = said is null ? true : null,
+        };
     }
 
     public static ReplStatus Replication(IClusterSession session, SessionTick tick, NodeId viewer)

@@ -19,10 +19,15 @@ internal sealed record RingInfo(int PhysicalNodes, int VirtualNodes, int Replica
 
 /// <summary>What a node's disk holds.</summary>
 [Description("key_count counts keys with a live value. event_count counts this node's lines of the run's log. hint_count counts what it keeps for other nodes. "
-    + "current_time is virtual seconds. data_path is null where rows are kept in memory.")]
+    + "current_time is virtual seconds. data_path is null where rows are kept in memory. "
+    + "stale is there, and true, when the node did not answer: keys and hints are what it said last, and the other figures of its disk are 0.")]
 internal record StorageStats(
     string NodeId, string? DataPath, long KeyCount, IReadOnlyDictionary<string, long> VectorClock, long EventCount,
-    IReadOnlyList<string> KnownNodes, double CurrentTime, long HintCount, long TombstoneCount, long Bytes);
+    IReadOnlyList<string> KnownNodes, double CurrentTime, long HintCount, long TombstoneCount, long Bytes)
+{
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Stale { get; init; }
+}
 
 /// <summary>Storage with the first keys.</summary>
 internal sealed record StorageAnswer : StorageStats

@@ -1,5 +1,7 @@
 // Commands of an administrator against a real node.
 using System.Text.Json;
+using DynamoKv.Tests.Live;
+using DynamoKv.Web.Api;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Administration;
 using static DynamoKv.Tests.Hosting.HostBench;
@@ -43,6 +45,26 @@ public sealed class AdminVerbTests(AdminBench bench) : IClassFixture<AdminBench>
 
         Assert.Contains(" with 2 keys ", status, StringComparison.Ordinal);
         Assert.Matches(@"\bnode-1 +alive +\d+ s +2 +1 ", status);
+    }
+
+    [Fact]
+    public async Task What_the_disk_of_a_node_holds_that_does_not_answer_is_unknown()
+    {
+        await using var live = new LiveBench();
+        var session = live[LiveBench.N1];
+        await live.UntilAsync(LiveBench.N1, tick => tick.Head.Nodes.Count == 3);
+        live.Network.Cut(LiveBench.N3);
+        async Task<bool?> IsStaleAsync(NodeId node) => (await ClusterFacts.StorageAsync(session, session.Current, node, CancellationToken.None)).Stale;
+        Assert.Equal((null, true), (await IsStaleAsync(LiveBench.N2), await IsStaleAsync(LiveBench.N3)));
+
+        using var table = new StringWriter();
+        AdminTables.Status(
+            JsonElement.Parse("""
+                { "message": "", "node": { "id": "n3", "status": "suspected", "uptime_seconds": 0 }, "replication": {},
+                  "storage": { "key_count": 0, "tombstone_count": 0, "hint_count": 0, "bytes": 0, "stale": true } }
+                """),
+            table);
+        Assert.Matches("n3 +suspected +0 s( +unknown){4} ", table.ToString());
     }
 
     [Fact]

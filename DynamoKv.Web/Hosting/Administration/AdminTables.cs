@@ -33,10 +33,11 @@ internal static class AdminTables
             waits.Write(output);
         }
 
+        string Held(string name) => storage.TryGetProperty("stale", out _) ? BuildInfo.Unknown : Of(storage, name);
         var table = new TextTable("NODE", "STATUS", "UP", "KEYS", "TOMBSTONES", "HINTS", "BYTES", "N/R/W", "ALIVE", "VERSION", "COMMIT");
         table.Add(
-            Of(node, "id"), Of(node, "status"), Seconds(node, "uptime_seconds"), Of(storage, "key_count"), Of(storage, "tombstone_count"), Of(storage, "hint_count"),
-            Of(storage, "bytes"), $"{Of(replication, "replication_factor")}/{Of(replication, "read_quorum")}/{Of(replication, "write_quorum")}",
+            Of(node, "id"), Of(node, "status"), Seconds(node, "uptime_seconds"), Held("key_count"), Held("tombstone_count"), Held("hint_count"),
+            Held("bytes"), $"{Of(replication, "replication_factor")}/{Of(replication, "read_quorum")}/{Of(replication, "write_quorum")}",
             $"{Of(replication, "alive_nodes")}/{Of(replication, "total_nodes")}", Of(answer, "version"), Commit(answer));
         table.Write(output);
     }
