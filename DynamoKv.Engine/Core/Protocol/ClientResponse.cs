@@ -107,7 +107,11 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
     /// The quorum could not be reached. <see cref="MayBeSeen"/>: some replica holds the write, it may be read later.
     /// </summary>
     public sealed record QuorumMissed(OperationId Operation, NodeId Coordinator, Participation Replicas, OperationKind Kind, bool MayBeSeen)
-        : ClientResponse(Operation, Coordinator, Replicas);
+        : ClientResponse(Operation, Coordinator, Replicas)
+    {
+        /// <summary>A coordinator that reaches too few asks nobody: those that it reaches did not fail to answer.</summary>
+        public bool IsUnasked() => this is { MayBeSeen: false, Replicas: { Succeeded.IsEmpty: true, Failed.IsEmpty: true } };
+    }
 
     /// <summary>The time was over before the quorum was settled: the outcome of a write is unknown.</summary>
     public sealed record TimedOut(OperationId Operation, NodeId Coordinator, Participation Replicas, OperationKind Kind, TimeSpan Waited)

@@ -33,6 +33,7 @@ internal static class CaptionSentences
     public const string Changed = "{0} has changed since the client read it: nothing was written.";
     public const string TooManySiblings = "{0} has {1} siblings, the limit is {2}: nothing was written.";
     public const string QuorumMissed = "Quorum missed for {0}: {1} of {2} answered. Nothing was written.";
+    public const string QuorumOutOfReach = "Quorum missed for {0}: {2} needed, {1} within reach, so nobody was asked.";
     public const string QuorumMissedRead = "Quorum missed for {0}: {1} of {2} answered.";
     public const string QuorumMissedOwn = "Quorum missed for {0}: {1} answered, too few of them its own replicas.";
     public const string QuorumMissedOwnMaybe = "Quorum missed for {0}: {1} took it, too few of them its own replicas. The write may still be read later.";

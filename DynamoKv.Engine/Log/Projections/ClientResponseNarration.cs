@@ -25,6 +25,8 @@ internal static class ClientResponseNarration
             ClientResponse.Changed => (CaptionTone.Trouble, Fill(Changed, key)),
             ClientResponse.TooManySiblings many => (
                 CaptionTone.Trouble, Fill(TooManySiblings, key, many.Count, many.Limit)),
+            ClientResponse.QuorumMissed { Replicas: var replicas } missed when missed.IsUnasked() => (
+                CaptionTone.Trouble, Fill(QuorumOutOfReach, key, replicas.Asked.Length - replicas.Silent.Length, replicas.Required)),
             ClientResponse.QuorumMissed missed => (CaptionTone.Trouble, Counted(QuorumText(missed), key, missed)),
             ClientResponse.TimedOut late => (CaptionTone.Trouble, Counted(TimeoutText(late), key, late)),
             ClientResponse.Overloaded busy => (CaptionTone.Trouble, Fill(Overloaded, busy.Coordinator, busy.Limit)),
