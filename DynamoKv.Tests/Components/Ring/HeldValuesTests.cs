@@ -2,6 +2,7 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Components.Panels;
 using DynamoKv.Web.Components.Ring;
 using Key = DynamoKv.Engine.Primitives.Key;
 
@@ -30,6 +31,14 @@ public sealed class HeldValuesTests : ComponentBench
     {
         var held = HeldValues.Of(Cluster((A, Write(SiblingSet.Empty, A, new string('x', 900), 1))), Drink, VersionMode.Dotted);
         Assert.Equal(new string('x', 400) + "… (900 bytes in all)", Assert.Single(held[A]).Text);
+    }
+
+    [Fact]
+    public void A_long_text_that_is_no_UTF_8_has_a_beginning_too()
+    {
+        var bytes = Enumerable.Repeat((byte)0xB5, 900).ToArray();
+        var value = new Sibling(new Dot(new VersionActor(A, 1), 1), VectorClock.Empty, bytes, WriteContent.TextContentType, Instant.Zero, isTombstone: false);
+        Assert.Equal(new string('\uFFFD', 397) + "… (900 bytes in all)", AnswerText.Value(value));
     }
 
     [Fact]

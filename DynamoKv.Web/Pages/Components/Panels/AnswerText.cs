@@ -35,7 +35,7 @@ public static class AnswerText
     /// <summary>Who took part.</summary>
     public static string Participants(ClientResponse response)
     {
-        if (response is ClientResponse.QuorumMissed missed && IsUnasked(missed))
+        if (response is ClientResponse.QuorumMissed missed && missed.IsUnasked())
         {
             return TextTemplate.Fill(RequestText.AnswerOutOfReach, missed.Coordinator, TextTemplate.List(missed.Replicas.Silent));
         }
@@ -98,9 +98,9 @@ public static class AnswerText
             return Encoding.UTF8.GetString(text);
         }
 
-        while (most > 0 && (text[most] & 0xC0) == 0x80)
+        for (var least = Math.Max(0, most - 3); most > least && (text[most] & 0xC0) == 0x80;)
         {
-            most--; // not within a character
+            most--; // not within a character, which has four bytes at most
         }
 
         return TextTemplate.Fill(RequestText.ValueCut, Encoding.UTF8.GetString(text[..most]), text.Length);
@@ -114,13 +114,9 @@ public static class AnswerText
         _ => TextTemplate.Fill(RequestText.AnswerSiblings, key, versions.Siblings.Length),
     };
 
-    /// <summary>A coordinator that reaches too few asks nobody: those that it reaches did not fail to answer.</summary>
-    private static bool IsUnasked(ClientResponse.QuorumMissed missed) =>
-        missed is { MayBeSeen: false, Replicas: { Succeeded.IsEmpty: true, Failed.IsEmpty: true } };
-
     private static string Missed(ClientResponse.QuorumMissed missed)
     {
-        if (IsUnasked(missed))
+        if (missed.IsUnasked())
         {
             return TextTemplate.Fill(
                 missed.Kind == OperationKind.Get ? RequestText.AnswerTooFewRead : RequestText.AnswerTooFew,
