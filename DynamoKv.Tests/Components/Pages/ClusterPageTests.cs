@@ -92,6 +92,22 @@ public sealed class ClusterPageTests : LivePageBench
         page.FindAll(".cluster-nodes tbody tr");
 }
 
+/// <summary>The page of the member that started last.</summary>
+public sealed class YoungestMemberPageTests : LivePageBench
+{
+    private protected override NodeId Self => LiveBench.N3;
+
+    [Fact]
+    public void A_member_that_is_silent_has_not_been_up_the_longest()
+    {
+        var page = Page.Render<ClusterPage>();
+        Bench.Network.Cut(LiveBench.N1);
+        Bench.Network.Cut(LiveBench.N2);
+
+        page.WaitForAssertion(() => Assert.Equal("of n3, the longest", page.Find("[data-figure=Uptime] .figure-more").TextContent));
+    }
+}
+
 /// <summary>Where there is a simulation only.</summary>
 public sealed class NoClusterPageTests : ComponentBench
 {
