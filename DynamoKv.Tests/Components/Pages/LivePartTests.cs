@@ -30,6 +30,17 @@ public sealed class LivePartTests : LivePageBench
     }
 
     [Fact]
+    public async Task Where_a_replica_has_not_shown_a_key_its_cell_says_so_and_that_of_a_stranger_is_empty()
+    {
+        var page = await OpenFullAsync("/lab/main?v=state&k=unicorn");
+
+        var stranger = Bench.PlacesOf("unicorn").Stranger;
+        page.WaitForAssertion(() => Assert.Equal(
+            Bench.Founders.Members.Select(member => member.Id == stranger ? "" : "not seen"),
+            page.FindAll(".state-grid .is-chosen ~ td").Select(cell => cell.TextContent.Trim())));
+    }
+
+    [Fact]
     public async Task Replicas_that_show_different_parts_of_the_same_rows_do_not_differ()
     {
         var page = await OpenFullAsync("/lab/main?v=plots");

@@ -15,6 +15,9 @@ public sealed record ComparedKey(
     /// <summary>Among how many keys of each node those are looked for that differ.</summary>
     private const int MostSearched = 100;
 
+    /// <summary>The nodes that it belongs on, of which it is not known whether they have it.</summary>
+    public ImmutableArray<NodeId> Unseen { get; init; } = [];
+
     /// <summary>How many versions stand beside each other, of which none replaces another.</summary>
     public int Versions => Held.Values.SelectMany(held => held).Where(value => !value.IsOutdated).Select(value => value.Dot).Distinct().Count();
 
@@ -48,7 +51,10 @@ public sealed record ComparedKey(
             .Take(MostKeys).Order();
         return
         [
-            .. shown.Select(key => new ComparedKey(key, isWhole ? HomesOf(key) : [], HeldValues.Of(snapshot, key, options.VersionMode))),
+            .. shown.Select(key => new ComparedKey(key, isWhole ? HomesOf(key) : [], HeldValues.Of(snapshot, key, options.VersionMode))
+            {
+                Unseen = isWhole ? [] : [.. HomesOf(key).Where(node => RowOf(node, key) is null)],
+            }),
         ];
 
         SiblingSet? RowOf(NodeId node, Key key) => nodes.GetValueOrDefault(node)?.Rows.GetValueOrDefault(key);
