@@ -1,4 +1,4 @@
-# Five rules for Prometheus (rule_files). docs/operating.md says what to do for each.
+# Six rules for Prometheus (rule_files). docs/operating.md says what to do for each.
 groups:
   - name: dynamokv
     rules:
@@ -9,7 +9,15 @@ groups:
           severity: warning
         annotations:
           summary: "{{ if $labels.peer }}{{ $labels.peer }} counts as down{{ else }}{{ $labels.instance }} does not work{{ end }}"
-          description: Start it. If its machine is gone, replace it or forget it.
+          description: "{{ if $labels.peer }}Start it. If its machine is gone, replace it or forget it.{{ else }}It runs: dynamokv health says what it lacks.{{ end }}"
+      - alert: DynamoKvSilent
+        expr: absent(dynamokv_node_working)
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: No node gives its metrics, so no other rule can fire
+          description: All nodes are down, or Prometheus is not let in. Its page of targets says which.
       - alert: DynamoKvFewCopies
         expr: max by (instance) (dynamokv_keys_scarce) > 0
         for: 1m
