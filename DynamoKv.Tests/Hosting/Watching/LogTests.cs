@@ -32,6 +32,21 @@ public sealed class LogTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    public async Task A_node_starts_once_and_tells_its_two_ports_apart()
+    {
+        await using var app = Build();
+        app.Services.GetRequiredService<ILoggerFactory>().AddProvider(_log);
+        await Soon(app.StartAsync(TestContext.Current.CancellationToken));
+        var address = app.Urls.Single();
+        await Soon(app.StopAsync(TestContext.Current.CancellationToken));
+
+        string Line(string begin) => Assert.Single(_log.Texts, text => text.StartsWith(begin, StringComparison.Ordinal)).TrimEnd();
+        Assert.EndsWith(address, Line("Now listening on"), StringComparison.Ordinal);
+        Assert.DoesNotContain(address, Line("The port for other nodes"), StringComparison.Ordinal);
+        Line("Application started");
+    }
+
+    [Fact]
     public async Task At_the_finest_level_no_line_holds_a_value_a_key_or_a_token()
     {
         await using var app = Build("--DynamoKv:Security:ClusterSecret=secret-" + Mark, "--Logging:LogLevel:Default=Trace", "--Logging:LogLevel:Microsoft.AspNetCore=Trace");

@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace DynamoKv.Web.Hosting.Networking;
 
@@ -15,7 +16,7 @@ namespace DynamoKv.Web.Hosting.Networking;
 /// connection for frames alone (docs/adr/0044), no page and no API. Without TLS a port speaks either HTTP/1.1 or
 /// HTTP/2, so it can't be the port of the pages (docs/adr/0015).
 /// </summary>
-public sealed class NodeListener : IAsyncDisposable
+public sealed partial class NodeListener : IAsyncDisposable
 {
     private const int MaxConnections = 2_048;
     private const int StreamWindowBytes = 1 << 20;
@@ -52,7 +53,7 @@ public sealed class NodeListener : IAsyncDisposable
         builder.Services.AddNodeService();
         if (logs is not null)
         {
-            builder.Services.AddSingleton(logs);
+            builder.Services.AddSingleton<ILoggerFactory>(new WithoutLifetime(logs));
         }
 
         var app = builder.Build();
@@ -61,6 +62,7 @@ public sealed class NodeListener : IAsyncDisposable
         var bound = new Uri(app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.Single());
         var listener = new NodeListener(app, new UriBuilder(bound.Scheme, advertisedHost ?? bound.Host, bound.Port).Uri.GetLeftPart(UriPartial.Authority));
         transport.Advertise(listener.Address);
+        Listens(app.Services.GetRequiredService<ILogger<NodeListener>>(), listener.Address);
         return listener;
     }
 
@@ -116,5 +118,21 @@ public sealed class NodeListener : IAsyncDisposable
         }
 
         await http(connection);
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "The port for other nodes, and for no client, is at {Address}")]
+    private static partial void Listens(ILogger log, string address);
+
+    /// <summary>That the program starts, listens and stops is told once, by the server of the clients.</summary>
+    private sealed class WithoutLifetime(ILoggerFactory logs) : ILoggerFactory
+    {
+        public ILogger CreateLogger(string categoryName) => categoryName == "Microsoft.Hosting.Lifetime" ? NullLogger.Instance : logs.CreateLogger(categoryName);
+
+        public void AddProvider(ILoggerProvider provider) => logs.AddProvider(provider);
+
+        public void Dispose()
+        {
+            // The logs are the server's.
+        }
     }
 }
