@@ -17,6 +17,14 @@ public sealed class RingViewTests : ViewBench
     private static readonly NodeId E = new("E");
 
     [Fact]
+    public void A_screen_reader_hears_of_one_key_in_the_singular()
+    {
+        var moment = Enumerable.Range(1, (int)Session.LastEvent).First(number => Keys(Session.SnapshotAt(number)).Any());
+        var view = Page.Render<RingView>(with => with.Add(it => it.Context, At(moment)));
+        Assert.StartsWith("Ring with 5 nodes and 1 key at ", view.Find("svg.ring").GetAttribute("aria-label"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_staged_leave_shows_the_ring_to_come_and_the_keys_that_would_move()
     {
         var before = Page.Render<RingView>(with => with.Add(it => it.Context, AtHead()));

@@ -64,6 +64,9 @@ public sealed partial class RingPicture
     [Parameter]
     public EventCallback<int?> PlacesSupposed { get; set; }
 
+    private string Label => TextTemplate.Fill(
+        Scene.Nodes.Length == 1 ? PlayText.RingLabelAlone : PlayText.RingLabel, Scene.Nodes.Length, ConditionText.Keys(Scene.KeyCount), TextTemplate.Seconds(Now));
+
     /// <summary>From each node that gives ranges away to the node that gets them.</summary>
     private IEnumerable<(NodeMark From, NodeMark To)> TransferLines =>
         from transfer in Scene.Transfers
