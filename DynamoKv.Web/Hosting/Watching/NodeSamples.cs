@@ -42,7 +42,14 @@ internal sealed class NodeSamples(INodeHost host, TimeProvider time)
             asking = _asking = _asking.IsCompleted ? AskAsync() : _asking;
         }
 
-        await asking.WaitAsync(Patience, time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        try
+        {
+            await asking.WaitAsync(Patience, time, cancellation);
+        }
+        catch (Exception late) when (late is TimeoutException or OperationCanceledException)
+        {
+            // The question stays open.
+        }
     }
 
     private async Task AskAsync()
