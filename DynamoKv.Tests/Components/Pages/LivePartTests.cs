@@ -1,6 +1,7 @@
 using Bunit;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Ring;
 
 namespace DynamoKv.Tests.Components.Pages;
 
@@ -49,6 +50,17 @@ public sealed class LivePartTests : LivePageBench
         page.WaitForAssertion(() => Assert.StartsWith("1 request in", page.Find(".plots-view .view-now").TextContent, StringComparison.Ordinal));
         Assert.DoesNotContain("differ", page.Find(".plots-view .view-now").TextContent, StringComparison.Ordinal);
         Assert.Contains("Only keys that were seen here are counted.", page.Find(".plots").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task How_many_keys_a_member_has_that_never_answered_is_unknown()
+    {
+        await using var cluster = new LiveBench();
+        cluster.Network.Cut(LiveBench.N3);
+
+        var tick = await cluster.UntilAsync(Self, now => now.Head.Nodes.Count == 3 && now.Head.Nodes.Values.Count(node => node.Told is not null) == 2);
+
+        Assert.Equal(["0 keys", "0 keys", "keys unknown"], tick.Head.Nodes.Values.Select(ConditionText.Keys));
     }
 
     [Fact]

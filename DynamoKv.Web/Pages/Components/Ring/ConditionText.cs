@@ -63,6 +63,6 @@ public static class ConditionText
     public static string Keys(NodeView node)
     {
         ArgumentNullException.ThrowIfNull(node);
-        return Keys(node.KeyCount - (node.Told?.Tombstones ?? 0));
+        return node is { Told: null, IsWhole: false } ? PlayText.KeysUnknown : Keys(node.KeyCount - (node.Told?.Tombstones ?? 0));
     }
 }
