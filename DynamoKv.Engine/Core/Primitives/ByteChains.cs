@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace DynamoKv.Engine.AntiEntropy;
+namespace DynamoKv.Engine.Primitives;
 
 /// <summary>
 /// Many short rows of bytes that grow, each a chain of chunks of one size, named by its first. Nothing is moved when a
