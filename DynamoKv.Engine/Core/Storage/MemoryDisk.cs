@@ -1,17 +1,6 @@
-// The disk of a simulated node: what survives when its store is closed.
-
 namespace DynamoKv.Engine.Storage;
 
-/// <summary>A row with its weight beside it, so that replacing it need not weigh it again.</summary>
-/// <param name="Held">The versions, or their bytes.</param>
-/// <param name="Weight">What it adds to the counts.</param>
-internal readonly record struct MemoryRow(object? Held, RowWeight Weight)
-{
-    /// <summary>The versions.</summary>
-    public SiblingSet Versions => Held as SiblingSet ?? SiblingSet.OfKnown((byte[])Held!);
-}
-
-/// <summary>The rows, the counts and the incarnation of one node, in memory.</summary>
+/// <summary>The rows, the counts and the incarnation of one node, in memory; they outlast its store.</summary>
 internal sealed class MemoryDisk
 {
     private SortedSet<Key>? _sortedKeys; // made by the first scan

@@ -9,6 +9,7 @@ internal sealed class MemoryReplicaStore : IReplicaStore
 {
     private readonly MemoryDisk _disk;
     private readonly List<KeyValuePair<Key, MemoryRow>> _undo = [];
+    private readonly UndoLog _overwritten = new();
     private StoreCounts _committedCounts;
     private long _committedIncarnation;
     private bool _isClosed;
@@ -77,10 +78,10 @@ internal sealed class MemoryReplicaStore : IReplicaStore
     public void Write(Key key, SiblingSet versions)
     {
         ObjectDisposedException.ThrowIf(_isClosed, this);
-        var after = new MemoryRow(_disk.KeepsBytes ? versions.Bytes : versions, RowWeight.Of(key, versions));
-        var before = Put(key, after);
+        var weight = RowWeight.Of(key, versions);
+        var before = weight.Keys == 0 ? Remove(key) : Replace(ref PlaceOf(key), versions, weight);
         _undo.Add(new(key, before));
-        _disk.Counts = _disk.Counts.Replace(before.Weight, after.Weight);
+        _disk.Counts = _disk.Counts.Replace(before.Weight, weight);
     }
 
     public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit) => Scan(after, limit, long.MaxValue);
@@ -126,6 +127,7 @@ internal sealed class MemoryReplicaStore : IReplicaStore
         ObjectDisposedException.ThrowIf(_isClosed, this);
         _disk.Hints.Commit();
         _undo.Clear();
+        _overwritten.Commit();
         _committedCounts = _disk.Counts;
         _committedIncarnation = _disk.Incarnation;
     }
@@ -139,9 +141,18 @@ internal sealed class MemoryReplicaStore : IReplicaStore
 
         _isClosed = true;
         _disk.Hints.Undo();
+        _overwritten.TakeBack();
         for (var i = _undo.Count - 1; i >= 0; i--)
         {
-            Put(_undo[i].Key, _undo[i].Value);
+            var (key, row) = _undo[i];
+            if (row.Weight.Keys == 0)
+            {
+                Remove(key);
+            }
+            else
+            {
+                PlaceOf(key) = row;
+            }
         }
 
         _disk.Counts = _committedCounts;
@@ -151,29 +162,32 @@ internal sealed class MemoryReplicaStore : IReplicaStore
 
     private InvalidOperationException Overlooked(Key key) => new($"{Node} takes '{key}' for missing, and has a row of it.");
 
-    /// <summary>
-    /// Stores a row (one that weighs nothing: removes it) and gives what stood there; one look-up for an overwrite.
-    /// </summary>
-    private MemoryRow Put(Key key, MemoryRow row)
+    // Gives what stood there, as Remove does.
+    private MemoryRow Replace(ref MemoryRow place, SiblingSet versions, RowWeight weight)
     {
-        if (row.Weight.Keys == 0)
-        {
-            if (_disk.Rows.Remove(key, out var removed))
-            {
-                _disk.KeyRemoved(key);
-            }
+        var before = place;
+        place = _disk.KeepsBytes ? before.Overwrite(versions.Bytes, weight, _overwritten) : new MemoryRow(versions, weight);
+        return before;
+    }
 
-            return removed;
+    private MemoryRow Remove(Key key)
+    {
+        if (_disk.Rows.Remove(key, out var removed))
+        {
+            _disk.KeyRemoved(key);
         }
 
+        return removed;
+    }
+
+    private ref MemoryRow PlaceOf(Key key)
+    {
         ref var place = ref CollectionsMarshal.GetValueRefOrAddDefault(_disk.Rows, key, out var exists);
-        var before = place;
-        place = row;
         if (!exists)
         {
             _disk.KeyAdded(key);
         }
 
-        return before;
+        return ref place;
     }
 }

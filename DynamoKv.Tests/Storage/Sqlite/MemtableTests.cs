@@ -64,6 +64,20 @@ public sealed class MemtableTests
         Assert.False(table.TryGet(Named("ä"), out _));
     }
 
+    [Fact]
+    public void A_key_that_is_written_again_and_again_takes_no_more_memory()
+    {
+        var (table, key, bytes) = (new Memtable(), Named("cart"), new byte[200]);
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        for (var id = 0; id < 10_000; id++)
+        {
+            table.Put(key, new LoggedRow(id + 1, bytes.AsMemory(id % 50), default));
+            table.Commit();
+        }
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 100_000); // one block, where all are 2 MB
+    }
+
     // Hashes that many keys share, and that lie at the end of the index.
     private static RowKey Named(string text) => new(Encoding.UTF8.GetBytes(text), -(text[0] * text[^1]));
 

@@ -24,7 +24,7 @@ internal sealed class Memtable
 
     private readonly RowArena _arena = new();
     private readonly RowIndex _index;
-    private readonly List<int> _places = []; // of all rows, in the order in which they came
+    private readonly List<int> _places = []; // all that were taken, in their order
     private (long LastId, long Bytes, int Keys, int Rows) _committed;
 
     public Memtable() => (_index, Keys) = (new RowIndex(_arena), new KeyRuns(_arena));
@@ -60,11 +60,15 @@ internal sealed class Memtable
     /// <summary>Puts a row of the transaction that is open, or one that was found in the log.</summary>
     public void Put(RowKey key, in LoggedRow row)
     {
-        var place = _arena.Keep(key, row);
-        _places.Add(place);
-        if (_index.Set(key, place))
+        var place = _index.PlaceOf(key);
+        if (place == RowArena.Nowhere || !_arena.TryOverwrite(place, key, row))
         {
-            Keys.Add(place);
+            place = _arena.Keep(key, row);
+            _places.Add(place);
+            if (_index.Set(key, place))
+            {
+                Keys.Add(place);
+            }
         }
 
         Count(row.Id, key.Bytes.Length + row.Bytes.Length);

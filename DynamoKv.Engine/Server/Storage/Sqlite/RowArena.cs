@@ -19,6 +19,7 @@ internal sealed class RowArena
 
     private readonly List<byte[]> _blocks = [];
     private readonly List<byte[]> _long = [];
+    private readonly UndoLog _overwritten = new();
     private (int Place, int Long) _end = (1, 0), _committed = (1, 0);
 
     private static int HeadBytes => Unsafe.SizeOf<Head>();
@@ -38,12 +39,34 @@ internal sealed class RowArena
 
         var place = MakeRoom(HeadBytes + text.Length + versions.Length);
         var room = From(place).Span;
-        var weight = row.Weight;
-        MemoryMarshal.Write(room, new Head(
-            row.Id, key.Hash, length, checked((int)weight.Bytes), (ushort)text.Length, (byte)weight.Keys, (byte)weight.Tombstones, row.IsDamaged));
+        MemoryMarshal.Write(room, Head.Of(key, row, length, (ushort)versions.Length));
         text.CopyTo(room[HeadBytes..]);
         versions.CopyTo(room[(HeadBytes + text.Length)..]);
         return place;
+    }
+
+    /// <summary>
+    /// Puts a row in the place of an older one of its key, so that keys which are written again and again take no more
+    /// memory than once. False: it does not fit there.
+    /// </summary>
+    public bool TryOverwrite(int place, RowKey key, in LoggedRow row)
+    {
+        var kept = SpanFrom(place);
+        var head = MemoryMarshal.Read<Head>(kept);
+        if (row.Bytes.Length > head.Room)
+        {
+            return false;
+        }
+
+        var versionsAt = HeadBytes + head.KeyLength;
+        if (place < _committed.Place)
+        {
+            _overwritten.Save(From(place)[..(versionsAt + row.Bytes.Length)]);
+        }
+
+        MemoryMarshal.Write(kept, Head.Of(key, row, row.Bytes.Length, head.Room));
+        row.Bytes.Span.CopyTo(kept[versionsAt..]);
+        return true;
     }
 
     public RowKey KeyAt(int place)
@@ -72,11 +95,16 @@ internal sealed class RowArena
     public void Prefetch(int place) => CacheLine.Fetch(SpanFrom(place));
 
     /// <summary>What was kept stays.</summary>
-    public void Commit() => _committed = _end;
+    public void Commit()
+    {
+        _committed = _end;
+        _overwritten.Commit();
+    }
 
-    /// <summary>What was kept since the last commit makes room again.</summary>
+    /// <summary>What was kept since the last commit makes room again, and what it replaced is back.</summary>
     public void TakeBack()
     {
+        _overwritten.TakeBack();
         _end = _committed;
         CollectionsMarshal.SetCount(_long, _end.Long);
     }
@@ -89,13 +117,14 @@ internal sealed class RowArena
             CollectionsMarshal.SetCount(_blocks, ((_end.Place - 1) / GrainsABlock) + 1);
         }
 
-        _end = _committed = (1, 0);
+        _end = (1, 0);
         _long.Clear();
+        Commit();
     }
 
     private Memory<byte> From(int place) => _blocks[place / GrainsABlock].AsMemory(place % GrainsABlock * Grain);
 
-    private ReadOnlySpan<byte> SpanFrom(int place) => _blocks[place / GrainsABlock].AsSpan(place % GrainsABlock * Grain);
+    private Span<byte> SpanFrom(int place) => _blocks[place / GrainsABlock].AsSpan(place % GrainsABlock * Grain);
 
     private int MakeRoom(int bytes)
     {
@@ -113,5 +142,11 @@ internal sealed class RowArena
 
     // Stands before a row's key and versions. A length below 0 is the complement of the number of their own array.
     [StructLayout(LayoutKind.Sequential, Pack = 1)]
-    private readonly record struct Head(long Id, int Hash, int Length, int Weight, ushort KeyLength, byte Keys, byte Tombstones, bool IsDamaged);
+    private readonly record struct Head(
+        long Id, int Hash, int Length, int Weight, ushort Room, ushort KeyLength, byte Keys, byte Tombstones, bool IsDamaged)
+    {
+        public static Head Of(RowKey key, in LoggedRow row, int length, ushort room) => new(
+            row.Id, key.Hash, length, checked((int)row.Weight.Bytes), room, (ushort)key.Bytes.Length,
+            (byte)row.Weight.Keys, (byte)row.Weight.Tombstones, row.IsDamaged);
+    }
 }
