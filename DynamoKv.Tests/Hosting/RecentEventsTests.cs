@@ -1,6 +1,8 @@
 // What a node keeps of each key for whoever asks later.
+using System.Runtime.CompilerServices;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Tests.Live;
+using DynamoKv.Tests.Ring;
 using DynamoKv.Web.Sessions.Codec;
 using static DynamoKv.Tests.Hosting.HostBench;
 
@@ -67,11 +69,11 @@ public sealed class RecentEventsTests
             new TraceEvent.VersionsStored(null, Key.Of("k"), SiblingSet.Empty, StoreReason.Coordinated),
             Put(1, "long", 100_000).What,
         ];
-        foreach (var what in samples.Concat(samples)) // the second time in arrays that were given back
+        foreach (var what in samples.Concat(samples)) // the second time in room that was given back
         {
             var kept = bytes.Keep(new TracedStep(new Instant(7), what));
 
-            Assert.Equal(KindSamples.Text(new TracedStep(new Instant(7), what)), KindSamples.Text(EventBytes.Read(kept)));
+            Assert.Equal(KindSamples.Text(new TracedStep(new Instant(7), what)), KindSamples.Text(bytes.Read(kept)));
             bytes.GiveBack(kept);
         }
     }
@@ -171,6 +173,46 @@ public sealed class RecentEventsTests
         Assert.InRange(KeptIn(seconds: 20, aMillisecond: 15), 9_000, 11_000); // where a second of each two would be 100,000
         KeptIn(seconds: 2, aMillisecond: 5);
         Assert.Equal(50_000, KeptIn(seconds: 10, aMillisecond: 5));
+    }
+
+    [Fact]
+    public void The_key_to_which_nothing_has_happened_for_longest_is_forgotten_first()
+    {
+        var events = new RecentEvents(ofAKey: 1, ofAll: 3, bytes: 100);
+        Array.ForEach(["a", "b", "c", "a", "d", "c", "e"], key => events.Add(Put(1, key, 1)));
+
+        Assert.Equal("cde", string.Concat("abcde".Where(key => events.Of(Key.Of($"{key}")).Count > 0)));
+    }
+
+    [Fact]
+    public void Keys_with_the_same_hash_have_histories_of_their_own()
+    {
+        var (one, other) = KeyTwins.Find();
+        var events = new RecentEvents(ofAKey: 20, ofAll: 100, bytes: 100);
+        events.Add(Put(1, one.Text, 1));
+        events.Add(Put(2, other.Text, 1));
+
+        Assert.Equal(new Instant(1), Assert.Single(events.Of(one)).At);
+        Assert.Equal(new Instant(2), Assert.Single(events.Of(other)).At);
+    }
+
+    [Fact]
+    public void What_is_kept_of_a_put_holds_no_object_of_it()
+    {
+        var events = new RecentEvents(ofAKey: 20, ofAll: 100, bytes: 100);
+        var key = AddAndLetGo(events);
+        GC.Collect();
+
+        Assert.False(key.IsAlive);
+        Assert.Single(events.Of(Key.Of("kkk")));
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static WeakReference AddAndLetGo(RecentEvents events)
+    {
+        var key = new string('k', 3);
+        events.Add(Put(1, key, 1));
+        return new WeakReference(key);
     }
 
     private static TracedStep Put(int at, string key, int size) => new(new Instant(at), new TraceEvent.RequestEntered(

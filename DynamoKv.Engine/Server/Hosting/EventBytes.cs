@@ -5,11 +5,10 @@ namespace DynamoKv.Engine.Hosting;
 
 /// <summary>A step as it is kept: what every write brings as bytes, the rest as it is.</summary>
 /// <param name="At">When it was.</param>
-/// <param name="What">What happened; null: it is in the bytes.</param>
-/// <param name="Bytes">An array that has it at its beginning; null: it is held as it is.</param>
-/// <param name="Length">How many of them it takes.</param>
+/// <param name="Place">The chain of its bytes, or the number under which it is held.</param>
+/// <param name="Length">How many bytes it takes; 0: it is held as it is.</param>
 /// <param name="ValueBytes">The bytes of the values in it.</param>
-internal readonly record struct KeptStep(Instant At, TraceEvent? What, byte[]? Bytes, int Length, long ValueBytes);
+internal readonly record struct KeptStep(Instant At, int Place, int Length, long ValueBytes);
 
 /// <summary>
 /// Writes down the events that every write brings, and makes them again for whoever asks. As objects they live for a
@@ -18,7 +17,6 @@ internal readonly record struct KeptStep(Instant At, TraceEvent? What, byte[]? B
 /// </summary>
 internal sealed class EventBytes
 {
-    private const int UsualBytes = 256; // arrays of this length are used again
     private const int LongValue = 4_096; // from here on a copy costs more than the collector
 
     private const int Request = 1;
@@ -26,7 +24,9 @@ internal sealed class EventBytes
     private const int Hint = 3;
 
     private readonly WireWriter _writer = new();
-    private readonly Stack<byte[]> _spare = [];
+    private readonly ByteChains _chains = new();
+    private readonly Dictionary<int, TraceEvent> _held = [];
+    private int _lastHeld;
 
     /// <summary>A step to be kept.</summary>
     public KeptStep Keep(in TracedStep step)
@@ -35,26 +35,42 @@ internal sealed class EventBytes
         _writer.Clear();
         if (values > LongValue || !TryWrite(step.What))
         {
-            return new KeptStep(step.At, step.What, null, 0, values);
+            return new KeptStep(step.At, Hold(step.What), 0, values);
         }
 
-        var written = _writer.Written.Span;
-        var bytes = written.Length > UsualBytes ? new byte[written.Length] : _spare.TryPop(out var spare) ? spare : new byte[UsualBytes];
-        written.CopyTo(bytes);
-        return new KeptStep(step.At, null, bytes, written.Length, values);
+        var chain = ByteChains.Empty;
+        _chains.Write(ref chain, 0, _writer.Written.Span);
+        return new KeptStep(step.At, chain, _writer.Length, values);
     }
 
-    /// <summary>A step is kept no longer: its array is for another one.</summary>
+    /// <summary>A step is kept no longer: its room is for another one.</summary>
     public void GiveBack(in KeptStep step)
     {
-        if (step.Bytes is { Length: UsualBytes } bytes)
+        var place = step.Place;
+        if (step.Length == 0)
         {
-            _spare.Push(bytes);
+            _held.Remove(place);
+        }
+        else
+        {
+            _chains.Cut(ref place, 0);
         }
     }
 
     /// <summary>What was kept.</summary>
-    public static TracedStep Read(KeptStep step) => new(step.At, step.What ?? Read(new WireReader(step.Bytes.AsSpan(0, step.Length), new WireTally())));
+    public TracedStep Read(in KeptStep step) => new(step.At, step.Length == 0
+        ? _held[step.Place]
+        : Read(new WireReader(_chains.Read(step.Place, step.Length), new WireTally())));
+
+    private int Hold(TraceEvent what)
+    {
+        do
+        {
+            _lastHeld = unchecked(_lastHeld + 1);
+        }
+        while (!_held.TryAdd(_lastHeld, what));
+        return _lastHeld;
+    }
 
     private bool TryWrite(TraceEvent what)
     {

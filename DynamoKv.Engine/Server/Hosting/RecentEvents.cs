@@ -5,25 +5,31 @@ namespace DynamoKv.Engine.Hosting;
 /// writes away. When there are too many, the key is forgotten to which nothing has happened for longest. One owner: the
 /// node's loop.
 /// </summary>
+/// <remarks>
+/// Nothing here points at an object, not even at a key: each collection would look through all that does
+/// (docs/adr/0053). Keys go by their hashes, and two with the same one share their room.
+/// </remarks>
 /// <param name="ofAKey">The most events of one key; 0: none are kept.</param>
 /// <param name="ofAll">The most events of all keys together.</param>
 /// <param name="bytes">The most bytes of the values in them; the newest event always stays.</param>
 internal sealed class RecentEvents(int ofAKey, int ofAll, long bytes)
 {
+    private const int None = 0;
+
     private readonly EventBytes _events = new();
-    private readonly Dictionary<Key, LinkedListNode<KeyEvents>> _keys = [];
-    private readonly LinkedList<KeyEvents> _order = new(); // the next to be forgotten first
-    private readonly Stack<LinkedListNode<KeyEvents>> _spare = []; // as objects they are dear, not as memory
-    private int _count;
-    private long _bytes;
+    private readonly Dictionary<int, int> _byHash = [];
+    private readonly Slab<KeyEvents> _keys = new(); // a circle through None, by their newest events
+    private readonly Slab<(KeptStep Step, int Next)> _steps = new();
 
     /// <summary>How many events are kept.</summary>
-    public int Count => _count;
+    public int Count => _steps.Count;
 
     /// <summary>The bytes of their values.</summary>
-    public long Bytes => _bytes;
+    public long Bytes { get; private set; }
 
-    private bool IsTooMuch => _count > ofAll || _bytes > bytes;
+    private bool IsTooMuch => Count > ofAll || Bytes > bytes;
+
+    private int Oldest => _keys[None].Newer;
 
     /// <summary>Keeps an event if it is of the kind that is kept; false: it is not.</summary>
     public bool Add(in TracedStep step)
@@ -33,24 +39,22 @@ internal sealed class RecentEvents(int ofAKey, int ofAll, long bytes)
             return false;
         }
 
-        var events = Newest(key);
-        var kept = _events.Keep(step);
-        events.Steps.Enqueue(kept);
-        _count++;
-        _bytes += kept.ValueBytes;
-        if (events.Steps.Count > ofAKey)
+        var newest = MakeNewest(key.GetHashCode());
+        ref var events = ref _keys[newest];
+        Append(ref events, _events.Keep(step));
+        if (events.Count > ofAKey)
         {
-            ForgetOldest(events);
+            ForgetFirst(ref events);
         }
 
-        while (IsTooMuch && _order.First is { } oldest && oldest != _order.Last)
+        while (IsTooMuch && Oldest != newest)
         {
-            Forget(oldest);
+            Forget(Oldest);
         }
 
-        while (IsTooMuch && events.Steps.Count > 1)
+        while (IsTooMuch && events.Count > 1)
         {
-            ForgetOldest(events);
+            ForgetFirst(ref events);
         }
 
         return true;
@@ -59,63 +63,80 @@ internal sealed class RecentEvents(int ofAKey, int ofAll, long bytes)
     /// <summary>Forgets all of them.</summary>
     public void Clear()
     {
-        while (_order.First is { } oldest)
+        while (Oldest != None)
         {
-            Forget(oldest);
+            Forget(Oldest);
         }
     }
 
     /// <summary>The events of a key, the oldest first.</summary>
-    public IReadOnlyList<TracedStep> Of(Key key) => _keys.TryGetValue(key, out var events) ? [.. events.Value.Steps.Select(EventBytes.Read)] : [];
+    public IReadOnlyList<TracedStep> Of(Key key)
+    {
+        var found = new List<TracedStep>();
+        var events = _keys[_byHash.GetValueOrDefault(key.GetHashCode(), None)];
+        for (var at = events.First; at != None; at = _steps[at].Next)
+        {
+            found.Add(_events.Read(_steps[at].Step));
+        }
+
+        return found.FindAll(step => EventSubject.KeyOf(step.What) == key);
+    }
 
     private static bool IsOfRead(TraceEvent what) => what is TraceEvent.Coordinating or TraceEvent.RequestForwarded
         or TraceEvent.RequestEntered { Request.Kind: OperationKind.Get };
 
-    private KeyEvents Newest(Key key)
+    private int MakeNewest(int hash)
     {
-        if (_keys.TryGetValue(key, out var known))
+        if (_byHash.TryGetValue(hash, out var key))
         {
-            if (known != _order.Last)
-            {
-                _order.Remove(known);
-                _order.AddLast(known);
-            }
-
-            return known.Value;
+            Link(_keys[key].Older, _keys[key].Newer);
+        }
+        else
+        {
+            _byHash.Add(hash, key = _keys.Add(new KeyEvents { Hash = hash }));
         }
 
-        var added = _spare.TryPop(out var spare) ? spare : new LinkedListNode<KeyEvents>(new KeyEvents());
-        added.Value.Key = key;
-        _keys.Add(key, added);
-        _order.AddLast(added);
-        return added.Value;
+        Link(_keys[None].Older, key);
+        Link(key, None);
+        return key;
     }
 
-    private void Forget(LinkedListNode<KeyEvents> events)
+    private void Link(int older, int newer) => (_keys[older].Newer, _keys[newer].Older) = (newer, older);
+
+    private void Append(ref KeyEvents events, in KeptStep step)
     {
-        while (events.Value.Steps.Count > 0)
+        var added = _steps.Add((step, None));
+        ref var end = ref events.Count == 0 ? ref events.First : ref _steps[events.Last].Next;
+        end = events.Last = added;
+        events.Count++;
+        Bytes += step.ValueBytes;
+    }
+
+    private void Forget(int key)
+    {
+        ref var events = ref _keys[key];
+        while (events.Count > 0)
         {
-            ForgetOldest(events.Value);
+            ForgetFirst(ref events);
         }
 
-        _keys.Remove(events.Value.Key);
-        _order.Remove(events);
-        events.Value.Key = default;
-        _spare.Push(events);
+        Link(events.Older, events.Newer);
+        _byHash.Remove(events.Hash);
+        _keys.Remove(key);
     }
 
-    private void ForgetOldest(KeyEvents events)
+    private void ForgetFirst(ref KeyEvents events)
     {
-        var oldest = events.Steps.Dequeue();
-        _events.GiveBack(oldest);
-        _bytes -= oldest.ValueBytes;
-        _count--;
+        var (step, next) = _steps[events.First];
+        _steps.Remove(events.First);
+        _events.GiveBack(step);
+        events.First = next;
+        events.Count--;
+        Bytes -= step.ValueBytes;
     }
 
-    private sealed class KeyEvents
+    private record struct KeyEvents
     {
-        public Key Key { get; set; }
-
-        public Queue<KeptStep> Steps { get; } = new();
+        public int Hash, Older, Newer, First, Last, Count;
     }
 }
