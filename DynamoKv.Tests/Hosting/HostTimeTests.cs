@@ -179,6 +179,7 @@ public sealed class HostTimeTests
     {
         var timers = new TimerQueue();
         var asked = Enumerable.Range(0, 20).Select(number => (NodeTimer)new NodeTimer.OperationTimeout(new OperationId(One, number))).ToList();
+        asked.Insert(7, new NodeTimer.ForwardTimeout(new OperationId(One, 20), new NodeId("other")));
         timers.Add(TimeSpan.Zero, TimeSpan.FromSeconds(2), new NodeTimer.ProbeSuspects());
         asked.ForEach(timer => timers.Add(TimeSpan.Zero, TimeSpan.FromSeconds(1), timer));
 

@@ -32,4 +32,14 @@ public sealed class RingPositionTests
     [Fact]
     public void A_negative_virtual_node_is_refused() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => RingPosition.OfVirtualNode(new NodeId("A"), -1));
+
+    [Fact]
+    public void Positions_that_are_remembered_are_right_for_keys_with_the_same_hash_too()
+    {
+        var (one, other) = KeyTwins.Find();
+        var third = Key.Of("third");
+        Key[] asked = [one, other, third, one, third, one, other, third, other];
+
+        Assert.Equal(asked.Select(RingPosition.OfKey), asked.Select(new PositionCache().Of));
+    }
 }

@@ -30,16 +30,21 @@ internal sealed class PositionCache
     {
         var hash = key.GetHashCode();
         var place = _known.AsSpan(hash & (Slots - Together), Together);
-        foreach (ref readonly var known in place)
+        foreach (ref var known in place)
         {
-            if (known.Hash == hash && known.Text == key.Text)
+            if (known.Hash == hash)
             {
+                if (known.Text != key.Text)
+                {
+                    known = (key.Text, hash, RingPosition.OfKey(key));
+                }
+
                 return known.Position;
             }
         }
 
-        var position = RingPosition.OfKey(key);
-        place[_next++ & (Together - 1)] = (key.Text, hash, position);
-        return position;
+        // A text is kept when it comes again: among many keys few do, and the collector would move them all.
+        place[_next++ & (Together - 1)] = (null, hash, default);
+        return RingPosition.OfKey(key);
     }
 }

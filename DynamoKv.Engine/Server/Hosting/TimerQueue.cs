@@ -154,21 +154,26 @@ internal sealed class TimerQueue
     /// </summary>
     /// <param name="What">The timer, or how it is made again.</param>
     /// <param name="Operation">Of which operation it reminds then.</param>
-    private readonly record struct Reminder(object What, OperationId Operation)
+    /// <param name="Coordinator">To whom that was forwarded, where the timer names one.</param>
+    private readonly record struct Reminder(object What, OperationId Operation, NodeId Coordinator = default)
     {
-        private static readonly Func<OperationId, NodeTimer> Timeout = static operation => new NodeTimer.OperationTimeout(operation);
-        private static readonly Func<OperationId, NodeTimer> Fallback = static operation => new NodeTimer.FallbackDue(operation);
-        private static readonly Func<OperationId, NodeTimer> Stragglers = static operation => new NodeTimer.StragglersDue(operation);
+        private static readonly Maker Timeout = static of => new NodeTimer.OperationTimeout(of.Operation);
+        private static readonly Maker Fallback = static of => new NodeTimer.FallbackDue(of.Operation);
+        private static readonly Maker Stragglers = static of => new NodeTimer.StragglersDue(of.Operation);
+        private static readonly Maker Forward = static of => new NodeTimer.ForwardTimeout(of.Operation, of.Coordinator);
+
+        private delegate NodeTimer Maker(Reminder of);
 
         public static Reminder Of(NodeTimer timer) => timer switch
         {
             NodeTimer.OperationTimeout { Operation: var operation } => new Reminder(Timeout, operation),
             NodeTimer.FallbackDue { Operation: var operation } => new Reminder(Fallback, operation),
             NodeTimer.StragglersDue { Operation: var operation } => new Reminder(Stragglers, operation),
+            NodeTimer.ForwardTimeout forward => new Reminder(Forward, forward.Operation, forward.Coordinator),
             _ => new Reminder(timer, default),
         };
 
-        public NodeTimer Make() => What as NodeTimer ?? ((Func<OperationId, NodeTimer>)What)(Operation);
+        public NodeTimer Make() => What as NodeTimer ?? ((Maker)What)(this);
     }
 
     private readonly record struct Due(TimeSpan At, long Number) : IComparable<Due>
