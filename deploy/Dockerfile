@@ -21,6 +21,7 @@ ENV ASPNETCORE_URLS=http://0.0.0.0:8080 \
     DOTNET_TieredPGO=1 \
     DOTNET_GCWriteBarrier=3 \
     DOTNET_GCGen1MaxBudget=0x600000 \
+    DOTNET_JitHostMaxSlabCache=0 \
     DynamoKv__Storage__Folder=/data
 RUN mkdir /data && chown "$APP_UID" /data
 VOLUME /data

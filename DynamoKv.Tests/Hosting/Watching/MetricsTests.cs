@@ -1,10 +1,12 @@
 // What /metrics tells, of a node and of the simulator.
 using System.Diagnostics;
+using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Hosting.Security;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting;
+using DynamoKv.Web.Hosting.Watching;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using static DynamoKv.Tests.Hosting.HostBench;
@@ -176,6 +178,29 @@ public sealed class MetricsTests : IDisposable
         await Soon(app.StartAsync(Token));
         await Soon(app.Services.GetRequiredService<INodeHost>().PutAsync("cart", "milk"));
         await Soon(app.StopAsync(Token));
+    }
+
+    [Fact]
+    public async Task What_is_measured_for_each_member_has_room_for_many_and_nothing_overflows()
+    {
+        var ports = FreePorts.InARow(2);
+        await using var app = Build($"--founders=node-1=http://127.0.0.1:{ports[0]},node-2=http://127.0.0.1:{ports[1]}");
+
+        var samples = (await ScrapeAsync(app)).Samples;
+
+        var byMember = samples.FindAll(sample => sample.Labels.Contains("\"node-2\"", StringComparison.Ordinal));
+        Assert.NotEmpty(byMember);
+        Assert.All(byMember, sample => Assert.Equal(1_000, MeterNames.MostSeries(sample.Name.Replace('_', '.'))));
+        Assert.DoesNotContain(samples, sample => sample.Labels.Contains("otel_metric_overflow", StringComparison.Ordinal));
+    }
+
+    private static async Task<MetricsText> ScrapeAsync(WebApplication app)
+    {
+        await Soon(app.StartAsync(Token));
+        using var client = new HttpClient { BaseAddress = new Uri(app.Urls.First()) };
+        var text = await client.GetStringAsync(new Uri("/metrics", UriKind.Relative), Token);
+        await Soon(app.StopAsync(Token));
+        return MetricsText.Read(text);
     }
 
     private WebApplication Build(params string[] words) => DynamoKvServer.Build([.. CommandLine.Read(

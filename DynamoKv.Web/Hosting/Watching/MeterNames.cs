@@ -16,6 +16,9 @@ internal static class MeterNames
     /// <summary>Bytes, as units are written.</summary>
     public const string Bytes = "By";
 
+    // What is measured for each member.
+    private static readonly string[] ByMember = ["change", "hints", "peer", "reaping", "transport"];
+
     /// <summary>Where latencies are cut into buckets, in seconds.</summary>
     public static InstrumentAdvice<double> Latencies { get; } = new()
     {
@@ -24,6 +27,9 @@ internal static class MeterNames
 
     /// <summary>Where counts are cut into buckets.</summary>
     public static InstrumentAdvice<int> Counts { get; } = new() { HistogramBucketBoundaries = [0, 1, 2, 4, 8, 16, 32, 64, 128, 256] };
+
+    /// <summary>How many combinations of labels an instrument may have; 100 bytes each are taken when it is made.</summary>
+    public static int MostSeries(string instrument) => ByMember.Contains(instrument.Split('.')[1]) ? 1_000 : 50;
 
     /// <summary>A value with one label.</summary>
     public static Measurement<long> Labelled(long value, string label, string of) =>

@@ -18,7 +18,6 @@ internal static class WatchServices
     public const string Path = "/metrics";
 
     private const int HttpPort = 4318;
-    private const int MostCombinations = 1_000; // of labels: members, and what came of requests
     private const string RequestCategory = "Microsoft.AspNetCore.Hosting.Diagnostics";
 
     public static void AddWatching(this IServiceCollection services, ServerOptions options)
@@ -115,12 +114,11 @@ internal static class WatchServices
         options.ScrapeResponseCacheDurationMilliseconds = 0;
     }
 
-    /// <summary>
-    /// A process may hold several servers, as tests do: each tells of itself alone. Room for all its combinations of
-    /// labels is taken when an instrument is made.
-    /// </summary>
+    /// <summary>A process may hold several servers, as tests do: each tells of itself alone.</summary>
     private static MetricStreamConfiguration? OnlyOf(IMeterFactory factory, Instrument instrument) =>
-        ReferenceEquals(instrument.Meter.Scope, factory) ? new MetricStreamConfiguration { CardinalityLimit = MostCombinations } : MetricStreamConfiguration.Drop;
+        ReferenceEquals(instrument.Meter.Scope, factory)
+            ? new MetricStreamConfiguration { CardinalityLimit = MeterNames.MostSeries(instrument.Name) }
+            : MetricStreamConfiguration.Drop;
 
     /// <summary>Makes the instruments when the server starts: nobody else needs them.</summary>
     private sealed class MeterStart(IServiceProvider parts, bool isNode, bool isSending) : IHostedService
