@@ -22,6 +22,7 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
 
     private readonly List<string> _belowFloor = [];
     private readonly HashSet<Side> _warm = [];
+    private readonly Func<double>? _stolen = OperatingSystem.IsLinux() ? ProcessorTimes.WatchStolen() : null;
 
     /// <summary>Names the machine's state and opens the table.</summary>
     public void Open()
@@ -37,6 +38,11 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
     public bool Close()
     {
         writer.WriteLine();
+        if (_stolen?.Invoke() is > 0 and var share)
+        {
+            writer.WriteLine(string.Create(CultureInfo.InvariantCulture, $"Other machines had the processors for {share:0%} of the time."));
+        }
+
         writer.WriteLine(_belowFloor.Count == 0 ? "No row is below its floor." : $"Below their floor: {string.Join("; ", _belowFloor)}.");
         return _belowFloor.Count == 0;
     }
@@ -88,6 +94,20 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
     {
         var (text, isReached, isAboveFloor) = judge(LoadFigures.Median(await RoundsAsync(ours)));
         Line(row, text, target, isReached, isAboveFloor);
+    }
+
+    /// <summary>The 99th percentile of a side whose rate is given, so that its rounds differ in nothing else.</summary>
+    public async Task TailAsync(string row, Side ours, double mostMilliseconds)
+    {
+        var sorted = (await RoundsAsync(ours)).OrderBy(Tail).ToList();
+        var middle = sorted[sorted.Count / 2];
+        var text = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Tail(middle):0.0} ms ({Tail(sorted[0]):0.0} to {Tail(sorted[^1]):0.0}) at {middle.PerSecond:N0}/s, "
+            + $"half of them within {middle.Milliseconds(0.5):0.0} ms");
+        Line(row, text, $"< {mostMilliseconds} ms", Tail(middle) < mostMilliseconds);
+
+        static double Tail(LoadFigures round) => round.Milliseconds(0.99);
     }
 
     private async Task<List<LoadFigures>> RoundsAsync(Side side)

@@ -58,19 +58,14 @@ internal sealed class Load(int port, RequestMaker requests, int connections = Lo
     /// <param name="turn">Where between two ticks of the others this one has its own: else all would ask in one burst.</param>
     private async Task<(List<int> Microseconds, long Failed)> WorkAsync(Stopwatch watch, TimeSpan length, double? perSecond, double turn)
     {
-        var (times, failed) = (new List<int>(100_000), 0L);
+        var (times, failed) = (new List<int>(), 0L);
         var connection = await ConnectAsync();
-        if (perSecond is { } known)
+        for (var next = turn; watch.Elapsed < length; next++)
         {
-            await Task.Delay(TimeSpan.FromSeconds(turn / known));
-        }
-
-        using var pace = perSecond is { } rate ? new PeriodicTimer(TimeSpan.FromSeconds(1 / rate)) : null;
-        while (watch.Elapsed < length)
-        {
-            if (pace is not null && !await pace.WaitForNextTickAsync())
+            // By the clock, not by a period: timers count whole milliseconds, and one of 4.9 would ask a fifth too often.
+            if ((1e3 * next / perSecond) - watch.Elapsed.TotalMilliseconds is > 0 and var early)
             {
-                break;
+                await Task.Delay((int)Math.Ceiling(early));
             }
 
             var asked = Stopwatch.GetTimestamp();

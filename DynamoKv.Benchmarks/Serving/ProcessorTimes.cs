@@ -31,9 +31,24 @@ internal readonly record struct ProcessorTimes(double Ran, double Waited, long T
     /// <summary>For how many seconds the processors of this machine have worked since it began, whoever for.</summary>
     public static double OfMachine()
     {
-        var words = File.ReadLines("/proc/stat").First().Split(' ', StringSplitOptions.RemoveEmptyEntries).Skip(1).Take(8).Select(Number).ToArray();
+        var words = MachineTicks();
         return (words.Sum() - words[3] - words[4]) / TicksASecond;
     }
+
+    /// <summary>Begins to look; what it gives is the share of the time since in which a virtual machine was kept waiting.</summary>
+    public static Func<double> WatchStolen()
+    {
+        var before = MachineTicks();
+        return () =>
+        {
+            var now = MachineTicks();
+            return (double)(now[^1] - before[^1]) / (now.Sum() - before.Sum());
+        };
+    }
+
+    // user, nice, system, idle, iowait, irq, softirq, steal
+    private static long[] MachineTicks() =>
+        [.. File.ReadLines("/proc/stat").First().Split(' ', StringSplitOptions.RemoveEmptyEntries)[1..9].Select(Number)];
 
     private static double RanOf(int[] processes) => processes.Sum(process =>
     {

@@ -90,16 +90,9 @@ internal static class ServeVerb
         var puts = Puts("three", cluster);
         var full = await puts.RoundAsync(TimeSpan.FromSeconds(3));
         var load = new Load(PortOf(cluster), Requests.Put);
-        await table.LineAsync(
-            $"{kind}: 99th percentile of puts at half load",
-            puts with { RoundAsync = length => load.RunAsync(length, full.PerSecond / 2) },
-            figures => (Tail(figures), figures.Milliseconds(0.99) < milliseconds, true),
-            $"< {milliseconds} ms");
+        var half = puts with { RoundAsync = length => load.RunAsync(length, full.PerSecond / 2) };
+        await table.TailAsync($"{kind}: 99th percentile of puts at half load", half, milliseconds);
     }
-
-    private static string Tail(LoadFigures figures) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{figures.Milliseconds(0.99):0.0} ms at {figures.PerSecond:N0}/s, half of them within {figures.Milliseconds(0.5):0.0} ms");
 
     private static async Task BatchAsync(Comparison table, string folder)
     {
