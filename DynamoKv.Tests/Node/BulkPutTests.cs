@@ -34,6 +34,55 @@ public sealed class BulkPutTests
     }
 
     [Fact]
+    public void Forwarded_puts_share_a_message_with_those_that_entered_at_the_same_node()
+    {
+        using var cluster = new TestCluster(5);
+        var strangers = cluster.Names.Except(cluster.ReplicasOf("cart"));
+        var puts = strangers.SelectMany(via => cluster.AskTogether(via, [Put("cart", "milk"), Put("cart", "eggs")])).ToList();
+
+        var bulks = cluster.ForwardTogether().Wire.Select(sent => Assert.IsType<Message.BulkPut>(sent.Message));
+
+        Assert.Equal([puts[0], puts[0], puts[2], puts[2]], bulks.Select(bulk => bulk.Operation));
+        cluster.Deliver();
+        Assert.Equal([1, 2, 3, 4], puts.Select(put => Assert.IsType<ClientResponse.Written>(cluster.Answers[put]).Dot.Counter));
+    }
+
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    public void Forwarded_puts_that_come_again_are_not_done_again(bool isFirstTogether, bool isSecondTogether)
+    {
+        using var cluster = new TestCluster(5);
+        var coordinator = cluster.ReplicasOf("cart")[0];
+        cluster.AskTogether(cluster.StrangerTo("cart"), [Put("cart", "milk"), Put("cart", "eggs")]);
+        var copies = cluster.Wire.ToList();
+        (isFirstTogether ? cluster.ForwardTogether() : cluster).Deliver().Put(coordinator, "cart", "ham");
+
+        cluster.Wire.AddRange(copies);
+        (isSecondTogether ? cluster.ForwardTogether() : cluster).Deliver();
+
+        Assert.Equal("ham", Assert.Single(cluster.Held(coordinator, "cart").Siblings).ValueAsText());
+    }
+
+    [Fact]
+    public void Forwarded_puts_are_remembered_until_one_timer_ends_them_all()
+    {
+        using var cluster = new TestCluster(3);
+        var scope = new NodeScope(A, new NodeOptions(), new RingCatalogue(cluster.Ring), new DeterministicRandom(1));
+        scope.Begin(Instant.Zero, new Outbox(isTracing: false));
+        var forwarded = new ForwardedOperations(scope);
+        List<OperationId> puts = [new(B, 1), new(B, 2), new(C, 1)];
+        puts.ForEach(forwarded.AddGathered);
+        forwarded.EndGathering();
+        Assert.Equal(puts, puts.Where(forwarded.Contains));
+
+        forwarded.On((NodeTimer.OperationTimeout)Assert.Single(scope.Outbox.Timers).Timer);
+
+        Assert.DoesNotContain(puts, forwarded.Contains);
+    }
+
+    [Fact]
     public void A_replica_that_does_not_know_bulk_gets_each_put_alone()
     {
         using var cluster = new TestCluster(3);
@@ -133,7 +182,7 @@ public sealed class BulkPutTests
             Context = one.Kind < 4 ? new CausalContext(VectorClock.Empty, null) : null, // these pile up as siblings
         });
         var puts = isTogether ? cluster.AskTogether(A, requests) : [.. requests.Select(put => cluster.Ask(A, put))];
-        cluster.Deliver().Pass(TimeSpan.FromSeconds(2), delivering: true);
+        (isTogether ? cluster.ForwardTogether() : cluster).Deliver().Pass(TimeSpan.FromSeconds(2), delivering: true);
 
         Assert.Equal(0, cluster.Snapshot(A).PendingOperations);
         var keys = asked.Select(one => Key.Of($"k{one.Key}"));

@@ -84,6 +84,19 @@ internal sealed class TestCluster : IDisposable
         return this;
     }
 
+    /// <summary>Delivers the forwarded requests that are on the wire, those of each receiver as one input.</summary>
+    public TestCluster ForwardTogether()
+    {
+        var waiting = Wire.FindAll(sent => sent.Message is Message.ForwardedRequest);
+        Wire.RemoveAll(waiting.Contains);
+        foreach (var requests in waiting.GroupBy(sent => sent.Receiver, sent => (Message.ForwardedRequest)sent.Message))
+        {
+            Step(requests.Key, NodeInput.RequestsReceived(new RequestBatch([], _ => true) { Forwarded = [.. requests] }));
+        }
+
+        return this;
+    }
+
     /// <summary>Loses what is on the wire.</summary>
     public TestCluster Lose(Func<Message, NodeId, bool>? only = null)
     {

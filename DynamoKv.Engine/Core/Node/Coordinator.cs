@@ -11,7 +11,6 @@ internal sealed class Coordinator
 {
     private static readonly WriteContent Nothing = new(ReadOnlyMemory<byte>.Empty, "");
 
-    private readonly HashSet<OperationId> _forwarded = []; // here by another node, until the operation's time is over, settled or not
     private const string ForeignContext =
         "The context covers writes that this cluster has not made, so it comes from another run or from before a reset: read the key and send the context that comes with it.";
 
@@ -24,6 +23,7 @@ internal sealed class Coordinator
     private readonly WriteCoordinator _writes;
     private readonly BulkCoordinator _bulks;
     private readonly BulkGatherer _gathered;
+    private readonly ForwardedOperations _forwarded;
 
     public Coordinator(NodeScope scope, LocalReplica local, HintKeeper hints, PeerProber peers, ResponseRouter answers)
     {
@@ -37,6 +37,7 @@ internal sealed class Coordinator
         _writes = new WriteCoordinator(scope, maker, _chooser, peers, answers);
         _bulks = new BulkCoordinator(scope, _writes, answers);
         _gathered = new BulkGatherer(scope, _chooser, maker, _bulks);
+        _forwarded = new ForwardedOperations(scope);
         scope.PlacementChanged += _reads.OnPlacementChanged;
         scope.PlacementChanged += _writes.OnPlacementChanged;
     }
@@ -54,23 +55,39 @@ internal sealed class Coordinator
         >= _scope.Options.MaxPendingOperations;
 
     /// <summary>
-    /// Takes up a request that has entered here together with others, until <see cref="SendGathered"/>; false: it has
+    /// Takes up a request that has waited here together with others, until <see cref="SendGathered"/>; false: it has
     /// to <see cref="Begin"/> by itself.
     /// </summary>
-    public bool TryGather(ClientRequest request, ImmutableArray<NodeId> primaries, Func<NodeId, bool> knowsBulk) =>
-        request is ClientRequest.Put put && !IsFull && (put.Context is null || _local.CanHaveGiven(put.Context.Clock))
-        && _gathered.TryAdd(put, primaries, knowsBulk);
+    public bool TryGather(
+        ClientRequest request, NodeId entry, ImmutableArray<NodeId> primaries, Func<NodeId, bool> knowsBulk)
+    {
+        var isForwarded = entry != _scope.Self;
+        var isGathered = request is ClientRequest.Put put && !IsFull
+            && !(isForwarded && _forwarded.Contains(put.Operation))
+            && (put.Context is null || _local.CanHaveGiven(put.Context.Clock))
+            && _gathered.TryAdd(put, entry, primaries, knowsBulk);
+        if (isGathered && isForwarded)
+        {
+            _forwarded.AddGathered(request.Operation);
+        }
 
-    public void SendGathered() => _gathered.Send();
+        return isGathered;
+    }
+
+    public void SendGathered()
+    {
+        _gathered.Send();
+        _forwarded.EndGathering();
+    }
 
     /// <summary>Takes up a request whose terms were found good by the node where it entered.</summary>
     public void Begin(ClientRequest request, NodeId entry)
     {
         var operation = _chooser.Begin(request, entry, _scope.Now);
         var replicas = operation.Replicas;
-        if (entry != _scope.Self && !_forwarded.Add(operation.Id))
+        if (entry != _scope.Self && !_forwarded.TryAdd(operation.Id))
         {
-            return; // the forwarded request came twice: carrying it out again could write over what came between
+            return; // it came twice
         }
 
         _scope.Outbox.Schedule(_scope.Options.TimeoutFor(request.Options), new NodeTimer.OperationTimeout(operation.Id));
@@ -98,7 +115,7 @@ internal sealed class Coordinator
 
     public void On(NodeTimer.OperationTimeout timer)
     {
-        _forwarded.Remove(timer.Operation);
+        _forwarded.On(timer);
         _reads.On(timer);
         _bulks.On(timer);
     }

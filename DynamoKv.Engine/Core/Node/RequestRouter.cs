@@ -16,6 +16,12 @@ internal sealed class RequestRouter(
 
     public void On(RequestBatch batch)
     {
+        foreach (var forwarded in batch.Forwarded)
+        {
+            peers.Heard(forwarded.Operation.Entry);
+            On(forwarded, forwarded.Operation.Entry, batch.KnowsBulk);
+        }
+
         var requests = batch.Requests.AsSpan();
         for (var index = 0; index < requests.Length; index++)
         {
@@ -54,13 +60,13 @@ internal sealed class RequestRouter(
         {
             Forward(request, primaries, coordinating);
         }
-        else if (knowsBulk is null || !coordinator.TryGather(request, primaries, knowsBulk))
+        else
         {
-            coordinator.Begin(request, scope.Self);
+            Coordinate(request, scope.Self, primaries, knowsBulk);
         }
     }
 
-    public void On(Message.ForwardedRequest message, NodeId sender)
+    public void On(Message.ForwardedRequest message, NodeId sender, Func<NodeId, bool>? knowsBulk = null)
     {
         if (IsOver(message))
         {
@@ -70,7 +76,7 @@ internal sealed class RequestRouter(
         var primaries = scope.PrimariesOf(message.Request.Key);
         if (CanCoordinate(message.Request))
         {
-            coordinator.Begin(message.Request, sender);
+            Coordinate(message.Request, sender, primaries, knowsBulk);
             return;
         }
 
@@ -99,6 +105,15 @@ internal sealed class RequestRouter(
         var silent = new Participation(forwarded.Primaries, [], [], [timer.Coordinator], 0);
         answers.Answer(new ClientResponse.TimedOut(
             timer.Operation, timer.Coordinator, silent, forwarded.Request.Kind, scope.Now - forwarded.Since));
+    }
+
+    private void Coordinate(
+        ClientRequest request, NodeId entry, ImmutableArray<NodeId> primaries, Func<NodeId, bool>? knowsBulk)
+    {
+        if (knowsBulk is null || !coordinator.TryGather(request, entry, primaries, knowsBulk))
+        {
+            coordinator.Begin(request, entry);
+        }
     }
 
     private void LookAhead(ReadOnlySpan<ClientRequest> requests)

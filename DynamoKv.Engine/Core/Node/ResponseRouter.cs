@@ -21,7 +21,7 @@ internal sealed class ResponseRouter(NodeScope scope, BackgroundAdmission? admis
         }
         else
         {
-            scope.Outbox.Send(operation.Entry, new Message.ForwardedResponse(operation.Id, response));
+            scope.Outbox.Send(operation.Entry, new Message.ForwardedResponse(response.Operation, response));
         }
     }
 

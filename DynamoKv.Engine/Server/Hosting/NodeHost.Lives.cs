@@ -78,6 +78,7 @@ public sealed partial class NodeHost
     {
         _requests.ForEach(request => _pending.Take(request.Operation)?.Fail(Refusal()));
         _requests.Clear();
+        _forwarded.Clear();
         var rest = _batch.Select(input => input.Work).OfType<IHostWork>().ToList();
         Array.Clear(_batch);
         foreach (var work in rest.Concat(_queue.Close()))

@@ -71,7 +71,7 @@ public sealed partial class NodeHost
             stepped += input.Count;
         }
 
-        if (_requests.Count > 0 && outbox.Responses.Count > 0 && life.Store.IsCommitFree)
+        if (HasRequests && outbox.Responses.Count > 0 && life.Store.IsCommitFree)
         {
             Release(life, outbox); // answers that are due wait for no commit of what was asked after them
             outbox.Clear();

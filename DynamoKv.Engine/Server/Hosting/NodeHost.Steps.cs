@@ -5,9 +5,12 @@ public sealed partial class NodeHost
 {
     private readonly List<IPendingLook> _looks = [];
     private readonly List<ClientRequest> _requests = []; // admitted, and not begun
+    private readonly List<Message.ForwardedRequest> _forwarded = []; // the same, of other nodes
     private readonly Action<Message> _stepRead;
     private readonly TravelTimes _travel;
     private (NodeLife Life, Outbox Outbox, NodeId Sender) _reading; // good while messages that came together are read
+
+    private bool HasRequests => _requests.Count + _forwarded.Count > 0;
 
     private void Step(NodeLife life, in QueuedInput input, Outbox outbox)
     {
@@ -40,7 +43,15 @@ public sealed partial class NodeHost
     private void Step(NodeLife life, NodeId sender, Message message, Outbox outbox)
     {
         var due = _clock.Now + -_travel.DelayOf(sender, message);
-        life.Node.Step(NodeInput.MessageReceived(sender, RequestAge.Arrived(message, due)), _clock.Now, outbox);
+        var arrived = RequestAge.Arrived(message, due);
+        if (arrived is Message.ForwardedRequest forwarded && forwarded.Operation.Entry == sender)
+        {
+            _forwarded.Add(forwarded);
+        }
+        else
+        {
+            life.Node.Step(NodeInput.MessageReceived(sender, arrived), _clock.Now, outbox);
+        }
     }
 
     // Requests wait for the end of the batch, so that puts among them can go together.
@@ -59,14 +70,15 @@ public sealed partial class NodeHost
 
     private void StepRequests(NodeLife life, Outbox outbox)
     {
-        if (_requests.Count == 0)
+        if (!HasRequests)
         {
             return;
         }
 
-        var input = _requests is [var only]
+        var input = _requests is [var only] && _forwarded.Count == 0
             ? NodeInput.RequestReceived(only)
-            : NodeInput.RequestsReceived(new RequestBatch([.. _requests], _transport!.KnowsBulk));
+            : NodeInput.RequestsReceived(new RequestBatch([.. _requests], _transport!.KnowsBulk) { Forwarded = [.. _forwarded] });
+        _forwarded.Clear();
         var before = life.Node.Scope.RequestsBegun;
         try
         {

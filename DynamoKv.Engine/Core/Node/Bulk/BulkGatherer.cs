@@ -16,14 +16,22 @@ internal sealed class BulkGatherer(NodeScope scope, ReplicaChooser chooser, Vers
 
     private readonly Dictionary<NodeId[], BulkLane?> _lanes = new(NodeListComparer.Instance); // null: these go alone
     private readonly List<PendingBulk> _open = [];
+    private NodeId _entry; // of all that are gathered: a bulk names its puts by their numbers alone
     private long _bytes;
 
     /// <summary>How many puts are stored here and not sent yet.</summary>
     public int Count { get; private set; }
 
     /// <summary>Carries out a put that this node may coordinate; false: it has to go alone, nothing was done.</summary>
-    public bool TryAdd(ClientRequest.Put put, ImmutableArray<NodeId> primaries, Func<NodeId, bool> knowsBulk)
+    public bool TryAdd(
+        ClientRequest.Put put, NodeId entry, ImmutableArray<NodeId> primaries, Func<NodeId, bool> knowsBulk)
     {
+        if (entry != _entry)
+        {
+            Send();
+            _entry = entry;
+        }
+
         if (put.OnlyIfAbsent || put.Options != RequestOptions.None || LaneOf(put, primaries, knowsBulk) is not { } lane)
         {
             return false;
@@ -67,7 +75,7 @@ internal sealed class BulkGatherer(NodeScope scope, ReplicaChooser chooser, Vers
         var list = ImmutableCollectionsMarshal.AsArray(primaries)!;
         if (!_lanes.TryGetValue(list, out var lane))
         {
-            var first = chooser.Begin(put, scope.Self, scope.Now);
+            var first = chooser.Begin(put, _entry, scope.Now);
             _lanes.Add(list, lane = IsFair(first, knowsBulk) ? new BulkLane(first, BulkOf(first)) : null);
         }
 

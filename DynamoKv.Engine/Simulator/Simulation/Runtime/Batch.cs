@@ -10,6 +10,7 @@ internal sealed class Batch(bool isTracing, bool gathers)
     private readonly Outbox _outbox = new(isTracing);
     private readonly List<OutboxMark> _marks = [];
     private readonly List<ClientRequest> _gathered = [];
+    private readonly List<Message.ForwardedRequest> _forwarded = [];
 
     /// <summary>How many inputs the batch has.</summary>
     public int Count => _marks.Count;
@@ -21,6 +22,10 @@ internal sealed class Batch(bool isTracing, bool gathers)
         {
             _gathered.Add(request);
         }
+        else if (gathers && waiting.Input.What is Message.ForwardedRequest forwarded)
+        {
+            _forwarded.Add(forwarded);
+        }
         else
         {
             Step(node, waiting, now);
@@ -30,9 +35,9 @@ internal sealed class Batch(bool isTracing, bool gathers)
     /// <summary>Steps a node with the requests that were kept, all in one.</summary>
     public void StepGathered(DynamoNode node, Instant now)
     {
-        if (_gathered.Count > 0)
+        if (_gathered.Count + _forwarded.Count > 0)
         {
-            var requests = new RequestBatch([.. _gathered], KnowsBulk: static _ => true);
+            var requests = new RequestBatch([.. _gathered], KnowsBulk: static _ => true) { Forwarded = [.. _forwarded] };
             Step(node, new WaitingInput(NodeInput.RequestsReceived(requests), Cause: 0), now);
         }
     }
@@ -42,6 +47,7 @@ internal sealed class Batch(bool isTracing, bool gathers)
     {
         _marks.Clear();
         _gathered.Clear();
+        _forwarded.Clear();
         _outbox.Clear();
     }
 
