@@ -20,7 +20,7 @@ internal static class ClusterFacts
     public static NodeInfo Node(IClusterSession session, SessionTick tick, NodeId id)
     {
         var view = tick.Head.Nodes[id];
-        var uptime = view.StartedAt is { } start && view.Condition is not (NodeCondition.Down or NodeCondition.Silent) ? (tick.Playback.Now - start).TotalSeconds : 0;
+        var uptime = view.UpSince is { } start ? (tick.Playback.Now - start).TotalSeconds : 0;
         return new NodeInfo(
             id.Value, session.AddressOf(id), Status(view.Condition), session.ActivityOf(id).LastAt is { } last ? Shapes.Seconds(last) : null,
             view.StartedAt is { } started ? Shapes.Seconds(started) : null, Heartbeat(session, id), uptime);

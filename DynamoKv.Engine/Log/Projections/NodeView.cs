@@ -53,6 +53,15 @@ public sealed record NodeView(
     /// <summary>How many keys its disk holds; the rows may be a part of them in a live cluster.</summary>
     public long KeyCount => Told?.Keys ?? Rows.Count;
 
+    /// <summary>False for a member of a real cluster that has never answered: its counts are unknown, not 0.</summary>
+    public bool AreCountsKnown => Told is not null || IsWhole;
+
+    /// <summary>How many of its keys are deleted.</summary>
+    public long TombstoneCount => Told?.Tombstones ?? Rows.Values.Count(row => !row.HasLiveValue);
+
+    /// <summary>When its life began; null unless it is known to go on.</summary>
+    public Instant? UpSince => Condition is NodeCondition.Down or NodeCondition.Silent ? null : StartedAt;
+
     /// <summary>What it keeps for others, by target.</summary>
     public IEnumerable<KeptFor> KeptHints =>
         Told?.Kept ?? Hints.Select(kept => new KeptFor(kept.Key, kept.Value.Count, kept.Value.Values.Min(hint => hint.Since)));

@@ -1,7 +1,14 @@
 using Bunit;
+using DynamoKv.Engine.Projections;
+using DynamoKv.Engine.Projections.States;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.Components.Pages;
 using DynamoKv.Web.Components.Ring;
+using DynamoKv.Web.Components.States;
+using DynamoKv.Web.Components.Texts;
+using DynamoKv.Web.Live;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.Components.Pages;
 
@@ -61,6 +68,26 @@ public sealed class LivePartTests : LivePageBench
         var tick = await cluster.UntilAsync(Self, now => now.Head.Nodes.Count == 3 && now.Head.Nodes.Values.Count(node => node.Told is not null) == 2);
 
         Assert.Equal(["0 keys", "0 keys", "keys unknown"], tick.Head.Nodes.Values.Select(ConditionText.Keys));
+        Assert.Equal(["0", "0", "unknown"], tick.Head.Nodes.Values.Select(node => ConditionText.IfKnown(node, node.KeyCount)));
+
+        Page.Services.AddSingleton<IRunRegistry>(new LiveRegistry(cluster[Self]));
+        Page.Services.GetRequiredService<NavigationManager>().NavigateTo("/lab/main?v=state");
+        var page = Page.Render<Routes>();
+        page.WaitForElement(".state-node[data-node=n3]");
+        await page.ActAsync(it => it.Find(".state-node[data-node=n3]").Click());
+        page.WaitForAssertion(() => Assert.Equal(
+            ("n3 has not answered yet: what it holds and does is unknown.", "unknown"),
+            (page.Find(".state-view > :last-child").TextContent, page.Find(".inspected > :last-child dd").TextContent)));
+    }
+
+    [Fact]
+    public void The_disk_of_a_member_is_not_counted_by_the_part_that_was_seen()
+    {
+        var member = NodeView.Unheard(Self) with { Told = new NodeAccount(Instant.Zero, 5_000, []) { Tombstones = 1_200 } };
+
+        var lines = LinesOf(member with { Rows = member.Rows.Add(Storage.Rows.K("cart"), Storage.Rows.Value("milk")) });
+
+        Assert.Equal(("1,200", "0 of the 1 seen here"), (lines[StateText.Tombstones], lines[StateText.Siblings]));
     }
 
     [Fact]
@@ -98,4 +125,7 @@ public sealed class LivePartTests : LivePageBench
         await Task.WhenAll(Enumerable.Range(0, 300).Select(number => Bench.SubmitAsync(Self, LiveBench.Put($"key-{number}", "milk"))));
         return await OpenAsync(address);
     }
+
+    private static Dictionary<string, string> LinesOf(NodeView node) =>
+        StateLines.Of(node, new NodeMemory(node.Id), [], new NodeOptions(), Instant.Zero).ToDictionary(line => line.Name, line => line.Value);
 }

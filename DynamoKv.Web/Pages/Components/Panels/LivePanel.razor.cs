@@ -67,8 +67,7 @@ public sealed partial class LivePanel
         }
     }
 
-    private Figure Uptime => Snapshot.Nodes.Values
-        .Where(node => node is { StartedAt: not null, Condition: not (NodeCondition.Down or NodeCondition.Silent) }).MinBy(node => node.StartedAt) is { } oldest
+    private Figure Uptime => Snapshot.Nodes.Values.Where(node => node.UpSince is not null).MinBy(node => node.UpSince) is { } oldest
         ? new(FigureText.Uptime, HealthSentence.Duration(Now - oldest.StartedAt!.Value), TextTemplate.Fill(FigureText.Longest, oldest.Id))
         : new(FigureText.Uptime, null, null);
 

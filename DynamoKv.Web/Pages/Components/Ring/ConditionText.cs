@@ -63,6 +63,13 @@ public static class ConditionText
     public static string Keys(NodeView node)
     {
         ArgumentNullException.ThrowIfNull(node);
-        return node is { Told: null, IsWhole: false } ? PlayText.KeysUnknown : Keys(node.KeyCount - (node.Told?.Tombstones ?? 0));
+        return node.AreCountsKnown ? Keys(node.KeyCount - (node.Told?.Tombstones ?? 0)) : PlayText.KeysUnknown;
+    }
+
+    /// <summary>A number or a list of a node, or "unknown" where the node has never answered.</summary>
+    public static string IfKnown(NodeView node, object fact)
+    {
+        ArgumentNullException.ThrowIfNull(node);
+        return node.AreCountsKnown ? TextTemplate.Fill("{0:N0}", fact) : PlayText.ConditionUnknown;
     }
 }

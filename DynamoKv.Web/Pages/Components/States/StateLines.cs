@@ -77,9 +77,10 @@ public static class StateLines
 
     private static IEnumerable<StateLine> Disk(NodeView view, NodeMemory memory)
     {
-        yield return Line(StateText.GroupDisk, StateText.RowsOnDisk, TextTemplate.Fill("{0}", view.KeyCount));
-        yield return Line(StateText.GroupDisk, StateText.Tombstones, TextTemplate.Fill("{0}", view.Rows.Values.Count(row => !row.HasLiveValue)));
-        yield return Line(StateText.GroupDisk, StateText.Siblings, TextTemplate.Fill("{0}", view.Rows.Values.Count(row => row.Count > 1)));
+        yield return Line(StateText.GroupDisk, StateText.RowsOnDisk, TextTemplate.Fill("{0:N0}", view.KeyCount));
+        yield return Line(StateText.GroupDisk, StateText.Tombstones, TextTemplate.Fill("{0:N0}", view.TombstoneCount));
+        yield return Line(StateText.GroupDisk, StateText.Siblings, TextTemplate.Fill(
+            view.IsWhole ? "{0:N0}" : StateText.AmongSeen, view.Rows.Values.Count(row => row.Count > 1), view.Rows.Count));
         yield return Line(StateText.GroupDisk, StateText.Buffered, TextTemplate.Fill("{0}", view.Buffered.Count));
         yield return Line(StateText.GroupDisk, StateText.Damaged, TextTemplate.List(memory.Damaged));
         yield return Line(StateText.GroupDisk, StateText.Removed, TextTemplate.Fill("{0}", memory.Counts.Removed));

@@ -92,6 +92,11 @@ public static class Inspector
             return [(LabText.State, LabText.NotSeen)];
         }
 
+        if (!node.AreCountsKnown)
+        {
+            return [(LabText.State, ConditionText.Word(node)), (LabText.Keys, PlayText.ConditionUnknown)];
+        }
+
         return
         [
             (LabText.State, ConditionText.Word(node)), (LabText.Life, node.StartedAt is { } start ? TextTemplate.Seconds(start) : "–"),
