@@ -103,6 +103,8 @@ public sealed record VersionBox(
             {
                 if (lines.Count == MostLines)
                 {
+                    var last = lines[^1][^1];
+                    lines[^1][^1] = Pieces(last, last.Text.Sum(widthOf) + left - widthOf('…'), widthOf).First();
                     lines[^1].Add(new BoxWord("…"));
                     break;
                 }
