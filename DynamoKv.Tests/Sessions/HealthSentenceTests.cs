@@ -82,4 +82,8 @@ public sealed class HealthSentenceTests
         Assert.StartsWith("Default reads do", DefaultRequests.Problem(new Quorum(3, 3, 1), 2, 3), StringComparison.Ordinal);
         Assert.StartsWith("Default writes do", DefaultRequests.Problem(new Quorum(3, 1, 3), 2, 3), StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void Members_that_are_being_filled_share_one_warning() => Assert.Equal(
+        "a, b may not have all of their keys yet: take no disk away until they are filled.", HealthSentence.Filling([A, B]));
 }

@@ -44,13 +44,18 @@ public static class HealthSentence
         said is null ? node.KeyCount : said.Store.Keys - said.Store.Tombstones;
 
     /// <summary>What an operator must not do while a member is being filled, a sentence; null: it is not.</summary>
-    public static string? Filling(NodeSnapshot said) => !said.IsBeingFilled ? null
-        : $"{said.Self} may not have all of its keys yet: take no other member's disk away until it is filled.";
+    public static string? Filling(NodeSnapshot said) => said.IsBeingFilled ? Filling([said.Self]) : null;
 
-    /// <summary>The same of all members that answer. No simulated node is ever filled, so none is asked.</summary>
-    public static IEnumerable<string> Fillings(IClusterSession session, ClusterSnapshot picture) => session.Mode == SessionMode.Live
-        ? picture.Nodes.Keys.Select(session.Inspect).OfType<NodeSnapshot>().Select(Filling).OfType<string>()
-        : [];
+    /// <summary>The same of all members that answer, if any. No simulated node is ever filled, so none is asked.</summary>
+    public static IEnumerable<string> Fillings(IClusterSession session, ClusterSnapshot picture) =>
+        session.Mode == SessionMode.Live
+        && picture.Nodes.Keys.Where(node => session.Inspect(node)?.IsBeingFilled == true).ToArray() is [_, ..] members
+            ? [Filling(members)]
+            : [];
+
+    internal static string Filling(NodeId[] members) => members is [var only]
+        ? $"{only} may not have all of its keys yet: take no other member's disk away until it is filled."
+        : $"{string.Join(", ", members)} may not have all of their keys yet: take no disk away until they are filled.";
 
     // What goes wrong on the way to others is a node's trouble too, though it can't know.
     private static string Up(NodeView node, NodeSnapshot? said, Instant now, IEnumerable<NodeId> unanswered, NodeId[] deaf)
