@@ -55,8 +55,13 @@ internal static class WritableFolder
             throw new SettingException(
                 DiskErrors.IsReadOnly(failed)
                     ? $"The folder '{Path.GetFullPath(folder)}' is on a read-only volume: name another one with {word}, or mount it for writing."
+                    : failed is DirectoryNotFoundException && Directory.Exists(NearestOf(Path.GetFullPath(folder)))
+                    ? $"The folder '{Path.GetFullPath(folder)}' is not there: make it, or name another one with {word}."
                     : $"The folder '{Path.GetFullPath(folder)}' can't be written to: name another one with {word}, or let this user write there. ({failed.Message})",
                 failed);
         }
     }
+
+    // The longest part of a path that is there; it may be a file.
+    private static string? NearestOf(string? path) => path is null || Path.Exists(path) ? path : NearestOf(Path.GetDirectoryName(path));
 }

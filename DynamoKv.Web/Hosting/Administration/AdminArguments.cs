@@ -24,13 +24,14 @@ internal static class AdminArguments
             }
         }
 
+        var settings = VerbSwitches.Read(command.InFull, [.. rest], known); // first: a value that is missing leaves a word over
         if (alone.Count < command.MinWords || alone.Count > command.MaxWords)
         {
             throw new SettingException($"Write {command.Name} {command.Words}".TrimEnd() + $": see {command.InFull} --help.");
         }
 
         var switches = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var setting in VerbSwitches.Read(command.InFull, [.. rest], known))
+        foreach (var setting in settings)
         {
             var at = setting.IndexOf('=', StringComparison.Ordinal);
             switches[setting[2..at]] = setting[(at + 1)..];
