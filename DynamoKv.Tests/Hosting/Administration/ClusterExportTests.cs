@@ -1,4 +1,4 @@
-// The live data of a cluster as a file, while not all members answer.
+// The live data of a cluster as a file, and parts of it.
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting;
@@ -32,10 +32,42 @@ public sealed class ClusterExportTests
     }
 
     [Fact]
-    public async Task A_part_is_taken_of_an_export_only()
+    public async Task A_prefix_is_taken_as_it_was_typed_and_one_that_finds_nothing_replaces_no_file()
     {
-        var refused = await Assert.ThrowsAsync<SettingException>(() => AdminBench.RunAsync(null, "backup", "--out", "x", "--partial"));
+        using var server = new ServerFixture();
+        server.UseKestrel(0);
+        server.StartServer();
+        await server.PutAsync($"/api/v1/data/{Uri.EscapeDataString("a&b+ ü#1")}", new { value = "milk" });
+        await server.PutAsync("/api/v1/data/apple", new { value = "red" });
+        using var folder = new TemporaryFolder();
+        var file = Path.Combine(folder.Path, "some.ndjson");
+        var url = server.ClientOptions.BaseAddress.GetLeftPart(UriPartial.Authority);
 
-        Assert.StartsWith("--partial is for --export", refused.Message, StringComparison.Ordinal);
+        var done = await AdminBench.RunAsync(null, "backup", "--export", "--partial", "--prefix", "a&b+ ü#", "--out", file, "--url", url);
+        var slip = await AdminBench.RunAsync(null, "backup", "--export", "--prefix", "a*", "--out", file, "--url", url);
+
+        Assert.Equal((0, 1), (done.Code, slip.Code));
+        Assert.StartsWith("No key begins with 'a*'", slip.Errors, StringComparison.Ordinal);
+        Assert.Contains("milk", Assert.Single(File.ReadLines(file)), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--partial")]
+    [InlineData("--prefix=cart")]
+    public async Task A_part_is_taken_of_an_export_only(string word)
+    {
+        var refused = await Assert.ThrowsAsync<SettingException>(() => AdminBench.RunAsync(null, "backup", "--out", "x", word));
+
+        Assert.StartsWith($"{word.Split('=')[0]} is for --export", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--prefix --out x", "'backup' needs a value after --prefix")]
+    [InlineData("--out no-such-folder/x", "no-such-folder' is not there: make it, or name another one with --out.")]
+    public async Task A_slip_is_named(string words, string sentence)
+    {
+        var refused = await Assert.ThrowsAsync<SettingException>(() => AdminBench.RunAsync(null, ["backup", "--export", .. words.Split(' ')]));
+
+        Assert.Contains(sentence, refused.Message, StringComparison.Ordinal);
     }
 }

@@ -29,6 +29,11 @@ internal static class BackupFiles
             throw new SettingException("--partial is for --export: --all leaves out who is silent by itself, and names it.");
         }
 
+        if (call.Has("prefix") && !isExport)
+        {
+            throw new SettingException("--prefix is for --export: the backup of a node has all of its keys.");
+        }
+
         var file = Path.GetFullPath(call.Text("out") ?? throw new SettingException("backup needs --out <file>: see backup --help."));
         if (call.Has("all"))
         {

@@ -25,8 +25,11 @@ internal static class ClusterExport
 
     private static async Task<long> FetchAsync(AdminCall call, string file)
     {
-        using var answer = await call.Client.StreamAsync(HttpMethod.Get, call.Has("partial") ? Route + Partial : Route, null);
-        var rows = await BackupFiles.KeepAsync(call.Client, answer, file, lines => lines.LongCount());
+        var query = new QueryString(call.Has("partial") ? Partial : null);
+        var prefix = call.Text("prefix");
+        query = prefix is null ? query : query.Add(Parameters.Prefix.Name, prefix);
+        using var answer = await call.Client.StreamAsync(HttpMethod.Get, Route + query.Value, null);
+        var rows = await BackupFiles.KeepAsync(call.Client, answer, file, lines => Count(lines, prefix));
         var coverage = answer.Headers.TryGetValues(ExportStream.CoverageHeader, out var said) ? said.First().Split(" of ") : [];
         if (coverage is [var asked, var all] && asked != all)
         {
@@ -35,4 +38,9 @@ internal static class ClusterExport
 
         return rows;
     }
+
+    // A slip in the prefix must not put an empty file in the place of a good one.
+    private static long Count(IEnumerable<string> lines, string? prefix) => prefix is null || lines.Any()
+        ? lines.LongCount()
+        : throw new ServerRefusedException($"No key begins with '{prefix}', so nothing was written: a prefix is plain text, without wildcards.");
 }
