@@ -123,6 +123,7 @@ public sealed class CommandLineTests
     [InlineData("--version", "DynamoKv 0.")]
     [InlineData("version", "DynamoKv 0.")]
     [InlineData("node --help", "--founders <value>")]
+    [InlineData("node --help", "DYNAMOKV_SECRETS")]
     [InlineData("node --id x -h", "--no-join ")]
     [InlineData("cluster --help", "--nodes <value>")]
     public void Help_is_to_be_had_everywhere(string words, string expected)

@@ -50,7 +50,7 @@ internal sealed record CommandSwitch(string Name, string Setting, string Help, s
             OtherNames = ["--data-dir", "--data-folder", "--data-path"],
         },
         new("--durability", Section + "Storage:Durability", "full: survives a power cut; normal: survives a crash of the process"),
-        new("--tokens", Section + "Node:Tokens", "its weight in the ring")
+        new("--tokens", Section + "Node:Tokens", "how many places it has on the ring: its share of the keys")
         {
             OtherNames = ["--vnodes", "--num-tokens"],
         },

@@ -23,6 +23,18 @@ internal static class HelpText
         Any setting can be given as --DynamoKv:Quorum:N=2, as DynamoKv__Quorum__N=2 in the environment, or in appsettings.json.
         """;
 
+    private const string Secrets = """
+
+
+        To listen beyond this machine a node needs secrets. DYNAMOKV_SECRETS in the environment names a folder of them,
+        as make-secrets.sh makes it, with a file for each setting:
+
+          DynamoKv__Security__ClusterSecret                 by which members know each other
+          DynamoKv__Security__Tokens__0__Sha256, __Scopes   of a token that clients send; read, write, admin, chaos
+          DynamoKv__Security__NodeCertificate, __NodeKey    to encrypt what nodes say to each other
+          DynamoKv__Security__NodeAuthority                 who has signed the nodes' certificates, where they differ
+        """;
+
     /// <summary>"DynamoKv 0.1.0".</summary>
     public static string Version => $"DynamoKv {BuildInfo.Own.Version}";
 
@@ -40,6 +52,6 @@ internal static class HelpText
             text.Append("\n  ").Append((one.Name + (one.Flag is null ? " <value>" : "")).PadRight(22)).Append(one.Help);
         }
 
-        return text.Append("\n\nAny other setting can be given as --DynamoKv:Quorum:N=2.").ToString();
+        return text.Append(verb == "node" ? Secrets : "").Append("\n\nAny other setting can be given as --DynamoKv:Quorum:N=2.").ToString();
     }
 }
