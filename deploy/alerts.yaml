@@ -1,4 +1,4 @@
-# Six rules for Prometheus (rule_files). docs/operating.md says what to do for each.
+# Rules for Prometheus (rule_files). docs/operating.md says what to do for each.
 groups:
   - name: dynamokv
     rules:
@@ -49,3 +49,10 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} was not backed up for two days, or never"
           description: Run dynamokv backup --all, and look at what was to run it.
+      - alert: DynamoKvCertificateExpires
+        expr: min by (instance) (dynamokv_certificate_remaining_seconds) < 14 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: "The node certificate of {{ $labels.instance }} has less than two weeks left"
+          description: Renew it. Once it has expired the node can't connect to the others, and does not start.

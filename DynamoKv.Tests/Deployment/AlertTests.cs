@@ -32,13 +32,13 @@ public sealed partial class AlertTests
 
         var rules = await File.ReadAllTextAsync(Repository.PathOf("deploy/alerts.yaml"), TestContext.Current.CancellationToken);
         string[] asked = [.. MetricName().Matches(rules).Select(match => match.Value).Distinct()];
-        Assert.Equal(6, Regex.Count(rules, "- alert: "));
+        Assert.Equal(7, Regex.Count(rules, "- alert: "));
         lock (known)
         {
             Assert.Empty(asked.Except(known));
         }
 
-        Assert.True(asked.Length >= 6, string.Join(", ", asked));
+        Assert.True(asked.Length >= 7, string.Join(", ", asked));
     }
 
     // As the exporter makes it: docs/adr/0019.

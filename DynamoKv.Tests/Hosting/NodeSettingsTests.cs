@@ -60,8 +60,8 @@ public sealed class NodeSettingsTests
     }
 
     [Theory]
-    [InlineData(-0.5, false, "the certificate is not valid now, or another authority has signed it")]
-    [InlineData(30, true, "the certificate is not valid now, or another authority has signed it")]
+    [InlineData(-0.5, false, "it is valid from [-0-9 :]{19}Z to [-0-9 :]{19}Z, so renew it, or set this machine's clock")]
+    [InlineData(30, true, "no authority that is valid now has signed it, so add its own to NodeAuthority")]
     public void A_certificate_that_other_nodes_would_refuse_is_refused_at_the_start(double days, bool isForeign, string why)
     {
         using var files = new CertificateFiles();
@@ -71,7 +71,7 @@ public sealed class NodeSettingsTests
         var refusal = Assert.Throws<SettingException>(() => Read(
             ("DynamoKv:Security:NodeCertificate", certificate), ("DynamoKv:Security:NodeKey", File.ReadAllText(key)), ("DynamoKv:Security:NodeAuthority", (isForeign ? others : files).Authority)));
 
-        Assert.Equal($"DynamoKv:Security:NodeCertificate can't be used: {why}.", refusal.Message);
+        Assert.Matches($"^DynamoKv:Security:NodeCertificate can't be used: {why}[.]$", refusal.Message);
     }
 
     [Fact]

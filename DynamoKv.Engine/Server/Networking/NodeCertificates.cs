@@ -18,6 +18,9 @@ public sealed class NodeCertificates : IDisposable
     /// <summary>The certificate of this node, with its key.</summary>
     public X509Certificate2 Own { get; }
 
+    /// <summary>When the others stop taking it: at its own end, or at that of its authority.</summary>
+    public DateTimeOffset ExpiresAt { get; private set; }
+
     /// <summary>Reads texts in PEM.</summary>
     /// <param name="certificate">The node's certificate.</param>
     /// <param name="key">Its private key.</param>
@@ -30,30 +33,22 @@ public sealed class NodeCertificates : IDisposable
         var authorities = new X509Certificate2Collection();
         authorities.ImportFromPem(authority);
         var all = new NodeCertificates(own, authorities);
-        if (all.IsOfCluster(own))
+        if (all.ValidUntil(own) is { } end)
         {
+            all.ExpiresAt = end;
             return all;
         }
 
+        var (from, until, now) = (own.NotBefore.ToUniversalTime(), own.NotAfter.ToUniversalTime(), TimeProvider.System.GetUtcNow());
         all.Dispose();
-        throw new CryptographicException("the certificate is not valid now, or another authority has signed it");
+        throw new CryptographicException(now < from || now > until
+            ? string.Create(CultureInfo.InvariantCulture, $"it is valid from {from:u} to {until:u}, so renew it, or set this machine's clock")
+            : "no authority that is valid now has signed it, so add its own to NodeAuthority");
     }
 
     /// <summary>Whether the authority has signed a certificate, and it is valid now.</summary>
-    public bool IsOfCluster(X509Certificate? certificate)
-    {
-        if (certificate is not X509Certificate2 shown)
-        {
-            return false;
-        }
-
-        using var chain = new X509Chain();
-        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-        chain.ChainPolicy.CustomTrustStore.AddRange(_authorities);
-        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        chain.ChainPolicy.DisableCertificateDownloads = true;
-        return chain.Build(shown);
-    }
+    public bool IsOfCluster(X509Certificate? certificate) =>
+        certificate is X509Certificate2 shown && ValidUntil(shown) is not null;
 
     /// <inheritdoc/>
     public void Dispose()
@@ -63,5 +58,16 @@ public sealed class NodeCertificates : IDisposable
         {
             authority.Dispose();
         }
+    }
+
+    // Null: it is not valid now.
+    private DateTimeOffset? ValidUntil(X509Certificate2 shown)
+    {
+        using var chain = new X509Chain();
+        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
+        chain.ChainPolicy.CustomTrustStore.AddRange(_authorities);
+        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
+        chain.ChainPolicy.DisableCertificateDownloads = true;
+        return chain.Build(shown) ? chain.ChainElements.Min(link => link.Certificate.NotAfter.ToUniversalTime()) : null;
     }
 }

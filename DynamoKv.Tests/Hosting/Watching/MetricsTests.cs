@@ -4,6 +4,7 @@ using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Hosting.Security;
+using DynamoKv.Tests.Networking;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Watching;
@@ -192,6 +193,19 @@ public sealed class MetricsTests : IDisposable
         Assert.NotEmpty(byMember);
         Assert.All(byMember, sample => Assert.Equal(1_000, MeterNames.MostSeries(sample.Name.Replace('_', '.'))));
         Assert.DoesNotContain(samples, sample => sample.Labels.Contains("otel_metric_overflow", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_node_tells_how_long_its_certificate_lasts()
+    {
+        using var files = new CertificateFiles();
+        var (certificate, key) = files.Sign("node-1", days: 10);
+        const string Node = "--DynamoKv:Security:Node";
+        await using var app = Build($"{Node}Certificate={certificate}", $"{Node}Key={key}", $"{Node}Authority={files.Authority}");
+
+        var left = TimeSpan.FromSeconds((await ScrapeAsync(app))["dynamokv_certificate_remaining_seconds"]);
+
+        Assert.InRange(left.TotalDays, 9.99, 10);
     }
 
     private static async Task<MetricsText> ScrapeAsync(WebApplication app)

@@ -3,7 +3,7 @@ using DynamoKv.Web.Live;
 
 namespace DynamoKv.Web.Hosting.Watching;
 
-/// <summary>What an operator acts on: what waits and for whom, keys with few copies, room on the disk, old backups.</summary>
+/// <summary>What an operator acts on: what waits and for whom, keys with few copies, room on the disk, old backups and certificates.</summary>
 internal sealed class OperatorMeter
 {
     private readonly NodeSamples _account;
@@ -21,6 +21,9 @@ internal sealed class OperatorMeter
             MeterNames.Seconds, "Time since this node and a peer were last found or made equal.");
         _meter.CreateObservableGauge("dynamokv.backup.age", () => Since(backup), MeterNames.Seconds, "Time since this node was last backed up; absent: never.");
         _meter.CreateObservableGauge("dynamokv.storage.free", () => Free(settings.DataFolder), MeterNames.Bytes, "Room left on the disk of the database.");
+        _meter.CreateObservableGauge(
+            "dynamokv.certificate.remaining", () => Until(settings.Security.Certificates?.ExpiresAt), MeterNames.Seconds,
+            "Time until other nodes refuse this node's certificate; absent: it has none.");
     }
 
     private static long Scarce(NodeSnapshot said)
@@ -35,6 +38,9 @@ internal sealed class OperatorMeter
 
     private Measurement<long>[] Since(BackupMark backup) =>
         backup.Last is { } last ? [new Measurement<long>((long)(_time.GetUtcNow() - last).TotalSeconds)] : [];
+
+    private Measurement<long>[] Until(DateTimeOffset? end) =>
+        end is { } at ? [new Measurement<long>((long)(at - _time.GetUtcNow()).TotalSeconds)] : [];
 
     private IEnumerable<Measurement<long>> Waits(NodeSnapshot said, string what) =>
         Waiting.Of(said).Where(one => one.What == what).SelectMany(one => one.For.Select(peer => Age(one.Since, "peer", peer)));
