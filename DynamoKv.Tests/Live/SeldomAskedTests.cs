@@ -65,6 +65,27 @@ public sealed class SeldomAskedTests
         Assert.True(bench[N1].Inspect(N3)?.Incarnation > before);
     }
 
+    [Fact]
+    public async Task A_question_that_an_earlier_life_left_open_does_not_stand_for_the_next()
+    {
+        await using var bench = new LiveBench(Impatient);
+        await bench.UntilAsync(N1, _ => bench[N1].Inspect(N3) is not null);
+        var before = bench[N1].Inspect(N3)!.Incarnation;
+        var asked = new TaskCompletionSource();
+        bench.Network.Hold(N3, () =>
+        {
+            asked.TrySetResult();
+            return new TaskCompletionSource().Task;
+        });
+        await bench.UntilAsync(N1, _ => asked.Task.IsCompleted);
+        await bench.RenewAsync(N3);
+        await UntilGossipAsync(bench, view => view.Status == PeerStatus.Up && view.Life > before);
+        bench.Network.Hold(N3, () => Task.CompletedTask);
+
+        Assert.Equal(NodeCondition.Up, await FirstPictureAsync(bench));
+        Assert.True(bench[N1].Inspect(N3)?.Incarnation > before);
+    }
+
     private static async Task<NodeCondition> FirstPictureAsync(LiveBench bench)
     {
         await Soon(bench[N1].RefreshAsync(CancellationToken.None));

@@ -91,9 +91,10 @@ internal sealed partial class LiveSession
     private bool IsOverdue(LiveMember member) =>
         member is { Account: not null, Poll.IsCompleted: false } && RecordOf(member.Node)?.Status == PeerStatus.Down;
 
+    /// <summary>One question at a time, but for one that went to an earlier life: that may never be answered.</summary>
     private LiveMember Ask(LiveMember member)
     {
-        if (member.Poll is null or { IsCompleted: true })
+        if (member.Poll is null or { IsCompleted: true } || HasNewLife(member))
         {
             member.Poll = PollAsync(member);
         }
@@ -104,6 +105,7 @@ internal sealed partial class LiveSession
     /// <summary>Asks one member and takes its answer in, or its silence. Never fails.</summary>
     private async Task PollAsync(LiveMember member)
     {
+        var (poll, life) = (++member.Polls, RecordOf(member.Node)?.Life);
         await Task.Yield();
         var (asked, began) = (LiveTime.Now(_time), _time.GetTimestamp());
         MemberAccount? account = null;
@@ -119,13 +121,14 @@ internal sealed partial class LiveSession
 
         lock (_gate)
         {
-            if (_isDisposed || _members.GetValueOrDefault(member.Node) != member)
+            if (_isDisposed || member.Polls != poll || _members.GetValueOrDefault(member.Node) != member)
             {
                 return;
             }
 
             if (account is null)
             {
+                member.AskedLife = life;
                 TakeSilence(member);
             }
             else
@@ -186,7 +189,7 @@ internal sealed partial class LiveSession
     private void TakeSilence(LiveMember member)
     {
         (member.Account, member.Trouble, member.Build, member.Load) = (null, null, null, null);
-        (member.SilentAt, member.AskedLife) = (Now, RecordOf(member.Node)?.Life);
+        member.SilentAt = Now;
         _answers.Forget(member.Node);
         Say(_faults.TakeSilence(member.Node, _time.GetUtcNow()));
         SayIfNews(member, new WorldEvent.MemberSilent(member.Node, _host.Id, RecordOf(member.Node)?.Status == PeerStatus.Down));

@@ -39,6 +39,9 @@ internal sealed class LiveMember(IMemberClient client)
     /// <summary>The question that is under way; null or completed: none is.</summary>
     public Task? Poll { get; set; }
 
+    /// <summary>How often it was asked; only the outcome of the last question counts.</summary>
+    public long Polls { get; set; }
+
     /// <summary>What the log said last of how it stands.</summary>
     public WorldEvent.OfLive? LastSaid { get; set; }
 
