@@ -1,0 +1,70 @@
+using System.Net.Http.Headers;
+using DynamoKv.Web.Api;
+
+namespace DynamoKv.Web.Hosting.Administration;
+
+/// <summary>An export's way from its file into a cluster.</summary>
+internal static class ClusterImport
+{
+    /// <summary>Sends the file, and says what came of its lines; gives the exit code.</summary>
+    public static async Task<int> RunAsync(AdminCall call, string file)
+    {
+        var lines = await CheckAsync(file);
+        await using var source = File.OpenRead(file);
+        using var body = new StreamContent(source) { Headers = { ContentType = new MediaTypeHeaderValue(ExportRoutes.ContentType) } };
+        using var answer = await SendAsync(call, body);
+        var said = (await answer.Content.ReadAsStringAsync()).TrimEnd('\n').Split('\n');
+        using var summary = System.Text.Json.JsonDocument.Parse(said[^1]);
+        foreach (var problem in said[..^1])
+        {
+            await call.Output.WriteLineAsync(problem);
+        }
+
+        await ImportReport.SayAsync(call, summary.RootElement);
+        var (taken, failed) = (summary.RootElement.GetProperty("lines").GetInt64(), summary.RootElement.GetProperty("failed").GetInt64());
+        return taken == lines && failed == 0 ? AdminVerb.Done : AdminVerb.Refused;
+    }
+
+    private static async Task<HttpResponseMessage> SendAsync(AdminCall call, HttpContent body)
+    {
+        const string Import = "/api/v1/import";
+        if (call.Has("overwrite"))
+        {
+            return await call.Client.StreamAsync(HttpMethod.Post, Import, body);
+        }
+
+        try
+        {
+            return await call.Client.StreamAsync(HttpMethod.Post, Import + "?overwrite=false", body);
+        }
+        catch (ServerRefusedException refusal) when (refusal.Message.Contains("'overwrite'", StringComparison.Ordinal))
+        {
+            throw new ServerRefusedException(
+                $"{call.Client.Url} runs an older version, which can only overwrite: nothing was imported. "
+                + "Give a newer member with --url, or --overwrite.");
+        }
+    }
+
+    /// <summary>Every line is read before the first is sent.</summary>
+    private static async Task<long> CheckAsync(string file)
+    {
+        var lines = 0L;
+        await using var source = File.OpenRead(file);
+        var all = new NdjsonLines(source, RequestBody.MaxBodyBytes);
+        await foreach (var line in all.ReadAsync(CancellationToken.None))
+        {
+            lines++;
+            try
+            {
+                ImportLine.Parse(line ?? throw ApiException.BadRequest("The line is longer than 4 MiB."));
+            }
+            catch (ApiException wrong)
+            {
+                throw new RestoreRefusedException(
+                    $"Line {all.Number} of {Path.GetFileName(file)}: {wrong.Message} Nothing was imported.");
+            }
+        }
+
+        return lines;
+    }
+}
