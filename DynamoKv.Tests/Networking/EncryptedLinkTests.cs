@@ -1,4 +1,11 @@
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
 using DynamoKv.Engine.Networking;
+using DynamoKv.Tests.Hosting;
+using DynamoKv.Tests.Hosting.Watching;
+using DynamoKv.Web.Hosting.Networking;
+using Microsoft.Extensions.Logging;
 
 namespace DynamoKv.Tests.Networking;
 
@@ -59,6 +66,26 @@ public sealed class EncryptedLinkTests : IDisposable
 
         Assert.Contains("have no certificates of one authority", Assert.Single(member.Notices).Sentence, StringComparison.Ordinal);
         Assert.Equal(3, member.Transport.Snapshot().CalleesRefused);
+    }
+
+    [Fact]
+    public async Task Who_hangs_up_after_the_certificates_is_no_error_of_the_web_server()
+    {
+        using var log = new RecordedLog();
+        using var logs = LoggerFactory.Create(builder => builder.AddProvider(log).SetMinimumLevel(LogLevel.Warning));
+        using var certificates = _files.Load("node-1");
+        await using var transport = new GrpcTransport(Member.Options("node-1") with { Certificates = certificates }, new Inbox(), new Desk());
+        await using var listener = await NodeListener.StartAsync(transport, new IPEndPoint(IPAddress.Loopback, 0), logs: logs);
+        using var caller = new TcpClient();
+        await caller.ConnectAsync(IPAddress.Loopback, listener.Port, TestContext.Current.CancellationToken);
+        await using var tls = new SslStream(caller.GetStream(), leaveInnerStreamOpen: true, (_, shown, _, _) => certificates.IsOfCluster(shown));
+        await tls.AuthenticateAsClientAsync(
+            new SslClientAuthenticationOptions { TargetHost = "node-1", ClientCertificates = [certificates.Own] }, TestContext.Current.CancellationToken);
+
+        await tls.ShutdownAsync();
+        await HostBench.Soon(caller.GetStream().CopyToAsync(Stream.Null, TestContext.Current.CancellationToken));
+
+        Assert.Empty(log.Lines);
     }
 
     private static async Task<Member> StartAsync(string id, CertificateFiles files) => await Member.StartAsync(Member.Options(id) with { Certificates = files.Load(id) });

@@ -58,8 +58,17 @@ internal sealed class FrameConnection
     public Status Status => _end ?? throw new InvalidOperationException("The conversation goes on.");
 
     /// <summary>Answers a preface with its own; false: something else comes, and all of it is still there.</summary>
+    /// <exception cref="IOException">When the caller hangs up without a word, as one does who distrusts the certificate.</exception>
     public static async Task<bool> TryAcceptAsync(IDuplexPipe connection, CancellationToken cancellation)
     {
+        var first = await connection.Input.ReadAsync(cancellation).ConfigureAwait(false);
+        var isGone = first is { IsCompleted: true, Buffer.IsEmpty: true };
+        connection.Input.AdvanceTo(first.Buffer.Start);
+        if (isGone)
+        {
+            throw new IOException("The caller has hung up.");
+        }
+
         if (!await TryReadPrefaceAsync(connection.Input, cancellation).ConfigureAwait(false))
         {
             return false;
