@@ -67,23 +67,28 @@ public sealed class BackupFileTests : IAsyncLifetime
     [Fact]
     public async Task A_failed_backup_leaves_the_old_file_and_nothing_else()
     {
-        await File.WriteAllTextAsync(File1, "{ \"old\": 1 }", TestContext.Current.CancellationToken);
+        const string Old = """{"key":"old","value":"1"}""";
+        await File.WriteAllTextAsync(File1, Old, TestContext.Current.CancellationToken);
         await _bench.StopAsync();
 
         Assert.Equal(3, (await AdminBench.RunAsync(AdminBench.Secret, "backup", "--url", _bench.Url, "--out", File1)).Code);
-        Assert.Equal("{ \"old\": 1 }", await File.ReadAllTextAsync(File1, TestContext.Current.CancellationToken));
+        Assert.Equal(Old, await File.ReadAllTextAsync(File1, TestContext.Current.CancellationToken));
         Assert.Empty(Directory.GetFiles(_bench.Folder.Path, "*.part"));
     }
 
-    [Fact]
-    public async Task A_backup_takes_the_place_of_an_older_one_and_of_nothing_else()
+    [Theory]
+    [InlineData("my diary")]
+    [InlineData("{\n  \"DynamoKv\": {}\n}")]
+    [InlineData("""{"key":"of another service"}""")]
+    public async Task A_backup_takes_the_place_of_an_older_one_and_of_nothing_else(string other)
     {
+        Assert.Equal(0, (await _bench.AdminAsync("backup", "--export", "--out", File1)).Code);
         Assert.Equal(0, (await _bench.AdminAsync("backup", "--out", File1)).Code);
         Assert.Equal(0, (await _bench.AdminAsync("backup", "--out", File1)).Code);
-        await File.WriteAllTextAsync(File1, "my diary", TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(File1, other, TestContext.Current.CancellationToken);
         var refused = await Assert.ThrowsAsync<SettingException>(() => _bench.AdminAsync("backup", "--out", File1));
         Assert.Equal($"{File1} is there already, and is no backup: name another file.", refused.Message);
-        Assert.Equal("my diary", await File.ReadAllTextAsync(File1, TestContext.Current.CancellationToken));
+        Assert.Equal(other, await File.ReadAllTextAsync(File1, TestContext.Current.CancellationToken));
     }
 
     [Fact]

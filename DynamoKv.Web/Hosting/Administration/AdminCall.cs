@@ -25,6 +25,9 @@ internal sealed class AdminCall(
     /// <summary>The value of a switch; null: it is absent.</summary>
     public string? Text(string name) => switches.GetValueOrDefault(name);
 
+    /// <summary>Writes a warning, if there is one.</summary>
+    public Task WarnAsync(string? warning) => warning is null ? Task.CompletedTask : errors.WriteLineAsync(warning);
+
     /// <summary>Asks the server, and shows the answer as a table, or as it is.</summary>
     public async Task<int> ShowAsync(string path, Action<JsonElement, TextWriter> table) =>
         await TellAsync(await client.GetAsync(path), table);

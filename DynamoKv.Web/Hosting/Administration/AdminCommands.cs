@@ -61,7 +61,7 @@ internal static class AdminCommands
         Switches =
         [
             Out, new("--all", "all", "every member of the cluster, into the folder --out, with a manifest", "true"),
-            new("--check", "check", "read the backup of a node, or such a folder, to its end instead, and change nothing"),
+            new("--check", "check", "read a backup, such a folder or an export to its end instead, and change nothing"),
             new("--export", "export", "the live data of the whole cluster instead, without deleted keys", "true"),
             new("--prefix", "prefix", "with --export: only the keys that begin so"),
             new("--partial", "partial", "with --export: what the members that answer hold, even if keys are missing then", "true"),

@@ -9,7 +9,6 @@ namespace DynamoKv.Web.Hosting.Administration;
 internal static class BackupFiles
 {
     private const int CopyBytes = 128 * 1024;
-    private const string HeaderMark = "{\"dynamokv_backup\":";
 
     /// <summary>
     /// Writes beside the file, checks, and only then gives it its name: what is there before is never half of
@@ -19,7 +18,9 @@ internal static class BackupFiles
     {
         if (call.Text("check") is { } known)
         {
-            return await ClusterBackup.CheckAsync(call, Path.GetFullPath(known));
+            return call.Has("out")
+                ? throw new SettingException("--check writes nothing, and what --out writes is checked anyway: leave one of them out.")
+                : await BackupCheck.RunAsync(call, Path.GetFullPath(known));
         }
 
         var isExport = call.Has("export");
@@ -40,7 +41,7 @@ internal static class BackupFiles
         }
 
         WritableFolder.Check(Path.GetDirectoryName(file) ?? file, "--out");
-        if (File.Exists(file) && LinesOf(file).FirstOrDefault() is { } first && !first.StartsWith('{'))
+        if (File.Exists(file) && BackupSource.KindOf(file) == BackupKind.Other)
         {
             throw new SettingException($"{file} is there already, and is no backup: name another file.");
         }
@@ -86,7 +87,13 @@ internal static class BackupFiles
             throw new SettingException($"{file} is a folder: name the file of one member in it, as {Path.Combine(file, "node-1.backup")}.");
         }
 
-        var isBackup = LinesOf(file).FirstOrDefault()?.StartsWith(HeaderMark, StringComparison.Ordinal) == true;
+        var kind = BackupSource.KindOf(file);
+        if (kind is BackupKind.Empty or BackupKind.Other && (call.Has("id") || !call.Has("url")))
+        {
+            throw new SettingException($"{file} {(kind == BackupKind.Empty ? "is empty" : "begins neither as a backup nor as an export")}: name another file.");
+        }
+
+        var isBackup = kind == BackupKind.Node;
         if (call.Has(isBackup ? "overwrite" : "deleted-keys-may-return"))
         {
             throw new SettingException(isBackup
@@ -111,7 +118,7 @@ internal static class BackupFiles
         var now = Instant.Zero + (TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch);
         using var disks = new SqliteStoreFactory(folder);
         var report = NodeBackup.Restore(
-            disks, node, LinesOf(file), VersionRules.For(NodeOptions.Everything.VersionMode),
+            disks, node, BackupSource.LinesOf(file), VersionRules.For(NodeOptions.Everything.VersionMode),
             new RestoreTerms(now, grace, call.Has("deleted-keys-may-return")));
         if (!report.IsRestored)
         {
@@ -119,19 +126,9 @@ internal static class BackupFiles
         }
 
         var code = await SayAsync(call, "merged", report.Rows, Path.Combine(folder, id));
-        if (RestoreMessages.Warning(report, grace) is { } warning)
-        {
-            await call.Errors.WriteLineAsync(warning);
-        }
-
+        await call.WarnAsync(RestoreMessages.Warning(report, grace));
         return code;
     }
-
-    /// <summary>
-    /// The lines of a backup that other programs may have had in their hands; blank ones are left out.
-    /// </summary>
-    private static IEnumerable<string> LinesOf(string file) =>
-        File.ReadLines(file).Where(line => !string.IsNullOrWhiteSpace(line));
 
     private static async Task SaveAsync(AdminClient client, HttpResponseMessage answer, string temporary)
     {

@@ -9,7 +9,7 @@ internal static class ClusterImport
     /// <summary>Sends the file, and says what came of its lines; gives the exit code.</summary>
     public static async Task<int> RunAsync(AdminCall call, string file)
     {
-        var lines = await CheckAsync(file);
+        var lines = await CheckAsync(file, outcome: " Nothing was imported."); // every line, before the first is sent
         await using var source = File.OpenRead(file);
         using var body = new StreamContent(source) { Headers = { ContentType = new MediaTypeHeaderValue(ExportRoutes.ContentType) } };
         using var answer = await SendAsync(call, body);
@@ -45,8 +45,10 @@ internal static class ClusterImport
         }
     }
 
-    /// <summary>Every line is read before the first is sent.</summary>
-    private static async Task<long> CheckAsync(string file)
+    /// <summary>Reads every line and counts them.</summary>
+    /// <param name="file">An export.</param>
+    /// <param name="outcome">What follows the sentence about a bad line.</param>
+    public static async Task<long> CheckAsync(string file, string outcome)
     {
         var lines = 0L;
         await using var source = File.OpenRead(file);
@@ -61,7 +63,7 @@ internal static class ClusterImport
             catch (ApiException wrong)
             {
                 throw new RestoreRefusedException(
-                    $"Line {all.Number} of {Path.GetFileName(file)}: {wrong.Message} Nothing was imported.");
+                    $"Line {all.Number} of {Path.GetFileName(file)}: {wrong.Message}{outcome}");
             }
         }
 

@@ -1,0 +1,53 @@
+// A backup of three members, two of which do not answer.
+using DynamoKv.Benchmarks.Processes;
+using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Hosting;
+using static DynamoKv.Tests.Hosting.HostBench;
+
+namespace DynamoKv.Tests.Hosting.Administration;
+
+public sealed class ClusterBackupTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    private string Backup => Path.Combine(_folder.Path, "backup");
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData(3, "; the others have every write that 3 of its replicas acknowledged.")]
+    [InlineData(2, ", and W is 2: writes that nobody else had yet are missing. Make another when more members answer.")]
+    public async Task Making_it_and_checking_it_say_whether_acknowledged_writes_can_be_missing(int w, string warning)
+    {
+        var made = await BackUpAsync(n: 3, w);
+        var read = await AdminBench.RunAsync(null, "backup", "--check", Backup);
+
+        Assert.Equal((0, 0), (made.Code, read.Code));
+        Assert.Equal($"The backup has no file of node-2, node-3{warning}", read.Errors.TrimEnd());
+        Assert.EndsWith(read.Errors, made.Errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Without_as_many_members_as_a_key_has_copies_it_is_none()
+    {
+        var made = await BackUpAsync(n: 2, w: 2);
+        var read = await AdminBench.RunAsync(null, "backup", "--check", Backup);
+
+        Assert.Equal((1, 1), (made.Code, read.Code));
+        Assert.Contains("this is no backup", made.Errors, StringComparison.Ordinal);
+    }
+
+    private async Task<(int Code, string Output, string Errors)> BackUpAsync(int n, int w)
+    {
+        var founders = FreePorts.InARow(3).Select((port, index) => $"node-{index + 1}=http://127.0.0.1:{port}");
+        await using var app = DynamoKvServer.Build([.. CommandLine.Read(
+        [
+            "node", "--id=node-1", "--port=0", $"--data={_folder.Path}", $"--founders={string.Join(',', founders)}",
+            $"--DynamoKv:Quorum:N={n}", $"--DynamoKv:Quorum:W={w}",
+        ]).Arguments]);
+        await Soon(app.StartAsync(TestContext.Current.CancellationToken));
+        var made = await AdminBench.RunAsync(null, "backup", "--all", "--out", Backup, "--url", app.Urls.First());
+        await Soon(app.StopAsync(TestContext.Current.CancellationToken));
+        return made;
+    }
+}
