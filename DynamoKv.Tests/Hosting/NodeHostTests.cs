@@ -39,18 +39,23 @@ public sealed class NodeHostTests : IAsyncLifetime
     [Fact]
     public async Task Nothing_leaves_a_node_before_the_commit_that_it_promises()
     {
-        await StartAsync(Founded(One, Two, Three), Impatient); // the others are silent
+        await StartAsync(Founded(One, Two, Three), Quick with { Quorum = new Quorum(3, 1, 1) }); // the others are silent
         _lever.Hold();
-        var before = _network.SentBy(One);
         var put = _host.PutAsync("cart", "milk");
         await _lever.ArrivedAsync();
-
         Assert.False(put.IsCompleted);
-        Assert.Equal(before, _network.SentBy(One));
-
         _lever.Release();
-        await Soon(put);
-        Assert.True(_network.SentBy(One) > before, "The copies for the others never left.");
+        var written = Assert.IsType<ClientResponse.Written>(await Soon(put));
+
+        var acknowledged = 0;
+        _network.Catches = message => message is Message.ReplicaPutAcknowledged && Interlocked.Increment(ref acknowledged) > 0;
+        var epoch = await Soon(_host.LookAsync(node => node.Scope.RingEpoch, CancellationToken.None));
+        _lever.Hold();
+        _host.TryReceive(Two, new Message.ReplicaPut(new OperationId(Two, 1), Key.Of("shelf"), written.Versions, epoch));
+        await _lever.ArrivedAsync();
+        Assert.Equal(0, acknowledged);
+        _lever.Release();
+        await UntilAsync(() => acknowledged == 1, "the copy is acknowledged");
     }
 
     [Fact]

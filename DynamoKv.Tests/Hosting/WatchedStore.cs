@@ -33,6 +33,9 @@ internal sealed class DiskLever : IDisposable
     /// <summary>The key that can't be written; null: every one can.</summary>
     public string? BadKey { get; set; }
 
+    /// <summary>The key whose row reads as damaged; null: none does.</summary>
+    public string? DamagedKey { get; set; }
+
     public void BeforeWrite(Key key)
     {
         if (key.Text == BadKey)
@@ -77,7 +80,7 @@ internal sealed class WatchedStore(IReplicaStore inner, DiskLever lever) : IRepl
 
     public long BeginIncarnation(long atLeast) => inner.BeginIncarnation(atLeast);
 
-    public StoredRow Read(Key key) => inner.Read(key);
+    public StoredRow Read(Key key) => key.Text == lever.DamagedKey ? new StoredRow(RowState.Damaged, SiblingSet.Empty) : inner.Read(key);
 
     public void Write(Key key, SiblingSet versions)
     {

@@ -123,6 +123,9 @@ public sealed class DynamoNode
     /// <summary>What the roles share: a test that stands in for one of them reaches the others through it.</summary>
     internal NodeScope Scope => _scope;
 
+    /// <summary>A world that finds it the same before and after a batch may send that batch's requests ahead.</summary>
+    internal CommitFence Fence => new(_local.Incarnation, _scope.RingEpoch);
+
     /// <summary>
     /// The Merkle tree of the range that has a position; null: this node has none there, or is still building (Dynamo
     /// 4.7).

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Node.Handoff;
 namespace DynamoKv.Engine.Node;
 
 /// <summary>
-/// Answers coordinators. It acknowledges in the same step; the world lets nothing out before the commit.
+/// Answers coordinators. It acknowledges in the same step; the world lets no answer out before the commit.
 /// </summary>
 internal sealed class ReplicaRole(NodeScope scope, LocalReplica local, HintKeeper hints, HintedHandoffRole handoff)
 {

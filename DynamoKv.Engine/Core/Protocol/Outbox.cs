@@ -9,7 +9,8 @@ public readonly record struct ScheduledTimer(TimeSpan Delay, NodeTimer Timer);
 
 /// <summary>
 /// What a node asks of its world during one batch of steps. Buffered; the world releases it only after the store's
-/// Commit, so that nothing leaves a node before what it promises is durable. Reused from batch to batch.
+/// Commit, so that nothing leaves a node before what it promises is durable. A real node sends requests sooner
+/// (docs/adr/0054). Reused from batch to batch.
 /// </summary>
 /// <param name="isTracing">Whether anybody wants trace events; a node asks before it makes one.</param>
 public sealed class Outbox(bool isTracing)
@@ -64,6 +65,9 @@ public sealed class Outbox(bool isTracing)
             _trace.Add(what);
         }
     }
+
+    /// <summary>Forgets messages that have left already; gives their number.</summary>
+    internal int RemoveMessages(Predicate<OutgoingMessage> hasLeft) => _messages.RemoveAll(hasLeft);
 
     /// <summary>Empties the outbox for the next batch.</summary>
     public void Clear()

@@ -125,6 +125,9 @@ public interface IReplicaStore : IDisposable
     /// <summary>Whether <see cref="Commit"/> is known to have nothing to wait for just now.</summary>
     bool IsCommitFree => false;
 
+    /// <summary>Whether a commit waits for a disk, so that other work is best begun before it.</summary>
+    bool WaitsForDisk => true;
+
     /// <summary>
     /// Makes all writes since the last commit durable; all of them or none. When it throws, none of them is stored and
     /// the store stands at the last commit again, while the node remembers more: stop the node, then open the store

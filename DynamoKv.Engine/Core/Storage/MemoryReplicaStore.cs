@@ -39,6 +39,8 @@ internal sealed class MemoryReplicaStore : IReplicaStore
 
     public long Incarnation => _disk.Incarnation;
 
+    public bool WaitsForDisk => false;
+
     public long BeginIncarnation(long atLeast)
     {
         ObjectDisposedException.ThrowIf(_isClosed, this);

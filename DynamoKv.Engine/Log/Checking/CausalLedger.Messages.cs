@@ -6,6 +6,32 @@ internal sealed partial class CausalLedger
 {
     private readonly Dictionary<long, Message.ReplicaGetAnswered> _underWay = [];
     private readonly Dictionary<long, SiblingSet> _delivered = [];
+    private long _lastCrash = -1;
+
+    // Copies that a node sent ahead of a commit within which it died stand behind its crash (docs/adr/0054).
+    private void TakeEscaped(LogEntry entry)
+    {
+        _lastCrash = entry.What is WorldEvent.NodeCrashed ? entry.Number : _lastCrash;
+        if (entry.Cause != _lastCrash || entry.What is not WorldEvent.MessageSent sent)
+        {
+            return;
+        }
+
+        IEnumerable<(OperationId Operation, Key Key, SiblingSet Versions)> copies = sent.Message switch
+        {
+            Message.ReplicaPut put => [(put.Operation, put.Key, put.Versions)],
+            Message.BulkPut bulk => bulk.Rows.Select(row => (new OperationId(bulk.Operation.Entry, row.Number), row.Key, row.Versions)),
+            _ => [],
+        };
+        foreach (var (operation, key, versions) in copies)
+        {
+            var history = Of(key);
+            foreach (var own in versions.Siblings.Where(one => one.Dot.Actor.Node == sent.Sender && history.Find(one.Dot) is null))
+            {
+                history.Add(own, operation, Guess(history, own), entry.Number);
+            }
+        }
+    }
 
     private void TakeMessage(TraceEvent what, long line)
     {

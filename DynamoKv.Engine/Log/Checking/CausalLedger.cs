@@ -8,8 +8,9 @@ namespace DynamoKv.Engine.Checking;
 /// that moment; a delete without one, what the answers showed that its own read counted.
 /// </summary>
 /// <remarks>
-/// The one exception: a node that dies after its commit and before it speaks leaves only the rows in the log, so what
-/// its last write had seen is taken from the clock. Nobody was told of such a write.
+/// The one exception: a node that dies after its commit and before it speaks leaves only the rows in the log, and one
+/// that dies before it only the copies that it sent ahead. What its last writes had seen is taken from their clocks.
+/// Nobody was told of such a write.
 /// </remarks>
 internal sealed partial class CausalLedger(Expectations expectations)
 {
@@ -66,6 +67,7 @@ internal sealed partial class CausalLedger(Expectations expectations)
     public void Take(LogEntry entry)
     {
         (Change, Acknowledged, Delivered, HandedOver) = (null, null, null, null);
+        TakeEscaped(entry);
         if (entry.Node is { } node)
         {
             Take(entry, node);

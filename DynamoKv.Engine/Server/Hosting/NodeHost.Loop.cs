@@ -28,8 +28,8 @@ public sealed partial class NodeHost
         var outbox = Begin(life);
         life.Node.Step(NodeInput.Started, _clock.Now, outbox);
         Finish(life, outbox, inputs: 1);
-        _trouble = null;
         _queue.Open();
+        _trouble = null; // not before: whoever reads it may ask at once
         _started.TrySetResult();
         TimeSpan? stopAt = null;
         while (true)
@@ -59,7 +59,7 @@ public sealed partial class NodeHost
     // False: there was nothing to do.
     private bool TakeBatch(NodeLife life)
     {
-        var outbox = Begin(life);
+        var (outbox, fence) = (Begin(life), life.Node.Fence);
         var stepped = StepTimers(life, outbox);
         var taken = _queue.Take(_batch.AsSpan(0, _batch.Length - stepped));
         var waited = taken > 0 ? _time.GetElapsedTime(_batch[0].At) : TimeSpan.Zero;
@@ -86,8 +86,30 @@ public sealed partial class NodeHost
 
         Volatile.Write(ref _inputs, _inputs + stepped);
         _inputPace.Count(_clock.Elapsed, stepped);
+        if (life.Store is { WaitsForDisk: true, IsCommitFree: false } && life.Node.Fence == fence)
+        {
+            SendAhead(outbox);
+        }
+
         Finish(life, outbox, stepped, waited);
         return true;
+    }
+
+    // What is answered to them is read after the commit, so no client hears of a write that this disk has not.
+    private void SendAhead(Outbox outbox)
+    {
+        for (var index = 0; index < outbox.Messages.Count; index++)
+        {
+            if (CommitFence.IsRequest(outbox.Messages[index].Message))
+            {
+                Send(outbox.Messages[index]);
+            }
+        }
+
+        if (outbox.RemoveMessages(static outgoing => CommitFence.IsRequest(outgoing.Message)) > 0)
+        {
+            _transport!.Flush();
+        }
     }
 
     // A timer does not overtake what came before it was due: an answer that was in time counts, however long it has waited here.

@@ -20,6 +20,12 @@ public sealed record DiskOptions
     /// <summary>Whether nodes spare each other reads by digests, as real ones do (docs/adr/0051). For random runs.</summary>
     internal bool SendsDigests { get; init; }
 
+    /// <summary>
+    /// Whether the requests of a node that dies within a commit get out, as those of a real one do (docs/adr/0054). For
+    /// random runs.
+    /// </summary>
+    internal bool SendsAhead { get; init; }
+
     /// <summary>How much a node reads in one step; bounded in random runs only (docs/adr/0047).</summary>
     internal ScanPace Scans { get; init; } = ScanPace.Unbounded;
 }

@@ -13,13 +13,15 @@ public sealed class BulkTests
     {
         var failures = new List<string>();
         var answers = new List<Message.BulkPutAnswered>();
-        var matches = 0;
+        var (matches, escaped) = (0, 0);
         for (var seed = 1UL; seed <= Seeds; seed++)
         {
             var outcome = SwarmKind.Bulk.Judge(seed);
             var sent = outcome.Log.Select(entry => entry.What).OfType<WorldEvent.MessageSent>();
             answers.AddRange(sent.Select(one => one.Message).OfType<Message.BulkPutAnswered>());
             matches += sent.Count(one => one.Message is Message.ReplicaGetMatched);
+            var cuts = outcome.Log.Where(entry => entry.What is WorldEvent.NodeCrashed { Loss: CrashLoss.Unsynced }).Select(entry => entry.Number).ToHashSet();
+            escaped += outcome.Log.Count(entry => entry.What is WorldEvent.MessageSent { Message: Message.ReplicaPut or Message.BulkPut } && cuts.Contains(entry.Cause));
             if (outcome.Report is { } report)
             {
                 failures.Add(report);
@@ -29,6 +31,7 @@ public sealed class BulkTests
         Problems.None(failures);
         Assert.True(answers.Count > Seeds * 20, $"Only {answers.Count} bulks were answered.");
         Assert.True(matches > Seeds * 20, $"Only {matches} gets were answered by a digest.");
+        Assert.True(escaped > Seeds / 2, $"Only {escaped} copies got out of a commit that was lost.");
         var reasons = answers.SelectMany(answer => answer.Refused).Select(row => row.Reason).Distinct().Order();
         Assert.Equal([RefusalReason.DiskFull, RefusalReason.StaleRing], reasons);
     }

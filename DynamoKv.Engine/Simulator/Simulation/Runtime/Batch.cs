@@ -15,6 +15,9 @@ internal sealed class Batch(bool isTracing, bool gathers)
     /// <summary>How many inputs the batch has.</summary>
     public int Count => _marks.Count;
 
+    /// <summary>What a real node sends before the commit.</summary>
+    public IEnumerable<OutgoingMessage> Requests => _outbox.Messages.Where(outgoing => CommitFence.IsRequest(outgoing.Message));
+
     /// <summary>Steps a node with an input, or keeps it for <see cref="StepGathered"/>.</summary>
     public void Take(DynamoNode node, in WaitingInput waiting, Instant now)
     {

@@ -16,6 +16,7 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
     private long _life;
     private bool _isCommitting;
     private bool _isCommitDue;
+    private bool _hasSentAhead; // a real node would have, of the batch that is not released yet
     private TimeSpan _ahead; // of the world's time, by its clock, when the batch was stepped
 
     /// <summary>Its name.</summary>
@@ -61,6 +62,7 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
             _batch.ReleaseStored(this);
         }
 
+        List<OutgoingMessage> escaped = _hasSentAhead ? [.. _batch.Requests] : [];
         Stop();
         if (loss == CrashLoss.Disk)
         {
@@ -68,7 +70,8 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
             DiskFaults.Replace();
         }
 
-        Log(cause, new WorldEvent.NodeCrashed(id, loss, why));
+        var crash = Log(cause, new WorldEvent.NodeCrashed(id, loss, why));
+        escaped.ForEach(outgoing => Send(outgoing, crash));
     }
 
     /// <summary>Freezes the process.</summary>
@@ -211,14 +214,15 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
         _disk!.KeepsBefore = !world.Scenario.Disk.CommitLatency.IsZero || DiskFaults.IsSlow;
         _batch.Clear();
         var size = _waiting.Count == 1 ? 1 : Math.Min(_waiting.Count, 1 + _chance.NextInt32(world.Scenario.Disk.MaxBatch));
-        var now = Clock.Read(world.Now);
+        var (now, fence) = (Clock.Read(world.Now), _node!.Fence);
         _ahead = now - world.Now;
         for (var taken = 0; taken < size; taken++)
         {
-            _batch.Take(_node!, Understood(_waiting.Dequeue()), now);
+            _batch.Take(_node, Understood(_waiting.Dequeue()), now);
         }
 
-        _batch.StepGathered(_node!, now);
+        _batch.StepGathered(_node, now);
+        _hasSentAhead = world.Scenario.Disk.SendsAhead && _node.Fence == fence;
     }
 
     // A forwarded request says when it entered, and the clocks of two nodes may be far apart: on its way it has the
@@ -237,6 +241,7 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
     {
         if (TryCommit(out var failure))
         {
+            _hasSentAhead = false;
             _batch.Release(this);
             return;
         }
@@ -284,7 +289,7 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
         _waiting.Clear();
         _service?.Clear();
         _batch.Clear();
-        (_isCommitting, _isCommitDue, IsPaused) = (false, false, false);
+        (_isCommitting, _isCommitDue, _hasSentAhead, IsPaused) = (false, false, false, false);
         world.Clients.Forget(id);
     }
 }

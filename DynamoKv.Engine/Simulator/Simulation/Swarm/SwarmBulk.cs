@@ -14,6 +14,7 @@ internal static class SwarmBulk
             CommitLatency = Latency.Constant(TimeSpan.FromMilliseconds(30)),
             GathersRequests = true,
             SendsDigests = true,
+            SendsAhead = true,
         };
         var workload = plan.Scenario.Workload! with { Clients = 12, OperationsPerSecond = 300, GetShare = 0.2 };
         return plan with { Scenario = plan.Scenario with { Disk = disk, Workload = workload } };
