@@ -127,7 +127,7 @@ internal sealed partial class CausalLedger
         return request switch
         {
             ClientRequest.Put { OnlyIfAbsent: true } or ClientRequest.Delete { Context: null } =>
-                TrackOf(id, node) is { HasQuorum: true } track ? track.Seen.Copy() : Guess(history, version),
+                TrackOf(id, node) is var track && track.CountedBy == _cause ? track.Seen.Copy() : Guess(history, version),
             ClientRequest.Put { Context: { } context } => history.Contexts.SeenWith(context)?.Copy() ?? Guess(history, version),
             ClientRequest.Delete { Context: { } context } => history.Contexts.SeenWith(context)?.Copy() ?? Guess(history, version),
             ClientRequest.Put => history.HeldBy(node),

@@ -28,7 +28,13 @@ internal sealed partial class CausalLedger
             var history = Of(key);
             foreach (var own in versions.Siblings.Where(one => one.Dot.Actor.Node == sent.Sender && history.Find(one.Dot) is null))
             {
-                history.Add(own, operation, Guess(history, own), entry.Number);
+                history.Add(own, operation, new WriteSet(), entry.Number);
+            }
+
+            // A write that goes alone leaves before a bulk whose writes it has seen.
+            foreach (var write in history.Writes.Where(one => one.StoredAt > _lastCrash))
+            {
+                write.Past.UnionWith(Guess(history, write.Version));
             }
         }
     }
@@ -71,7 +77,7 @@ internal sealed partial class CausalLedger
             track.Seen.Clear(); // the first answer: a read that begins again has nothing of what was counted before
         }
 
-        track.HasQuorum = counted.Reached >= counted.Required;
+        track.CountedBy = cause;
         var history = Of(request.Key);
         if (counted.Replica == node)
         {

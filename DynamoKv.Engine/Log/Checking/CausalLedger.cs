@@ -19,6 +19,7 @@ internal sealed partial class CausalLedger(Expectations expectations)
     private readonly Dictionary<OperationId, ClientRequest> _requests = [];
     private readonly Dictionary<(OperationId, NodeId), OperationTrack> _tracks = [];
     private readonly Dictionary<NodeId, List<(KeyHistory History, KnownWrite Write)>> _sinceCommit = [];
+    private long _cause; // of the line that is taken
 
     /// <summary>What the run was set up to promise.</summary>
     public Expectations Expectations => expectations;
@@ -67,6 +68,7 @@ internal sealed partial class CausalLedger(Expectations expectations)
     public void Take(LogEntry entry)
     {
         (Change, Acknowledged, Delivered, HandedOver) = (null, null, null, null);
+        _cause = entry.Cause;
         TakeEscaped(entry);
         if (entry.Node is { } node)
         {

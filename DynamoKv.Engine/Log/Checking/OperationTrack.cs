@@ -7,10 +7,10 @@ internal sealed class OperationTrack
     public WriteSet Seen { get; } = new();
 
     /// <summary>
-    /// Whether the log tells of as many answers as it waited for; a coordinator that died before it spoke leaves
-    /// fewer.
+    /// The cause of the step that counted an answer last; null: none did. The write follows in that step, unless the
+    /// log lacks answers, because their coordinator died before it spoke.
     /// </summary>
-    public bool HasQuorum { get; set; }
+    public long? CountedBy { get; set; }
 
     /// <summary>Whose answers to a read reached it, itself included.</summary>
     public SortedSet<NodeId> Answered { get; } = [];

@@ -41,4 +41,11 @@ public sealed class BulkTests
     [InlineData(155UL)] // a durable write of its key took it along
     public void The_log_has_a_buffered_row_that_reached_the_disk_with_the_commit_in_which_its_node_died(ulong seed) =>
         Assert.Null(SwarmKind.Bulk.Judge(seed).Report);
+
+    [Theory]
+    [InlineData(1179UL)] // it had counted the last answer to a delete's read
+    [InlineData(5508UL)] // it had found a row damaged
+    [InlineData(5799UL)] // its copies left in another order than it had written them
+    public void A_node_that_dies_within_a_commit_is_not_blamed_for_what_it_could_not_say(ulong seed) =>
+        Assert.Null(SwarmKind.Bulk.Judge(seed).Report);
 }

@@ -77,7 +77,7 @@ internal sealed class Batch(bool isTracing, bool gathers)
         {
             for (; index < end.Traces; index++)
             {
-                if (_outbox.Traced[index].IsOnDisk || GetsToDisk(index))
+                if (_outbox.Traced[index] is { IsOnDisk: true } or TraceEvent.RowDamaged || GetsToDisk(index))
                 {
                     process.Log(end.Cause, _outbox.Traced[index]);
                 }

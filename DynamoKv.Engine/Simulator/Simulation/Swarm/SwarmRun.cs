@@ -102,8 +102,12 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
     // Why the run has not come to rest, in a sentence; null: it has.
     private string? Unrest() =>
         MembershipUnrest()
+        ?? BufferUnrest()
         ?? HintsAreDrained.Problem(FinalState())
         ?? (plan.IsConverging ? ReplicasAreEqual.Problem(_checker.Ledger, FinalState()) ?? TreeUnrest() : null);
+
+    private string? BufferUnrest() =>
+        _run.Nodes.Where(node => _run.Inspect(node)?.BufferedRows > 0).Select(node => $"{node} has rows that wait for its disk.").FirstOrDefault();
 
     private string? TreeUnrest()
     {
