@@ -66,8 +66,12 @@ internal sealed class WriteCoordinator(
             return;
         }
 
-        AskFallbackFor(write, sender);
-        Count(message.Operation, sender, isSuccess: false);
+        // Who was asked before the write began again on a newer ring may be no replica now, and needs no stand-in.
+        if (write.Tally.Asked.Contains(sender))
+        {
+            AskFallbackFor(write, sender);
+            Count(message.Operation, sender, isSuccess: false);
+        }
     }
 
     /// <summary>Where keys live has changed: writes that a replica refused for an old membership begin again.</summary>

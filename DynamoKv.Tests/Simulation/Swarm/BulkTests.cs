@@ -48,4 +48,8 @@ public sealed class BulkTests
     [InlineData(5799UL)] // its copies left in another order than it had written them
     public void A_node_that_dies_within_a_commit_is_not_blamed_for_what_it_could_not_say(ulong seed) =>
         Assert.Null(SwarmKind.Bulk.Judge(seed).Report);
+
+    [Fact]
+    public void A_late_refusal_of_who_is_no_replica_any_more_does_not_make_it_its_own_fallback() =>
+        Assert.Null(SwarmKind.Bulk.Judge(3814).Report);
 }
