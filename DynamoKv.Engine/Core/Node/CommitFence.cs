@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Node;
 /// <param name="RingEpoch">By which replicas are chosen: they ask the sender for a newer one.</param>
 internal readonly record struct CommitFence(long Incarnation, long RingEpoch)
 {
-    /// <summary>Whether a message only asks, and says nothing of what its sender's disk holds.</summary>
+    /// <summary>Whether a message only asks, and promises nothing of what its sender's disk holds.</summary>
     public static bool IsRequest(Message message) =>
         message is Message.BulkPut or Message.ReplicaPut or Message.ReplicaGet or Message.ForwardedRequest;
 }

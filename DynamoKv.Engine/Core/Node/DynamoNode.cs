@@ -15,6 +15,7 @@ namespace DynamoKv.Engine.Node;
 /// The world's duties, in this order: (1) <see cref="NodeInput.Started"/> first, once a life; (2) step one or more
 /// inputs into one outbox; (3) commit the store; (4) only then release the outbox. When the commit throws, the outbox
 /// is thrown away and the node with it: memory and disk disagree. A new life is a new object on the same store.
+/// The host of a real node sends requests before (3), under the terms of docs/adr/0054.
 /// </remarks>
 public sealed class DynamoNode
 {

@@ -95,7 +95,7 @@ public sealed partial class NodeHost
         return true;
     }
 
-    // What is answered to them is read after the commit, so no client hears of a write that this disk has not.
+    // What is answered to them is read after the commit, so no write is acknowledged that this disk has not.
     private void SendAhead(Outbox outbox)
     {
         for (var index = 0; index < outbox.Messages.Count; index++)

@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Hosting;
 
 /// <summary>
 /// Runs one node on a thread of its own: takes inputs in batches, steps the node with each, commits once, and only then
-/// lets out what the node asks for. When the store fails the node ends, and a new one is started on the same store
+/// lets out what the node promises. When the store fails the node ends, and a new one is started on the same store
 /// until it works (docs/adr/0016). Dispose only after <see cref="StopAsync"/>.
 /// </summary>
 public sealed partial class NodeHost : INodeHost, IDisposable

@@ -229,7 +229,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         _isFailed = error.SqliteErrorCode != raw.SQLITE_FULL;
         TakeBack();
         return SqliteErrors.AtWork(
-            error, $"The commit of node '{Node}' failed and its writes since the last commit are lost");
+            error, $"The commit of node '{Node}' failed and its writes since the last commit are not on its disk");
     }
 
     private StoreFailedException Failed(SqliteException error, string verb)
@@ -237,7 +237,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         _isFailed = true;
         TakeBack();
         return new StoreFailedException(
-            $"Node '{Node}' failed to {verb} and its writes since the last commit are lost: {error.Message} " +
+            $"Node '{Node}' failed to {verb} and its writes since the last commit are not on its disk: {error.Message} " +
             "Open the store anew.",
             error);
     }

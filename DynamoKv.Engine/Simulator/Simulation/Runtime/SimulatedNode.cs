@@ -3,8 +3,8 @@ using DynamoKv.Engine.Simulation.Events;
 namespace DynamoKv.Engine.Simulation.Runtime;
 
 /// <summary>
-/// Hands a node its inputs in batches, commits, and only then releases what the node asks for: the same duties as the
-/// host of a real node has. While a commit is under way inputs wait. What waits dies with the process.
+/// Hands a node its inputs in batches, commits, and only then releases what the node asks for: the duties of a
+/// world. While a commit is under way inputs wait. What waits dies with the process.
 /// </summary>
 internal sealed partial class SimulatedNode(World world, int position, NodeId id) : IDisposable
 {
