@@ -31,8 +31,9 @@ internal static class BackupCheck
         return await ClusterBackup.SayAsync(call, "readable", [rows], file);
     }
 
-    private static long Verify(string file, string sha256) => ManifestPart.SumOf(file) == sha256
-        ? Verify(file)
+    private static long Verify(string file, string sha256) =>
+        !File.Exists(file) ? throw new ServerRefusedException($"{file} is named in the manifest, and is missing. The others can be checked one by one.")
+        : ManifestPart.SumOf(file) == sha256 ? Verify(file)
         : throw new ServerRefusedException($"{file} is not the file that the manifest names: its SHA-256 is another one.");
 
     private static long Verify(string file)

@@ -40,32 +40,43 @@ internal static class BackupFiles
             return isExport ? throw new SettingException("--export is of the whole cluster already: leave --all out.") : await ClusterBackup.WriteAsync(call, file);
         }
 
+        if (Directory.Exists(file))
+        {
+            throw new SettingException($"{file} is a folder: name a file, or back every member up into it with --all.");
+        }
+
         WritableFolder.Check(Path.GetDirectoryName(file) ?? file, "--out");
         if (File.Exists(file) && BackupSource.KindOf(file) == BackupKind.Other)
         {
             throw new SettingException($"{file} is there already, and is no backup: name another file.");
         }
 
-        var rows = isExport ? await ClusterExport.WriteAsync(call, file) : await WriteAsync(call.Client, file);
+        var rows = isExport ? await ClusterExport.WriteAsync(call, file) : await WriteAsync(call, call.Client, file);
         return await SayAsync(call, "written", rows, file);
     }
 
     /// <summary>Writes what a node's disk holds into a file; gives its rows.</summary>
-    public static async Task<long> WriteAsync(AdminClient client, string file)
+    public static async Task<long> WriteAsync(AdminCall call, AdminClient client, string file)
     {
         using var answer = await client.StreamAsync(HttpMethod.Get, "/api/v1/backup", null);
-        return await KeepAsync(client, answer, file, NodeBackup.Verify);
+        return await KeepAsync(call, client, answer, file, NodeBackup.Verify);
     }
 
     /// <summary>Writes what a server streams into a file that appears when it is whole and its rows are counted.</summary>
     public static async Task<long> KeepAsync(
-        AdminClient client, HttpResponseMessage answer, string file, Func<IEnumerable<string>, long> count)
+        AdminCall call, AdminClient client, HttpResponseMessage answer, string file, Func<IEnumerable<string>, long> count)
     {
         var temporary = $"{file}.{Environment.ProcessId.ToString(CultureInfo.InvariantCulture)}.part";
         try
         {
             await SaveAsync(client, answer, temporary);
             var rows = count(File.ReadLines(temporary));
+            if (File.Exists(file) && BackupSource.WhyNoSuccessor(file, temporary) is { } why)
+            {
+                AtomicFile.Rename(file, $"{file}.previous");
+                await call.WarnAsync($"The file that was there {why}: it is kept as {file}.previous.");
+            }
+
             AtomicFile.Rename(temporary, file);
             return rows;
         }
@@ -113,7 +124,15 @@ internal static class BackupFiles
             throw new SettingException($"{file} is the backup of a node: stop the node and give it with --id and --data.");
         }
 
-        WritableFolder.Prepare(Path.Combine(folder, id), "--data");
+        return File.Exists(Path.Combine(folder, "replica.db"))
+            ? throw new SettingException($"{folder} is the folder of one node: --data is the one above it, as when the node is started.")
+            : await MergeAsync(call, file, node, folder);
+    }
+
+    private static async Task<int> MergeAsync(AdminCall call, string file, NodeId node, string folder)
+    {
+        var own = Path.Combine(folder, node.Value);
+        WritableFolder.Prepare(own, "--data");
         var grace = NodeOptions.Everything.Reaping!.Grace;
         var now = Instant.Zero + (TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch);
         using var disks = new SqliteStoreFactory(folder);
@@ -125,7 +144,7 @@ internal static class BackupFiles
             throw new RestoreRefusedException(RestoreMessages.Refusal(report, grace));
         }
 
-        var code = await SayAsync(call, "merged", report.Rows, Path.Combine(folder, id));
+        var code = await SayAsync(call, "merged", report.Rows, own);
         await call.WarnAsync(RestoreMessages.Warning(report, grace));
         return code;
     }

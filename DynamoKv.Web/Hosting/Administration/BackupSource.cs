@@ -1,4 +1,5 @@
 // What a file is to backup and restore.
+using System.Text.RegularExpressions;
 using DynamoKv.Web.Api;
 
 namespace DynamoKv.Web.Hosting.Administration;
@@ -20,7 +21,7 @@ internal enum BackupKind
 }
 
 /// <summary>Reads files that other programs may have had in their hands.</summary>
-internal static class BackupSource
+internal static partial class BackupSource
 {
     private const string HeaderMark = "{\"dynamokv_backup\":";
 
@@ -35,6 +36,22 @@ internal static class BackupSource
         var first when first.StartsWith(HeaderMark, StringComparison.Ordinal) => BackupKind.Node,
         var first => IsExported(first) ? BackupKind.Export : BackupKind.Other,
     };
+
+    /// <summary>Why a new file is no successor of an older one, as the end of a sentence about that; null: it is.</summary>
+    public static string? WhyNoSuccessor(string older, string newer) =>
+        !HasRows(older) ? null
+        : !HasRows(newer) ? "had rows, and the new one has none"
+        : OriginOf(older) is var origin && origin != OriginOf(newer) ? $"was {origin}"
+        : null;
+
+    // The backup of a node has a first and a last line of its own.
+    private static bool HasRows(string file) => LinesOf(file).Skip(KindOf(file) == BackupKind.Node ? 2 : 0).Any();
+
+    private static string OriginOf(string file) =>
+        KindOf(file) == BackupKind.Node ? $"the backup of {NodeName().Match(LinesOf(file).First()).Value}" : "an export";
+
+    [GeneratedRegex("""(?<="node":")[^"]*""")]
+    private static partial Regex NodeName();
 
     private static bool IsExported(string line)
     {

@@ -58,7 +58,7 @@ internal static class ClusterBackup
     private static async Task<ManifestPart> WriteAsync(AdminCall call, AdminClient client, string node, string folder)
     {
         var file = $"{node}.backup";
-        var rows = await BackupFiles.WriteAsync(client, Path.Combine(folder, file));
+        var rows = await BackupFiles.WriteAsync(call, client, Path.Combine(folder, file));
         await call.Errors.WriteLineAsync($"{node}: {RowCounts.Were(rows)} written");
         return new ManifestPart(node, client.Url, file, rows, ManifestPart.SumOf(Path.Combine(folder, file)));
     }

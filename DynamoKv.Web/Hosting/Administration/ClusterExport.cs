@@ -29,7 +29,7 @@ internal static class ClusterExport
         var prefix = call.Text("prefix");
         query = prefix is null ? query : query.Add(Parameters.Prefix.Name, prefix);
         using var answer = await call.Client.StreamAsync(HttpMethod.Get, Route + query.Value, null);
-        var rows = await BackupFiles.KeepAsync(call.Client, answer, file, lines => Count(lines, prefix));
+        var rows = await BackupFiles.KeepAsync(call, call.Client, answer, file, lines => Count(lines, prefix));
         var coverage = answer.Headers.TryGetValues(ExportStream.CoverageHeader, out var said) ? said.First().Split(" of ") : [];
         if (coverage is [var asked, var all] && asked != all)
         {
