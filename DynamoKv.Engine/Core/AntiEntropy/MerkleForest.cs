@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.AntiEntropy;
 /// <summary>One Merkle tree for each range that a node replicates (Dynamo 4.7).</summary>
 public sealed class MerkleForest
 {
-    private readonly uint[] _ends;
+    private readonly PositionIndex _ends;
     private readonly MerkleTree[] _trees;
 
     /// <summary>
@@ -22,14 +22,16 @@ public sealed class MerkleForest
         Ranges = ranges;
         var chains = new ByteChains();
         _trees = [.. ranges.Select(range => new MerkleTree(range, DepthOf(range, leaves), chains))];
-        _ends = [.. ranges.Select(range => range.End.Value)];
-        for (var index = 1; index < _ends.Length; index++)
+        uint[] ends = [.. ranges.Select(range => range.End.Value)];
+        for (var index = 1; index < ends.Length; index++)
         {
-            if (_ends[index] <= _ends[index - 1])
+            if (ends[index] <= ends[index - 1])
             {
-                throw new ArgumentException($"Range {index} ends at {_ends[index]}, not after the one before it.", nameof(ranges));
+                throw new ArgumentException($"Range {index} ends at {ends[index]}, not after the one before it.", nameof(ranges));
             }
         }
+
+        _ends = new PositionIndex(ends);
     }
 
     /// <summary>The ranges, ascending by their ends; tree n covers range n.</summary>
@@ -63,12 +65,12 @@ public sealed class MerkleForest
     /// <summary>The number of the range that has a position; -1: none.</summary>
     public int IndexOf(RingPosition position)
     {
-        if (_ends.Length == 0)
+        if (Ranges.IsEmpty)
         {
             return -1;
         }
 
-        var index = TokenTable.FirstAtOrAfter(_ends, position.Value); // past the last end only a range that wraps can have it
+        var index = _ends.FirstAtOrAfter(position); // past the last end only a range that wraps can have it
         return Ranges[index].Contains(position) ? index : -1;
     }
 
@@ -91,7 +93,12 @@ public sealed class MerkleForest
 
         foreach (var (tree, leaf) in places[..count])
         {
-            _trees[tree].Prefetch(leaf);
+            _trees[tree].PrefetchLeaf(leaf);
+        }
+
+        foreach (var (tree, leaf) in places[..count])
+        {
+            _trees[tree].PrefetchKeys(leaf);
         }
     }
 

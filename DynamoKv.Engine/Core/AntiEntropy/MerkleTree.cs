@@ -128,13 +128,22 @@ public sealed class MerkleTree
     internal ulong DigestOf(RingPosition position, Key key) =>
         _leaves.Length > 0 ? _leaves[BucketOf(position)].DigestOf(_chains, key) : 0;
 
-    /// <summary>Brings what a write to a leaf reads into the processor's cache.</summary>
-    internal void Prefetch(int leaf)
+    /// <summary>Brings a leaf and the mark above it into the processor's cache.</summary>
+    internal void PrefetchLeaf(int leaf)
+    {
+        if (_leaves.Length > 0)
+        {
+            CacheLine.Fetch(_leaves[leaf - LeafCount].Count);
+            CacheLine.Fetch(_isStale[leaf >> 1] ? 1 : 0);
+        }
+    }
+
+    /// <summary>The same of its keys, which the leaf names.</summary>
+    internal void PrefetchKeys(int leaf)
     {
         if (_leaves.Length > 0)
         {
             _leaves[leaf - LeafCount].Prefetch(_chains);
-            Volatile.Read(ref _isStale[leaf >> 1]);
         }
     }
 

@@ -91,7 +91,7 @@ internal sealed class ByteChains
     }
 
     /// <summary>Brings the beginning of a chain into the processor's cache.</summary>
-    public void Prefetch(int chain) => CacheLine.Fetch(chain == Empty ? [] : Chunk(chain));
+    public void Prefetch(int chain) => CacheLine.FetchStart(chain == Empty ? [] : Chunk(chain));
 
     private Span<byte> Chunk(int number) =>
         _blocks[(number - 1) / ChunksABlock].AsSpan((number - 1) % ChunksABlock * ChunkBytes, ChunkBytes);

@@ -7,15 +7,25 @@ namespace DynamoKv.Engine.Primitives;
 internal static class CacheLine
 {
     private const int Bytes = 64;
+    private const int MostBytes = 4 * Bytes; // from there on the processor sees by itself how it goes on
+
+    private static int _lastRead;
 
     /// <summary>Brings the beginning of some bytes into the processor's cache.</summary>
-    public static void Fetch(ReadOnlySpan<byte> bytes)
+    public static void FetchStart(ReadOnlySpan<byte> bytes)
     {
-        if (!bytes.IsEmpty)
+        var length = Math.Min(bytes.Length, MostBytes);
+        for (var at = 0; at < length; at += Bytes)
         {
-            // A read that is volatile is done though nobody wants what it gives.
-            Volatile.Read(in bytes[0]);
-            Volatile.Read(in bytes[Math.Min(bytes.Length, Bytes) - 1]);
+            Fetch(bytes[at]);
+        }
+
+        if (length > 0)
+        {
+            Fetch(bytes[length - 1]);
         }
     }
+
+    /// <summary>Brings the place there from which a number is read. The compiler drops a read that nobody uses, even a volatile one.</summary>
+    public static void Fetch(int read) => Volatile.Write(ref _lastRead, read);
 }

@@ -31,7 +31,8 @@ public sealed class HashRing
         if (options.Strategy == PartitionStrategy.RandomTokensEqualPartitions)
         {
             _ends = TokenTable.EqualEnds(options.Partitions);
-            _firstTokens = Array.ConvertAll(_ends, end => TokenTable.FirstAtOrAfter(_table.Positions, end));
+            var tokens = new PositionIndex(_table.Positions);
+            _firstTokens = Array.ConvertAll(_ends, end => tokens.FirstAtOrAfter(new RingPosition(end)));
         }
     }
 
@@ -121,7 +122,7 @@ public sealed class HashRing
     public ImmutableArray<NodeId> PreferenceList(RingPosition position, int count)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(count);
-        var partition = TokenTable.FirstAtOrAfter(_ends, position.Value);
+        var partition = EndIndex.FirstAtOrAfter(position);
         if (count > MostKnown)
         {
             return Walk(partition, count);
@@ -138,6 +139,8 @@ public sealed class HashRing
         return list;
     }
 
+    private PositionIndex EndIndex => field ??= new PositionIndex(_ends);
+
     private ImmutableArray<NodeId> Walk(int partition, int count)
     {
         var token = _firstTokens is null ? partition : _firstTokens[partition];
@@ -145,7 +148,7 @@ public sealed class HashRing
     }
 
     /// <summary>The partition that holds a position.</summary>
-    public RingRange PartitionOf(RingPosition position) => Range(TokenTable.FirstAtOrAfter(_ends, position.Value));
+    public RingRange PartitionOf(RingPosition position) => Range(EndIndex.FirstAtOrAfter(position));
 
     /// <summary>All partitions, clockwise by their ends; together they are the whole ring, and none is empty.</summary>
     public ImmutableArray<RingRange> Partitions()

@@ -70,28 +70,4 @@ internal sealed class TokenTable
 
         return ends;
     }
-
-    /// <summary>
-    /// The index of the first of some ascending positions that is not before this one; 0 when all are (the ring wraps).
-    /// </summary>
-    public static int FirstAtOrAfter(uint[] positions, uint position)
-    {
-        if (positions.Length == 0)
-        {
-            return 0;
-        }
-
-        // Without a branch: which way a hash goes no processor can guess.
-        var low = 0;
-        for (var left = positions.Length; left > 1; left -= left >> 1)
-        {
-            low += (left >> 1) & Before(positions[low + (left >> 1) - 1], position);
-        }
-
-        low -= Before(positions[low], position);
-        return low == positions.Length ? 0 : low;
-    }
-
-    /// <summary>All bits when the first is before the second, else none.</summary>
-    private static int Before(uint first, uint second) => (int)(((long)first - second) >> 63);
 }

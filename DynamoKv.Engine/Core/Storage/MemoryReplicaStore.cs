@@ -64,7 +64,7 @@ internal sealed class MemoryReplicaStore : IReplicaStore
         {
             if (_disk.Rows.TryGetValue(key, out var row) && row.Held is byte[] bytes)
             {
-                CacheLine.Fetch(bytes);
+                CacheLine.FetchStart(bytes);
             }
         }
     }

@@ -92,7 +92,7 @@ internal sealed class RowArena
     }
 
     /// <summary>Brings the beginning of a row into the processor's cache.</summary>
-    public void Prefetch(int place) => CacheLine.Fetch(SpanFrom(place));
+    public void Prefetch(int place) => CacheLine.FetchStart(SpanFrom(place));
 
     /// <summary>What was kept stays.</summary>
     public void Commit()

@@ -34,7 +34,7 @@ internal sealed class RowIndex(RowArena arena)
         var (slots, last) = (_slots, _slots.Length - 1);
         foreach (var key in keys)
         {
-            Volatile.Read(ref slots[key.GetHashCode() & last].Hash);
+            CacheLine.Fetch(slots[key.GetHashCode() & last].Hash);
         }
 
         foreach (var key in keys)

@@ -1,0 +1,23 @@
+// The index of a ring's positions, beside a look at each.
+using CsCheck;
+using DynamoKv.Tests.Versioning;
+
+namespace DynamoKv.Tests.Ring;
+
+public sealed class PositionIndexTests
+{
+    private static readonly Gen<uint> Anywhere = Gen.OneOf(
+        Gen.UInt.Uniform, Gen.UInt[0, 3], Gen.UInt[uint.MaxValue - 3, uint.MaxValue], Gen.UInt[0, 15].Select(first => first << 28));
+
+    [Fact]
+    public void It_finds_the_first_position_that_is_not_before_and_wraps() =>
+        Gen.Select(Anywhere.Array[0, 40], Anywhere).Sample(
+            (positions, other) =>
+            {
+                Array.Sort(positions);
+                var index = new PositionIndex(positions);
+                return positions.Append(other).SelectMany(at => new[] { at - 1, at, at + 1 }).All(asked =>
+                    index.FirstAtOrAfter(new RingPosition(asked)) == Math.Max(0, Array.FindIndex(positions, one => one >= asked)));
+            },
+            iter: PropertyRuns.Many);
+}
