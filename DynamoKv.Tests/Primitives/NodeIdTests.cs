@@ -45,4 +45,13 @@ public sealed class NodeIdTests
         Assert.True(new NodeId("a") >= new NodeId("a"));
         Assert.True(default(NodeId) < new NodeId("a"));
     }
+
+    [Fact]
+    public void Names_are_equal_by_all_their_letters()
+    {
+        var name = new NodeId("east-1");
+
+        Assert.True(name == new NodeId(new string("east-1".AsSpan())));
+        Assert.All(new NodeId[] { new("west-1"), new("east-2"), new("1"), default }, other => Assert.False(name == other || other == name));
+    }
 }

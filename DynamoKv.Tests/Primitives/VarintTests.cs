@@ -38,6 +38,16 @@ public sealed class VarintTests
     public void What_is_not_plain_is_left_to_whoever_reads_byte_by_byte(string bytes) =>
         Assert.Equal(0, Varint.TryRead(Convert.FromHexString(bytes), out _));
 
+    [Fact]
+    public void A_number_that_is_known_to_be_whole_is_read_and_passed_at_any_length() =>
+        Gen.Select(OfAnyLength, Gen.Byte.Array[0, 3]).Sample(
+            (number, rest) =>
+            {
+                var written = ByteByByte(number);
+                return Varint.ReadKnown([.. written, .. rest]) == number && Varint.End([0xFF, .. written, .. rest], 1) == written.Length + 1;
+            },
+            iter: PropertyRuns.Many);
+
     private static byte[] ByteByByte(ulong number) =>
         number < 0x80 ? [(byte)number] : [(byte)(number | 0x80), .. ByteByByte(number >> 7)];
 }

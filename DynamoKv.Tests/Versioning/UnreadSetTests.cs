@@ -55,6 +55,24 @@ public sealed class UnreadSetTests
             },
             iter: PropertyRuns.Fuzz);
 
+    [Fact]
+    public void Actors_that_begin_alike_are_told_apart_in_bytes()
+    {
+        var numbers = AnyOf(1L, 127, 128, 129, 1 << 14, long.MaxValue);
+        var dots = Gen.Select(AnyOf("n", "n1", "n10"), numbers, numbers, (node, life, counter) => new Dot(new VersionActor(new NodeId(node), life), counter));
+        Gen.Select(dots, dots.Array[0, 12], dots, AnyOf(0L, 1_000_000)).Sample(
+            (own, seen, asked, time) =>
+            {
+                var past = seen.Aggregate(VectorClock.Empty, (clock, dot) => clock.Including(dot, new Instant(time)));
+                Assert.True(SiblingSetFormat.SoleText(own, past, Instant.Zero, []).TryReadSole(out var newer));
+                Assert.True(SiblingSetFormat.SoleText(asked, VectorClock.Empty, Instant.Zero, []).TryReadSole(out var older));
+                Assert.Equal(past.Covers(asked), newer.HasSeen(older));
+            },
+            iter: PropertyRuns.Many);
+    }
+
+    private static Gen<T> AnyOf<T>(params T[] values) => Gen.Int[0, values.Length - 1].Select(index => values[index]);
+
     private static string Summary(Func<SiblingSet> read)
     {
         try

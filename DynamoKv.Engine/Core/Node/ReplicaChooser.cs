@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace DynamoKv.Engine.Node;
 
 /// <summary>
@@ -6,9 +8,9 @@ namespace DynamoKv.Engine.Node;
 /// </summary>
 internal sealed class ReplicaChooser(NodeScope scope)
 {
-    private const int SlotBits = 10;
+    private const int Slots = 1024; // a power of two
 
-    private readonly AskedReplicas?[] _known = new AskedReplicas?[1 << SlotBits];
+    private readonly AskedReplicas?[] _known = new AskedReplicas?[Slots];
 
     /// <summary>
     /// Takes up a request: whom it asks and how many of them it needs, by the membership that this node knows now.
@@ -32,7 +34,7 @@ internal sealed class ReplicaChooser(NodeScope scope)
         var group = First(scope.GroupOf(key), most ?? int.MaxValue);
         if (!group.IsMoving && (!isSloppy || scope.CountReachable(group.Primaries) == group.Primaries.Length))
         {
-            return Known(scope.PositionOf(key), group.Primaries);
+            return Known(group.Primaries);
         }
 
         var owners = Owners(group);
@@ -41,10 +43,10 @@ internal sealed class ReplicaChooser(NodeScope scope)
     }
 
     // In fair weather the same few lists come again and again.
-    private AskedReplicas Known(RingPosition position, ImmutableArray<NodeId> primaries)
+    private AskedReplicas Known(ImmutableArray<NodeId> primaries)
     {
-        ref var slot = ref _known[position.Value >> (32 - SlotBits)];
-        if (slot is null || slot.Primaries != primaries)
+        ref var slot = ref _known[NodeListComparer.Instance.GetHashCode(ImmutableCollectionsMarshal.AsArray(primaries)!) & (Slots - 1)];
+        if (slot is null || !slot.Primaries.AsSpan().SequenceEqual(primaries.AsSpan()))
         {
             slot = new AskedReplicas(primaries, primaries, primaries, []);
         }

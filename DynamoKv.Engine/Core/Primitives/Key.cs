@@ -43,9 +43,12 @@ public readonly record struct Key : IComparable<Key>
     /// <summary>Reads a key's UTF-8; false: it spells none.</summary>
     public static bool TryRead(ReadOnlySpan<byte> utf8, out Key key)
     {
-        var isKey = utf8.Length is > 0 and <= MaxBytes && Utf8.IsValid(utf8);
-        key = isKey ? new Key(Encoding.UTF8.GetString(utf8)) : default;
-        return isKey;
+        var text = utf8.Length is 0 or > MaxBytes ? null
+            : Ascii.IsValid(utf8) ? Encoding.Latin1.GetString(utf8) // widens, and checks nothing again
+            : Utf8.IsValid(utf8) ? Encoding.UTF8.GetString(utf8)
+            : null;
+        key = text is null ? default : new Key(text);
+        return text is not null;
     }
 
     /// <summary>Same text.</summary>

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 
 namespace DynamoKv.Engine.Primitives;
 
@@ -36,6 +37,11 @@ public readonly record struct NodeId : IComparable<NodeId>
         id = IsValid(text) ? new NodeId(text) : default;
         return id.Value is not null;
     }
+
+    /// <summary>The same name. Most are the very same text or end in another letter, which takes no call to see.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool Equals(NodeId other) =>
+        ReferenceEquals(Value, other.Value) || (Value is [.., var last] && other.Value is [.., var others] && last == others && Value == other.Value);
 
     /// <summary>Ordinal order of the names.</summary>
     public int CompareTo(NodeId other) => string.CompareOrdinal(Value, other.Value);

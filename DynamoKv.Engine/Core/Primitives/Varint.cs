@@ -44,6 +44,31 @@ internal static class Varint
         return last + 1;
     }
 
+    /// <summary>Where a number ends that is known to be whole.</summary>
+    public static int End(ReadOnlySpan<byte> bytes, int at)
+    {
+        while (bytes[at] >= 0x80)
+        {
+            at++;
+        }
+
+        return at + 1;
+    }
+
+    /// <summary>Reads a number that is known to be whole.</summary>
+    public static ulong ReadKnown(ReadOnlySpan<byte> from)
+    {
+        var value = 0UL;
+        for (var at = 0; ; at++)
+        {
+            value |= (from[at] & 0x7FUL) << (7 * at);
+            if (from[at] < 0x80)
+            {
+                return value;
+            }
+        }
+    }
+
     /// <summary>
     /// Reads a number that ends within the next eight bytes, all of which are there; gives how many it has. 0: it is
     /// not that easy, or it is written longer than it needs.

@@ -12,7 +12,7 @@ internal sealed class DottedRules : VersionRules
         SiblingSet current, VectorClock? context, WriteContent content, bool isTombstone, Dot dot, Instant now)
     {
         var past = context is null ? current.Context : WithoutTimes(context);
-        if (!isTombstone && content.IsLastingText && current.TryReadSole(out var held) && past.Covers(held.Dot))
+        if (!isTombstone && content.IsLastingText && current.TryReadSole(out var held) && (context is null || past.Covers(held.Dot)))
         {
             return SiblingSetFormat.SoleText(dot, past, now, content.Value.Span); // who keeps bytes wants bytes
         }
@@ -23,7 +23,11 @@ internal sealed class DottedRules : VersionRules
     }
 
     public override SiblingSet Merge(SiblingSet left, SiblingSet right) =>
-        left.TryReadSole(out var held) && Supersedes(right, held) ? right : SiblingMerge.Merge(left, right, Supersedes);
+        IsOverwritten(left, right) ? right : SiblingMerge.Merge(left, right, Supersedes);
+
+    private static bool IsOverwritten(SiblingSet older, SiblingSet newer) => older.TryReadSole(out var held)
+        ? Supersedes(newer, held)
+        : !newer.IsEmpty && !older.HasBytesOf(newer) && older.Span is [var before] && newer.Span is [var after] && Supersedes(after, before);
 
     private static int NotCovered(SiblingSet current, VectorClock past)
     {
@@ -59,7 +63,7 @@ internal sealed class DottedRules : VersionRules
         newer.Past.Covers(older.Dot) && !older.Past.Covers(newer.Dot);
 
     private static bool Supersedes(SiblingSet newer, SoleVersion older) => newer.TryReadSole(out var sole)
-        ? sole.HasSeen(older.Dot) && !older.HasSeen(sole.Dot)
+        ? sole.HasSeen(older) && !older.HasSeen(sole)
         : newer.Span is [var only] && only.Past.Covers(older.Dot) && !older.HasSeen(only.Dot);
 
     // A context from the times of another mode must not make two sets differ that have seen the same.

@@ -20,8 +20,8 @@ internal static partial class SiblingSetFormat
     /// <summary>Checks such a set and gives the length of its text; null: it is another set, or none.</summary>
     private static int? BytesOfSoleText(ReadOnlySpan<byte> bytes)
     {
-        var reader = Versions(bytes, out var count);
-        if (count != 1)
+        var reader = new CanonicalReader(bytes, Subject);
+        if (ReadCount(ref reader) != 1)
         {
             return null;
         }

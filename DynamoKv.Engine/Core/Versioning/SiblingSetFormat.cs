@@ -59,7 +59,7 @@ internal static partial class SiblingSetFormat
     public static SiblingSet Decode(ReadOnlySpan<byte> bytes)
     {
         byte[] own = [.. bytes];
-        return BytesOfSoleText(own) is { } length
+        return BytesOfSoleText(bytes) is { } length
             ? SiblingSet.OfSoleText(own, length)
             : SiblingSet.FromSorted(Siblings(own), own);
     }
@@ -78,14 +78,6 @@ internal static partial class SiblingSetFormat
 
     /// <summary>Whether canonical bytes spell the set of a key that was never written.</summary>
     public static bool IsEmpty(ReadOnlySpan<byte> bytes) => bytes is [_, 0];
-
-    /// <summary>Stands before the first version.</summary>
-    public static CanonicalReader Versions(ReadOnlySpan<byte> bytes, out long count)
-    {
-        var reader = new CanonicalReader(bytes, Subject);
-        count = ReadCount(ref reader);
-        return reader;
-    }
 
     /// <summary>At most so many bytes are written.</summary>
     public static int Bound(SiblingSet set)

@@ -8,6 +8,8 @@ namespace DynamoKv.Engine.Versioning;
 /// </summary>
 public sealed partial class VectorClock : IEquatable<VectorClock>
 {
+    private const int FewPairs = 8; // among so many an actor is found sooner by its very text than by comparing names
+
     private readonly ClockEntry[] _entries;
 
     private VectorClock(ClockEntry[] sorted) => _entries = sorted;
@@ -142,6 +144,14 @@ public sealed partial class VectorClock : IEquatable<VectorClock>
 
     private int IndexOf(VersionActor actor)
     {
+        for (var index = 0; index < Math.Min(_entries.Length, FewPairs); index++)
+        {
+            if (ReferenceEquals(_entries[index].Actor.Node.Value, actor.Node.Value) && _entries[index].Actor.Incarnation == actor.Incarnation)
+            {
+                return index;
+            }
+        }
+
         int low = 0, high = _entries.Length - 1;
         while (low <= high)
         {
