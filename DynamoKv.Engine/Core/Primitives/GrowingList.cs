@@ -18,6 +18,7 @@ internal sealed class GrowingList<T> : IReadOnlyList<T>
     private static readonly int Mask = (1 << Shift) - 1;
 
     private readonly List<T[]> _blocks = [];
+    private T[] _last = [];
 
     /// <inheritdoc/>
     public int Count { get; private set; }
@@ -31,14 +32,15 @@ internal sealed class GrowingList<T> : IReadOnlyList<T>
     }
 
     /// <summary>Adds one at the end.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Add(T item)
     {
-        if (Count >> Shift == _blocks.Count)
+        if ((Count & Mask) == 0)
         {
-            _blocks.Add(new T[Mask + 1]);
+            AddBlock();
         }
 
-        _blocks[Count >> Shift][Count & Mask] = item;
+        _last[Count & Mask] = item;
         Count++;
     }
 
@@ -57,7 +59,7 @@ internal sealed class GrowingList<T> : IReadOnlyList<T>
         for (var block = 0; block << Shift < count; block++)
         {
             var isFull = (block + 1) << Shift <= count;
-            first._blocks.Add(isFull ? _blocks[block] : Begun(_blocks[block], count & Mask));
+            first._blocks.Add(first._last = isFull ? _blocks[block] : Begun(_blocks[block], count & Mask));
         }
 
         first.Count = count;
@@ -75,6 +77,8 @@ internal sealed class GrowingList<T> : IReadOnlyList<T>
 
     /// <inheritdoc/>
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    private void AddBlock() => _blocks.Add(_last = new T[Mask + 1]);
 
     private ref T ItemAt(int index)
     {

@@ -35,8 +35,9 @@ public sealed class LogBytesTests
 
     private static long Add(LogBytes bytes, byte[] piece)
     {
-        piece.CopyTo(bytes.Next());
-        bytes.Keep(piece.Length);
+        var at = bytes.Next();
+        piece.CopyTo(bytes.Newest, at);
+        bytes.Keep(at + piece.Length);
         return bytes.End - piece.Length;
     }
 

@@ -47,7 +47,7 @@ internal sealed partial class InternedValues
             return Hold(versions);
         }
 
-        var writer = new LogWriter(this, null);
+        var writer = Writer.Begin(null);
         writer.Byte((int)Kind.Versions);
         writer.Versions(versions);
         return writer.End() << 1;
@@ -66,13 +66,13 @@ internal sealed partial class InternedValues
             return Hold(request);
         }
 
-        var writer = new LogWriter(this, null);
+        var writer = Writer.Begin(null);
         writer.Byte((int)kind);
         writer.Operation(request.Operation);
         writer.Key(request.Key);
         if (kind != Kind.Get)
         {
-            Write(ref writer, context);
+            Write(writer, context);
         }
 
         if (request is ClientRequest.Put { OnlyIfAbsent: var isNew })
@@ -122,7 +122,7 @@ internal sealed partial class InternedValues
             return Hold(response);
         }
 
-        var writer = new LogWriter(this, versions);
+        var writer = Writer.Begin(versions);
         writer.Byte((int)kind);
         writer.About();
         writer.Operation(response.Operation);
@@ -135,7 +135,7 @@ internal sealed partial class InternedValues
         writer.Signed(replicas.Required);
         if (response is ClientResponse.Read { Context: var context, Repaired: var repaired })
         {
-            Write(ref writer, context);
+            Write(writer, context);
             writer.Nodes(repaired);
         }
         else if (response is ClientResponse.Stored { Dot: var dot })
@@ -164,7 +164,7 @@ internal sealed partial class InternedValues
             : new ClientResponse.Deleted(operation, coordinator, replicas, versions, dot);
     }
 
-    private static void Write(ref LogWriter writer, CausalContext? context)
+    private static void Write(LogWriter writer, CausalContext? context)
     {
         writer.Flag(context is not null);
         if (context is not null)

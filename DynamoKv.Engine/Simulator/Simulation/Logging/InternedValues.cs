@@ -14,7 +14,8 @@ internal sealed partial class InternedValues(NodeTable nodes)
     private const int Recent = 2048; // things that are found again; a power of two
     private const int Near = 5; // two things lie at least about so many bits of a place apart
 
-    private readonly Dictionary<object, long> _names = new(new SameNames()); // of keys, and lists of nodes: a run has few
+    private readonly Dictionary<object, long> _names = new(new SameNames()); // of nodes, and lists of them: a run has few
+    private readonly Dictionary<Key, long> _keys = [];
     private (object? Thing, long Place)[] _written = []; // made with the first thing: a run without a log needs none
     private Made?[] _made = [];
     private GrowingList<(object Thing, long HeldAt)> _objects = [];
@@ -24,6 +25,9 @@ internal sealed partial class InternedValues(NodeTable nodes)
 
     /// <summary>Where they are written down, and where entries are.</summary>
     public LogBytes Bytes { get; private set; } = new();
+
+    /// <summary>Writes there.</summary>
+    public LogWriter Writer => field ??= new LogWriter(this);
 
     /// <summary>Begins with what another log has, up to the entry at a place.</summary>
     public void Share(InternedValues past, long place)
@@ -37,6 +41,7 @@ internal sealed partial class InternedValues(NodeTable nodes)
         (Bytes, _objects) = (past.Bytes.Until(place), past._objects.First(held));
         (_written, _made) = ([], new Made?[Recent]);
         _names.Clear();
+        _keys.Clear();
     }
 
     /// <summary>Whether a thing at a place is held as it is, and not written down.</summary>
@@ -50,13 +55,20 @@ internal sealed partial class InternedValues(NodeTable nodes)
             (_written, _made) = (new (object?, long)[Recent], new Made?[Recent]);
         }
 
-        ref var known = ref _written[RuntimeHelpers.GetHashCode(thing) & (Recent - 1)];
+        ref var known = ref _written[SlotOf(thing) & (Recent - 1)];
         if (!ReferenceEquals(known.Thing, thing))
         {
             known = (thing, Write(thing));
         }
 
         return known.Place;
+    }
+
+    /// <summary>The place of a key's text, which is held once.</summary>
+    public long PlaceOf(Key key)
+    {
+        ref var place = ref CollectionsMarshal.GetValueRefOrAddDefault(_keys, key, out var isHeld);
+        return isHeld ? place : place = Hold(key.Text);
     }
 
     /// <summary>The thing at a place.</summary>
@@ -83,6 +95,14 @@ internal sealed partial class InternedValues(NodeTable nodes)
 
         return made.Thing;
     }
+
+    // The runtime is slow to give an object its first hash, and requests and answers have names of their own.
+    private static int SlotOf(object thing) => thing switch
+    {
+        ClientRequest request => request.Operation.GetHashCode(),
+        ClientResponse response => ~response.Operation.GetHashCode(),
+        _ => RuntimeHelpers.GetHashCode(thing),
+    };
 
     private long Hold(object thing)
     {

@@ -16,26 +16,32 @@ internal sealed class LogBytes
     private const int Young = 4; // so many blocks are like any other array: most runs are short
 
     private readonly List<byte[]> _blocks = [];
+    private byte[] _newest = [];
     private int _used = Size; // of the newest block
 
     /// <summary>Behind the last piece: no later one stands before it.</summary>
     public long End => ((long)(_blocks.Count - 1) << BlockBits) + _used;
 
-    /// <summary>Where the next piece is to be written; it may take less.</summary>
-    public Span<byte> Next()
+    /// <summary>The block that is written.</summary>
+    public byte[] Newest => _newest;
+
+    /// <summary>Makes room for the longest piece; gives where it begins in <see cref="Newest"/>.</summary>
+    public int Next()
     {
         if (_used + MostPiece > Size)
         {
-            // A long log stays where it is: the collector would copy it from generation to generation.
-            _blocks.Add(GC.AllocateUninitializedArray<byte>(Size, pinned: _blocks.Count >= Young));
-            _used = 0;
+            AddBlock();
         }
 
-        return _blocks[^1].AsSpan(_used, MostPiece);
+        return _used;
     }
 
-    /// <summary>Keeps the piece that was written there.</summary>
-    public void Keep(int length) => _used += length;
+    /// <summary>Keeps the piece that was written there, up to an offset in the block.</summary>
+    public void Keep(int end)
+    {
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(end, _used + MostPiece);
+        _used = end;
+    }
 
     /// <summary>All that follows from a place on in its block.</summary>
     public ReadOnlySpan<byte> From(long place) => _blocks[(int)(place >> BlockBits)].AsSpan((int)place & (Size - 1));
@@ -56,5 +62,12 @@ internal sealed class LogBytes
         }
 
         return shared; // it begins a block of its own
+    }
+
+    // A long log stays where it is: the collector would copy it from generation to generation.
+    private void AddBlock()
+    {
+        _blocks.Add(_newest = GC.AllocateUninitializedArray<byte>(Size, pinned: _blocks.Count >= Young));
+        _used = 0;
     }
 }

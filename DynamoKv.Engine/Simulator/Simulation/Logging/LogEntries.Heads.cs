@@ -15,14 +15,14 @@ internal sealed partial class LogEntries
     private LogWriter Begin(EntryKind kind, in Head head, object? about = null)
     {
         var number = Count + 1;
-        var writer = new LogWriter(_things, about);
+        var writer = _things.Writer.Begin(about);
         var back = number - _here.Number;
         if (back > MostBack || head.At != _here.At || head.Node != _here.Node)
         {
             writer.Byte((int)kind);
             writer.Signed(head.At.Microseconds);
             writer.Node(head.Node);
-            WriteCause(ref writer, head.Cause);
+            WriteCause(writer, head.Cause);
             _here = new Moment(number, head.At, head.Node);
         }
         else if (head.Cause == _here.Number)
@@ -32,7 +32,7 @@ internal sealed partial class LogEntries
         else
         {
             writer.Byte((int)kind | (back << KindBits));
-            WriteCause(ref writer, head.Cause);
+            WriteCause(writer, head.Cause);
         }
 
         return writer;
@@ -54,7 +54,7 @@ internal sealed partial class LogEntries
         return new Head(new Instant(there.Signed()), there.Node(), (first & IsCausedThere) != 0 ? number - back : ReadCause(ref reader, number), KindOf(first));
     }
 
-    private void WriteCause(ref LogWriter writer, long cause) => writer.Signed(cause == 0 ? 0 : Count + 1 - cause);
+    private void WriteCause(LogWriter writer, long cause) => writer.Signed(cause == 0 ? 0 : Count + 1 - cause);
 
     private static long ReadCause(ref LogReader reader, int number) => reader.Signed() is var distance and not 0 ? number - distance : 0;
 

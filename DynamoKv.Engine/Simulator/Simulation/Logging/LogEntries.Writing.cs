@@ -32,7 +32,7 @@ internal sealed partial class LogEntries
             writer.Signed(due.Microseconds - at.Microseconds);
         }
 
-        Write(ref writer, message);
+        Write(writer, message);
         End(writer);
     }
 
@@ -135,15 +135,15 @@ internal sealed partial class LogEntries
         _ => message,
     };
 
-    private static void Write(ref LogWriter writer, Message message)
+    private static void Write(LogWriter writer, Message message)
     {
         switch (message)
         {
             case Message.ReplicaPutAcknowledged acknowledged:
-                Begin(ref writer, MessageKind.PutAcknowledged, acknowledged.Operation);
+                Begin(writer, MessageKind.PutAcknowledged, acknowledged.Operation);
                 break;
             case Message.ReplicaPut { Replaces.Digest: 0 } put:
-                Begin(ref writer, MessageKind.Put, put.Operation);
+                Begin(writer, MessageKind.Put, put.Operation);
                 writer.Key(put.Key);
                 writer.About();
                 writer.Signed(put.RingEpoch);
@@ -151,21 +151,21 @@ internal sealed partial class LogEntries
                 writer.Flag(put.IsDurable);
                 break;
             case Message.ForwardedRequest forwarded:
-                Begin(ref writer, MessageKind.ForwardedRequest, forwarded.Operation);
+                Begin(writer, MessageKind.ForwardedRequest, forwarded.Operation);
                 writer.About();
                 writer.Signed(forwarded.EnteredAt.Microseconds);
                 break;
             case Message.ForwardedResponse forwarded:
-                Begin(ref writer, MessageKind.ForwardedResponse, forwarded.Operation);
+                Begin(writer, MessageKind.ForwardedResponse, forwarded.Operation);
                 writer.About();
                 break;
             case Message.ReplicaGet { Digest: 0 } get:
-                Begin(ref writer, MessageKind.Get, get.Operation);
+                Begin(writer, MessageKind.Get, get.Operation);
                 writer.Key(get.Key);
                 writer.Signed(get.RingEpoch);
                 break;
             case Message.ReplicaGetAnswered answered:
-                Begin(ref writer, MessageKind.GetAnswered, answered.Operation);
+                Begin(writer, MessageKind.GetAnswered, answered.Operation);
                 writer.About();
                 break;
             default:
@@ -175,13 +175,13 @@ internal sealed partial class LogEntries
         }
     }
 
-    private static void Begin(ref LogWriter writer, MessageKind kind, OperationId operation)
+    private static void Begin(LogWriter writer, MessageKind kind, OperationId operation)
     {
         writer.Byte((int)kind);
         writer.Operation(operation);
     }
 
-    private void End(in LogWriter writer)
+    private void End(LogWriter writer)
     {
         _places.Add(writer.End());
         Count++;

@@ -4,10 +4,11 @@ namespace DynamoKv.Engine.Simulation.Runtime;
 internal sealed class NodeTable
 {
     private const int MaxNames = 10;
-    private const int Looked = 8; // at so many names a look at each is faster than a search
+    private const int Slots = 256;
 
     private ImmutableArray<NodeId> _ids;
     private readonly Dictionary<NodeId, int> _positions = [];
+    private readonly int[] _byEnd = new int[Slots];
 
     /// <exception cref="ArgumentException">When two members have one name.</exception>
     public NodeTable(ImmutableArray<RingMember> members)
@@ -15,14 +16,14 @@ internal sealed class NodeTable
         _ids = [.. members.Select(member => member.Id)];
         for (var position = 0; position < _ids.Length; position++)
         {
-            _positions.Add(_ids[position], position);
+            Note(_ids[position], position);
         }
     }
 
     /// <summary>Adds a node that starts during the run; gives its position.</summary>
     public int Add(NodeId node)
     {
-        _positions.Add(node, _ids.Length);
+        Note(node, _ids.Length);
         _ids = _ids.Add(node);
         return _ids.Length - 1;
     }
@@ -53,18 +54,15 @@ internal sealed class NodeTable
     public override string ToString() =>
         string.Join(", ", _ids.Take(MaxNames)) + (Count > MaxNames ? $" and {Count - MaxNames} more" : "");
 
-    // Nearly every name that is asked for is the very text that a member was named with.
-    private int Seen(NodeId node)
-    {
-        var ids = _ids.AsSpan();
-        for (var position = 0; position < ids.Length && position < Looked; position++)
-        {
-            if (ReferenceEquals(ids[position].Value, node.Value))
-            {
-                return position;
-            }
-        }
+    // Nearly every name that is asked for is the very text that a member was named with, and names differ at their ends.
+    private int Seen(NodeId node) =>
+        node.Value is { } name && _byEnd[SlotOf(name)] is var position && position < _ids.Length && ReferenceEquals(_ids[position].Value, name) ? position : -1;
 
-        return -1;
+    private static int SlotOf(string name) => ((name.Length > 1 ? 10 * name[^2] : 0) + name[^1]) & (Slots - 1);
+
+    private void Note(NodeId node, int position)
+    {
+        _positions.Add(node, position);
+        _byEnd[SlotOf(node.Value)] = position;
     }
 }
