@@ -85,6 +85,24 @@ public sealed class EventQueueTests
             Assert.Equal(left, TakeAll(queue));
         });
 
+    [Fact]
+    public void A_line_keeps_its_order_when_it_grows_and_loses_events_after_it_has_wrapped()
+    {
+        var (queue, expected) = (new EventQueue(), new List<ScheduledEvent>());
+        for (var number = 1; number <= 500; number++)
+        {
+            expected.Add(new ScheduledEvent(number, EventClass.Delivery, Number: number));
+            queue.Add(expected[^1]);
+            if (number % 3 == 0)
+            {
+                var gone = expected[number % 2 == 0 ? 0 : expected.Count / 2];
+                Assert.True(queue.TryRemove(gone.Class, gone.Number, out _) && expected.Remove(gone));
+            }
+        }
+
+        Assert.Equal(expected, TakeAll(queue));
+    }
+
     private static List<ScheduledEvent> TakeAll(EventQueue queue)
     {
         var taken = new List<ScheduledEvent>();

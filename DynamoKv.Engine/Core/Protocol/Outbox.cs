@@ -45,6 +45,10 @@ public sealed class Outbox(bool isTracing)
     /// <summary>What happened, in order; empty unless somebody wants to know.</summary>
     public IReadOnlyList<TraceEvent> Traced => _trace;
 
+    /// <summary>How many there are of each.</summary>
+    internal (int Traces, int Messages, int Timers, int Responses, int Answers) Counts =>
+        (_trace.Count, _messages.Count, _timers.Count, _responses.Count, _answers.Count);
+
     /// <summary>Sends a message; it may be lost.</summary>
     public void Send(NodeId receiver, Message message) => _messages.Add(new OutgoingMessage(receiver, message));
 

@@ -101,18 +101,18 @@ public sealed partial class SimulationRun : IDisposable
     public ImmutableArray<FaultInCourse> FaultsInCourse => _world.Plan.InCourse;
 
     /// <summary>Why the run goes no further, in a sentence; null: it does.</summary>
-    public string? StoppedBecause => Log.Count >= _options.MaxLogEntries
+    public string? StoppedBecause => !HasStopped ? null : Log.Count >= _options.MaxLogEntries
         ? string.Create(
             CultureInfo.InvariantCulture,
             $"The log has reached its limit of {_options.MaxLogEntries:N0} entries: go back in time or start a new run.")
-        : _world.Queue.Count > _options.MaxWaitingEvents
-        ? string.Create(
+        : string.Create(
             CultureInfo.InvariantCulture,
-            $"More than {_options.MaxWaitingEvents:N0} events wait, the most that a run may have: go back in time or start a new run.")
-        : null;
+            $"More than {_options.MaxWaitingEvents:N0} events wait, the most that a run may have: go back in time or start a new run.");
+
+    private bool HasStopped => Entries.Count >= _options.MaxLogEntries || _world.Queue.Count > _options.MaxWaitingEvents;
 
     /// <summary>When the next event is due; null when nothing is, or the run has stopped.</summary>
-    public Instant? NextAt => StoppedBecause is not null ? null
+    public Instant? NextAt => HasStopped ? null
         : DueByHand() is { } due ? due.At
         : _world.Queue.Count > 0 ? new Instant(_world.Queue.NextTime)
         : null;
@@ -146,7 +146,7 @@ public sealed partial class SimulationRun : IDisposable
     /// </summary>
     public bool Step()
     {
-        if (StoppedBecause is not null)
+        if (HasStopped)
         {
             return false;
         }
@@ -191,7 +191,7 @@ public sealed partial class SimulationRun : IDisposable
             taken++;
         }
 
-        if (StoppedBecause is null && until > Now)
+        if (!HasStopped && until > Now)
         {
             MoveTo(until);
         }
@@ -282,7 +282,7 @@ public sealed partial class SimulationRun : IDisposable
         }
     }
 
-    private void Remember() => _history.Remember(Log.Count, Steps, _interventions.Count, _nextByHand);
+    private void Remember() => _history.Remember(Entries.Count, Steps, _interventions.Count, _nextByHand);
 
     private int PositionOf(NodeId node) => _world.Nodes.Contains(node)
         ? _world.Nodes[node]

@@ -97,9 +97,8 @@ internal sealed class Batch(bool isTracing, bool gathers)
     private void Step(DynamoNode node, in WaitingInput waiting, Instant now)
     {
         node.Step(waiting.Input, now, _outbox);
-        _marks.Add(new OutboxMark(
-            waiting.Cause, _outbox.Traced.Count, _outbox.Messages.Count, _outbox.Timers.Count, _outbox.Responses.Count,
-            _outbox.Answers.Count));
+        var (traces, messages, timers, responses, answers) = _outbox.Counts;
+        _marks.Add(new OutboxMark(waiting.Cause, traces, messages, timers, responses, answers));
     }
 
     private void Release(SimulatedNode process, in OutboxMark begin, in OutboxMark end)

@@ -153,6 +153,11 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
 
         inner.Commit();
         HasWrites = false;
+        if (_before.Count + _hintsBefore.Count + _rewritten.Count == 0)
+        {
+            return;
+        }
+
         foreach (var key in _before.Keys)
         {
             faults.Unflip(key); // it flipped while its new content was on its way

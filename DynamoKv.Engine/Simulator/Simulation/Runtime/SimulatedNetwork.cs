@@ -9,12 +9,14 @@ namespace DynamoKv.Engine.Simulation.Runtime;
 /// </summary>
 internal sealed class SimulatedNetwork
 {
+    private const int PositionBits = 20; // far more nodes than a run may have
+
     private readonly NetworkOptions _options;
     private readonly EventQueue _queue;
     private readonly EventLog _log;
     private readonly NodeTable _nodes;
     private readonly DeterministicRandom _root;
-    private readonly Dictionary<(int Sender, int Receiver), LinkChance> _chances = [];
+    private readonly Dictionary<long, LinkChance> _chances = [];
     private readonly List<INetworkRule> _rules = [];
     private readonly Dictionary<(int Sender, int Receiver), LinkLatency> _links = [];
     private readonly Dictionary<(int Sender, int Receiver), long> _lastArrivals = [];
@@ -97,11 +99,12 @@ internal sealed class SimulatedNetwork
 
     private LinkChance ChanceOf(int sender, int receiver)
     {
-        if (!_chances.TryGetValue((sender, receiver), out var chance))
+        var pair = ((long)sender << PositionBits) | (uint)receiver;
+        if (!_chances.TryGetValue(pair, out var chance))
         {
             var link = _root.Stream($"network/{_nodes[sender]}/{_nodes[receiver]}");
             chance = new LinkChance(link.Stream("weather"), link.Stream("copies"), link.Stream("faults"));
-            _chances.Add((sender, receiver), chance);
+            _chances.Add(pair, chance);
         }
 
         return chance;

@@ -103,7 +103,7 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
     {
         if (IsUp && due.Number == _life)
         {
-            Take(NodeInput.TimerFired((NodeTimer)due.Payload!), due.Cause);
+            Take(NodeInput.TimerFired(WaitingTimers.TimerOf(due, world.Nodes)), due.Cause);
         }
     }
 
@@ -158,11 +158,8 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
     }
 
     /// <summary>Sets a timer of the node.</summary>
-    public void Schedule(in ScheduledTimer timer, long cause)
-    {
-        var due = world.Now + timer.Delay;
-        world.Queue.Add(new ScheduledEvent(due.Microseconds, EventClass.Timer, position, Number: _life, Cause: cause, Payload: timer.Timer));
-    }
+    public void Schedule(in ScheduledTimer timer, long cause) =>
+        world.Queue.Add(WaitingTimers.EventOf(timer.Timer, world.Now + timer.Delay, position, _life, cause, world.Nodes));
 
     /// <summary>Hands an answer to the client.</summary>
     public void Answer(ClientResponse response) => world.Clients.OnAnswer(response);

@@ -1,0 +1,38 @@
+using DynamoKv.Engine.Simulation.Events;
+
+namespace DynamoKv.Engine.Simulation.Runtime;
+
+/// <summary>
+/// Timers as they wait in the queue. Those of operations outlive them by seconds: as objects they would be most of what
+/// the collector has to move, so they wait as numbers and are made again when they are due.
+/// </summary>
+internal static class WaitingTimers
+{
+    private const int NoCoordinator = -1;
+
+    public static ScheduledEvent EventOf(NodeTimer timer, Instant due, int node, long life, long cause, NodeTable nodes)
+    {
+        var (coordinator, operation) = (NoCoordinator, default(OperationId));
+        if (timer is NodeTimer.OperationTimeout timeout)
+        {
+            operation = timeout.Operation;
+        }
+        else if (timer is NodeTimer.ForwardTimeout forward && nodes.TryFind(forward.Coordinator, out coordinator))
+        {
+            operation = forward.Operation;
+        }
+
+        return new ScheduledEvent(due.Microseconds, EventClass.Timer, node, coordinator, life, cause, (object?)operation.Entry.Value ?? timer, operation.Number);
+    }
+
+    public static NodeTimer TimerOf(in ScheduledEvent due, NodeTable nodes)
+    {
+        if (due.Payload is not string entry)
+        {
+            return (NodeTimer)due.Payload!;
+        }
+
+        var operation = new OperationId(new NodeId(entry), due.Operation);
+        return due.Sender == NoCoordinator ? new NodeTimer.OperationTimeout(operation) : new NodeTimer.ForwardTimeout(operation, nodes[due.Sender]);
+    }
+}
