@@ -14,7 +14,7 @@ internal static class RunBenchmark
     public static void Run(Report report)
     {
         report.Line("simulated run, quorum puts, no log", Simulate(isTracing: false), ">= 100,000/s, <= 1,024 B");
-        report.Line("simulated run, quorum puts, with its log", Simulate(isTracing: true));
+        report.Line("simulated run, quorum puts, with its log", Simulate(isTracing: true), ">= 150,000/s");
     }
 
     private static Measurement Simulate(bool isTracing)

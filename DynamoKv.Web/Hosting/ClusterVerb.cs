@@ -54,14 +54,12 @@ internal static class ClusterVerb
     }
 
     /// <summary>
-    /// For a node that is to run for long: the runtime compiles again what is used most, by what it saw of it, which is
-    /// slower for some 20 s of load and faster ever after; it notes changed references in its cheapest way
+    /// For a node that is to run for long: the runtime notes changed references in its cheapest way
     /// (docs/adr/0022); it collects early what requests under way left behind (docs/adr/0046); and its compiler keeps no
     /// memory between two methods (docs/adr/0053). What the environment says counts more.
     /// </summary>
     internal static void PrepareForLong(ProcessStartInfo start)
     {
-        start.Environment.TryAdd("DOTNET_TieredPGO", "1");
         start.Environment.TryAdd("DOTNET_GCWriteBarrier", "3");
         start.Environment.TryAdd("DOTNET_GCGen1MaxBudget", "0x600000");
         start.Environment.TryAdd("DOTNET_JitHostMaxSlabCache", "0");
