@@ -56,3 +56,10 @@ groups:
         annotations:
           summary: "The node certificate of {{ $labels.instance }} has less than two weeks left"
           description: Renew it. Once it has expired the node can't connect to the others, and does not start.
+      - alert: DynamoKvHttpsCertificateExpires
+        expr: min by (instance) (dynamokv_https_certificate_remaining_seconds) < 14 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: "The https certificate of {{ $labels.instance }} has less than two weeks left"
+          description: Renew it. Once it has expired, clients refuse this node.

@@ -32,7 +32,7 @@ public sealed partial class AlertTests
 
         var rules = await File.ReadAllTextAsync(Repository.PathOf("deploy/alerts.yaml"), TestContext.Current.CancellationToken);
         string[] asked = [.. MetricName().Matches(rules).Select(match => match.Value).Distinct()];
-        Assert.Equal(7, Regex.Count(rules, "- alert: "));
+        Assert.Equal(8, Regex.Count(rules, "- alert: "));
         lock (known)
         {
             Assert.Empty(asked.Except(known));

@@ -208,10 +208,24 @@ public sealed class MetricsTests : IDisposable
         Assert.InRange(left.TotalDays, 9.99, 10);
     }
 
+    [Fact]
+    public async Task A_node_tells_how_long_the_certificate_lasts_that_it_shows_to_clients()
+    {
+        using var files = new CertificateFiles();
+        var (certificate, key) = files.Sign("node-1", days: 5);
+        const string Https = "--Kestrel:Certificates:Default";
+        await using var app = Build("--Kestrel:Endpoints:Clients:Url=https://127.0.0.1:0", $"{Https}:Path={certificate}", $"{Https}:KeyPath={key}");
+
+        var left = TimeSpan.FromSeconds((await ScrapeAsync(app))["dynamokv_https_certificate_remaining_seconds"]);
+
+        Assert.InRange(left.TotalDays, 4.99, 5);
+    }
+
     private static async Task<MetricsText> ScrapeAsync(WebApplication app)
     {
         await Soon(app.StartAsync(Token));
-        using var client = new HttpClient { BaseAddress = new Uri(app.Urls.First()) };
+        using var trust = new HttpClientHandler { ServerCertificateCustomValidationCallback = (_, shown, _, _) => shown?.Subject == "CN=node-1" };
+        using var client = new HttpClient(trust) { BaseAddress = new Uri(app.Urls.First()) };
         var text = await client.GetStringAsync(new Uri("/metrics", UriKind.Relative), Token);
         await Soon(app.StopAsync(Token));
         return MetricsText.Read(text);

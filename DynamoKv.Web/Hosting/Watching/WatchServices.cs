@@ -27,6 +27,7 @@ internal static class WatchServices
         services.AddSingleton<IOperationWatch>(parts => parts.GetRequiredService<OperationMeter>());
         services.AddSingleton<IHostWatch>(parts => parts.GetRequiredService<OperationMeter>());
         services.AddSingleton<ServerMeter>();
+        services.ConfigureOptions<HttpsCertificateMeter>();
         if (options.Node is not null)
         {
             services.AddSingleton<NodeSamples>();
