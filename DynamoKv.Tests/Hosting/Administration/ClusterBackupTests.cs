@@ -1,4 +1,5 @@
 // A backup of three members, two of which do not answer.
+using System.Text.Json.Nodes;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting;
@@ -35,6 +36,28 @@ public sealed class ClusterBackupTests : IDisposable
 
         Assert.Equal((1, 1), (made.Code, read.Code));
         Assert.Contains("this is no backup", made.Errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_check_names_every_file_that_is_not_whole()
+    {
+        await BackUpAsync(n: 3, w: 3);
+        var path = Path.Combine(Backup, "manifest.json");
+        var manifest = JsonNode.Parse(await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken))!;
+        var members = manifest["members"]!.AsArray();
+        foreach (var file in (string[])["missing.backup", "changed.backup"])
+        {
+            members.Insert(0, members[0]!.DeepClone());
+            members[0]!["file"] = file;
+        }
+
+        await File.WriteAllTextAsync(path, manifest.ToJsonString(), TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(Path.Combine(Backup, "changed.backup"), "other", TestContext.Current.CancellationToken);
+
+        var (code, _, errors) = await AdminBench.RunAsync(null, "backup", "--check", Backup);
+
+        Assert.Equal(1, code);
+        Assert.Matches(@"changed.backup is not the file .*\s+.*missing.backup is named in the manifest, and is missing.\s+Whole files: 1 of 3", errors);
     }
 
     private async Task<(int Code, string Output, string Errors)> BackUpAsync(int n, int w)

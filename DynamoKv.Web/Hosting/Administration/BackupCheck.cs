@@ -19,9 +19,24 @@ internal static class BackupCheck
     private static async Task<int> FolderAsync(AdminCall call, string folder)
     {
         var manifest = BackupManifest.Read(folder);
-        long[] rows = [.. manifest.Members.Select(part => Verify(Path.Combine(folder, Path.GetFileName(part.File)), part.Sha256))];
+        var (rows, problems) = (new List<long>(), new List<string>());
+        foreach (var part in manifest.Members)
+        {
+            try
+            {
+                rows.Add(Verify(Path.Combine(folder, Path.GetFileName(part.File)), part.Sha256));
+            }
+            catch (Exception problem) when (problem is ServerRefusedException or IOException or UnauthorizedAccessException)
+            {
+                problems.Add(problem.Message); // whoever has to restore needs to know which are left
+            }
+        }
+
         await call.WarnAsync(manifest.Warning());
-        return await ClusterBackup.SayAsync(call, "whole", rows, folder);
+        return problems.Count == 0
+            ? await ClusterBackup.SayAsync(call, "whole", [.. rows], folder)
+            : throw new ServerRefusedException(string.Join(
+                Environment.NewLine, [.. problems, $"Whole files: {rows.Count} of {rows.Count + problems.Count}. Make a new backup, or keep an older one."]));
     }
 
     private static async Task<int> ExportAsync(AdminCall call, string file)
@@ -32,7 +47,7 @@ internal static class BackupCheck
     }
 
     private static long Verify(string file, string sha256) =>
-        !File.Exists(file) ? throw new ServerRefusedException($"{file} is named in the manifest, and is missing. The others can be checked one by one.")
+        !File.Exists(file) ? throw new ServerRefusedException($"{file} is named in the manifest, and is missing.")
         : ManifestPart.SumOf(file) == sha256 ? Verify(file)
         : throw new ServerRefusedException($"{file} is not the file that the manifest names: its SHA-256 is another one.");
 
