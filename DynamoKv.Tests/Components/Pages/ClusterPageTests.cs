@@ -56,7 +56,7 @@ public sealed class ClusterPageTests : LivePageBench
         var page = Page.Render<ClusterPage>();
         await Bench.UntilAsync(LiveBench.N1, tick => tick.Head.Nodes.Values.All(node => node.IsTraced));
         await Bench.SubmitAsync(LiveBench.N1, LiveBench.Get("tea"));
-        page.WaitForAssertion(() => Assert.Matches("^0[.][1-9] get, 0[.]0 put, 0[.]0 delete$", FigureOf(page, "Operations", "figure-more")), TimeSpan.FromSeconds(15));
+        page.WaitForAssertion(() => Assert.Matches("^0[.][1-9]\u00A0get, 0[.]0\u00A0put, 0[.]0\u00A0delete$", FigureOf(page, "Operations", "figure-more")), TimeSpan.FromSeconds(15));
         Assert.Matches("^0[.][1-9] a second$", FigureOf(page, "Operations"));
         Assert.Equal("0", FigureOf(page, "Errors"));
         Assert.Matches("^[0-9]+ s$", FigureOf(page, "Uptime"));
