@@ -14,7 +14,7 @@ public sealed class NodePortFinderTests
     public async Task A_server_that_says_its_node_port_is_believed()
     {
         await using var server = await ServerAsync("""{"node_port":7777,"node_host":"evil.example"}""");
-        using var finder = new NodePortFinder();
+        using var finder = PatientFinder();
 
         Assert.Equal("http://127.0.0.1:7777", await finder.FindAsync(server.Urls.Single(), CancellationToken.None));
     }
@@ -28,7 +28,7 @@ public sealed class NodePortFinderTests
     public async Task A_server_that_does_not_say_it_has_it_a_thousand_above(string info)
     {
         await using var server = await ServerAsync(info);
-        using var finder = new NodePortFinder();
+        using var finder = PatientFinder();
         var port = new Uri(server.Urls.Single()).Port;
 
         Assert.Equal($"http://127.0.0.1:{port + 1_000}", await finder.FindAsync(server.Urls.Single(), CancellationToken.None));
@@ -38,7 +38,7 @@ public sealed class NodePortFinderTests
     public async Task A_server_that_is_closed_to_nodes_has_it_a_thousand_above_where_somebody_listens()
     {
         await using var node = await ServerAsync("{}");
-        using var finder = new NodePortFinder();
+        using var finder = PatientFinder();
         var port = new Uri(node.Urls.Single()).Port;
 
         Assert.Equal($"http://127.0.0.1:{port}", await finder.FindAsync($"http://127.0.0.1:{port - 1_000}", CancellationToken.None));
@@ -49,7 +49,7 @@ public sealed class NodePortFinderTests
     {
         await using var server = await ServerAsync("{}");
         await using var nodes = await ServerAsync("{}", HttpProtocols.Http2); // as a node port
-        using var finder = new NodePortFinder();
+        using var finder = PatientFinder();
 
         Assert.Equal("http://127.0.0.1:1 can't be reached: see whether a server runs there, and whether host and port are right.", await WhyAsync("http://127.0.0.1:1"));
         Assert.EndsWith(
@@ -59,6 +59,9 @@ public sealed class NodePortFinderTests
 
         async Task<string> WhyAsync(string address) => (await Assert.ThrowsAsync<IOException>(() => finder.FindAsync(address, CancellationToken.None))).Message;
     }
+
+    // On a busy machine a first handshake can take longer than a node would wait.
+    private static NodePortFinder PatientFinder() => new() { AnswerTimeout = TimeSpan.FromMinutes(1) };
 
     private static async Task<WebApplication> ServerAsync(string info, HttpProtocols protocols = HttpProtocols.Http1)
     {

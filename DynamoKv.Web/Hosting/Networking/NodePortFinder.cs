@@ -21,6 +21,13 @@ public sealed class NodePortFinder : IDisposable
         Timeout = Patience,
     };
 
+    /// <summary>How long a server has for its answer; after that it counts as one that does not say its port.</summary>
+    internal TimeSpan AnswerTimeout
+    {
+        get => _http.Timeout;
+        init => _http.Timeout = value;
+    }
+
     /// <summary>The node address of a server.</summary>
     /// <param name="server">Its HTTP address, such as http://127.0.0.1:8081.</param>
     /// <exception cref="IOException">When neither the server answers nor anybody at the usual node port; says what may be wrong.</exception>
