@@ -59,7 +59,7 @@ internal static partial class SiblingSetFormat
     public static SiblingSet Decode(ReadOnlySpan<byte> bytes)
     {
         byte[] own = [.. bytes];
-        return BytesOfSoleText(bytes) is { } length
+        return BytesOfSoleText(own) is { } length
             ? SiblingSet.OfSoleText(own, length)
             : SiblingSet.FromSorted(Siblings(own), own);
     }
