@@ -44,6 +44,9 @@ internal static class Varint
         return last + 1;
     }
 
+    /// <summary>Folds a signed number so that small ones of both signs stay short.</summary>
+    public static long ZigZag(long value) => (value << 1) ^ (value >> 63);
+
     /// <summary>Where a number ends that is known to be whole.</summary>
     public static int End(ReadOnlySpan<byte> bytes, int at)
     {

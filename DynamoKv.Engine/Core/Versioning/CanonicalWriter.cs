@@ -26,7 +26,7 @@ internal ref struct CanonicalWriter(Span<byte> buffer)
 
     public void Number(long value) => Unsigned((ulong)value);
 
-    public void Time(Instant time) => Unsigned((ulong)((time.Microseconds << 1) ^ (time.Microseconds >> 63)));
+    public void Time(Instant time) => Number(Varint.ZigZag(time.Microseconds));
 
     public void Bytes(ReadOnlySpan<byte> bytes)
     {

@@ -53,7 +53,7 @@ internal sealed class WireWriter
     }
 
     /// <summary>sint64: short for small numbers of both signs.</summary>
-    public void Signed(int field, long value) => Number(field, (value << 1) ^ (value >> 63));
+    public void Signed(int field, long value) => Number(field, Varint.ZigZag(value));
 
     /// <summary>A point in time as sint64.</summary>
     public void Time(int field, Instant time) => Signed(field, time.Microseconds);

@@ -34,7 +34,7 @@ internal sealed class LogWriter(InternedValues things)
     public void Number(long number) => _at += Varint.Write(Room, (ulong)number);
 
     /// <summary>Writes a number that may be negative.</summary>
-    public void Signed(long number) => Number((number << 1) ^ (number >> 63));
+    public void Signed(long number) => Number(Varint.ZigZag(number));
 
     public void Bytes(ReadOnlySpan<byte> bytes)
     {
