@@ -137,6 +137,15 @@ public sealed class MessageWireTests
         Assert.Throws<WireException>(() => Read(wrong.Written.Span));
     }
 
+    [Fact]
+    public void Bulks_that_are_sent_again_and_in_turns_keep_their_own_rows()
+    {
+        var bulk = MessageSamples.All.OfType<Message.BulkPut>().First();
+        Message[] sent = [bulk, bulk, bulk with { Rows = [bulk.Rows[1]] }, bulk];
+
+        Assert.Equal(sent.Select(DeepText.Of), Read(Frame(sent)).Messages.Select(DeepText.Of));
+    }
+
     /// <summary>A frame with these messages.</summary>
     internal static byte[] Frame(params IReadOnlyList<Message> messages)
     {

@@ -5,20 +5,22 @@ namespace DynamoKv.Engine.Networking.Wire;
 /// <summary>Puts that travel together, behind the name of the first; each says how far its own is from that.</summary>
 internal static class BulkWire
 {
+    // Each replica is sent the same bulk, one after the other: it is spelt once.
+    [ThreadStatic]
+    private static (Message.BulkPut? Bulk, WireWriter? Fields) _last;
+
     public static void Write(WireWriter to, Message.BulkPut bulk)
     {
-        foreach (ref readonly var row in bulk.Rows.AsSpan())
+        var fields = _last.Fields ??= new WireWriter();
+        if (!ReferenceEquals(_last.Bulk, bulk))
         {
-            var mark = to.Open(2);
-            to.Signed(1, row.Number - bulk.Operation.Number);
-            to.Key(2, row.Key);
-            to.Number(3, row.Position.Value);
-            to.Versions(4, row.Versions);
-            OperationWire.Write(to, 5, row.Replaces);
-            to.Close(mark);
+            _last.Bulk = null;
+            fields.Clear();
+            WriteFields(fields, bulk);
+            _last.Bulk = bulk;
         }
 
-        to.Number(3, bulk.RingEpoch);
+        to.Append(fields.Written.Span);
     }
 
     public static void Write(WireWriter to, Message.BulkPutAnswered answered)
@@ -52,6 +54,22 @@ internal static class BulkWire
         var operation = from.Operation(1);
         return new Message.BulkPutAnswered(operation, from.List(
             2, (ref WireReader row) => new RefusedRow(operation.Number + row.Signed(1), row.Word<RefusalReason>(2))));
+    }
+
+    private static void WriteFields(WireWriter to, Message.BulkPut bulk)
+    {
+        foreach (ref readonly var row in bulk.Rows.AsSpan())
+        {
+            var mark = to.Open(2);
+            to.Signed(1, row.Number - bulk.Operation.Number);
+            to.Key(2, row.Key);
+            to.Number(3, row.Position.Value);
+            to.Versions(4, row.Versions);
+            OperationWire.Write(to, 5, row.Replaces);
+            to.Close(mark);
+        }
+
+        to.Number(3, bulk.RingEpoch);
     }
 
     private static int CountRows(WireReader from)

@@ -103,8 +103,14 @@ internal sealed class WireWriter
     {
         Tag(field, WireType.Length);
         Unsigned((ulong)value.Length);
-        value.CopyTo(Room(value.Length));
-        _position += value.Length;
+        Append(value);
+    }
+
+    /// <summary>Writes bytes as they are, such as the fields of another writer.</summary>
+    public void Append(ReadOnlySpan<byte> bytes)
+    {
+        bytes.CopyTo(Room(bytes.Length));
+        _position += bytes.Length;
     }
 
     /// <summary>A sibling set, as the bytes that are also stored and hashed.</summary>
