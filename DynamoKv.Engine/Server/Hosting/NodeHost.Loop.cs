@@ -179,9 +179,10 @@ public sealed partial class NodeHost
             life.Timers.Add(_clock.Elapsed, outbox.Timers[index].Delay, outbox.Timers[index].Timer);
         }
 
+        var now = _time.GetTimestamp();
         for (var index = 0; index < outbox.Responses.Count; index++)
         {
-            Settle(outbox.Responses[index]);
+            Settle(outbox.Responses[index], now);
         }
 
         _round.Send();
@@ -210,14 +211,14 @@ public sealed partial class NodeHost
         }
     }
 
-    private void Settle(ClientResponse response)
+    private void Settle(ClientResponse response, long now)
     {
         if (_pending.Take(response.Operation) is not { } request)
         {
             return;
         }
 
-        Watch?.Answered(request.Kind, response, _time.GetElapsedTime(request.Began));
+        Watch?.Answered(request.Kind, response, _time.GetElapsedTime(request.Began, now));
         request.Answer(response, _round);
     }
 
