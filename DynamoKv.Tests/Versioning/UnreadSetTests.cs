@@ -1,4 +1,5 @@
 // Sets that are still the bytes they were stored as, beside the same sets whose versions were looked at.
+using System.Buffers;
 using CsCheck;
 
 namespace DynamoKv.Tests.Versioning;
@@ -64,12 +65,34 @@ public sealed class UnreadSetTests
             (own, seen, asked, time) =>
             {
                 var past = seen.Aggregate(VectorClock.Empty, (clock, dot) => clock.Including(dot, new Instant(time)));
-                Assert.True(SiblingSetFormat.SoleText(own, past, Instant.Zero, []).TryReadSole(out var newer));
-                Assert.True(SiblingSetFormat.SoleText(asked, VectorClock.Empty, Instant.Zero, []).TryReadSole(out var older));
+                Assert.True(SiblingSetFormat.SoleText(own, past, default, Instant.Zero, []).TryReadSole(out var newer));
+                Assert.True(SiblingSetFormat.SoleText(asked, VectorClock.Empty, default, Instant.Zero, []).TryReadSole(out var older));
                 Assert.Equal(past.Covers(asked), newer.HasSeen(older));
             },
             iter: PropertyRuns.Many);
     }
+
+    [Fact]
+    public void A_blind_put_over_an_unread_version_has_seen_that_version_and_its_past() =>
+        AnySole.Sample(
+            held => Assert.Equal(held.Context, VersionRules.For(VersionMode.Dotted).Put(Unread(held), null, Versions.Dot("Z", 1)).Siblings.Single().Past),
+            iter: PropertyRuns.Many);
+
+    [Fact]
+    public void The_context_of_a_write_has_one_text_read_or_unread() =>
+        Gen.OneOf(AnySole, Versions.AnySet.Where(set => !set.IsEmpty)).Sample(
+            set =>
+            {
+                var written = new ClientResponse.Written(default, new NodeId("B"), Participation.None, set, set.Siblings[0].Dot);
+                var text = new ArrayBufferWriter<byte>();
+                (written with { Versions = Unread(set) }).EncodeContext(text);
+                Assert.Equal(written.Context.Encode(), Encoding.ASCII.GetString(text.WrittenSpan));
+            },
+            iter: PropertyRuns.Many);
+
+    // Pasts with times and without, short and long, with the version's own actor and without.
+    private static Gen<SiblingSet> AnySole => Gen.Select(Versions.AnySibling, Versions.AnySibling.Array[0, 30], Gen.Bool, (sole, before, hasTimes) =>
+        SiblingSet.Of([hasTimes ? sole : sole.WithPast(before.Aggregate(VectorClock.Empty, (past, one) => past.Including(one.Dot)))]));
 
     private static Gen<T> AnyOf<T>(params T[] values) => Gen.Int[0, values.Length - 1].Select(index => values[index]);
 

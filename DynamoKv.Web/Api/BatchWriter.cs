@@ -26,7 +26,7 @@ internal sealed class BatchWriter(PipeWriter output, ExpectedValue expected) : I
             expected.Learn(read.Versions);
         }
 
-        if (outcome is not ClientResponse.Stored stored || !TryWritePlain(line!, stored.Context))
+        if (outcome is not ClientResponse.Stored stored || !TryWritePlain(line!, stored))
         {
             Write(outcome switch
             {
@@ -44,7 +44,7 @@ internal sealed class BatchWriter(PipeWriter output, ExpectedValue expected) : I
     public void Dispose() => _lines.Dispose();
 
     /// <summary>The answer that most lines get, without an object for it; false: the key has to be escaped.</summary>
-    private bool TryWritePlain(BatchLine line, CausalContext context)
+    private bool TryWritePlain(BatchLine line, ClientResponse.Stored stored)
     {
         if (line.Key.Text.AsSpan().ContainsAnyExcept(Plain))
         {
@@ -55,7 +55,7 @@ internal sealed class BatchWriter(PipeWriter output, ExpectedValue expected) : I
         to.Write(isPut ? "{\"op\":\"put\",\"key\":\""u8 : "{\"op\":\"delete\",\"key\":\""u8);
         to.Advance(Encoding.ASCII.GetBytes(line.Key.Text, to.GetSpan(line.Key.Text.Length)));
         to.Write("\",\"status\":200,\"context\":\""u8);
-        context.Encode(to);
+        stored.EncodeContext(to);
         to.Write("\"}\n"u8);
         return true;
     }

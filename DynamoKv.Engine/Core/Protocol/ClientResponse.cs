@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace DynamoKv.Engine.Protocol;
 
 /// <summary>The answer to a request. A closed set.</summary>
@@ -46,6 +48,15 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
         /// </remarks>
         public CausalContext Context =>
             new(Versions.Count == 1 ? Versions.Context : ContextOf(NewVersion), Coordinator);
+
+        /// <summary>Writes the text of <see cref="Context"/> in ASCII, for most writes without making it.</summary>
+        public void EncodeContext(IBufferWriter<byte> to)
+        {
+            if (!(Versions.TryReadSole(out var sole) && CausalContext.TryEncode(sole, Coordinator, to)))
+            {
+                Context.Encode(to);
+            }
+        }
 
         private VectorClock ContextOf(Sibling? own) => own is null ? Versions.Context : IsSafe(own) ? own.Clock : own.Past;
 

@@ -28,7 +28,7 @@ internal ref struct CanonicalWriter(Span<byte> buffer)
 
     public void Time(Instant time) => Number(Varint.ZigZag(time.Microseconds));
 
-    public void Bytes(ReadOnlySpan<byte> bytes)
+    public void Bytes(scoped ReadOnlySpan<byte> bytes)
     {
         bytes.CopyTo(_buffer[_position..]);
         _position += bytes.Length;
@@ -56,6 +56,12 @@ internal ref struct CanonicalWriter(Span<byte> buffer)
     {
         ShortText(actor.Node.Value);
         Number(actor.Incarnation);
+    }
+
+    public void Dot(Dot dot)
+    {
+        Actor(dot.Actor);
+        Number(dot.Counter);
     }
 
     /// <summary>Twice the number of pairs, plus one when times follow; then the pairs in their order.</summary>

@@ -31,8 +31,7 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
 
     private const string Remedy = "read the key again and send the context that comes with it.";
 
-    private int Bound => 1 + CanonicalWriter.MaxNodeBytes + CanonicalWriter.MaxVarintBytes
-        + (Clock.Count * CanonicalWriter.MaxEntryBytes);
+    private int Bound => BoundOf(Clock.Count);
 
     /// <summary>The text for the client.</summary>
     /// <exception cref="InvalidOperationException">
@@ -45,11 +44,7 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
     /// <exception cref="InvalidOperationException">
     /// When the clock has more than <see cref="MaxEntries"/> pairs.
     /// </exception>
-    public void Encode(IBufferWriter<byte> to)
-    {
-        var bytes = Write(Bound <= OnStack ? stackalloc byte[Bound] : new byte[Bound]);
-        to.Advance(Base64Url.EncodeToUtf8(bytes, to.GetSpan(Base64Url.GetEncodedLength(bytes.Length))));
-    }
+    public void Encode(IBufferWriter<byte> to) => Spell(Write(Bound <= OnStack ? stackalloc byte[Bound] : new byte[Bound]), to);
 
     /// <summary>Reads a text that a client sent; the error is one sentence that says what to do.</summary>
     public static bool TryDecode(
@@ -70,6 +65,34 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
         return context is not null;
     }
 
+    /// <summary>Writes the text for a client that has seen one version. False: its clock is long, and nothing was written.</summary>
+    internal static bool TryEncode(SoleVersion seen, NodeId fastestReplica, IBufferWriter<byte> to)
+    {
+        var bound = BoundOf(seen.MostPairs);
+        if (bound > OnStack)
+        {
+            return false;
+        }
+
+        var writer = Begin(stackalloc byte[bound], fastestReplica);
+        seen.WriteClock(ref writer);
+        Spell(writer.Written, to);
+        return true;
+    }
+
+    private static int BoundOf(int pairs) => 1 + CanonicalWriter.MaxNodeBytes + CanonicalWriter.MaxVarintBytes + (pairs * CanonicalWriter.MaxEntryBytes);
+
+    private static void Spell(ReadOnlySpan<byte> bytes, IBufferWriter<byte> to) =>
+        to.Advance(Base64Url.EncodeToUtf8(bytes, to.GetSpan(Base64Url.GetEncodedLength(bytes.Length))));
+
+    private static CanonicalWriter Begin(Span<byte> room, NodeId? fastestReplica)
+    {
+        var writer = new CanonicalWriter(room);
+        writer.Byte(Version);
+        writer.ShortText(fastestReplica?.Value ?? "");
+        return writer;
+    }
+
     private ReadOnlySpan<byte> Write(Span<byte> room)
     {
         if (Clock.Count > MaxEntries)
@@ -78,9 +101,7 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
                 $"A context carries at most {MaxEntries} pairs, this one has {Clock.Count}.");
         }
 
-        var writer = new CanonicalWriter(room);
-        writer.Byte(Version);
-        writer.ShortText(FastestReplica?.Value ?? "");
+        var writer = Begin(room, FastestReplica);
         writer.Clock(Clock);
         return writer.Written;
     }

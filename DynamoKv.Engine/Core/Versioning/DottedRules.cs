@@ -11,23 +11,31 @@ internal sealed class DottedRules : VersionRules
     public override SiblingSet Put(
         SiblingSet current, VectorClock? context, WriteContent content, bool isTombstone, Dot dot, Instant now)
     {
-        var past = context is null ? current.Context : WithoutTimes(context);
-        if (!isTombstone && content.IsLastingText && current.TryReadSole(out var held) && (context is null || past.Covers(held.Dot)))
+        if (current.TryReadSole(out var held) && IsTextOver(held, context, content, isTombstone))
         {
-            return SiblingSetFormat.SoleText(dot, past, now, content.Value.Span); // who keeps bytes wants bytes
+            return TextOver(held, context, content, dot, now); // who keeps bytes wants bytes
         }
 
+        var past = context is null ? current.Context : WithoutTimes(context);
         var version = Sibling.Of(dot, past, content, isTombstone, now);
         var kept = ReferenceEquals(past, current.Context) ? 0 : NotCovered(current, past);
         return kept == 0 ? SiblingSet.Single(version) : Beside(current, version, kept);
     }
 
     public override SiblingSet Merge(SiblingSet left, SiblingSet right) =>
-        IsOverwritten(left, right) ? right : SiblingMerge.Merge(left, right, Supersedes);
+        left.TryReadSole(out var held) && Overwrites(right, held) ? right : SiblingMerge.Merge(left, right, Supersedes);
 
-    private static bool IsOverwritten(SiblingSet older, SiblingSet newer) => older.TryReadSole(out var held)
-        ? Supersedes(newer, held)
-        : !newer.IsEmpty && !older.HasBytesOf(newer) && older.Span is [var before] && newer.Span is [var after] && Supersedes(after, before);
+    /// <summary>Whether a put leaves its text, and nothing of the version that is held.</summary>
+    public static bool IsTextOver(SoleVersion held, VectorClock? context, WriteContent content, bool isTombstone) =>
+        !isTombstone && content.IsLastingText && (context is null || context.Covers(held.Dot));
+
+    /// <summary>What such a put leaves, as bytes.</summary>
+    public static SiblingSet TextOver(SoleVersion held, VectorClock? context, WriteContent content, Dot dot, Instant now) =>
+        SiblingSetFormat.SoleText(dot, context is null ? null : WithoutTimes(context), held, now, content.Value.Span);
+
+    internal override bool Overwrites(SiblingSet newer, SoleVersion older) => newer.TryReadSole(out var sole)
+        ? sole.HasSeen(older) && !older.HasSeen(sole)
+        : newer.Span is [var only] && only.Past.Covers(older.Dot) && !older.HasSeen(only.Dot);
 
     private static int NotCovered(SiblingSet current, VectorClock past)
     {
@@ -61,10 +69,6 @@ internal sealed class DottedRules : VersionRules
     // can empty a set.
     private static bool Supersedes(Sibling newer, Sibling older) =>
         newer.Past.Covers(older.Dot) && !older.Past.Covers(newer.Dot);
-
-    private static bool Supersedes(SiblingSet newer, SoleVersion older) => newer.TryReadSole(out var sole)
-        ? sole.HasSeen(older) && !older.HasSeen(sole)
-        : newer.Span is [var only] && only.Past.Covers(older.Dot) && !older.HasSeen(only.Dot);
 
     // A context from the times of another mode must not make two sets differ that have seen the same.
     private static VectorClock WithoutTimes(VectorClock context) =>

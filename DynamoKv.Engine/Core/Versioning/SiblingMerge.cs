@@ -22,11 +22,13 @@ internal static class SiblingMerge
             return left;
         }
 
-        if (left.IsEmpty)
-        {
-            return right;
-        }
+        return left.IsEmpty || (left.Span is [var older] && right.Span is [var newer] && supersedes(newer, older))
+            ? right
+            : MergeEach(left, right, supersedes);
+    }
 
+    private static SiblingSet MergeEach(SiblingSet left, SiblingSet right, Supersession supersedes)
+    {
         var total = left.Count + right.Count;
         Span<Fate> fates = total <= OnStack ? stackalloc Fate[OnStack] : new Fate[total];
         var leftFates = fates[..left.Count];

@@ -4,14 +4,25 @@ namespace DynamoKv.Engine.Versioning;
 internal static partial class SiblingSetFormat
 {
     /// <summary>The set of one such version, as its bytes.</summary>
-    public static SiblingSet SoleText(Dot dot, VectorClock past, Instant writtenAt, ReadOnlySpan<byte> text)
+    /// <param name="context">Its past; null: the clock of the version that it replaces.</param>
+    public static SiblingSet SoleText(Dot dot, VectorClock? context, SoleVersion replaced, Instant writtenAt, ReadOnlySpan<byte> text)
     {
         VectorClock.CheckDot(dot, nameof(dot));
-        var bound = ((past.Count + 1) * CanonicalWriter.MaxEntryBytes) + (4 * CanonicalWriter.MaxVarintBytes);
+        var bound = (((context?.Count ?? replaced.MostPairs) + 1) * CanonicalWriter.MaxEntryBytes) + (4 * CanonicalWriter.MaxVarintBytes);
         var head = new CanonicalWriter(bound <= OnStack ? stackalloc byte[bound] : new byte[bound]);
         head.Byte(Version);
         head.Number(1);
-        WriteName(ref head, dot, past, writtenAt);
+        head.Dot(dot);
+        if (context is null)
+        {
+            replaced.WriteClock(ref head);
+        }
+        else
+        {
+            head.Clock(context);
+        }
+
+        head.Time(writtenAt);
         head.Byte(PlainTextFlag);
         head.Number(text.Length);
         return SiblingSet.OfSoleText([.. head.Written, .. text], text.Length);

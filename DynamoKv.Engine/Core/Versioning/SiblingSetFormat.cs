@@ -142,7 +142,9 @@ internal static partial class SiblingSetFormat
     private static void Write(ref CanonicalWriter writer, Sibling sibling)
     {
         var isPlainText = sibling.ContentType == WriteContent.TextContentType;
-        WriteName(ref writer, sibling.Dot, sibling.Past, sibling.WrittenAt);
+        writer.Dot(sibling.Dot);
+        writer.Clock(sibling.Past);
+        writer.Time(sibling.WrittenAt);
         writer.Byte(Flags(sibling, isPlainText));
         if (sibling.ExpiresAt is { } due)
         {
@@ -161,14 +163,6 @@ internal static partial class SiblingSetFormat
 
         writer.Number(sibling.Value.Length);
         writer.Bytes(sibling.Value.Span);
-    }
-
-    private static void WriteName(ref CanonicalWriter writer, Dot dot, VectorClock past, Instant writtenAt)
-    {
-        writer.Actor(dot.Actor);
-        writer.Number(dot.Counter);
-        writer.Clock(past);
-        writer.Time(writtenAt);
     }
 
     private static byte Flags(Sibling sibling, bool isPlainText) => (byte)(
