@@ -32,4 +32,23 @@ public abstract partial class ReplicaStoreContract
 
         Assert.Equal(new StoreStatistics(3, 1, 0, 2 + 6 + 5), store.Statistics);
     }
+
+    [Fact]
+    public void Rows_of_one_size_that_were_not_committed_are_taken_back_with_their_counts()
+    {
+        using (var lost = Factory.Open(NodeA))
+        {
+            lost.Write(K("k"), Value("old"));
+            lost.Commit();
+            foreach (var value in new[] { "one", "2", "3", new string('4', 99), new string('5', 99) })
+            {
+                lost.Peek(K("k"));
+                lost.Write(K("k"), Value(value));
+                Assert.Equal(1 + value.Length, lost.Statistics.Bytes);
+            }
+        }
+
+        using var store = Factory.Open(NodeA);
+        Assert.Equal((Value("old"), 4L), (store.Read(K("k")).Versions, store.Statistics.Bytes));
+    }
 }

@@ -133,7 +133,9 @@ public sealed class ReplicaStoreModelTests
 
         foreach (var key in Keys)
         {
-            Assert.Equal(rows.Find(row => row.Key == key).Value ?? SiblingSet.Empty, store.Read(key).Versions);
+            var listed = rows.Find(row => row.Key == key).Value ?? SiblingSet.Empty;
+            Assert.Equal(listed, store.Read(key).Versions);
+            Assert.True(store.Peek(key) is var peeked && (peeked.IsEmpty || peeked.SequenceEqual(listed.Encode())), $"A peek at '{key}' shows another row.");
         }
 
         return Describe(rows, store.Statistics);

@@ -64,15 +64,28 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 
     /// <summary>The name of a write.</summary>
     /// <param name="key">Of which key.</param>
-    /// <param name="seen">What it has seen.</param>
-    public Dot NextDot(Key key, VectorClock seen)
+    /// <param name="context">What it has seen; null: what is held.</param>
+    /// <param name="held">What it is written over.</param>
+    public Dot NextDot(Key key, VectorClock? context, SiblingSet held)
     {
-        if (_hasForgottenOwn || (_unkept.TryGetValue(key, out var last) && !seen.Covers(last)))
+        _hasForgottenOwn |= _unkept.TryGetValue(key, out var last) && !(context ?? held.Context).Covers(last);
+        return NextDot();
+    }
+
+    /// <summary>
+    /// What a write would leave in the place of a sole version that lies in memory, made without a copy of that. Null:
+    /// it takes <see cref="Read"/> and the rules, and no dot was used.
+    /// </summary>
+    public MadeVersion? TryMakeOver(Key key, NewVersion write)
+    {
+        if (_rules is not DottedRules || !TryPeek(key, out var held) || _unkept.ContainsKey(key) || store.HintsOf(key).Count > 0
+            || !DottedRules.IsTextOver(held, write.Context, write.Content, write.IsTombstone))
         {
-            BeginLife();
+            return null;
         }
 
-        return new Dot(new VersionActor(scope.Self, Incarnation), ++_lastCounter);
+        var dot = NextDot();
+        return new MadeVersion(DottedRules.TextOver(held, write.Context, write.Content, dot, scope.Now), dot, Replaces: default);
     }
 
     /// <summary>
@@ -172,6 +185,11 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
             return Replace(operation, key, versions, reason);
         }
 
+        if (TryPeek(key, out var older) && _rules.Overwrites(versions, older))
+        {
+            return Replace(operation, key, versions, reason);
+        }
+
         var held = Read(key);
         var merged = held is null ? versions : _rules.Merge(held, versions);
         var isStored = held is not null && merged.Equals(held) && !(isDurable && _buffer.TryRead(key, out _));
@@ -222,6 +240,18 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 
         return true;
     }
+
+    private Dot NextDot()
+    {
+        if (_hasForgottenOwn)
+        {
+            BeginLife();
+        }
+
+        return new Dot(new VersionActor(scope.Self, Incarnation), ++_lastCounter);
+    }
+
+    private bool TryPeek(Key key, out SoleVersion sole) => SoleVersion.TryRead(_buffer.IsOn ? [] : store.Peek(key), out sole);
 
     private bool TryWrite(OperationId? operation, Key key, SiblingSet versions)
     {

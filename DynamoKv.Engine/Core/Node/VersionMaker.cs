@@ -17,25 +17,32 @@ internal sealed class VersionMaker(
     NodeScope scope, LocalReplica local, HintKeeper hints, ReplicaChooser chooser, ResponseRouter answers)
 {
     /// <summary>Makes the new version and stores it here. Null: it could not be, and the client is told why.</summary>
-    public MadeVersion? Make(CoordinatedOperation operation, NewVersion write)
+    /// <param name="operation">That of the request, or of another that differs in nothing else.</param>
+    public MadeVersion? Make(ClientRequest request, CoordinatedOperation operation, NewVersion write)
     {
-        var row = local.Read(operation.Key) ?? SiblingSet.Empty; // reading first: a damaged row changes the next dot's actor
-        var isWorthNaming = scope.SendsDigests && local.HadToFetch; // the others would have to, too
-        var held = hints.AddTo(row, operation.Key);
-        var dot = local.NextDot(operation.Key, write.Context ?? held.Context);
-        var versions = local.Rules.Put(held, write.Context, write.Content, write.IsTombstone, dot, scope.Now);
-        if (IsTooMany(held, versions))
-        {
-            answers.Settle(operation, TooMany(operation, held));
-            return null;
-        }
-
-        if (!StoreOwn(operation, versions, dot))
+        var made = local.TryMakeOver(request.Key, write) ?? ReadAndMake(request, operation, write);
+        if (made is var (versions, dot, _) && !StoreOwn(request, operation, versions, dot))
         {
             // A version that its own coordinator does not hold must not go out: later contexts would seem to cover it.
             var self = new Participation(operation.Replicas.Nodes, [], [scope.Self], [], operation.Required);
             answers.Settle(operation, new ClientResponse.QuorumMissed(
-                operation.Id, scope.Self, self, operation.Request.Kind, MayBeSeen: false));
+                request.Operation, scope.Self, self, request.Kind, MayBeSeen: false));
+            return null;
+        }
+
+        return made;
+    }
+
+    private MadeVersion? ReadAndMake(ClientRequest request, CoordinatedOperation operation, NewVersion write)
+    {
+        var row = local.Read(request.Key) ?? SiblingSet.Empty; // reading first: a damaged row changes the next dot's actor
+        var isWorthNaming = scope.SendsDigests && local.HadToFetch; // the others would have to, too
+        var held = hints.AddTo(row, request.Key);
+        var dot = local.NextDot(request.Key, write.Context, held);
+        var versions = local.Rules.Put(held, write.Context, write.Content, write.IsTombstone, dot, scope.Now);
+        if (IsTooMany(held, versions))
+        {
+            answers.Settle(operation, TooMany(request, operation, held));
             return null;
         }
 
@@ -47,29 +54,29 @@ internal sealed class VersionMaker(
         ReferenceEquals(local.Rules.Merge(row, versions), versions) && row.HasLiveValue ? new(row.Digest, row.ValueBytes) : default;
 
     // A coordinator that is no primary keeps its own copy as a hint, in the place of the first primary that is missing.
-    private bool StoreOwn(CoordinatedOperation operation, SiblingSet versions, Dot dot)
+    private bool StoreOwn(ClientRequest request, CoordinatedOperation operation, SiblingSet versions, Dot dot)
     {
         var replicas = operation.Replicas;
         if (replicas.Primaries.Contains(scope.Self) || replicas.Next.Contains(scope.Self))
         {
             return local.Replace(
-                operation.Id, operation.Key, versions, StoreReason.Coordinated, chooser.IsDurableAt(scope.Self, replicas));
+                request.Operation, request.Key, versions, StoreReason.Coordinated, chooser.IsDurableAt(scope.Self, replicas));
         }
 
         if (scope.Options.Coordinator == CoordinatorChoice.EntryNode && replicas.IntendedOf(scope.Self) is null)
         {
-            local.OnUnkept(operation.Key, dot); // it never holds what it names
+            local.OnUnkept(request.Key, dot); // it never holds what it names
             return true;
         }
 
         var intended = replicas.IntendedOf(scope.Self) ?? replicas.Primaries[0];
-        return hints.Keep(operation.Id, intended, operation.Key, versions);
+        return hints.Keep(request.Operation, intended, request.Key, versions);
     }
 
     private bool IsTooMany(SiblingSet held, SiblingSet next) =>
         next.LiveCount > scope.Options.MaxSiblings && next.LiveCount > held.LiveCount;
 
-    private ClientResponse.TooManySiblings TooMany(CoordinatedOperation operation, SiblingSet held) =>
-        new(operation.Id, scope.Self, Participation.NotAsked(operation.Replicas.Nodes, operation.Required),
+    private ClientResponse.TooManySiblings TooMany(ClientRequest request, CoordinatedOperation operation, SiblingSet held) =>
+        new(request.Operation, scope.Self, Participation.NotAsked(operation.Replicas.Nodes, operation.Required),
             held.LiveCount, scope.Options.MaxSiblings, new CausalContext(held.Context, scope.Self));
 }

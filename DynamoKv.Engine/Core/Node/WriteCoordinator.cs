@@ -33,7 +33,7 @@ internal sealed class WriteCoordinator(
             return;
         }
 
-        if (maker.Make(operation, write) is { } made)
+        if (maker.Make(operation.Request, operation, write) is { } made)
         {
             Replicate(new PendingWrite(operation, tally, made));
         }

@@ -45,6 +45,12 @@ public interface IReplicaStore : IDisposable
     StoredRow Read(Key key, Func<Key, bool> mayHold) => Read(key);
 
     /// <summary>
+    /// The canonical bytes of a whole row where they lie in memory, good until the next write or commit. Empty: only
+    /// <see cref="Read(Key)"/> can tell.
+    /// </summary>
+    ReadOnlySpan<byte> Peek(Key key) => [];
+
+    /// <summary>
     /// These keys are about to be read: rows that are in memory may be brought into the processor's cache, side by
     /// side. Changes nothing, and never asks the disk.
     /// </summary>

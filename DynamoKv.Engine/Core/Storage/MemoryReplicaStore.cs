@@ -58,6 +58,8 @@ internal sealed class MemoryReplicaStore : IReplicaStore
     public StoredRow Read(Key key, Func<Key, bool> mayHold) =>
         ChecksCallers && _disk.Rows.ContainsKey(key) && !mayHold(key) ? throw Overlooked(key) : Read(key);
 
+    public ReadOnlySpan<byte> Peek(Key key) => _disk.KeepsBytes && _disk.Rows.TryGetValue(key, out var row) ? row.Bytes : [];
+
     public void Prefetch(ReadOnlySpan<Key> keys)
     {
         foreach (var key in keys)
@@ -81,9 +83,19 @@ internal sealed class MemoryReplicaStore : IReplicaStore
     {
         ObjectDisposedException.ThrowIf(_isClosed, this);
         var weight = RowWeight.Of(key, versions);
-        var before = weight.Keys == 0 ? Remove(key) : Replace(ref PlaceOf(key), versions, weight);
-        _undo.Add(new(key, before));
-        _disk.Counts = _disk.Counts.Replace(before.Weight, weight);
+        if (weight.Keys == 0)
+        {
+            NoteReplaced(key, Remove(key), weight);
+            return;
+        }
+
+        ref var row = ref PlaceOf(key);
+        var next = _disk.KeepsBytes ? row.Overwrite(versions.Bytes, weight, _overwritten) : new MemoryRow(versions, weight);
+        if (!ReferenceEquals(next.Held, row.Held) || next.OwnBytes != row.OwnBytes || weight != row.Weight)
+        {
+            NoteReplaced(key, row, weight);
+            row = next;
+        }
     }
 
     public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit) => Scan(after, limit, long.MaxValue);
@@ -164,12 +176,10 @@ internal sealed class MemoryReplicaStore : IReplicaStore
 
     private InvalidOperationException Overlooked(Key key) => new($"{Node} takes '{key}' for missing, and has a row of it.");
 
-    // Gives what stood there, as Remove does.
-    private MemoryRow Replace(ref MemoryRow place, SiblingSet versions, RowWeight weight)
+    private void NoteReplaced(Key key, in MemoryRow before, RowWeight after)
     {
-        var before = place;
-        place = _disk.KeepsBytes ? before.Overwrite(versions.Bytes, weight, _overwritten) : new MemoryRow(versions, weight);
-        return before;
+        _undo.Add(new(key, before));
+        _disk.Counts = _disk.Counts.Replace(before.Weight, after);
     }
 
     private MemoryRow Remove(Key key)

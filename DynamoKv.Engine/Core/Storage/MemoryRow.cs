@@ -13,6 +13,9 @@ internal readonly record struct MemoryRow(object? Held, RowWeight Weight, int Ow
     public SiblingSet Versions =>
         Held as SiblingSet ?? SiblingSet.OfKnown(OwnBytes > 0 ? ((byte[])Held!)[..OwnBytes] : (byte[])Held!);
 
+    /// <summary>Their bytes, where it holds those.</summary>
+    public ReadOnlySpan<byte> Bytes => Held is byte[] bytes ? bytes.AsSpan(0, OwnBytes > 0 ? OwnBytes : bytes.Length) : [];
+
     /// <summary>
     /// The row that follows this one, as bytes. A short one takes this one's array if it fills half of that or more: a new
     /// array for each write would be most of what a collection has to move (docs/adr/0053).

@@ -52,4 +52,22 @@ public sealed class BulkTests
     [Fact]
     public void A_late_refusal_of_who_is_no_replica_any_more_does_not_make_it_its_own_fallback() =>
         Assert.Null(SwarmKind.Bulk.Judge(3814).Report);
+
+    [Fact]
+    public void A_storm_has_the_same_log_whether_rows_are_kept_as_bytes_or_as_objects()
+    {
+        SwarmKind[] kinds = [SwarmKind.Plain, SwarmKind.Bulk, SwarmKind.Growth, SwarmKind.PlainClocks, SwarmKind.LastWriteWins];
+        for (var seed = 1UL; seed <= Seeds; seed++)
+        {
+            var scenario = kinds[(int)seed % kinds.Length].Draw(seed).Scenario;
+            Assert.Equal((seed, HashOf(scenario, keepsBytes: false)), (seed, HashOf(scenario, keepsBytes: true)));
+        }
+    }
+
+    private static string HashOf(Scenario scenario, bool keepsBytes)
+    {
+        using var run = new SimulationRun(scenario, new MemoryStoreFactory { KeepsBytes = keepsBytes }, new RunOptions());
+        run.RunUntil(SwarmScenario.Calm);
+        return run.LogHash();
+    }
 }

@@ -31,6 +31,8 @@ internal sealed class ChaosStore(IReplicaStore inner, ChaosDisk disk) : IReplica
 
     public StoredRow Read(Key key, Func<Key, bool> mayHold) => inner.Read(key, mayHold);
 
+    public ReadOnlySpan<byte> Peek(Key key) => inner.Peek(key);
+
     public void Prefetch(ReadOnlySpan<Key> keys) => inner.Prefetch(keys);
 
     public void Assume(Key key, long valueBytes) => inner.Assume(key, valueBytes);

@@ -18,6 +18,7 @@ internal sealed class BulkGatherer(NodeScope scope, ReplicaChooser chooser, Vers
     private readonly List<PendingBulk> _open = [];
     private NodeId _entry; // of all that are gathered: a bulk names its puts by their numbers alone
     private long _bytes;
+    private int _lastSize; // of a bulk: the next one is about as large
 
     /// <summary>How many puts are stored here and not sent yet.</summary>
     public int Count { get; private set; }
@@ -37,14 +38,14 @@ internal sealed class BulkGatherer(NodeScope scope, ReplicaChooser chooser, Vers
             return false;
         }
 
-        var (operation, position) = (lane.OperationOf(put), scope.PositionOf(put.Key));
+        var (operation, position) = (lane.First, scope.PositionOf(put.Key));
         if (scope.Outbox.IsTracing)
         {
             scope.Outbox.Trace(
-                new TraceEvent.Coordinating(operation.Id, put.Kind, put.Key, primaries, operation.Required));
+                new TraceEvent.Coordinating(put.Operation, put.Kind, put.Key, primaries, operation.Required));
         }
 
-        if (maker.Make(operation, new NewVersion(put.Content, put.Context?.Clock, IsTombstone: false)) is { } made)
+        if (maker.Make(put, operation, new NewVersion(put.Content, put.Context?.Clock, IsTombstone: false)) is { } made)
         {
             lane.Bulk.Members.Add(new BulkMember(put, lane, position, made));
             _bytes += made.Versions.ValueBytes;
@@ -62,6 +63,7 @@ internal sealed class BulkGatherer(NodeScope scope, ReplicaChooser chooser, Vers
     {
         foreach (var bulk in _open)
         {
+            _lastSize = bulk.Members.Count;
             bulks.Begin(bulk);
         }
 
@@ -108,7 +110,7 @@ internal sealed class BulkGatherer(NodeScope scope, ReplicaChooser chooser, Vers
             }
         }
 
-        _open.Add(new PendingBulk(operation.NewWriteTally()));
+        _open.Add(new PendingBulk(operation.NewWriteTally(), _lastSize));
         return _open[^1];
     }
 }

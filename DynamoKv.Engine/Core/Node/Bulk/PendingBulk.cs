@@ -3,9 +3,10 @@ namespace DynamoKv.Engine.Node.Bulk;
 
 /// <summary>Puts with the same replicas, in whatever order, while all goes the same for them.</summary>
 /// <param name="tally">Who has stored all of them.</param>
-internal sealed class PendingBulk(Tally tally)
+/// <param name="expected">How many there may be.</param>
+internal sealed class PendingBulk(Tally tally, int expected)
 {
-    public List<BulkMember> Members { get; } = [];
+    public List<BulkMember> Members { get; } = new(expected);
 
     public Tally Tally { get; } = tally;
 
@@ -31,7 +32,7 @@ internal readonly record struct BulkMember(ClientRequest Request, BulkLane Lane,
     /// <summary>The write as it would stand had it gone alone.</summary>
     public PendingWrite Alone()
     {
-        var operation = Lane.OperationOf(Request);
+        var operation = Lane.First with { Request = Request };
         var write = new PendingWrite(operation, operation.NewWriteTally(), Made);
         foreach (var replica in Lane.Bulk.Tally.Succeeded)
         {
@@ -57,6 +58,4 @@ internal sealed class BulkLane(CoordinatedOperation first, PendingBulk bulk)
     /// <summary>Who has taken part; to be asked when they are settled.</summary>
     public Participation Replicas =>
         _whenSettled ??= new(First.Replicas.Nodes, Bulk.Tally.Succeeded, [], Bulk.Tally.Silent, Bulk.Tally.Needed);
-
-    public CoordinatedOperation OperationOf(ClientRequest request) => First with { Request = request };
 }

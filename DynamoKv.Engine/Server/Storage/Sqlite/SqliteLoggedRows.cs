@@ -72,6 +72,9 @@ internal sealed class SqliteLoggedRows : IDisposable
             : new StoredRow(versions.IsEmpty ? RowState.Missing : RowState.Present, versions);
     }
 
+    /// <summary>The row of a key as it waits in memory; false: it does not.</summary>
+    public bool TryPeek(Key key, out LoggedRow row) => _unfolded.TryGet(_codec.KeyOf(key), out row);
+
     public void Prefetch(ReadOnlySpan<Key> keys) => _unfolded.Prefetch(keys);
 
     public RowWeight Weigh(Key key)

@@ -87,6 +87,18 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         }
     }
 
+    public ReadOnlySpan<byte> Peek(Key key)
+    {
+        ThrowIfUnusable();
+        if (!_rows.TryPeek(key, out var row))
+        {
+            return [];
+        }
+
+        _lastSeen = (key, row.Weight);
+        return row.Bytes.Span;
+    }
+
     public void Prefetch(ReadOnlySpan<Key> keys) => _rows.Prefetch(keys);
 
     public void Assume(Key key, long valueBytes) => _lastSeen = (key, RowWeight.OfLive(key, valueBytes));

@@ -55,6 +55,9 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
     public StoredRow Read(Key key, Func<Key, bool> mayHold) => faults.HasFlipped ? Read(key) : inner.Read(key, mayHold);
 
     /// <inheritdoc/>
+    public ReadOnlySpan<byte> Peek(Key key) => faults.HasFlipped ? [] : inner.Peek(key);
+
+    /// <inheritdoc/>
     public void Assume(Key key, long valueBytes) => inner.Assume(key, valueBytes);
 
     /// <inheritdoc/>

@@ -16,7 +16,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
     private static readonly TimeSpan Round = TimeSpan.FromMilliseconds(400);
 
     private readonly SimulationRun _run =
-        new(plan.Scenario, new MemoryStoreFactory { ChecksCallers = true }, new RunOptions { MaxLogEntries = 300_000 });
+        new(plan.Scenario, new MemoryStoreFactory { ChecksCallers = true, KeepsBytes = plan.Scenario.Disk.GathersRequests }, new RunOptions { MaxLogEntries = 300_000 });
     private readonly RunChecker _checker = new(plan.Expectations);
     private readonly Coverage _coverage = new();
     private int _taken;
