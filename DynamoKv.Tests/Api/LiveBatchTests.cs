@@ -3,7 +3,9 @@ using System.IO.Pipelines;
 using System.Text.Json;
 using CsCheck;
 using DynamoKv.Tests.Live;
+using DynamoKv.Tests.Networking;
 using DynamoKv.Web.Api;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.Api;
 
@@ -53,6 +55,25 @@ public sealed class LiveBatchTests(LiveServer server) : IClassFixture<LiveServer
             step.Answer(written);
             return Written(step) == Written(new BatchStep(1, new BatchAnswer("put", text, 200) { Context = written.Context.Encode() }));
         }, iter: 5_000);
+    }
+
+    [Fact]
+    public async Task Batches_wait_for_room_at_their_node_and_single_requests_pass_them()
+    {
+        var admission = server.Services.GetRequiredService<BatchAdmission>();
+        var allRoom = await admission.WaitAsync(BatchAdmissionTests.Part("a", bytes: int.MaxValue), TestContext.Current.CancellationToken);
+        var batches = Task.WhenAll(Enumerable.Range(0, 3).Select(number => BatchAsync($$"""{"op":"put","key":"turn-{{number}}","value":"v"}""")));
+        try
+        {
+            await Member.UntilAsync(() => admission.Waiting == 3, "all batches wait");
+            Assert.Equal(404, (await server.SendAsync(HttpMethod.Get, "/api/v1/data/turn-0")).Status);
+        }
+        finally
+        {
+            allRoom.Leave();
+        }
+
+        Assert.All(await batches, lines => Assert.Equal(200, Assert.Single(lines).GetProperty("status").GetInt32()));
     }
 
     private static string Written(BatchStep step)

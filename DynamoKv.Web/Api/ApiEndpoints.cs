@@ -11,9 +11,10 @@ public static class ApiEndpoints
     private const string Root = "/api/v1";
 
     /// <summary>What the routes need.</summary>
-    public static void AddApi(this IServiceCollection services, int maxWebSocketReaders, TimeSpan longestSilence)
+    public static void AddApi(this IServiceCollection services, int maxWebSocketReaders, TimeSpan longestSilence, int batchLines)
     {
         services.AddSingleton(new StreamLimits(longestSilence));
+        services.AddSingleton(_ => new BatchAdmission(batchLines));
         services.AddOpenApi("v1", options =>
         {
             ApiDescription.Configure(options);

@@ -18,15 +18,17 @@ internal sealed class BatchOperations(IDataClient client, int most)
     private volatile bool _isEnded;
 
     /// <summary>Begins lines; those that the node of this process can take as they are reach it in one go.</summary>
-    public void Begin(BatchPart part)
+    public void Begin(BatchPart part, BatchTurn? turn)
     {
         foreach (var step in part.Steps)
         {
             if (step.Line is not { } line || LastOf(line.Key, step)?.TryPrecede(step, Follow) == true)
             {
+                turn?.Leave(); // a long row of one key would hold everybody else to its pace
                 continue;
             }
 
+            step.Turn = turn;
             if (IsDirect(line))
             {
                 _direct.Add(step);

@@ -25,6 +25,9 @@ internal sealed class BatchStep : DirectRequest
     /// <summary>What is to be done; null: nothing.</summary>
     public BatchLine? Line { get; private set; }
 
+    /// <summary>In which it is begun; null: it needs none.</summary>
+    public BatchTurn? Turn { get; set; }
+
     /// <summary>Whether the answer is known.</summary>
     public bool IsOver => _outcome is not null;
 
@@ -69,6 +72,7 @@ internal sealed class BatchStep : DirectRequest
         _outcome = outcome;
         var next = Interlocked.Exchange(ref _next, this);
         _waiter?.TrySetResult();
+        Turn?.Leave();
         if (next is not null)
         {
             _begin!(next);

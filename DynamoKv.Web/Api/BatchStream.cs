@@ -1,4 +1,5 @@
 using System.IO.Pipelines;
+using DynamoKv.Web.Live.Members;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace DynamoKv.Web.Api;
@@ -22,6 +23,9 @@ internal sealed class BatchStream(ApiCall call) : IResult
     private readonly ExpectedValue _expected = new();
     private readonly BatchOperations _operations = new(call.Client, MaxOperations);
     private readonly BatchLineReader _reader = new(RequiredScope.ScopesOf(call.Http), missing => RequiredScope.NoteRefusal(call.Http, missing));
+
+    // Lines for another member or a simulated run, either of which may stand still, take no room from this node.
+    private readonly BatchAdmission? _admission = call.Client is LocalMemberClient ? call.Http.RequestServices.GetRequiredService<BatchAdmission>() : null;
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
@@ -92,7 +96,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
         if (part.Steps.Count > 0)
         {
             await _window.AddAsync(part, stop);
-            _operations.Begin(part);
+            _operations.Begin(part, _admission is null ? null : await _admission.WaitAsync(part, stop));
         }
     }
 

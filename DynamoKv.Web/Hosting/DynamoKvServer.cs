@@ -180,7 +180,7 @@ public static class DynamoKvServer
         services.AddSingleton(ScenarioLibrary.Of(options.Simulation.DataFolder));
         services.AddSingleton(LessonLibrary.Of(options.Simulation.DataFolder));
         services.AddSingleton(TimeProvider.System);
-        services.AddApi(options.Limits.MaxWebSocketReaders, options.Limits.BatchSilence);
+        services.AddApi(options.Limits.MaxWebSocketReaders, options.Limits.BatchSilence, options.Limits.BatchLines);
         services.AddWorkbench();
         services.AddSingleton<IReplayPages, ReplayPages>();
         services.AddAccess(options.Tokens);

@@ -60,6 +60,9 @@ public sealed record ServerLimits(int MaxWebSocketReaders, int MaxConnections)
     /// <summary>How long the next line of a batch or an import may take; then the answer ends and says so.</summary>
     public TimeSpan BatchSilence { get; init; } = TimeSpan.FromHours(1);
 
+    /// <summary>How many lines of all batches together a real node works on; the others wait.</summary>
+    public int BatchLines { get; init; } = 2_048;
+
     /// <summary>The longest request line, in bytes.</summary>
     public const int MaxRequestLineBytes = 4 * 1024;
 

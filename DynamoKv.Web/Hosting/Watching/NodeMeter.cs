@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Node.Gossiping;
 using DynamoKv.Engine.Node.Transfers;
+using DynamoKv.Web.Api;
 
 namespace DynamoKv.Web.Hosting.Watching;
 
@@ -15,11 +16,12 @@ internal sealed class NodeMeter
     private readonly NodeSamples _account;
     private readonly Meter _meter;
 
-    public NodeMeter(NodeHost host, NodeSamples account, IMeterFactory meters)
+    public NodeMeter(NodeHost host, NodeSamples account, BatchAdmission batches, IMeterFactory meters)
     {
         (_host, _account, _meter) = (host, account, meters.Create(MeterNames.Meter));
         CountWork();
         CountLoop();
+        Show("batch.lines.waiting", () => batches.Waiting, "{line}", "Lines of batches that were read and wait for room at this node.");
         ShowStorage();
         ShowPeers();
     }
