@@ -3,43 +3,71 @@ using DynamoKv.Web.Api;
 
 namespace DynamoKv.Tests.Api;
 
-public sealed class BatchAdmissionTests : IDisposable
+public sealed class BatchAdmissionTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
     private static readonly ClientResponse Answer = new ClientResponse.Overloaded(default, new NodeId("A"), Participation.None, 1);
 
-    private readonly BatchAdmission _admission = new(lines: 4);
+    private readonly BatchAdmission _admission = new(room: 4);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    public void Dispose() => _admission.Dispose();
-
     [Fact]
-    public async Task Lines_wait_until_those_of_other_batches_are_over_well_or_badly()
+    public async Task Each_line_makes_room_when_it_is_over_well_or_badly()
     {
         var first = await BeginAsync(Part("abc"), Token);
         var (second, third) = (BeginAsync(Part("de"), Token), BeginAsync(Part("f"), Token));
-        first.Steps[2].Answer(Answer);
-        first.Steps[0].Fail(new TimeoutException());
-        Assert.Equal(3, _admission.Waiting); // the third would fit, and does not overtake
+        Assert.Equal(2, _admission.Waiting); // the third would fit, and does not overtake
 
-        first.Steps[1].Answer(Answer);
+        first.Steps[2].Answer(Answer);
+        Assert.Equal(1, _admission.Waiting);
+        first.Steps[0].Fail(new TimeoutException());
 
         await Task.WhenAll(second, third).WaitAsync(Patience, Token);
     }
 
     [Fact]
-    public async Task Bad_lines_and_those_that_wait_for_their_key_hold_nobody_up()
+    public async Task Lines_of_one_key_take_the_room_of_one_until_the_last_is_over()
     {
-        var first = Part("aaa");
-        first.Add(new BatchStep(1, new BatchAnswer(null, null, 400)));
-        await BeginAsync(first, Token);
-        var second = BeginAsync(Part("bcde"), Token);
-        Assert.False(second.IsCompleted);
+        var run = await BeginAsync(Part("aaa"), Token);
+        await BeginAsync(Part("bcd"), Token).WaitAsync(Patience, Token);
+        var last = BeginAsync(Part("e"), Token);
 
-        first.Steps[0].Answer(Answer);
+        foreach (var step in run.Steps)
+        {
+            Assert.Equal(1, _admission.Waiting);
+            step.Answer(Answer);
+        }
 
-        await second.WaitAsync(Patience, Token);
+        await last.WaitAsync(Patience, Token);
+    }
+
+    [Fact]
+    public async Task Bad_lines_wait_for_nobody()
+    {
+        await BeginAsync(Part("abcde"), Token);
+        var bad = Part("");
+        bad.Add(new BatchStep(1, new BatchAnswer(null, null, 400)));
+
+        Assert.True(BeginAsync(bad, Token).IsCompletedSuccessfully);
+    }
+
+    [Fact]
+    public async Task Many_at_once_all_get_their_turns_and_never_more_room_than_there_is()
+    {
+        var inside = 0;
+        await Task.WhenAll(Enumerable.Range(0, 8).Select(client => Task.Run(async () =>
+        {
+            for (var round = 0; round < 250; round++)
+            {
+                var weight = 1 + ((client + round) % 4);
+                await _admission.TakeAsync(weight, Token);
+                Assert.InRange(Interlocked.Add(ref inside, weight), 1, 4);
+                await Task.Yield();
+                Interlocked.Add(ref inside, -weight);
+                _admission.GiveBack(weight);
+            }
+        }))).WaitAsync(Patience * 3, Token);
     }
 
     [Fact]
@@ -65,7 +93,7 @@ public sealed class BatchAdmissionTests : IDisposable
     }
 
     /// <summary>A put for each letter.</summary>
-    internal static BatchPart Part(string keys, int bytes = 1)
+    private static BatchPart Part(string keys, int bytes = 1)
     {
         var part = new BatchPart(new ExpectedValue());
         foreach (var key in keys)
@@ -78,7 +106,7 @@ public sealed class BatchAdmissionTests : IDisposable
 
     private async Task<BatchPart> BeginAsync(BatchPart part, CancellationToken cancellation)
     {
-        new BatchOperations(new SilentCluster(), most: 100).Begin(part, await _admission.WaitAsync(part, cancellation));
+        await new BatchOperations(new SilentCluster(), most: 100, _admission).BeginAsync(part, cancellation);
         return part;
     }
 

@@ -61,7 +61,7 @@ public sealed class LiveBatchTests(LiveServer server) : IClassFixture<LiveServer
     public async Task Batches_wait_for_room_at_their_node_and_single_requests_pass_them()
     {
         var admission = server.Services.GetRequiredService<BatchAdmission>();
-        var allRoom = await admission.WaitAsync(BatchAdmissionTests.Part("a", bytes: int.MaxValue), TestContext.Current.CancellationToken);
+        admission.Take(2_048);
         var batches = Task.WhenAll(Enumerable.Range(0, 3).Select(number => BatchAsync($$"""{"op":"put","key":"turn-{{number}}","value":"v"}""")));
         try
         {
@@ -70,7 +70,7 @@ public sealed class LiveBatchTests(LiveServer server) : IClassFixture<LiveServer
         }
         finally
         {
-            allRoom.Leave();
+            admission.GiveBack(2_048);
         }
 
         Assert.All(await batches, lines => Assert.Equal(200, Assert.Single(lines).GetProperty("status").GetInt32()));

@@ -1,4 +1,5 @@
 // A write over a row that lies in memory as bytes, and what else a node knows of its key.
+using DynamoKv.Engine.Simulation.Runtime;
 using DynamoKv.Tests.Versioning;
 
 namespace DynamoKv.Tests.Node;
@@ -8,7 +9,7 @@ public sealed class OverwriteTests : IDisposable
     private static readonly NodeId A = new("A");
     private static readonly Key Cart = Key.Of("cart");
     private static readonly VersionRules Rules = VersionRules.For(VersionMode.Dotted);
-    private static readonly SiblingSet Held = Rules.Put(SiblingSet.Empty, null, Versions.Dot("B", 1));
+    private static readonly SiblingSet Held = Rules.Put(SiblingSet.Empty, Versions.ClockOf(("B", 127), ("D", 1)), Versions.Dot("B", 128));
     private static readonly NewVersion Milk = new(WriteContent.Text("milk"), Context: null, IsTombstone: false);
 
     private readonly MemoryStoreFactory _stores = new() { KeepsBytes = true };
@@ -17,7 +18,7 @@ public sealed class OverwriteTests : IDisposable
     public OverwriteTests()
     {
         var rings = new RingCatalogue(HashRing.Build([new RingMember(A)], new RingOptions()));
-        _local = new LocalReplica(new NodeScope(A, new NodeOptions(), rings, new DeterministicRandom(1)), _stores.Open(A));
+        _local = new LocalReplica(new NodeScope(A, new NodeOptions(), rings, new DeterministicRandom(1)), new SimulatedDisk(_stores.Open(A), new DiskFaults()));
         _local.BeginLife();
         _local.Store.Write(Cart, Held);
     }

@@ -14,7 +14,7 @@ public static class ApiEndpoints
     public static void AddApi(this IServiceCollection services, int maxWebSocketReaders, TimeSpan longestSilence, int batchLines)
     {
         services.AddSingleton(new StreamLimits(longestSilence));
-        services.AddSingleton(_ => new BatchAdmission(batchLines));
+        services.AddSingleton(new BatchAdmission(batchLines));
         services.AddOpenApi("v1", options =>
         {
             ApiDescription.Configure(options);

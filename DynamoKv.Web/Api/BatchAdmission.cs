@@ -1,32 +1,78 @@
-using System.Threading.RateLimiting;
-
 namespace DynamoKv.Web.Api;
 
 /// <summary>
 /// Lets only so many lines of all batches together reach a real node at a time. The others wait here, part by part in
 /// the order in which they came, where no timeout runs and no other client stands behind them (docs/adr/0057).
 /// </summary>
-/// <param name="lines">How many; a long line counts as several.</param>
-internal sealed class BatchAdmission(int lines) : IDisposable
+/// <param name="room">How much <see cref="BatchStep.Weight"/> may be at the node.</param>
+internal sealed class BatchAdmission(int room)
 {
-    private const long BytesOfALine = BatchStream.MaxBytes / BatchStream.MaxOperations;
+    private const int Nobody = -1;
 
-    private readonly ConcurrencyLimiter _lines = new(new ConcurrencyLimiterOptions
+    private readonly Lock _gate = new();
+    private readonly Queue<(int Weight, TaskCompletionSource Turn)> _waiting = new();
+    private int _taken;
+    private int _firstFitsAt = Nobody; // with so much taken: the node's loop needs no lock before that
+
+    /// <summary>How many parts wait, one of a batch.</summary>
+    public int Waiting
     {
-        PermitLimit = lines,
-        QueueLimit = int.MaxValue, // each batch waits with one part
-        QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
-    });
-
-    /// <summary>How many lines wait.</summary>
-    public long Waiting => _lines.GetStatistics()!.CurrentQueuedCount;
-
-    /// <summary>Waits until there is room for a part; one alone always has.</summary>
-    public async ValueTask<BatchTurn> WaitAsync(BatchPart part, CancellationToken cancellation)
-    {
-        var weight = Math.Max(part.Steps.Count, part.LineBytes / BytesOfALine);
-        return new BatchTurn(await _lines.AcquireAsync((int)Math.Min(weight, lines), cancellation), part.Steps.Count);
+        get
+        {
+            lock (_gate)
+            {
+                return _waiting.Count;
+            }
+        }
     }
 
-    public void Dispose() => _lines.Dispose();
+    /// <summary>Takes room for a part as soon as there is; one alone always has. Its lines give it back one by one.</summary>
+    public async ValueTask TakeAsync(int weight, CancellationToken cancellation)
+    {
+        var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        lock (_gate)
+        {
+            _waiting.Enqueue((weight, turn));
+        }
+
+        Admit();
+        using var leaving = cancellation.Register(() => turn.TrySetCanceled(cancellation));
+        await turn.Task;
+    }
+
+    /// <summary>Takes room without waiting, for a line that follows one which is about to give its own back.</summary>
+    public void Take(int weight) => Interlocked.Add(ref _taken, weight);
+
+    /// <summary>Gives room back; on any thread, and nobody goes on there.</summary>
+    public void GiveBack(int weight)
+    {
+        if (Interlocked.Add(ref _taken, -weight) <= Volatile.Read(ref _firstFitsAt))
+        {
+            Admit();
+        }
+    }
+
+    private void Admit()
+    {
+        lock (_gate)
+        {
+            while (_waiting.TryPeek(out var first))
+            {
+                // Either what is given back now is seen here, or the mark there.
+                Interlocked.Exchange(ref _firstFitsAt, Math.Max(0, room - first.Weight));
+                if (Volatile.Read(ref _taken) > _firstFitsAt)
+                {
+                    return;
+                }
+
+                Take(_waiting.Dequeue().Weight);
+                if (!first.Turn.TrySetResult())
+                {
+                    Take(-first.Weight); // its client is gone
+                }
+            }
+
+            _firstFitsAt = Nobody;
+        }
+    }
 }

@@ -10,26 +10,44 @@ namespace DynamoKv.Web.Api;
 /// </summary>
 /// <param name="client">The cluster.</param>
 /// <param name="most">How many lines may be under way.</param>
-internal sealed class BatchOperations(IDataClient client, int most)
+/// <param name="admission">Shares a node among batches; null: nobody does.</param>
+internal sealed class BatchOperations(IDataClient client, int most, BatchAdmission? admission)
 {
     private readonly LocalMemberClient? _local = client as LocalMemberClient;
     private readonly List<DirectRequest> _direct = [];
     private Dictionary<Key, BatchStep> _newest = [], _older = []; // the last line of each key, as far back as lines may be under way
     private volatile bool _isEnded;
 
-    /// <summary>Begins lines; those that the node of this process can take as they are reach it in one go.</summary>
-    public void Begin(BatchPart part, BatchTurn? turn)
+    /// <summary>Begins lines when there is room for them.</summary>
+    public async ValueTask BeginAsync(BatchPart part, CancellationToken cancellation)
+    {
+        if (admission is not null && part.Weight > 0)
+        {
+            await admission.TakeAsync(part.Weight, cancellation);
+        }
+
+        Begin(part);
+    }
+
+    /// <summary>Nobody waits for answers any more: what has not begun never will.</summary>
+    public void End() => _isEnded = true;
+
+    /// <summary>Lines that the node of this process can take as they are reach it in one go.</summary>
+    private void Begin(BatchPart part)
     {
         foreach (var step in part.Steps)
         {
-            if (step.Line is not { } line || LastOf(line.Key, step)?.TryPrecede(step, Follow) == true)
+            if (step.Line is not { } line)
             {
-                turn?.Leave(); // a long row of one key would hold everybody else to its pace
                 continue;
             }
 
-            step.Turn = turn;
-            if (IsDirect(line))
+            step.Admission = admission;
+            if (LastOf(line.Key, step)?.TryPrecede(step, Follow) == true)
+            {
+                admission?.GiveBack(step.Weight); // until it begins: a long run of one key would hold everybody to its pace
+            }
+            else if (IsDirect(line))
             {
                 _direct.Add(step);
             }
@@ -42,9 +60,6 @@ internal sealed class BatchOperations(IDataClient client, int most)
 
         SendDirect();
     }
-
-    /// <summary>Nobody waits for answers any more: what has not begun never will.</summary>
-    public void End() => _isEnded = true;
 
     /// <summary>The last line of a key before this one, which takes its place; null: none is under way.</summary>
     private BatchStep? LastOf(Key key, BatchStep step)
@@ -78,6 +93,7 @@ internal sealed class BatchOperations(IDataClient client, int most)
             return;
         }
 
+        admission?.Take(step.Weight);
         if (IsDirect(step.Line!))
         {
             _local!.Host.Submit([step]);

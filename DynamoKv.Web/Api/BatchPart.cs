@@ -11,24 +11,26 @@ internal sealed class BatchPart(ExpectedValue expected)
     private const long MaxBytes = BatchStream.MaxBytes / 4;
 
     private readonly List<BatchStep> _steps = new(MaxLines);
+    private long _lineBytes;
 
     /// <summary>The lines, in their order.</summary>
     public IReadOnlyList<BatchStep> Steps => _steps;
 
-    /// <summary>The bytes of the lines.</summary>
-    public long LineBytes { get; private set; }
-
     /// <summary>The bytes of the lines, and of the values that they are expected to read.</summary>
     public long Bytes { get; private set; }
 
+    /// <summary>The room that its lines take at their node.</summary>
+    public int Weight { get; private set; }
+
     /// <summary>Whether it is enough for one part.</summary>
-    public bool IsFull => _steps.Count >= MaxLines || LineBytes >= MaxLineBytes || Bytes >= MaxBytes;
+    public bool IsFull => _steps.Count >= MaxLines || _lineBytes >= MaxLineBytes || Bytes >= MaxBytes;
 
     /// <summary>Adds the next line.</summary>
     public void Add(BatchStep step)
     {
         _steps.Add(step);
-        LineBytes += step.Size;
+        Weight += step.Line is null ? 0 : step.Weight;
+        _lineBytes += step.Size;
         Bytes += step.Size + (step.Line?.Kind == OperationKind.Get ? expected.Bytes : 0);
     }
 }

@@ -8,6 +8,8 @@ namespace DynamoKv.Web.Api;
 /// </summary>
 internal sealed class BatchStep : DirectRequest
 {
+    private const int BytesOfALine = 4 << 10;
+
     private volatile object? _outcome; // a response, why there is none, or the whole answer
     private volatile TaskCompletionSource? _waiter;
     private BatchStep? _next; // waits for this one; this one itself: it is over
@@ -25,8 +27,11 @@ internal sealed class BatchStep : DirectRequest
     /// <summary>What is to be done; null: nothing.</summary>
     public BatchLine? Line { get; private set; }
 
-    /// <summary>In which it is begun; null: it needs none.</summary>
-    public BatchTurn? Turn { get; set; }
+    /// <summary>The room that it takes at its node: a long line counts as several.</summary>
+    public int Weight => 1 + (Size / BytesOfALine);
+
+    /// <summary>Who gets that room back when it is over, whether or not its client reads the answer; null: nobody counts.</summary>
+    public BatchAdmission? Admission { get; set; }
 
     /// <summary>Whether the answer is known.</summary>
     public bool IsOver => _outcome is not null;
@@ -72,10 +77,11 @@ internal sealed class BatchStep : DirectRequest
         _outcome = outcome;
         var next = Interlocked.Exchange(ref _next, this);
         _waiter?.TrySetResult();
-        Turn?.Leave();
         if (next is not null)
         {
             _begin!(next);
         }
+
+        Admission?.GiveBack(Weight);
     }
 }

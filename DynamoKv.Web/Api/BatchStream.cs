@@ -21,11 +21,8 @@ internal sealed class BatchStream(ApiCall call) : IResult
 
     private readonly BatchWindow _window = new(MaxOperations, MaxBytes);
     private readonly ExpectedValue _expected = new();
-    private readonly BatchOperations _operations = new(call.Client, MaxOperations);
+    private readonly BatchOperations _operations = new(call.Client, MaxOperations, AdmissionOf(call));
     private readonly BatchLineReader _reader = new(RequiredScope.ScopesOf(call.Http), missing => RequiredScope.NoteRefusal(call.Http, missing));
-
-    // Lines for another member or a simulated run, either of which may stand still, take no room from this node.
-    private readonly BatchAdmission? _admission = call.Client is LocalMemberClient ? call.Http.RequestServices.GetRequiredService<BatchAdmission>() : null;
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
@@ -47,6 +44,10 @@ internal sealed class BatchStream(ApiCall call) : IResult
             await reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
+
+    // Lines for another member or a simulated run, either of which may stand still, take no room from this node.
+    private static BatchAdmission? AdmissionOf(ApiCall call) =>
+        call.Client is LocalMemberClient ? call.Http.RequestServices.GetRequiredService<BatchAdmission>() : null;
 
     /// <summary>
     /// Begins the lines; an end before its time is the last answer, after those of the lines that were begun.
@@ -96,7 +97,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
         if (part.Steps.Count > 0)
         {
             await _window.AddAsync(part, stop);
-            _operations.Begin(part, _admission is null ? null : await _admission.WaitAsync(part, stop));
+            await _operations.BeginAsync(part, stop);
         }
     }
 

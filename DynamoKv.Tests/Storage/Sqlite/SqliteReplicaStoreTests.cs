@@ -11,6 +11,15 @@ public sealed class SqliteReplicaStoreTests : ReplicaStoreContract
 
     protected override IStoreFactory Factory { get; }
 
+    [Fact]
+    public void A_row_of_the_memtable_is_shown_where_it_lies()
+    {
+        using var store = Factory.Open(new NodeId("A"));
+        store.Write(Rows.K("k"), Rows.Value("v"));
+
+        Assert.Equal(Rows.Value("v").Encode(), store.Peek(Rows.K("k")));
+    }
+
     public override void Dispose()
     {
         base.Dispose();

@@ -21,7 +21,7 @@ internal sealed class NodeMeter
         (_host, _account, _meter) = (host, account, meters.Create(MeterNames.Meter));
         CountWork();
         CountLoop();
-        Show("batch.lines.waiting", () => batches.Waiting, "{line}", "Lines of batches that were read and wait for room at this node.");
+        Show("batches.waiting", () => batches.Waiting, "{batch}", "Batches whose next lines wait for room at this node.");
         ShowStorage();
         ShowPeers();
     }
