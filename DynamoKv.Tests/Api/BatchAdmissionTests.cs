@@ -92,6 +92,14 @@ public sealed class BatchAdmissionTests
         await third.WaitAsync(Patience, Token);
     }
 
+    [Fact]
+    public async Task A_line_of_an_import_that_fails_gives_its_room_back()
+    {
+        await Assert.ThrowsAsync<TimeoutException>(() => _admission.RunAsync<int>(bytes: 1 << 20, () => throw new TimeoutException(), Token));
+
+        Assert.True(BeginAsync(Part("abcd"), Token).IsCompletedSuccessfully);
+    }
+
     /// <summary>A put for each letter.</summary>
     private static BatchPart Part(string keys, int bytes = 1)
     {

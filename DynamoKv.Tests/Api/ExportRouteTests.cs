@@ -155,6 +155,15 @@ public sealed class ExportRouteTests(SharedServer server)
         Assert.Contains(line.GetProperty("status").GetInt32(), new[] { 503, 504 });
     }
 
+    [Fact]
+    public async Task An_import_names_a_thousand_bad_lines_and_counts_the_others()
+    {
+        var said = Lines(await ImportAsync(server.OwnRun(), string.Concat(Enumerable.Repeat("{}\n", 1_003))));
+
+        Assert.Equal(1_000, said[^2].GetProperty("line").GetInt32());
+        Assert.Equal((1_003, 3), (said[^1].GetProperty("failed").GetInt32(), said[^1].GetProperty("errors_left_out").GetInt32()));
+    }
+
     private async Task WriteAsync(string run)
     {
         await server.PutAsync(run + "/data/my/plain?w=3", new { value = "v" });

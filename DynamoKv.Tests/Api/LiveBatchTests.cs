@@ -63,9 +63,10 @@ public sealed class LiveBatchTests(LiveServer server) : IClassFixture<LiveServer
         var admission = server.Services.GetRequiredService<BatchAdmission>();
         admission.Take(2_048);
         var batches = Task.WhenAll(Enumerable.Range(0, 3).Select(number => BatchAsync($$"""{"op":"put","key":"turn-{{number}}","value":"v"}""")));
+        var import = server.SendAsync(HttpMethod.Post, "/api/v1/import", ServerFixture.Text("""{"key":"turn-3","value":"v"}""", "application/x-ndjson"));
         try
         {
-            await Member.UntilAsync(() => admission.Waiting == 3, "all batches wait");
+            await Member.UntilAsync(() => admission.Waiting == 4, "the batches and the import wait");
             Assert.Equal(404, (await server.SendAsync(HttpMethod.Get, "/api/v1/data/turn-0")).Status);
         }
         finally
@@ -73,6 +74,7 @@ public sealed class LiveBatchTests(LiveServer server) : IClassFixture<LiveServer
             admission.GiveBack(2_048);
         }
 
+        Assert.Contains("\"imported\":1", (await import).Text, StringComparison.Ordinal);
         Assert.All(await batches, lines => Assert.Equal(200, Assert.Single(lines).GetProperty("status").GetInt32()));
     }
 

@@ -1,12 +1,15 @@
+using DynamoKv.Web.Live.Members;
+
 namespace DynamoKv.Web.Api;
 
 /// <summary>
-/// Lets only so many lines of all batches together reach a real node at a time. The others wait here, part by part in
+/// Lets only so many lines of all batches and imports reach a real node at a time. The others wait here, in
 /// the order in which they came, where no timeout runs and no other client stands behind them (docs/adr/0057).
 /// </summary>
-/// <param name="room">How much <see cref="BatchStep.Weight"/> may be at the node.</param>
+/// <param name="room">How many, by <see cref="WeightOf"/>.</param>
 internal sealed class BatchAdmission(int room)
 {
+    private const int BytesOfALine = 4 << 10;
     private const int Nobody = -1;
 
     private readonly Lock _gate = new();
@@ -14,7 +17,7 @@ internal sealed class BatchAdmission(int room)
     private int _taken;
     private int _firstFitsAt = Nobody; // with so much taken: the node's loop needs no lock before that
 
-    /// <summary>How many parts wait, one of a batch.</summary>
+    /// <summary>How many wait: a part of each batch, and lines of imports.</summary>
     public int Waiting
     {
         get
@@ -23,6 +26,27 @@ internal sealed class BatchAdmission(int room)
             {
                 return _waiting.Count;
             }
+        }
+    }
+
+    /// <summary>That of a request's node. Null: it goes to another member or a simulated run, either of which may stand still.</summary>
+    public static BatchAdmission? Of(ApiCall call) =>
+        call.Client is LocalMemberClient ? call.Http.RequestServices.GetRequiredService<BatchAdmission>() : null;
+
+    /// <summary>The room that a line takes: a long one counts as several.</summary>
+    public static int WeightOf(int bytes) => 1 + (bytes / BytesOfALine);
+
+    /// <summary>Does the work of one line when it has room.</summary>
+    public async Task<T> RunAsync<T>(int bytes, Func<Task<T>> work, CancellationToken cancellation)
+    {
+        await TakeAsync(WeightOf(bytes), cancellation);
+        try
+        {
+            return await work();
+        }
+        finally
+        {
+            GiveBack(WeightOf(bytes));
         }
     }
 

@@ -8,8 +8,6 @@ namespace DynamoKv.Web.Api;
 /// </summary>
 internal sealed class BatchStep : DirectRequest
 {
-    private const int BytesOfALine = 4 << 10;
-
     private volatile object? _outcome; // a response, why there is none, or the whole answer
     private volatile TaskCompletionSource? _waiter;
     private BatchStep? _next; // waits for this one; this one itself: it is over
@@ -27,8 +25,8 @@ internal sealed class BatchStep : DirectRequest
     /// <summary>What is to be done; null: nothing.</summary>
     public BatchLine? Line { get; private set; }
 
-    /// <summary>The room that it takes at its node: a long line counts as several.</summary>
-    public int Weight => 1 + (Size / BytesOfALine);
+    /// <summary>The room that it takes at its node.</summary>
+    public int Weight => BatchAdmission.WeightOf(Size);
 
     /// <summary>Who gets that room back when it is over, whether or not its client reads the answer; null: nobody counts.</summary>
     public BatchAdmission? Admission { get; set; }

@@ -63,7 +63,7 @@ internal static class DataAnswers
         ClientResponse.Changed => (412, "What is stored is not what the conditions ask for."),
         ClientResponse.TooManySiblings many => (409, $"The key has {many.Count} siblings, the limit is {many.Limit}."),
         ClientResponse.Refused refused => (PassingRefusal.Is(refused) ? 503 : 400, refused.Reason),
-        ClientResponse.Overloaded loaded => (503, $"Node {loaded.Coordinator} has {loaded.Limit:N0} operations under way."),
+        ClientResponse.Overloaded loaded => (503, $"Node {loaded.Coordinator} has {loaded.Limit:N0} operations under way and takes no more: try again in a moment."),
         ClientResponse.QuorumMissed missed => (503, $"The {Word(missed.Kind)} quorum was missed: {Count(missed.Replicas)}."),
         ClientResponse.TimedOut late => (504, $"No quorum within {late.Waited.TotalMilliseconds:N0} ms: {(late.Kind == OperationKind.Get ? "nothing was read" : "outcome unknown")}."),
         _ => throw new InvalidOperationException($"No HTTP answer is known for {response.GetType().Name}."),

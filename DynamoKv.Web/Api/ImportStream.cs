@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Hosting;
+
 namespace DynamoKv.Web.Api;
 
 /// <summary>
@@ -14,8 +16,10 @@ internal sealed class ImportStream(ApiCall call) : IResult
 
     // Null: other modes do not keep apart what a write made and what it replaced.
     private readonly ImportLosses? _losses = call.Session.Options.VersionMode == VersionMode.Dotted ? new ImportLosses() : null;
+    private readonly BatchAdmission? _admission = BatchAdmission.Of(call);
     private readonly List<ImportProblem> _problems = [];
     private long _lines;
+    private long _awaited; // the number of the first line that is not counted
     private long _imported;
     private long _expired;
     private long _failed;
@@ -41,6 +45,12 @@ internal sealed class ImportStream(ApiCall call) : IResult
             var (status, error) = ApiErrors.Judge(problem);
             Note(new ImportProblem(body.Number, null, status, error));
         }
+        catch (Exception problem) when (problem is NodeBusyException or NodeStoppedException or NodeSilentException or NodeDownException)
+        {
+            var (status, error) = ApiErrors.Judge(problem);
+            throw new ApiException(status, $"{error} The import broke off at line {_awaited:N0}, with {_imported:N0} imported and {_failed:N0} failed before it; "
+                + $"up to {ImportWindow.MaxLines} lines from there on may be written too. Send it again.");
+        }
 
         await AnswerAsync(httpContext);
     }
@@ -51,7 +61,9 @@ internal sealed class ImportStream(ApiCall call) : IResult
         {
             var text = bytes ?? throw new ApiException(StatusCodes.Status413PayloadTooLarge, "The line is longer than 4 MiB.");
             var line = ImportLine.Parse(text);
-            return window.BeginAsync(new BegunLine(number, line.Key, text.Length), () => _careful?.TakeAsync(line) ?? PutAsync(line));
+            Task<ImportOutcome> TakeAsync() => _careful?.TakeAsync(line) ?? PutAsync(line);
+            return window.BeginAsync(
+                new BegunLine(number, line.Key, text.Length), () => _admission?.RunAsync(text.Length, TakeAsync, call.Cancellation) ?? TakeAsync());
         }
         catch (ApiException problem)
         {
@@ -63,6 +75,7 @@ internal sealed class ImportStream(ApiCall call) : IResult
     {
         try
         {
+            _awaited = line.Number;
             var outcome = await ending;
             _imported += outcome == ImportOutcome.Imported ? 1 : 0;
             _expired += outcome == ImportOutcome.Expired ? 1 : 0;

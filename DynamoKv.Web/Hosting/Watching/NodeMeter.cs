@@ -21,7 +21,7 @@ internal sealed class NodeMeter
         (_host, _account, _meter) = (host, account, meters.Create(MeterNames.Meter));
         CountWork();
         CountLoop();
-        Show("batches.waiting", () => batches.Waiting, "{batch}", "Batches whose next lines wait for room at this node.");
+        Show("batches.waiting", () => batches.Waiting, "{batch}", "Batches, and lines of imports, that wait for room at this node.");
         ShowStorage();
         ShowPeers();
     }

@@ -1,0 +1,28 @@
+// An import whose node stops taking lines.
+using DynamoKv.Engine.Hosting;
+using DynamoKv.Tests.Sessions;
+using Microsoft.AspNetCore.TestHost;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace DynamoKv.Tests.Api;
+
+public sealed class BrokenImportTests
+{
+    [Fact]
+    public async Task It_says_how_far_it_has_come()
+    {
+        using var bench = new SessionBench();
+        var scripted = new ScriptedSession(bench.Main, request => request.Key.Text == "d"
+            ? throw new NodeBusyException("A is stopping.")
+            : new ClientResponse.Written(default, new NodeId("A"), Participation.None, Storage.Rows.Value("v"), default));
+        await using var server = new ServerFixture().WithWebHostBuilder(host => host.ConfigureTestServices(services => services.AddSingleton<IRunRegistry>(scripted)));
+        using var client = server.CreateClient();
+        using var body = ServerFixture.Text(string.Concat("a\\cde".Select(key => $"{{\"key\":\"{key}\",\"value\":\"v\"}}\n")), "application/x-ndjson");
+
+        using var answer = await client.PostAsync(new Uri("/api/v1/import", UriKind.Relative), body, TestContext.Current.CancellationToken);
+
+        var reply = await Reply.ReadAsync(answer);
+        Assert.Equal(503, reply.Status);
+        Assert.StartsWith("A is stopping. The import broke off at line 4, with 2 imported and 1 failed before it;", reply["error"].GetString(), StringComparison.Ordinal);
+    }
+}
