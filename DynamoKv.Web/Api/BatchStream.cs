@@ -1,5 +1,4 @@
 using System.IO.Pipelines;
-using DynamoKv.Web.Live.Members;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace DynamoKv.Web.Api;
@@ -21,7 +20,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
 
     private readonly BatchWindow _window = new(MaxOperations, MaxBytes);
     private readonly ExpectedValue _expected = new();
-    private readonly BatchOperations _operations = new(call.Client, MaxOperations, AdmissionOf(call));
+    private readonly BatchOperations _operations = new(call.Client, MaxOperations, BatchAdmission.Of(call));
     private readonly BatchLineReader _reader = new(RequiredScope.ScopesOf(call.Http), missing => RequiredScope.NoteRefusal(call.Http, missing));
 
     public async Task ExecuteAsync(HttpContext httpContext)
@@ -44,10 +43,6 @@ internal sealed class BatchStream(ApiCall call) : IResult
             await reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
-
-    // Lines for another member or a simulated run, either of which may stand still, take no room from this node.
-    private static BatchAdmission? AdmissionOf(ApiCall call) =>
-        call.Client is LocalMemberClient ? call.Http.RequestServices.GetRequiredService<BatchAdmission>() : null;
 
     /// <summary>
     /// Begins the lines; an end before its time is the last answer, after those of the lines that were begun.
@@ -104,6 +99,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
     private async Task WriteAsync(PipeWriter output, CancellationToken stop)
     {
         using var answers = new BatchWriter(output, _expected);
+        var unread = new UnreadAnswers(call.Time, call.Http.RequestServices.GetRequiredService<ILogger<BatchStream>>());
         while (await _window.WaitAsync(stop))
         {
             while (_window.First is { } part)
@@ -112,7 +108,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
                 {
                     if (!step.IsOver || answers.IsFull)
                     {
-                        await answers.FlushAsync(stop);
+                        await unread.WatchAsync(answers.FlushAsync(stop));
                         await step.WaitAsync(stop);
                     }
 
@@ -122,7 +118,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
                 _window.Leave();
             }
 
-            await answers.FlushAsync(stop); // no line is under way: whoever waits for the answer before it sends more shall have it
+            await unread.WatchAsync(answers.FlushAsync(stop)); // no line is under way: whoever waits for the answer before it sends more shall have it
         }
     }
 }
