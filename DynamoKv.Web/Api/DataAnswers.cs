@@ -49,8 +49,7 @@ internal static class DataAnswers
             call, 409, $"The key has {many.Count} siblings, the limit is {many.Limit}: read it, merge, and put with the context of the read.", many.Context.Encode()),
         ClientResponse.Refused refused when PassingRefusal.Is(refused) => Retry(call, Problem(call, 503, refused.Reason)),
         ClientResponse.Refused refused => Problem(call, 400, refused.Reason),
-        ClientResponse.Overloaded loaded => Retry(call, Problem(
-            call, 503, $"Node {loaded.Coordinator} has {loaded.Limit:N0} operations under way and takes no more: try again in a moment.")),
+        ClientResponse.Overloaded loaded => Retry(call, Problem(call, 503, Failure(loaded).Error)),
         ClientResponse.QuorumMissed missed => Retry(call, Missed(call, missed)),
         ClientResponse.TimedOut late => TimedOut(call, late),
         _ => throw new InvalidOperationException($"No HTTP answer is known for {response.GetType().Name}."),
