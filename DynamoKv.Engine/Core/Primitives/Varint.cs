@@ -47,6 +47,9 @@ internal static class Varint
     /// <summary>Folds a signed number so that small ones of both signs stay short.</summary>
     public static long ZigZag(long value) => (value << 1) ^ (value >> 63);
 
+    /// <summary>The signed number that was folded so.</summary>
+    public static long FromZigZag(ulong folded) => (long)(folded >> 1) ^ -(long)(folded & 1);
+
     /// <summary>Where a number ends that is known to be whole.</summary>
     public static int End(ReadOnlySpan<byte> bytes, int at)
     {

@@ -45,11 +45,7 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
             : throw Bad($"{what} is out of range", start);
     }
 
-    public Instant Time(string what)
-    {
-        var folded = Unsigned(what);
-        return new Instant((long)(folded >> 1) ^ -(long)(folded & 1));
-    }
+    public Instant Time(string what) => new(Varint.FromZigZag(Unsigned(what)));
 
     public NodeId Node(int length, string what)
     {

@@ -79,11 +79,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
     public int? CountOrNull(int field) => NumberOrNull(field) is { } number ? Narrow(number) : null;
 
     /// <summary>sint64.</summary>
-    public long Signed(int field)
-    {
-        var folded = (ulong)Number(field);
-        return (long)(folded >> 1) ^ -(long)(folded & 1);
-    }
+    public long Signed(int field) => Varint.FromZigZag((ulong)Number(field));
 
     /// <summary>A point in time.</summary>
     public Instant Time(int field) => new(Signed(field));
