@@ -78,7 +78,7 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// </summary>
     public MadeVersion? TryMakeOver(Key key, NewVersion write)
     {
-        if (_rules is not DottedRules || !TryPeek(key, out var held) || _unkept.ContainsKey(key) || store.HintsOf(key).Count > 0
+        if (!TryPeek(key, out var held) || _unkept.ContainsKey(key) || store.HintsOf(key).Count > 0
             || !DottedRules.IsTextOver(held, write.Context, write.Content, write.IsTombstone))
         {
             return null;
@@ -185,7 +185,7 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
             return Replace(operation, key, versions, reason);
         }
 
-        if (TryPeek(key, out var older) && _rules.Overwrites(versions, older))
+        if (TryPeek(key, out var older) && DottedRules.Overwrites(versions, older))
         {
             return Replace(operation, key, versions, reason);
         }
@@ -251,7 +251,8 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
         return new Dot(new VersionActor(scope.Self, Incarnation), ++_lastCounter);
     }
 
-    private bool TryPeek(Key key, out SoleVersion sole) => SoleVersion.TryRead(_buffer.IsOn ? [] : store.Peek(key), out sole);
+    private bool TryPeek(Key key, out SoleVersion sole) =>
+        SoleVersion.TryRead(_rules is DottedRules && !_buffer.IsOn ? store.Peek(key) : [], out sole);
 
     private bool TryWrite(OperationId? operation, Key key, SiblingSet versions)
     {

@@ -33,7 +33,8 @@ internal sealed class DottedRules : VersionRules
     public static SiblingSet TextOver(SoleVersion held, VectorClock? context, WriteContent content, Dot dot, Instant now) =>
         SiblingSetFormat.SoleText(dot, context is null ? null : WithoutTimes(context), held, now, content.Value.Span);
 
-    internal override bool Overwrites(SiblingSet newer, SoleVersion older) => newer.TryReadSole(out var sole)
+    /// <summary>True only when a merge of a set with a version is that set. False: it takes the merge to know.</summary>
+    public static bool Overwrites(SiblingSet newer, SoleVersion older) => newer.TryReadSole(out var sole)
         ? sole.HasSeen(older) && !older.HasSeen(sole)
         : newer.Span is [var only] && only.Past.Covers(older.Dot) && !older.HasSeen(only.Dot);
 

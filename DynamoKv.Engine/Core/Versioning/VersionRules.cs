@@ -62,7 +62,4 @@ public abstract class VersionRules
     /// Everything that either replica holds and nothing known supersedes; one of the two itself when it is the answer.
     /// </summary>
     public abstract SiblingSet Merge(SiblingSet left, SiblingSet right);
-
-    /// <summary>True only when a merge of a set with a version is that set. False: it takes the merge to know.</summary>
-    internal virtual bool Overwrites(SiblingSet newer, SoleVersion older) => false;
 }
