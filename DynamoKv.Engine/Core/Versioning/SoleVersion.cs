@@ -72,7 +72,9 @@ internal readonly ref struct SoleVersion
         var (found, at) = (0, Varint.End(clock, 0));
         for (var left = Varint.ReadKnown(clock) >> 1; left > 0; left--)
         {
-            var counterAt = clock[at..].StartsWith(actor) ? found = at + actor.Length : ActorEnd(clock, at);
+            var isSought = clock[at..].StartsWith(actor);
+            var counterAt = isSought ? at + actor.Length : ActorEnd(clock, at);
+            found = isSought ? counterAt : found;
             at = Varint.End(clock, counterAt);
             at = HasTimes(clock) ? Varint.End(clock, at) : at;
         }
