@@ -11,10 +11,11 @@ public static class ApiEndpoints
     private const string Root = "/api/v1";
 
     /// <summary>What the routes need.</summary>
-    public static void AddApi(this IServiceCollection services, int maxWebSocketReaders, TimeSpan longestSilence, int batchLines)
+    internal static void AddApi(this IServiceCollection services, int maxWebSocketReaders, TimeSpan longestSilence, int batchLines, SpoolSpace spool)
     {
         services.AddSingleton(new StreamLimits(longestSilence));
         services.AddSingleton(new BatchAdmission(batchLines));
+        services.AddSingleton(spool);
         services.AddOpenApi("v1", options =>
         {
             ApiDescription.Configure(options);

@@ -18,20 +18,25 @@ internal sealed class BatchStream(ApiCall call) : IResult
     /// </summary>
     public const long MaxBytes = 4 * 1024 * 1024;
 
+    /// <summary>How long answers may wait for their client before it is taken for one that sends all first.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(250);
+
     private readonly BatchWindow _window = new(MaxOperations, MaxBytes);
     private readonly ExpectedValue _expected = new();
     private readonly BatchOperations _operations = new(call.Client, MaxOperations, BatchAdmission.Of(call));
     private readonly BatchLineReader _reader = new(RequiredScope.ScopesOf(call.Http), missing => RequiredScope.NoteRefusal(call.Http, missing));
+    private volatile bool _isFlushing;
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         ExportRoutes.RequireLines(httpContext.Request);
-        var lines = PatientBody.Of(httpContext, call.Time);
+        var services = httpContext.RequestServices;
+        await using var body = new SpooledBody(PatientBody.Of(httpContext, call.Time), services.GetRequiredService<SpoolSpace>(), services.GetRequiredService<ILogger<BatchStream>>());
         httpContext.Response.ContentType = ExportRoutes.ContentType;
         httpContext.Response.Headers.CacheControl = "no-store";
         httpContext.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(httpContext.RequestAborted);
-        var reading = ReadAsync(lines, stop.Token);
+        var reading = ReadAsync(body, stop.Token);
         try
         {
             await WriteAsync(httpContext.Response.BodyWriter, stop.Token);
@@ -47,7 +52,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
     /// <summary>
     /// Begins the lines; an end before its time is the last answer, after those of the lines that were begun.
     /// </summary>
-    private async Task ReadAsync(Stream body, CancellationToken stop)
+    private async Task ReadAsync(SpooledBody body, CancellationToken stop)
     {
         var hasBegun = false;
         try
@@ -60,7 +65,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
                 {
                     if (part.IsFull)
                     {
-                        await BeginAsync(part, stop);
+                        await BeginAsync(part, body, stop);
                         part = new BatchPart(_expected);
                     }
 
@@ -68,7 +73,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
                     hasBegun = true;
                 }
 
-                await BeginAsync(part, stop);
+                await BeginAsync(part, body, stop);
             }
 
             _window.Complete(null);
@@ -78,7 +83,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
             var (status, error) = ApiErrors.Judge(problem);
             var part = new BatchPart(_expected);
             part.Add(new BatchStep(0, BatchAnswers.Failed(null, null, status, error)));
-            await BeginAsync(part, stop);
+            await BeginAsync(part, body, stop);
             _window.Complete(null);
         }
         catch (Exception problem)
@@ -87,19 +92,31 @@ internal sealed class BatchStream(ApiCall call) : IResult
         }
     }
 
-    private async ValueTask BeginAsync(BatchPart part, CancellationToken stop)
+    private async ValueTask BeginAsync(BatchPart part, SpooledBody body, CancellationToken stop)
     {
-        if (part.Steps.Count > 0)
+        if (part.Steps.Count == 0)
         {
-            await _window.AddAsync(part, stop);
-            await _operations.BeginAsync(part, stop);
+            return;
         }
+
+        var room = _window.AddAsync(part, stop).AsTask();
+        while (!room.IsCompleted)
+        {
+            await room.WaitAsync(Patience, call.Time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            stop.ThrowIfCancellationRequested();
+            if (_isFlushing)
+            {
+                await body.SpoolAsync(room, stop);
+            }
+        }
+
+        await room;
+        await _operations.BeginAsync(part, stop);
     }
 
     private async Task WriteAsync(PipeWriter output, CancellationToken stop)
     {
         using var answers = new BatchWriter(output, _expected);
-        var unread = new UnreadAnswers(call.Time, call.Http.RequestServices.GetRequiredService<ILogger<BatchStream>>());
         while (await _window.WaitAsync(stop))
         {
             while (_window.First is { } part)
@@ -108,7 +125,7 @@ internal sealed class BatchStream(ApiCall call) : IResult
                 {
                     if (!step.IsOver || answers.IsFull)
                     {
-                        await unread.WatchAsync(answers.FlushAsync(stop));
+                        await FlushAsync(answers, stop);
                         await step.WaitAsync(stop);
                     }
 
@@ -118,7 +135,14 @@ internal sealed class BatchStream(ApiCall call) : IResult
                 _window.Leave();
             }
 
-            await unread.WatchAsync(answers.FlushAsync(stop)); // no line is under way: whoever waits for the answer before it sends more shall have it
+            await FlushAsync(answers, stop); // no line is under way: whoever waits for the answer before it sends more shall have it
         }
+    }
+
+    private async ValueTask FlushAsync(BatchWriter answers, CancellationToken stop)
+    {
+        _isFlushing = true;
+        await answers.FlushAsync(stop);
+        _isFlushing = false;
     }
 }

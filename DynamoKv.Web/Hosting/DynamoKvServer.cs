@@ -180,7 +180,8 @@ public static class DynamoKvServer
         services.AddSingleton(ScenarioLibrary.Of(options.Simulation.DataFolder));
         services.AddSingleton(LessonLibrary.Of(options.Simulation.DataFolder));
         services.AddSingleton(TimeProvider.System);
-        services.AddApi(options.Limits.MaxWebSocketReaders, options.Limits.BatchSilence, options.Limits.BatchLines);
+        var spool = new SpoolSpace(options.Node?.DataFolder ?? Path.GetTempPath(), options.Limits.BatchSpoolBytes);
+        services.AddApi(options.Limits.MaxWebSocketReaders, options.Limits.BatchSilence, options.Limits.BatchLines, spool);
         services.AddWorkbench();
         services.AddSingleton<IReplayPages, ReplayPages>();
         services.AddAccess(options.Tokens);

@@ -27,6 +27,7 @@ public static class OptionsReader
             MaxCircuits = (int)reader.Whole("Limits:MaxCircuits", 200, 1, 10_000),
             BatchSilence = TimeSpan.FromMinutes(reader.Number("Limits:BatchIdleMinutes", 60, 0.01, 1_440)),
             BatchLines = (int)reader.Whole("Limits:MaxOpenBatchLines", 2_048, 128, 8_192),
+            BatchSpoolBytes = reader.Whole("Limits:MaxBatchSpoolMebibytes", 256, 0, 1_000_000) << 20,
         };
         var classes = ReadClasses(reader);
         var hosts = HostGuard.NamesIn(configuration, reader.Text("Hosts"));

@@ -63,6 +63,9 @@ public sealed record ServerLimits(int MaxWebSocketReaders, int MaxConnections)
     /// <summary>How many lines of all batches together a real node works on; the others wait.</summary>
     public int BatchLines { get; init; } = 2_048;
 
+    /// <summary>How much of all batches together may wait in temporary files for clients that do not read yet.</summary>
+    public long BatchSpoolBytes { get; init; } = 256 << 20;
+
     /// <summary>The longest request line, in bytes.</summary>
     public const int MaxRequestLineBytes = 4 * 1024;
 

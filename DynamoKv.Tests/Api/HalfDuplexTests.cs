@@ -1,0 +1,21 @@
+// Clients that read no answer before they have sent all.
+using System.Text.Json.Nodes;
+
+namespace DynamoKv.Tests.Api;
+
+public sealed class HalfDuplexTests(ListeningServer server) : IClassFixture<ListeningServer>
+{
+    [Fact]
+    public async Task A_client_that_sends_a_long_batch_before_it_reads_gets_every_answer()
+    {
+        // Lines that are refused, with their keys in the answers: more than sockets hold, and no work for a cluster.
+        var keys = Enumerable.Range(0, 40_000).Select(number => $"{number:D1000}").ToList();
+        using var client = new HttpClient { BaseAddress = server.ClientOptions.BaseAddress };
+        using var lines = ServerFixture.Text(string.Concat(keys.Select(key => $"{{\"op\":\"put\",\"key\":\"{key}\"}}\n")), "application/x-ndjson");
+
+        using var response = await client.PostAsync("/api/v1/data:batch", lines, TestContext.Current.CancellationToken);
+
+        var answers = await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+        Assert.Equal(keys, answers.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => (string?)JsonNode.Parse(line)!["key"]));
+    }
+}
