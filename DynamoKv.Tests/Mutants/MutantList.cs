@@ -10,9 +10,9 @@ internal static class MutantList
     [
         new("A node speaks before its disk has committed", "Simulator/Simulation/Runtime/SimulatedNode.cs",
             "_isCommitting = true;", "_isCommitting = true; _batch.Release(this); _batch.Clear();", 11),
-        new("A node begins every life with the same incarnation", "Core/Node/LocalReplica.cs",
+        new("A node begins every life with the same incarnation", "Core/Node/DotSource.cs",
             "Incarnation = store.BeginIncarnation(atLeast: (scope.Now.Microseconds / 1000) + 1);", "Incarnation = 1;", 1),
-        new("A node that lost its disk counts on from its first incarnation", "Core/Node/LocalReplica.cs",
+        new("A node that lost its disk counts on from its first incarnation", "Core/Node/DotSource.cs",
             "store.BeginIncarnation(atLeast: (scope.Now.Microseconds / 1000) + 1)", "store.BeginIncarnation(atLeast: 1)", 3),
     ];
 
@@ -51,7 +51,7 @@ internal static class MutantList
             "options.Handoff is { } handoff && (request.IsSloppy ?? handoff.IsSloppy)", "options.Handoff is not null", 3),
         new("A replica takes part although its coordinator knows an older ring", "Core/Node/ReplicaRole.cs",
             "return epoch < scope.RingEpoch;", "return false;", 2),
-        new("A node gives the fifteenth name of its life again and again", "Core/Node/LocalReplica.cs",
+        new("A node gives the fifteenth name of its life again and again", "Core/Node/DotSource.cs",
             "++_lastCounter", "_lastCounter += _lastCounter % 16 == 15 ? 0 : 1", 2),
     ];
 

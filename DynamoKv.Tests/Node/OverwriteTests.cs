@@ -19,7 +19,7 @@ public sealed class OverwriteTests : IDisposable
     {
         var rings = new RingCatalogue(HashRing.Build([new RingMember(A)], new RingOptions()));
         _local = new LocalReplica(new NodeScope(A, new NodeOptions(), rings, new DeterministicRandom(1)), new SimulatedDisk(_stores.Open(A), new DiskFaults()));
-        _local.BeginLife();
+        _local.Dots.BeginLife();
         _local.Store.Write(Cart, Held);
     }
 
@@ -33,7 +33,7 @@ public sealed class OverwriteTests : IDisposable
     public void One_that_has_not_seen_the_row_is_left_to_the_rules_and_uses_no_dot()
     {
         Assert.Null(_local.TryMakeOver(Cart, Milk with { Context = VectorClock.Empty }));
-        Assert.Equal(Versions.Dot("A", 1), _local.NextDot(Cart, VectorClock.Empty, Held));
+        Assert.Equal(Versions.Dot("A", 1), _local.Dots.Next(Cart, VectorClock.Empty, Held));
     }
 
     [Fact]
@@ -47,9 +47,9 @@ public sealed class OverwriteTests : IDisposable
     [Fact]
     public void A_write_that_was_named_here_and_is_kept_elsewhere_is_not_passed_over()
     {
-        _local.OnUnkept(Cart, _local.NextDot(Cart, null, Held));
+        _local.Dots.OnUnkept(Cart, _local.Dots.Next(Cart, null, Held));
 
         Assert.Null(_local.TryMakeOver(Cart, Milk));
-        Assert.Equal(Versions.Dot("A", 1, incarnation: 2), _local.NextDot(Cart, null, Held));
+        Assert.Equal(Versions.Dot("A", 1, incarnation: 2), _local.Dots.Next(Cart, null, Held));
     }
 }

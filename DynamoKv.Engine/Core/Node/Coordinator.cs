@@ -64,7 +64,7 @@ internal sealed class Coordinator
         var isForwarded = entry != _scope.Self;
         var isGathered = request is ClientRequest.Put put && !IsFull
             && !(isForwarded && _forwarded.Contains(put.Operation))
-            && (put.Context is null || _local.CanHaveGiven(put.Context.Clock))
+            && (put.Context is null || _local.Dots.CanHaveGiven(put.Context.Clock))
             && _gathered.TryAdd(put, entry, primaries, knowsBulk);
         if (isGathered && isForwarded)
         {
@@ -98,7 +98,7 @@ internal sealed class Coordinator
             return;
         }
 
-        if (ContextOf(request) is { } context && !_local.CanHaveGiven(context.Clock))
+        if (ContextOf(request) is { } context && !_local.Dots.CanHaveGiven(context.Clock))
         {
             var nobody = Participation.NotAsked(replicas.Nodes, operation.Required);
             _answers.Settle(operation, new ClientResponse.Refused(operation.Id, _scope.Self, nobody, ForeignContext));

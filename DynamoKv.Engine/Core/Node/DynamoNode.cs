@@ -96,7 +96,7 @@ public sealed class DynamoNode
 
     /// <summary>What the node knows of itself.</summary>
     public NodeSnapshot Snapshot() => new(
-        _scope.Self, _local.Incarnation, _coordinator.PendingCount + _router.PendingCount, [.. _scope.Peers.Suspects], _local.Statistics)
+        _scope.Self, _local.Dots.Incarnation, _coordinator.PendingCount + _router.PendingCount, [.. _scope.Peers.Suspects], _local.Statistics)
     {
         Placement = _scope.Placement,
         AntiEntropy = _antiEntropy.Snapshot(),
@@ -125,7 +125,7 @@ public sealed class DynamoNode
     internal NodeScope Scope => _scope;
 
     /// <summary>A world that finds it the same before and after a batch may send that batch's requests ahead.</summary>
-    internal CommitFence Fence => new(_local.Incarnation, _scope.RingEpoch);
+    internal CommitFence Fence => new(_local.Dots.Incarnation, _scope.RingEpoch);
 
     /// <summary>
     /// The Merkle tree of the range that has a position; null: this node has none there, or is still building (Dynamo
@@ -139,8 +139,8 @@ public sealed class DynamoNode
     private void BeginLife(Instant now, Outbox outbox)
     {
         _scope.LifeBegan = now;
-        _local.BeginLife();
-        outbox.Trace(new TraceEvent.Started(_local.Incarnation, _local.Statistics.Keys));
+        _local.Dots.BeginLife();
+        outbox.Trace(new TraceEvent.Started(_local.Dots.Incarnation, _local.Statistics.Keys));
         _membership.OnStarted(); // first: the others ask where keys live
         _handoff.OnStarted();
         _transfers.OnStarted();

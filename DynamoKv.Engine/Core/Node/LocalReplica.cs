@@ -2,25 +2,18 @@ using DynamoKv.Engine.Node.Buffering;
 
 namespace DynamoKv.Engine.Node;
 
-/// <summary>A node's own copy of the keys, and the dots that it gives to the writes it coordinates.</summary>
-/// <remarks>
-/// A dot's counter runs over all keys of one life and lives in memory only: each start, and each damaged row, takes a
-/// new durable incarnation. A replica that has forgotten a write of its own must not go on counting under the same
-/// name, or contexts seem to cover writes that nobody saw (riak_kv issue 679).
-/// </remarks>
+/// <summary>A node's own copy of the keys.</summary>
 internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 {
     /// <summary>So many keys are best told to <see cref="Expect"/> at a time.</summary>
     public const int Ahead = 32;
 
-    private const int MostUnkept = 10_000;
-
     private readonly VersionRules _rules = scope.Options.VersionRules;
     private readonly HashSet<Key> _damaged = []; // rows found damaged and not written since; looked up only
     private readonly WriteBuffer _buffer = new(scope, store);
-    private readonly Dictionary<Key, Dot> _unkept = []; // of keys that others hold, the last write that was named here; looked up only
-    private long _lastCounter;
-    private bool _hasForgottenOwn;
+
+    /// <summary>Names the writes that this node coordinates.</summary>
+    public DotSource Dots { get; } = new(scope, store);
 
     /// <summary>Rows that were acknowledged from memory and wait for the disk.</summary>
     public WriteBuffer Buffer => _buffer;
@@ -42,8 +35,6 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// <summary>Tells the digest of a key's row from memory. 0: there is no whole row; null: only the disk knows.</summary>
     public Func<Key, ulong?> DigestOf { get; set; } = static _ => null;
 
-    public long Incarnation { get; private set; }
-
     public VersionRules Rules => _rules;
 
     public StoreStatistics Statistics => store.Statistics;
@@ -54,80 +45,20 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     // A store asks this before it goes to its disk.
     private Func<Key, bool> MayHold => field ??= key => HadToFetch = DigestOf(key) != 0;
 
-    public void BeginLife()
-    {
-        Incarnation = store.BeginIncarnation(atLeast: (scope.Now.Microseconds / 1000) + 1);
-        _lastCounter = 0;
-        _hasForgottenOwn = false;
-        _unkept.Clear();
-    }
-
-    /// <summary>The name of a write.</summary>
-    /// <param name="key">Of which key.</param>
-    /// <param name="context">What it has seen; null: what is held.</param>
-    /// <param name="held">What it is written over.</param>
-    public Dot NextDot(Key key, VectorClock? context, SiblingSet held)
-    {
-        _hasForgottenOwn |= _unkept.TryGetValue(key, out var last) && !(context ?? held.Context).Covers(last);
-        return NextDot();
-    }
-
     /// <summary>
     /// What a write would leave in the place of a sole version that lies in memory, made without a copy of that. Null:
     /// it takes <see cref="Read"/> and the rules, and no dot was used.
     /// </summary>
     public MadeVersion? TryMakeOver(Key key, NewVersion write)
     {
-        if (!TryPeek(key, out var held) || _unkept.ContainsKey(key) || store.HintsOf(key).Count > 0
+        if (!TryPeek(key, out var held) || Dots.IsUnkept(key) || store.HintsOf(key).Count > 0
             || !DottedRules.IsTextOver(held, write.Context, write.Content, write.IsTombstone))
         {
             return null;
         }
 
-        var dot = NextDot();
+        var dot = Dots.Next();
         return new MadeVersion(DottedRules.TextOver(held, write.Context, write.Content, dot, scope.Now), dot, Replaces: default);
-    }
-
-    /// <summary>
-    /// This node has named a write of a key that it does not hold. Its next write of that key would seem to have seen this one: where it has not, it begins
-    /// a new life. One for each write would be one more pair in every later clock.
-    /// </summary>
-    public void OnUnkept(Key key, Dot dot)
-    {
-        _unkept[key] = dot;
-        _hasForgottenOwn |= _unkept.Count > MostUnkept;
-    }
-
-    /// <summary>
-    /// This node will not hold these versions any more, though others do. If it made one of them, its next write of the
-    /// key would seem to have seen it: a clock covers every earlier write of a life. So the next write begins a new
-    /// life.
-    /// </summary>
-    public void OnForgotten(SiblingSet versions)
-    {
-        foreach (var sibling in versions.Siblings)
-        {
-            _hasForgottenOwn |= sibling.Dot.Actor == new VersionActor(scope.Self, Incarnation);
-        }
-    }
-
-    /// <summary>
-    /// Whether a context can be of this cluster as it is now: it covers no write of this node that was not made yet.
-    /// One from another run or from before a reset would seem to have seen writes that are still to come, and swallow
-    /// them.
-    /// </summary>
-    public bool CanHaveGiven(VectorClock context)
-    {
-        foreach (var entry in context.Entries)
-        {
-            if (entry.Actor.Node == scope.Self
-                && (entry.Actor.Incarnation > Incarnation || (entry.Actor.Incarnation == Incarnation && entry.Counter > _lastCounter)))
-            {
-                return false;
-            }
-        }
-
-        return true;
     }
 
     /// <summary>The whole rows after a key; what waits in memory is written first.</summary>
@@ -162,7 +93,7 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 
         if (_damaged.Add(key))
         {
-            BeginLife();
+            Dots.BeginLife();
             scope.Counters.DamagedRows++;
             scope.Outbox.Trace(new TraceEvent.RowDamaged(key));
             FoundDamaged?.Invoke(key);
@@ -211,7 +142,7 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
         _buffer.Forget(key);
         if (reason == RemoveReason.HandedOver)
         {
-            OnForgotten(held);
+            Dots.OnForgotten(held);
         }
 
         _damaged.Remove(key);
@@ -239,16 +170,6 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
         }
 
         return true;
-    }
-
-    private Dot NextDot()
-    {
-        if (_hasForgottenOwn)
-        {
-            BeginLife();
-        }
-
-        return new Dot(new VersionActor(scope.Self, Incarnation), ++_lastCounter);
     }
 
     private bool TryPeek(Key key, out SoleVersion sole) =>

@@ -38,7 +38,7 @@ internal sealed class VersionMaker(
         var row = local.Read(request.Key) ?? SiblingSet.Empty; // reading first: a damaged row changes the next dot's actor
         var isWorthNaming = scope.SendsDigests && local.HadToFetch; // the others would have to, too
         var held = hints.AddTo(row, request.Key);
-        var dot = local.NextDot(request.Key, write.Context, held);
+        var dot = local.Dots.Next(request.Key, write.Context, held);
         var versions = local.Rules.Put(held, write.Context, write.Content, write.IsTombstone, dot, scope.Now);
         if (IsTooMany(held, versions))
         {
@@ -65,7 +65,7 @@ internal sealed class VersionMaker(
 
         if (scope.Options.Coordinator == CoordinatorChoice.EntryNode && replicas.IntendedOf(scope.Self) is null)
         {
-            local.OnUnkept(request.Key, dot); // it never holds what it names
+            local.Dots.OnUnkept(request.Key, dot); // it never holds what it names
             return true;
         }
 

@@ -162,7 +162,7 @@ internal sealed class AntiEntropyRole
 
     private void Begin(ExchangeGoal goal)
     {
-        var id = new ExchangeId(_scope.Self, _local.Incarnation, ++_exchanges);
+        var id = new ExchangeId(_scope.Self, _local.Dots.Incarnation, ++_exchanges);
         _current = new Exchange(_scope, _local, _answerer, _options!, _trees.ViewOf(goal.Peer)!, goal, id);
         _current.Begin();
     }

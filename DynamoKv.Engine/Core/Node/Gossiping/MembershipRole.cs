@@ -241,7 +241,7 @@ internal sealed class MembershipRole
     {
         // What a crash would make it forget it does not promise yet.
         var isReady = !_isUnsaved && (_scope.HoldsItsShare?.Invoke() ?? true);
-        View = View.With(_scope.Self, new Pulse(_local.Incarnation, ++_heartbeat, isReady ? View.Digest : 0) { KnowsNumbers = true });
+        View = View.With(_scope.Self, new Pulse(_local.Dots.Incarnation, ++_heartbeat, isReady ? View.Digest : 0) { KnowsNumbers = true });
     }
 
     // Everybody who stays knows of the change and holds its share: whoever sees it first ends the change, and all

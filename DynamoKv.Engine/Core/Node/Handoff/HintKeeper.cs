@@ -71,7 +71,7 @@ internal sealed class HintKeeper(NodeScope scope, LocalReplica local)
     public void Forget(Hint hint)
     {
         local.Store.RemoveHint(hint.Target, hint.Key);
-        local.OnForgotten(hint.Versions);
+        local.Dots.OnForgotten(hint.Versions);
     }
 
     /// <summary>Drops the hints of a target that are too old; where those are many, in several steps.</summary>
