@@ -22,7 +22,7 @@ internal sealed class MutantCompiler
     private static readonly string[] Simulated = ["Core", "Log", "Simulator/Simulation"];
 
     private readonly IReadOnlyList<Mutant> _mutants;
-    private readonly Func<ulong, int, string?> _run;
+    private readonly Func<ulong, bool, int, string?> _run;
 
     /// <summary>Compiles the engine.</summary>
     /// <exception cref="InvalidOperationException">A mutant does not fit the engine's text, or does not compile.</exception>
@@ -42,12 +42,12 @@ internal sealed class MutantCompiler
     /// <summary>
     /// What the engine says of a seed as it is; null: everything held. May be asked on several threads.
     /// </summary>
-    public string? Judge(ulong seed) => Judge(seed, 0);
+    public string? Judge(ulong seed, bool isBulk) => Judge(seed, isBulk, 0);
 
     /// <summary>What it says of a seed as a mutant.</summary>
-    public string? Judge(ulong seed, Mutant mutant) => Judge(seed, 1 + Enumerable.Range(0, _mutants.Count).Single(index => _mutants[index] == mutant));
+    public string? Judge(ulong seed, Mutant mutant) => Judge(seed, mutant.IsBulk, 1 + Enumerable.Range(0, _mutants.Count).Single(index => _mutants[index] == mutant));
 
-    private static Func<ulong, int, string?> Load(CSharpCompilation compilation)
+    private static Func<ulong, bool, int, string?> Load(CSharpCompilation compilation)
     {
         using var image = new MemoryStream();
         var result = compilation.Emit(image, cancellationToken: TestContext.Current.CancellationToken);
@@ -59,15 +59,15 @@ internal sealed class MutantCompiler
 
         image.Position = 0;
         var assembly = new AssemblyLoadContext("mutants", isCollectible: true).LoadFromStream(image);
-        return assembly.GetType("MutantSwitch")!.GetMethod("Run")!.CreateDelegate<Func<ulong, int, string?>>();
+        return assembly.GetType("MutantSwitch")!.GetMethod("Run")!.CreateDelegate<Func<ulong, bool, int, string?>>();
     }
 
     // A mutant that throws has been noticed too.
-    private string? Judge(ulong seed, int number)
+    private string? Judge(ulong seed, bool isBulk, int number)
     {
         try
         {
-            return _run(seed, number);
+            return _run(seed, isBulk, number);
         }
         catch (Exception thrown) when (thrown is not OutOfMemoryException)
         {

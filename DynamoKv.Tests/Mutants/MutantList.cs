@@ -4,7 +4,7 @@ namespace DynamoKv.Tests.Mutants;
 internal static class MutantList
 {
     public static ImmutableArray<Mutant> All { get; } =
-        [.. Durability(), .. Versions(), .. Quorums(), .. Handoff(), .. Background(), .. Extras()];
+        [.. Durability(), .. Versions(), .. Quorums(), .. Handoff(), .. Background(), .. Extras(), .. RealNodes().Select(mutant => mutant with { IsBulk = true })];
 
     private static Mutant[] Durability() =>
     [
@@ -96,5 +96,25 @@ internal static class MutantList
             "store.Write(key, versions);\n            return true;", "return true;", 17),
         new("A node that lost its memory still shows what only waited there", "Core/Node/Buffering/WriteBuffer.cs",
             "public void Forget(Key key) => _rows.Remove(key);", "public void Forget(Key key) { }", 17),
+    ];
+
+    private static Mutant[] RealNodes() =>
+    [
+        new("A bulk counts as stored although rows of it were refused", "Core/Node/Bulk/BulkCoordinator.cs",
+            "bulk.Unfolded is null && message.Refused.IsEmpty", "bulk.Unfolded is null", 1),
+        new("A bulk is settled by its coordinator's own copy", "Core/Node/Bulk/BulkCoordinator.cs",
+            "!bulk.IsSettled && bulk.Tally.State == TallyState.Reached", "!bulk.IsSettled", 1),
+        new("Puts with other replicas join a bulk", "Core/Node/Bulk/BulkGatherer.cs",
+            "NodeBits.Of(replicas, bulk.Tally.Asked) == NodeBits.All(replicas)", "true", 50),
+        new("An overwrite replaces a version that its client has not seen", "Core/Versioning/DottedRules.cs",
+            " && (context is null || context.Covers(held.Dot))", "", 1),
+        new("A replica writes over a version that is concurrent", "Core/Versioning/DottedRules.cs",
+            "sole.HasSeen(older) && !older.HasSeen(sole)", "!older.HasSeen(sole)", 18),
+        new("An overwrite's clock leaves out the write that it replaces", "Core/Versioning/SoleVersion.cs",
+            "Math.Max(counter, ", "Math.Min(counter, ", 1),
+        new("A replica takes any row for the one that its coordinator names", "Core/Node/LocalReplica.cs",
+            "DigestOf(key) == digest", "DigestOf(key) > 0", 1),
+        new("The answer to a bulk leaves before the commit, as requests do", "Core/Node/CommitFence.cs",
+            "message is Message.BulkPut or", "message is Message.BulkPut or Message.BulkPutAnswered or", 1),
     ];
 }

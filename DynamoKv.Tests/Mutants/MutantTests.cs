@@ -22,7 +22,7 @@ public sealed class MutantTests
             {
                 problems.Add(problem);
             }
-            else if (engine.Judge(mutant.Seed) is { } report)
+            else if (engine.Judge(mutant.Seed, mutant.IsBulk) is { } report)
             {
                 problems.Add($"Without any mutant: {report}");
             }
@@ -43,7 +43,7 @@ public sealed class MutantTests
     public void The_document_has_the_mutants_and_their_seeds()
     {
         var rows = File.ReadLines(Repository.PathOf("docs/testing.md")).SkipWhile(line => line != "| bug | seed |").Skip(2).TakeWhile(line => line.Length > 0);
-        Assert.Equal(MutantList.All.Select(mutant => $"| {mutant.Sentence} | {mutant.Seed} |"), rows);
+        Assert.Equal(MutantList.All.Select(mutant => $"| {mutant.Sentence} | {mutant.Seed}{(mutant.IsBulk ? " with `--bulk true`" : "")} |"), rows);
     }
 
     [Fact]

@@ -13,14 +13,15 @@ internal static class MutantWeaver
 {
     /// <summary>The type with the switch. Each thread has its own: seeds are judged side by side.</summary>
     public const string Switch = """
+        using DynamoKv.Engine.Simulation.Swarm;
         internal static class MutantSwitch
         {
             [global::System.ThreadStatic]
             public static int On;
-            public static string? Run(ulong seed, int number)
+            public static string? Run(ulong seed, bool isBulk, int number)
             {
                 On = number;
-                try { return global::DynamoKv.Engine.Simulation.Swarm.SwarmJudge.Run(seed); }
+                try { return (isBulk ? SwarmKind.Bulk : SwarmKind.Plain).Judge(seed).Report; }
                 finally { On = 0; }
             }
         }
