@@ -81,7 +81,7 @@ internal static class MutantList
         new("A transfer is finished after its first batch", "Core/Node/Transfers/TransferReceiver.cs",
             "var progress = stream.Progress.After(batch);", "var progress = stream.Progress.After(batch with { IsLast = true });", 100),
         new("Rows that come with a transfer replace what is held", "Core/Node/Transfers/TransferReceiver.cs",
-            "local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)", "local.Replace(null, row.Key, row.Versions, StoreReason.Transferred)", 10),
+            "local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)", "local.Replace(null, row.Key, row.Versions, StoreReason.Transferred)", 24),
     ];
 
     private static Mutant[] Extras() =>

@@ -141,7 +141,16 @@ internal sealed class TestCluster : IDisposable
         _disks.Dispose();
     }
 
-    public void Step(NodeId node, NodeInput input)
+    public void Step(NodeId node, NodeInput input) => Act(node, outbox => _nodes[node].Step(input, Now, outbox));
+
+    /// <summary>A node hears of another membership, as by gossip.</summary>
+    public void Tell(NodeId node, Placement placement) => Act(node, outbox =>
+    {
+        _nodes[node].Scope.Begin(Now, outbox);
+        _nodes[node].Scope.MoveTo(placement);
+    });
+
+    private void Act(NodeId node, Action<Outbox> action)
     {
         if (Dead.Contains(node))
         {
@@ -149,7 +158,7 @@ internal sealed class TestCluster : IDisposable
         }
 
         var outbox = new Outbox(isTracing: true);
-        _nodes[node].Step(input, Now, outbox);
+        action(outbox);
         _stores[node].Commit();
         Wire.AddRange(outbox.Messages.Select(m => (node, m.Receiver, m.Message)));
         _timers.AddRange(outbox.Timers.Select(t => (Now + t.Delay, node, t.Timer)));

@@ -8,8 +8,9 @@ namespace DynamoKv.Engine.Node;
 /// <param name="NextQuorum">The same after the change of the membership that is under way.</param>
 /// <param name="IsSloppy">Whether fallbacks may take part.</param>
 /// <param name="StartedAt">When this node took it up.</param>
+/// <param name="RingEpoch">Of the membership by which its replicas were chosen.</param>
 internal sealed record CoordinatedOperation(
-    ClientRequest Request, NodeId Entry, AskedReplicas Replicas, Quorum Quorum, Quorum NextQuorum, bool IsSloppy, Instant StartedAt)
+    ClientRequest Request, NodeId Entry, AskedReplicas Replicas, Quorum Quorum, Quorum NextQuorum, bool IsSloppy, Instant StartedAt, long RingEpoch)
 {
     public OperationId Id => Request.Operation;
 

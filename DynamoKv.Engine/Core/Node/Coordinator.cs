@@ -172,7 +172,7 @@ internal sealed class Coordinator
             return;
         }
 
-        _writes.Begin(operation, write);
+        _writes.Begin(_chooser.IsOutdated(operation) ? _chooser.Again(operation) : operation, write); // it may have read first
     }
 
     // Another put-if-absent may have been first while this one was reading.

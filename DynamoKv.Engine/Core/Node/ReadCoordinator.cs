@@ -72,9 +72,7 @@ internal sealed class ReadCoordinator(
         }
         else if (_pending.TryGetValue(message.Operation, out var read) && !read.IsSettled)
         {
-            scope.RingIsNewerAt?.Invoke(sender);
-            read.AwaitsRing = true;
-            _awaitingRing.Add(message.Operation);
+            OnStaleRing(read, sender);
         }
     }
 
@@ -87,8 +85,7 @@ internal sealed class ReadCoordinator(
         {
             if (_pending.TryGetValue(id, out var read) && read is { AwaitsRing: true, IsSettled: false, Repair: null })
             {
-                _pending.Remove(id);
-                Begin(chooser.Again(read.Operation));
+                BeginAgain(read);
             }
         }
     }
@@ -126,6 +123,25 @@ internal sealed class ReadCoordinator(
         answers.Settle(read.Operation, new ClientResponse.TimedOut(
             timer.Operation, scope.Self, Participation.Of(read.Repair ?? read.Tally), read.Operation.Request.Kind,
             scope.Now - read.Operation.StartedAt));
+    }
+
+    private void OnStaleRing(PendingRead read, NodeId replica)
+    {
+        if (read.Repair is null && chooser.IsOutdated(read.Operation))
+        {
+            BeginAgain(read); // the news was here before the refusal
+            return;
+        }
+
+        scope.RingIsNewerAt?.Invoke(replica);
+        read.AwaitsRing = true;
+        _awaitingRing.Add(read.Operation.Id);
+    }
+
+    private void BeginAgain(PendingRead read)
+    {
+        _pending.Remove(read.Operation.Id);
+        Begin(chooser.Again(read.Operation));
     }
 
     private void Take(OperationId id, NodeId replica, SiblingSet? versions)

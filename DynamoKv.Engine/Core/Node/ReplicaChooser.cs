@@ -21,8 +21,11 @@ internal sealed class ReplicaChooser(NodeScope scope)
         var replicas = Choose(request.Key, isSloppy, request.Options.Replicas);
         var quorum = scope.Quorum.NeededBy(request.Options, scope.Placement!.Current.Members.Length);
         var next = scope.Placement.Next is { } ring ? scope.Placement.NextQuorum.NeededBy(request.Options, ring.Members.Length) : quorum;
-        return new CoordinatedOperation(request, entry, replicas, quorum, next, isSloppy, startedAt);
+        return new CoordinatedOperation(request, entry, replicas, quorum, next, isSloppy, startedAt, scope.RingEpoch);
     }
+
+    /// <summary>Whether this node has heard of a newer membership since it chose the replicas of an operation.</summary>
+    public bool IsOutdated(CoordinatedOperation operation) => operation.RingEpoch < scope.RingEpoch;
 
     /// <summary>The same operation by the membership that this node knows now.</summary>
     public CoordinatedOperation Again(CoordinatedOperation operation) =>

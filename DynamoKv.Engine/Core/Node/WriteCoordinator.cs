@@ -60,9 +60,7 @@ internal sealed class WriteCoordinator(
 
         if (message.Reason == RefusalReason.StaleRing)
         {
-            scope.RingIsNewerAt?.Invoke(sender);
-            write.AwaitsRing = true;
-            _awaitingRing.Add(message.Operation);
+            OnStaleRing(write, sender);
             return;
         }
 
@@ -79,11 +77,9 @@ internal sealed class WriteCoordinator(
     {
         foreach (var id in _awaitingRing)
         {
-            if (_pending.TryGetValue(id, out var write) && write is { AwaitsRing: true, IsSettled: false })
+            if (_pending.TryGetValue(id, out var write) && write.AwaitsRing)
             {
-                _pending.Remove(id);
-                var again = chooser.Again(write.Operation);
-                Replicate(new PendingWrite(again, again.NewWriteTally(), write.Made));
+                BeginAgain(write);
             }
         }
 
@@ -122,6 +118,27 @@ internal sealed class WriteCoordinator(
 
         answers.Settle(write.Operation, new ClientResponse.TimedOut(
             timer.Operation, scope.Self, Participation.Of(write.Tally), write.Operation.Request.Kind, scope.Now - write.Operation.StartedAt));
+    }
+
+    private void OnStaleRing(PendingWrite write, NodeId replica)
+    {
+        if (chooser.IsOutdated(write.Operation))
+        {
+            BeginAgain(write); // the news was here before the refusal
+            return;
+        }
+
+        scope.RingIsNewerAt?.Invoke(replica);
+        write.AwaitsRing = true;
+        _awaitingRing.Add(write.Operation.Id);
+    }
+
+    // Also when its client has the answer: whoever refused it would lack it until trees are compared.
+    private void BeginAgain(PendingWrite write)
+    {
+        _pending.Remove(write.Operation.Id);
+        var again = chooser.Again(write.Operation);
+        Replicate(new PendingWrite(again, again.NewWriteTally(), write.Made) { IsSettled = write.IsSettled });
     }
 
     private void NoteSilence(PendingWrite write)

@@ -1,0 +1,74 @@
+// Operations that are under way while the nodes hear of a newer membership, one after the other.
+namespace DynamoKv.Tests.Node;
+
+public sealed class StaleRingTests : IDisposable
+{
+    private const string Cart = "cart";
+
+    private readonly TestCluster _cluster = new(nodes: 4);
+    private readonly NodeId _coordinator, _staying, _leaving, _heir;
+    private readonly Placement _change;
+
+    public StaleRingTests()
+    {
+        var replicas = _cluster.ReplicasOf(Cart);
+        (_coordinator, _staying, _leaving, _heir) = (replicas[0], replicas[1], replicas[2], _cluster.StrangerTo(Cart));
+        _change = new Placement(_cluster.Ring, HashRing.Build(_cluster.Ring.Members.Where(member => member.Id != _leaving), new RingOptions()), Epoch: 1);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void What_is_refused_begins_again_whether_the_refusal_or_the_news_comes_first(bool isRefusalFirst)
+    {
+        _cluster.Tell(_staying, _change);
+        _cluster.Tell(_leaving, _change);
+        OperationId[] puts = [_cluster.Put(_coordinator, Cart, "milk"), .. PutTogether()];
+        var get = _cluster.Get(_coordinator, Cart);
+
+        TellCoordinator(isRefusalFirst);
+
+        Assert.All(puts, put => Assert.IsType<ClientResponse.Written>(_cluster.Answers.GetValueOrDefault(put)));
+        Assert.IsType<ClientResponse.Read>(_cluster.Answers.GetValueOrDefault(get));
+    }
+
+    [Theory]
+    [InlineData(true, false)]
+    [InlineData(false, false)]
+    [InlineData(true, true)]
+    [InlineData(false, true)]
+    public void A_replica_that_refused_gets_the_write_although_the_others_have_settled_it(bool isRefusalFirst, bool isBulk)
+    {
+        _cluster.Tell(_staying, _change);
+        var put = isBulk ? PutTogether()[^1] : _cluster.Put(_coordinator, Cart, "milk");
+        _cluster.Deliver((_, receiver) => receiver != _staying);
+        var written = Assert.IsType<ClientResponse.Written>(_cluster.Answers[put]);
+
+        TellCoordinator(isRefusalFirst);
+
+        Assert.Equal(written.Versions, _cluster.Held(_staying, Cart));
+        Assert.Empty(_cluster.Pass(TimeSpan.FromSeconds(5)).Snapshot(_coordinator).Suspects);
+    }
+
+    [Fact]
+    public void A_write_that_follows_a_read_goes_to_the_replicas_of_the_ring_that_it_names()
+    {
+        var put = _cluster.Put(_coordinator, Cart, "milk", onlyIfAbsent: true);
+
+        TellCoordinator(isRefusalFirst: false);
+
+        Assert.Equal(Assert.IsType<ClientResponse.Written>(_cluster.Answers[put]).Versions, _cluster.Held(_heir, Cart));
+    }
+
+    public void Dispose() => _cluster.Dispose();
+
+    private OperationId[] PutTogether() => _cluster.AskTogether(
+        _coordinator, Enumerable.Repeat(new ClientRequest.Put(default, Key.Of(Cart), RequestOptions.None, WriteContent.Text("eggs"), null, false), 2));
+
+    private void TellCoordinator(bool isRefusalFirst)
+    {
+        _cluster.Deliver((_, receiver) => isRefusalFirst || receiver != _coordinator);
+        _cluster.Tell(_coordinator, _change);
+        _cluster.Deliver();
+    }
+}
