@@ -1,5 +1,7 @@
 // Strangers get nowhere.
+using System.IO.Pipelines;
 using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Networking.Connections;
 using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Engine.Networking.Wire;
 using Grpc.Core;
@@ -187,6 +189,20 @@ public sealed class HandshakeTests
     public void Secrets_do_not_show_themselves() =>
         Assert.DoesNotContain(Member.Secret, $"{Member.Options("a")} {ClusterSecrets.Of(Member.Secret)}", StringComparison.Ordinal);
 
+    [Fact]
+    public async Task A_caller_who_has_given_up_waiting_is_no_matter_of_security()
+    {
+        await using var callee = await Member.StartAsync("callee");
+        var (heard, said) = (new Pipe(), new Pipe());
+        await heard.Writer.WriteAsync(FrameConnection.Preface, TestContext.Current.CancellationToken);
+        await heard.Writer.CompleteAsync();
+
+        Assert.True(await callee.Transport.TryServeAsync(new Connection(heard.Reader, said.Writer), TestContext.Current.CancellationToken));
+
+        Assert.Empty(callee.Notices);
+        Assert.Equal(0, callee.Transport.Snapshot().CallersRefused);
+    }
+
     private static byte[] Envelope(Message message)
     {
         var frame = MessageWireTests.Frame(message);
@@ -194,4 +210,6 @@ public sealed class HandshakeTests
     }
 
     private static (StatusCode, string) Parts(Status status) => (status.StatusCode, status.Detail);
+
+    private sealed record Connection(PipeReader Input, PipeWriter Output) : IDuplexPipe;
 }

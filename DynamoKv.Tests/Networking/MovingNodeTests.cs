@@ -86,4 +86,25 @@ public sealed class MovingNodeTests
 
         Assert.StartsWith("Another process with the node id b runs", refused.Message, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task A_process_that_has_just_started_is_called_at_once_where_it_says_it_is()
+    {
+        // The address of its record does not answer yet, as that of a web server which is still starting.
+        await using var a = await Member.StartAsync(Member.Options("a") with
+        {
+            FirstRest = TimeSpan.FromHours(1),
+            LongestRest = TimeSpan.FromHours(1),
+            FindNodePort = (_, _) => throw new IOException("Nobody listens there."),
+        });
+        await using var b = await Member.StartAsync("b");
+        Member.Introduce(a, b);
+        a.Send(b.Id, 1);
+        await Member.UntilAsync(() => a.Of(b.Id).State == LinkState.Resting, "the first call has failed");
+
+        await b.SendUntilReceivedAsync(a);
+
+        await a.SendUntilReceivedAsync(b);
+        Assert.Equal(1, a.Of(b.Id).Connections);
+    }
 }

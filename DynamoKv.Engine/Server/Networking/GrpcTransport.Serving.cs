@@ -100,7 +100,7 @@ public sealed partial class GrpcTransport
             await HandshakeResponder.WelcomeAsync(caller, responses, _book.All, either.Token).ConfigureAwait(false);
             return caller.Hello;
         }
-        catch (RpcException refused)
+        catch (RpcException refused) when (refused.StatusCode != StatusCode.Unavailable) // who is gone, or cut off, was not refused
         {
             Interlocked.Increment(ref _callersRefused);
             var isTwin = refused.StatusCode == StatusCode.AlreadyExists;
@@ -174,7 +174,7 @@ public sealed partial class GrpcTransport
         _book.LearnFromOthers(caller.Places, _self.Self);
         if (_links.TryGetValue(sender, out var link))
         {
-            link.Retry();
+            link.Retry(process.StartedAt);
         }
     }
 

@@ -18,6 +18,7 @@ internal sealed class PeerLink : IAsyncDisposable
     private readonly Task _loop;
     private List<OutgoingFrame> _taken = [];
     private int _tries;
+    private long _heard, _called; // processes of the peer, by their starts
     private volatile TaskCompletionSource _retry = new();
     private volatile LinkState _state;
     private volatile bool _isStopping, _knowsBulk;
@@ -41,6 +42,8 @@ internal sealed class PeerLink : IAsyncDisposable
     public bool KnowsBulk => _knowsBulk && _state == LinkState.Connected;
 
     public int Queued => _queue.Count;
+
+    private bool HasRestarted => Interlocked.Read(ref _heard) != _called;
 
     /// <summary>Sends a message, or drops and counts it; never blocks.</summary>
     public void Send(Message message)
@@ -66,7 +69,12 @@ internal sealed class PeerLink : IAsyncDisposable
     public void Flush() => _queue.Ring(isHere: true);
 
     /// <summary>The peer was heard, or is elsewhere: there is no need to rest any longer.</summary>
-    public void Retry() => _retry.TrySetResult();
+    /// <param name="startedAt">When the process that was heard has started.</param>
+    public void Retry(long startedAt)
+    {
+        Interlocked.Exchange(ref _heard, startedAt);
+        _retry.TrySetResult();
+    }
 
     /// <summary>Lets what waits leave, for a short time, and ends.</summary>
     public async ValueTask DisposeAsync()
@@ -118,6 +126,12 @@ internal sealed class PeerLink : IAsyncDisposable
     private async Task ConverseAsync()
     {
         _state = LinkState.Connecting;
+        if (HasRestarted)
+        {
+            (_called, _tries) = (Interlocked.Read(ref _heard), 0); // what failed with the process before says nothing of this one
+            _rest.Reset();
+        }
+
         var address = await _world.FindAsync(_peer, _tries++, _life.Token).ConfigureAwait(false);
         using var call = await _world.Caller.CallAsync(address, Purpose.Messages, _peer, _life.Token).ConfigureAwait(false);
         var since = _world.Time.GetTimestamp();
@@ -209,6 +223,11 @@ internal sealed class PeerLink : IAsyncDisposable
     private async Task RestAsync()
     {
         _retry = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        if (HasRestarted)
+        {
+            _retry.TrySetResult(); // it was heard while the last call failed
+        }
+
         _state = LinkState.Resting;
         Counters.DropUnreachable(_queue.Clear());
         try
