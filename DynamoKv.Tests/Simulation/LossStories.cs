@@ -139,6 +139,22 @@ public sealed class LossStories
         Assert.Null(run.Inspect(A)!.Reaping);
     }
 
+    [Fact]
+    public void A_change_that_waits_only_for_the_living_ends_before_a_member_is_forgotten()
+    {
+        using var run = Start(Three);
+        run.RunFor(500);
+        run.PutMany(40);
+        run.Apply(new StartNodeAction(F));
+        run.Apply(new FullDiskAction("full", F));
+        run.Apply(new JoinAction(F, 8));
+        run.RunFor(1000);
+        run.Apply(new CrashAction(C, CrashLoss.Disk));
+        run.RunFor(2000);
+
+        Assert.Equal("A change is under way and waits for F: ask again when it has ended.", Refusal(run, C));
+    }
+
     /// <summary>Three members with forty keys, of which C is gone for good.</summary>
     private static SimulationRun Lost()
     {

@@ -29,7 +29,7 @@ public abstract partial record NodeCommand
     public sealed record CommitPlan(long Number) : OfMembership(Number);
 
     /// <summary>
-    /// Lets a member go that is silent and never returns, at once and whatever is under way: one plan and its commit.
+    /// Lets a member go that is silent and never returns, also while a change waits for it: one plan and its commit.
     /// </summary>
     /// <param name="Node">Who is gone.</param>
     /// <param name="By">Who joins in its place; null: nobody does.</param>

@@ -88,4 +88,17 @@ public sealed class MemberNoticeTests : IDisposable
             line => Assert.StartsWith("a is no member any more", line, StringComparison.Ordinal),
             line => Assert.StartsWith("a is a member again", line, StringComparison.Ordinal));
     }
+
+    [Theory]
+    [InlineData(PeerStatus.Up, MemberPhase.Joined, "b counts as down no more")]
+    [InlineData(PeerStatus.Down, MemberPhase.Removed, "b is no member any more")]
+    public void A_member_that_was_forgotten_is_not_said_to_be_back(PeerStatus status, MemberPhase phase, string expected)
+    {
+        var notice = new WaitNotice(_logs.CreateLogger<WaitNotice>(), _time);
+
+        notice.Update(Of((B, PeerStatus.Down, MemberPhase.Joined)));
+        notice.Update(Of((B, status, phase)));
+
+        Assert.Equal(expected, _log.Texts[^1].TrimEnd());
+    }
 }

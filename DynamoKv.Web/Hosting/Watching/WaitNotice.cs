@@ -51,7 +51,7 @@ internal sealed partial class WaitNotice(ILogger<WaitNotice> log, TimeProvider t
             }
             else if (!isDown && _down.Remove(member.Record.Id))
             {
-                Back(log, member.Record.Id.Value);
+                NoLongerDown(log, member.Record.Id.Value, member.Record.Phase == MemberPhase.Removed ? "is no member any more" : "counts as down no more");
             }
         }
     }
@@ -78,8 +78,8 @@ internal sealed partial class WaitNotice(ILogger<WaitNotice> log, TimeProvider t
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Node} counts as down: {Meanwhile}")]
     private static partial void Down(ILogger log, string node, string meanwhile);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Node} counts as down no more")]
-    private static partial void Back(ILogger log, string node);
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Node} {Now}")]
+    private static partial void NoLongerDown(ILogger log, string node, string now);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Sentence}")]
     private static partial void Filling(ILogger log, string sentence);

@@ -160,7 +160,7 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
     {
         var isAmending = view().IsChanging && !(_quorum is null && _change.CallsOffJoins(_staged));
         var problem = IsEmpty ? $"Nothing is planned at {scope.Self}: stage a join, a leave or other numbers first."
-            : isAmending && !(_quorum is null && _change.IsAmendedBy(_staged.Values)) ? _change.Waiting()
+            : isAmending && !(_quorum is null && _change.IsAmendedBy(_staged.Values)) ? _change.Waiting(again: isLost ? "ask" : "commit")
             : MembershipRules.Problem(view(), [.. _staged.Values], scope.Rings.Options, isLost ? 1 : Replicas) ?? QuorumProblem();
         if (problem is not null)
         {

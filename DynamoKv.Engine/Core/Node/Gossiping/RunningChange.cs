@@ -7,10 +7,11 @@ namespace DynamoKv.Engine.Node.Gossiping;
 internal sealed class RunningChange(NodeScope scope, Func<MembershipView> view)
 {
     /// <summary>Why nothing can be committed now, and what to do.</summary>
-    public string Waiting()
+    /// <param name="again">What to do then, as a verb.</param>
+    public string Waiting(string again)
     {
         var waiting = view().NotReady();
-        return $"A change is under way and waits for {string.Join(", ", waiting)}: commit again when it has ended.{AdviceOn(waiting)}";
+        return $"A change is under way and waits for {string.Join(", ", waiting)}: {again} again when it has ended.{AdviceOn(waiting)}";
     }
 
     /// <summary>What to do about those who are silent; empty: nobody is.</summary>
