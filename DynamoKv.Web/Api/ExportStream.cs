@@ -71,13 +71,14 @@ internal sealed class ExportStream(IClusterSession session, IReadOnlyList<NodeId
     {
         var sentence = $"{string.Join(", ", lost)} stopped answering during the export, so keys could be missing: "
             + $"export again, with ?{PartialQuery} while a member is away.";
-        if (http.Response.HasStarted)
+        if (!http.Response.HasStarted)
         {
-            lines.Write(new ExportBreak(sentence), ApiJson.Default.ExportBreak);
-            await lines.FlushAsync(http.RequestAborted);
+            throw new NodeSilentException(sentence);
         }
 
-        throw new NodeSilentException(sentence);
+        lines.Write(new ExportBreak(sentence), ApiJson.Default.ExportBreak);
+        await lines.FlushAsync(http.RequestAborted);
+        throw new BrokenOffException(sentence);
     }
 
     /// <summary>All that are up: who has left may still hold what has not reached its new owner.</summary>

@@ -1,10 +1,12 @@
 // An export during which a member stops answering.
 using DynamoKv.Tests.Api;
+using DynamoKv.Tests.Hosting.Watching;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace DynamoKv.Tests.Hosting.Administration;
 
@@ -51,6 +53,7 @@ public sealed class BrokenExportTests : IDisposable
         Assert.Equal($$"""{"error":"{{Sentence}}?partial=true while a member is away."}""", File.ReadLines(FilePath).Last());
         Assert.Equal(1, refused.Code);
         Assert.StartsWith("Line 2 of all.ndjson: The export broke off here, so keys are missing", refused.Errors, StringComparison.Ordinal);
+        Assert.DoesNotContain('\n', Assert.Single(server.Log.Texts, text => text.Contains(Sentence, StringComparison.Ordinal))); // no stack trace
     }
 
     private Server Start(int valueBytes)
@@ -68,12 +71,15 @@ public sealed class BrokenExportTests : IDisposable
 
     private sealed class Server(IRunRegistry runs) : ServerFixture
     {
+        public RecordedLog Log { get; } = new();
+
         public string Url => ClientOptions.BaseAddress.GetLeftPart(UriPartial.Authority);
 
         protected override void ConfigureWebHost(IWebHostBuilder builder)
         {
             base.ConfigureWebHost(builder);
             builder.ConfigureTestServices(services => services.AddSingleton(runs));
+            builder.ConfigureLogging(logs => logs.AddProvider(Log));
         }
     }
 }
