@@ -14,6 +14,9 @@ internal sealed class InProcessNetwork
     /// <summary>Who takes messages in place of their receivers; false: it leaves one to go its way.</summary>
     public Func<Message, bool>? Catches { get; set; }
 
+    /// <summary>Who has said that it stops; null: nobody listens to that.</summary>
+    public ConcurrentBag<NodeId>? Stopping { get; init; }
+
     public ITransport Join(INodeHost host)
     {
         _receivers[host.Id] = host;
@@ -28,6 +31,14 @@ internal sealed class InProcessNetwork
 
     private sealed class Way(InProcessNetwork network, NodeId sender) : ITransport
     {
+        public bool IsAway(NodeId peer) => network.Stopping?.Contains(peer) == true;
+
+        public bool AnnounceStop()
+        {
+            network.Stopping?.Add(sender);
+            return network.Stopping is not null;
+        }
+
         public void Send(NodeId receiver, Message message)
         {
             if (message is Message.OfOperation)

@@ -88,6 +88,18 @@ public sealed class GrpcOnlyPeerTests : IAsyncLifetime
             "it is called again");
     }
 
+    [Fact]
+    public async Task It_can_say_that_it_stops()
+    {
+        _caller.Transport.Send(Older, new Message.Ping());
+        await _inbox.NextAsync();
+
+        _older.AnnounceStop();
+
+        await Member.UntilAsync(() => _caller.Transport.IsAway(Older), "its stop is heard of");
+        Assert.Equal(LinkState.Connected, _caller.Of(Older).State);
+    }
+
     private long Unread()
     {
         var body = _answer!.HttpContext.Request.BodyReader;

@@ -107,4 +107,30 @@ public sealed class MovingNodeTests
         await a.SendUntilReceivedAsync(b);
         Assert.Equal(1, a.Of(b.Id).Connections);
     }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_peer_is_away_from_when_it_says_so_or_is_gone_until_it_is_reached_again(bool isAnnounced)
+    {
+        await using var a = await Member.StartAsync("a");
+        var b = await Member.StartAsync("b");
+        Member.Introduce(a, b);
+        await a.SendUntilReceivedAsync(b);
+        Assert.False(a.Transport.IsAway(b.Id));
+        if (isAnnounced)
+        {
+            Assert.True(b.Transport.AnnounceStop());
+            await Member.UntilAsync(() => a.Transport.IsAway(b.Id), "its stop is heard of");
+            await a.SendUntilReceivedAsync(b);
+        }
+
+        await b.DisposeAsync();
+        await Member.UntilAsync(() => a.Transport.IsAway(b.Id), "it is missed");
+        await using var again = await Member.StartAsync("b");
+        Member.Introduce(a, again);
+        await a.SendUntilReceivedAsync(again);
+
+        Assert.False(a.Transport.IsAway(b.Id));
+    }
 }

@@ -50,9 +50,10 @@ internal sealed class Coordinator
 
     public int PendingCount => _reads.PendingCount + _writes.PendingCount + _bulks.PendingCount;
 
-    private bool IsFull =>
-        _reads.OpenCount + _writes.OpenCount + _bulks.OpenCount + _gathered.Count
-        >= _scope.Options.MaxPendingOperations;
+    /// <summary>Operations whose clients wait.</summary>
+    public int OpenCount => _reads.OpenCount + _writes.OpenCount + _bulks.OpenCount + _gathered.Count;
+
+    private bool IsFull => OpenCount >= _scope.Options.MaxPendingOperations;
 
     /// <summary>
     /// Takes up a request that has waited here together with others, until <see cref="SendGathered"/>; false: it has

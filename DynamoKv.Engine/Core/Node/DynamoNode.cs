@@ -124,6 +124,9 @@ public sealed class DynamoNode
     /// <summary>What the roles share: a test that stands in for one of them reaches the others through it.</summary>
     internal NodeScope Scope => _scope;
 
+    /// <summary>Whether a client waits for it, here or at a node that has forwarded the request.</summary>
+    internal bool IsCoordinating => _coordinator.OpenCount > 0;
+
     /// <summary>A world that finds it the same before and after a batch may send that batch's requests ahead.</summary>
     internal CommitFence Fence => new(_local.Dots.Incarnation, _scope.RingEpoch);
 

@@ -68,6 +68,9 @@ internal sealed class NodeScope(NodeId self, NodeOptions options, RingCatalogue 
     /// </summary>
     public Func<NodeId, bool>? IsLost { get; set; }
 
+    /// <summary>Tells who stops or has just gone, before any answer is missed; a world with connections knows (docs/adr/0059).</summary>
+    public Func<NodeId, bool> IsAway { get; set; } = static _ => false;
+
     /// <summary>Whether a node has been silent for so long that somebody may take it for lost.</summary>
     public bool IsSilent(NodeId node) => IsLost is not null && IsLost(node);
 

@@ -154,7 +154,7 @@ internal sealed class RequestRouter(
         }
 
         if (scope.Options.Coordinator == CoordinatorChoice.FastestOfLastRead
-            && ContextOf(request)?.FastestReplica is { } fastest && primaries.Contains(fastest) && scope.IsReachable(fastest))
+            && ContextOf(request)?.FastestReplica is { } fastest && primaries.Contains(fastest) && scope.IsReachable(fastest) && !scope.IsAway(fastest))
         {
             return fastest;
         }
@@ -186,13 +186,13 @@ internal sealed class RequestRouter(
         for (var tried = 0; tried < primaries.Length; tried++)
         {
             var primary = primaries[(first + tried) % primaries.Length];
-            if (scope.IsReachable(primary))
+            if (scope.IsReachable(primary) && !scope.IsAway(primary))
             {
                 return primary;
             }
         }
 
-        return null;
+        return FirstReachable(primaries);
     }
 
     // None of the replicas can be reached: with a sloppy quorum this node itself may stand in for one (Dynamo 4.6).

@@ -40,6 +40,7 @@ public sealed partial class NodeHost
         {
             _clock.Read();
             life = NodeLife.Open(Id, _behaviour, _options, _stores, _clock.Elapsed, Counters, _wasFull);
+            life.Node.Scope.IsAway = _transport!.IsAway;
             Volatile.Write(ref _lives, _lives + 1);
             _numbers.Begin(life.Store, _clock.Now);
             Live(life);

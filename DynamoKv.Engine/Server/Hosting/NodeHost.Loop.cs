@@ -31,13 +31,14 @@ public sealed partial class NodeHost
         _queue.Open();
         _trouble = null; // not before: whoever reads it may ask at once
         _started.TrySetResult();
-        TimeSpan? stopAt = null;
+        NodeDrain? drain = null;
         while (true)
         {
             if (_isStopping)
             {
-                stopAt ??= _clock.Elapsed + _options.StopWithin;
-                if (_pending.OpenRequests == 0 || _clock.Elapsed >= stopAt)
+                _clock.Read();
+                drain ??= new NodeDrain(_clock.Elapsed, _options.StopWithin, _transport!.AnnounceStop());
+                if (drain.IsOver(_clock.Elapsed, isBusy: _pending.OpenRequests > 0 || life.Node.IsCoordinating))
                 {
                     return;
                 }
@@ -51,7 +52,7 @@ public sealed partial class NodeHost
             if (!TakeBatch(life))
             {
                 TidyWhenIdle(life);
-                Sleep(life.Timers.NextAt, stopAt);
+                Sleep(life.Timers.NextAt, drain?.NextLook);
             }
         }
     }

@@ -12,6 +12,7 @@ namespace DynamoKv.Engine.Networking;
 public sealed partial class GrpcTransport
 {
     private readonly SemaphoreSlim _greetings;
+    private readonly TaskCompletionSource _stopping = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _callersRefused, _malformed, _unknownKinds, _unknownFields;
 
     /// <summary>What a web server has to offer, over HTTP/2.</summary>
@@ -57,6 +58,13 @@ public sealed partial class GrpcTransport
         }
     }
 
+    /// <inheritdoc/>
+    public bool AnnounceStop()
+    {
+        _stopping.TrySetResult();
+        return Volatile.Read(ref _members).Keys.Any(_sessions.Has);
+    }
+
     private ServerServiceDefinition MakeService() => ServerServiceDefinition.CreateBuilder()
         .AddMethod(NodeService.Converse, (heard, said, call) => ConverseAsync(heard, said, call.CancellationToken))
         .Build();
@@ -70,7 +78,7 @@ public sealed partial class GrpcTransport
             var caller = await GreetAsync(requests, responses, life.Token).ConfigureAwait(false);
             if (caller.Purpose == Purpose.Messages)
             {
-                await TakeMessagesAsync(caller, requests, life.Token).ConfigureAwait(false);
+                await TakeMessagesAsync(caller, requests, responses, life.Token).ConfigureAwait(false);
             }
             else if (caller.Purpose == Purpose.Question)
             {
@@ -178,11 +186,12 @@ public sealed partial class GrpcTransport
         }
     }
 
-    private async Task TakeMessagesAsync(Hello caller, IAsyncStreamReader<WireFrame> requests, CancellationToken life)
+    private async Task TakeMessagesAsync(Hello caller, IAsyncStreamReader<WireFrame> requests, IServerStreamWriter<WireFrame> responses, CancellationToken life)
     {
         using var session = _sessions.Begin(caller.Sender, caller.Process, life);
         var intake = new MessageIntake(
             caller.Sender, _receiver, CountersOf(caller.Sender), Faults, _options.MaxMessageBytes, Later, () => Own(Task.Run(session.Cancel)));
+        var announcing = AnnounceStopAsync(responses, session.Ending);
         try
         {
             while (await requests.MoveNext(session.Ending).ConfigureAwait(false))
@@ -202,7 +211,15 @@ public sealed partial class GrpcTransport
         {
             Interlocked.Add(ref _unknownKinds, intake.UnknownKinds);
             Interlocked.Add(ref _unknownFields, intake.UnknownFields);
+            session.Cancel();
+            await announcing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+    }
+
+    private async Task AnnounceStopAsync(IServerStreamWriter<WireFrame> responses, CancellationToken ending)
+    {
+        await _stopping.Task.WaitAsync(ending).ConfigureAwait(false);
+        await responses.WriteAsync(WireFrame.Of(FrameField.GoAway, []), ending).ConfigureAwait(false);
     }
 
     private RpcException Misunderstood(NodeId sender, WireException bad)

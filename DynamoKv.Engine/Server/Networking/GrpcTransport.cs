@@ -123,6 +123,9 @@ public sealed partial class GrpcTransport : ITransport, IPeerQuestions, ISeedQue
     /// <inheritdoc/>
     public bool KnowsBulk(NodeId peer) => _links.TryGetValue(peer, out var link) && link.KnowsBulk;
 
+    /// <inheritdoc/>
+    public bool IsAway(NodeId peer) => _links.TryGetValue(peer, out var link) && link.IsAway;
+
     /// <summary>Where a node was found last; null: unknown.</summary>
     public string? AddressOf(NodeId node) => node == _self.Self ? _self.Process.Address : _book.Find(node);
 

@@ -19,6 +19,12 @@ public interface ITransport
     /// <summary>Whether a peer is known to understand <see cref="Message.BulkPut"/>: older ones skip it.</summary>
     bool KnowsBulk(NodeId peer) => false;
 
+    /// <summary>Whether a peer has said that it stops, or the way to it has broken, and it was not reached since.</summary>
+    bool IsAway(NodeId peer) => false;
+
+    /// <summary>Tells the peers that this node is about to stop; never blocks. False: nobody listens.</summary>
+    bool AnnounceStop() => false;
+
     /// <summary>Nothing follows for now: what was posted has to leave.</summary>
     void Flush()
     {

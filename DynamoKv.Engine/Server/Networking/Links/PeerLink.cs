@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Networking.Handshakes;
+using DynamoKv.Engine.Networking.Wire;
 
 namespace DynamoKv.Engine.Networking.Links;
 
@@ -21,7 +22,7 @@ internal sealed class PeerLink : IAsyncDisposable
     private long _heard, _called; // processes of the peer, by their starts
     private volatile TaskCompletionSource _retry = new();
     private volatile LinkState _state;
-    private volatile bool _isStopping, _knowsBulk;
+    private volatile bool _isStopping, _knowsBulk, _isAway;
 
     /// <summary>Begins to wait for something to send.</summary>
     public PeerLink(NodeId peer, LinkWorld world, PeerCounters counters)
@@ -40,6 +41,9 @@ internal sealed class PeerLink : IAsyncDisposable
 
     /// <summary>Whether the process that is connected just now understands puts in bulk.</summary>
     public bool KnowsBulk => _knowsBulk && _state == LinkState.Connected;
+
+    /// <summary>See <see cref="ITransport.IsAway"/>.</summary>
+    public bool IsAway => _isAway;
 
     public int Queued => _queue.Count;
 
@@ -118,6 +122,7 @@ internal sealed class PeerLink : IAsyncDisposable
         }
         catch (Exception broken) when (TransportTrouble.IsExpected(broken))
         {
+            _isAway = true;
             Tell(broken);
             return false;
         }
@@ -136,7 +141,7 @@ internal sealed class PeerLink : IAsyncDisposable
         using var call = await _world.Caller.CallAsync(address, Purpose.Messages, _peer, _life.Token).ConfigureAwait(false);
         var since = _world.Time.GetTimestamp();
         _knowsBulk = call.Conversation.Callee.Versions.KnowsBulk;
-        (_state, _tries, Counters.Trouble) = (LinkState.Connected, 0, null);
+        (_state, _tries, _isAway, Counters.Trouble) = (LinkState.Connected, 0, false, null);
         Counters.Connected();
         _world.Noticed(new TransportNotice(TransportNoticeKind.Connected, _peer, $"{_peer} was reached at {Channels.Called(address, _world.Options)}."));
         try
@@ -211,7 +216,10 @@ internal sealed class PeerLink : IAsyncDisposable
         {
             while (await conversation.NextAsync(_life.Token).ConfigureAwait(false) is { } frame)
             {
-                frame.Dispose(); // a newer version may say something here
+                using (frame)
+                {
+                    _isAway |= new WireReader(frame.Bytes, new WireTally()).Has(FrameField.GoAway); // a newer version may say more
+                }
             }
         }
         finally

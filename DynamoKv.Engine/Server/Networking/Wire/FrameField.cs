@@ -11,4 +11,5 @@ internal static class FrameField
     public const int Part = 6;
     public const int Question = 7;
     public const int Answer = 8;
+    public const int GoAway = 9;
 }
