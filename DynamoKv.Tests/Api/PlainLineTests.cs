@@ -19,12 +19,14 @@ public sealed class PlainLineTests
     [
         """{"op":"put","key":"cart","value":"milk"}""",
         """ { "value" : "", "key" : "käse 🧀", "op" : "put" } """,
+        """{"op":"get","key":"cart"}""", """{"op":"delete","key":"cart"}""", $$"""{"op":"delete","key":"cart","context":"{{Seen}}"}""",
         "{\"op\":\"put\",\"key\":\"cart\",\"value\":\"milk\",\"context\":\"" + Seen + "\"}",
     ];
 
     public static TheoryData<string> OtherLines { get; } =
     [
-        """{"op":"get","key":"cart"}""", """{"op":"delete","key":"cart"}""", """{"op":"put","key":"cart","value":"a\"b"}""",
+        """{"op":"get","key":"cart","value":""}""", """{"op":"delete","key":"cart","value":"milk"}""", """{"op":"Get","key":"cart"}""",
+        $$"""{"op":"get","key":"cart","context":"{{Seen}}"}""", """{"op":"put","key":"cart","value":"a\"b"}""",
         """{"op":"put","key":"cart","value":"milk","encoding":"utf8"}""", """{"op":"put","key":"cart","value":"milk","ttl_seconds":5}""",
         """{"op":"put","op":"put","key":"cart","value":"milk"}""", """{"op":"put","key":"","value":"milk"}""", """{"op":"put","key":"cart"}""",
         """{"op":"put","key":"cart","value":null}""", """{"op":"put","key":"cart","value":"milk","context":"no"}""", """{"op":"put","key":"cart","value":"milk"}x""",
@@ -74,8 +76,8 @@ public sealed class PlainLineTests
         }
 
         var full = BatchLine.Of(BatchLine.Parse(line)); // must not throw
-        return plain.Kind == full.Kind && plain.Key == full.Key && plain.Content!.ContentType == full.Content!.ContentType
-            && plain.Content.Value.Span.SequenceEqual(full.Content.Value.Span) && plain.Content.TimeToLive == full.Content.TimeToLive
+        return plain.Kind == full.Kind && plain.Key == full.Key && plain.Content?.ContentType == full.Content?.ContentType
+            && (plain.Content is null || plain.Content.Value.Span.SequenceEqual(full.Content!.Value.Span)) && plain.Content?.TimeToLive == full.Content?.TimeToLive
             && plain.Context?.Encode() == full.Context?.Encode();
     }
 }

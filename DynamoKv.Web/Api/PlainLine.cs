@@ -1,7 +1,7 @@
 namespace DynamoKv.Web.Api;
 
 /// <summary>
-/// The line of a batch that most are: {"op":"put","key":"...","value":"...","context":"..."?} without escapes. Whatever
+/// The line of a batch that most are: op and key, and where they belong value and context, all without escapes. Whatever
 /// else a line says, or says wrong, is left to <see cref="BatchLine.Parse"/>.
 /// </summary>
 internal static class PlainLine
@@ -19,23 +19,31 @@ internal static class PlainLine
             }
         }
 
-        return json.TryEnd() && parts is { IsPut: true, Value: not null, Key: { } key }
-            ? new BatchLine(OperationKind.Put, key, new WriteContent(parts.Value, WriteContent.TextContentType), parts.Context)
+        return json.TryEnd() && parts is { Kind: { } kind, Key: { } key, Fit: true }
+            ? new BatchLine(kind, key, parts.Value is null ? null : new WriteContent(parts.Value, WriteContent.TextContentType), parts.Context)
             : null;
     }
 
+    private static OperationKind? KindOf(ReadOnlySpan<byte> word) =>
+        word.SequenceEqual("put"u8) ? OperationKind.Put
+        : word.SequenceEqual("get"u8) ? OperationKind.Get
+        : word.SequenceEqual("delete"u8) ? OperationKind.Delete
+        : null;
+
     private struct Parts
     {
-        public bool IsPut;
+        public OperationKind? Kind;
         public Key? Key;
         public byte[]? Value;
         public CausalContext? Context;
+
+        public readonly bool Fit => Kind == OperationKind.Put ? Value is not null : Value is null && (Kind == OperationKind.Delete || Context is null);
 
         public bool TryKeep(ReadOnlySpan<byte> name, ReadOnlySpan<byte> text)
         {
             if (name.SequenceEqual("op"u8))
             {
-                return !IsPut && (IsPut = text.SequenceEqual("put"u8));
+                return Kind is null && (Kind = KindOf(text)) is not null;
             }
 
             if (name.SequenceEqual("key"u8))
