@@ -44,11 +44,10 @@ public sealed class UnreadSetTests
 
     [Fact]
     public void Bytes_are_taken_unread_only_where_reading_them_finds_nothing_wrong() =>
-        Gen.Select(Versions.AnySibling, Gen.Int[0, 999], Gen.Byte).Sample(
-            (any, at, changed) =>
+        Gen.Select(Versions.AnySibling, AnyContent, Gen.Int[0, 999], Gen.Byte).Sample(
+            (any, content, at, changed) =>
             {
-                var text = new Sibling(any.Dot, any.Past, any.Value, WriteContent.TextContentType, any.WrittenAt, false);
-                var bytes = SiblingSet.Of([text]).Encode();
+                var bytes = SiblingSet.Of([Sibling.Of(any.Dot, any.Past, content, isTombstone: false, Versions.At(1))]).Encode();
                 bytes[at % bytes.Length] = changed;
                 Assert.Equal(
                     Summary(() => SiblingSet.FromSorted(SiblingSetFormat.Siblings(bytes))),
@@ -65,8 +64,8 @@ public sealed class UnreadSetTests
             (own, seen, asked, time) =>
             {
                 var past = seen.Aggregate(VectorClock.Empty, (clock, dot) => clock.Including(dot, new Instant(time)));
-                Assert.True(SiblingSetFormat.SoleText(own, past, default, Instant.Zero, []).TryReadSole(out var newer));
-                Assert.True(SiblingSetFormat.SoleText(asked, VectorClock.Empty, default, Instant.Zero, []).TryReadSole(out var older));
+                Assert.True(SiblingSetFormat.SoleValue(own, past, default, Instant.Zero, WriteContent.None).TryReadSole(out var newer));
+                Assert.True(SiblingSetFormat.SoleValue(asked, VectorClock.Empty, default, Instant.Zero, WriteContent.None).TryReadSole(out var older));
                 Assert.Equal(past.Covers(asked), newer.HasSeen(older));
             },
             iter: PropertyRuns.Many);
@@ -89,6 +88,26 @@ public sealed class UnreadSetTests
                 Assert.Equal(written.Context.Encode(), Encoding.ASCII.GetString(text.WrittenSpan));
             },
             iter: PropertyRuns.Many);
+
+    [Fact]
+    public void A_value_of_any_kind_is_written_unread_as_it_is_read() =>
+        Gen.Select(AnySole, AnyContent).Sample(
+            (held, content) =>
+            {
+                SiblingSet Over(SiblingSet set) =>
+                    VersionRules.For(VersionMode.Dotted).Put(set, null, content, isTombstone: false, Versions.Dot("Z", 1), Versions.At(1));
+                Assert.True(Over(Unread(held)).TryReadSole(out _));
+                Assert.Equal(Over(held).Encode(), Over(Unread(held)).Encode());
+                Assert.Equal(Summary(() => Over(held)), Summary(() => Over(Unread(held))));
+            },
+            iter: PropertyRuns.Many);
+
+    private static Gen<WriteContent> AnyContent => Gen.Select(
+        Gen.Byte.Array[0, 20],
+        AnyOf(WriteContent.TextContentType, "", "application/json", new string('t', WriteContent.MaxContentTypeLength)),
+        AnyOf<TimeSpan?>(null, WriteContent.MaxTimeToLive),
+        AnyOf("", "käse", new string('€', 400)),
+        (value, type, life, metadata) => new WriteContent(value, type) { TimeToLive = life, Metadata = metadata });
 
     // Pasts with times and without, short and long, with the version's own actor and without.
     private static Gen<SiblingSet> AnySole => Gen.Select(Versions.AnySibling, Versions.AnySibling.Array[0, 30], Gen.Bool, (sole, before, hasTimes) =>

@@ -52,13 +52,13 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     public MadeVersion? TryMakeOver(Key key, NewVersion write)
     {
         if (!TryPeek(key, out var held) || Dots.IsUnkept(key) || store.HintsOf(key).Count > 0
-            || !DottedRules.IsTextOver(held, write.Context, write.Content, write.IsTombstone))
+            || !DottedRules.IsValueOver(held, write.Context, write.IsTombstone))
         {
             return null;
         }
 
         var dot = Dots.Next();
-        return new MadeVersion(DottedRules.TextOver(held, write.Context, write.Content, dot, scope.Now), dot, Replaces: default);
+        return new MadeVersion(DottedRules.ValueOver(held, write.Context, write.Content, dot, scope.Now), dot, Replaces: default);
     }
 
     /// <summary>The whole rows after a key; what waits in memory is written first.</summary>

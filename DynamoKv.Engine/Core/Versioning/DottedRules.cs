@@ -11,9 +11,9 @@ internal sealed class DottedRules : VersionRules
     public override SiblingSet Put(
         SiblingSet current, VectorClock? context, WriteContent content, bool isTombstone, Dot dot, Instant now)
     {
-        if (current.TryReadSole(out var held) && IsTextOver(held, context, content, isTombstone))
+        if (current.TryReadSole(out var held) && IsValueOver(held, context, isTombstone))
         {
-            return TextOver(held, context, content, dot, now); // who keeps bytes wants bytes
+            return ValueOver(held, context, content, dot, now); // who keeps bytes wants bytes
         }
 
         var past = context is null ? current.Context : WithoutTimes(context);
@@ -25,13 +25,13 @@ internal sealed class DottedRules : VersionRules
     public override SiblingSet Merge(SiblingSet left, SiblingSet right) =>
         left.TryReadSole(out var held) && Overwrites(right, held) ? right : SiblingMerge.Merge(left, right, Supersedes);
 
-    /// <summary>Whether a put leaves its text, and nothing of the version that is held.</summary>
-    public static bool IsTextOver(SoleVersion held, VectorClock? context, WriteContent content, bool isTombstone) =>
-        !isTombstone && content.IsLastingText && (context is null || context.Covers(held.Dot));
+    /// <summary>Whether a put leaves its value, and nothing of the version that is held.</summary>
+    public static bool IsValueOver(SoleVersion held, VectorClock? context, bool isTombstone) =>
+        !isTombstone && (context is null || context.Covers(held.Dot));
 
     /// <summary>What such a put leaves, as bytes.</summary>
-    public static SiblingSet TextOver(SoleVersion held, VectorClock? context, WriteContent content, Dot dot, Instant now) =>
-        SiblingSetFormat.SoleText(dot, context is null ? null : WithoutTimes(context), held, now, content.Value.Span);
+    public static SiblingSet ValueOver(SoleVersion held, VectorClock? context, WriteContent content, Dot dot, Instant now) =>
+        SiblingSetFormat.SoleValue(dot, context is null ? null : WithoutTimes(context), held, now, content);
 
     /// <summary>True only when a merge of a set with a version is that set. False: it takes the merge to know.</summary>
     public static bool Overwrites(SiblingSet newer, SoleVersion older) => newer.TryReadSole(out var sole)

@@ -13,7 +13,7 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     private byte[]? _bytes; // null: nobody has asked for them yet
     private VectorClock? _context;
     private ulong _digest;
-    private int? _soleText; // known to be one live text of so many bytes, though nobody has looked
+    private int? _soleValue; // known to be one value of so many bytes, though nobody has looked
 
     private SiblingSet(Sibling[]? sorted, byte[]? bytes = null) => (_siblings, _bytes) = (sorted, bytes);
 
@@ -24,7 +24,7 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     public ImmutableArray<Sibling> Siblings => ImmutableCollectionsMarshal.AsImmutableArray(Opened);
 
     /// <summary>How many versions there are, tombstones included.</summary>
-    public int Count => _soleText is null ? Opened.Length : 1;
+    public int Count => _soleValue is null ? Opened.Length : 1;
 
     /// <summary>True when no version is known.</summary>
     public bool IsEmpty => _siblings is [];
@@ -37,7 +37,7 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     {
         get
         {
-            if (_soleText is not null)
+            if (_soleValue is not null)
             {
                 return 1;
             }
@@ -57,7 +57,7 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     {
         get
         {
-            if (_soleText is { } length)
+            if (_soleValue is { } length)
             {
                 return length;
             }
@@ -182,8 +182,8 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     /// </summary>
     internal static SiblingSet OfKnown(byte[] bytes) => SiblingSetFormat.IsEmpty(bytes) ? Empty : new(null, bytes);
 
-    /// <summary>The same of bytes that were found to spell one text that lives until it is deleted.</summary>
-    internal static SiblingSet OfSoleText(byte[] bytes, int length) => new(null, bytes) { _soleText = length };
+    /// <summary>The same of bytes that were found to spell one version that is no tombstone.</summary>
+    internal static SiblingSet OfSoleValue(byte[] bytes, int length) => new(null, bytes) { _soleValue = length };
 
     /// <summary>Whether both are known by their bytes, and these are the same.</summary>
     internal bool HasBytesOf(SiblingSet other) =>

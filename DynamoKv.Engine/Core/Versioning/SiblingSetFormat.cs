@@ -5,8 +5,7 @@ namespace DynamoKv.Engine.Versioning;
 
 /// <summary>
 /// The bytes of a sibling set, one way for each set: a format version, the number of versions, then for each in order
-/// its dot, past, time, flags, end of life (if it has one), content type (unless it is plain text), metadata with its
-/// length (if it has any) and value with its length. What a flag adds came later: sets without it keep their bytes.
+/// its dot, past, <see cref="VersionAttributes"/> and value with its length.
 /// </summary>
 internal static partial class SiblingSetFormat
 {
@@ -14,20 +13,10 @@ internal static partial class SiblingSetFormat
     public const byte Version = 1;
 
     private const string Subject = "sibling set";
-    private const byte TombstoneFlag = 1;
-    private const byte PlainTextFlag = 2;
-    private const byte ExpiryFlag = 4;
-    private const byte MetadataFlag = 8;
-
-    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
-
     private const int OnStack = 1024;
 
     // A dot (4), an empty past, a time, flags and an empty value.
     private const int MinSiblingBytes = 8;
-
-    // Dot, size of the past, time, flags, content type and size of the value.
-    private const int MaxFixedBytes = (2 * CanonicalWriter.MaxEntryBytes) + CanonicalWriter.MaxVarintBytes + 1 + WriteContent.MaxContentTypeLength + 1;
 
     public static byte[] Encode(SiblingSet set)
     {
@@ -59,8 +48,8 @@ internal static partial class SiblingSetFormat
     public static SiblingSet Decode(ReadOnlySpan<byte> bytes)
     {
         byte[] own = [.. bytes];
-        return BytesOfSoleText(own) is { } length
-            ? SiblingSet.OfSoleText(own, length)
+        return BytesOfSoleValue(own) is { } length
+            ? SiblingSet.OfSoleValue(own, length)
             : SiblingSet.FromSorted(Siblings(own), own);
     }
 
@@ -85,12 +74,15 @@ internal static partial class SiblingSetFormat
         var bound = 1 + CanonicalWriter.MaxVarintBytes;
         foreach (var sibling in set.Span)
         {
-            var past = sibling.Past.Count * CanonicalWriter.MaxEntryBytes;
-            bound = checked(bound + MaxFixedBytes + past + MetadataBound(sibling.Metadata) + sibling.Value.Length);
+            bound = checked(bound + HeadBound(sibling.Past.Count, VersionAttributes.Of(sibling)) + sibling.Value.Length);
         }
 
         return bound;
     }
+
+    // All of a version that stands before its value: the dot, the past with its size, the attributes and the value's length.
+    private static int HeadBound(int pairs, in VersionAttributes attributes) =>
+        ((1 + pairs) * CanonicalWriter.MaxEntryBytes) + (2 * CanonicalWriter.MaxVarintBytes) + attributes.Bound;
 
     private static long ReadCount(ref CanonicalReader reader)
     {
@@ -118,9 +110,6 @@ internal static partial class SiblingSetFormat
         return siblings;
     }
 
-    private static int MetadataBound(string metadata) =>
-        metadata.Length == 0 ? 0 : CanonicalWriter.MaxVarintBytes + Encoding.UTF8.GetMaxByteCount(metadata.Length);
-
     private static ReadOnlySpan<byte> Write(SiblingSet set, Span<byte> buffer)
     {
         var writer = new CanonicalWriter(buffer);
@@ -141,81 +130,24 @@ internal static partial class SiblingSetFormat
 
     private static void Write(ref CanonicalWriter writer, Sibling sibling)
     {
-        var isPlainText = sibling.ContentType == WriteContent.TextContentType;
         writer.Dot(sibling.Dot);
         writer.Clock(sibling.Past);
-        writer.Time(sibling.WrittenAt);
-        writer.Byte(Flags(sibling, isPlainText));
-        if (sibling.ExpiresAt is { } due)
-        {
-            writer.Time(due);
-        }
-
-        if (!isPlainText)
-        {
-            writer.ShortText(sibling.ContentType);
-        }
-
-        if (sibling.Metadata.Length > 0)
-        {
-            writer.Text(sibling.Metadata);
-        }
-
+        VersionAttributes.Of(sibling).Write(ref writer);
         writer.Number(sibling.Value.Length);
         writer.Bytes(sibling.Value.Span);
     }
-
-    private static byte Flags(Sibling sibling, bool isPlainText) => (byte)(
-        (sibling.IsTombstone ? TombstoneFlag : 0) | (isPlainText ? PlainTextFlag : 0)
-        | (sibling.ExpiresAt is null ? 0 : ExpiryFlag) | (sibling.Metadata.Length == 0 ? 0 : MetadataFlag));
 
     private static Sibling ReadSibling(ref CanonicalReader reader, byte[]? own)
     {
         var dot = reader.Dot();
         var past = reader.Clock(int.MaxValue);
-        var writtenAt = reader.Time("the time of a version");
-        var flags = reader.Byte("the flags of a version");
-        if ((flags & ~(TombstoneFlag | PlainTextFlag | ExpiryFlag | MetadataFlag)) != 0)
-        {
-            throw reader.Bad($"flags {flags} are not known");
-        }
-
-        Instant? expiresAt = (flags & ExpiryFlag) != 0 ? reader.Time("the end of a value's life") : null;
-        var contentType = (flags & PlainTextFlag) != 0 ? WriteContent.TextContentType : ReadContentType(ref reader);
-        var metadata = (flags & MetadataFlag) != 0 ? ReadMetadata(ref reader) : "";
+        var (writtenAt, isTombstone, expiresAt, contentType, metadata) = VersionAttributes.Read(ref reader);
         var bytes = reader.Bytes(reader.Number(0, "the length of a value"), "a value");
         ReadOnlyMemory<byte> value = own is null ? bytes.ToArray() : own.AsMemory(reader.Position - bytes.Length, bytes.Length);
-        return new Sibling(dot, past, value, contentType, writtenAt, (flags & TombstoneFlag) != 0)
+        return new Sibling(dot, past, value, contentType, writtenAt, isTombstone)
         {
             ExpiresAt = expiresAt,
             Metadata = metadata,
         };
-    }
-
-    private static string ReadMetadata(ref CanonicalReader reader)
-    {
-        var length = reader.Number(1, "the length of a version's metadata");
-        if (length > WriteContent.MaxMetadataBytes)
-        {
-            throw reader.Bad($"metadata of {length} bytes is too long");
-        }
-
-        try
-        {
-            return StrictUtf8.GetString(reader.Bytes(length, "a version's metadata"));
-        }
-        catch (DecoderFallbackException)
-        {
-            throw reader.Bad("a version's metadata is no well-formed text");
-        }
-    }
-
-    private static string ReadContentType(ref CanonicalReader reader)
-    {
-        var bytes = reader.Bytes(reader.Byte("the length of a content type"), "a content type");
-        var text = Encoding.Latin1.GetString(bytes);
-        return WriteContent.IsContentType(text) && text != WriteContent.TextContentType
-            ? text
-            : throw reader.Bad("a content type is not printable, or is plain text without its flag");
     }
 }

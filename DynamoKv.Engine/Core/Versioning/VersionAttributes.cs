@@ -1,0 +1,90 @@
+namespace DynamoKv.Engine.Versioning;
+
+/// <summary>
+/// What stands between a version's past and its value in <see cref="SiblingSetFormat"/>: time, flags, end of life (if it has
+/// one), content type (unless it is plain text) and metadata with its length (if it has any). What a flag adds came later:
+/// sets without it keep their bytes.
+/// </summary>
+internal readonly record struct VersionAttributes(Instant WrittenAt, bool IsTombstone, Instant? ExpiresAt, string ContentType, string Metadata)
+{
+    private const byte TombstoneFlag = 1;
+    private const byte PlainTextFlag = 2;
+    private const byte ExpiryFlag = 4;
+    private const byte MetadataFlag = 8;
+
+    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
+
+    /// <summary>At most so many bytes are written: three numbers, the flags, the content type's length, and the texts.</summary>
+    public int Bound => (3 * CanonicalWriter.MaxVarintBytes) + 2 + ContentType.Length + Encoding.UTF8.GetMaxByteCount(Metadata.Length);
+
+    public static VersionAttributes Of(Sibling version) =>
+        new(version.WrittenAt, version.IsTombstone, version.ExpiresAt, version.ContentType, version.Metadata);
+
+    /// <summary>Those of a value that is written now.</summary>
+    public static VersionAttributes Of(WriteContent content, Instant now) =>
+        new(now, IsTombstone: false, now + content.TimeToLive, content.ContentType, content.Metadata);
+
+    public static VersionAttributes Read(ref CanonicalReader reader)
+    {
+        var writtenAt = reader.Time("the time of a version");
+        var flags = reader.Byte("the flags of a version");
+        if ((flags & ~(TombstoneFlag | PlainTextFlag | ExpiryFlag | MetadataFlag)) != 0)
+        {
+            throw reader.Bad($"flags {flags} are not known");
+        }
+
+        Instant? expiresAt = (flags & ExpiryFlag) != 0 ? reader.Time("the end of a value's life") : null;
+        var contentType = (flags & PlainTextFlag) != 0 ? WriteContent.TextContentType : ReadContentType(ref reader);
+        var metadata = (flags & MetadataFlag) != 0 ? ReadMetadata(ref reader) : "";
+        return new VersionAttributes(writtenAt, (flags & TombstoneFlag) != 0, expiresAt, contentType, metadata);
+    }
+
+    public void Write(ref CanonicalWriter writer)
+    {
+        var isPlainText = ContentType == WriteContent.TextContentType;
+        writer.Time(WrittenAt);
+        writer.Byte((byte)((IsTombstone ? TombstoneFlag : 0) | (isPlainText ? PlainTextFlag : 0)
+            | (ExpiresAt is null ? 0 : ExpiryFlag) | (Metadata.Length == 0 ? 0 : MetadataFlag)));
+        if (ExpiresAt is { } due)
+        {
+            writer.Time(due);
+        }
+
+        if (!isPlainText)
+        {
+            writer.ShortText(ContentType);
+        }
+
+        if (Metadata.Length > 0)
+        {
+            writer.Text(Metadata);
+        }
+    }
+
+    private static string ReadMetadata(ref CanonicalReader reader)
+    {
+        var length = reader.Number(1, "the length of a version's metadata");
+        if (length > WriteContent.MaxMetadataBytes)
+        {
+            throw reader.Bad($"metadata of {length} bytes is too long");
+        }
+
+        try
+        {
+            return StrictUtf8.GetString(reader.Bytes(length, "a version's metadata"));
+        }
+        catch (DecoderFallbackException)
+        {
+            throw reader.Bad("a version's metadata is no well-formed text");
+        }
+    }
+
+    private static string ReadContentType(ref CanonicalReader reader)
+    {
+        var bytes = reader.Bytes(reader.Byte("the length of a content type"), "a content type");
+        var text = Encoding.Latin1.GetString(bytes);
+        return WriteContent.IsContentType(text) && text != WriteContent.TextContentType
+            ? text
+            : throw reader.Bad("a content type is not printable, or is plain text without its flag");
+    }
+}
