@@ -62,6 +62,17 @@ public sealed class DataRouteTests(SharedServer server)
     }
 
     [Fact]
+    public async Task A_write_with_the_context_of_a_404_supersedes_nothing_that_the_read_has_missed()
+    {
+        var nothing = (await server.GetAsync("/api/v1/data/missed")).Headers["X-Dynamo-Context"];
+        await server.PutAsync("/api/v1/data/missed", new { value = "milk" });
+
+        await server.PutAsync("/api/v1/data/missed", new { value = "eggs", context = nothing });
+
+        Assert.Equal(2, (await server.GetAsync("/api/v1/data/missed"))["siblings"].GetArrayLength());
+    }
+
+    [Fact]
     public async Task A_deleted_key_is_not_found_but_has_a_context()
     {
         await server.PutAsync("/api/v1/data/gone", new { value = "v" });

@@ -32,7 +32,7 @@ internal static class DataRoutes
                 400, 409, 412, 413, 415, 503, 504)
             .WithMetadata(NeedsNoPicture.Instance, TakesConditions.Instance).Requires(AccessScope.Write);
         routes.MapApi("GET", Pattern, GetAsync, Parameters.R, Parameters.PrimariesRead, Parameters.Timeout, Parameters.Raw, Parameters.Via)
-            .Describe<GetAnswer>("Read a value", "300 with every sibling when versions are concurrent; 404 with a context where a tombstone is known. "
+            .Describe<GetAnswer>("Read a value", "300 with every sibling when versions are concurrent; 404 with a context in the header, and in the body where a tombstone is known. "
                 + "With raw=true the value's bytes, of the type that they were stored with. 304 without a body when the client has the version that If-None-Match names.",
                 400, 404, 409, 412, 503, 504)
             .Answers<GetAnswer>(StatusCodes.Status300MultipleChoices, "application/json")

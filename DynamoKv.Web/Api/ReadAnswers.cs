@@ -15,7 +15,9 @@ internal static class ReadAnswers
 
         if (!read.Versions.HasLiveValue)
         {
-            return DataAnswers.NotFound(call, read.Versions.IsEmpty ? null : read.Context.Encode());
+            // A write after it must not be blind; the body has a context only of tombstones, by which clients tell that the key was deleted.
+            var seen = read.Context.Encode();
+            return DataAnswers.WithContext(call, seen, DataAnswers.NotFound(call, read.Versions.IsEmpty ? null : seen));
         }
 
         var (tag, lastModified) = (VersionTag.Of(read.Versions), VersionTag.LastModified(read.Versions));
