@@ -42,6 +42,22 @@ public sealed class ImpatientJoinTests
         await Soon(host.StopAsync());
     }
 
+    [Fact]
+    public async Task A_join_that_another_one_overtakes_is_told_to_wait_and_nothing_more()
+    {
+        using var disks = new MemoryStoreFactory();
+        using var host = Host(disks, options: Founded(One));
+        await Soon(host.StartAsync(new InProcessNetwork().Join(host)));
+        var other = MemberRecord.Founder(new RingMember(Three, 8)) with { Phase = MemberPhase.Joining, ChangedAt = new Instant(1), Stays = [] };
+        using var desk = new JoinDesk(new Between(host, () => Task.FromResult(host.TryReceive(Three, new Message.Gossip(MembershipView.Of([other]))))));
+        var question = new JoinQuestion(Two.Value, "http://node-2", 8).Encode();
+
+        var answer = JoinAnswer.Decode((await Soon(desk.AnswerAsync(Two, JoinQuestion.Subject, question, CancellationToken.None))).Span);
+
+        Assert.Equal(new JoinAnswer(JoinOutcome.Wait, "A change is under way and waits for node-3."), answer);
+        await Soon(host.StopAsync());
+    }
+
     /// <summary>Something happens between the first command and the next.</summary>
     private sealed class Between(NodeHost host, Func<Task> happens) : INodeHost
     {

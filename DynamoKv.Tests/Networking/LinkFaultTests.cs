@@ -108,6 +108,7 @@ public sealed class LinkFaultTests
         await Assert.ThrowsAsync<PeerSilentException>(() => b.Transport.AskAsync(a.Id, "echo", default, CancellationToken.None));
         Assert.Equal((atA, atB), (a.Inbox.Count, b.Inbox.Count));
         Assert.Contains(a.Notices, notice => notice is { Kind: TransportNoticeKind.Fault, IsSecurity: true });
+        Assert.DoesNotContain(a.Notices, notice => notice.Kind is TransportNoticeKind.CalleeRefused or TransportNoticeKind.CallerRefused);
 
         a.Transport.Faults.Remove(number);
         await a.SendUntilReceivedAsync(b);

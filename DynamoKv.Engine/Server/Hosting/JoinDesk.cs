@@ -96,7 +96,10 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
         }
 
         await host.SendCommandAsync(new NodeCommand.ClearPlan(default), CancellationToken.None).ConfigureAwait(false);
-        return new JoinAnswer(JoinOutcome.Wait, later.Reason);
+
+        // Mostly another join was first, through another member: the refusal's advice is for administrators.
+        known = await host.LookAsync(look => look.Snapshot().Membership, cancellation).ConfigureAwait(false);
+        return Known(known, node, join) ?? new JoinAnswer(JoinOutcome.Wait, later.Reason);
     }
 
     private async Task<string?> UnreachableAsync(NodeId node, string address, CancellationToken cancellation)

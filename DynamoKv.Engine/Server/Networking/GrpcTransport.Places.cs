@@ -21,7 +21,7 @@ public sealed partial class GrpcTransport
 
         if (Faults.IsBlocked(peer, LinkDirections.Outgoing))
         {
-            throw new HandshakeException($"The way to {peer} is blocked by a fault.");
+            throw new IOException($"The way to {peer} is blocked by a fault."); // as any broken network, and no matter of trust
         }
 
         var own = _book.Find(peer);
