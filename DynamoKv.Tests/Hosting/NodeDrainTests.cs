@@ -63,10 +63,17 @@ public sealed class NodeDrainTests : IAsyncDisposable
     {
         var drain = new NodeDrain(TimeSpan.Zero, TimeSpan.FromSeconds(5), isAnnounced);
 
-        var isOver = drain.IsOver(TimeSpan.FromMilliseconds(milliseconds), isBusy);
+        var isOver = drain.IsOver(TimeSpan.FromMilliseconds(milliseconds), oldestInput: null, isBusy);
 
         Assert.Equal(looksAgainAt, isOver ? null : (int)drain.NextLook.TotalMilliseconds);
     }
+
+    [Theory]
+    [InlineData(249, false)]
+    [InlineData(250, true)]
+    public void A_node_that_lags_takes_in_what_came_before_its_peers_knew(int cameAt, bool isOver) => Assert.Equal(
+        isOver,
+        new NodeDrain(TimeSpan.Zero, TimeSpan.FromSeconds(5), isAnnounced: true).IsOver(TimeSpan.FromSeconds(1), TimeSpan.FromMilliseconds(cameAt), isBusy: false));
 
     public async ValueTask DisposeAsync()
     {
@@ -77,7 +84,7 @@ public sealed class NodeDrainTests : IAsyncDisposable
 
     private async Task StartAsync(InProcessNetwork network)
     {
-        var options = Founded(One, Two, Three);
+        var options = Founded(One, Two, Three) with { StopWithin = Quick.RequestTimeout };
         var ring = HashRing.Build(options.Founders.Select(founder => founder.Member), new RingOptions());
         var behaviour = Quick with { Quorum = new Quorum(2, 1, 2), Handoff = null };
         _hosts.AddRange(ring.PreferenceListOf(Key.Of(Cart), 3).Select(id => Host(_disks, behaviour, options, id)));

@@ -14,9 +14,10 @@ internal sealed class NodeDrain(TimeSpan began, TimeSpan longest, bool isAnnounc
     /// <summary>When <see cref="IsOver"/> has to be asked again, though nothing has happened.</summary>
     public TimeSpan NextLook => began + (_isKnown || longest < Notice ? longest : Notice);
 
-    public bool IsOver(TimeSpan now, bool isBusy)
+    /// <param name="oldestInput">When the input came that has waited longest for the node; null: none waits.</param>
+    public bool IsOver(TimeSpan now, TimeSpan? oldestInput, bool isBusy)
     {
-        _isKnown |= now - began >= Notice;
+        _isKnown |= (oldestInput ?? now) - began >= Notice;
         return now - began >= longest || (_isKnown && !isBusy);
     }
 }

@@ -22,6 +22,8 @@ public sealed partial class NodeHost
     private volatile bool _isAlarmSet;
     private TimeSpan _alarmAt;
 
+    private TimeSpan? OldestInput => _queue.FirstAt is { } first ? _clock.ElapsedAt(first) : null;
+
     // Until the node is to stop; whatever the store or the node throws ends the life.
     private void Live(NodeLife life)
     {
@@ -38,7 +40,7 @@ public sealed partial class NodeHost
             {
                 _clock.Read();
                 drain ??= new NodeDrain(_clock.Elapsed, _options.StopWithin, _transport!.AnnounceStop());
-                if (drain.IsOver(_clock.Elapsed, isBusy: _pending.OpenRequests > 0 || life.Node.IsCoordinating))
+                if (drain.IsOver(_clock.Elapsed, OldestInput, isBusy: _pending.OpenRequests > 0 || life.Node.IsCoordinating))
                 {
                     return;
                 }
@@ -121,7 +123,7 @@ public sealed partial class NodeHost
             return 0;
         }
 
-        var until = _queue.FirstAt is { } first ? _clock.ElapsedAt(first) : _clock.Elapsed;
+        var until = OldestInput ?? _clock.Elapsed;
         var stepped = 0;
         for (; stepped < _options.MaxBatch / 2 && life.Timers.TakeDue(until) is { } timer; stepped++)
         {
