@@ -47,7 +47,21 @@ public sealed class StaleRingTests : IDisposable
         TellCoordinator(isRefusalFirst);
 
         Assert.Equal(written.Versions, _cluster.Held(_staying, Cart));
-        Assert.Empty(_cluster.Pass(TimeSpan.FromSeconds(5)).Snapshot(_coordinator).Suspects);
+        Assert.Equal(0, _cluster.Snapshot(_coordinator).PendingOperations);
+    }
+
+    [Fact]
+    public void Nobody_is_suspected_for_a_settled_write_that_is_sent_again_at_the_end_of_its_time()
+    {
+        _cluster.Tell(_staying, _change);
+        _cluster.Put(_coordinator, Cart, "milk");
+        _cluster.Deliver().Pass(TimeSpan.FromMilliseconds(999));
+
+        _cluster.Tell(_coordinator, _change);
+
+        var coordinator = _cluster.Pass(TimeSpan.FromMilliseconds(1)).Snapshot(_coordinator);
+        Assert.Equal(0, coordinator.PendingOperations);
+        Assert.Empty(coordinator.Suspects);
     }
 
     [Fact]

@@ -138,12 +138,12 @@ internal sealed class WriteCoordinator(
     {
         _pending.Remove(write.Operation.Id);
         var again = chooser.Again(write.Operation);
-        Replicate(new PendingWrite(again, again.NewWriteTally(), write.Made) { IsSettled = write.IsSettled });
+        Replicate(new PendingWrite(again, again.NewWriteTally(), write.Made) { IsSettled = write.IsSettled, IsResent = write.IsSettled });
     }
 
     private void NoteSilence(PendingWrite write)
     {
-        foreach (var silent in write.Tally.Silent)
+        foreach (var silent in write.IsResent ? [] : write.Tally.Silent)
         {
             peers.Missed(silent);
         }
