@@ -51,16 +51,18 @@ public sealed class SpooledBodyTests : IDisposable
         Assert.Contains("MaxBatchSpoolMebibytes is reached", Assert.Single(_log.Texts), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_folder_that_takes_no_file_costs_no_byte()
+    [Theory]
+    [InlineData("missing", 0, "missing")]
+    [InlineData("", long.MaxValue, "the disk is nearly full")]
+    public async Task A_folder_that_takes_no_file_costs_no_byte(string folder, long reserve, string why)
     {
         using var client = new MemoryStream(Sent);
-        var space = new SpoolSpace(Path.Combine(_folder.FullName, "missing"), Sent.Length);
+        var space = new SpoolSpace(Path.Combine(_folder.FullName, folder), Sent.Length) { ReserveBytes = reserve };
         await using var body = Body(client, space);
 
         await body.SpoolAsync(Never, Stop);
 
-        Assert.Contains("missing", Assert.Single(_log.Texts), StringComparison.Ordinal);
+        Assert.Contains(why, Assert.Single(_log.Texts), StringComparison.Ordinal);
         Assert.Equal(Sent, await RestOfAsync(body));
         Assert.True(space.TryTake(Sent.Length));
     }
@@ -77,7 +79,9 @@ public sealed class SpooledBodyTests : IDisposable
         await spooling;
         await client.Writer.CompleteAsync(new IOException("broken off"));
         await body.SpoolAsync(Never, Stop);
+        await body.SpoolAsync(Never, Stop);
 
+        Assert.Contains("(broken off)", Assert.Single(_log.Texts), StringComparison.Ordinal);
         Assert.Equal(3, await body.ReadAsync(buffer, Stop));
         Assert.Equal("broken off", (await Assert.ThrowsAsync<IOException>(() => RestOfAsync(body))).Message);
     }

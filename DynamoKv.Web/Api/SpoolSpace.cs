@@ -5,6 +5,12 @@ internal sealed class SpoolSpace(string folder, long maxBytes)
 {
     private long _bytes;
 
+    /// <summary>So much of the disk is left to others, above all to a node's database.</summary>
+    public long ReserveBytes { get; init; } = 128 << 20;
+
+    /// <summary>Whether more than that is free.</summary>
+    public bool HasReserve => new DriveInfo(Path.GetFullPath(folder)).AvailableFreeSpace > ReserveBytes;
+
     /// <summary>Takes room; false: there is not so much.</summary>
     public bool TryTake(int bytes)
     {

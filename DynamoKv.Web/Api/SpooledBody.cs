@@ -22,6 +22,11 @@ internal sealed partial class SpooledBody(Stream body, SpoolSpace space, ILogger
     /// <summary>Takes what the client sends until the reader can go on, the body ends, or there is no space.</summary>
     public async Task SpoolAsync(Task until, CancellationToken cancellation)
     {
+        if (_next?.Exception?.InnerException is { } broken)
+        {
+            Warn(broken.Message); // it broke at an earlier call, and its client is still there
+        }
+
         while (!until.IsCompleted)
         {
             _next ??= ReceiveAsync(cancellation);
@@ -60,11 +65,16 @@ internal sealed partial class SpooledBody(Stream body, SpoolSpace space, ILogger
         try
         {
             _file ??= space.CreateFile();
+            if (!space.HasReserve)
+            {
+                throw new IOException("the disk is nearly full");
+            }
+
             await RandomAccess.WriteAsync(_file.SafeFileHandle, piece, _written);
             _written += piece.Length;
             return true;
         }
-        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
+        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException or ArgumentException) // the last: a share of Windows is no drive
         {
             space.GiveBack(piece.Length);
             Warn(problem.Message);

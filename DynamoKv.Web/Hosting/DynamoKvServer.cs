@@ -180,7 +180,7 @@ public static class DynamoKvServer
         services.AddSingleton(ScenarioLibrary.Of(options.Simulation.DataFolder));
         services.AddSingleton(LessonLibrary.Of(options.Simulation.DataFolder));
         services.AddSingleton(TimeProvider.System);
-        var spool = new SpoolSpace(options.Node?.DataFolder ?? Path.GetTempPath(), options.Limits.BatchSpoolBytes);
+        var spool = new SpoolSpace(options.Node?.OwnFolder ?? Path.GetTempPath(), options.Limits.BatchSpoolBytes);
         services.AddApi(options.Limits.MaxWebSocketReaders, options.Limits.BatchSilence, options.Limits.BatchLines, spool);
         services.AddWorkbench();
         services.AddSingleton<IReplayPages, ReplayPages>();

@@ -37,6 +37,9 @@ public sealed record NodeSettings(NodeId Id, string Address, int Tokens, string?
     /// <summary>Where the nodes' folders are; null: in memory, everything is lost with the process.</summary>
     public string? DataFolder { get; init; }
 
+    /// <summary>This node's among them.</summary>
+    public string? OwnFolder => DataFolder is null ? null : Path.Combine(DataFolder, Id.Value);
+
     /// <summary>Whether every commit waits for the disk.</summary>
     public bool IsFullyDurable { get; init; } = true;
 

@@ -13,7 +13,7 @@ internal static class WritableFolder
     /// <exception cref="SettingException">When nothing can be written there; says what to do.</exception>
     public static void PrepareFor(ServerOptions options)
     {
-        var folder = options.Node is { } node ? node.DataFolder is { } nodes ? Path.Combine(nodes, node.Id.Value) : null
+        var folder = options.Node is { } node ? node.OwnFolder
             : options.Simulation.StoresInMemory ? null
             : options.Simulation.DataFolder ?? ServerFolder.StandardRoot();
         if (folder is null)

@@ -33,7 +33,7 @@ internal static class WatchServices
             services.AddSingleton<NodeSamples>();
             services.AddSingleton<NodeMeter>();
             services.AddSingleton<TransportMeter>();
-            services.AddSingleton(new BackupMark(options.Node.DataFolder is { } folder ? System.IO.Path.Combine(folder, options.Node.Id.Value) : null));
+            services.AddSingleton(new BackupMark(options.Node.OwnFolder));
             services.AddSingleton<IBackupWatch>(parts => parts.GetRequiredService<BackupMark>());
             services.AddSingleton<OperatorMeter>();
             services.AddSingleton<WaitNotice>();
