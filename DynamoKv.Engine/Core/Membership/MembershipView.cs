@@ -159,6 +159,7 @@ public sealed class MembershipView
         {
             Quorum = Numbers?.Current ?? quorum,
             NextQuorum = Numbers?.Next ?? Numbers?.Current ?? quorum,
+            Rejoined = [.. Members.Where(member => member.Record.Generation > 0).Select(member => member.Record.Id)],
             Former = [.. Members.Where(member => member.Record.Phase == MemberPhase.Removed).Select(member => member.Record.Id)],
         };
     }

@@ -41,6 +41,9 @@ public sealed record Placement(HashRing Current, HashRing? Next, long Epoch)
     /// </summary>
     public ImmutableArray<NodeId> Former { get; init; } = [];
 
+    /// <summary>Those who were removed once and have joined again.</summary>
+    internal ImmutableArray<NodeId> Rejoined { get; init; } = [];
+
     /// <summary>Whether a node owns keys, or will when the change that is under way has ended.</summary>
     public bool HasMember(NodeId node) => Current.HasMember(node) || Next?.HasMember(node) == true;
 

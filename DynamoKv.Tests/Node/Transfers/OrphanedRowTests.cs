@@ -124,6 +124,7 @@ public sealed class OrphanedRowTests
     public void A_stray_so_old_that_it_may_have_been_deleted_for_good_since_does_not_come_back()
     {
         using var world = new TransferWorld("ABCDE", reaping: new ReapingOptions { Grace = TimeSpan.FromSeconds(90) });
+        world.Move(world.Placement with { Rejoined = [.. Members(world)] });
         var (young, old, known) = (TransferWorld.KeyOf(1), TransferWorld.KeyOf(2), TransferWorld.KeyOf(3));
         foreach (var node in world.PrimariesOf(known))
         {
@@ -139,6 +140,23 @@ public sealed class OrphanedRowTests
         Assert.All(world.PrimariesOf(young), node => Assert.False(world.Held(node, young).IsEmpty));
         Assert.All(world.PrimariesOf(old), node => Assert.True(world.Held(node, old).IsEmpty));
         Assert.Equal([old], Members(world).SelectMany(node => Strays(world, node)));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_old_stray_is_taken_from_a_member_who_had_a_say_in_all_reaping_and_from_nobody_else(bool isMember)
+    {
+        using var world = new TransferWorld("ABCDE", reaping: new ReapingOptions { Grace = TimeSpan.FromSeconds(90) });
+        var key = TransferWorld.KeyOf(1);
+        var holder = Members(world).First(node => !world.PrimariesOf(key).Contains(node));
+        world.RunFor(91).Put(holder, key, TransferWorld.Value("old"));
+        var members = world.Placement.Current.Members.Where(member => isMember || member.Id != holder);
+
+        world.Move(new Placement(HashRing.Build(members, new RingOptions()), Next: null, Epoch: 2)).RunFor(120);
+
+        Assert.Contains(world.Sent, sent => sent.Message is Message.StrayRows);
+        Assert.All(world.PrimariesOf(key), node => Assert.Equal(isMember, world.Held(node, key).HasLiveValue));
     }
 
     private static void Put(TransferWorld world, Key key, SiblingSet versions) =>

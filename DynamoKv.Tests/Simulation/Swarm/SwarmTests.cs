@@ -14,6 +14,7 @@ public sealed class SwarmTests(SwarmPass pass) : IClassFixture<SwarmPass>
     [InlineData(579)] // a coordinator died between its commit and its word
     [InlineData(6721)] // rows that waited in memory, for a disk that was full, were left out of a transfer
     [InlineData(7002)] // a former member handed over a hint of what everybody else had forgotten for good
+    [InlineData(11789)] // a late hint reached an owner after its range had moved, and was too old for the next
     public void A_seed_that_once_found_a_mistake_finds_none_now(ulong seed) => Assert.Null(SwarmJudge.Run(seed));
 
     [Fact]

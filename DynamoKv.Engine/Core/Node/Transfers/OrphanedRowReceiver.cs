@@ -24,8 +24,12 @@ internal sealed class OrphanedRowReceiver(NodeScope scope, LocalReplica local)
             return;
         }
 
+        // No tombstone was removed without the word of one who has always been a member: none of its rows is too old.
+        var wasAlwaysAsked = scope.Placement!.HasMember(sender) && !scope.Placement.Rejoined.Contains(sender);
         var merged = rows.Rows
-            .Where(row => _late.Take(row.Key, row.Versions, StoreReason.Transferred))
+            .Where(row => wasAlwaysAsked
+                ? local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)
+                : _late.Take(row.Key, row.Versions, StoreReason.Transferred))
             .Select(row => new StrayKey(row.Key, row.Versions.Digest));
         scope.Outbox.Send(sender, new Message.StrayRowsMerged(rows.Epoch, [.. merged]));
     }
