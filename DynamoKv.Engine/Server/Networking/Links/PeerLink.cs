@@ -162,6 +162,7 @@ internal sealed class PeerLink : IAsyncDisposable
     {
         using var writes = CancellationTokenSource.CreateLinkedTokenSource(_life.Token);
         var ended = WatchAsync(conversation);
+        _ = ended.ContinueWith(_ => _queue.Wake(), TaskScheduler.Default); // not before: the loop would find it going on, and sleep again
         while (!ended.IsCompleted && !(_isStopping && _queue.Count == 0))
         {
             if (_queue.Take(ref _taken))
@@ -212,19 +213,12 @@ internal sealed class PeerLink : IAsyncDisposable
 
     private async Task WatchAsync(PeerConversation conversation)
     {
-        try
+        while (await conversation.NextAsync(_life.Token).ConfigureAwait(false) is { } frame)
         {
-            while (await conversation.NextAsync(_life.Token).ConfigureAwait(false) is { } frame)
+            using (frame)
             {
-                using (frame)
-                {
-                    _isAway |= new WireReader(frame.Bytes, new WireTally()).Has(FrameField.GoAway); // a newer version may say more
-                }
+                _isAway |= new WireReader(frame.Bytes, new WireTally()).Has(FrameField.GoAway); // a newer version may say more
             }
-        }
-        finally
-        {
-            _queue.Wake();
         }
     }
 
