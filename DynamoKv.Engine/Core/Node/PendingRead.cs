@@ -89,11 +89,6 @@ internal sealed class PendingRead(CoordinatedOperation operation)
     public bool IsUpToDate(NodeId replica) => Merged.Equals(_answers[Operation.Replicas.Nodes.IndexOf(replica)]);
 
     /// <summary>
-    /// A replica knows a newer membership: the read begins again with it as soon as it is known here.
-    /// </summary>
-    public bool AwaitsRing { get; set; }
-
-    /// <summary>
     /// Those that answered with less than the merged versions, in preference order; fallbacks need none of it.
     /// </summary>
     public ImmutableArray<NodeId> Behind()

@@ -14,9 +14,4 @@ internal sealed class PendingWrite(CoordinatedOperation operation, Tally tally, 
 
     /// <summary>It was sent again after that, and its replicas have only the rest of its time: silence tells nothing of them.</summary>
     public bool IsResent { get; init; }
-
-    /// <summary>
-    /// A replica knows a newer membership: the write begins again with it as soon as it is known here.
-    /// </summary>
-    public bool AwaitsRing { get; set; }
 }

@@ -15,7 +15,7 @@ internal sealed class ReadCoordinator(
     Action<ReadOutcome> onReached)
 {
     private readonly Dictionary<OperationId, PendingRead> _pending = [];
-    private readonly List<OperationId> _awaitingRing = [];
+    private readonly RingWaiters<PendingRead> _awaitingRing = new(scope);
     private readonly LateReplicas<PendingRead> _late = new(scope.Options.MaxPendingOperations);
     private readonly ReadRepairer _repairer = new(scope, local, hints);
 
@@ -79,14 +79,9 @@ internal sealed class ReadCoordinator(
     /// <summary>Where keys live has changed: reads that a replica refused for an old membership begin again.</summary>
     public void OnPlacementChanged()
     {
-        OperationId[] waiting = [.. _awaitingRing];
-        _awaitingRing.Clear();
-        foreach (var id in waiting)
+        foreach (var read in _awaitingRing.TakeAll(_pending).Where(read => read is { IsSettled: false, Repair: null }))
         {
-            if (_pending.TryGetValue(id, out var read) && read is { AwaitsRing: true, IsSettled: false, Repair: null })
-            {
-                BeginAgain(read);
-            }
+            BeginAgain(read);
         }
     }
 
@@ -133,9 +128,7 @@ internal sealed class ReadCoordinator(
             return;
         }
 
-        scope.RingIsNewerAt?.Invoke(replica);
-        read.AwaitsRing = true;
-        _awaitingRing.Add(read.Operation.Id);
+        _awaitingRing.Add(read.Operation.Id, read, replica);
     }
 
     private void BeginAgain(PendingRead read)

@@ -10,7 +10,7 @@ internal sealed class WriteCoordinator(
         "The key has moved to other nodes since the request came, and this cluster keeps no hints: nothing was written, send it again.";
 
     private readonly Dictionary<OperationId, PendingWrite> _pending = [];
-    private readonly List<OperationId> _awaitingRing = [];
+    private readonly RingWaiters<PendingWrite> _awaitingRing = new(scope);
     private readonly LateReplicas<PendingWrite> _late = new(scope.Options.MaxPendingOperations);
 
     public int PendingCount => _pending.Count;
@@ -75,15 +75,10 @@ internal sealed class WriteCoordinator(
     /// <summary>Where keys live has changed: writes that a replica refused for an old membership begin again.</summary>
     public void OnPlacementChanged()
     {
-        foreach (var id in _awaitingRing)
+        foreach (var write in _awaitingRing.TakeAll(_pending))
         {
-            if (_pending.TryGetValue(id, out var write) && write.AwaitsRing)
-            {
-                BeginAgain(write);
-            }
+            BeginAgain(write);
         }
-
-        _awaitingRing.Clear();
     }
 
     /// <summary>Those that have not answered for long get a fallback in their place.</summary>
@@ -128,9 +123,7 @@ internal sealed class WriteCoordinator(
             return;
         }
 
-        scope.RingIsNewerAt?.Invoke(replica);
-        write.AwaitsRing = true;
-        _awaitingRing.Add(write.Operation.Id);
+        _awaitingRing.Add(write.Operation.Id, write, replica);
     }
 
     // Also when its client has the answer: whoever refused it would lack it until trees are compared.
