@@ -45,7 +45,7 @@ internal static partial class NodeServices
         {
             ClusterName = settings.Cluster,
             Address = settings.Address,
-            DataPath = settings.DataFolder is { } folder ? Path.Combine(folder, settings.Id.Value) : null,
+            DataPath = settings.OwnFolder,
         });
         services.AddHostedService<NodeRunner>();
         services.AddHostedService<IdleMemory>();
