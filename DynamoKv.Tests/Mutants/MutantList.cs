@@ -116,5 +116,7 @@ internal static class MutantList
             "DigestOf(key) == digest", "DigestOf(key) > 0", 1),
         new("The answer to a bulk leaves before the commit, as requests do", "Core/Node/CommitFence.cs",
             "message is Message.BulkPut or", "message is Message.BulkPut or Message.BulkPutAnswered or", 1),
+        new("A digest that was written back to its leaf once never is again", "Core/AntiEntropy/DigestCache.cs",
+            "_isDirty[slot] = false;", "", 1),
     ];
 }

@@ -7,6 +7,7 @@ public sealed class MerkleForest
 {
     private readonly PositionIndex _ends;
     private readonly MerkleTree[] _trees;
+    private DigestCache? _cache; // once keys come several at a time
 
     /// <summary>
     /// Empty trees. A range gets as many leaves as its share of the ring is, rounded up to a power of two.
@@ -38,13 +39,22 @@ public sealed class MerkleForest
     public ImmutableArray<RingRange> Ranges { get; }
 
     /// <summary>The trees in the order of their ranges.</summary>
-    public IReadOnlyList<MerkleTree> Trees => _trees;
+    public IReadOnlyList<MerkleTree> Trees
+    {
+        get
+        {
+            _cache?.WriteBack(TreeOf);
+            return _trees;
+        }
+    }
 
     /// <summary>How many keys all trees have together.</summary>
-    public long KeyCount => _trees.Sum(tree => (long)tree.KeyCount);
+    public long KeyCount => Trees.Sum(tree => (long)tree.KeyCount);
 
     /// <summary>Grows with every change of any tree.</summary>
     public long Version { get; private set; }
+
+    private Func<RingPosition, MerkleTree> TreeOf => field ??= position => _trees[IndexOf(position)];
 
     /// <summary>
     /// Sets the digest of a key; 0 takes it out. False: nothing changed, for it was so already or no range has the
@@ -52,14 +62,9 @@ public sealed class MerkleForest
     /// </summary>
     public bool Set(RingPosition position, Key key, ulong digest)
     {
-        var index = IndexOf(position);
-        if (index < 0 || !_trees[index].Set(position, key, digest))
-        {
-            return false;
-        }
-
-        Version++;
-        return true;
+        var isChanged = _cache?.TrySet(position, key, digest) ?? SetInTree(position, key, digest);
+        Version += isChanged ? 1 : 0;
+        return isChanged;
     }
 
     /// <summary>The number of the range that has a position; -1: none.</summary>
@@ -76,10 +81,47 @@ public sealed class MerkleForest
 
     /// <summary>The digest of a key; 0: its tree does not have it; null: no tree covers its position.</summary>
     internal ulong? DigestOf(RingPosition position, Key key) =>
-        IndexOf(position) is var index and >= 0 ? _trees[index].DigestOf(position, key) : null;
+        _cache?.DigestOf(position, key) ?? (IndexOf(position) is var index and >= 0 ? _trees[index].DigestOf(position, key) : null);
 
-    /// <summary>Brings the leaves of a few positions into the processor's cache (<see cref="CacheLine"/>).</summary>
-    internal void Prefetch(ReadOnlySpan<RingPosition> positions)
+    /// <summary>
+    /// A few keys are about to be set: brings what that looks at into the processor's cache (<see cref="CacheLine"/>).
+    /// From now on a tree is only as new as the last look at <see cref="Trees"/>.
+    /// </summary>
+    internal void Expect(ReadOnlySpan<Key> keys, ReadOnlySpan<RingPosition> positions)
+    {
+        _cache ??= new DigestCache();
+        if (_cache.WantsToGrow)
+        {
+            _cache.WriteBack(TreeOf);
+        }
+
+        _cache.Prefetch(keys);
+        Span<RingPosition> missing = stackalloc RingPosition[keys.Length];
+        var count = 0;
+        for (var index = 0; index < keys.Length; index++)
+        {
+            if (_cache.DigestOf(positions[index], keys[index]) is null)
+            {
+                missing[count++] = positions[index];
+            }
+        }
+
+        PrefetchLeaves(missing[..count]);
+    }
+
+    private bool SetInTree(RingPosition position, Key key, ulong digest)
+    {
+        var index = IndexOf(position);
+        if (index < 0)
+        {
+            return false;
+        }
+
+        _cache?.Add(position, key, digest);
+        return _trees[index].Set(position, key, digest);
+    }
+
+    private void PrefetchLeaves(ReadOnlySpan<RingPosition> positions)
     {
         Span<(int Tree, int Leaf)> places = stackalloc (int, int)[positions.Length];
         var count = 0;

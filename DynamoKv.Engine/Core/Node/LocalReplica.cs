@@ -29,8 +29,8 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// </summary>
     public Action<Key>? FoundDamaged { get; set; }
 
-    /// <summary>Hears where keys lie that are about to be written. Null: nobody wants to know.</summary>
-    public Action<ReadOnlySpan<RingPosition>>? Expected { get; set; }
+    /// <summary>Hears of keys that are about to be written, and where they lie. Null: nobody wants to know.</summary>
+    public Action<ReadOnlySpan<Key>, ReadOnlySpan<RingPosition>>? Expected { get; set; }
 
     /// <summary>Tells the digest of a key's row from memory. 0: there is no whole row; null: only the disk knows.</summary>
     public Func<Key, ulong?> DigestOf { get; set; } = static _ => null;
@@ -73,7 +73,7 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     public void Expect(ReadOnlySpan<Key> keys, ReadOnlySpan<RingPosition> positions)
     {
         store.Prefetch(keys);
-        Expected?.Invoke(positions);
+        Expected?.Invoke(keys, positions);
     }
 
     /// <summary>What is held of the key; null: the row is damaged and counts as missing.</summary>

@@ -37,7 +37,7 @@ internal sealed class ForestKeeper(NodeScope scope, LocalReplica local, AntiEntr
     public void OnStarted()
     {
         local.Changed += Take;
-        local.Expected += positions => Forest.Prefetch(positions);
+        local.Expected += (keys, positions) => Forest.Expect(keys, positions);
         local.DigestOf = key => IsReady ? Forest.DigestOf(scope.PositionOf(key), key) : null;
         local.FoundDamaged += key => Forest.Set(scope.PositionOf(key), key, 0);
         scope.Outbox.Schedule(options.ScrubEvery, new NodeTimer.ScrubRows());
