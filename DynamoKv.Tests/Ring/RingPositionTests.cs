@@ -42,4 +42,18 @@ public sealed class RingPositionTests
 
         Assert.Equal(asked.Select(RingPosition.OfKey), asked.Select(new PositionCache().Of));
     }
+
+    [Fact]
+    public void Positions_are_right_for_several_keys_at_a_time_among_more_than_are_remembered()
+    {
+        var (one, other) = KeyTwins.Find();
+        var (cache, random, positions) = (new PositionCache(), new DeterministicRandom(60), new RingPosition[32]);
+        for (var turn = 0; turn < 3_000; turn++)
+        {
+            Key[] keys = [one, other, one, .. Enumerable.Range(3, 29).Select(_ => Key.Of($"{random.NextInt32(25_000)}"))];
+            cache.Of(keys, positions);
+
+            Assert.Equal(keys.Select(RingPosition.OfKey), positions);
+        }
+    }
 }

@@ -121,10 +121,11 @@ internal sealed class RequestRouter(
         for (var index = 0; index < requests.Length; index++)
         {
             _keys[index] = requests[index].Key;
-            _positions[index] = scope.PositionOf(_keys[index]);
         }
 
-        local.Expect(_keys.AsSpan(0, requests.Length), _positions.AsSpan(0, requests.Length));
+        var keys = _keys.AsSpan(0, requests.Length);
+        scope.Rings.Positions.Of(keys, _positions);
+        local.Expect(keys, _positions.AsSpan(0, keys.Length));
     }
 
     // A copy of a request may come when the operation is long over, or in the life after the one that carried it out.

@@ -6,6 +6,9 @@ namespace DynamoKv.Engine.Primitives;
 /// </summary>
 internal static class CacheLine
 {
+    /// <summary>Of more keys the first would be gone again when the last have come.</summary>
+    public const int MostKeys = 256;
+
     private const int Bytes = 64;
     private const int MostBytes = 4 * Bytes; // from there on the processor sees by itself how it goes on
 

@@ -9,11 +9,14 @@ internal sealed class PreferenceListWalk
     // Above this many members the marks no longer fit on the stack in good conscience.
     private const int MaxWordsOnStack = 128;
     private const int MaxSkippedOnStack = 256;
+    private const int FewNodes = 8; // they have fewer different lists of three than tokens
+    private const int MostShared = 512;
 
     private readonly int[] _owners;
     private readonly NodeId[] _nodes;
     private readonly int[]? _racks;
     private readonly int _rackCount;
+    private ImmutableHashSet<NodeId[]> _shared = ImmutableHashSet.Create<NodeId[]>(NodeListComparer.Instance);
 
     public PreferenceListWalk(int[] owners, ImmutableArray<RingMember> members)
     {
@@ -48,7 +51,18 @@ internal sealed class PreferenceListWalk
             WalkRacks(token, chosen, _racks);
         }
 
-        return chosen;
+        return _nodes.Length <= FewNodes ? Shared(chosen) : chosen;
+    }
+
+    // Equal lists are one array, which stays in the processor's cache. Of two threads that add at once one is forgotten.
+    private NodeId[] Shared(NodeId[] list)
+    {
+        if (!_shared.TryGetValue(list, out var shared) && _shared.Count < MostShared)
+        {
+            _shared = _shared.Add(list);
+        }
+
+        return shared;
     }
 
     private void Walk(int token, NodeId[] chosen)

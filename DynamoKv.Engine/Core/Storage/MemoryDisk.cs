@@ -11,7 +11,7 @@ internal sealed class MemoryDisk
     /// <summary>
     /// The rows; written by the open store only, which calls <see cref="KeyAdded"/> and <see cref="KeyRemoved"/>.
     /// </summary>
-    public Dictionary<Key, MemoryRow> Rows { get; } = [];
+    public MemoryRowTable Rows { get; } = new();
 
     /// <summary>Hints and notes.</summary>
     public MemoryHints Hints { get; } = new();

@@ -1,9 +1,7 @@
-using System.Runtime.InteropServices;
-
 namespace DynamoKv.Engine.Storage;
 
 /// <summary>
-/// Keeps sibling sets, or their bytes, in a dictionary, and a list of what to put back when it is closed without a commit.
+/// Keeps sibling sets, or their bytes, in a table, and a list of what to put back when it is closed without a commit.
 /// </summary>
 internal sealed class MemoryReplicaStore : IReplicaStore
 {
@@ -50,30 +48,21 @@ internal sealed class MemoryReplicaStore : IReplicaStore
     public StoredRow Read(Key key)
     {
         ObjectDisposedException.ThrowIf(_isClosed, this);
-        return _disk.Rows.TryGetValue(key, out var row)
+        return _disk.Rows[key] is { Exists: true } row
             ? new StoredRow(RowState.Present, row.Versions)
             : new StoredRow(RowState.Missing, SiblingSet.Empty);
     }
 
     public StoredRow Read(Key key, Func<Key, bool> mayHold) =>
-        ChecksCallers && _disk.Rows.ContainsKey(key) && !mayHold(key) ? throw Overlooked(key) : Read(key);
+        ChecksCallers && _disk.Rows[key].Exists && !mayHold(key) ? throw Overlooked(key) : Read(key);
 
-    public ReadOnlySpan<byte> Peek(Key key) => _disk.KeepsBytes && _disk.Rows.TryGetValue(key, out var row) ? row.Bytes : [];
+    public ReadOnlySpan<byte> Peek(Key key) => _disk.KeepsBytes ? _disk.Rows[key].Bytes : [];
 
-    public void Prefetch(ReadOnlySpan<Key> keys)
-    {
-        foreach (var key in keys)
-        {
-            if (_disk.Rows.TryGetValue(key, out var row) && row.Held is byte[] bytes)
-            {
-                CacheLine.FetchStart(bytes);
-            }
-        }
-    }
+    public void Prefetch(ReadOnlySpan<Key> keys) => _disk.Rows.Prefetch(keys);
 
     public void Assume(Key key, long valueBytes)
     {
-        if (ChecksCallers && _disk.Rows.GetValueOrDefault(key).Weight != RowWeight.OfLive(key, valueBytes))
+        if (ChecksCallers && _disk.Rows[key].Weight != RowWeight.OfLive(key, valueBytes))
         {
             throw new InvalidOperationException($"{Node} takes '{key}' for a live row of {valueBytes} bytes, and it is none.");
         }
@@ -194,8 +183,8 @@ internal sealed class MemoryReplicaStore : IReplicaStore
 
     private ref MemoryRow PlaceOf(Key key)
     {
-        ref var place = ref CollectionsMarshal.GetValueRefOrAddDefault(_disk.Rows, key, out var exists);
-        if (!exists)
+        ref var place = ref _disk.Rows.PlaceOf(key, out var isNew);
+        if (isNew)
         {
             _disk.KeyAdded(key);
         }

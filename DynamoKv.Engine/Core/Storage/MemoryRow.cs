@@ -9,6 +9,9 @@ internal readonly record struct MemoryRow(object? Held, RowWeight Weight, int Ow
     // A longer row costs more to copy for each reader than the collector takes to move it.
     private const int ShortBytes = 1024;
 
+    /// <summary>False for the default, which stands for no row.</summary>
+    public bool Exists => Held is not null;
+
     /// <summary>The versions.</summary>
     public SiblingSet Versions =>
         Held as SiblingSet ?? SiblingSet.OfKnown(OwnBytes > 0 ? ((byte[])Held!)[..OwnBytes] : (byte[])Held!);

@@ -54,8 +54,8 @@ internal sealed class Memtable
         return place != RowArena.Nowhere;
     }
 
-    /// <summary>Brings the rows of some keys into the processor's cache (<see cref="CacheLine"/>).</summary>
-    public void Prefetch(ReadOnlySpan<Key> keys) => _index.Prefetch(keys);
+    /// <inheritdoc cref="RowIndex.Prefetch"/>
+    public Span<int> Prefetch(Span<int> hashes) => _index.Prefetch(hashes);
 
     /// <summary>Puts a row of the transaction that is open, or one that was found in the log.</summary>
     public void Put(RowKey key, in LoggedRow row)

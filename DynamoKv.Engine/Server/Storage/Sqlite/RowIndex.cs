@@ -29,21 +29,36 @@ internal sealed class RowIndex(RowArena arena)
     }
 
     /// <summary>Brings the rows of some keys into the processor's cache: first all slots, then what they name.</summary>
-    public void Prefetch(ReadOnlySpan<Key> keys)
+    /// <param name="hashes">Of the keys; written over.</param>
+    /// <returns>The hashes of those that have no row.</returns>
+    public Span<int> Prefetch(Span<int> hashes)
     {
         var (slots, last) = (_slots, _slots.Length - 1);
-        foreach (var key in keys)
+        foreach (var hash in hashes)
         {
-            CacheLine.Fetch(slots[key.GetHashCode() & last].Hash);
+            CacheLine.Fetch(slots[hash & last].Hash);
         }
 
-        foreach (var key in keys)
+        Span<int> places = stackalloc int[hashes.Length];
+        var (found, missing) = (0, 0);
+        foreach (var hash in hashes)
         {
-            if (slots[Probe(key.GetHashCode(), key.GetHashCode())].Place is var place and not RowArena.Nowhere)
+            if (slots[Probe(hash, hash)].Place is var place and not RowArena.Nowhere)
             {
-                arena.Prefetch(place);
+                places[found++] = place;
+            }
+            else
+            {
+                hashes[missing++] = hash;
             }
         }
+
+        foreach (var place in places[..found])
+        {
+            arena.Prefetch(place);
+        }
+
+        return hashes[..missing];
     }
 
     public void Clear()

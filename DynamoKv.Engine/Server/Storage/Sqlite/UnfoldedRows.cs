@@ -23,8 +23,14 @@ internal sealed class UnfoldedRows
     /// <summary>Brings the rows of some keys into the processor's cache.</summary>
     public void Prefetch(ReadOnlySpan<Key> keys)
     {
-        Active.Prefetch(keys);
-        Frozen?.Prefetch(keys);
+        Span<int> hashes = stackalloc int[Math.Min(keys.Length, CacheLine.MostKeys)];
+        for (var index = 0; index < hashes.Length; index++)
+        {
+            hashes[index] = keys[index].GetHashCode();
+        }
+
+        var missing = Active.Prefetch(hashes);
+        Frozen?.Prefetch(missing);
     }
 
     /// <summary>The keys after one, in order, each once.</summary>
