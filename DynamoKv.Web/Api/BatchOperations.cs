@@ -15,7 +15,7 @@ internal sealed class BatchOperations(IDataClient client, int most, BatchAdmissi
 {
     private readonly LocalMemberClient? _local = client as LocalMemberClient;
     private readonly List<DirectRequest> _direct = [];
-    private Dictionary<Key, BatchStep> _newest = [], _older = []; // the last line of each key, as far back as lines may be under way
+    private readonly RecentLines _recent = new(most);
     private volatile bool _isEnded;
 
     /// <summary>Begins lines when there is room for them.</summary>
@@ -43,7 +43,7 @@ internal sealed class BatchOperations(IDataClient client, int most, BatchAdmissi
             }
 
             step.Admission = admission;
-            if (LastOf(line.Key, step)?.TryPrecede(step, Follow) == true)
+            if (_recent.Add(line.Key, step)?.TryPrecede(step, Follow) == true)
             {
                 admission?.GiveBack(step.Weight); // until it begins: a long run of one key would hold everybody to its pace
             }
@@ -59,21 +59,6 @@ internal sealed class BatchOperations(IDataClient client, int most, BatchAdmissi
         }
 
         SendDirect();
-    }
-
-    /// <summary>The last line of a key before this one, which takes its place; null: none is under way.</summary>
-    private BatchStep? LastOf(Key key, BatchStep step)
-    {
-        if (_newest.Count == most)
-        {
-            (_newest, _older) = (_older, _newest);
-            _newest.Clear();
-        }
-
-        ref var last = ref CollectionsMarshal.GetValueRefOrAddDefault(_newest, key, out _);
-        var before = last ?? _older.GetValueOrDefault(key);
-        last = step;
-        return before;
     }
 
     private void SendDirect()

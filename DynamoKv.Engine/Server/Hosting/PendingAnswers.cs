@@ -6,7 +6,11 @@ namespace DynamoKv.Engine.Hosting;
 /// </summary>
 internal sealed class PendingAnswers(int maxRequests, int maxCommands)
 {
-    private readonly Dictionary<long, IPendingRequest> _requests = [];
+    private const int Recent = 4_096; // a power of two
+
+    // Numbers follow each other, and most are answered in that order: a ring is read in one sweep, a dictionary all over.
+    private readonly (long Number, IPendingRequest? Request)[] _recent = new (long, IPendingRequest?)[Recent];
+    private readonly Dictionary<long, IPendingRequest> _older = [];
     private readonly Dictionary<long, PendingCommand> _commands = [];
     private int _seats;
 
@@ -30,7 +34,16 @@ internal sealed class PendingAnswers(int maxRequests, int maxCommands)
     /// <summary>Gives seats of requests back that never came to the node, or have left it.</summary>
     public void GiveSeatsBack(int seats) => Interlocked.Add(ref _seats, -seats);
 
-    public void Add(long number, IPendingRequest request) => _requests.Add(number, request);
+    public void Add(long number, IPendingRequest request)
+    {
+        ref var place = ref _recent[number & (Recent - 1)];
+        if (place.Request is not null)
+        {
+            _older.Add(place.Number, place.Request);
+        }
+
+        place = (number, request);
+    }
 
     /// <summary>False: there are too many commands under way.</summary>
     public bool TryAdd(long number, PendingCommand command)
@@ -46,7 +59,13 @@ internal sealed class PendingAnswers(int maxRequests, int maxCommands)
     /// <summary>Who has waited for an operation, and waits here no more; null: nobody.</summary>
     public IPendingRequest? Take(OperationId operation)
     {
-        if (!_requests.Remove(operation.Number, out var request))
+        ref var place = ref _recent[operation.Number & (Recent - 1)];
+        var request = place.Request;
+        if (request is not null && place.Number == operation.Number)
+        {
+            place = default;
+        }
+        else if (!_older.Remove(operation.Number, out request))
         {
             return null;
         }
@@ -66,7 +85,7 @@ internal sealed class PendingAnswers(int maxRequests, int maxCommands)
     /// <summary>Ends all waiting without an outcome.</summary>
     public void FailAll(Func<Exception> why)
     {
-        foreach (var request in _requests.Values)
+        foreach (var request in _older.Values.Concat(_recent.Select(place => place.Request).OfType<IPendingRequest>()))
         {
             GiveSeatsBack(1);
             request.Fail(why());
@@ -77,7 +96,8 @@ internal sealed class PendingAnswers(int maxRequests, int maxCommands)
             command.Fail(why());
         }
 
-        _requests.Clear();
+        Array.Clear(_recent);
+        _older.Clear();
         _commands.Clear();
     }
 
