@@ -103,6 +103,20 @@ public sealed class SqliteFoldingTests : SqliteStoreTest
     }
 
     [Fact]
+    public void Keys_that_are_written_all_the_time_stay_out_of_the_table()
+    {
+        using var store = Open(Tiny with { FoldAfterRows = 100 });
+        for (var write = 1; write <= 1_000; write++)
+        {
+            store.Write(K($"key-{write % 10}"), Value($"{write}", write));
+            store.Commit();
+        }
+
+        Assert.Equal(0, TableRowsOf(store));
+        Assert.InRange(LogRowsOf(store), 10, 200);
+    }
+
+    [Fact]
     public void Scans_in_pages_see_table_and_log_as_one()
     {
         using var store = Open(Tiny);

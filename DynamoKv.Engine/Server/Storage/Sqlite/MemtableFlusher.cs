@@ -29,6 +29,7 @@ internal sealed class MemtableFlusher(SqliteRowWriter table, SqliteCommitLog log
     public bool IsOverfull => rows.Frozen is null && Fill > 2;
 
     /// <summary>The share of a commit: as much as its own rows filled the younger generation.</summary>
+    /// <remarks>Few keys for many rows are folded late, and no faster than many would be: by then most were written again.</remarks>
     public void FoldShare()
     {
         if (rows.Frozen is not { } frozen)
@@ -37,7 +38,7 @@ internal sealed class MemtableFlusher(SqliteRowWriter table, SqliteCommitLog log
         }
 
         var fill = Fill;
-        FoldTo(frozen, (long)Math.Ceiling(frozen.Keys.Count * Math.Min(1, fill / FoldedAt)));
+        FoldTo(frozen, frozen.Keys.Count - (long)(frozen.LogRows * Math.Max(0, 1 - (fill / FoldedAt))));
         if (fill > FoldedAt && _now.Folded == frozen.Keys.Count)
         {
             TrimTo(frozen, frozen.StartId + (long)Math.Ceiling(frozen.LogRows * Math.Min(1, (fill - FoldedAt) / (TrimmedAt - FoldedAt))));
