@@ -30,6 +30,22 @@ internal static class Varint
 
     private static int WriteLong(Span<byte> to, ulong value)
     {
+        if (value >> 28 != 0 || to.Length < sizeof(uint))
+        {
+            return WriteLongest(to, value);
+        }
+
+        var word = (uint)value;
+        word += word & ~0x7Fu; // each doubling leaves a gap for a top bit
+        word += word & ~0x7FFFu;
+        word += word & ~0x7F_FFFFu;
+        var before = BitOperations.Log2(word) & ~7;
+        BinaryPrimitives.WriteUInt32LittleEndian(to, word | (0x80_8080 & ((1u << before) - 1)));
+        return (before >> 3) + 1;
+    }
+
+    private static int WriteLongest(Span<byte> to, ulong value)
+    {
         if (value >> 56 != 0 || to.Length < sizeof(ulong))
         {
             to[0] = (byte)(value | 0x80);
@@ -81,17 +97,18 @@ internal static class Varint
     /// </summary>
     public static int TryRead(ReadOnlySpan<byte> from, out ulong value)
     {
-        if (!BinaryPrimitives.TryReadUInt64LittleEndian(from, out value) || (~value & TopBits) is var ends && ends == 0)
+        if (!BinaryPrimitives.TryReadUInt64LittleEndian(from, out var word) || (~word & TopBits) is var ends && ends == 0)
         {
+            value = 0;
             return 0;
         }
 
         var last = BitOperations.TrailingZeroCount(ends) >> 3;
-        value &= (ends ^ (ends - 1)) & ~TopBits;
-        var isShortest = last == 0 || value >> (8 * last) != 0;
-        value = (value & 0x007F_007F_007F_007F) | ((value & 0x7F00_7F00_7F00_7F00) >> 1);
-        value = (value & 0x0000_3FFF_0000_3FFF) | ((value & 0x3FFF_0000_3FFF_0000) >> 2);
-        value = (value & 0x0000_0000_0FFF_FFFF) | ((value & 0x0FFF_FFFF_0000_0000) >> 4);
+        word &= (ends ^ (ends - 1)) & ~TopBits;
+        var isShortest = last == 0 || word >> (8 * last) != 0;
+        word = (word & 0x007F_007F_007F_007F) | ((word & 0x7F00_7F00_7F00_7F00) >> 1);
+        word = (word & 0x0000_3FFF_0000_3FFF) | ((word & 0x3FFF_0000_3FFF_0000) >> 2);
+        value = (word & 0x0000_0000_0FFF_FFFF) | ((word & 0x0FFF_FFFF_0000_0000) >> 4);
         return isShortest ? last + 1 : 0;
     }
 }

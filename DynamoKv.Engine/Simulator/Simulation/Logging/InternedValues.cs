@@ -12,6 +12,7 @@ namespace DynamoKv.Engine.Simulation.Logging;
 internal sealed partial class InternedValues(NodeTable nodes)
 {
     private const int Recent = 2048; // things that are found again; a power of two
+    private const int Apart = 1265; // where the numbers of two nodes begin: the golden section of all slots, which spreads them evenly
     private const int Near = 5; // two things lie at least about so many bits of a place apart
 
     private readonly Dictionary<object, long> _names = new(new SameNames()); // of nodes, and lists of them: a run has few
@@ -96,13 +97,16 @@ internal sealed partial class InternedValues(NodeTable nodes)
         return made.Thing;
     }
 
-    // The runtime is slow to give an object its first hash, and requests and answers have names of their own.
+    // The runtime is slow to give an object its first hash, and most things have numbers of their own: those that follow each other share a place in the processor's cache.
     private static int SlotOf(object thing) => thing switch
     {
-        ClientRequest request => request.Operation.GetHashCode(),
-        ClientResponse response => ~response.Operation.GetHashCode(),
+        SiblingSet { Span: [var only] } => SlotOf(only.Dot.Actor.Node, only.Dot.Counter, 0),
+        ClientResponse response => SlotOf(response.Operation.Entry, response.Operation.Number, 1),
+        ClientRequest request => SlotOf(request.Operation.Entry, request.Operation.Number, 2),
         _ => RuntimeHelpers.GetHashCode(thing),
     };
+
+    private static int SlotOf(NodeId node, long number, int kind) => (int)number + (Apart * ((3 * (node.Value?[^1] ?? 0)) + kind));
 
     private long Hold(object thing)
     {

@@ -17,10 +17,11 @@ internal sealed class LogBytes
 
     private readonly List<byte[]> _blocks = [];
     private byte[] _newest = [];
+    private long _newestAt = -Size;
     private int _used = Size; // of the newest block
 
     /// <summary>Behind the last piece: no later one stands before it.</summary>
-    public long End => ((long)(_blocks.Count - 1) << BlockBits) + _used;
+    public long End => _newestAt + _used;
 
     /// <summary>The block that is written.</summary>
     public byte[] Newest => _newest;
@@ -55,7 +56,7 @@ internal sealed class LogBytes
     /// <summary>The same bytes up to the piece at a place; what is added there or here is not in the other.</summary>
     public LogBytes Until(long place)
     {
-        var shared = new LogBytes();
+        var shared = new LogBytes { _newestAt = place & -Size };
         for (var block = 0; block <= place >> BlockBits; block++)
         {
             shared._blocks.Add(_blocks[block]);
@@ -68,6 +69,6 @@ internal sealed class LogBytes
     private void AddBlock()
     {
         _blocks.Add(_newest = GC.AllocateUninitializedArray<byte>(Size, pinned: _blocks.Count >= Young));
-        _used = 0;
+        (_newestAt, _used) = (_newestAt + Size, 0);
     }
 }

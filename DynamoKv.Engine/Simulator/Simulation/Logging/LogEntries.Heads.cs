@@ -17,13 +17,13 @@ internal sealed partial class LogEntries
         var number = Count + 1;
         var writer = _things.Writer.Begin(about);
         var back = number - _here.Number;
-        if (back > MostBack || head.At != _here.At || head.Node != _here.Node)
+        if (back > MostBack || head.At != _here.At || !ReferenceEquals(head.Node?.Value, _here.Node))
         {
             writer.Byte((int)kind);
             writer.Signed(head.At.Microseconds);
             writer.Node(head.Node);
             WriteCause(writer, head.Cause);
-            _here = new Moment(number, head.At, head.Node);
+            _here = new Moment(number, head.At, head.Node?.Value);
         }
         else if (head.Cause == _here.Number)
         {
@@ -62,7 +62,7 @@ internal sealed partial class LogEntries
     private readonly record struct Head(Instant At, NodeId? Node, long Cause, EntryKind Kind = default);
 
     /// <summary>The newest entry that says when and where.</summary>
-    private readonly record struct Moment(int Number, Instant At, NodeId? Node)
+    private readonly record struct Moment(int Number, Instant At, string? Node)
     {
         public static Moment None => new(-MostBack, default, null);
     }

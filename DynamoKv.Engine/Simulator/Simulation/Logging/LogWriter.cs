@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace DynamoKv.Engine.Simulation.Logging;
@@ -10,9 +11,11 @@ namespace DynamoKv.Engine.Simulation.Logging;
 internal sealed class LogWriter(InternedValues things)
 {
     private long _about;
-    private int _at; // in the newest block
+    private byte[] _block = [];
+    private int _at;
+    private (string? Text, long Place) _key; // the lines of a step mostly name one key
 
-    private Span<byte> Room => things.Bytes.Newest.AsSpan(_at);
+    private Span<byte> Room => _block.AsSpan(_at);
 
     /// <summary>Begins a piece; only one is written at a time.</summary>
     /// <param name="about">What this piece names: it is written down first, if it is new. Null: nothing.</param>
@@ -20,6 +23,11 @@ internal sealed class LogWriter(InternedValues things)
     {
         var place = about is null ? 0 : things.PlaceOf(about);
         _at = things.Bytes.Next();
+        if (_at == 0)
+        {
+            (_block, _key) = (things.Bytes.Newest, default);
+        }
+
         _about = about is null || InternedValues.IsHeld(place) ? place : (things.Bytes.End << 1) - place;
         return this;
     }
@@ -27,11 +35,22 @@ internal sealed class LogWriter(InternedValues things)
     /// <summary>Writes what the piece is about.</summary>
     public void About() => Number(_about);
 
-    public void Byte(int value) => things.Bytes.Newest[_at++] = (byte)value;
+    public void Byte(int value) => _block[_at++] = (byte)value;
 
     public void Flag(bool isSet) => Byte(isSet ? 1 : 0);
 
-    public void Number(long number) => _at += Varint.Write(Room, (ulong)number);
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Number(long number)
+    {
+        if ((ulong)number < 0x80)
+        {
+            Byte((int)number);
+        }
+        else
+        {
+            LongNumber(number);
+        }
+    }
 
     /// <summary>Writes a number that may be negative.</summary>
     public void Signed(long number) => Number(Varint.ZigZag(number));
@@ -86,7 +105,15 @@ internal sealed class LogWriter(InternedValues things)
         Signed(operation.Number);
     }
 
-    public void Key(Key key) => Number(things.PlaceOf(key));
+    public void Key(Key key)
+    {
+        if (!ReferenceEquals(_key.Text, key.Text))
+        {
+            _key = (key.Text, things.PlaceOf(key));
+        }
+
+        Number(_key.Place);
+    }
 
     /// <summary>Ends the piece; gives its place.</summary>
     public long End()
@@ -95,4 +122,7 @@ internal sealed class LogWriter(InternedValues things)
         things.Bytes.Keep(_at);
         return place;
     }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void LongNumber(long number) => _at += Varint.Write(Room, (ulong)number);
 }
