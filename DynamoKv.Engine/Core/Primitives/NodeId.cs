@@ -29,7 +29,10 @@ public readonly record struct NodeId : IComparable<NodeId>
     }
 
     /// <summary>The name itself.</summary>
-    public string Value { get; }
+    public string Value { get; private init; }
+
+    /// <summary>Wraps the text of a name that was one before.</summary>
+    internal static NodeId Known(string value) => new() { Value = value };
 
     /// <summary>Reads a name that may be malformed; false (and the default id) when it is.</summary>
     public static bool TryParse([NotNullWhen(true)] string? text, out NodeId id)

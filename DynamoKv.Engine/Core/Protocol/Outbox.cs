@@ -1,4 +1,6 @@
 // Everything that a node can ask of its world.
+using System.Runtime.InteropServices;
+
 namespace DynamoKv.Engine.Protocol;
 
 /// <summary>A message on its way to a node.</summary>
@@ -49,6 +51,10 @@ public sealed class Outbox(bool isTracing)
     internal (int Traces, int Messages, int Timers, int Responses, int Answers) Counts =>
         (_trace.Count, _messages.Count, _timers.Count, _responses.Count, _answers.Count);
 
+    internal ReadOnlySpan<TraceEvent> TracedSpan => CollectionsMarshal.AsSpan(_trace);
+
+    internal ReadOnlySpan<OutgoingMessage> MessageSpan => CollectionsMarshal.AsSpan(_messages);
+
     /// <summary>Sends a message; it may be lost.</summary>
     public void Send(NodeId receiver, Message message) => _messages.Add(new OutgoingMessage(receiver, message));
 
@@ -66,7 +72,8 @@ public sealed class Outbox(bool isTracing)
     {
         if (IsNotingChanges)
         {
-            _trace.Add(what);
+            CollectionsMarshal.SetCount(_trace, _trace.Count + 1); // Add would ask the runtime whether its type fits the array
+            CollectionsMarshal.AsSpan(_trace)[^1] = what;
         }
     }
 

@@ -35,14 +35,10 @@ public sealed partial class SimulationRun
     }
 
     /// <summary>What is to be done before the next event; null: nothing.</summary>
-    private HandAction? DueByHand()
-    {
-        if (_isReplaying || _nextByHand >= Scenario.ByHand.Length)
-        {
-            return null;
-        }
+    private HandAction? DueByHand() => _isReplaying || _nextByHand >= Scenario.ByHand.Length ? null : IfDue(Scenario.ByHand[_nextByHand]);
 
-        var next = Scenario.ByHand[_nextByHand];
+    private HandAction? IfDue(HandAction next)
+    {
         var waits = _world.Queue.Count > 0 ? _world.Queue.NextTime : long.MaxValue;
         return waits > next.At.Microseconds || (waits == next.At.Microseconds && Steps >= next.AfterStep) ? next : null;
     }

@@ -30,12 +30,11 @@ internal sealed class EventLine
     }
 
     /// <summary>Takes the next event; there is one.</summary>
-    public ScheduledEvent Take()
+    public void Take(out ScheduledEvent taken)
     {
-        var taken = _ring[_first].What;
+        taken = _ring[_first].What;
         _ring[_first] = default;
         (_first, _count) = ((_first + 1) & (_ring.Length - 1), _count - 1);
-        return taken;
     }
 
     /// <summary>Finds an event by its class and number, and takes it if that is wanted; looks through all.</summary>
@@ -68,7 +67,7 @@ internal sealed class EventLine
             At(index) = At(index - 1);
         }
 
-        Take();
+        Take(out _);
     }
 
     private void Grow()

@@ -49,7 +49,15 @@ internal sealed class EventQueue
             return false;
         }
 
-        taken = _first < Lines ? _lines[_first].Take() : _heap.Take();
+        if (_first < Lines)
+        {
+            _lines[_first].Take(out taken);
+        }
+        else
+        {
+            taken = _heap.Take();
+        }
+
         Count--;
         Look(_first);
         return true;
@@ -98,10 +106,12 @@ internal sealed class EventQueue
     private void Look(int left)
     {
         _next[left] = left < Lines ? _lines[left].Next : _heap.Next;
-        _first = 0;
-        for (var place = 1; place <= Lines; place++)
+        var (next, first) = (_next, 0);
+        for (var place = 1; place < next.Length; place++)
         {
-            _first = _next[place].IsBefore(_next[_first]) ? place : _first;
+            first = next[place].IsBefore(next[first]) ? place : first;
         }
+
+        _first = first;
     }
 }

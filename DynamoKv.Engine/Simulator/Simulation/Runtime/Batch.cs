@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace DynamoKv.Engine.Simulation.Runtime;
 
 /// <summary>
@@ -58,11 +60,12 @@ internal sealed class Batch(bool isTracing, bool gathers)
     /// <param name="process">Whose batch it is.</param>
     public void Release(SimulatedNode process)
     {
-        var begin = default(OutboxMark);
-        foreach (var end in _marks)
+        var none = default(OutboxMark);
+        ref var begin = ref none;
+        foreach (ref var end in CollectionsMarshal.AsSpan(_marks))
         {
             Release(process, begin, end);
-            begin = end;
+            begin = ref end;
         }
     }
 
@@ -106,13 +109,13 @@ internal sealed class Batch(bool isTracing, bool gathers)
         var cause = end.Cause;
         for (var index = begin.Traces; index < end.Traces; index++)
         {
-            var entry = process.Log(cause, _outbox.Traced[index]);
+            var entry = process.Log(cause, _outbox.TracedSpan[index]);
             cause = cause == 0 ? entry : cause; // nothing led to a client's request: its own first line leads to the rest
         }
 
         for (var index = begin.Messages; index < end.Messages; index++)
         {
-            process.Send(_outbox.Messages[index], cause);
+            process.Send(_outbox.MessageSpan[index], cause);
         }
 
         for (var index = begin.Timers; index < end.Timers; index++)

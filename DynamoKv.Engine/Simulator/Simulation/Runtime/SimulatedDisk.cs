@@ -156,24 +156,10 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
 
         inner.Commit();
         HasWrites = false;
-        if (_before.Count + _hintsBefore.Count + _rewritten.Count == 0)
+        if (_before.Count + _hintsBefore.Count + _rewritten.Count > 0)
         {
-            return;
+            ForgetUncommitted();
         }
-
-        foreach (var key in _before.Keys)
-        {
-            faults.Unflip(key); // it flipped while its new content was on its way
-        }
-
-        _before.Clear();
-        _hintsBefore.Clear();
-        foreach (var key in _rewritten)
-        {
-            faults.Unflip(key);
-        }
-
-        _rewritten.Clear();
     }
 
     /// <summary>All rows as they were at the last commit, in key order.</summary>
@@ -213,6 +199,23 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
 
     /// <inheritdoc/>
     public void Dispose() => inner.Dispose();
+
+    private void ForgetUncommitted()
+    {
+        foreach (var key in _before.Keys)
+        {
+            faults.Unflip(key); // it flipped while its new content was on its way
+        }
+
+        _before.Clear();
+        _hintsBefore.Clear();
+        foreach (var key in _rewritten)
+        {
+            faults.Unflip(key);
+        }
+
+        _rewritten.Clear();
+    }
 
     private void KeepBefore(NodeId target, Key key)
     {

@@ -100,14 +100,13 @@ internal sealed class SimulatedNetwork
     private LinkChance ChanceOf(int sender, int receiver)
     {
         var pair = ((long)sender << PositionBits) | (uint)receiver;
-        if (!_chances.TryGetValue(pair, out var chance))
-        {
-            var link = _root.Stream($"network/{_nodes[sender]}/{_nodes[receiver]}");
-            chance = new LinkChance(link.Stream("weather"), link.Stream("copies"), link.Stream("faults"));
-            _chances.Add(pair, chance);
-        }
+        return _chances.TryGetValue(pair, out var chance) ? chance : _chances[pair] = NewChance(sender, receiver);
+    }
 
-        return chance;
+    private LinkChance NewChance(int sender, int receiver)
+    {
+        var link = _root.Stream($"network/{_nodes[sender]}/{_nodes[receiver]}");
+        return new LinkChance(link.Stream("weather"), link.Stream("copies"), link.Stream("faults"));
     }
 
     private MessageFate Judge(int sender, int receiver, DeterministicRandom chance)

@@ -29,7 +29,15 @@ internal sealed partial class SimulatedNode
     /// <summary>Hands an input to the node, which had time for it.</summary>
     public void Hand(in WaitingInput arrived)
     {
-        _waiting.Enqueue(arrived);
+        if (_waiting.Count == 0 && IsFree)
+        {
+            TakeBatch(arrived);
+        }
+        else
+        {
+            _waiting.Enqueue(arrived);
+        }
+
         TakeBatches();
     }
 }

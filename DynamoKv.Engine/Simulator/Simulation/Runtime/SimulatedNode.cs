@@ -11,6 +11,7 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
     private readonly DeterministicRandom _chance = world.Root.Stream($"disk/{id}");
     private readonly Queue<WaitingInput> _waiting = new();
     private readonly Batch _batch = new(world.Log.IsTracing, world.Scenario.Disk.GathersRequests);
+    private readonly bool _commitsTakeTime = !world.Scenario.Disk.CommitLatency.IsZero;
     private DynamoNode? _node;
     private SimulatedDisk? _disk;
     private long _life;
@@ -36,6 +37,8 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
 
     /// <summary>Its clock, which need not show the world's time.</summary>
     public NodeClock Clock { get; } = new();
+
+    private bool IsFree => IsUp && !IsPaused && !_isCommitting;
 
     /// <summary>What the node says of itself; null while it is down.</summary>
     public NodeSnapshot? Snapshot() => _node?.Snapshot();
@@ -172,48 +175,45 @@ internal sealed partial class SimulatedNode(World world, int position, NodeId id
 
     private void TakeBatches()
     {
-        while (_waiting.Count > 0 && IsUp && !IsPaused && !_isCommitting)
+        while (_waiting.Count > 0 && IsFree)
         {
-            if (!TryStepBatch())
-            {
-                return;
-            }
-
-            var wait = _disk!.HasWrites ? DrawCommitTime() : TimeSpan.Zero;
-            if (wait > TimeSpan.Zero)
-            {
-                _isCommitting = true;
-                world.Queue.Add(new ScheduledEvent((world.Now + wait).Microseconds, EventClass.Commit, position, Number: _life));
-            }
-            else
-            {
-                FinishBatch();
-            }
+            TakeBatch(_waiting.Dequeue());
         }
     }
 
-    private bool TryStepBatch()
+    private void TakeBatch(in WaitingInput first)
     {
         try
         {
-            StepBatch();
-            return true;
+            StepBatch(first);
         }
         catch (StoreFailedException failed)
         {
             Crash(CrashLoss.Unsynced, failed.Message, 0); // half a step is in memory: only the disk can be believed
-            return false;
+            return;
+        }
+
+        var wait = _disk!.HasWrites ? DrawCommitTime() : TimeSpan.Zero;
+        if (wait > TimeSpan.Zero)
+        {
+            _isCommitting = true;
+            world.Queue.Add(new ScheduledEvent((world.Now + wait).Microseconds, EventClass.Commit, position, Number: _life));
+        }
+        else
+        {
+            FinishBatch();
         }
     }
 
-    private void StepBatch()
+    private void StepBatch(in WaitingInput first)
     {
-        _disk!.KeepsBefore = !world.Scenario.Disk.CommitLatency.IsZero || DiskFaults.IsSlow;
+        _disk!.KeepsBefore = _commitsTakeTime || DiskFaults.IsSlow;
         _batch.Clear();
-        var size = _waiting.Count == 1 ? 1 : Math.Min(_waiting.Count, 1 + _chance.NextInt32(world.Scenario.Disk.MaxBatch));
+        var more = _waiting.Count == 0 ? 0 : Math.Min(_waiting.Count, _chance.NextInt32(world.Scenario.Disk.MaxBatch));
         var (now, fence) = (Clock.Read(world.Now), _node!.Fence);
         _ahead = now - world.Now;
-        for (var taken = 0; taken < size; taken++)
+        _batch.Take(_node, Understood(first), now);
+        for (; more > 0; more--)
         {
             _batch.Take(_node, Understood(_waiting.Dequeue()), now);
         }

@@ -32,7 +32,7 @@ internal static class WaitingTimers
             return (NodeTimer)due.Payload!;
         }
 
-        var operation = new OperationId(new NodeId(entry), due.Operation);
+        var operation = new OperationId(NodeId.Known(entry), due.Operation);
         return due.Sender == NoCoordinator ? new NodeTimer.OperationTimeout(operation) : new NodeTimer.ForwardTimeout(operation, nodes[due.Sender]);
     }
 }
