@@ -2,14 +2,22 @@ using DynamoKv.Web.Api;
 using DynamoKv.Web.Hosting.Networking;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
 namespace DynamoKv.Web.Hosting;
 
 /// <summary>Sets the limits of the web server (operations, section 4).</summary>
 internal static class WebServerLimits
 {
-    public static void Apply(IWebHostBuilder host, ServerLimits limits) =>
-        host.ConfigureServices(services => services.AddSingleton<IMemoryPoolFactory<byte>, LongBlocks>()).ConfigureKestrel(server => Configure(server, limits));
+    // How far a connection is read ahead of its request. The usual mebibyte has left the processor's cache when its turn
+    // comes, and a few streams then hold more blocks than their pool keeps.
+    private const int ReadAheadBytes = 128 * 1024;
+
+    public static void Apply(IWebHostBuilder host, ServerLimits limits) => host
+        .ConfigureServices(services => services
+            .AddSingleton<IMemoryPoolFactory<byte>, LongBlocks>()
+            .Configure<SocketTransportOptions>(sockets => sockets.MaxReadBufferSize = ReadAheadBytes))
+        .ConfigureKestrel(server => Configure(server, limits));
 
     private static void Configure(KestrelServerOptions server, ServerLimits limits)
     {
