@@ -121,6 +121,7 @@ internal sealed class RequestRouter(
         for (var index = 0; index < requests.Length; index++)
         {
             _keys[index] = requests[index].Key;
+            CacheLine.FetchStart(requests[index] is ClientRequest.Put put ? put.Content.Value.Span : []); // another thread has made it
         }
 
         var keys = _keys.AsSpan(0, requests.Length);

@@ -12,8 +12,7 @@ internal sealed class MemoryHints
 
     public Hint? Read(NodeId target, Key key) => _byTarget.GetValueOrDefault(target)?.Read(key);
 
-    public IReadOnlyList<Hint> Of(Key key) =>
-        _byTarget.Count == 0 ? [] : [.. _byTarget.Values.Select(hints => hints.Read(key)).OfType<Hint>()];
+    public IReadOnlyList<Hint> Of(Key key) => _byTarget.Count == 0 ? [] : Find(key);
 
     public IReadOnlyList<Hint> For(NodeId target, int limit) =>
         _byTarget.TryGetValue(target, out var hints) ? [.. hints.Oldest(limit)] : [];
@@ -45,6 +44,9 @@ internal sealed class MemoryHints
 
         _undo.Clear();
     }
+
+    // Apart from its caller, which would make the closure for every write.
+    private Hint[] Find(Key key) => [.. _byTarget.Values.Select(hints => hints.Read(key)).OfType<Hint>()];
 
     private void Put(NodeId target, Key key, Hint? hint)
     {

@@ -1,4 +1,6 @@
 // Puts that share their messages, their tally and their timers.
+using System.Numerics;
+
 namespace DynamoKv.Engine.Node.Bulk;
 
 /// <summary>Puts with the same replicas, in whatever order, while all goes the same for them.</summary>
@@ -6,7 +8,7 @@ namespace DynamoKv.Engine.Node.Bulk;
 /// <param name="expected">How many there may be.</param>
 internal sealed class PendingBulk(Tally tally, int expected)
 {
-    public List<BulkMember> Members { get; } = new(expected);
+    public List<BulkMember> Members { get; } = new((int)BitOperations.RoundUpToPowerOf2((uint)expected));
 
     public Tally Tally { get; } = tally;
 
