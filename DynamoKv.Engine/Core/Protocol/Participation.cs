@@ -66,13 +66,12 @@ public sealed record Participation
         var (succeeded, failed) = tally.Answers;
         return new Participation(tally.Asked, succeeded, failed, NodeBits.All(tally.Asked) & ~(succeeded | failed), tally.Needed)
         {
-            Hinted = HintedBy(tally.Replicas, succeeded),
+            Hinted = tally.Replicas.StandIns.IsEmpty ? [] : HintedBy(tally.Replicas, succeeded),
         };
     }
 
-    private static ImmutableArray<StandIn> HintedBy(AskedReplicas replicas, ulong succeeded) => replicas.StandIns.IsEmpty
-        ? []
-        : replicas.StandIns.RemoveAll(standIn => (NodeBits.Of(replicas.Nodes, standIn.Holder) & succeeded) == 0);
+    private static ImmutableArray<StandIn> HintedBy(AskedReplicas replicas, ulong succeeded) =>
+        replicas.StandIns.RemoveAll(standIn => (NodeBits.Of(replicas.Nodes, standIn.Holder) & succeeded) == 0);
 
     /// <summary>These are the replicas, and none of them was asked.</summary>
     public static Participation NotAsked(ImmutableArray<NodeId> replicas, int required) =>
