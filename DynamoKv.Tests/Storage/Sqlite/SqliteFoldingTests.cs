@@ -117,6 +117,25 @@ public sealed class SqliteFoldingTests : SqliteStoreTest
     }
 
     [Fact]
+    public void A_few_long_rows_among_many_overwrites_are_not_folded_at_once()
+    {
+        using var store = Open(Tiny with { FoldAfterRows = 1_000 });
+        var most = 0L;
+        for (var write = 1; write <= 2_000; write++)
+        {
+            store.Write(K(write <= 20 ? $"long-{write}" : "busy"), Value(new string('v', write <= 20 ? 4_000 : 1), write));
+            if (write % 20 == 0)
+            {
+                var before = TableRowsOf(store);
+                store.Commit();
+                most = Math.Max(most, TableRowsOf(store) - before);
+            }
+        }
+
+        Assert.InRange(most, 1, 2);
+    }
+
+    [Fact]
     public void Scans_in_pages_see_table_and_log_as_one()
     {
         using var store = Open(Tiny);

@@ -26,6 +26,7 @@ internal sealed class Memtable
     private readonly RowIndex _index;
     private readonly List<int> _places = []; // all that were taken, in their order
     private (long LastId, long Bytes, int Keys, int Rows) _committed;
+    private long _keptBytes; // of all rows that took a place of their own
 
     public Memtable() => (_index, Keys) = (new RowIndex(_arena), new KeyRuns(_arena));
 
@@ -43,6 +44,9 @@ internal sealed class Memtable
 
     /// <summary>What was written, about; more than what is held, where keys were written again.</summary>
     public long Bytes { get; private set; }
+
+    /// <summary>The part of its log that was not written over, about, and never 0: of its rows or of its bytes, whichever is more.</summary>
+    public double LiveShare => Math.Min(1, Math.Max((Keys.Count + 1.0) / (LogRows + 1), _keptBytes / (Bytes + 1.0)));
 
     /// <summary>Damaged rows whose key can't be read either.</summary>
     public List<long> Nameless { get; } = [];
@@ -65,6 +69,7 @@ internal sealed class Memtable
         {
             place = _arena.Keep(key, row);
             _places.Add(place);
+            _keptBytes += key.Bytes.Length + row.Bytes.Length;
             if (_index.Set(key, place))
             {
                 Keys.Add(place);
@@ -112,7 +117,7 @@ internal sealed class Memtable
         _arena.Clear();
         Nameless.Clear();
         Keys.Clear();
-        (StartId, LastId, Bytes) = (startId, startId, 0);
+        (StartId, LastId, Bytes, _keptBytes) = (startId, startId, 0, 0);
         _committed = (startId, 0, 0, 0);
     }
 

@@ -28,8 +28,8 @@ internal sealed class MemtableFlusher(SqliteRowWriter table, SqliteCommitLog log
     /// <summary>Whether a process that ended again and again left more than is meant to wait.</summary>
     public bool IsOverfull => rows.Frozen is null && Fill > 2;
 
-    /// <summary>The share of a commit: as much as its own rows filled the younger generation.</summary>
-    /// <remarks>Few keys for many rows are folded late, and no faster than many would be: by then most were written again.</remarks>
+    /// <summary>The share of a commit: at most about as much as its own rows filled the younger generation.</summary>
+    /// <remarks>Where little is left of many writes it is folded late, at the usual pace: by then most was written again.</remarks>
     public void FoldShare()
     {
         if (rows.Frozen is not { } frozen)
@@ -38,7 +38,8 @@ internal sealed class MemtableFlusher(SqliteRowWriter table, SqliteCommitLog log
         }
 
         var fill = Fill;
-        FoldTo(frozen, frozen.Keys.Count - (long)(frozen.LogRows * Math.Max(0, 1 - (fill / FoldedAt))));
+        var mayWait = Math.Clamp((1 - (fill / FoldedAt)) / frozen.LiveShare, 0, 1);
+        FoldTo(frozen, (long)Math.Ceiling(frozen.Keys.Count * (1 - mayWait)));
         if (fill > FoldedAt && _now.Folded == frozen.Keys.Count)
         {
             TrimTo(frozen, frozen.StartId + (long)Math.Ceiling(frozen.LogRows * Math.Min(1, (fill - FoldedAt) / (TrimmedAt - FoldedAt))));

@@ -39,7 +39,7 @@ public sealed record SqliteStoreOptions
     public int CacheKibibytes { get; init; } = 8 << 10;
 
     /// <summary>
-    /// Rows of the log after which they are folded into the table, a share of them with each later commit. Twice as
+    /// Rows of the log after which they are folded into the table, share by share with later commits. Twice as
     /// many, and those of one commit, are held in memory at most; and read when the store is opened.
     /// </summary>
     public int FoldAfterRows { get; init; } = 64_000;
