@@ -46,14 +46,16 @@ public sealed class DigestCacheTests
         Assert.Equal(_plain.Trees.Select(tree => tree.Root), _cached.Trees.Select(tree => tree.Root));
     }
 
-    [Fact]
-    public void A_key_that_is_written_again_reaches_its_leaf_when_the_trees_are_looked_at()
+    [Theory]
+    [InlineData(128, 1UL)]
+    [InlineData(129, 2UL)]
+    public void A_short_key_that_is_written_again_reaches_its_leaf_when_the_trees_are_looked_at(int letters, ulong before)
     {
-        var (tree, position, key) = (_cached.Trees[0], Ranges[0].End, KeyOf(1));
+        var (tree, position, key) = (_cached.Trees[0], Ranges[0].End, Key.Of(new string('k', letters)));
         SetInBoth(position, key, 1);
         SetInBoth(position, key, 2);
 
-        Assert.Equal(1UL, tree.DigestOf(position, key));
+        Assert.Equal(before, tree.DigestOf(position, key));
         Assert.Equal(2UL, _cached.Trees[0].DigestOf(position, key));
     }
 

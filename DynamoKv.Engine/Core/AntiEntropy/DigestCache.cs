@@ -15,6 +15,7 @@ internal sealed class DigestCache
     public const int MaxKeys = 16_384;
 
     private const int FirstKeys = 64;
+    private const int MostChars = 128; // of a key: those that wait for their leaves are held
     private const ulong Free = 0;
 
     private readonly List<(RingPosition Position, Key Key)> _dirty = [];
@@ -30,10 +31,10 @@ internal sealed class DigestCache
     /// <summary>The digest of a key; null: its leaf knows.</summary>
     public ulong? DigestOf(RingPosition position, Key key) => _slots[SlotOf(position, key)] is (not Free, var digest) ? digest : null;
 
-    /// <summary>Takes a key that it lacks, with the digest that its leaf has, if there is room.</summary>
+    /// <summary>Takes a short key that it lacks, with the digest that its leaf has, if there is room.</summary>
     public void Add(RingPosition position, Key key, ulong digest)
     {
-        if (!IsFull)
+        if (!IsFull && key.Text.Length <= MostChars)
         {
             _slots[SlotOf(position, key)] = (TagOf(position, key), digest);
             _count++;

@@ -38,7 +38,7 @@ public sealed class MerkleForest
     /// <summary>The ranges, ascending by their ends; tree n covers range n.</summary>
     public ImmutableArray<RingRange> Ranges { get; }
 
-    /// <summary>The trees in the order of their ranges.</summary>
+    /// <summary>The trees in the order of their ranges, brought up to date. A node asks anew after each write.</summary>
     public IReadOnlyList<MerkleTree> Trees
     {
         get
