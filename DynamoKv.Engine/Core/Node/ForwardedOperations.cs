@@ -35,11 +35,6 @@ internal sealed class ForwardedOperations(NodeScope scope)
 
     public void On(NodeTimer.OperationTimeout timer)
     {
-        if (timer.Operation.Entry == scope.Self)
-        {
-            return; // nobody passed it here
-        }
-
         _known.Remove(timer.Operation);
         if (_sharingTimer.Remove(timer.Operation, out var all))
         {
