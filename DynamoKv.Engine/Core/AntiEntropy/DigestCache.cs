@@ -52,7 +52,7 @@ internal sealed class DigestCache
         }
 
         _slots[slot].Digest = digest;
-        if (!_isDirty[slot])
+        if (before != digest && !_isDirty[slot])
         {
             _isDirty[slot] = true;
             _dirty.Add((position, key));

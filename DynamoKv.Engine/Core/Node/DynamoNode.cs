@@ -139,6 +139,9 @@ public sealed class DynamoNode
     /// <exception cref="ArgumentOutOfRangeException">When the levels are negative.</exception>
     public MerkleNode? MerkleTree(RingPosition position, int levels) => _antiEntropy.Walk(position, levels);
 
+    /// <summary>Its members alone: a whole <see cref="Snapshot"/> brings every Merkle tree up to date.</summary>
+    internal MembershipSnapshot MembershipSnapshot() => _membership.Snapshot();
+
     private void BeginLife(Instant now, Outbox outbox)
     {
         _scope.LifeBegan = now;

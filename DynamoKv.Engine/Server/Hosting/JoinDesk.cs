@@ -62,7 +62,7 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
 
     private async Task<JoinAnswer> DecideAsync(NodeId node, JoinQuestion join, CancellationToken cancellation)
     {
-        var known = await host.LookAsync(look => look.Snapshot().Membership, cancellation).ConfigureAwait(false);
+        var known = await host.LookAsync(look => look.MembershipSnapshot(), cancellation).ConfigureAwait(false);
         if (known.Plan is { Quorum: null, Staged: [{ Phase: MemberPhase.Joining } only] } && only.Id == node && only.Address == join.Address)
         {
             // This very join was begun, and the node was too busy or stopped before it was committed.
@@ -98,7 +98,7 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
         await host.SendCommandAsync(new NodeCommand.ClearPlan(default), CancellationToken.None).ConfigureAwait(false);
 
         // Mostly another join was first, through another member: the refusal's advice is for administrators.
-        known = await host.LookAsync(look => look.Snapshot().Membership, cancellation).ConfigureAwait(false);
+        known = await host.LookAsync(look => look.MembershipSnapshot(), cancellation).ConfigureAwait(false);
         return Known(known, node, join) ?? new JoinAnswer(JoinOutcome.Wait, later.Reason);
     }
 

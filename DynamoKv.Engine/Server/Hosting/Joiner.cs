@@ -45,7 +45,7 @@ public sealed class Joiner(INodeHost host, ISeedQuestions questions, ImmutableAr
         try
         {
             return await host.LookAsync(
-                node => !node.Snapshot().Membership.Members.Any(member => member.Record.Id == host.Id && member.Record.Phase != MemberPhase.Removed), cancellation).ConfigureAwait(false);
+                node => !node.MembershipSnapshot().Members.Any(member => member.Record.Id == host.Id && member.Record.Phase != MemberPhase.Removed), cancellation).ConfigureAwait(false);
         }
         catch (Exception busy) when (busy is NodeBusyException or NodeStoppedException)
         {
