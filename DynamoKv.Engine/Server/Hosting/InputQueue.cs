@@ -1,27 +1,6 @@
-// What waits for the loop of a real node.
 using DynamoKv.Engine.Networking;
 
 namespace DynamoKv.Engine.Hosting;
-
-/// <summary>
-/// An input that waits: a peer's message, several that came together, or work for which somebody waits.
-/// </summary>
-internal readonly record struct QueuedInput(NodeId Sender, Message? Message, IReceivedMessages? Several, IHostWork? Work)
-{
-    private const int BytesOfARow = 256;
-
-    /// <summary>When it came, by the monotonic clock.</summary>
-    public long At { get; init; }
-
-    /// <summary>How many inputs of the node it is.</summary>
-    public int Count => Several?.Count ?? 1;
-
-    /// <summary>How much of a batch it fills: one message may hold hundreds of rows.</summary>
-    public int Weight => Several is null ? 1 : Math.Max(Several.Count, Several.Bytes / BytesOfARow);
-
-    /// <summary>How many messages it is.</summary>
-    public int Messages => Work is null ? Count : 0;
-}
 
 /// <summary>
 /// A bounded queue for one reader, who may sleep until something comes. A ring under a short lock: many writers, and
@@ -31,13 +10,26 @@ internal readonly record struct QueuedInput(NodeId Sender, Message? Message, IRe
 /// <param name="maxMessages">The most messages that may wait.</param>
 /// <param name="maxBytes">The most bytes of messages that came together and are not read yet; one frame alone may have more.</param>
 /// <param name="time">The clock by which inputs wait.</param>
-internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, TimeProvider time)
+/// <param name="callHelper">
+/// Called in place of waking the reader for something brief: somebody will come to <see cref="TryBeginHelp"/>. Null: nobody helps.
+/// </param>
+internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, TimeProvider time, Action? callHelper = null)
 {
     private readonly object _gate = new(); // Monitor can wait and pulse, System.Threading.Lock can not
     private QueuedInput[] _ring = new QueuedInput[Math.Min(1_024, maxWork + maxMessages)];
     private int _first, _count, _messages, _work; // places taken in the ring, and what is in them
     private long _bytes;
-    private bool _isOpen, _isAsleep, _isWoken;
+    private bool _isOpen, _isWoken;
+    private Turn _turn = Turn.Reader;
+
+    /// <summary>Who may take inputs. In any turn but its own the reader sleeps.</summary>
+    private enum Turn
+    {
+        Reader,
+        Nobody,
+        HelperCalled,
+        Helper,
+    }
 
     /// <summary>How many wait.</summary>
     public int Count => Volatile.Read(ref _messages) + Volatile.Read(ref _work);
@@ -53,6 +45,13 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
             }
         }
     }
+
+    private bool IsReaderDue => _turn switch
+    {
+        Turn.Nobody => _isWoken || _count > 0,
+        Turn.HelperCalled => _isWoken, // a helper that is late holds up no timer
+        _ => false,
+    };
 
     /// <summary>Lets inputs in.</summary>
     public void Open()
@@ -83,51 +82,15 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
     }
 
     /// <summary>Adds a message; false: there is no room, or the queue is closed.</summary>
-    public bool TryAdd(NodeId sender, Message message)
-    {
-        lock (_gate)
-        {
-            if (!_isOpen || _messages >= maxMessages)
-            {
-                return false;
-            }
-
-            Add(new QueuedInput(sender, message, null, null) { At = time.GetTimestamp() });
-            return true;
-        }
-    }
+    public bool TryAdd(NodeId sender, Message message) => TryAdd(new QueuedInput(sender, message, null, null));
 
     /// <summary>
     /// Adds messages that came together; false: there is no room for all of them, or the queue is closed.
     /// </summary>
-    public bool TryAdd(NodeId sender, IReceivedMessages several)
-    {
-        lock (_gate)
-        {
-            if (!_isOpen || _messages + several.Count > maxMessages || (_bytes > 0 && _bytes + several.Bytes > maxBytes))
-            {
-                return false;
-            }
-
-            Add(new QueuedInput(sender, null, several, null) { At = time.GetTimestamp() });
-            return true;
-        }
-    }
+    public bool TryAdd(NodeId sender, IReceivedMessages several) => TryAdd(new QueuedInput(sender, null, several, null));
 
     /// <summary>Adds work; false: there is no room, or the queue is closed.</summary>
-    public bool TryAdd(IHostWork work)
-    {
-        lock (_gate)
-        {
-            if (!_isOpen || _work >= maxWork)
-            {
-                return false;
-            }
-
-            Add(new QueuedInput(default, null, null, work) { At = time.GetTimestamp() });
-            return true;
-        }
-    }
+    public bool TryAdd(IHostWork work) => TryAdd(new QueuedInput(default, null, null, work));
 
     /// <summary>Adds requests as long as there is room and the queue is open; gives how many.</summary>
     public int Add(ReadOnlySpan<DirectRequest> requests)
@@ -140,6 +103,7 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
                 Add(new QueuedInput(default, null, null, requests[added]) { At = at });
             }
 
+            PulseIfDue();
             return added;
         }
     }
@@ -163,18 +127,18 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
         }
     }
 
-    /// <summary>Sleeps until something waits or somebody wakes the reader.</summary>
+    /// <summary>Sleeps until something waits that is left to no helper, or somebody wakes the reader.</summary>
     public void Sleep()
     {
         lock (_gate)
         {
-            _isAsleep = true;
-            while (_count == 0 && !_isWoken)
+            _turn = Turn.Nobody;
+            while (!IsReaderDue)
             {
                 Monitor.Wait(_gate);
             }
 
-            (_isAsleep, _isWoken) = (false, false);
+            (_turn, _isWoken) = (Turn.Reader, false);
         }
     }
 
@@ -184,6 +148,67 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
         lock (_gate)
         {
             _isWoken = true;
+            PulseIfDue();
+        }
+    }
+
+    /// <summary>A helper has come: the reader sleeps until <see cref="EndHelp"/>. False: it is not needed any more.</summary>
+    public bool TryBeginHelp()
+    {
+        lock (_gate)
+        {
+            if (_turn != Turn.HelperCalled || _isWoken)
+            {
+                return false;
+            }
+
+            _turn = Turn.Helper;
+            return true;
+        }
+    }
+
+    /// <summary>The helper goes; what still waits is the reader's.</summary>
+    public void EndHelp()
+    {
+        lock (_gate)
+        {
+            _turn = Turn.Nobody;
+            PulseIfDue();
+        }
+    }
+
+    private bool TryAdd(in QueuedInput input)
+    {
+        lock (_gate)
+        {
+            if (!_isOpen || !HasRoomFor(input))
+            {
+                return false;
+            }
+
+            var isIdle = _turn == Turn.Nobody && !IsReaderDue;
+            Add(input with { At = time.GetTimestamp() });
+            _isWoken |= !input.IsBrief && _turn == Turn.HelperCalled;
+            if (!isIdle || !input.IsBrief || callHelper is null)
+            {
+                PulseIfDue();
+                return true;
+            }
+
+            _turn = Turn.HelperCalled;
+        }
+
+        callHelper();
+        return true;
+    }
+
+    private bool HasRoomFor(in QueuedInput input) => input.Work is not null ? _work < maxWork
+        : _messages + input.Count <= maxMessages && (input.Several is null || _bytes == 0 || _bytes + input.Several.Bytes <= maxBytes);
+
+    private void PulseIfDue()
+    {
+        if (IsReaderDue)
+        {
             Monitor.Pulse(_gate);
         }
     }
@@ -201,10 +226,6 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
         _messages += input.Messages;
         _bytes += input.Several?.Bytes ?? 0;
         _work += input.Work is null ? 0 : 1;
-        if (_isAsleep)
-        {
-            Monitor.Pulse(_gate);
-        }
     }
 
     private QueuedInput TakeFirst()

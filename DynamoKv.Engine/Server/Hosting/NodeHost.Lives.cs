@@ -53,6 +53,7 @@ public sealed partial class NodeHost
         }
         finally
         {
+            _life = null;
             Close(life);
         }
     }

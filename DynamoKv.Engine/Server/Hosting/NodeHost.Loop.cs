@@ -30,6 +30,7 @@ public sealed partial class NodeHost
         var outbox = Begin(life);
         life.Node.Step(NodeInput.Started, _clock.Now, outbox);
         Finish(life, outbox, inputs: 1);
+        _life = life;
         _queue.Open();
         _trouble = null; // not before: whoever reads it may ask at once
         _started.TrySetResult();
@@ -55,6 +56,7 @@ public sealed partial class NodeHost
             {
                 TidyWhenIdle(life);
                 Sleep(life.Timers.NextAt, drain?.NextLook);
+                life.Failure?.Throw();
             }
         }
     }
@@ -252,7 +254,7 @@ public sealed partial class NodeHost
             _shown = _behaviour with { Quorum = quorum };
         }
 
-        MembersChanged?.Invoke([.. life.Node.Snapshot().Membership.Members.Select(member => member.Record)]);
+        MembersChanged?.Invoke([.. life.Node.MembershipSnapshot().Members.Select(member => member.Record)]);
     }
 
     private void TidyWhenIdle(NodeLife life)

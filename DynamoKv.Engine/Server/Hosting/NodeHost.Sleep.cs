@@ -6,25 +6,27 @@ public sealed partial class NodeHost
     private void Sleep(TimeSpan? nextTimer, TimeSpan? stopAt)
     {
         var wakeAt = nextTimer is { } timer && stopAt is { } stop ? (timer < stop ? timer : stop) : nextTimer ?? stopAt;
-        if (wakeAt is { } at)
+        if (MaySleepUntil(wakeAt))
         {
-            _clock.Read();
-            if (at <= _clock.Elapsed)
-            {
-                return;
-            }
+            _queue.Sleep();
+        }
+    }
 
-            if (!_isAlarmSet || at < _alarmAt)
-            {
-                SetAlarm(at);
-                if (at <= _clock.Elapsed)
-                {
-                    return; // time went on while the alarm was set
-                }
-            }
+    // Sees to it that the alarm comes by then. False: that time is here.
+    private bool MaySleepUntil(TimeSpan? wakeAt)
+    {
+        if (wakeAt is not { } at)
+        {
+            return true;
         }
 
-        _queue.Sleep();
+        _clock.Read();
+        if (at > _clock.Elapsed && (!_isAlarmSet || at < _alarmAt))
+        {
+            SetAlarm(at);
+        }
+
+        return at > _clock.Elapsed; // time goes on while an alarm is set
     }
 
     // An alarm that comes too early costs less than to set it anew before every sleep. Timers count whole milliseconds and

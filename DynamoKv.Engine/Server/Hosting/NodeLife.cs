@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using System.Security.Cryptography;
 
 namespace DynamoKv.Engine.Hosting;
@@ -31,6 +32,9 @@ internal sealed class NodeLife : IDisposable
 
     /// <summary>The cluster's N, R and W that were told with it.</summary>
     public Quorum? ToldQuorum { get; set; }
+
+    /// <summary>What a helper's batch threw: the node's own thread ends the life with it.</summary>
+    public ExceptionDispatchInfo? Failure { get; set; }
 
     /// <summary>Opens the disk and makes a node on it; the node has not started.</summary>
     /// <param name="id">Who lives.</param>
