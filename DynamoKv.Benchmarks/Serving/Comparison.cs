@@ -50,15 +50,7 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
     /// <summary>One row: ours over the other.</summary>
     public async Task LineAsync(string row, Side ours, Side other, Aim aim)
     {
-        await WarmAsync(ours);
-        await WarmAsync(other);
-        var (mine, theirs) = (new List<LoadFigures>(), new List<LoadFigures>());
-        for (var round = 0; round < rounds; round++)
-        {
-            mine.Add(await ours.RoundAsync(length));
-            theirs.Add(await other.RoundAsync(length));
-        }
-
+        var (mine, theirs) = await InTurnsAsync(ours, other);
         var ratios = mine.Zip(theirs, (left, right) => left.PerSecond / right.PerSecond).Order().ToList();
         var ratio = ratios[ratios.Count / 2];
         if (ratio < aim.Floor)
@@ -97,17 +89,38 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
     }
 
     /// <summary>The 99th percentile of a side whose rate is given, so that its rounds differ in nothing else.</summary>
-    public async Task TailAsync(string row, Side ours, double mostMilliseconds)
+    /// <param name="control">Shows how much of a tail the machine and the load tool make by themselves.</param>
+    public async Task TailAsync(string row, Side ours, Side control, double mostMilliseconds)
     {
-        var sorted = (await RoundsAsync(ours)).OrderBy(Tail).ToList();
+        var (mine, theirs) = await InTurnsAsync(ours, control);
+        var (tail, text) = TailOf(mine);
+        var verdict = tail < mostMilliseconds ? "reached" : "missed";
+        writer.WriteLine($"| {row} | {text} | {control.Name}: {TailOf(theirs).Text} | | < {mostMilliseconds} ms | | {verdict} |");
+    }
+
+    private static (double Milliseconds, string Text) TailOf(List<LoadFigures> rounds)
+    {
+        var sorted = rounds.OrderBy(Tail).ToList();
         var middle = sorted[sorted.Count / 2];
-        var text = string.Create(
+        return (Tail(middle), string.Create(
             CultureInfo.InvariantCulture,
-            $"{Tail(middle):0.0} ms ({Tail(sorted[0]):0.0} to {Tail(sorted[^1]):0.0}) at {middle.PerSecond:N0}/s, "
-            + $"half of them within {middle.Milliseconds(0.5):0.0} ms");
-        Line(row, text, $"< {mostMilliseconds} ms", Tail(middle) < mostMilliseconds);
+            $"{Tail(middle):0.0} ms ({Tail(sorted[0]):0.0} to {Tail(sorted[^1]):0.0}) at {middle.PerSecond:N0}/s, p50 {middle.Milliseconds(0.5):0.0} ms"));
 
         static double Tail(LoadFigures round) => round.Milliseconds(0.99);
+    }
+
+    private async Task<(List<LoadFigures> Mine, List<LoadFigures> Theirs)> InTurnsAsync(Side ours, Side other)
+    {
+        await WarmAsync(ours);
+        await WarmAsync(other);
+        var (mine, theirs) = (new List<LoadFigures>(), new List<LoadFigures>());
+        for (var round = 0; round < rounds; round++)
+        {
+            mine.Add(await ours.RoundAsync(length));
+            theirs.Add(await other.RoundAsync(length));
+        }
+
+        return (mine, theirs);
     }
 
     private async Task<List<LoadFigures>> RoundsAsync(Side side)

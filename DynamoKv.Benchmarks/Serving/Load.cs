@@ -18,14 +18,20 @@ internal sealed class Load(int port, RequestMaker requests, int connections = Lo
 
     private long _number = Stopwatch.GetTimestamp(); // another round writes other values
 
+    /// <summary>
+    /// So long before a round is asked, and only failures count: a server has to accept the connections first, and those
+    /// who ask by the clock then catch up at full speed.
+    /// </summary>
+    public TimeSpan LeadIn { get; init; }
+
     /// <summary>Asks for a while.</summary>
     /// <param name="length">For how long.</param>
     /// <param name="perSecond">How many at most, spread evenly; null: as many as are answered.</param>
     public async Task<LoadFigures> RunAsync(TimeSpan length, double? perSecond = null)
     {
         var watch = Stopwatch.StartNew();
-        var workers = await Task.WhenAll(Enumerable.Range(0, connections).Select(turn => Task.Run(() => WorkAsync(watch, length, perSecond / connections, (double)turn / connections))));
-        var seconds = watch.Elapsed.TotalSeconds;
+        var workers = await Task.WhenAll(Enumerable.Range(0, connections).Select(turn => Task.Run(() => WorkAsync(watch, LeadIn + length, perSecond / connections, (double)turn / connections))));
+        var seconds = (watch.Elapsed - LeadIn).TotalSeconds;
         var times = workers.SelectMany(worker => worker.Microseconds).ToArray();
         Array.Sort(times);
         return new LoadFigures(times.Length, workers.Sum(worker => worker.Failed), seconds, times);
@@ -56,11 +62,11 @@ internal sealed class Load(int port, RequestMaker requests, int connections = Lo
     }
 
     /// <param name="turn">Where between two ticks of the others this one has its own: else all would ask in one burst.</param>
-    private async Task<(List<int> Microseconds, long Failed)> WorkAsync(Stopwatch watch, TimeSpan length, double? perSecond, double turn)
+    private async Task<(List<int> Microseconds, long Failed)> WorkAsync(Stopwatch watch, TimeSpan until, double? perSecond, double turn)
     {
         var (times, failed) = (new List<int>(), 0L);
         var connection = await ConnectAsync();
-        for (var next = turn; watch.Elapsed < length; next++)
+        for (var next = turn; watch.Elapsed < until; next++)
         {
             // By the clock, not by a period: timers count whole milliseconds, and one of 4.9 would ask a fifth too often.
             if ((1e3 * next / perSecond) - watch.Elapsed.TotalMilliseconds is > 0 and var early)
@@ -68,14 +74,18 @@ internal sealed class Load(int port, RequestMaker requests, int connections = Lo
                 await Task.Delay((int)Math.Ceiling(early));
             }
 
-            var asked = Stopwatch.GetTimestamp();
+            var asked = watch.Elapsed;
             try
             {
                 using var late = new CancellationTokenSource(Patience);
                 var status = await connection.AskAsync(requests(Interlocked.Increment(ref _number)), late.Token);
                 if (status is 200)
                 {
-                    times.Add((int)Stopwatch.GetElapsedTime(asked).TotalMicroseconds);
+                    if (asked >= LeadIn)
+                    {
+                        times.Add((int)(watch.Elapsed - asked).TotalMicroseconds);
+                    }
+
                     continue;
                 }
             }

@@ -87,11 +87,16 @@ internal static class ServeVerb
 
     private static async Task HalfLoadAsync(Comparison table, string kind, RealCluster cluster, double milliseconds)
     {
-        var puts = Puts("three", cluster);
-        var full = await puts.RoundAsync(TimeSpan.FromSeconds(3));
-        var load = new Load(PortOf(cluster), Requests.Put);
-        var half = puts with { RoundAsync = length => load.RunAsync(length, full.PerSecond / 2) };
-        await table.TailAsync($"{kind}: 99th percentile of puts at half load", half, milliseconds);
+        var bare = FreePorts.InARow(1)[0];
+        using var server = await PeerProcess.BareAsync(bare);
+        var full = await Puts("three", cluster).RoundAsync(TimeSpan.FromSeconds(3));
+        await table.TailAsync($"{kind}: 99th percentile of puts at half load", Paced("three", PortOf(cluster)), Paced("bare", bare), milliseconds);
+
+        Side Paced(string name, int port)
+        {
+            var load = new Load(port, Requests.Put) { LeadIn = TimeSpan.FromMilliseconds(200) };
+            return new Side(name, length => load.RunAsync(length, full.PerSecond / 2));
+        }
     }
 
     private static async Task BatchAsync(Comparison table, string folder)
