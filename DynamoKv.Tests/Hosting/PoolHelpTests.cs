@@ -1,6 +1,7 @@
 // A batch that the thread pool takes for a host is a batch like any other.
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Storage.Sqlite;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
 using static DynamoKv.Tests.Hosting.HostBench;
 
@@ -8,10 +9,18 @@ namespace DynamoKv.Tests.Hosting;
 
 public sealed class PoolHelpTests : IDisposable
 {
+    // A request's time is over before any other timer is due.
+    private static readonly NodeOptions OfTwo = new()
+    {
+        Quorum = new Quorum(2, 2, 2),
+        Gossip = new GossipOptions { Every = TimeSpan.FromMinutes(1) },
+        RequestTimeout = TimeSpan.FromMilliseconds(2),
+    };
+
     private readonly TemporaryFolder _folder = new();
     private readonly DiskLever _lever = new();
     private readonly InProcessNetwork _network = new();
-    private readonly SetTime _time = new(); // it stands: no alarm wakes the node's own thread
+    private readonly ManualTime _time = new(); // it stands: no alarm wakes the node's own thread
 
     public PoolHelpTests()
     {
@@ -49,49 +58,81 @@ public sealed class PoolHelpTests : IDisposable
     [Fact]
     public async Task A_timer_that_is_set_there_comes()
     {
-        var patience = TimeSpan.FromMilliseconds(1); // over before any timer that the node has
-        var calm = new NodeOptions { Quorum = new Quorum(2, 2, 2), Gossip = new GossipOptions { Every = TimeSpan.FromMinutes(1) }, RequestTimeout = patience };
         using var stores = new MemoryStoreFactory();
-        using var host = Host(stores, calm, Founded(One, Two), time: _time);
-        var sent = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _network.Catches = message => message is Message.ReplicaPut && sent.TrySetResult(IsOnPool);
-        await Soon(host.StartAsync(_network.Join(host)));
-        var own = await Soon(host.LookAsync(_ => Thread.CurrentThread, CancellationToken.None));
-        await UntilAsync(() => own.ThreadState.HasFlag(ThreadState.WaitSleepJoin), "the node's own thread sleeps");
+        using var host = Host(stores, OfTwo, Founded(One, Two), time: _time);
+        var (_, put, _) = await AskOnPoolAsync(host);
 
-        var put = host.PutAsync("cart", "milk");
-        Assert.True(await Soon(sent.Task), "The pool did not help.");
-        _time.Pass(patience);
+        _time.Advance(OfTwo.RequestTimeout);
 
         Assert.IsType<ClientResponse.TimedOut>(await Soon(put));
         await Soon(host.StopAsync());
     }
 
     [Fact]
-    public async Task Helpers_and_the_nodes_own_thread_never_work_at_once_and_leave_nothing_waiting()
+    public async Task A_node_stops_when_its_last_request_is_answered_there()
+    {
+        using var stores = new MemoryStoreFactory();
+        using var host = Host(stores, OfTwo, Founded(One, Two) with { StopWithin = TimeSpan.FromMilliseconds(1) }, time: _time);
+        var (own, put, operation) = await AskOnPoolAsync(host);
+        var stopped = host.StopAsync();
+        await AsleepAsync(own, TimeSpan.FromMilliseconds(1));
+
+        host.TryReceive(Two, new Message.ReplicaPutAcknowledged(operation));
+
+        Assert.IsType<ClientResponse.Written>(await Soon(put));
+        await Soon(stopped);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Pool_and_own_thread_never_work_at_once_and_leave_nothing_waiting(bool doAlarmsComeMeanwhile)
     {
         using var stores = new WatchedStores(new MemoryStoreFactory(), _lever);
         using var host = Host(stores, time: _time);
-        var working = 0;
+        var (working, onPool, written) = (0, 0, 0);
         _lever.FailWith(() =>
         {
             var isAlone = Interlocked.Increment(ref working) == 1;
-            Thread.SpinWait(100);
+            onPool += IsOnPool ? 1 : 0;
+            _time.Advance(IsOnPool && doAlarmsComeMeanwhile ? Alone.Gossip!.Every : TimeSpan.Zero);
+            Thread.SpinWait(IsOnPool ? 10_000 : 0);
             Interlocked.Decrement(ref working);
             return isAlone ? null : new StoreFailedException("Two commit at once.");
         });
         await Soon(host.StartAsync(_network.Join(host)));
 
-        await Task.WhenAll(Enumerable.Range(0, 3).Select(client => Task.Run(async () =>
-        {
-            for (var number = 0; number < 500; number++)
-            {
-                Assert.IsType<ClientResponse.Written>(await Soon(host.PutAsync($"{client}-{number}", "milk")));
-                await Soon(client == 0 ? host.LookAsync(_ => 0, CancellationToken.None) : Task.CompletedTask);
-            }
-        })));
+        await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => UntilAsync(WriteAndLookAsync, "the pool has helped often")));
 
-        Assert.Equal(1_500, await Soon(host.LookAsync(node => node.Disk.Statistics.Keys, CancellationToken.None)));
+        Assert.Equal(written, await Soon(host.LookAsync(node => node.Disk.Statistics.Keys, CancellationToken.None)));
+        Assert.Equal(1, host.Figures.Lives);
         await Soon(host.StopAsync());
+
+        async Task<bool> WriteAndLookAsync()
+        {
+            for (var puts = 0; puts < 10; puts++)
+            {
+                Assert.IsType<ClientResponse.Written>(await Soon(host.PutAsync($"key-{Interlocked.Increment(ref written)}", "milk")));
+            }
+
+            return await Soon(host.LookAsync(_ => onPool >= 50, CancellationToken.None));
+        }
     }
+
+    private async Task<(Thread Own, Task<ClientResponse> Put, OperationId Operation)> AskOnPoolAsync(NodeHost host)
+    {
+        var sent = new TaskCompletionSource<(OperationId, bool)>(TaskCreationOptions.RunContinuationsAsynchronously);
+        _network.Catches = message => message is Message.ReplicaPut copy && sent.TrySetResult((copy.Operation, IsOnPool));
+        await Soon(host.StartAsync(_network.Join(host)));
+        var own = await Soon(host.LookAsync(_ => Thread.CurrentThread, CancellationToken.None));
+        await AsleepAsync(own, TimeSpan.MaxValue);
+        var put = host.PutAsync("cart", "milk");
+        var (operation, wasOnPool) = await Soon(sent.Task);
+        Assert.True(wasOnPool, "The pool did not help.");
+        await AsleepAsync(own, OfTwo.RequestTimeout);
+        return (own, put, operation);
+    }
+
+    private Task AsleepAsync(Thread own, TimeSpan atMost) =>
+        UntilAsync(() => _time.UntilNextTimer <= atMost && own.ThreadState.HasFlag(ThreadState.WaitSleepJoin), "the node's own thread sleeps, with its alarm set");
 }

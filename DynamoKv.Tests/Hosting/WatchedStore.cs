@@ -5,17 +5,17 @@ namespace DynamoKv.Tests.Hosting;
 /// <summary>What is done to the disk of a host, from the test's thread.</summary>
 internal sealed class DiskLever : IDisposable
 {
-    private readonly ManualResetEventSlim _gate = new(initialState: true);
     private readonly SemaphoreSlim _arrived = new(0);
+    private volatile TaskCompletionSource? _gate; // the thread pool makes up for a thread that waits for a task
     private volatile Func<bool, Exception?> _problem = _ => null;
 
     /// <summary>
     /// From now on commits with rows wait until <see cref="Release"/>; what a node notes of itself, at times of its
     /// own, goes through.
     /// </summary>
-    public void Hold() => _gate.Reset();
+    public void Hold() => _gate = _gate is { Task.IsCompleted: false } closed ? closed : new();
 
-    public void Release() => _gate.Set();
+    public void Release() => _gate?.TrySetResult();
 
     /// <summary>Waits until a commit with rows has come to the closed gate.</summary>
     public async Task ArrivedAsync() => Assert.True(await _arrived.WaitAsync(TimeSpan.FromSeconds(10)), "No commit came.");
@@ -46,10 +46,10 @@ internal sealed class DiskLever : IDisposable
 
     public void BeforeCommit(bool holdsRows)
     {
-        if (holdsRows && !_gate.IsSet)
+        if (holdsRows && _gate?.Task is { IsCompleted: false } opened)
         {
             _arrived.Release();
-            _gate.Wait(TimeSpan.FromSeconds(10));
+            opened.Wait(TimeSpan.FromSeconds(10));
         }
 
         if (_problem(holdsRows) is { } problem)
@@ -58,11 +58,7 @@ internal sealed class DiskLever : IDisposable
         }
     }
 
-    public void Dispose()
-    {
-        _gate.Dispose();
-        _arrived.Dispose();
-    }
+    public void Dispose() => _arrived.Dispose();
 }
 
 /// <summary>Passes everything on, but for commits, which the lever rules.</summary>

@@ -22,6 +22,18 @@ internal sealed class ManualTime : TimeProvider
         }
     }
 
+    /// <summary>How long it is until the next timer fires; null: none would.</summary>
+    public TimeSpan? UntilNextTimer
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _timers.Min(timer => timer.Due) - _now;
+            }
+        }
+    }
+
     public override DateTimeOffset GetUtcNow() => Start + Now;
 
     public override long GetTimestamp() => Now.Ticks;

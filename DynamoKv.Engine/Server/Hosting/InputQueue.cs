@@ -103,7 +103,7 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
                 Add(new QueuedInput(default, null, null, requests[added]) { At = at });
             }
 
-            PulseIfDue();
+            LeaveToReader();
             return added;
         }
     }
@@ -188,11 +188,15 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
 
             var isIdle = _turn == Turn.Nobody && !IsReaderDue;
             Add(input with { At = time.GetTimestamp() });
-            _isWoken |= !input.IsBrief && _turn == Turn.HelperCalled;
-            if (!isIdle || !input.IsBrief || callHelper is null)
+            if (!input.IsBrief || callHelper is null)
             {
-                PulseIfDue();
+                LeaveToReader();
                 return true;
+            }
+
+            if (!isIdle)
+            {
+                return true; // somebody is at work, or on the way
             }
 
             _turn = Turn.HelperCalled;
@@ -204,6 +208,12 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
 
     private bool HasRoomFor(in QueuedInput input) => input.Work is not null ? _work < maxWork
         : _messages + input.Count <= maxMessages && (input.Several is null || _bytes == 0 || _bytes + input.Several.Bytes <= maxBytes);
+
+    private void LeaveToReader()
+    {
+        _isWoken |= _turn == Turn.HelperCalled;
+        PulseIfDue();
+    }
 
     private void PulseIfDue()
     {
