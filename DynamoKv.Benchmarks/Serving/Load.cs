@@ -19,7 +19,7 @@ internal sealed class Load(int port, RequestMaker requests, int connections = Lo
     private long _number = Stopwatch.GetTimestamp(); // another round writes other values
 
     /// <summary>
-    /// So long before a round is asked, and only failures count: a server has to accept the connections first, and those
+    /// A round begins so much earlier, untimed but for its failures: a server has to accept the connections first, and those
     /// who ask by the clock then catch up at full speed.
     /// </summary>
     public TimeSpan LeadIn { get; init; }

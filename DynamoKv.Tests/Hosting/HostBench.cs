@@ -28,6 +28,7 @@ internal static class HostBench
     public static NodeHostOptions Founded(params NodeId[] founders) => new()
     {
         Founders = [.. founders.Select(id => new Founder(new RingMember(id, 8), $"http://{id}"))],
+        UsesThreadPool = true,
         FirstRetry = TimeSpan.FromMilliseconds(1),
         LongestRetry = TimeSpan.FromMilliseconds(20),
     };

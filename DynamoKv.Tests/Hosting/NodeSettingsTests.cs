@@ -19,6 +19,7 @@ public sealed class NodeSettingsTests
         var node = Read(("port", "8081"));
 
         Assert.Equal(("node-1", "http://127.0.0.1:8081"), (node.Id.Value, node.Address));
+        Assert.True(node.Host.UsesThreadPool);
         Assert.Equal("node-1 http://127.0.0.1:8081", string.Join(",", node.Host.Founders.Select(one => $"{one.Member.Id} {one.Address}")));
         Assert.True(node.IsFullyDurable && node.DataFolder!.EndsWith("nodes", StringComparison.Ordinal));
     }

@@ -56,6 +56,19 @@ public sealed class PoolHelpTests : IDisposable
     }
 
     [Fact]
+    public async Task A_host_that_is_not_told_to_use_the_pool_stays_on_its_thread()
+    {
+        using var stores = new WatchedStores(new MemoryStoreFactory(), _lever);
+        using var host = Host(stores, options: new NodeHostOptions { Founders = Founded(One).Founders }, time: _time);
+        _lever.FailWith(() => IsOnPool ? new StoreFailedException("This store belongs to one thread.") : null);
+        await Soon(host.StartAsync(_network.Join(host)));
+        await AsleepAsync(await Soon(host.LookAsync(_ => Thread.CurrentThread, CancellationToken.None)), TimeSpan.MaxValue);
+
+        Assert.IsType<ClientResponse.Written>(await Soon(host.PutAsync("cart", "milk")));
+        await Soon(host.StopAsync());
+    }
+
+    [Fact]
     public async Task A_timer_that_is_set_there_comes()
     {
         using var stores = new MemoryStoreFactory();

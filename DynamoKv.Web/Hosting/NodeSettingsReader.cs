@@ -113,6 +113,7 @@ internal static partial class NodeSettingsReader
 
     private static NodeHostOptions ReadHost(SettingReader reader) => new()
     {
+        UsesThreadPool = true,
         MaxWaitingRequests = (int)reader.Whole("Limits:MaxWaitingRequests", 10_000, 1, 1_000_000),
         MaxWaitingMessages = (int)reader.Whole("Limits:MaxWaitingMessages", 50_000, 1, 1_000_000),
         MaxOpenRequests = (int)reader.Whole("Limits:MaxOpenRequests", 20_000, 1, 1_000_000),

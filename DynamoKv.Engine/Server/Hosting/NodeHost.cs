@@ -3,7 +3,7 @@ using DynamoKv.Engine.Networking;
 namespace DynamoKv.Engine.Hosting;
 
 /// <summary>
-/// Runs one node, on one thread at a time: takes inputs in batches, steps the node with each, commits once, and only then
+/// Runs one node on a thread of its own: takes inputs in batches, steps the node with each, commits once, and only then
 /// lets out what the node promises. When the store fails the node ends, and a new one is started on the same store
 /// until it works (docs/adr/0016). Dispose only after <see cref="StopAsync"/>.
 /// </summary>
@@ -50,7 +50,8 @@ public sealed partial class NodeHost : INodeHost, IDisposable
         _ring = HashRing.Build([new RingMember(id)], new RingOptions());
         _time = time ?? TimeProvider.System;
         _clock = new HostClock(_time);
-        _queue = new InputQueue(options.MaxWaitingRequests, options.MaxWaitingMessages, options.MaxWaitingBytes, _time, CanPoolHelp() ? CallHelper : null);
+        Action? callHelper = options.UsesThreadPool && CanPoolHelp() ? CallHelper : null;
+        _queue = new InputQueue(options.MaxWaitingRequests, options.MaxWaitingMessages, options.MaxWaitingBytes, _time, callHelper);
         _round = new AnswerRound(_time, () => Watch);
         _pending = new PendingAnswers(options.MaxOpenRequests, options.MaxOpenCommands);
         _batch = new QueuedInput[options.MaxBatch];

@@ -56,6 +56,12 @@ public sealed record NodeHostOptions
     public TimeSpan IdleAfter { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>
+    /// Whether the thread pool may take brief batches while the node's own thread sleeps, which answers sooner. Store and
+    /// listeners are then called by one thread at a time, but not always the same.
+    /// </summary>
+    public bool UsesThreadPool { get; init; }
+
+    /// <summary>
     /// Who the first members are, where this node's disk knows of none; empty: it waits to be joined.
     /// </summary>
     public ImmutableArray<Founder> Founders { get; init; } = [];
