@@ -40,7 +40,7 @@ public sealed class SqliteSchemaTests : SqliteStoreTest
     {
         Open(new() { PageBytes = 4096 }).Dispose();
         using var store = Open();
-        Assert.Equal((4096, 2_000), (Pragma<long>(store, "page_size"), Pragma<long>(store, "wal_autocheckpoint")));
+        Assert.Equal((4096, 12_000), (Pragma<long>(store, "page_size"), Pragma<long>(store, "wal_autocheckpoint")));
     }
 
     [Fact]

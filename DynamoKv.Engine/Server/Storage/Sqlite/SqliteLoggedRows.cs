@@ -25,12 +25,12 @@ internal sealed class SqliteLoggedRows : IDisposable
     // There was no room for the last row: until there is, removals are made to free some.
     private bool _isTight;
 
-    public SqliteLoggedRows(SqliteConnection connection, SqliteStoreOptions options)
+    public SqliteLoggedRows(SqliteConnection connection, SqliteCheckpoints checkpoints, SqliteStoreOptions options)
     {
         _connection = connection;
         var isBounded = options.MaxPages is not null;
         _table = new SqliteRowReader(connection, _damage);
-        _writer = new SqliteRowWriter(connection, isBounded);
+        _writer = new SqliteRowWriter(connection, checkpoints, isBounded);
         _log = new SqliteCommitLog(connection, isBounded);
         _compactor = new MemtableFlusher(_writer, _log, _unfolded, options);
         _rollback = new SqliteStatement(connection, "ROLLBACK");

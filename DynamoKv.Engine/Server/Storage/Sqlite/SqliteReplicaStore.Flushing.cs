@@ -23,13 +23,10 @@ internal sealed partial class SqliteReplicaStore
         }
 
         FoldChunk(_tidyRows);
-        if (!_isUntidy || _isFailed)
+        if (!_isFailed)
         {
-            return;
+            _checkpoints.Run();
         }
-
-        _isUntidy = false;
-        _ = raw.sqlite3_wal_checkpoint_v2(_connection.Handle, "main", raw.SQLITE_CHECKPOINT_PASSIVE, out _, out _);
     }
 
     /// <summary>Folds what was left by a process that ended again and again before it could fold.</summary>

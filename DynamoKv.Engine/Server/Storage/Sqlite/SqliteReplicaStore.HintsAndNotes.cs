@@ -52,6 +52,7 @@ internal sealed partial class SqliteReplicaStore
         try
         {
             BeginIfNeeded();
+            _checkpoints.NoteTableChange();
             change();
         }
         catch (SqliteException error) when (error.SqliteErrorCode == raw.SQLITE_FULL && IsInTransaction)

@@ -9,13 +9,14 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
     private readonly SqliteConnection _connection;
     private readonly int _tidyRows;
     private readonly StoreLock _lock;
+    private readonly SqliteCheckpoints _checkpoints;
     private readonly SqliteLoggedRows _rows;
     private readonly SqliteHintTable _hints;
     private readonly SqliteNoteTable _notes;
     private readonly SqliteStatement _begin, _commit, _rollback, _saveHeader;
     private StoreCounts _counts, _committedCounts;
     private long _incarnation, _committedIncarnation;
-    private bool _isMarkedClean, _isFailed, _isClosed, _isUntidy;
+    private bool _isMarkedClean, _isFailed, _isClosed;
 
     // A node reads a row before it replaces it: what the row weighs is then known without another look-up.
     private (Key Key, RowWeight Weight)? _lastSeen;
@@ -29,7 +30,8 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         _counts = _committedCounts = header.Counts;
         _incarnation = _committedIncarnation = header.Incarnation;
         _isMarkedClean = header.IsClean != 0;
-        _rows = new SqliteLoggedRows(connection, options);
+        _checkpoints = new SqliteCheckpoints(connection, options);
+        _rows = new SqliteLoggedRows(connection, _checkpoints, options);
         _hints = new SqliteHintTable(connection);
         _notes = new SqliteNoteTable(connection);
         _begin = new SqliteStatement(connection, "BEGIN IMMEDIATE");
@@ -195,9 +197,9 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         _commit.Run();
         _rows.Commit();
         _isMarkedClean = false;
-        _isUntidy = true;
         _committedCounts = _counts;
         _committedIncarnation = _incarnation;
+        _checkpoints.AfterCommit();
     }
 
     private void BeginIfNeeded()

@@ -6,7 +6,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// Writes rows into the table. A long one stands in a table of its own, and under its key is only its number there:
 /// SQLite reads all of each row that a search by key passes (docs/adr/0049).
 /// </summary>
-internal sealed class SqliteRowWriter(SqliteConnection connection, bool isBounded) : IDisposable
+internal sealed class SqliteRowWriter(SqliteConnection connection, SqliteCheckpoints checkpoints, bool isBounded) : IDisposable
 {
     /// <summary>With so many bytes of versions a row is long. Shorter ones fit a cell of the smallest pages in use.</summary>
     public const int LongBytes = 900;
@@ -56,6 +56,7 @@ internal sealed class SqliteRowWriter(SqliteConnection connection, bool isBounde
     /// <summary>Puts a row as it is, damaged or not.</summary>
     public void Put(in RawRow row)
     {
+        checkpoints.NoteTableChange();
         if (row.Versions.Length >= LongBytes)
         {
             PutLong(row);
@@ -69,6 +70,7 @@ internal sealed class SqliteRowWriter(SqliteConnection connection, bool isBounde
 
     public void Remove(ReadOnlySpan<byte> key)
     {
+        checkpoints.NoteTableChange();
         if (_findLong.Bind(1, key).Number() is { } id)
         {
             _removeLong.Bind(1, id).Run();

@@ -170,11 +170,9 @@ internal static class SqliteStoreOpening
 
     private static void Configure(SqliteConnection connection, SqliteStoreOptions options)
     {
-        var checkpointPages = (int)Math.Ceiling(options.CheckpointPages * (options.PageBytes / connection.QuerySingle<double>("PRAGMA page_size")));
         connection.Execute($"""
             PRAGMA synchronous = {(options.Durability == SqliteDurability.Full ? "FULL" : "NORMAL")};
             PRAGMA cache_size = -{options.CacheKibibytes};
-            PRAGMA wal_autocheckpoint = {checkpointPages};
             PRAGMA journal_size_limit = {options.JournalLimitBytes};
             PRAGMA temp_store = MEMORY;
             PRAGMA busy_timeout = {BusyMilliseconds};

@@ -30,7 +30,10 @@ public sealed record SqliteStoreOptions
     /// Pages in the write-ahead log at which a commit also copies them into the database; late is cheaper a write, and
     /// makes that commit longer. A database with other pages than <see cref="PageBytes"/> does so at the same bytes.
     /// </summary>
-    public int CheckpointPages { get; init; } = 1_000;
+    public int CheckpointPages { get; init; } = 6_000;
+
+    /// <summary>The same, counting only the pages of commits that change the table, hints or notes: whichever comes first.</summary>
+    public int TableCheckpointPages { get; init; } = 1_000;
 
     /// <summary>Bytes to which the write-ahead log is cut back after it grew beyond them.</summary>
     public long JournalLimitBytes { get; init; } = 64 << 20;
