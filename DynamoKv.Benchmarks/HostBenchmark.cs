@@ -24,7 +24,7 @@ internal static class HostBenchmark
 
     private static void Measure(Report report, int nodes, bool isDurable, int puts, int? eventsOfKey = null)
     {
-        var options = NodeHostOptions.Default with { MaxEventsOfKey = eventsOfKey ?? NodeHostOptions.Default.MaxEventsOfKey };
+        var options = NodeHostOptions.Default with { MaxEventsOfKey = eventsOfKey ?? NodeHostOptions.Default.MaxEventsOfKey, UsesThreadPool = true };
         var folder = Directory.CreateTempSubdirectory("dynamokv-benchmark-").FullName;
         try
         {

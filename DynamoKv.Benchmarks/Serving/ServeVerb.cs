@@ -74,7 +74,7 @@ internal static class ServeVerb
         await table.LineAsync("in memory: put through one of three / one node alone", Puts("three", three), ofOne, new Aim(0.60, 0.45));
         await table.LineAsync("in memory: put on one node / bare Kestrel", ofOne, Side("bare", bare, Requests.Put), new Aim(0.9, 0.6));
         await table.LineAsync("in memory: get with R=2 of three / one node alone", Gets("three", three), Gets("one", one), new Aim(0.70, 0.5));
-        await HalfLoadAsync(table, "in memory", three, 3);
+        await HalfLoadAsync(table, "in memory", three, bare, 3);
     }
 
     private static async Task DurableAsync(Comparison table, string folder)
@@ -82,13 +82,13 @@ internal static class ServeVerb
         using var three = await StartAsync(3, folder, "durable-three", []);
         using var one = await StartAsync(1, folder, "durable-one", Alone);
         await table.LineAsync("durable: put of three / one node alone", Puts("three", three), Puts("one", one), new Aim(0.60, 0.4));
-        await HalfLoadAsync(table, "durable", three, 10);
-    }
-
-    private static async Task HalfLoadAsync(Comparison table, string kind, RealCluster cluster, double milliseconds)
-    {
         var bare = FreePorts.InARow(1)[0];
         using var server = await PeerProcess.BareAsync(bare);
+        await HalfLoadAsync(table, "durable", three, bare, 10);
+    }
+
+    private static async Task HalfLoadAsync(Comparison table, string kind, RealCluster cluster, int bare, double milliseconds)
+    {
         var full = await Puts("three", cluster).RoundAsync(TimeSpan.FromSeconds(3));
         await table.TailAsync($"{kind}: 99th percentile of puts at half load", Paced("three", PortOf(cluster)), Paced("bare", bare), milliseconds);
 

@@ -23,5 +23,5 @@ internal readonly record struct QueuedInput(NodeId Sender, Message? Message, IRe
     public int Messages => Work is null ? Count : 0;
 
     /// <summary>Whether it is a single request or a short frame; a command or a look may take long.</summary>
-    public bool IsBrief => Work is null or PendingRequest && Weight <= BriefWeight;
+    public bool IsBrief => Work is (null or PendingRequest) && Weight <= BriefWeight;
 }
