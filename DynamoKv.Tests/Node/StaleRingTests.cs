@@ -1,4 +1,6 @@
 // Operations that are under way while the nodes hear of a newer membership, one after the other.
+using DynamoKv.Tests.Storage;
+
 namespace DynamoKv.Tests.Node;
 
 public sealed class StaleRingTests : IDisposable
@@ -15,6 +17,8 @@ public sealed class StaleRingTests : IDisposable
         (_coordinator, _staying, _leaving, _heir) = (replicas[0], replicas[1], replicas[2], _cluster.StrangerTo(Cart));
         _change = new Placement(_cluster.Ring, HashRing.Build(_cluster.Ring.Members.Where(member => member.Id != _leaving), new RingOptions()), Epoch: 1);
     }
+
+    private Placement Ended => new(_change.Next!, Next: null, Epoch: 2);
 
     [Theory]
     [InlineData(true)]
@@ -74,10 +78,69 @@ public sealed class StaleRingTests : IDisposable
         Assert.Equal(Assert.IsType<ClientResponse.Written>(_cluster.Answers[put]).Versions, _cluster.Held(_heir, Cart));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_coordinator_that_has_become_a_replica_counts_itself_only_with_a_copy(bool isFull)
+    {
+        using var cluster = new TestCluster(nodes: 4, new NodeOptions { Coordinator = CoordinatorChoice.EntryNode });
+        cluster.IsFull = node => isFull && node == _heir;
+        cluster.Tell(_staying, _change);
+        cluster.Tell(_leaving, _change);
+        var put = cluster.Put(_heir, Cart, "milk");
+
+        cluster.Deliver().Tell(_heir, _change);
+
+        var written = Assert.IsType<ClientResponse.Written>(cluster.Deliver().Answers[put]);
+        Assert.Equal(!isFull, written.Replicas.Succeeded.Contains(_heir));
+        Assert.Equal(isFull ? SiblingSet.Empty : written.Versions, cluster.Held(_heir, Cart));
+    }
+
+    [Fact]
+    public void What_an_heir_said_before_it_had_the_keys_does_not_count_once_the_change_has_ended()
+    {
+        var milk = Rows.Value("milk");
+        _cluster.Disk(_staying).Write(Key.Of(Cart), milk);
+        _cluster.Disk(_leaving).Write(Key.Of(Cart), milk);
+        TellAll(_change);
+        var get = _cluster.Get(_coordinator, Cart);
+        _cluster.Deliver((_, receiver) => receiver == _heir);
+
+        _cluster.Disk(_heir).Write(Key.Of(Cart), milk);
+        TellAll(Ended);
+        _cluster.Deliver((message, receiver) => receiver == _leaving || message is Message.ReplicaGetRefused);
+        _cluster.Dead.Add(_staying);
+
+        Assert.Equal(milk, Assert.IsType<ClientResponse.Read>(_cluster.Deliver().Answers[get]).Versions);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_heir_that_refused_the_first_try_counts_for_the_second(bool isFirstToRefuse)
+    {
+        TellAll(_change);
+        var get = _cluster.Get(_coordinator, Cart);
+        TellAll(Ended);
+        _cluster.Dead.Add(_staying);
+
+        _cluster.Deliver((_, receiver) => receiver == (isFirstToRefuse ? _heir : _leaving)).Deliver();
+
+        Assert.Equal([_coordinator, _heir], Assert.IsType<ClientResponse.Read>(_cluster.Answers[get]).Replicas.Succeeded.ToArray());
+    }
+
     public void Dispose() => _cluster.Dispose();
 
     private OperationId[] PutTogether() => _cluster.AskTogether(
         _coordinator, Enumerable.Repeat(new ClientRequest.Put(default, Key.Of(Cart), RequestOptions.None, WriteContent.Text("eggs"), null, false), 2));
+
+    private void TellAll(Placement placement)
+    {
+        foreach (var node in _cluster.Names)
+        {
+            _cluster.Tell(node, placement);
+        }
+    }
 
     private void TellCoordinator(bool isRefusalFirst)
     {

@@ -5,6 +5,8 @@ internal sealed class PendingRead(CoordinatedOperation operation)
 {
     private readonly SiblingSet?[] _answers = new SiblingSet?[operation.Replicas.Nodes.Length];
     private List<(NodeId, SiblingSet?)>? _putOff;
+    private List<NodeId>? _refusedRing;
+    private List<NodeId>? _owing; // a reply to an earlier try, once for each
     private bool _hasOwnAnswered;
 
     public CoordinatedOperation Operation { get; } = operation;
@@ -36,6 +38,23 @@ internal sealed class PendingRead(CoordinatedOperation operation)
 
     /// <summary>Counts who holds the merged versions while a synchronous repair runs; null: none runs.</summary>
     public Tally? Repair { get; set; }
+
+    /// <summary>
+    /// The read that follows this one on a newer ring. Whoever has become a primary since may have answered before it
+    /// had the keys, and so may all where the quorum is another: the reply that they still owe will not count.
+    /// </summary>
+    public PendingRead Again(CoordinatedOperation again)
+    {
+        var owing = Tally.Silent.Except(_refusedRing ?? []).Where(node => again.Quorum != Operation.Quorum
+            || (again.Replicas.Primaries.Contains(node) && !Operation.Replicas.Primaries.Contains(node)));
+        return new PendingRead(again) { _owing = [.. _owing ?? [], .. owing] };
+    }
+
+    /// <summary>Takes a reply as one to an earlier try. False: the replica owes none.</summary>
+    public bool TryPassOver(NodeId replica) => _owing?.Remove(replica) == true;
+
+    /// <summary>A replica has refused this try for its old membership.</summary>
+    public void NoteStaleRing(NodeId replica) => (_refusedRing ??= []).Add(replica);
 
     /// <summary>
     /// Takes an answer; null versions: the replica could not tell. False: it has answered before, or was not asked.

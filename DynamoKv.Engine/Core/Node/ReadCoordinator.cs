@@ -24,9 +24,11 @@ internal sealed class ReadCoordinator(
     /// <summary>Those whose clients wait.</summary>
     public int OpenCount => _pending.Count - _late.Count;
 
-    public void Begin(CoordinatedOperation operation)
+    public void Begin(CoordinatedOperation operation) => Begin(new PendingRead(operation));
+
+    private void Begin(PendingRead read)
     {
-        var read = new PendingRead(operation);
+        var operation = read.Operation;
         if (!read.Tally.CanBeReachedWith(scope.ReachableAmong(operation.Replicas.Nodes)))
         {
             answers.Settle(operation, Missed(operation, scope.Unreachable(read.Tally)));
@@ -58,7 +60,7 @@ internal sealed class ReadCoordinator(
     // A read that began again may have named another row since.
     public void On(Message.ReplicaGetMatched message, NodeId sender)
     {
-        if (_pending.GetValueOrDefault(message.Operation)?.Named is { } row && row.Digest == message.Digest)
+        if (_pending.TryGetValue(message.Operation, out var read) && !read.TryPassOver(sender) && read.Named is { } row && row.Digest == message.Digest)
         {
             Take(message.Operation, sender, row);
         }
@@ -70,7 +72,7 @@ internal sealed class ReadCoordinator(
         {
             Take(message.Operation, sender, versions: null);
         }
-        else if (_pending.TryGetValue(message.Operation, out var read) && !read.IsSettled)
+        else if (_pending.TryGetValue(message.Operation, out var read) && !read.TryPassOver(sender) && !read.IsSettled)
         {
             OnStaleRing(read, sender);
         }
@@ -122,6 +124,7 @@ internal sealed class ReadCoordinator(
 
     private void OnStaleRing(PendingRead read, NodeId replica)
     {
+        read.NoteStaleRing(replica);
         if (read.Repair is null && chooser.IsOutdated(read.Operation))
         {
             BeginAgain(read); // the news was here before the refusal
@@ -134,12 +137,12 @@ internal sealed class ReadCoordinator(
     private void BeginAgain(PendingRead read)
     {
         _pending.Remove(read.Operation.Id);
-        Begin(chooser.Again(read.Operation));
+        Begin(read.Again(chooser.Again(read.Operation)));
     }
 
     private void Take(OperationId id, NodeId replica, SiblingSet? versions)
     {
-        if (!_pending.TryGetValue(id, out var read) || read.TryPutOff(replica, versions) || !read.Take(replica, versions, local.Rules))
+        if (!_pending.TryGetValue(id, out var read) || read.TryPassOver(replica) || read.TryPutOff(replica, versions) || !read.Take(replica, versions, local.Rules))
         {
             return; // late, or counted already
         }

@@ -33,6 +33,20 @@ internal sealed class VersionMaker(
         return made;
     }
 
+    /// <summary>
+    /// Stores a write that begins again, where the newer ring asks more of this node than it has kept. False: the disk is full.
+    /// </summary>
+    public bool KeepAgain(PendingWrite first, AskedReplicas replicas)
+    {
+        var (operation, versions) = (first.Operation, first.Made.Versions);
+        var hasKept = first.Tally.Succeeded.Contains(scope.Self);
+        return IsOwnerAmong(replicas)
+            ? (hasKept && IsOwnerAmong(operation.Replicas)) || local.Merge(operation.Id, operation.Key, versions, StoreReason.Replicated)
+            : hasKept || replicas.IntendedOf(scope.Self) is not { } intended || hints.Keep(operation.Id, intended, operation.Key, versions);
+    }
+
+    private bool IsOwnerAmong(AskedReplicas replicas) => replicas.Primaries.Contains(scope.Self) || replicas.Next.Contains(scope.Self);
+
     private MadeVersion? ReadAndMake(ClientRequest request, CoordinatedOperation operation, NewVersion write)
     {
         var row = local.Read(request.Key) ?? SiblingSet.Empty; // reading first: a damaged row changes the next dot's actor
@@ -57,7 +71,7 @@ internal sealed class VersionMaker(
     private bool StoreOwn(ClientRequest request, CoordinatedOperation operation, SiblingSet versions, Dot dot)
     {
         var replicas = operation.Replicas;
-        if (replicas.Primaries.Contains(scope.Self) || replicas.Next.Contains(scope.Self))
+        if (IsOwnerAmong(replicas))
         {
             return local.Replace(
                 request.Operation, request.Key, versions, StoreReason.Coordinated, chooser.IsDurableAt(scope.Self, replicas));

@@ -131,7 +131,8 @@ internal sealed class WriteCoordinator(
     {
         _pending.Remove(write.Operation.Id);
         var again = chooser.Again(write.Operation);
-        Replicate(new PendingWrite(again, again.NewWriteTally(), write.Made) { IsSettled = write.IsSettled, IsResent = write.IsSettled });
+        var isKeptHere = maker.KeepAgain(write, again.Replicas);
+        Replicate(new PendingWrite(again, again.NewWriteTally(), write.Made) { IsSettled = write.IsSettled, IsResent = write.IsSettled }, isKeptHere);
     }
 
     private void NoteSilence(PendingWrite write)
@@ -147,8 +148,8 @@ internal sealed class WriteCoordinator(
         scope.Options.Handoff is not null || scope.Options.Coordinator == CoordinatorChoice.EntryNode
         || operation.Replicas.Primaries.Contains(scope.Self) || operation.Replicas.Next.Contains(scope.Self);
 
-    /// <summary>Sends out what this node has stored.</summary>
-    public void Replicate(PendingWrite write)
+    /// <summary>Sends out what this node has made.</summary>
+    public void Replicate(PendingWrite write, bool isKeptHere = true)
     {
         var (id, replicas) = (write.Operation.Id, write.Operation.Replicas);
         _pending.Add(id, write);
@@ -169,7 +170,7 @@ internal sealed class WriteCoordinator(
 
         if (replicas.Nodes.Contains(scope.Self))
         {
-            Count(id, scope.Self, isSuccess: true);
+            Count(id, scope.Self, isSuccess: isKeptHere);
         }
     }
 
