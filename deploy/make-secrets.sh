@@ -51,16 +51,20 @@ if [ -e "$folder/$secret" ]; then
   echo "There are secrets already: $folder" >&2
   exit 1
 fi
+if [ -e "$folder" ] && [ ! -d "$folder" ]; then
+  echo "$folder is a file: name a folder." >&2
+  exit 1
+fi
 if [ -n "$(find "$folder" -mindepth 1 ! -name .gitignore -print -quit 2> /dev/null)" ]; then
   echo "$folder has other files: name another folder, or empty it." >&2
   exit 1
 fi
 
-# They are there all at once or not at all: what a killed run left is begun anew.
-new="$folder.new"
+# They are there all at once or not at all.
+mkdir -p "$(dirname "$folder")"
 umask 077
-rm -rf "$new"
-mkdir "$new"
+new=$(mktemp -d "$folder.new-XXXXXX")
+trap 'rm -rf "$new"' EXIT
 
 random() { head -c 32 /dev/urandom | base64 | tr -d '=+/\n'; }
 
@@ -71,8 +75,8 @@ printf 'read,write,admin' > "$new/DynamoKv__Security__Tokens__0__Scopes"
 make_certificate "$new"
 chmod 644 "$new"/DynamoKv__* # the user inside the containers is another one; the folder is closed to others
 sync
-mkdir -p "$(dirname "$folder")"
 if [ -e "$folder/.gitignore" ]; then cp "$folder/.gitignore" "$new"; fi
-rm -rf "$folder"
+rm -f "$folder/.gitignore"
+if [ -d "$folder" ]; then rmdir "$folder"; fi
 mv "$new" "$folder"
 echo "Send the token of $folder/ignore.token as 'Authorization: Bearer ...', or give the file to admin --token-file."

@@ -54,6 +54,25 @@ public sealed class MakeSecretsTests : IDisposable
     }
 
     [Theory]
+    [InlineData("secrets", 1)]
+    [InlineData("secrets.new", 0)]
+    public async Task A_file_of_the_folders_name_or_a_similar_one_is_left_alone(string name, int code)
+    {
+        var letter = Path.Combine(_folder.Path, name);
+        await File.WriteAllTextAsync(letter, "dear", TestContext.Current.CancellationToken);
+        Assert.Equal(code, await RunAsync(Path.Combine(_folder.Path, "secrets")));
+        Assert.Equal("dear", await File.ReadAllTextAsync(letter, TestContext.Current.CancellationToken));
+    }
+
+    [Fact]
+    public async Task The_folders_above_are_made_too()
+    {
+        var secrets = Path.Combine(_folder.Path, "etc", "dynamokv", "secrets");
+        Assert.Equal(0, await RunAsync(secrets));
+        Assert.Equal([secrets], Directory.GetFileSystemEntries(Path.GetDirectoryName(secrets)!));
+    }
+
+    [Theory]
     [InlineData("--help", 0)]
     [InlineData("--hlep", 2)]
     public async Task A_switch_is_no_folder(string word, int code) => Assert.Equal(code, await RunAsync(word));
