@@ -35,6 +35,17 @@ public sealed class TimeCountsTests
     }
 
     [Theory]
+    [InlineData(0, 995, 2, 2)]
+    [InlineData(495, 500, 1, 2)]
+    [InlineData(0, 505, 2, 300)]
+    public void Among_many_equal_times_a_median_is_unsure_only_towards_an_end_that_it_is_near(int shorter, int equal, double low, double high)
+    {
+        TimeCounts[] runs = [.. Enumerable.Range(0, 3).Select(
+            run => TimeCounts.FromNumbers([1_000, shorter, 2_000, equal + (2 * run), 300_000, 1_000 - shorter - equal - (2 * run)]))];
+        Assert.Equal(new Interval(low, high), TimeCounts.IntervalOf(runs, 0.5));
+    }
+
+    [Theory]
     [InlineData(0.5, 1)]
     [InlineData(0.99, 100)]
     [InlineData(0.999, 1000)]

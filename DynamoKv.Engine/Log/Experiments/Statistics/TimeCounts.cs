@@ -82,8 +82,13 @@ public sealed class TimeCounts
 
         var all = Sum(runs);
         var quantile = all.Quantile(share);
-        var below = ClusteredShare.Of([.. runs.Select(run => run.AtMost(quantile))]);
-        return new Interval(all.Quantile(below.Low), all.Quantile(below.High));
+
+        // Where many times equal the quantile, the shares before and behind them lie far from its own: only their margins count.
+        var shorter = Math.BitDecrement(quantile);
+        var (down, up) = (all.AtMost(shorter).Share - ShareUpTo(shorter).Low, ShareUpTo(quantile).High - all.AtMost(quantile).Share);
+        return new Interval(all.Quantile(share - down), all.Quantile(Math.Min(1, share + up)));
+
+        Interval ShareUpTo(double time) => ClusteredShare.Of([.. runs.Select(run => run.AtMost(time))]);
     }
 
     /// <summary>Microseconds and how often, by turns, the shortest first.</summary>
