@@ -95,8 +95,8 @@ public sealed class SweepExperimentTests
     [Theory]
     [InlineData("a b|b|b c|c", 3)] // c was written later
     [InlineData("|a|a|", 0)]
-    [InlineData("a|a|a|a", 3)]
-    public void Replicas_are_equal_when_each_key_that_differed_has_been_so_once(string looks, double expected)
+    [InlineData("a|a|a|a", null)]
+    public void Replicas_are_equal_when_each_key_that_differed_has_been_so_once(string looks, int? expected)
     {
         var seen = looks.Split('|').Select((keys, second) => (10.0 + second, keys.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(Key.Of).ToHashSet()));
         Assert.Equal(expected, SweepMeasure.EqualAfter([(9.0, [Key.Of("a")]), .. seen], mended: 10));

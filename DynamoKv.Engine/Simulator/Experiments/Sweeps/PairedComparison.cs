@@ -30,12 +30,12 @@ public sealed record PairedComparison(string Figure, double Difference, Interval
         }
     }
 
-    /// <summary>Compares two cells; null: they have no seed in common with that figure.</summary>
+    /// <summary>Compares two cells; null: they have no seed in common with that figure, or some runs have not reached it.</summary>
     public static PairedComparison? Of(SweepCellReport first, SweepCellReport second, string figure)
     {
         ArgumentNullException.ThrowIfNull(first);
         ArgumentNullException.ThrowIfNull(second);
-        if (first.Find(figure) is not { } one || second.Find(figure) is not { } other)
+        if (first.Find(figure) is not { } one || second.Find(figure) is not { } other || IsPartial(one, first) || IsPartial(other, second))
         {
             return null;
         }
@@ -50,6 +50,8 @@ public sealed record PairedComparison(string Figure, double Difference, Interval
                 IsShare = one.IsShare,
             };
     }
+
+    private static bool IsPartial(CellFigure figure, SweepCellReport cell) => figure.Value is null && figure.PerSeed.Length < cell.Runs;
 
     private static string Number(double value) => value.ToString("0.####", CultureInfo.InvariantCulture);
 }

@@ -65,7 +65,7 @@ internal static class SweepFigures
         var shares = runs.SelectMany(one => one.Run.Shares.Keys).Distinct().Order(StringComparer.Ordinal);
         var waits = Percentiles.Select(one => one.Key)
             .Where(name => runs.Any(run => run.Run.Waits?.GetValueOrDefault(Percentiles[name].Kind) is { Length: > 0 }));
-        var others = runs.SelectMany(one => one.Run.Figures.Keys).Concat(waits).Distinct().Order(StringComparer.Ordinal);
+        var others = runs.SelectMany(one => one.Run.Figures.Keys.Concat(one.Run.Unreached)).Concat(waits).Distinct().Order(StringComparer.Ordinal);
         return
         [
             .. shares.Select(name => ShareOf(name, runs)),
@@ -113,9 +113,16 @@ internal static class SweepFigures
     private static CellFigure MeanOf(string name, IReadOnlyList<(ulong Seed, SweepRun Run)> runs)
     {
         var known = runs.Where(one => one.Run.Figures.ContainsKey(name)).Select(one => (one.Seed, one.Run.Figures[name])).ToArray();
+        if (runs.Count(one => one.Run.Unreached.Contains(name)) is > 0 and var unreached)
+        {
+            // The others alone would make it look shorter than it is.
+            return new CellFigure(name, null, runs.Count == 1 ? "not reached" : $"not reached in {Number(unreached)} of {Number(runs.Count)} runs", [.. known]);
+        }
+
         var mean = Mean.Of(known.Select(one => one.Item2));
         var around = mean.Interval(StudentQuantile.TwoSided95(known.Length - 1));
-        Interval? interval = double.IsFinite(around.Low) ? around with { Low = Math.Max(0, around.Low) } : null; // none can be below
+        var most = name == Balance ? 1 : double.PositiveInfinity;
+        Interval? interval = double.IsFinite(around.Low) ? new Interval(Math.Max(0, around.Low), Math.Min(most, around.High)) : null;
         return new CellFigure(name, mean.Value, Text(mean.Value, interval), [.. known]) { Interval = interval };
     }
 

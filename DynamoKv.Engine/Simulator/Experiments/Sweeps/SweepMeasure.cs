@@ -36,12 +36,7 @@ internal static class SweepMeasure
         var measured = RunCells.MeansOf(figures);
         measured.Add(SweepFigures.Divergence, Every2nd(differing).Sum());
         Count(runner.Run, measured);
-        measured.Add(SweepFigures.Equal, EqualAfter(looks, mended.SinceStart.TotalSeconds));
-        if (runner.Run.Log.LastOrDefault(entry => entry.What is TraceEvent.HintDelivered && entry.At >= mended) is { } last)
-        {
-            measured.Add(SweepFigures.Drained, (last.At - mended).TotalMilliseconds);
-        }
-
+        var unreached = TimeRecovery(runner.Run, looks, mended, measured);
         return new SweepRun(
             outcome.IsAsExpected, measured, RunCells.SharesOf(figures),
             new SortedDictionary<string, double[]>(StringComparer.Ordinal) { [Differing] = [.. differing], [Hints] = [.. hints] },
@@ -49,7 +44,34 @@ internal static class SweepMeasure
             [.. outcome.Verdicts.Select(one => new SweepVerdict(one.Id, one.Kind, one.Outcome.ToString().ToLowerInvariant(), one.IsAsExpected, one.Sentence))])
         {
             Waits = RunFigures.WaitsOf(outcome.History),
+            Unreached = unreached,
         };
+    }
+
+    // How long replicas and hints took after the last fault; gives the figures for which the run was too short.
+    private static ImmutableArray<string> TimeRecovery(
+        SimulationRun run, List<(double At, HashSet<Key> Differing)> looks, Instant mended, SortedDictionary<string, double> all)
+    {
+        ImmutableArray<string> unreached = [];
+        if (EqualAfter(looks, mended.SinceStart.TotalSeconds) is { } seconds)
+        {
+            all.Add(SweepFigures.Equal, seconds);
+        }
+        else
+        {
+            unreached = unreached.Add(SweepFigures.Equal);
+        }
+
+        if (run.Nodes.Any(node => run.Hints(node).Count > 0))
+        {
+            unreached = unreached.Add(SweepFigures.Drained);
+        }
+        else if (run.Log.LastOrDefault(entry => entry.What is TraceEvent.HintDelivered && entry.At >= mended) is { } last)
+        {
+            all.Add(SweepFigures.Drained, (last.At - mended).TotalMilliseconds);
+        }
+
+        return unreached;
     }
 
     // What the protocol took: messages by their purpose, hints, and how evenly the replicas' work was spread.
@@ -91,7 +113,7 @@ internal static class SweepMeasure
     private static HashSet<Key> DifferingKeys(SimulationRun run)
     {
         var rows = run.Nodes.ToDictionary(node => node, node => run.Rows(node).ToDictionary(row => row.Key, row => row.Value));
-        var n = run.Scenario.Node.Quorum.N;
+        var n = run.Quorum.N;
         return rows.Values.SelectMany(held => held.Keys).Distinct().Where(key => run.Ring.PreferenceList(Ring.RingPosition.OfKey(key), n)
             .Select(node => rows.TryGetValue(node, out var held)
                 ? held.GetValueOrDefault(key, SiblingSet.Empty)
@@ -100,8 +122,9 @@ internal static class SweepMeasure
 
     /// <summary>
     /// How long after a time the last of the keys that differed then was equal for the first time; 0: none differed.
+    /// Null: some still differed at the last look.
     /// </summary>
-    internal static double EqualAfter(IReadOnlyList<(double At, HashSet<Key> Differing)> looks, double mended)
+    internal static double? EqualAfter(IReadOnlyList<(double At, HashSet<Key> Differing)> looks, double mended)
     {
         HashSet<Key>? waiting = null;
         foreach (var (at, differing) in looks.Where(look => look.At >= mended))
@@ -114,7 +137,7 @@ internal static class SweepMeasure
             }
         }
 
-        return looks.Count == 0 ? 0 : looks[^1].At - mended;
+        return null;
     }
 
     private static IEnumerable<double> Every2nd(List<double> pairs) => pairs.Where((_, index) => index % 2 == 1);

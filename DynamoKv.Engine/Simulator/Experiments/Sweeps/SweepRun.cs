@@ -24,6 +24,9 @@ public sealed record SweepRun(
     /// </summary>
     public SortedDictionary<string, long[]>? Waits { get; init; }
 
+    /// <summary>Figures that it lacks because it ended before what they wait for.</summary>
+    public ImmutableArray<string> Unreached { get; init; } = [];
+
     /// <summary>The line.</summary>
     public string ToLine() => JsonSerializer.Serialize(this);
 

@@ -26,7 +26,7 @@ public sealed record RunFigures
     /// <summary>How often a client tried for one operation, in the mean; null: nobody counted, or nothing was wanted.</summary>
     public double? Amplification => Attempts == 0 || Done + Failed + Unknown == 0 ? null : (double)Attempts / (Done + Failed + Unknown);
 
-    /// <summary>Operations that were done in a second, in the second half of the time: the first fills the lines. Null: nothing was answered.</summary>
+    /// <summary>Operations that were done in a second, in the second half of the time in which clients asked: the first fills the lines. Null: there was no such time.</summary>
     public double? Rate { get; init; }
 
     /// <summary>Reads that were judged for staleness.</summary>
@@ -84,15 +84,15 @@ public sealed record RunFigures
 
     private static double? RateOf(History history)
     {
-        Instant[] answers = [.. history.Rows.Where(row => row.IsOk).Select(row => row.Returned).OfType<Instant>()];
-        if (answers.Length == 0)
+        if (!history.Rows.Any())
         {
             return null;
         }
 
-        var (first, last) = (history.Rows.Min(row => row.Invoked), answers.Max());
+        var answers = history.Rows.Where(row => row.IsOk).Select(row => row.Returned).OfType<Instant>();
+        var (first, last) = (history.Rows.Min(row => row.Invoked), history.Rows.Max(row => row.Invoked));
         var half = (last - first) / 2;
-        return half > TimeSpan.Zero ? answers.Count(answer => answer > first + half) / half.TotalSeconds : null;
+        return half > TimeSpan.Zero ? answers.Count(answer => answer > first + half && answer <= last) / half.TotalSeconds : null;
     }
 
     /// <summary>

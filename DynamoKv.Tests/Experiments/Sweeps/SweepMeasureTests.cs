@@ -1,0 +1,41 @@
+// Figures of runs whose outcome can be worked out by hand.
+using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Experiments.Sweeps;
+
+namespace DynamoKv.Tests.Experiments.Sweeps;
+
+public sealed class SweepMeasureTests
+{
+    private const string Puts = "workload: { clients: 50, rate: { open: 20/s }, mix: { put: 1 } }";
+
+    [Theory]
+    [InlineData("0s")]
+    [InlineData("2s")]
+    public void A_cluster_that_has_stopped_serving_does_no_operations_a_second(string at)
+    {
+        var cell = CellOf(Puts, "cluster: { nodes: { count: 3 }, quorum: { w: 3 } }", $"faults: [ {{ id: down, at: {at}, crash: {{ node: A }} }} ]");
+        Assert.Equal(0, cell.Find(SweepFigures.Rate)!.Value);
+    }
+
+    [Fact]
+    public void What_is_served_after_the_clients_have_stopped_changes_no_rate()
+    {
+        const string Busy = "cluster: { service: { time: 20ms, queue: 1000 }, timeout: 60s, hints: off }\nworkload: { clients: 100, rate: { closed: true } }";
+        Assert.Equal(CellOf(Busy, "settle: 0").Find(SweepFigures.Rate)!.Value, CellOf(Busy, "settle: 9s").Find(SweepFigures.Rate)!.Value);
+    }
+
+    [Theory]
+    [InlineData(SweepFigures.Equal)]
+    [InlineData(SweepFigures.Drained)]
+    public void A_recovery_that_has_not_happened_has_no_time(string name)
+    {
+        var figure = CellOf(Puts, "settle: 0", "faults: [ { id: down, at: 1s, crash: { node: A } } ]").Find(name)!;
+        Assert.Equal((null, "not reached in 2 of 2 runs"), (figure.Value, figure.Text));
+    }
+
+    private static SweepCellReport CellOf(params string[] lines)
+    {
+        var experiment = new SweepExperiment(Scenarios.Texts.Read(string.Join('\n', ["dynamokv: 1", "name: small", "until: 6s", "repeat: 2", .. lines])));
+        return Assert.Single(experiment.Conclude(experiment.Parts.ToDictionary(part => part.Number, part => experiment.Run(part, TestContext.Current.CancellationToken))).Cells);
+    }
+}
