@@ -158,6 +158,29 @@ public sealed class ExperimentVerbTests
         Assert.Equal(sentence, (await Assert.ThrowsAsync<SettingException>(() => RunAsync(new StringWriter(), words))).Message);
 
     [Fact]
+    public async Task The_figures_of_a_sweep_are_printed_also_where_no_folder_keeps_them()
+    {
+        using var folder = new TemporaryFolder();
+        var file = Path.Combine(folder.Path, "small.yaml");
+        File.WriteAllText(file, """
+            dynamokv: 1
+            name: small
+            until: 1s
+            settle: 1s
+            cluster: { nodes: { count: 3 } }
+            workload: { clients: 1, rate: { open: 20/s }, mix: { put: 1 } }
+            repeat: 2
+            sweep: { cluster.quorum.w: [1, 2] }
+            """);
+        var (output, errors) = (new StringWriter(), new StringWriter());
+
+        await ExperimentVerb.RunAsync([file, "--figure", "messages_an_operation,hints_gone_after_ms,load_balance"], output, errors, TestContext.Current.CancellationToken);
+
+        Assert.Matches(@"w = 2 +4 \(4 to 4\) +- +0\.\d+ \([\d.]+ to 1\)", output.ToString());
+        Assert.Contains("'--out results' keeps", errors.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_figure_that_there_is_not_is_refused_with_the_nearest() => Assert.Equal(
         "There is no figure 'stale-read': did you mean 'stale_reads'?",
         (await Assert.ThrowsAsync<SettingException>(() => RunAsync(new StringWriter(), "x.yaml", "--figure", "stale-read"))).Message);

@@ -30,7 +30,7 @@ internal sealed record ExperimentArguments(IReadOnlyList<string> Names, Experime
           --quick               seconds in place of minutes: it finds gross errors
           --times <n>           n times as many trials of published results, 1 to {PublishedResults.MostTimes}: rare figures become surer
           --out <folder>        where results are written: Markdown, CSV, JSON, plots; parts that are there already are not done again
-          --figure <names>      what is drawn over a scenario's sweep, separated by commas, in place of the usual four:
+          --figure <names>      what is printed and drawn of a scenario's sweep, separated by commas, in place of the usual four:
         {FigureChoice.Names}
           --parallel <n>        how many parts at one time; else one a processor
 

@@ -45,11 +45,18 @@ internal static class ExperimentVerb
             var report = await MeasureAsync(experiment, order, errors, stop);
             reports.Add(report);
             await TellAsync(experiment, report, output);
+            TellFigures(report, order.Figures, output);
             var verdict = report.AssertsNothing ? ReportText.NothingAsserted : $"agrees: {ReportText.Word(report.Agrees)}";
             await output.WriteLineAsync(Said($"\n{verdict}; seeds {report.Seeds}, {report.Parts:N0} parts, {watch.Elapsed.TotalSeconds:0.0} s\n"));
         }
 
         manifest?.End();
+        if (words.Contains("--figure") && !experiments.Any(one => one is SweepExperiment))
+        {
+            await errors.WriteLineAsync("--figure goes with the sweep of a scenario file: it has changed nothing here.");
+        }
+
+        await errors.WriteLineAsync(order.Out is null ? "'--out results' keeps all figures as CSV, and draws the plots." : $"Tables and plots are in '{order.Out}'.");
         return reports.Any(report => report.Agrees == Agreement.No) ? RunVerb.NotAsExpected : reports.All(report => report.Agrees == Agreement.Yes) ? 0 : RunVerb.Unknown;
     }
 
@@ -139,6 +146,23 @@ internal static class ExperimentVerb
         {
             await output.WriteLineAsync($"  {row.What}: {row.Reason}");
         }
+    }
+
+    private static void TellFigures(ExperimentReport report, ImmutableArray<string> figures, TextWriter output)
+    {
+        if (report.Cells.IsEmpty)
+        {
+            return;
+        }
+
+        var table = new TextTable(["cell", .. figures]);
+        foreach (var (row, cell) in report.Rows.Zip(report.Cells))
+        {
+            table.Add([row.What, .. figures.Select(word => cell.Figures.FirstOrDefault(one => one.Word == word)?.Text)]);
+        }
+
+        output.WriteLine("\nFigures, with 95 % intervals in brackets:");
+        table.Write(output);
     }
 
     private static string Said(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
