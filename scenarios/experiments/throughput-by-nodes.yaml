@@ -3,7 +3,7 @@ dynamokv: 1
 name: throughput-by-nodes
 summary: "What a cluster can serve when each node can serve 50 requests a second: it grows with the nodes, less what the busiest of them is ahead of the others."
 until: 24s
-settle: 0
+settle: 20s # what waits at the end is served, and its messages are counted
 cluster:
   service: { time: 20ms, queue: 100000 }
   timeout: 60s

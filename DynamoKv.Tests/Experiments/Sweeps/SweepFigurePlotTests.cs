@@ -32,6 +32,15 @@ public sealed class SweepFigurePlotTests
         Assert.Equal("hints = off", Assert.Single(plot.Lines).Name);
     }
 
+    [Theory]
+    [InlineData("{ count: 50 }", 3, 50)]
+    [InlineData("{ weight: 50 }", 1, 2)]
+    public void Numbers_under_one_name_stand_as_far_apart_as_they_are(string other, double first, double second)
+    {
+        var plot = SweepFigurePlot.Of(Cells("cluster.nodes", ["{ count: 3 }", other], "c", ["1"]), "stale_reads")!;
+        Assert.Equal([first, second], plot.Lines[0].Points.Select(point => point.X));
+    }
+
     [Fact]
     public void Values_that_differ_only_in_their_names_keep_them()
     {

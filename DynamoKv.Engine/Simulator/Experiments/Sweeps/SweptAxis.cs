@@ -35,9 +35,11 @@ internal sealed partial record SweptAxis(string Label, ImmutableArray<(double At
     public static SweptAxis Of(ImmutableArray<SweepCellReport> cells, int word)
     {
         var path = cells[0].Values[word].Path;
-        if (SweptScale.Of(cells, word) is not { } scale)
+        ImmutableArray<string> texts = [.. cells.Select(cell => cell.Values[word].Value).Distinct()];
+        var shown = texts.DistinctBy(text => text.Split(':')[0]).Count() == 1 ? Shown(texts) : texts; // "{ count: 3 }" beside "{ count: 6 }" is a number
+        if (SweptScale.Of(shown) is not { } scale)
         {
-            return OfNames(path, cells.Select(cell => cell.Values[word].Value));
+            return OfNames(path, texts);
         }
 
         double[] numbers = [.. scale.Numbers.Values.Distinct().Order()];
@@ -49,7 +51,7 @@ internal sealed partial record SweptAxis(string Label, ImmutableArray<(double At
                 number => (number, PlotScale.Label(number)))],
             isLogarithmic ? (Math.Exp(low - room), Math.Exp(high + room)) : (low - room, high + room), isLogarithmic)
         {
-            Values = scale.Numbers,
+            Values = texts.Zip(shown).ToImmutableSortedDictionary(one => one.First, one => scale.Numbers[one.Second], StringComparer.Ordinal),
         };
     }
 

@@ -1,5 +1,3 @@
-using DynamoKv.Engine.Experiments.Plans;
-
 namespace DynamoKv.Engine.Experiments.Sweeps;
 
 /// <summary>The values of one swept word as numbers of one unit, for an axis and for a column of numbers.</summary>
@@ -33,10 +31,6 @@ internal sealed record SweptScale(string Unit, ImmutableSortedDictionary<string,
             isLong ? "s" : unit, read.ToImmutableSortedDictionary(
                 one => one.Text, one => one.Value!.Value.Number / (isLong ? 1000 : 1), StringComparer.Ordinal));
     }
-
-    /// <summary>The scale of a word of a sweep, over all cells.</summary>
-    public static SweptScale? Of(IEnumerable<SweepCellReport> cells, int word) =>
-        Of(cells.Select(cell => cell.Values[word].Value));
 
     private static (string Unit, double Number)? Read(string text)
     {
