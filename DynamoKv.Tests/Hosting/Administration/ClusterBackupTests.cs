@@ -3,6 +3,8 @@ using System.Text.Json.Nodes;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using static DynamoKv.Tests.Hosting.HostBench;
 
 namespace DynamoKv.Tests.Hosting.Administration;
@@ -10,6 +12,7 @@ namespace DynamoKv.Tests.Hosting.Administration;
 public sealed class ClusterBackupTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
+    private readonly int[] _ports = [.. FreePorts.InARow(3)];
 
     private string Backup => Path.Combine(_folder.Path, "backup");
 
@@ -38,6 +41,21 @@ public sealed class ClusterBackupTests : IDisposable
         Assert.Contains("this is no backup", made.Errors, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(503, 0, "node-2 is left out: It says no.")]
+    [InlineData(403, 1, "It says no.")]
+    public async Task A_member_that_can_not_serve_is_left_out_like_a_silent_one(int status, int code, string line)
+    {
+        await using var member = WebApplication.CreateSlimBuilder([$"--urls=http://127.0.0.1:{_ports[1]}"]).Build();
+        member.Run(Results.Json(new { error = "It says no." }, statusCode: status).ExecuteAsync);
+        await member.StartAsync(TestContext.Current.CancellationToken);
+
+        var made = await BackUpAsync(n: 3, w: 3);
+
+        Assert.Equal(code, made.Code);
+        Assert.Contains(line, made.Errors.Split(Environment.NewLine));
+    }
+
     [Fact]
     public async Task A_check_names_every_file_that_is_not_whole()
     {
@@ -62,7 +80,7 @@ public sealed class ClusterBackupTests : IDisposable
 
     private async Task<(int Code, string Output, string Errors)> BackUpAsync(int n, int w)
     {
-        var founders = FreePorts.InARow(3).Select((port, index) => $"node-{index + 1}=http://127.0.0.1:{port}");
+        var founders = _ports.Select((port, index) => $"node-{index + 1}=http://127.0.0.1:{port}");
         await using var app = DynamoKvServer.Build([.. CommandLine.Read(
         [
             "node", "--id=node-1", "--port=0", $"--data={_folder.Path}", $"--founders={string.Join(',', founders)}",

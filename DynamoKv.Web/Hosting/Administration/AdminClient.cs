@@ -9,7 +9,11 @@ namespace DynamoKv.Web.Hosting.Administration;
 internal sealed class ServerUnreachableException(string message) : Exception(message);
 
 /// <summary>A server that said no; the message is its sentence.</summary>
-internal sealed class ServerRefusedException(string message) : Exception(message);
+internal sealed class ServerRefusedException(string message) : Exception(message)
+{
+    /// <summary>It has nothing against the request, and can't serve now.</summary>
+    public bool IsUnavailable { get; init; }
+}
 
 /// <summary>
 /// The API as an administrator's commands use it. The token stands in a header only; no redirect is followed with it.
@@ -77,7 +81,7 @@ internal sealed class AdminClient : IDisposable
 
         using (response)
         {
-            throw new ServerRefusedException(await SentenceAsync(response));
+            throw await RefusalAsync(response);
         }
     }
 
@@ -95,7 +99,7 @@ internal sealed class AdminClient : IDisposable
         using var response = await ReachAsync(() => _http.SendAsync(request, late.Token));
         if (!response.IsSuccessStatusCode)
         {
-            throw new ServerRefusedException(await SentenceAsync(response));
+            throw await RefusalAsync(response);
         }
 
         try
@@ -121,9 +125,19 @@ internal sealed class AdminClient : IDisposable
         }
         catch (Exception broken) when (broken is HttpRequestException or IOException)
         {
-            throw new ServerUnreachableException($"{Url} can't be reached: {(broken.InnerException ?? broken).Message}");
+            throw new ServerUnreachableException($"{Url} can't be reached: {(broken.InnerException ?? broken).Message.TrimEnd('.')}.{AdviceOn(broken)}");
         }
     }
+
+    private string AdviceOn(Exception broken) => (broken as HttpRequestException)?.HttpRequestError switch
+    {
+        HttpRequestError.SecureConnectionError => " Name the certificate to trust with --ca <file>, or write http:// where the server has no TLS.",
+        HttpRequestError.ResponseEnded when _http.BaseAddress!.Scheme == Uri.UriSchemeHttp => " Write https:// where the server has TLS.",
+        _ => "",
+    };
+
+    private static async Task<ServerRefusedException> RefusalAsync(HttpResponseMessage response) =>
+        new(await SentenceAsync(response)) { IsUnavailable = response.StatusCode == HttpStatusCode.ServiceUnavailable };
 
     // The server speaks to clients of every kind; here somebody types a command.
     private static async Task<string> SentenceAsync(HttpResponseMessage response) => await ProblemAsync(response)

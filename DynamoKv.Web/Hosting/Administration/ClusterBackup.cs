@@ -26,14 +26,14 @@ internal static class ClusterBackup
                 using var client = call.Client.At(node == known.GetProperty("current_node").GetString() ? call.Client.Url : address);
                 parts.Add(await WriteAsync(call, client, node, folder));
             }
-            catch (ServerUnreachableException silent)
+            catch (Exception silent) when (silent is ServerUnreachableException or ServerRefusedException { IsUnavailable: true })
             {
                 await call.Errors.WriteLineAsync($"{node} is left out: {silent.Message}");
                 missing.Add(node);
             }
         }
 
-        if (missing.Count >= Math.Min(copies, members.Count))
+        if (missing.Count >= Math.Min(copies, parts.Count + missing.Count))
         {
             throw new ServerRefusedException($"{string.Join(", ", missing)} did not answer, and keys have {copies} copies: some may be missing, so this is no backup.");
         }
