@@ -140,8 +140,24 @@ public static class DynamoKvServer
         PortCheck.Require(app.Configuration, app.Services.GetRequiredService<ServerOptions>().Node);
         ServerCertificate.Require(app.Configuration);
         WritableFolder.PrepareFor(app.Services.GetRequiredService<ServerOptions>());
-        await app.RunAsync();
+        await RunUntilStoppedAsync(app);
         return 0;
+    }
+
+    /// <summary>Starts and stops a server; one that is told to stop while it starts ends as any other.</summary>
+    internal static async Task RunUntilStoppedAsync(WebApplication app)
+    {
+        var stopping = app.Lifetime.ApplicationStopping;
+        try
+        {
+            await app.StartAsync(CancellationToken.None);
+        }
+        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        {
+            // what has begun is stopped below
+        }
+
+        await app.WaitForShutdownAsync(CancellationToken.None);
     }
 
     private static async Task<int> SayAsync(string text)

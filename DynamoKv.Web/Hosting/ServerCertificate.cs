@@ -8,6 +8,7 @@ internal static class ServerCertificate
 {
     private const string Section = "Kestrel:Certificates:Default";
     private const string PathSetting = Section + ":Path";
+    private const string KeySetting = Section + ":KeyPath";
 
     /// <summary>What marks the certificate that the SDK makes for developers.</summary>
     private const string DeveloperMark = "1.3.6.1.4.1.311.84.1.1";
@@ -32,12 +33,41 @@ internal static class ServerCertificate
         {
             throw new SettingException($"{secure} needs a certificate: set {PathSetting} (and KeyPath for PEM, or Password for PFX), or listen on http.");
         }
+
+        if (file is { Length: > 0 })
+        {
+            RequireKey(Path.Combine(AppContext.BaseDirectory, file), configuration[KeySetting], configuration[Section + ":Password"]);
+        }
     }
 
     /// <summary>What is wrong with a certificate that was found, in one sentence; null: something else is wrong.</summary>
     public static string? Problem(Exception failure) => failure is CryptographicException
         ? $"The certificate for https can't be read: {failure.Message.TrimEnd('.')}. Check {PathSetting}, and KeyPath or Password."
         : null;
+
+    private static void RequireKey(string file, string? keyFile, string? password)
+    {
+        if (X509Certificate2.GetCertContentType(file) != X509ContentType.Cert)
+        {
+            return; // a PFX has its key in it
+        }
+
+        if (string.IsNullOrEmpty(keyFile))
+        {
+            throw new SettingException($"The certificate '{file}' needs its private key: name that file in the setting {KeySetting}.");
+        }
+
+        using var certificate = X509CertificateLoader.LoadCertificateFromFile(file);
+        try
+        {
+            var (shown, key) = (certificate.ExportCertificatePem(), File.ReadAllText(Path.Combine(AppContext.BaseDirectory, keyFile)));
+            using var both = password is null ? X509Certificate2.CreateFromPem(shown, key) : X509Certificate2.CreateFromEncryptedPem(shown, key, password);
+        }
+        catch (Exception wrong) when (wrong is CryptographicException or ArgumentException or FileNotFoundException or DirectoryNotFoundException)
+        {
+            throw new SettingException($"The setting {KeySetting} is '{keyFile}', which is not the key of '{file}': write the whole path of that key, and set Password only if it has one.");
+        }
+    }
 
     private static bool HasDeveloperCertificate()
     {
