@@ -88,13 +88,14 @@ public sealed class NodeFailureTests : IDisposable
     public async Task A_node_that_starts_on_a_full_disk_waits_for_room()
     {
         using var stores = new WatchedStores(new MemoryStoreFactory(), _lever);
-        using var host = Host(stores);
+        var recovered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var host = new NodeHost(One, Alone, Founded(One), stores) { Recovered = recovered.SetResult };
         _lever.FailWith(() => new StoreFullException("The disk is full: make room."));
         await Soon(host.StartAsync(_network.Join(host)));
         Assert.Equal("The disk is full: make room.", host.Trouble);
 
         _lever.FailWith(() => null);
-        await UntilAsync(() => host.Trouble is null, "the node works");
+        await Soon(recovered.Task);
         Assert.IsType<ClientResponse.Written>(await Soon(host.PutAsync("cart", "milk")));
         await Soon(host.StopAsync());
     }

@@ -147,6 +147,13 @@ internal sealed class ApiCall
     /// </summary>
     public NodeId Viewer() =>
         Via() ?? Session.Self ?? Head.Nodes.Values.FirstOrDefault(node => node.Condition == NodeCondition.Up)?.Id ?? Head.Nodes.Keys.First();
+
+    /// <summary>The refusal for a node that says nothing of itself; a real one that does not work knows why.</summary>
+    public ApiException Down(NodeId viewer) => new(
+        StatusCodes.Status503ServiceUnavailable,
+        Session.Mode == SessionMode.Live && Http.RequestServices.GetRequiredService<IReadiness>().Problem is { } problem
+            ? $"{problem} Until then ask another member, at its own address."
+            : $"{viewer} is down: ask another node with ?via=.");
 }
 
 /// <summary>

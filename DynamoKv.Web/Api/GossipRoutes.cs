@@ -27,7 +27,7 @@ internal static class GossipRoutes
     {
         var viewer = call.Viewer();
         return call.Session.Inspect(viewer)
-            ?? throw new ApiException(StatusCodes.Status503ServiceUnavailable, $"{viewer} is down: ask another node with ?via=.");
+            ?? throw call.Down(viewer);
     }
 
     private static JsonAnswer Members(ApiCall call)

@@ -30,7 +30,7 @@ internal static class MerkleRoutes
         var viewer = call.Viewer();
         if (call.Session.Inspect(viewer) is null)
         {
-            throw new ApiException(StatusCodes.Status503ServiceUnavailable, $"{viewer} is down: ask another node with ?via=.");
+            throw call.Down(viewer);
         }
 
         var tree = await MerkleFacts.TreeAsync(call, viewer, Position(call), Levels(call));

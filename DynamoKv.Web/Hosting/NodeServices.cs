@@ -80,6 +80,7 @@ internal static partial class NodeServices
             },
             Watch = parts.GetRequiredService<IHostWatch>(),
             Failed = failure => LifeEnded(log, settings.Id.Value, failure.Message, failure is StoreFullException or StoreRefusedException ? null : failure),
+            Recovered = () => Recovered(log, settings.Id.Value),
         };
     }
 
@@ -90,6 +91,9 @@ internal static partial class NodeServices
             parts.GetRequiredService<INodeHost>(), parts.GetRequiredService<ISeedQuestions>(), settings.Seeds, settings.Join, parts.GetRequiredService<TimeProvider>());
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "A life of {Node} ended: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "{Node} does not work, and tries again by itself: {Reason}")]
     private static partial void LifeEnded(ILogger log, string node, string reason, Exception? failure);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Node} works again")]
+    private static partial void Recovered(ILogger log, string node);
 }

@@ -33,7 +33,11 @@ public sealed partial class NodeHost
         _life = life;
         _queue.Open();
         _trouble = null; // not before: whoever reads it may ask at once
-        _started.TrySetResult();
+        if (!_started.TrySetResult())
+        {
+            Recovered?.Invoke();
+        }
+
         NodeDrain? drain = null;
         while (true)
         {

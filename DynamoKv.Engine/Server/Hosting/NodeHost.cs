@@ -80,6 +80,9 @@ public sealed partial class NodeHost : INodeHost, IDisposable
     /// <summary>Hears why a life of the node ended; called on the loop. Null: nobody wants to know.</summary>
     public Action<Exception>? Failed { get; init; }
 
+    /// <summary>Hears that the node works again after that; called on the loop. Null: nobody wants to know.</summary>
+    public Action? Recovered { get; init; }
+
     /// <summary>
     /// Hears who is or was a member, with addresses, at the start of a life and after each change; called on the loop,
     /// must not block. Null: nobody wants to know.
