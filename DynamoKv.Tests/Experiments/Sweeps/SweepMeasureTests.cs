@@ -24,6 +24,27 @@ public sealed class SweepMeasureTests
         Assert.Equal(CellOf(Busy, "settle: 0").Find(SweepFigures.Rate)!.Value, CellOf(Busy, "settle: 9s").Find(SweepFigures.Rate)!.Value);
     }
 
+    [Fact]
+    public void The_read_and_the_write_of_an_add_are_one_operation() => Assert.InRange(
+        CellOf("workload: { clients: 5, rate: { open: 100/s }, mix: { put: 1 }, put: { modify: add_to_set } }").Find(SweepFigures.Rate)!.Value!.Value, 85, 115);
+
+    [Theory]
+    [InlineData(3, 3, 1)]
+    [InlineData(5, 1, 0.2)]
+    public void One_key_loads_each_of_its_replicas_alike_whoever_coordinates(int nodes, int n, double balance)
+    {
+        var cell = CellOf($"cluster: {{ nodes: {{ count: {nodes} }}, quorum: {{ n: {n}, r: 1, w: 1 }} }}", "workload: { clients: 3, keys: { count: 1 } }");
+        Assert.Equal(balance, cell.Find(SweepFigures.Balance)!.Value!.Value, precision: 9);
+    }
+
+    [Fact]
+    public void The_interval_of_a_load_balance_ends_at_1()
+    {
+        Assert.Equal(1, Assert.Single(SweepFigures.Of([(1, RunWith(0.9)), (2, RunWith(0.99))])).Interval!.Value.High);
+
+        static SweepRun RunWith(double balance) => new(true, new() { [SweepFigures.Balance] = balance }, [], [], [], []);
+    }
+
     [Theory]
     [InlineData(SweepFigures.Equal)]
     [InlineData(SweepFigures.Drained)]

@@ -176,7 +176,7 @@ public sealed class ExperimentVerbTests
 
         await ExperimentVerb.RunAsync([file, "--figure", "messages_an_operation,hints_gone_after_ms,load_balance"], output, errors, TestContext.Current.CancellationToken);
 
-        Assert.Matches(@"w = 2 +4 \(4 to 4\) +- +0\.\d+ \([\d.]+ to 1\)", output.ToString());
+        Assert.Matches(@"w = 2 +4 \(4 to 4\) +- +1 \(1 to 1\)", output.ToString());
         Assert.Contains("'--out results' keeps", errors.ToString(), StringComparison.Ordinal);
     }
 

@@ -88,6 +88,7 @@ internal static class SweepMeasure
             switch (entry.What)
             {
                 case WorldEvent.MessageSent { Message: Message.ReplicaPut or Message.ReplicaGet } sent: loads[sent.Receiver] = loads.GetValueOrDefault(sent.Receiver) + 1; break;
+                case TraceEvent.AnswerCounted own when own.Replica == entry.Node: loads[own.Replica] = loads.GetValueOrDefault(own.Replica) + 1; break;
                 case WorldEvent.MessageSent { Message: Message.OfAntiEntropy }: trees++; break;
                 case WorldEvent.MessageSent { Message: Message.OfMembership }: gossip++; break;
                 case TraceEvent.HintKept: hints++; break;

@@ -89,7 +89,7 @@ public sealed record RunFigures
             return null;
         }
 
-        var answers = history.Rows.Where(row => row.IsOk).Select(row => row.Returned).OfType<Instant>();
+        var answers = HistoryIntent.Of(history).Select(intent => intent.DoneBy?.Returned).OfType<Instant>();
         var (first, last) = (history.Rows.Min(row => row.Invoked), history.Rows.Max(row => row.Invoked));
         var half = (last - first) / 2;
         return half > TimeSpan.Zero ? answers.Count(answer => answer > first + half && answer <= last) / half.TotalSeconds : null;
