@@ -94,6 +94,12 @@ public sealed partial class SimulationRun : IDisposable
     /// </summary>
     public long ClientRecordsMissed => _world.Clients.Named?.Records.Missed ?? 0;
 
+    /// <summary>What clients without names wanted while no node was up.</summary>
+    internal IReadOnlyList<(Instant At, OperationKind Kind, Key Key)> Unserved => _world.Clients.Unserved;
+
+    /// <summary>The planned faults that have not begun.</summary>
+    internal IEnumerable<string> UnbegunFaults => _world.Plan.Unbegun;
+
     /// <summary>The names of the faults in force, in ordinal order.</summary>
     public ImmutableArray<string> ActiveFaults => _world.Faults.Names;
 

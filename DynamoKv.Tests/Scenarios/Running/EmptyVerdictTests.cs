@@ -73,4 +73,29 @@ public sealed class EmptyVerdictTests
 
         Assert.Equal(sentence, outcome.IdleSteps);
     }
+
+    [Theory]
+    [InlineData("faults: [ { id: x, on: { event: hint.stored }, crash: { node: C } } ]", "'x' never began: the event or the time for that did not come before 'until'.")]
+    [InlineData("by_hand: [ { at: 100s, crash: { node: C } } ]", "What 'by_hand' has after 4s was not done: the run ended then.")]
+    [InlineData("workload: { clients: 1, request: { r: 5 } }", "Nodes refuse 'workload.request': r is 5: use 1 to 3.")]
+    public void What_a_file_asks_for_in_vain_is_told(string line, string sentence) =>
+        Assert.Equal(sentence, ScenarioRunner.RunToEnd(Texts.Read($"{Texts.Smallest}\nuntil: 3s\nsettle: 1s\n{line}"), 1).IdleSteps);
+
+    [Theory]
+    [InlineData("background: { rate: 50/s, keys: [a, b], stop: 10s }")]
+    [InlineData("workload: { clients: 5, rate: { open: 50/s } }")]
+    public void What_is_wanted_while_all_nodes_are_down_is_not_done(string clients)
+    {
+        var outcome = ScenarioRunner.RunToEnd(Texts.Read($$"""
+            {{Texts.Smallest}}
+            until: 10s
+            settle: 1s
+            {{clients}}
+            faults: [ { id: x, at: 3s, for: 5s, crash: { node: all } } ]
+            assert: [ { id: a1, kind: availability, min: 60%, expect: fail }, { id: a2, kind: availability, min: 40% }, { id: a3, kind: no_lost_acked_writes } ]
+            """), 1);
+
+        Assert.True(outcome.IsAsExpected, string.Join('\n', outcome.Verdicts));
+        Assert.DoesNotContain(outcome.History.Rows, row => row.Written is { IsTombstone: true });
+    }
 }

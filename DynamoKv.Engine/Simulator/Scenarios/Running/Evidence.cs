@@ -43,7 +43,11 @@ internal sealed record Evidence
         var disks = run.Disks;
         var history = WithAdds(logged, run);
         var number = history.Rows.Select(row => row.Number).DefaultIfEmpty(0).Max();
-        var turnedAway = TurnedAway(run, history, number);
+        HistoryRow[] turnedAway =
+        [
+            .. run.Unserved.Select((one, index) => FoundNobody(client: null, one.Kind, one.Key, one.At, number + index + 1)),
+            .. TurnedAway(run, history, number + run.Unserved.Length),
+        ];
         number += turnedAway.Length;
         var sets = history.Keys.Where(key => key.IsSet).Select(key => key.Key).ToHashSet();
         HistoryRow[] atRest = [.. Running.Disks.Keys(disks).Select(key => ReadAtRest(disks, key, ++number, run.Now, sets.Contains(key), history.TellsCausality))];
@@ -105,19 +109,24 @@ internal sealed record Evidence
     }
 
     // No node was up to be asked, so the nodes' log has no such operation; the client has one that was not done.
-    private static HistoryRow FoundNobody(StillRun run, ClientRecord record, int number) => new()
+    private static HistoryRow FoundNobody(string? client, OperationKind kind, Key key, Instant at, int number) => new()
     {
         Number = number,
-        Process = run.ClientNames[record.Client],
-        Operation = $"of {run.ClientNames[record.Client]}, who found nobody",
-        Kind = record.Kind switch { OperationKind.Get => HistoryKind.Read, OperationKind.Delete => HistoryKind.Delete, _ => record.Element is null ? HistoryKind.Write : HistoryKind.Add },
-        Key = record.Key,
-        Written = record.Kind == OperationKind.Get ? null : new HistoryValue(record.Element),
-        Intended = record.Intended,
-        Invoked = record.Invoked,
-        Returned = record.Invoked,
+        Process = client,
+        Operation = $"of {client ?? "a client"}, who found nobody",
+        Kind = kind switch { OperationKind.Get => HistoryKind.Read, OperationKind.Delete => HistoryKind.Delete, _ => HistoryKind.Write },
+        Key = key,
+        Written = kind == OperationKind.Delete ? new HistoryValue(null) : null,
+        Invoked = at,
+        Returned = at,
         Outcome = HistoryOutcome.Fail,
     };
+
+    private static HistoryRow FoundNobody(StillRun run, ClientRecord record, int number)
+    {
+        var row = FoundNobody(run.ClientNames[record.Client], record.Kind, record.Key, record.Invoked, number) with { Intended = record.Intended };
+        return record is { Kind: OperationKind.Put, Element: { } element } ? row with { Kind = HistoryKind.Add, Written = new HistoryValue(element) } : row;
+    }
 
     // What all disks together hold of a key, as if a client had read it from everybody after the end.
     private static HistoryRow ReadAtRest(FinalState disks, Key key, int number, Instant end, bool isSet, bool tellsCausality)

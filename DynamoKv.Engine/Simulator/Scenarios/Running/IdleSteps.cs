@@ -1,23 +1,37 @@
+using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Scenarios.Running;
 
 /// <summary>
-/// The steps of a script that never ran, the nodes whose turn in a fault never came, and those that a partition has in
-/// a second group: what they were to show was not shown, and no verdict says so by itself.
+/// Steps and faults that never ran, requests that no node takes, the nodes whose turn in a fault never came, and those
+/// that a partition has in a second group: what they were to show was not shown, and no verdict says so by itself.
 /// </summary>
 internal static class IdleSteps
 {
     private const int MostNames = 3; // more are told by the first and the last
 
     /// <summary>"5 steps never ran: r1 to r5 waited for w2.ok."; null: all ran.</summary>
-    public static string? Tell(ScenarioFile file, IEnumerable<LogEntry> log)
+    public static string? Tell(ScenarioFile file, StillRun run)
     {
         var ofFaults = file.Faults.SelectMany(fault => (string?[])[TellTurns(fault, file), TellGroups(fault, file)]);
-        var told = ofFaults.Prepend(TellSteps(file.Workload?.Script ?? [], log)).OfType<string>();
-        return string.Join(' ', told) is { Length: > 0 } sentences ? sentences : null;
+        string?[] told = [TellSteps(file.Workload?.Script ?? [], run.Log), .. ofFaults, TellUnbegun(run), TellLate(file, run.Now), TellTerms(file)];
+        return string.Join(' ', told.OfType<string>()) is { Length: > 0 } sentences ? sentences : null;
     }
+
+    private static string? TellUnbegun(StillRun run) => run.UnbegunFaults.IsEmpty ? null
+        : $"{Names([.. run.UnbegunFaults.Select(id => $"'{id}'")])} never began: the event or the time for that did not come before 'until'.";
+
+    private static string? TellLate(ScenarioFile file, Instant end) => file.ByHand.Any(line => line.At > end)
+        ? $"What 'by_hand' has after {ScenarioText.Duration(end.SinceStart)} was not done: the run ended then."
+        : null;
+
+    // No mistake of the file: a sweep may pass through such a cell, and a run may change N.
+    private static string? TellTerms(ScenarioFile file) =>
+        file.Workload is { Clients: > 0 } work && file.Cluster.Node.ProblemWith(file.Cluster.Node.Quorum, work.Request) is { } problem
+            ? $"Nodes refuse 'workload.request': {problem}"
+            : null;
 
     // "2 nodes of 'roll' never had their turn: D and E."
     private static string? TellTurns(PlannedFault fault, ScenarioFile file)

@@ -104,7 +104,7 @@ public sealed class Judging
         Lines = _run.Log.Count,
         HashWhenAsked = _run.Hash,
         StoppedBecause = _run.StoppedBecause,
-        IdleSteps = _run.Now >= _end ? IdleSteps.Tell(_file, _run.Log) : null,
+        IdleSteps = _run.Now >= _end ? IdleSteps.Tell(_file, _run) : null,
     };
 
     private static double Part(int done, int all) => all == 0 ? 1 : (double)done / all;

@@ -26,6 +26,10 @@ internal sealed record StillRun
 
     public required ImmutableArray<ClientRecord> ClientRecords { get; init; }
 
+    public required ImmutableArray<(Instant At, OperationKind Kind, Key Key)> Unserved { get; init; }
+
+    public required ImmutableArray<string> UnbegunFaults { get; init; }
+
     public required FinalState Disks { get; init; }
 
     public required IReadOnlyDictionary<string, Instant?> FaultEnds { get; init; }
@@ -43,6 +47,8 @@ internal sealed record StillRun
         StoppedBecause = run.StoppedBecause,
         ClientNames = run.ClientNames,
         ClientRecords = [.. run.ClientRecords],
+        Unserved = [.. run.Unserved],
+        UnbegunFaults = [.. run.UnbegunFaults],
         Disks = Running.Disks.Of(run),
         FaultEnds = run.Scenario.Faults.ToDictionary(fault => fault.Id, fault => run.EndOfFault(fault.Id)),
     };

@@ -49,6 +49,9 @@ internal sealed class ClientRouter
     /// <summary>What the workload has come to so far.</summary>
     public WorkloadReport Report => _workload?.Report ?? _named?.Report ?? default;
 
+    /// <inheritdoc cref="WorkloadClients.Unserved"/>
+    public IReadOnlyList<(Instant At, OperationKind Kind, Key Key)> Unserved => _workload?.Unserved ?? [];
+
     /// <summary>The clients that have names; null: there are none.</summary>
     public NamedClients? Named => _named;
 

@@ -23,6 +23,9 @@ internal sealed class FaultCourse(World world, PlannedFault fault, Deterministic
     /// <summary>What it is called.</summary>
     public string Name => fault.Id;
 
+    /// <summary>Whether its time has come at least once.</summary>
+    public bool HasBegun { get; private set; }
+
     /// <summary>Whether nothing of it is broken any more and nothing will be.</summary>
     public bool IsOver => _isClosed || (_toCome == 0 && !(_awaited?.Nth > _heard) && !_broken.Exists(IsBroken));
 
@@ -121,7 +124,7 @@ internal sealed class FaultCourse(World world, PlannedFault fault, Deterministic
 
     private void Begin(string name, NodeId? eventNode, long cause)
     {
-        _begins = world.Now;
+        (_begins, HasBegun) = (world.Now, true);
         var expansion = new FaultExpansion(world, name, _choices, selector => Resolve(name, selector, eventNode, cause));
         foreach (var (index, part) in expansion.Of(fault.What, fault.For).Index())
         {

@@ -40,6 +40,9 @@ internal sealed class FaultPlan : IScheduledTask
     /// <summary>When a fault of the scenario was over; null: it never began, or goes on.</summary>
     public Instant? EndOf(string fault) => Array.Find(_courses, course => course.Name == fault)?.EndedAt;
 
+    /// <summary>The faults of the scenario that have not begun.</summary>
+    public IEnumerable<string> Unbegun => _courses.Where(course => !course.HasBegun).Select(course => course.Name);
+
     /// <summary>Whether the faults of a scenario need to know what happens.</summary>
     public static bool Listens(Scenario scenario) =>
         scenario.Faults.Concat(scenario.ByHand.Select(line => line.Action).OfType<PlanFaultAction>().Select(plan => plan.Fault))

@@ -20,6 +20,7 @@ internal sealed class WorkloadClients
     private readonly CausalContext?[,] _lastReads;
     private readonly WriteContent[] _values;
     private readonly List<Dictionary<long, Pending>> _pending = [];
+    private readonly List<(Instant At, OperationKind Kind, Key Key)> _unserved = [];
     private readonly int _founders;
     private readonly LatencyRecord _gets = new();
     private readonly LatencyRecord _puts = new();
@@ -44,6 +45,9 @@ internal sealed class WorkloadClients
     /// <summary>What came of it so far.</summary>
     public WorkloadReport Report => _report;
 
+    /// <summary>What was wanted while no node was up, and so stands in no log.</summary>
+    public IReadOnlyList<(Instant At, OperationKind Kind, Key Key)> Unserved => _unserved;
+
     /// <summary>
     /// A node has come. The clients go on with the nodes that they know, and try it when those are down.
     /// </summary>
@@ -65,6 +69,11 @@ internal sealed class WorkloadClients
         _report = _report with { Asked = _report.Asked + 1 };
         if (entry is not { } node)
         {
+            if (_unserved.Count < _world.Options.MaxClientRecords)
+            {
+                _unserved.Add((_world.Now, request.Kind, request.Key));
+            }
+
             return;
         }
 
