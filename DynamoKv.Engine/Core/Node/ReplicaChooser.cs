@@ -67,7 +67,7 @@ internal sealed class ReplicaChooser(NodeScope scope)
 
         foreach (var node in placement.Current.PreferenceList(scope.PositionOf(key), placement.Current.Members.Length))
         {
-            if (!asked.Nodes.Contains(node) && !asked.Primaries.Contains(node) && !asked.Next.Contains(node) && scope.IsReachable(node))
+            if (!asked.Nodes.Contains(node) && !asked.IsOwner(node) && scope.IsReachable(node))
             {
                 return node;
             }

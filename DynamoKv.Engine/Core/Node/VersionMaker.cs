@@ -40,12 +40,10 @@ internal sealed class VersionMaker(
     {
         var (operation, versions) = (first.Operation, first.Made.Versions);
         var hasKept = first.Tally.Succeeded.Contains(scope.Self);
-        return IsOwnerAmong(replicas)
-            ? (hasKept && IsOwnerAmong(operation.Replicas)) || local.Merge(operation.Id, operation.Key, versions, StoreReason.Replicated)
+        return replicas.IsOwner(scope.Self)
+            ? (hasKept && operation.Replicas.IsOwner(scope.Self)) || local.Merge(operation.Id, operation.Key, versions, StoreReason.Replicated)
             : hasKept || replicas.IntendedOf(scope.Self) is not { } intended || hints.Keep(operation.Id, intended, operation.Key, versions);
     }
-
-    private bool IsOwnerAmong(AskedReplicas replicas) => replicas.Primaries.Contains(scope.Self) || replicas.Next.Contains(scope.Self);
 
     private MadeVersion? ReadAndMake(ClientRequest request, CoordinatedOperation operation, NewVersion write)
     {
@@ -71,7 +69,7 @@ internal sealed class VersionMaker(
     private bool StoreOwn(ClientRequest request, CoordinatedOperation operation, SiblingSet versions, Dot dot)
     {
         var replicas = operation.Replicas;
-        if (IsOwnerAmong(replicas))
+        if (replicas.IsOwner(scope.Self))
         {
             return local.Replace(
                 request.Operation, request.Key, versions, StoreReason.Coordinated, chooser.IsDurableAt(scope.Self, replicas));

@@ -146,7 +146,7 @@ internal sealed class WriteCoordinator(
     // The membership may have changed since the operation was taken up.
     private bool CanKeepOwn(CoordinatedOperation operation) =>
         scope.Options.Handoff is not null || scope.Options.Coordinator == CoordinatorChoice.EntryNode
-        || operation.Replicas.Primaries.Contains(scope.Self) || operation.Replicas.Next.Contains(scope.Self);
+        || operation.Replicas.IsOwner(scope.Self);
 
     /// <summary>Sends out what this node has made.</summary>
     public void Replicate(PendingWrite write, bool isKeptHere = true)

@@ -15,6 +15,9 @@ public sealed record AskedReplicas(
     /// <summary>Whether the quorum is needed in two groups.</summary>
     public bool IsMoving => Primaries != Next;
 
+    /// <summary>Whether a node is a primary of the key, now or after the change.</summary>
+    internal bool IsOwner(NodeId node) => Primaries.Contains(node) || Next.Contains(node);
+
     /// <summary>The primary in whose place a node was asked; null: it was asked for itself.</summary>
     public NodeId? IntendedOf(NodeId holder)
     {
