@@ -96,6 +96,7 @@ public sealed class NodeFailureTests : IDisposable
 
         _lever.FailWith(() => null);
         await Soon(recovered.Task);
+        Assert.Null(host.Trouble);
         Assert.IsType<ClientResponse.Written>(await Soon(host.PutAsync("cart", "milk")));
         await Soon(host.StopAsync());
     }
