@@ -15,20 +15,7 @@ public sealed class RealCluster : IDisposable
     /// <param name="count">How many nodes.</param>
     /// <param name="folder">Where their data goes.</param>
     /// <param name="settings">More settings, such as --DynamoKv:Quorum:N=1.</param>
-    public static async Task<RealCluster> StartAsync(int count, string folder, params string[] settings)
-    {
-        var cluster = Plan(count, folder, settings);
-        try
-        {
-            await Task.WhenAll(cluster.Nodes.Select(node => node.StartAsync()));
-            return cluster;
-        }
-        catch
-        {
-            cluster.Dispose();
-            throw;
-        }
-    }
+    public static Task<RealCluster> StartAsync(int count, string folder, params string[] settings) => Plan(count, folder, settings).StartAsync();
 
     /// <summary>As above, but starts nothing.</summary>
     public static RealCluster Plan(int count, string folder, params string[] settings)
@@ -40,6 +27,21 @@ public sealed class RealCluster : IDisposable
                 $"node-{index + 1}", ports[index],
                 [$"--founders={founders}", $"--node-port={ports[count + index]}", $"--data={folder}", "--Logging:LogLevel:Default=Warning", .. settings]))],
             folder);
+    }
+
+    /// <summary>Starts one that was planned; when a node does not get ready, all are ended.</summary>
+    public async Task<RealCluster> StartAsync()
+    {
+        try
+        {
+            await Task.WhenAll(Nodes.Select(node => node.StartAsync()));
+            return this;
+        }
+        catch
+        {
+            Dispose();
+            throw;
+        }
     }
 
     /// <summary>Loses the disk of a node, whose process must have ended.</summary>

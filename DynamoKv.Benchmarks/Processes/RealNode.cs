@@ -34,6 +34,9 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> words) :
     /// <summary>Variables of its environment, for what must not stand on a command line.</summary>
     public Dictionary<string, string> Variables { get; } = [];
 
+    /// <summary>The one processor that its next lives run on (Linux); null: any.</summary>
+    public int? Processor { get; set; }
+
     /// <summary>Whether its process runs and is not stopped.</summary>
     public bool IsUp { get; private set; }
 
@@ -68,12 +71,10 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> words) :
     /// <summary>Begins a life and does not wait.</summary>
     public void Begin()
     {
-        var start = new ProcessStartInfo("dotnet") { RedirectStandardOutput = true, RedirectStandardError = true };
-        foreach (var word in (string[])[Program, "node", $"--id={id}", $"--port={Address.Port}", .. Words])
-        {
-            start.ArgumentList.Add(word);
-        }
-
+        // Pinned before it starts: the runtime counts its processors once.
+        string[] pinning = Processor is { } only ? ["taskset", "--cpu-list", $"{only}"] : [];
+        string[] command = [.. pinning, "dotnet", Program, "node", $"--id={id}", $"--port={Address.Port}", .. Words];
+        var start = new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true };
         foreach (var (name, value) in Variables)
         {
             start.Environment[name] = value;

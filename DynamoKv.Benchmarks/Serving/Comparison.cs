@@ -48,20 +48,20 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
     }
 
     /// <summary>One row: ours over the other.</summary>
-    public async Task LineAsync(string row, Side ours, Side other, Aim aim)
+    public async Task LineAsync(string row, Side ours, Side other, Aim? aim)
     {
         var (mine, theirs) = await InTurnsAsync(ours, other);
         var ratios = mine.Zip(theirs, (left, right) => left.PerSecond / right.PerSecond).Order().ToList();
         var ratio = ratios[ratios.Count / 2];
-        if (ratio < aim.Floor)
+        if (ratio < aim?.Floor)
         {
             _belowFloor.Add(row);
         }
 
-        var verdict = ratio >= aim.Target ? "reached" : ratio >= aim.Floor ? "above the floor" : "BELOW THE FLOOR";
+        var verdict = aim is null ? "" : ratio >= aim.Target ? "reached" : ratio >= aim.Floor ? "above the floor" : "BELOW THE FLOOR";
         writer.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"| {row} | {Text(ours, mine)} | {Text(other, theirs)} | {ratio:0.00} ({ratios[0]:0.00} to {ratios[^1]:0.00}) | {aim.Target:0.##} | {aim.Floor:0.##} | {verdict} |"));
+            $"| {row} | {Text(ours, mine)} | {Text(other, theirs)} | {ratio:0.00} ({ratios[0]:0.00} to {ratios[^1]:0.00}) | {aim?.Target:0.##} | {aim?.Floor:0.##} | {verdict} |"));
     }
 
     /// <summary>A row that was measured in its own way.</summary>
@@ -143,8 +143,10 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
         var failed = rounds.Sum(round => round.Failed);
         var tail = middle.Microseconds.Length == 0 ? ""
             : string.Create(CultureInfo.InvariantCulture, $", p50 {middle.Milliseconds(0.5):0.0} ms, p99 {middle.Milliseconds(0.99):0.0} ms");
+        var work = middle.ProcessorSeconds is not { } seconds ? ""
+            : string.Create(CultureInfo.InvariantCulture, $", {1e6 * seconds / middle.Done:0.0} us of a processor each");
         var longest = failed > 0 ? $", {failed} failed, the longest answer took {rounds.Max(round => round.Milliseconds(1)):0} ms" : "";
-        return string.Create(CultureInfo.InvariantCulture, $"{side.Name}: {middle.PerSecond:N0}/s{tail}{longest}");
+        return string.Create(CultureInfo.InvariantCulture, $"{side.Name}: {middle.PerSecond:N0}/s{tail}{work}{longest}");
     }
 
     private static string LoadAverage() => File.Exists("/proc/loadavg") ? File.ReadAllText("/proc/loadavg").Split(' ')[0] : "unknown";

@@ -3,14 +3,9 @@ using static DynamoKv.Benchmarks.Serving.Sides;
 
 namespace DynamoKv.Benchmarks.Serving;
 
-/// <summary>
-/// "serve memory durable batch peers trouble hints values growth size tail [--quick]": the table of real nodes, each row with both
-/// sides in one go.
-/// </summary>
+/// <summary>"serve [parts] [--quick]": the table of real nodes, each row with both sides in one go.</summary>
 internal static class ServeVerb
 {
-    private const string Usage = "Say: serve, or serve with some of memory, durable, batch, peers, trouble, hints, values, growth, size, tail; --quick for short rounds.";
-
     /// <summary>
     /// The aims of the row before it, for a machine of any speed: they were set where a bare server with a minimal API
     /// took 35,000 puts a second.
@@ -20,7 +15,7 @@ internal static class ServeVerb
     /// <summary>The same with a database.</summary>
     private static readonly Aim DurableBatchBesideBare = new(150_000 / 35_000.0, 50_000 / 35_000.0);
 
-    private static readonly string[] Parts = ["memory", "durable", "batch", "peers", "trouble", "hints", "values", "growth", "size", "tail"];
+    private static readonly string[] Parts = ["memory", "durable", "batch", "peers", "trouble", "hints", "values", "growth", "size", "pinned", "tail"];
 
     /// <summary>Runs the verb; 2 when the arguments are wrong.</summary>
     public static async Task<int> RunAsync(string[] arguments)
@@ -29,7 +24,7 @@ internal static class ServeVerb
         var chosen = arguments.Skip(1).Where(word => word != "--quick").ToList();
         if (chosen.Except(Parts, StringComparer.Ordinal).Any())
         {
-            await Console.Error.WriteLineAsync(Usage);
+            await Console.Error.WriteLineAsync($"Say: serve, or serve with some of {string.Join(", ", Parts)}; --quick for short rounds.");
             return 2;
         }
 
@@ -49,6 +44,7 @@ internal static class ServeVerb
                     "trouble" => TroublePart.RunAsync(table, folder.FullName),
                     "hints" => HintsPart.RunAsync(table, folder.FullName),
                     "values" => ValuesPart.RunAsync(table, folder.FullName),
+                    "pinned" => PinnedPart.RunAsync(table, folder.FullName),
                     "tail" => TailPart.RunAsync(folder.FullName),
                     "growth" => GrowthPart.RunAsync(table, folder.FullName),
                     _ => SizePart.RunAsync(table, folder.FullName),

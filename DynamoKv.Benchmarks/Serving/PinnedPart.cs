@@ -1,0 +1,63 @@
+using System.Diagnostics;
+using DynamoKv.Benchmarks.Processes;
+using static DynamoKv.Benchmarks.Serving.Sides;
+
+namespace DynamoKv.Benchmarks.Serving;
+
+/// <summary>
+/// What more nodes give when each has a processor of its own: 2, 4 and so on beside one, all asked at once. A key has one
+/// copy, in memory, so that a put is stored as often in each cluster and no disk is shared.
+/// </summary>
+internal static class PinnedPart
+{
+    private const int MostProcessors = 64; // the bits of an affinity mask
+
+    public static async Task RunAsync(Comparison table, string folder)
+    {
+        var processors = Processors();
+        if (processors.Length < 2)
+        {
+            table.Line("nodes on a processor each", "not measured: it takes Linux, taskset and two processors");
+            return;
+        }
+
+        using var one = await StartPinnedAsync(processors[..1], folder);
+        var (puts, streams) = (PutsAtAll(one), StreamsAtAll(one));
+        for (var count = 2; count <= processors.Length; count *= 2)
+        {
+            using var many = await StartPinnedAsync(processors[..count], folder);
+            await table.LineAsync($"a processor each: puts at {count} nodes / at one", PutsAtAll(many), puts, aim: null);
+            await table.LineAsync($"a processor each: batch streams at {count} nodes / at one", StreamsAtAll(many), streams, aim: null);
+        }
+    }
+
+    // Those of a container need not begin with 0.
+    private static int[] Processors()
+    {
+        using var own = Process.GetCurrentProcess();
+        long mask = OperatingSystem.IsLinux() && PeerProcess.IsInstalled("taskset") ? own.ProcessorAffinity : 0;
+        return [.. Enumerable.Range(0, MostProcessors).Where(bit => ((mask >> bit) & 1) != 0).Take(Environment.ProcessorCount)];
+    }
+
+    private static Task<RealCluster> StartPinnedAsync(int[] processors, string folder)
+    {
+        var cluster = RealCluster.Plan(processors.Length, Path.Combine(folder, $"pinned-{processors.Length}"), [.. InMemory, .. Alone]);
+        foreach (var (node, processor) in cluster.Nodes.Zip(processors))
+        {
+            node.Processor = processor;
+        }
+
+        return cluster.StartAsync();
+    }
+
+    private static Side PutsAtAll(RealCluster cluster) => AtAll(cluster, (port, length) => new Load(port, Requests.Put).RunAsync(length));
+
+    private static Side StreamsAtAll(RealCluster cluster) => AtAll(cluster, StreamLoad.BatchAsync);
+
+    private static Side AtAll(RealCluster cluster, Func<int, TimeSpan, Task<LoadFigures>> ask) => new($"{cluster.Nodes.Count}", async length =>
+    {
+        var times = ProcessorTimes.Watch([.. cluster.Nodes.Select(node => node.ProcessId)]);
+        var each = await Task.WhenAll(cluster.Nodes.Select(node => ask(node.Address.Port, length)));
+        return LoadFigures.Together(each) with { ProcessorSeconds = times().Ran };
+    });
+}
