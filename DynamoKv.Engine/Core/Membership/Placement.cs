@@ -48,13 +48,10 @@ public sealed record Placement(HashRing Current, HashRing? Next, long Epoch)
     public bool HasMember(NodeId node) => Current.HasMember(node) || Next?.HasMember(node) == true;
 
     /// <summary>Whether a node is a replica of a position, in either ring.</summary>
-    public bool IsReplica(NodeId node, RingPosition position) => IsIn(GroupOf(position), node);
+    public bool IsReplica(NodeId node, RingPosition position) => GroupOf(position).Contains(node);
 
     /// <summary>Whether a node is among the first replicas of a position, in either ring.</summary>
-    public bool IsReplica(NodeId node, RingPosition position, int count) => IsIn(GroupOf(position, count), node);
-
-    private static bool IsIn(ReplicaGroup group, NodeId node) =>
-        group.Primaries.Contains(node) || group.Next.Contains(node);
+    public bool IsReplica(NodeId node, RingPosition position, int count) => GroupOf(position, count).Contains(node);
 
     private ReplicaGroup GroupOf(RingPosition position, int count, int nextCount)
     {
@@ -71,4 +68,7 @@ public readonly record struct ReplicaGroup(ImmutableArray<NodeId> Primaries, Imm
 {
     /// <summary>Whether a change moves this key.</summary>
     public bool IsMoving => Primaries != Next;
+
+    /// <summary>Whether a node is a replica in either ring.</summary>
+    internal bool Contains(NodeId node) => Primaries.Contains(node) || Next.Contains(node);
 }

@@ -103,9 +103,5 @@ internal sealed class ReapAnswerer(NodeScope scope, LocalReplica local)
         return held.IsEmpty ? !IsReplica(proposed.Key) : held.Digest == proposed.Digest;
     }
 
-    private bool IsReplica(Key key)
-    {
-        var group = scope.GroupOf(key);
-        return group.Primaries.Contains(scope.Self) || group.Next.Contains(scope.Self);
-    }
+    private bool IsReplica(Key key) => scope.GroupOf(key).Contains(scope.Self);
 }
