@@ -10,6 +10,7 @@ public sealed class BulkPutTests
 {
     private static readonly NodeId A = new("A"), B = new("B"), C = new("C");
     private static readonly NodeOptions Sloppy = new() { Handoff = new HandoffOptions() };
+    private static readonly TimeSpan Patience = Sloppy.RequestTimeout + Sloppy.ForwardGrace;
 
     [Fact]
     public void Puts_with_the_same_replicas_are_one_message_to_each_and_each_has_its_own_answer()
@@ -80,6 +81,39 @@ public sealed class BulkPutTests
         forwarded.On((NodeTimer.OperationTimeout)Assert.Single(scope.Outbox.Timers).Timer);
 
         Assert.DoesNotContain(puts, forwarded.Contains);
+    }
+
+    [Fact]
+    public void Requests_that_were_forwarded_together_time_out_though_the_first_was_answered()
+    {
+        using var cluster = new TestCluster(5);
+        var requests = Puts(40).Where(put => !cluster.ReplicasOf(put.Key.Text).Contains(A)).ToList();
+        var puts = cluster.AskTogether(A, requests);
+        var coordinators = cluster.Wire.Skip(1).Select(sent => sent.Receiver).ToList();
+
+        cluster.Lose((message, _) => ((Message.ForwardedRequest)message).Operation != puts[0]).Deliver().Pass(Patience);
+
+        Assert.IsType<ClientResponse.Written>(cluster.Answers[puts[0]]);
+        Assert.Equal(coordinators, puts[1..].Select(put => Assert.IsType<ClientResponse.TimedOut>(cluster.Answers[put]).Coordinator));
+        Assert.Equal(4, coordinators.Distinct().Count());
+        Assert.Equal(0, cluster.Snapshot(A).PendingOperations);
+    }
+
+    [Fact]
+    public void A_forwarded_request_shares_no_timer_with_an_earlier_batch_or_another_timeout()
+    {
+        using var cluster = new TestCluster(5);
+        var (via, usual, moment) = (cluster.StrangerTo("cart"), Put("cart", "milk"), TimeSpan.FromMilliseconds(100));
+        var hasty = usual with { Options = new RequestOptions(Timeout: moment) };
+        var early = cluster.AskTogether(via, [hasty, usual, hasty, usual]);
+        var late = cluster.Pass(moment).AskTogether(via, [usual, usual]);
+
+        cluster.Lose().Pass(Patience + moment);
+
+        var brief = moment + Sloppy.ForwardGrace;
+        Assert.Equal(
+            [brief, Patience, brief, Patience, Patience, Patience],
+            early.Concat(late).Select(put => Assert.IsType<ClientResponse.TimedOut>(cluster.Answers[put]).Waited));
     }
 
     [Fact]

@@ -96,7 +96,7 @@ public sealed class DynamoNode
 
     /// <summary>What the node knows of itself.</summary>
     public NodeSnapshot Snapshot() => new(
-        _scope.Self, _local.Dots.Incarnation, _coordinator.PendingCount + _router.PendingCount, [.. _scope.Peers.Suspects], _local.Statistics)
+        _scope.Self, _local.Dots.Incarnation, _coordinator.PendingCount + _router.Forwarder.PendingCount, [.. _scope.Peers.Suspects], _local.Statistics)
     {
         Placement = _scope.Placement,
         AntiEntropy = _antiEntropy.Snapshot(),
@@ -170,7 +170,7 @@ public sealed class DynamoNode
             case Message.ReadRepair repair: _replica.On(repair, sender); break;
             case Message.ReadRepairAcknowledged acknowledged: _coordinator.Reads.On(acknowledged, sender); break;
             case Message.ForwardedRequest forwarded: _router.On(forwarded, sender); break;
-            case Message.ForwardedResponse forwarded: _router.On(forwarded); break;
+            case Message.ForwardedResponse forwarded: _router.Forwarder.On(forwarded); break;
             case Message.Ping ping: _peers.On(ping, sender); break;
             case Message.Pong: break; // hearing it was all
             case Message.OfHandoff handoff: _handoff.On(handoff, sender); break;
@@ -188,7 +188,7 @@ public sealed class DynamoNode
         {
             case NodeTimer.OperationTimeout timeout: _coordinator.On(timeout); break;
             case NodeTimer.FallbackDue due: _coordinator.Bulks.On(due); break;
-            case NodeTimer.ForwardTimeout timeout: _router.On(timeout); break;
+            case NodeTimer.ForwardTimeout timeout: _router.Forwarder.On(timeout); break;
             case NodeTimer.StragglersDue due: _coordinator.Reads.On(due); break;
             case NodeTimer.ProbeSuspects probe: _peers.On(probe); break;
             case NodeTimer.FlushDue due: _local.Buffer.On(due); break;

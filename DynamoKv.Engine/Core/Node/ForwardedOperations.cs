@@ -6,39 +6,32 @@ namespace DynamoKv.Engine.Node;
 /// </summary>
 internal sealed class ForwardedOperations(NodeScope scope)
 {
-    private readonly HashSet<OperationId> _known = [];
-    private readonly Dictionary<OperationId, OperationId[]> _sharingTimer = []; // by the first of them
-    private readonly List<OperationId> _gathered = [];
+    private readonly OperationSet _known = new();
+    private readonly SharedTimeouts _shared = new();
 
     public bool Contains(OperationId operation) => _known.Contains(operation);
 
     /// <summary>Notes one that has a timer of its own. False: it is known.</summary>
     public bool TryAdd(OperationId operation) => _known.Add(operation);
 
-    /// <summary>Notes one that goes in bulk, and so has none.</summary>
+    /// <summary>Notes one that goes in bulk, and so shares its timer with the others of this step.</summary>
     public void AddGathered(OperationId operation)
     {
         _known.Add(operation);
-        _gathered.Add(operation);
-    }
-
-    /// <summary>Sets one timer for all that were gathered in this step.</summary>
-    public void EndGathering()
-    {
-        if (_gathered is [var first, ..])
+        if (!_shared.TryShare(operation))
         {
-            _sharingTimer.Add(first, [.. _gathered]);
-            _gathered.Clear();
-            scope.Outbox.Schedule(scope.Options.RequestTimeout, new NodeTimer.OperationTimeout(first));
+            scope.Outbox.Schedule(scope.Options.RequestTimeout, new NodeTimer.OperationTimeout(operation));
         }
     }
+
+    public void EndGathering() => _shared.EndStep();
 
     public void On(NodeTimer.OperationTimeout timer)
     {
         _known.Remove(timer.Operation);
-        if (_sharingTimer.Remove(timer.Operation, out var all))
+        foreach (var other in _shared.Take(timer.Operation))
         {
-            _known.ExceptWith(all);
+            _known.Remove(other);
         }
     }
 }

@@ -7,34 +7,31 @@ namespace DynamoKv.Engine.Node;
 internal sealed class RequestRouter(
     NodeScope scope, LocalReplica local, Coordinator coordinator, PeerProber peers, ResponseRouter answers)
 {
-    private readonly Dictionary<OperationId, Forwarded> _forwarded = [];
     private readonly DeterministicRandom _chance = scope.Random.Stream("coordinator");
     private readonly Key[] _keys = new Key[LocalReplica.Ahead];
     private readonly RingPosition[] _positions = new RingPosition[LocalReplica.Ahead];
 
-    public int PendingCount => _forwarded.Count;
+    public RequestForwarder Forwarder { get; } = new(scope, peers, answers);
 
     public void On(RequestBatch batch)
     {
-        foreach (var forwarded in batch.Forwarded)
+        var (forwarded, requests) = (batch.Forwarded, batch.Requests);
+        var passedOn = ImmutableArray.CreateRange(forwarded, static message => message.Request);
+        for (var index = 0; index < forwarded.Length; index++)
         {
-            peers.Heard(forwarded.Operation.Entry);
-            On(forwarded, forwarded.Operation.Entry, batch.KnowsBulk);
+            Prepare(passedOn.AsSpan(), index);
+            peers.Heard(forwarded[index].Operation.Entry);
+            On(forwarded[index], forwarded[index].Operation.Entry, batch.KnowsBulk);
         }
 
-        var requests = batch.Requests.AsSpan();
         for (var index = 0; index < requests.Length; index++)
         {
-            if (index % LocalReplica.Ahead == 0)
-            {
-                LookAhead(requests[index..Math.Min(requests.Length, index + LocalReplica.Ahead)]);
-            }
-
-            scope.Rings.Positions.Know(requests[index].Key, _positions[index % LocalReplica.Ahead]);
+            Prepare(requests.AsSpan(), index);
             On(requests[index], batch.KnowsBulk);
         }
 
         coordinator.SendGathered();
+        Forwarder.EndBatch();
     }
 
     /// <param name="knowsBulk">As in <see cref="RequestBatch"/>; null: the request has come alone.</param>
@@ -58,7 +55,7 @@ internal sealed class RequestRouter(
         }
         else if (coordinating != scope.Self)
         {
-            Forward(request, primaries, coordinating);
+            Forwarder.Forward(request, primaries, coordinating, isInBatch: knowsBulk is not null);
         }
         else
         {
@@ -85,28 +82,6 @@ internal sealed class RequestRouter(
         scope.Outbox.Send(sender, new Message.ForwardedResponse(message.Operation, refused));
     }
 
-    public void On(Message.ForwardedResponse message)
-    {
-        if (_forwarded.Remove(message.Operation))
-        {
-            answers.Answer(message.Response);
-        }
-    }
-
-    public void On(NodeTimer.ForwardTimeout timer)
-    {
-        if (!_forwarded.Remove(timer.Operation, out var forwarded))
-        {
-            return;
-        }
-
-        // The coordinator may have done it: a second try elsewhere could write twice, so the outcome stays unknown.
-        peers.Missed(timer.Coordinator);
-        var silent = new Participation(forwarded.Primaries, [], [], [timer.Coordinator], 0);
-        answers.Answer(new ClientResponse.TimedOut(
-            timer.Operation, timer.Coordinator, silent, forwarded.Request.Kind, scope.Now - forwarded.Since));
-    }
-
     private void Coordinate(
         ClientRequest request, NodeId entry, ImmutableArray<NodeId> primaries, Func<NodeId, bool>? knowsBulk)
     {
@@ -114,6 +89,16 @@ internal sealed class RequestRouter(
         {
             coordinator.Begin(request, entry);
         }
+    }
+
+    private void Prepare(ReadOnlySpan<ClientRequest> requests, int index)
+    {
+        if (index % LocalReplica.Ahead == 0)
+        {
+            LookAhead(requests[index..Math.Min(requests.Length, index + LocalReplica.Ahead)]);
+        }
+
+        scope.Rings.Positions.Know(requests[index].Key, _positions[index % LocalReplica.Ahead]);
     }
 
     private void LookAhead(ReadOnlySpan<ClientRequest> requests)
@@ -144,8 +129,7 @@ internal sealed class RequestRouter(
     private bool CanCoordinate(ClientRequest request)
     {
         var group = scope.GroupOf(request.Key);
-        return group.Primaries.Contains(scope.Self) || group.Next.Contains(scope.Self)
-            || (scope.Options.Handoff is not null && !group.Primaries.IsEmpty);
+        return group.Contains(scope.Self) || (scope.Options.Handoff is not null && !group.Primaries.IsEmpty);
     }
 
     private NodeId? CoordinatorOf(ClientRequest request, ImmutableArray<NodeId> primaries)
@@ -206,31 +190,4 @@ internal sealed class RequestRouter(
         ClientRequest.Delete delete => delete.Context,
         _ => null,
     };
-
-    private void Forward(ClientRequest request, ImmutableArray<NodeId> primaries, NodeId target)
-    {
-        if (PendingCount >= scope.Options.MaxPendingOperations)
-        {
-            var nobody = Participation.NotAsked(primaries, 0);
-            answers.Answer(new ClientResponse.Overloaded(request.Operation, scope.Self, nobody, scope.Options.MaxPendingOperations));
-            return;
-        }
-
-        Send(request, primaries, target);
-    }
-
-    private void Send(ClientRequest request, ImmutableArray<NodeId> primaries, NodeId target)
-    {
-        if (scope.Outbox.IsTracing)
-        {
-            scope.Outbox.Trace(new TraceEvent.RequestForwarded(request.Operation, request.Key, target));
-        }
-
-        _forwarded.Add(request.Operation, new Forwarded(request, primaries, scope.Now));
-        scope.Outbox.Send(target, new Message.ForwardedRequest(request.Operation, request, scope.Now));
-        var patience = scope.Options.TimeoutFor(request.Options) + scope.Options.ForwardGrace;
-        scope.Outbox.Schedule(patience, new NodeTimer.ForwardTimeout(request.Operation, target));
-    }
-
-    private sealed record Forwarded(ClientRequest Request, ImmutableArray<NodeId> Primaries, Instant Since);
 }
