@@ -37,7 +37,7 @@ internal static class BulkWire
     public static Message.BulkPut ReadPut(ref WireReader from)
     {
         var operation = from.Operation(1);
-        var rows = new BulkRow[CountRows(from)];
+        var rows = new BulkRow[from.Repeats(2)];
         for (var index = 0; index < rows.Length; index++)
         {
             var row = from.Message(2);
@@ -70,16 +70,5 @@ internal static class BulkWire
         }
 
         to.Number(3, bulk.RingEpoch);
-    }
-
-    private static int CountRows(WireReader from)
-    {
-        var count = 0;
-        for (; from.Next() == 2; count++)
-        {
-            from.Bytes(2);
-        }
-
-        return count;
     }
 }

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace DynamoKv.Engine.Networking.Wire;
 
 /// <summary>Names of operations and writes, contexts, and who took part.</summary>
@@ -70,13 +72,13 @@ internal static class OperationNameWire
 
     public static ImmutableArray<NodeId> Nodes(this ref WireReader from, int field)
     {
-        var nodes = ImmutableArray.CreateBuilder<NodeId>();
-        while (from.Has(field))
+        var nodes = new NodeId[from.Repeats(field)];
+        for (var index = 0; index < nodes.Length; index++)
         {
-            nodes.Add(from.Node(field));
+            nodes[index] = from.Node(field);
         }
 
-        return nodes.DrainToImmutable();
+        return ImmutableCollectionsMarshal.AsImmutableArray(nodes);
     }
 
     public static void Participation(this WireWriter to, int field, Participation replicas)
@@ -115,16 +117,6 @@ internal static class OperationNameWire
         return replicas;
     }
 
-    private static ImmutableArray<StandIn> StandIns(ref WireReader from)
-    {
-        var hinted = ImmutableArray.CreateBuilder<StandIn>();
-        while (from.Has(6))
-        {
-            var inner = from.Message(6);
-            hinted.Add(new StandIn(inner.Node(1), inner.Node(2)));
-            inner.End();
-        }
-
-        return hinted.DrainToImmutable();
-    }
+    private static ImmutableArray<StandIn> StandIns(ref WireReader from) =>
+        from.Has(6) ? from.List(6, static (ref WireReader inner) => new StandIn(inner.Node(1), inner.Node(2))) : [];
 }

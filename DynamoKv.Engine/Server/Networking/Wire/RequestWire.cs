@@ -64,9 +64,10 @@ internal static class RequestWire
     private static ClientRequest.Put ReadPut(OperationId operation, Primitives.Key key, RequestOptions options, ref WireReader from)
     {
         var value = from.Bytes(1).ToArray();
-        var content = new WriteContent(value, from.Text(2)) { TimeToLive = Span(from.NumberOrNull(3)) };
+        var (type, life) = (from.Text(2, usual: WriteContent.TextContentType), Span(from.NumberOrNull(3)));
         var (context, onlyIfAbsent) = (from.ContextOrNull(4), from.Flag(5));
-        return new ClientRequest.Put(operation, key, options, content with { Metadata = from.Text(6) }, context, onlyIfAbsent);
+        var content = new WriteContent(value, type) { TimeToLive = life, Metadata = from.Text(6) };
+        return new ClientRequest.Put(operation, key, options, content, context, onlyIfAbsent);
     }
 
     private static void Write(WireWriter to, int field, RequestOptions options)
@@ -87,6 +88,11 @@ internal static class RequestWire
 
     private static RequestOptions ReadOptions(WireReader from)
     {
+        if (from.IsAtEnd)
+        {
+            return RequestOptions.None;
+        }
+
         var options = new RequestOptions(
             from.CountOrNull(1), from.CountOrNull(2), from.CountOrNull(3), from.CountOrNull(4), Span(from.NumberOrNull(5)),
             from.NumberOrNull(6) is { } isSloppy ? isSloppy != 0 : null, !from.Flag(7), from.Flag(8), from.CountOrNull(9));

@@ -20,6 +20,9 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
     private int _field; // of the value that comes next
     private WireType _type;
 
+    /// <summary>Whether no field is left.</summary>
+    public bool IsAtEnd => Next() == AtEnd;
+
     /// <summary>The number of the field that comes next; <see cref="int.MaxValue"/>: none.</summary>
     public int Next()
     {
@@ -42,6 +45,19 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
         return _field == field;
     }
 
+    /// <summary>How often a field of bytes comes in a row; none of them is taken.</summary>
+    public int Repeats(int field)
+    {
+        Has(field);
+        var count = 0;
+        for (var ahead = this; ahead.Next() == field; count++)
+        {
+            ahead.Bytes(field);
+        }
+
+        return count;
+    }
+
     /// <summary>Skips a field that this version does not know.</summary>
     public void Skip()
     {
@@ -60,7 +76,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
     /// <summary>Whatever is left is of a newer version.</summary>
     public void End()
     {
-        while (Next() != AtEnd)
+        while (!IsAtEnd)
         {
             Skip();
         }
@@ -134,7 +150,8 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
     public WireReader Message(int field) => new(Bytes(field), _tally);
 
     /// <summary>string; empty when it is not there.</summary>
-    public string Text(int field)
+    /// <param name="usual">An ASCII text that is not made again when it stands there.</param>
+    public string Text(int field, string usual = "")
     {
         if (!Has(field))
         {
@@ -142,7 +159,9 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
         }
 
         var text = Bytes(field);
-        return Utf8.IsValid(text) ? Encoding.UTF8.GetString(text) : throw Bad("holds a text that is no UTF-8");
+        return Ascii.Equals(text, usual) ? usual
+            : Utf8.IsValid(text) ? Encoding.UTF8.GetString(text)
+            : throw Bad("holds a text that is no UTF-8");
     }
 
     /// <summary>The name of a node that has to be there.</summary>
