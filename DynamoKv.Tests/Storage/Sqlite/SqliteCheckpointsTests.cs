@@ -48,6 +48,14 @@ public sealed class SqliteCheckpointsTests : SqliteStoreTest
     }
 
     [Fact]
+    public void A_limit_that_is_set_alone_holds_for_all_pages()
+    {
+        using var store = Open(new() { Durability = SqliteDurability.Normal, CheckpointPages = 1_500 });
+        Repeat(store, number => store.WriteNote("note", BitConverter.GetBytes(number)), commits: 2_000);
+        Assert.InRange(LoggedPages, 1_500, 1_500 + PagesOfCommit);
+    }
+
+    [Fact]
     public void A_limit_of_no_pages_lets_no_commit_copy()
     {
         using var store = Open(Small with { CheckpointPages = 0 });

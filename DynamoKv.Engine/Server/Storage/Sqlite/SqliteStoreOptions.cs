@@ -14,6 +14,8 @@ public enum SqliteDurability
 /// <summary>How a node's database is kept. The defaults are what a node should run with.</summary>
 public sealed record SqliteStoreOptions
 {
+    private readonly int? _checkpointPages, _tableCheckpointPages;
+
     /// <summary>The defaults.</summary>
     public static SqliteStoreOptions Default { get; } = new();
 
@@ -30,10 +32,13 @@ public sealed record SqliteStoreOptions
     /// Pages in the write-ahead log at which a commit also copies them into the database; late is cheaper a write, and
     /// makes that commit longer. A database with other pages than <see cref="PageBytes"/> does so at the same bytes.
     /// </summary>
-    public int CheckpointPages { get; init; } = 6_000;
+    public int CheckpointPages { get => _checkpointPages ?? 6_000; init => _checkpointPages = value; }
 
-    /// <summary>The same, counting only the pages of commits that change the table, hints or notes: whichever comes first.</summary>
-    public int TableCheckpointPages { get; init; } = 1_000;
+    /// <summary>
+    /// The same, counting only the pages of commits that change the table, hints or notes: whichever comes first. Where
+    /// only <see cref="CheckpointPages"/> is set, that holds for all pages.
+    /// </summary>
+    public int TableCheckpointPages { get => _tableCheckpointPages ?? _checkpointPages ?? 1_000; init => _tableCheckpointPages = value; }
 
     /// <summary>Bytes to which the write-ahead log is cut back after it grew beyond them.</summary>
     public long JournalLimitBytes { get; init; } = 64 << 20;
