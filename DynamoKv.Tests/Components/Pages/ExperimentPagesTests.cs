@@ -2,7 +2,9 @@
 using Bunit;
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Experiments;
+using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Tests.Experiments.Sweeps;
+using DynamoKv.Web.Components.Experiments;
 using DynamoKv.Web.Components.Pages;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Library;
@@ -74,6 +76,15 @@ public sealed class ExperimentPagesTests : ComponentBench
         Assert.Contains("2 seeds", page.Find("section.panel tbody").TextContent, StringComparison.Ordinal);
         // Its percentiles of few operations are not drawn.
         Assert.Equal(5, Page.Render<ExperimentPage>(with => with.Add(one => one.Id, id)).FindAll("figure.chart").Count);
+    }
+
+    [Fact]
+    public void A_cell_without_a_number_is_not_coloured_like_the_lowest()
+    {
+        double?[] seconds = [2, null, 9];
+        var cells = seconds.Select((value, index) => new SweepCellReport([("n", $"{index}")], 1, 1, [new CellFigure("recovery", value, "", [])]));
+
+        Assert.Equal([0, null, 4], Assert.Single(SweepGrid.Of([.. cells], "recovery").Rows).Cells.Select(cell => cell.Step));
     }
 
     [Fact]

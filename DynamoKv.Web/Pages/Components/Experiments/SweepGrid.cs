@@ -5,8 +5,8 @@ namespace DynamoKv.Web.Components.Experiments;
 
 /// <summary>One cell of the matrix.</summary>
 /// <param name="Text">Its number with its interval; a dash: there is none.</param>
-/// <param name="Step">How dark it is, 0 to <see cref="SweepGrid.Steps"/>.</param>
-internal sealed record GridCell(string Text, int Step);
+/// <param name="Step">How strong its colour is, 0 to <see cref="SweepGrid.Steps"/>; null: it has no number.</param>
+internal sealed record GridCell(string Text, int? Step);
 
 /// <summary>A sweep as a matrix of one figure: the last word that is varied across, all others down.</summary>
 /// <param name="Corner">What is varied across.</param>
@@ -14,7 +14,7 @@ internal sealed record GridCell(string Text, int Step);
 /// <param name="Rows">The values of the others, with a cell a column.</param>
 internal sealed record SweepGrid(string Corner, ImmutableArray<string> Columns, ImmutableArray<(string Title, ImmutableArray<GridCell> Cells)> Rows)
 {
-    /// <summary>The darkest step.</summary>
+    /// <summary>The strongest step.</summary>
     public const int Steps = 4;
 
     /// <summary>The matrix of a figure.</summary>
@@ -34,6 +34,6 @@ internal sealed record SweepGrid(string Corner, ImmutableArray<string> Columns, 
         cell.Values.Length < 2 ? "–" : string.Join(", ", cell.Values[..^1].Select(one => $"{one.Path[(one.Path.LastIndexOf('.') + 1)..]} = {one.Value}"));
 
     private static GridCell CellOf(CellFigure? figure, double low, double high) => figure?.Value is not { } value
-        ? new GridCell(figure?.Text ?? "–", 0)
+        ? new GridCell(figure?.Text ?? "–", null)
         : new GridCell(figure.Text, high > low ? (int)Math.Round(Steps * (value - low) / (high - low)) : 0);
 }
