@@ -97,6 +97,9 @@ public sealed partial class SimulationRun : IDisposable
     /// <summary>What clients without names wanted while no node was up.</summary>
     internal IReadOnlyList<(Instant At, OperationKind Kind, Key Key)> Unserved => _world.Clients.Unserved;
 
+    /// <inheritdoc cref="ClientRouter.Uncounted"/>
+    internal string? Uncounted => _world.Clients.Uncounted;
+
     /// <summary>The planned faults that have not begun.</summary>
     internal IEnumerable<string> UnbegunFaults => _world.Plan.Unbegun;
 

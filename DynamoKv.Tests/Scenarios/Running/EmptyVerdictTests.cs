@@ -1,6 +1,8 @@
 // A promise about nothing is neither kept nor broken.
 using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Engine.Simulation;
 
 namespace DynamoKv.Tests.Scenarios.Running;
 
@@ -86,16 +88,33 @@ public sealed class EmptyVerdictTests
     [InlineData("workload: { clients: 5, rate: { open: 50/s } }")]
     public void What_is_wanted_while_all_nodes_are_down_is_not_done(string clients)
     {
-        var outcome = ScenarioRunner.RunToEnd(Texts.Read($$"""
-            {{Texts.Smallest}}
-            until: 10s
-            settle: 1s
-            {{clients}}
-            faults: [ { id: x, at: 3s, for: 5s, crash: { node: all } } ]
-            assert: [ { id: a1, kind: availability, min: 60%, expect: fail }, { id: a2, kind: availability, min: 40% }, { id: a3, kind: no_lost_acked_writes } ]
-            """), 1);
+        var outcome = ScenarioRunner.RunToEnd(Outage(clients), 1);
 
         Assert.True(outcome.IsAsExpected, string.Join('\n', outcome.Verdicts));
         Assert.DoesNotContain(outcome.History.Rows, row => row.Written is { IsTombstone: true });
     }
+
+    [Theory]
+    [InlineData("background: { rate: 50/s, keys: [a, b], stop: 10s }")]
+    [InlineData("workload: { clients: 5, rate: { open: 50/s } }")]
+    public void A_run_says_how_many_of_those_it_had_no_room_for(string clients)
+    {
+        using var runner = new ScenarioRunner(Outage(clients), 1, new MemoryStoreFactory(), new RunOptions { MaxClientRecords = 200 });
+        runner.Advance(runner.End.SinceStart);
+
+        var (cut, whole) = (runner.Judge(), ScenarioRunner.RunToEnd(Outage(clients), 1));
+
+        var missing = whole.History.Rows.Length - cut.History.Rows.Length;
+        Assert.Contains($"limit of 200, and no figure counts the {missing} later attempts", cut.StoppedBecause, StringComparison.Ordinal);
+        Assert.NotEqual(true, cut.IsAsExpected);
+    }
+
+    private static ScenarioFile Outage(string clients) => Texts.Read($$"""
+        {{Texts.Smallest}}
+        until: 10s
+        settle: 1s
+        {{clients}}
+        faults: [ { id: x, at: 3s, for: 5s, crash: { node: all } } ]
+        assert: [ { id: a1, kind: availability, min: 60%, expect: fail }, { id: a2, kind: availability, min: 40% }, { id: a3, kind: no_lost_acked_writes } ]
+        """);
 }

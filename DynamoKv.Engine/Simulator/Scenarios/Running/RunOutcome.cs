@@ -86,7 +86,7 @@ public sealed record RunOutcome
         init => _hash = value;
     }
 
-    /// <summary>Why it ended before its time, in a sentence; null: it did not.</summary>
+    /// <summary>Why it, or what is recorded of it, ended before its time, in a sentence; null: it did not.</summary>
     public string? StoppedBecause { get; init; }
 
     /// <summary>Which steps of the script never ran, and whose turn in a fault never came, in sentences; null: all came.</summary>

@@ -44,7 +44,7 @@ internal sealed record StillRun
         Steps = run.Steps,
         Log = log,
         Hash = run.HashWhenAsked(log),
-        StoppedBecause = run.StoppedBecause,
+        StoppedBecause = run.StoppedBecause ?? run.Uncounted,
         ClientNames = run.ClientNames,
         ClientRecords = [.. run.ClientRecords],
         Unserved = [.. run.Unserved],

@@ -13,12 +13,16 @@ internal sealed class ClientRecords(int limit)
     /// <summary>How many found no room.</summary>
     public long Missed { get; private set; }
 
+    /// <summary>How many of those reached no node, so that no log tells of them either.</summary>
+    public long UnservedMissed { get; private set; }
+
     /// <summary>Keeps one; gives its place, -1: there is no room.</summary>
     public int Add(in ClientRecord record)
     {
         if (_records.Count >= limit)
         {
             Missed++;
+            UnservedMissed += record.Operation is null ? 1 : 0;
             return -1;
         }
 

@@ -52,6 +52,13 @@ internal sealed class ClientRouter
     /// <inheritdoc cref="WorkloadClients.Unserved"/>
     public IReadOnlyList<(Instant At, OperationKind Kind, Key Key)> Unserved => _workload?.Unserved ?? [];
 
+    /// <summary>How many attempts that reached no node found no room among the records, in a sentence; null: none.</summary>
+    public string? Uncounted => (_workload?.UnservedMissed ?? 0) + (_named?.Records.UnservedMissed ?? 0) is var count and > 0
+        ? string.Create(
+            CultureInfo.InvariantCulture,
+            $"The records of clients ended at their limit of {_world.Options.MaxClientRecords:N0}, and no figure counts the {count:N0} later attempts that found no node: lower the rate.")
+        : null;
+
     /// <summary>The clients that have names; null: there are none.</summary>
     public NamedClients? Named => _named;
 

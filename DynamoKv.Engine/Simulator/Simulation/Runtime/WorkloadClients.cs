@@ -48,6 +48,9 @@ internal sealed class WorkloadClients
     /// <summary>What was wanted while no node was up, and so stands in no log.</summary>
     public IReadOnlyList<(Instant At, OperationKind Kind, Key Key)> Unserved => _unserved;
 
+    /// <summary>How many of those found no room.</summary>
+    public long UnservedMissed { get; private set; }
+
     /// <summary>
     /// A node has come. The clients go on with the nodes that they know, and try it when those are down.
     /// </summary>
@@ -72,6 +75,10 @@ internal sealed class WorkloadClients
             if (_unserved.Count < _world.Options.MaxClientRecords)
             {
                 _unserved.Add((_world.Now, request.Kind, request.Key));
+            }
+            else
+            {
+                UnservedMissed++;
             }
 
             return;
