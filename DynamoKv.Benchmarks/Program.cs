@@ -60,6 +60,11 @@ if (args is ["staleness", ..])
     return StalenessVerb.Run(args); // nor is this: published staleness beside the model and beside the nodes
 }
 
+if (args is ["run-row", var isTracing])
+{
+    return RunBenchmark.Print(bool.Parse(isTracing)); // a row of "run", in a process of its own
+}
+
 var verbs = new Dictionary<string, Action<Report>>(StringComparer.Ordinal)
 {
     ["core"] = CoreBenchmark.Run,

@@ -1,3 +1,5 @@
+using System.Diagnostics;
+using System.Text.Json;
 using DynamoKv.Engine.Simulation;
 
 namespace DynamoKv.Benchmarks;
@@ -10,11 +12,27 @@ internal static class RunBenchmark
     private const double OperationsPerSecond = 10_000; // of virtual time
     private const int SecondsEachRound = 5;
 
-    /// <summary>Measures whole operations a second.</summary>
+    /// <summary>
+    /// Measures whole operations a second, each row in a process of its own: the runtime optimises a method once, for the
+    /// ways that it has seen it take, and after a run without a log it takes logging for rare.
+    /// </summary>
     public static void Run(Report report)
     {
-        report.Line("simulated run, quorum puts, no log", Simulate(isTracing: false), ">= 100,000/s, <= 1,024 B");
-        report.Line("simulated run, quorum puts, with its log", Simulate(isTracing: true), ">= 150,000/s");
+        report.Line("simulated run, quorum puts, no log", Apart(isTracing: false), ">= 100,000/s, <= 1,024 B");
+        report.Line("simulated run, quorum puts, with its log", Apart(isTracing: true), ">= 150,000/s");
+    }
+
+    /// <summary>What such a process does.</summary>
+    public static int Print(bool isTracing)
+    {
+        Console.WriteLine(JsonSerializer.Serialize(Simulate(isTracing)));
+        return 0;
+    }
+
+    private static Measurement Apart(bool isTracing)
+    {
+        using var process = Process.Start(OwnProcess.With("run-row", $"{isTracing}"))!;
+        return JsonSerializer.Deserialize<Measurement>(process.StandardOutput.ReadToEnd());
     }
 
     private static Measurement Simulate(bool isTracing)
