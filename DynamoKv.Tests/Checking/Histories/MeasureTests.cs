@@ -124,7 +124,7 @@ public sealed class MeasureTests
 
     [Fact]
     public void So_it_is_where_operations_have_to_be_done_in_time() => Assert.EndsWith(
-        "asked at 5.0 ms (lines 20, 25); it stood 55.0 ms in its client's own line, most of it behind put c1-1 ('a') (lines 10, 15).",
+        "asked for 'x' at 5.0 ms (lines 20, 25); it stood 55.0 ms in its client's own line, most of it behind put c1-1 ('a') (lines 10, 15).",
         new Timeliness { Max = Ms(50) }.Check(HistoryScript.Parse("c1 0-40 put x a", "c1 60-64 put x b meant 5")).Sentence,
         StringComparison.Ordinal);
 }

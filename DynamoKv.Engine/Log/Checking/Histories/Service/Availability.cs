@@ -59,8 +59,8 @@ public sealed class Availability : HistoryChecker
     }
 
     private protected override Explanation Explain(History history, Finding finding) =>
-        new($"{Sentence(history)}, less than {Phrase.Share(MinShare)}; the first that was not: {Phrase.Of(finding.Culprit)} of '{finding.Culprit.Key}', "
-            + $"asked {Phrase.At(finding.Culprit.IntendedAt)}{Phrase.Lines(finding.Culprit)}.", [finding.Culprit]);
+        new($"{Sentence(history)}, less than {Phrase.Share(MinShare)}; the first that was not: {Phrase.Of(finding.Culprit)}, "
+            + $"asked for '{finding.Culprit.Key}' {Phrase.At(finding.Culprit.IntendedAt)}{Phrase.Lines(finding.Culprit)}.", [finding.Culprit]);
 
     private string Sentence(History history)
     {

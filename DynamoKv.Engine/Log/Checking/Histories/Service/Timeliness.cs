@@ -37,8 +37,8 @@ public sealed class Timeliness : HistoryChecker
     {
         var (wanted, late) = Measure(history);
         return new Explanation(
-            $"{Sentence(wanted, late.Length)}, less than {Phrase.Share(Share)}; the first that was not: {Phrase.Of(finding.Culprit)} of '{finding.Culprit.Key}', "
-            + $"asked {Phrase.At(finding.Culprit.IntendedAt)}{Phrase.Lines(finding.Culprit)}"
+            $"{Sentence(wanted, late.Length)}, less than {Phrase.Share(Share)}; the first that was not: {Phrase.Of(finding.Culprit)}, "
+            + $"asked for '{finding.Culprit.Key}' {Phrase.At(finding.Culprit.IntendedAt)}{Phrase.Lines(finding.Culprit)}"
             + $"{OwnLine.Phrased(history, finding.Culprit)}.", [finding.Culprit]);
     }
 
