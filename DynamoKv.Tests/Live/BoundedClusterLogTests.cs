@@ -62,8 +62,9 @@ public sealed class BoundedClusterLogTests
         var inbox = new TraceInbox(capacity: 3);
         inbox.Add(N1, new TraceBatch([.. Enumerable.Range(1, 5).Select(at => new TracedStep(new Instant(at), new TraceEvent.PeerSuspected(N2)))], 2, 1), TimeSpan.Zero);
 
-        Assert.Equal(5, Assert.Single(inbox.Take().Gaps).Events);
-        Assert.Equal(3, inbox.Take().Steps.Count);
+        Assert.Empty(inbox.Take().Gaps); // not before what did fit
+        var (steps, gaps) = inbox.Take();
+        Assert.Equal((3, 5), (steps.Count, Assert.Single(gaps).Events));
     }
 
     [Fact]

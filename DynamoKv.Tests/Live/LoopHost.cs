@@ -53,6 +53,15 @@ internal sealed class LoopHost : INodeHost, IAsyncDisposable
         return answer.Task.WaitAsync(cancellation);
     }
 
+    /// <summary>As the lines of a batch come to a real host.</summary>
+    public Task<ClientResponse[]> SubmitTogetherAsync(IEnumerable<ClientRequest> requests)
+    {
+        ImmutableArray<ClientRequest> named = [.. requests.Select(request => request with { Operation = new OperationId(Id, Interlocked.Increment(ref _operations)) })];
+        var answers = Task.WhenAll(named.Select(request => (_requests[request.Operation] = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task));
+        _work.Writer.TryWrite(() => Step(NodeInput.RequestsReceived(new RequestBatch(named, static _ => true))));
+        return answers;
+    }
+
     public Task<CommandAnswer> SendCommandAsync(Func<long, NodeCommand> command, CancellationToken cancellation)
     {
         var made = command(Interlocked.Increment(ref _numbers));

@@ -33,6 +33,6 @@ internal static class KeptEvents
     }
 
     private static bool IsSame(LogEntry line, LogEntry kept) =>
-        line.Node == kept.Node && line.What.GetType() == kept.What.GetType() && (line.At - kept.At).Duration() < Same
+        line.Node == kept.Node && line.What.GetType() == kept.What.GetType() && (line.HappenedAt - kept.At).Duration() < Same
         && EventSubject.OperationOf(line.What) == EventSubject.OperationOf(kept.What) && EventSubject.OwnerOf(line.What) == EventSubject.OwnerOf(kept.What);
 }

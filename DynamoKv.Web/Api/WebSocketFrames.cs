@@ -29,7 +29,7 @@ internal sealed class WebSocketFrames(TimeProvider time)
     /// <summary>The frame that an entry is worth; null: none.</summary>
     public byte[]? Of(LogEntry entry) => entry.What switch
     {
-        TraceEvent.RequestEntered entered => Remember(entered.Request, entry.At),
+        TraceEvent.RequestEntered entered => Remember(entered.Request, entry.HappenedAt),
         TraceEvent.ClientAnswered answered => Operation(answered.Response, entry),
         TraceEvent.OperationSettled { Response: ClientResponse.Read { Versions.Siblings.Length: > 1 } read } => Conflict(read, entry),
         WorldEvent.NodeCrashed crashed => Fault(entry, crashed.Node, $"Node {crashed.Node} crashed: {crashed.Cause}"),
@@ -64,7 +64,7 @@ internal sealed class WebSocketFrames(TimeProvider time)
         var (result, isAchieved) = Outcome(response);
         return ApiJson.Bytes(new OperationFrame(
             "operation", asked.Request.Kind.ToString().ToLowerInvariant(), asked.Request.Key.Text, Value(asked.Request, response),
-            response.Coordinator.Value, result, isAchieved, Shapes.Names(response.Replicas.Succeeded), (entry.At - asked.At).TotalMilliseconds, UnixTime.Now(time)));
+            response.Coordinator.Value, result, isAchieved, Shapes.Names(response.Replicas.Succeeded), (entry.HappenedAt - asked.At).TotalMilliseconds, UnixTime.Now(time)));
     }
 
     private byte[] Conflict(ClientResponse.Read read, LogEntry entry)

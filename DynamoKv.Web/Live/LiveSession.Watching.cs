@@ -96,15 +96,11 @@ internal sealed partial class LiveSession
             }
 
             var (steps, gaps) = _inbox.Take();
+            steps.ForEach(Write);
             foreach (var gap in gaps)
             {
                 Say(gap);
                 _members.GetValueOrDefault(gap.Node)?.HasShownRows = false; // what was missed may have changed them
-            }
-
-            foreach (var step in steps)
-            {
-                Write(step);
             }
 
             Publish();

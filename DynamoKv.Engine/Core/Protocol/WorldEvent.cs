@@ -88,4 +88,14 @@ public enum CrashLoss
 /// to this one, 0 for none.
 /// </summary>
 /// <param name="Node">Where it happened; null: in the world between.</param>
-public sealed record LogEntry(long Number, Instant At, NodeId? Node, long Cause, TraceEvent What);
+public sealed record LogEntry(long Number, Instant At, NodeId? Node, long Cause, TraceEvent What)
+{
+    /// <summary>
+    /// By how much it stands later than it happened: the times of a log never go back, and a busy member of a real cluster
+    /// is heard late.
+    /// </summary>
+    public TimeSpan Lag { get; init; }
+
+    /// <summary>When it happened: what durations are measured by.</summary>
+    public Instant HappenedAt => At + -Lag;
+}

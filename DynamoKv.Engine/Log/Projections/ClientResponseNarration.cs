@@ -18,7 +18,7 @@ internal static class ClientResponseNarration
         {
             ClientResponse.Read read => (CaptionTone.Success, Read(key, read.Versions)),
             ClientResponse.Written => (
-                CaptionTone.Success, Fill(WriteAnswered, key, Duration(entry.At - operation.StartedAt))),
+                CaptionTone.Success, Fill(WriteAnswered, key, Duration(entry.HappenedAt - operation.StartedAt))),
             ClientResponse.Deleted => (CaptionTone.Success, Fill(DeleteAnswered, key)),
             ClientResponse.NothingToDelete => (CaptionTone.Success, Fill(NothingToDelete, key)),
             ClientResponse.AlreadyExists => (CaptionTone.Trouble, Fill(AlreadyExists, key)),

@@ -9,7 +9,7 @@ internal static class OperationFold
         switch (entry.What)
         {
             case TraceEvent.RequestEntered entered:
-                Enter(operations, entered.Request, entry.At);
+                Enter(operations, entered.Request, entry.HappenedAt);
                 break;
             case TraceEvent.RequestForwarded forwarded:
                 Change(operations, forwarded.Operation, view => view with { Coordinator = forwarded.Coordinator });
@@ -24,13 +24,16 @@ internal static class OperationFold
                 Change(operations, counted.Operation, view => view with { Reached = counted.Reached });
                 break;
             case TraceEvent.OperationSettled settled:
-                Change(operations, settled.Response.Operation, view => view.State == OperationState.Running ? Settle(view, settled.Response, entry.At) : view);
+                Change(operations, settled.Response.Operation, view => view.EndedAt is null ? Settle(view, settled.Response, entry.HappenedAt) : view);
                 break;
             case TraceEvent.ClientAnswered answered:
-                Change(operations, answered.Response.Operation, view => Settle(view, answered.Response, entry.At) with { IsHeard = true });
+                Change(operations, answered.Response.Operation, view => Settle(view, answered.Response, entry.HappenedAt) with { IsHeard = true });
                 break;
             case WorldEvent.NodeCrashed crashed:
                 Abandon(operations, crashed.Node, entry.At);
+                break;
+            case WorldEvent.TraceMissing gap:
+                LoseSight(operations, gap.Node);
                 break;
         }
     }
@@ -60,6 +63,18 @@ internal static class OperationFold
             if (!view.IsHeard && view.State != OperationState.Unknown && view.Id.Entry == crashed)
             {
                 operations[index] = view with { State = OperationState.Unknown, EndedAt = now };
+            }
+        }
+    }
+
+    /// <summary>Their answers may be among what was not heard.</summary>
+    private static void LoseSight(ImmutableList<OperationView>.Builder operations, NodeId entry)
+    {
+        for (var index = 0; index < operations.Count; index++)
+        {
+            if (operations[index] is { State: OperationState.Running } view && view.Id.Entry == entry)
+            {
+                operations[index] = view with { State = OperationState.Unknown };
             }
         }
     }

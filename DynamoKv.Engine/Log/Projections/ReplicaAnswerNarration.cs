@@ -17,7 +17,7 @@ internal static class ReplicaAnswerNarration
         if (operation is { State: not OperationState.Running, EndedAt: { } endedAt })
         {
             var isRead = IsReading(operation);
-            var delay = entry.At - endedAt;
+            var delay = entry.HappenedAt - endedAt;
             var held = isRead ? HeldWords(entry, what, before, operation.Key) : null;
             var line = delay == TimeSpan.Zero
                 ? Fill(isRead ? ReadCountedThen : WriteCountedThen, what.Replica, held)

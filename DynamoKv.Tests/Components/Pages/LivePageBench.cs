@@ -13,11 +13,12 @@ namespace DynamoKv.Tests.Components.Pages;
 /// A browserless page of a member of a live cluster: n1, n2 and n3, of which n2 takes faults; "tea" is "green" on
 /// both of its replicas.
 /// </summary>
-public abstract class LivePageBench : IAsyncLifetime
+/// <param name="options">What bounds its picture; null: the usual.</param>
+public abstract class LivePageBench(LiveOptions? options = null) : IAsyncLifetime
 {
     private static readonly string[] Scripts = ["motion", "nodes", "page", "settings", "flow", "export", "class"];
 
-    private protected LiveBench Bench { get; } = new(null, LiveBench.N2);
+    private protected LiveBench Bench { get; } = new(options, LiveBench.N2);
 
     private protected BunitContext Page { get; } = new();
 
@@ -52,10 +53,16 @@ public abstract class LivePageBench : IAsyncLifetime
     /// <summary>A page by its address, once all members are followed.</summary>
     private protected async Task<IRenderedComponent<Routes>> OpenAsync(string address)
     {
-        Page.Services.GetRequiredService<NavigationManager>().NavigateTo(address);
-        var page = Page.Render<Routes>();
+        var page = Open(address);
         await Bench.UntilAsync(LiveBench.N1, tick => tick.Head.Nodes.Values.All(node => node.IsTraced));
         return page;
+    }
+
+    /// <summary>The same at once.</summary>
+    private protected IRenderedComponent<Routes> Open(string address)
+    {
+        Page.Services.GetRequiredService<NavigationManager>().NavigateTo(address);
+        return Page.Render<Routes>();
     }
 
     /// <summary>Types the name of the cluster.</summary>

@@ -31,7 +31,8 @@ internal sealed class BoundedClusterLog
     /// <summary>Writes an entry; gives its number.</summary>
     public LogEntry Add(Instant at, NodeId? node, long cause, TraceEvent what)
     {
-        var entry = new LogEntry(Last + 1, at > Head.Now ? at : Head.Now, node, cause, what);
+        var place = at > Head.Now ? at : Head.Now;
+        var entry = new LogEntry(Last + 1, place, node, cause, what) { Lag = place - at };
         if (_blocks[^1].Entries.Count == BlockSize)
         {
             _blocks.Add(new Block(Head));

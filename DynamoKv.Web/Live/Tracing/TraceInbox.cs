@@ -13,7 +13,7 @@ internal sealed class TraceInbox(int capacity)
     public const int MostTicks = 10;
 
     private const int MaxKnown = 20_000;
-    private readonly SortedDictionary<NodeId, long> _missed = [];
+    private readonly SortedDictionary<(NodeId Node, long Tick), long> _missed = [];
     private readonly HashSet<CauseMark> _known = [];
     private readonly Queue<CauseMark> _knownInOrder = new();
     private List<Waiting> _waiting = [];
@@ -36,11 +36,11 @@ internal sealed class TraceInbox(int capacity)
 
         if (lost > 0)
         {
-            _missed[node] = _missed.GetValueOrDefault(node) + lost;
+            _missed[(node, _tick)] = _missed.GetValueOrDefault((node, _tick)) + lost;
         }
     }
 
-    /// <summary>What has waited long enough, in its order, and what is missing by member.</summary>
+    /// <summary>What has waited long enough, in its order, and what is missing among or right after it.</summary>
     public (List<HeardStep> Steps, IReadOnlyList<WorldEvent.TraceMissing> Gaps) Take()
     {
         _tick++;
@@ -48,10 +48,7 @@ internal sealed class TraceInbox(int capacity)
         var steps = CausalMerge.Order([.. _waiting.Where((_, index) => isReady[index]).Select(waiting => waiting.Step)]);
         _waiting = [.. _waiting.Where((_, index) => !isReady[index])];
         Remember(steps);
-        var gaps = _missed.Select(gap => new WorldEvent.TraceMissing(
-            gap.Key, gap.Value, "it said more than could be read in time, or something that this version does not know.")).ToList();
-        _missed.Clear();
-        return (steps, gaps);
+        return (steps, TakeGaps());
     }
 
     /// <summary>Nobody watches any more: what waits is dropped.</summary>
@@ -90,6 +87,15 @@ internal sealed class TraceInbox(int capacity)
         }
         while (isChanged);
         return isReady;
+    }
+
+    // Not before what was heard before them: a request that is told after its gap would seem to wait for ever.
+    private List<WorldEvent.TraceMissing> TakeGaps()
+    {
+        var due = _missed.Where(gap => !_waiting.Exists(waiting => waiting.Step.Node == gap.Key.Node && waiting.Since <= gap.Key.Tick)).ToList();
+        due.ForEach(gap => _missed.Remove(gap.Key));
+        return [.. due.GroupBy(gap => gap.Key.Node, gap => gap.Value).Select(counts => new WorldEvent.TraceMissing(
+            counts.Key, counts.Sum(), "it said more than could be read in time, or something that this version does not know."))];
     }
 
     private bool IsEarly(Waiting waiting, HashSet<CauseMark> told, HashSet<CauseMark> coming) =>

@@ -33,15 +33,32 @@ public sealed class RunFacts(VersionMode mode)
     /// <summary>How long messages travelled.</summary>
     public LegDelays Delays { get; } = new();
 
-    /// <summary>When the first entry was written; null: none was.</summary>
+    /// <summary>When the earliest entry happened; null: there is none.</summary>
     public Instant? Since { get; private set; }
+
+    /// <summary>Takes what was broken, and who was not heard, where a log begins whose older entries are forgotten.</summary>
+    public RunFacts BeginAfter(ClusterSnapshot before)
+    {
+        ArgumentNullException.ThrowIfNull(before);
+        foreach (var fault in before.Faults.Values)
+        {
+            _faults.Add(new LogEntry(before.EventNumber, fault.Since, null, 0, new WorldEvent.FaultInjected(fault.Id, fault.Description)));
+        }
+
+        foreach (var node in before.Nodes.Values.Where(node => !node.IsTraced))
+        {
+            _gaps.Open(node.Id, before.Now);
+        }
+
+        return this;
+    }
 
     /// <summary>Takes more entries.</summary>
     public RunFacts Add(IEnumerable<LogEntry> entries)
     {
         foreach (var entry in entries)
         {
-            Since ??= entry.At;
+            Since = Since < entry.HappenedAt ? Since : entry.HappenedAt;
             Add(entry);
         }
 
@@ -53,13 +70,13 @@ public sealed class RunFacts(VersionMode mode)
         switch (entry.What)
         {
             case TraceEvent.RequestEntered entered:
-                Enter(entered.Request, entry.At);
+                Enter(entered.Request, entry.HappenedAt);
                 break;
             case TraceEvent.Coordinating what:
                 Change(what.Operation, fact => fact with { Coordinator = entry.Node });
                 break;
             case TraceEvent.ClientAnswered answered:
-                Answer(answered.Response, entry.At);
+                Answer(answered.Response, entry.HappenedAt);
                 break;
             case WorldEvent.MessageSent sent:
                 Delays.Add(sent, entry.At);

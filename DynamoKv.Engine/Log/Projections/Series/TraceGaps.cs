@@ -27,8 +27,7 @@ internal sealed class TraceGaps
         switch (what)
         {
             case WorldEvent.MemberFound or WorldEvent.TraceMissing { Events: null } when OpenAt(what.Node) < 0:
-                _all.RemoveRange(0, _all.Count == MostGaps ? 1 : 0);
-                _all.Add(new TraceGap(what.Node, at, null));
+                Open(what.Node, at);
                 break;
             case WorldEvent.RowsShown or WorldEvent.MemberGone when OpenAt(what.Node) is >= 0 and var open:
                 _all[open] = _all[open] with { Until = at };
@@ -36,6 +35,12 @@ internal sealed class TraceGaps
             default:
                 break;
         }
+    }
+
+    public void Open(NodeId node, Instant at)
+    {
+        _all.RemoveRange(0, _all.Count == MostGaps ? 1 : 0);
+        _all.Add(new TraceGap(node, at, null));
     }
 
     private int OpenAt(NodeId node) => _all.FindLastIndex(gap => gap.Node == node && gap.Until is null);

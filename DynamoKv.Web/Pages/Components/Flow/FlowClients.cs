@@ -5,10 +5,12 @@ internal sealed class FlowClients
 {
     private readonly Dictionary<OperationId, int> _places = [];
     private readonly List<FlowBar> _bars = [];
+    private readonly FlowBulks _bulks;
 
-    public FlowClients(ClusterSnapshot before)
+    public FlowClients(ClusterSnapshot before, FlowBulks bulks)
     {
-        foreach (var operation in before.Operations.Where(operation => operation.State == OperationState.Running))
+        _bulks = bulks;
+        foreach (var operation in before.Operations.Where(operation => operation.State == OperationState.Running && bulks.SizeOf(operation.Id) > 0))
         {
             Begin(new FlowBar(operation.Id, null, operation.Kind, operation.Key, 0, operation.StartedAt, 0, null) { Coordinator = operation.Coordinator });
         }
@@ -24,7 +26,7 @@ internal sealed class FlowClients
                 Begin(new FlowBar(asked.Operation, asked.Client, asked.Kind, asked.Key, entry.Number, entry.At, 0, null));
                 break;
             case TraceEvent.RequestEntered { Request: var request } when !_places.ContainsKey(request.Operation):
-                Begin(new FlowBar(request.Operation, null, request.Kind, request.Key, entry.Number, entry.At, 0, null));
+                Begin(new FlowBar(request.Operation, null, request.Kind, request.Key, entry.Number, entry.At, 0, null) { Longer = entry.Lag });
                 break;
             case TraceEvent.RequestForwarded forwarded:
                 Change(forwarded.Operation, bar => bar with { Coordinator = forwarded.Coordinator });
@@ -56,6 +58,9 @@ internal sealed class FlowClients
             case WorldEvent.NodeCrashed crashed:
                 Abandon(crashed.Node, entry);
                 break;
+            case WorldEvent.TraceMissing gap:
+                Abandon(gap.Node, entry); // unless the answer is heard after all
+                break;
             default:
                 break;
         }
@@ -64,7 +69,7 @@ internal sealed class FlowClients
     private void Begin(FlowBar bar)
     {
         _places[bar.Operation] = _bars.Count;
-        _bars.Add(bar);
+        _bars.Add(bar with { Size = _bulks.SizeOf(bar.Operation) });
     }
 
     private void Change(OperationId operation, Func<FlowBar, FlowBar> change)
@@ -87,10 +92,10 @@ internal sealed class FlowClients
     /// <summary>The answer of a client with a name is still on its way to it.</summary>
     private void Answer(ClientResponse response, LogEntry entry)
     {
-        if (_places.TryGetValue(response.Operation, out var place) && _bars[place].To is null)
+        if (_places.TryGetValue(response.Operation, out var place) && _bars[place] is { To: null } or { Client: null, State: OperationState.Unknown })
         {
             var answered = _bars[place] with { State = OperationView.StateOf(response) };
-            _bars[place] = answered.Client is null ? answered with { ToEvent = entry.Number, To = entry.At } : answered;
+            _bars[place] = answered.Client is null ? answered with { ToEvent = entry.Number, To = entry.At, Longer = answered.Longer - entry.Lag } : answered;
         }
     }
 
@@ -103,11 +108,11 @@ internal sealed class FlowClients
         }
     }
 
-    private void Abandon(NodeId crashed, LogEntry entry)
+    private void Abandon(NodeId node, LogEntry entry)
     {
         for (var place = 0; place < _bars.Count; place++)
         {
-            if (_bars[place] is { To: null, Client: null } bar && bar.Operation.Entry == crashed)
+            if (_bars[place] is { To: null, Client: null } bar && bar.Operation.Entry == node)
             {
                 _bars[place] = bar with { ToEvent = entry.Number, To = entry.At, State = OperationState.Unknown };
             }

@@ -24,7 +24,7 @@ public sealed record FlowFacts(Instant Start, Instant End, long FirstEvent, long
     public ImmutableArray<FlowBar> Bars { get; init; } = [];
 
     /// <summary>The operation that the picture is about: the chosen one, else the newest; null: there is none.</summary>
-    public FlowBar? Told => Bars.FirstOrDefault(bar => bar.Relation == FlowRelation.Chosen) ?? Bars.MaxBy(bar => bar.From);
+    public FlowBar? Told => Bars.FirstOrDefault(bar => bar.Relation == FlowRelation.Chosen) ?? Bars.MaxBy(bar => (bar.From, bar.FromEvent));
 
     /// <summary>How many messages of the background are left out.</summary>
     public int Folded { get; init; }

@@ -6,18 +6,18 @@ namespace DynamoKv.Web.Components.Flow;
 /// <summary>Folds a window of the log into what the space-time diagram shows.</summary>
 internal sealed class FlowFold
 {
-    private readonly ClusterSnapshot _before;
+    private readonly FlowBulks _bulks;
     private readonly SortedDictionary<long, FlowMessage> _messages = [];
     private readonly List<FlowMark> _marks = [];
     private readonly FlowLives _lives;
     private readonly FlowClients _clients;
     private long _arrived; // the last message that did
 
-    private FlowFold(ClusterSnapshot before)
+    private FlowFold(ClusterSnapshot before, FlowBulks bulks)
     {
-        _before = before;
+        _bulks = bulks;
         _lives = new FlowLives(before);
-        _clients = new FlowClients(before);
+        _clients = new FlowClients(before, bulks);
         foreach (var message in before.InFlight.Values)
         {
             _messages[message.Number] = New(message.Number, message.Sender, message.Receiver, message.Message, 0, message.SentAt) with { ArrivesAt = message.ArrivesAt };
@@ -29,10 +29,13 @@ internal sealed class FlowFold
     /// <param name="entries">Its entries, consecutive.</param>
     /// <param name="now">The time on show, at or after the last entry.</param>
     /// <param name="isBackgroundShown">Whether gossip, probes and the comparing of trees are wanted.</param>
-    public static FlowFacts Of(ClusterSnapshot before, IReadOnlyList<LogEntry> entries, Instant now, bool isBackgroundShown)
+    /// <param name="bulks">Which operations are drawn as one; null: none.</param>
+    public static FlowFacts Of(
+        ClusterSnapshot before, IReadOnlyList<LogEntry> entries, Instant now, bool isBackgroundShown, FlowBulks? bulks = null)
     {
-        var fold = new FlowFold(before);
-        foreach (var entry in entries)
+        bulks ??= FlowBulks.None;
+        var fold = new FlowFold(before, bulks);
+        foreach (var entry in entries.Where(bulks.Shows))
         {
             fold.Take(entry);
         }
@@ -86,7 +89,7 @@ internal sealed class FlowFold
             case WorldEvent.MessageSeen seen:
                 _messages[seen.Number] = new FlowMessage(
                     seen.Number, seen.Node, seen.Receiver, FlowNames.Of(seen.What), MotionFrame.LookOf(seen.What), entry.Cause, seen.LeftAt)
-                { Operation = seen.Operation, State = FlowState.Delivered, EndEvent = entry.Number, EndAt = entry.At };
+                { Operation = seen.Operation, Size = _bulks.SizeOf(seen.Operation), State = FlowState.Delivered, EndEvent = entry.Number, EndAt = entry.At };
                 break;
             case TraceEvent.AnswerCounted { IsSuccess: true } counted when counted.Reached <= counted.Required:
                 Count(counted);

@@ -17,15 +17,17 @@ internal static class FlowLabelPlaces
     public static FlowScene Fit(FlowScene scene, bool isCausal)
     {
         FlowTick[] ticks = [.. TicksOf(scene, isCausal)];
+        FlowCall[] calls = [.. scene.Calls.OrderBy(call => call.Bar.Operation != scene.Told?.Operation)]; // the first gets room
         var fits = new Queue<double>(FlowLabels.Fit([
-            .. scene.Calls.Select(LabelOf),
+            .. calls.Select(LabelOf),
             .. scene.Stretches.Select(stretch => FlowLabel.From(stretch.X1, stretch.Y + 4, FlowNames.Label(stretch.Span), 4)),
             .. scene.Backdrops.Select(band => FlowLabel.From(band.X1, band.Baseline, band.Name, 5)),
             .. ticks.Select(tick => FlowLabel.Around(tick.X, scene.Height, tick.Name)),
         ], BlocksOf(scene)));
+        var fitOf = calls.ToDictionary(call => call, _ => fits.Dequeue());
         scene = scene with
         {
-            Calls = [.. scene.Calls.Select(call => call with { Fits = Math.Max(fits.Dequeue(), LabelOf(call).FitsInside) })],
+            Calls = [.. scene.Calls.Select(call => call with { Fits = Math.Max(fitOf[call], LabelOf(call).FitsInside) })],
             Stretches = [.. scene.Stretches.Select(stretch => stretch with { Fits = fits.Dequeue() })],
             Backdrops = [.. scene.Backdrops.Select(band => band with { Fits = fits.Dequeue() })],
         };

@@ -25,7 +25,7 @@ public static class FlowLead
         told.Relation == FlowRelation.Chosen ? FlowText.LeadChosen : FlowText.LeadLast,
         FlowNames.Of(told),
         told.Operation.Entry,
-        ((told.To ?? now) - told.From).TotalMilliseconds);
+        ((told.To ?? now) - told.From + told.Longer).TotalMilliseconds);
 
     private static string? Quorum(FlowBar told) => told is { State: OperationState.Succeeded, Quorum.IsEmpty: false }
         ? TextTemplate.Fill(FlowText.LeadQuorum, told.Quorum.Length, TextTemplate.List(told.Quorum.Select(node => Name(node, told))))

@@ -37,6 +37,9 @@ public sealed record FlowMessage(
     /// <summary>On behalf of which operation; null: of none.</summary>
     public OperationId? Operation { get; init; }
 
+    /// <summary>For how many operations it stands: see <see cref="FlowBulks"/>.</summary>
+    public int Size { get; init; } = 1;
+
     /// <summary>How it stands to what is chosen.</summary>
     public FlowRelation Relation { get; init; }
 

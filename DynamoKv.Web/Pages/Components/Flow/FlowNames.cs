@@ -25,7 +25,7 @@ public static class FlowNames
     /// </summary>
     public static string Label(FlowMessage message)
     {
-        var word = message.State == FlowState.Dropped ? TextTemplate.Fill("{0} to {1} ✕ {2}", Word(message.Look), message.Receiver, Reason(message.Reason)) : Word(message.Look);
+        var word = message.State == FlowState.Dropped ? TextTemplate.Fill("{0} to {1} ✕ {2}", Word(message.Look), message.Receiver, Reason(message.Reason)) : Times(Word(message.Look), message);
         word = message.Count is { } count ? TextTemplate.Fill("{0} {1}", word, count) : word;
         return message.CopyOf is null ? word : word + " ²";
     }
@@ -99,13 +99,19 @@ public static class FlowNames
         _ => message.ToString().ToLowerInvariant(),
     };
 
-    /// <summary>An operation: "put cart:alice".</summary>
-    public static string Of(FlowBar bar) => Of(bar.Kind, bar.Key);
+    /// <summary>An operation or a bulk: "put cart:alice and 63 more".</summary>
+    public static string Of(FlowBar bar) =>
+        bar.Size == 1 ? Of(bar.Kind, bar.Key) : TextTemplate.Fill(FlowText.AndMore, Of(bar.Kind, bar.Key), bar.Size - 1);
+
+    /// <summary>What kind a message is; of a bulk also for how many it stands: "copy ×64".</summary>
+    public static string Of(FlowMessage message) => Times(message.Type, message);
 
     /// <summary>An operation: "put cart:alice".</summary>
     public static string Of(OperationKind kind, Key key) => TextTemplate.Fill("{0} {1}", kind.ToString().ToLowerInvariant(), key);
 
     /// <summary>A message in one line, for whoever points at it.</summary>
     public static string Line(FlowMessage message) => TextTemplate.Fill(
-        FlowText.MessageLine, message.Number, message.Type, message.Sender, message.Receiver, State(message), TextTemplate.Seconds(message.SentAt));
+        FlowText.MessageLine, message.Number, Of(message), message.Sender, message.Receiver, State(message), TextTemplate.Seconds(message.SentAt));
+
+    private static string Times(string word, FlowMessage message) => message.Size == 1 ? word : TextTemplate.Fill("{0} ×{1:N0}", word, message.Size);
 }

@@ -29,7 +29,7 @@ public readonly record struct FlowPart(double From, double To)
         }
 
         var all = facts.Bars.Select(bar => PlaceOf(bar, facts, scale)).ToArray();
-        var part = all.Length == 0 ? Whole : Around(all.MaxBy(place => place.From), all.Select(place => place.Length).Order().ElementAt(all.Length / 2));
+        var part = facts.Told is not { } told ? Whole : Around(PlaceOf(told, facts, scale), all.Select(place => place.Length).Order().ElementAt(all.Length / 2));
         FlowPart[] chosen = [.. facts.Messages.Where(message => message.Relation == FlowRelation.Chosen)
             .Select(message => new FlowPart(scale.Of(message.SentEvent, message.SentAt), scale.OfEnd(message.EndEvent, message.EndAt)))];
         return chosen.Length == 0 || Array.Exists(chosen, place => place.From >= part.From && place.To <= part.To)

@@ -60,6 +60,12 @@ public sealed record FlowBar(
     /// <summary>How it stands.</summary>
     public OperationState State { get; init; }
 
+    /// <summary>For how many operations it stands: see <see cref="FlowBulks"/>.</summary>
+    public int Size { get; init; } = 1;
+
+    /// <summary>By how much it took longer than its ends are apart in the log: see <see cref="LogEntry.Lag"/>.</summary>
+    public TimeSpan Longer { get; init; }
+
     /// <summary>Who carries it out; null: the node that was asked, as far as is known.</summary>
     public NodeId? Coordinator { get; init; }
 

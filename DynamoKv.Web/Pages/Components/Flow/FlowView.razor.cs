@@ -15,13 +15,15 @@ public sealed partial class FlowView
 
     private FlowScene? _scene;
     private FlowFacts? _facts;
-    private (object Session, long Cursor, Instant Now, int Depth, bool IsBackgroundShown, object? Witness) _factsOf;
+    private (object Session, long Cursor, Instant Now, int Depth, bool IsBackgroundShown, object? Witness, FlowBulks Bulks) _factsOf;
+    private ((object Session, long Cursor, OperationId? Chosen) Of, FlowBulks Found) _bulks;
     private (FlowFacts Facts, Selection Selection, bool IsCausal, object? Witness, double Room) _sceneOf;
     private ImmutableArray<FlowSum> _sums = [];
     private ViewContext? _painted;
     private int _depth = Depths[0];
     private double _room = FlowLanes.UsualRoom;
     private bool _isBackgroundShown;
+    private bool _isUnfolded;
     private bool _hasMore;
     private bool _isChanged = true;
 
@@ -56,14 +58,30 @@ public sealed partial class FlowView
     {
         get
         {
-            var of = (Context.Session, Context.Cursor, Context.Now, _depth, _isBackgroundShown, (object?)Context.Witness);
+            var of = (Context.Session, Context.Cursor, Context.Now, _depth, _isBackgroundShown, (object?)Context.Witness, _isUnfolded ? FlowBulks.None : Bulks);
             if (_facts is null || _factsOf != of)
             {
                 _factsOf = of;
-                Read();
+                Read(_factsOf.Bulks);
             }
 
             return _facts!;
+        }
+    }
+
+    // The log of a real cluster is short, and the first entry of a bulk is thousands before its last.
+    private FlowBulks Bulks
+    {
+        get
+        {
+            var of = (Context.Session, Context.Cursor, Context.Selection.Operation);
+            if (Context.IsLive && _bulks.Of != of)
+            {
+                var first = Math.Max(1, Context.Cursor - FlowWindow.MaxEntries);
+                _bulks = (of, FlowBulks.Of(Context.Session.ReadLog(first, (int)(Context.Cursor - first + 1)), of.Operation));
+            }
+
+            return Context.IsLive ? _bulks.Found : FlowBulks.None;
         }
     }
 
@@ -80,14 +98,14 @@ public sealed partial class FlowView
     /// <inheritdoc/>
     protected override void OnAfterRender(bool firstRender) => _isChanged = false;
 
-    private void Read()
+    private void Read(FlowBulks bulks)
     {
         var wanted = _depth == WholeRun ? FlowScene.MaxMessages : _depth;
-        var window = FlowWindow.Read(Context.Session, Context.Cursor, wanted, _isBackgroundShown, Context.Witness?.Lines.Min());
+        var window = FlowWindow.Read(Context.Session, Context.Cursor, wanted, _isBackgroundShown, Context.Witness?.Lines.Min() ?? bulks.NewestBegin, bulks);
         var isSummed = _depth == WholeRun && window.HasMore;
         _sums = isSummed ? FlowSum.Of(Context.Session, Context.Cursor, Context.Now) : [];
         _hasMore = window.HasMore;
-        _facts = FlowFold.Of(window.Before, isSummed ? [] : window.Entries, Context.Now, _isBackgroundShown);
+        _facts = FlowFold.Of(window.Before, isSummed ? [] : window.Entries, Context.Now, _isBackgroundShown, bulks);
     }
 
     private void ChooseDepth(ChangeEventArgs change)
@@ -106,6 +124,12 @@ public sealed partial class FlowView
     private void ShowBackground(ChangeEventArgs change)
     {
         _isBackgroundShown = change.Value is true;
+        _isChanged = true;
+    }
+
+    private void Unfold(ChangeEventArgs change)
+    {
+        _isUnfolded = change.Value is true;
         _isChanged = true;
     }
 

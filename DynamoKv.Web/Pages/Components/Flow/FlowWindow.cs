@@ -19,8 +19,12 @@ public sealed record FlowWindow(ClusterSnapshot Before, IReadOnlyList<LogEntry> 
     /// <param name="messages">How many messages are wanted.</param>
     /// <param name="isBackgroundShown">Whether gossip, probes and the comparing of trees count.</param>
     /// <param name="oldest">An entry that has to be among them, if that is possible; null: none.</param>
-    public static FlowWindow Read(IClusterSession session, long cursor, int messages, bool isBackgroundShown, long? oldest = null)
+    /// <param name="bulks">Whose messages count as one; null: nobody's.</param>
+    public static FlowWindow Read(
+        IClusterSession session, long cursor, int messages, bool isBackgroundShown, long? oldest = null, FlowBulks? bulks = null)
     {
+        bool Counts(LogEntry entry) => IsMessage(entry, isBackgroundShown) && bulks?.Shows(entry) != false;
+
         var first = cursor + 1;
         var found = 0;
         var chunks = new List<IReadOnlyList<LogEntry>>();
@@ -34,12 +38,12 @@ public sealed record FlowWindow(ClusterSnapshot Before, IReadOnlyList<LogEntry> 
             }
 
             chunks.Add(chunk);
-            found += chunk.Count(entry => IsMessage(entry, isBackgroundShown));
+            found += chunk.Count(Counts);
             first = chunk[0].Number;
         }
 
         chunks.Reverse();
-        var entries = Newest([.. chunks.SelectMany(chunk => chunk)], found - messages, isBackgroundShown, oldest ?? long.MaxValue);
+        var entries = Newest([.. chunks.SelectMany(chunk => chunk)], found - messages, Counts, oldest ?? long.MaxValue);
         var start = entries.Count == 0 ? cursor : entries[0].Number - 1;
         return new FlowWindow(session.SnapshotAt(start), entries, start >= session.FirstEvent);
     }
@@ -48,12 +52,12 @@ public sealed record FlowWindow(ClusterSnapshot Before, IReadOnlyList<LogEntry> 
     /// Leaves out the oldest messages, and what lies before the first that stays; of a real cluster also the time
     /// before anything was seen to happen, which may be hours.
     /// </summary>
-    private static List<LogEntry> Newest(List<LogEntry> entries, int surplus, bool isBackgroundShown, long oldest)
+    private static List<LogEntry> Newest(List<LogEntry> entries, int surplus, Func<LogEntry, bool> counts, long oldest)
     {
         var start = 0;
         while (surplus > 0 && start < entries.Count && entries[start].Number < oldest)
         {
-            surplus -= IsMessage(entries[start], isBackgroundShown) ? 1 : 0;
+            surplus -= counts(entries[start]) ? 1 : 0;
             start++;
         }
 

@@ -62,7 +62,7 @@ public sealed partial class PlotsView
         }
 
         _shown = shown;
-        _fold ??= new LogFold<RunFacts>(() => new RunFacts(Context.Session.Options.VersionMode), (facts, entries) => facts.Add(entries), isChanged: true);
+        _fold ??= new LogFold<RunFacts>(FirstFacts, (facts, entries) => facts.Add(entries), isChanged: true);
         var facts = _fold.At(Context.Session, Context.Cursor);
         _window = WindowOf(facts.Since ?? Context.Snapshot.Now, Context.Snapshot.Now);
         var buckets = PlotBucket.Cut(facts, _window.From, _window.Until);
@@ -81,6 +81,9 @@ public sealed partial class PlotsView
         _lead = buckets.Count == 0 ? null : series.Lead();
         (_width, _forgotten, _hasPrediction) = (buckets.Count > 1 ? buckets[1].Seconds : buckets.Sum(bucket => bucket.Seconds), facts.Forgotten, freshFrom is not null);
     }
+
+    private RunFacts FirstFacts() =>
+        new RunFacts(Context.Session.Options.VersionMode).BeginAfter(Context.Session.SnapshotAt(Context.Session.FirstEvent - 1));
 
     private (Instant From, Instant Until, long First, long Last) WindowOf(Instant since, Instant now)
     {

@@ -1,0 +1,44 @@
+// Which operations of a real cluster are drawn as one.
+using DynamoKv.Tests.Live;
+using DynamoKv.Web.Components.Flow;
+
+namespace DynamoKv.Tests.Components.Flow;
+
+public sealed class FlowBulksTests
+{
+    private static readonly NodeId A = new("A"), B = new("B"), C = new("C");
+
+    [Theory]
+    [InlineData(9, new[] { 3, 0, 0 })]
+    [InlineData(2, new[] { 0, 3, 0 })]
+    public void The_first_of_a_bulk_stands_for_it_unless_another_is_chosen(int chosen, int[] sizes)
+    {
+        var bulks = FlowBulks.Of([.. Put(1), .. Put(2), .. Put(3)], new OperationId(A, chosen));
+
+        Assert.Equal(sizes, SizesOf(bulks, 3));
+    }
+
+    [Fact]
+    public void What_came_later_went_elsewhere_or_ended_otherwise_is_not_hidden_in_one()
+    {
+        var bulks = FlowBulks.Of([.. Put(1), .. Put(2, at: 1), .. Put(3, replica: C), .. Put(4, isLate: true), .. Put(5)[..2], .. Put(6)], null);
+
+        Assert.Equal([2, 1, 1, 1, 1, 0], SizesOf(bulks, 6));
+    }
+
+    private static IEnumerable<int> SizesOf(FlowBulks bulks, int count) => Enumerable.Range(1, count).Select(number => bulks.SizeOf(new OperationId(A, number)));
+
+    private static LogEntry[] Put(int number, int at = 0, NodeId? replica = null, bool isLate = false)
+    {
+        var put = LiveBench.Put($"k{number}", "milk") with { Operation = new OperationId(A, number) };
+        TraceEvent[] steps =
+        [
+            new TraceEvent.RequestEntered(put),
+            new TraceEvent.Coordinating(put.Operation, put.Kind, put.Key, [A, replica ?? B], 2),
+            new TraceEvent.ClientAnswered(isLate
+                ? new ClientResponse.TimedOut(put.Operation, A, Participation.None, put.Kind, TimeSpan.Zero)
+                : new ClientResponse.Written(put.Operation, A, Participation.None, SiblingSet.Empty, default)),
+        ];
+        return [.. steps.Select(what => new LogEntry(0, new Instant(at), A, 0, what))];
+    }
+}

@@ -1,0 +1,61 @@
+// What a busy member tells late keeps its duration, and what it could not tell is unknown.
+using DynamoKv.Engine.Projections;
+using DynamoKv.Engine.Projections.Series;
+using DynamoKv.Web.Components.Flow;
+using DynamoKv.Web.Components.Plots;
+using DynamoKv.Web.Live.Tracing;
+using static DynamoKv.Tests.Live.LiveBench;
+
+namespace DynamoKv.Tests.Live;
+
+public sealed class LateStepsTests
+{
+    private static readonly OperationId Operation = new(N1, 1);
+    private static readonly TraceEvent Entered = new TraceEvent.RequestEntered(Put("tea", "green") with { Operation = Operation });
+    private static readonly TraceEvent Answered = new TraceEvent.ClientAnswered(new ClientResponse.Written(Operation, N1, Participation.None, SiblingSet.Empty, default));
+
+    [Fact]
+    public void An_operation_that_is_heard_after_newer_entries_took_as_long_as_it_did()
+    {
+        var log = new BoundedClusterLog(2_000, 10);
+        log.Add(new Instant(900_000), N1, 0, new WorldEvent.MemberFound(N1, ""));
+        log.Add(new Instant(100_000), N1, 0, Entered);
+        log.Add(new Instant(450_000), N1, 0, Answered);
+        var (entries, took) = (log.Read(1, 3), TimeSpan.FromMilliseconds(350));
+
+        var facts = new RunFacts(VersionMode.Dotted).Add(entries);
+        var plotted = Assert.Single(PlotBucket.Cut(facts, facts.Since!.Value, log.Head.Now).SelectMany(bucket => bucket.Operations));
+
+        Assert.Equal(took, plotted.AnsweredAt - plotted.EnteredAt);
+        Assert.Equal(took, log.Head.Operations[0].EndedAt - log.Head.Operations[0].StartedAt);
+        Assert.EndsWith("answered after 350 ms.", FlowLead.Of(FlowOf(log), _ => []), StringComparison.Ordinal);
+        Assert.All(entries, entry => Assert.Equal(new Instant(900_000), entry.At));
+    }
+
+    [Fact]
+    public void A_request_whose_answer_may_have_been_missed_is_unknown_until_that_is_heard()
+    {
+        var log = new BoundedClusterLog(2_000, 10);
+        log.Add(Instant.Zero, N1, 0, Entered);
+        log.Add(Instant.Zero, N2, 0, new WorldEvent.TraceMissing(N2, 5, "too fast"));
+        AssertState(OperationState.Running);
+        log.Add(Instant.Zero, N1, 0, new WorldEvent.TraceMissing(N1, 5, "too fast"));
+        AssertState(OperationState.Unknown);
+        log.Add(Instant.Zero, N1, 0, Answered);
+        AssertState(OperationState.Succeeded);
+
+        void AssertState(OperationState state) => Assert.Equal((state, state), (log.Head.Operations[0].State, FlowOf(log).Told!.State));
+    }
+
+    [Fact]
+    public void Of_requests_that_stand_at_one_time_the_flow_tells_the_last()
+    {
+        var log = new BoundedClusterLog(2_000, 10);
+        log.Add(Instant.Zero, N1, 0, Entered);
+        log.Add(Instant.Zero, N1, 0, new TraceEvent.RequestEntered(Get("milk") with { Operation = new OperationId(N1, 2) }));
+
+        Assert.StartsWith("Last request: get milk", FlowLead.Of(FlowOf(log), _ => []), StringComparison.Ordinal);
+    }
+
+    private static FlowFacts FlowOf(BoundedClusterLog log) => FlowFold.Of(ClusterSnapshot.Before([]), log.Read(1, log.Last), log.Head.Now, isBackgroundShown: false);
+}
