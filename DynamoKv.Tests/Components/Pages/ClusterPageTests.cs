@@ -29,6 +29,17 @@ public sealed class ClusterPageTests : LivePageBench
     }
 
     [Fact]
+    public void With_fewer_members_than_a_quorum_no_key_has_one()
+    {
+        var page = Page.Render<ClusterPage>();
+        Bench.Network.Cut(LiveBench.N2);
+        Bench.Network.Cut(LiveBench.N3);
+
+        page.WaitForAssertion(() => Assert.EndsWith("that is too few for R = 2 and W = 2, whatever the key.", page.Find(".cluster-health").TextContent, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Matches("(?s)for no key.*0 of 2 nodes answer for the keys that are worst off", page.Markup));
+    }
+
+    [Fact]
     public void Its_totals_are_measured_and_what_nobody_knows_is_unknown()
     {
         var page = Page.Render<ClusterPage>();

@@ -29,7 +29,10 @@ public static class ClusterHealth
         var waiting = hints == 0 ? "" : Fill("; {0:N0} {1} as hints to be handed over", hints, hints == 1 ? "copy waits" : "copies wait");
         var carried = quorum.Among(placement.Current.Members.Length);
         var shortage = quorum.Shortage(placement.Current.Members.Length) is { } sentence ? " " + sentence : "";
-        return $"{answers}; {Homes(FewestHomes(placement, away.ToHashSet(), carried.N), carried)}{waiting}.{shortage}";
+        var homes = away.Length > 0 && members - away.Length < Math.Max(carried.R, carried.W)
+            ? $"that is too few for {Missed(members - away.Length, carried)}, whatever the key"
+            : Homes(FewestHomes(placement, away.ToHashSet(), carried.N), carried);
+        return $"{answers}; {homes}{waiting}.{shortage}";
     }
 
     /// <summary>Of the key that is worst off: how many of its homes answer.</summary>
@@ -44,7 +47,7 @@ public static class ClusterHealth
     private static string Homes(int fewest, Quorum quorum) =>
         fewest == quorum.N ? fewest == 1 ? "every key has its home" : Fill("every key has all of its {0} homes", fewest)
         : fewest >= Math.Max(quorum.R, quorum.W) ? Fill("every key has at least {0} of its {1} homes, enough for R = {2} and W = {3}", fewest, quorum.N, quorum.R, quorum.W)
-        : Fill("some keys have only {0} of their {1} homes, too few for {2} unless others stand in", fewest, quorum.N, Missed(fewest, quorum));
+        : Fill("some keys have {0} of their {1} homes, too few for {2} unless others stand in", fewest == 0 ? "none" : $"only {fewest}", quorum.N, Missed(fewest, quorum));
 
     private static string Missed(int fewest, Quorum quorum) => (fewest < quorum.R, fewest < quorum.W) switch
     {

@@ -44,7 +44,9 @@ public sealed partial class LivePanel
             var quorum = Session.Options.Quorum.Among(placement.Current.Members.Length);
             var homes = HomesOf(placement, quorum);
             var isThere = homes >= Math.Max(quorum.R, quorum.W);
-            return new(FigureText.Quorum, isThere ? FigureText.Yes : FigureText.NotForAll, TextTemplate.Fill(FigureText.Homes, homes, quorum.N, quorum.R, quorum.W)) { IsBad = !isThere };
+            var isForNone = Snapshot.Nodes.Count - Away.Count() < Math.Min(quorum.R, quorum.W);
+            var detail = TextTemplate.Fill(homes == quorum.N ? FigureText.Homes : FigureText.FewestHomes, homes, quorum.N, quorum.R, quorum.W);
+            return new(FigureText.Quorum, isThere ? FigureText.Yes : isForNone ? FigureText.ForNone : FigureText.NotForAll, detail) { IsBad = !isThere };
         }
     }
 
