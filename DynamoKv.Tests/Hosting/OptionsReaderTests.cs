@@ -42,6 +42,17 @@ public sealed class OptionsReaderTests
     }
 
     [Theory]
+    [InlineData("simulation")]
+    [InlineData("node")]
+    public void The_settings_that_come_along_say_what_holds_without_them(string mode)
+    {
+        Assert.Equal(TextOf(new ConfigurationBuilder()), TextOf(new ConfigurationBuilder().AddJsonFile(Repository.PathOf("appsettings.json"))));
+
+        string TextOf(IConfigurationBuilder settings) =>
+            OptionsReader.Read(settings.AddInMemoryCollection([new("DynamoKv:Mode", mode), new("DynamoKv:Node:Id", "node-1")]).Build()).ToString();
+    }
+
+    [Theory]
     [InlineData("Mode", "cluster", "one of: simulation, node")]
     [InlineData("Quorum:N", "0", "a whole number from 1 to 5")]
     [InlineData("Quorum:N", "6", "a whole number from 1 to 5")]

@@ -196,6 +196,20 @@ public sealed partial class LessonPictureTests
     private static ClusterSnapshot SnapshotAt(LessonPlayer player, long number) =>
         ClusterSnapshot.Before(player.Run.Nodes).Apply([.. player.Run.Log.Take((int)number)]);
 
+    [Theory]
+    [MemberData(nameof(Files))]
+    public void A_lesson_that_plays_for_as_long_as_it_takes_fits_into_a_servers_log(string name)
+    {
+        var lesson = LessonFiles.Of(name);
+        using var player = new LessonPlayer(lesson);
+        player.Run.RunUntil(player.Run.Now + TimeSpan.FromMinutes(1));
+        var first = player.Run.Log.Count;
+        player.Run.RunUntil(player.Run.Now + TimeSpan.FromMinutes(1));
+
+        Assert.Null(player.Run.StoppedBecause);
+        Assert.InRange(first + ((player.Run.Log.Count - first) * lesson.Minutes * lesson.Speed), 0, new SimulationOptions().MaxLogEntries);
+    }
+
     [Fact]
     public void The_customers_of_the_first_lesson_settle_what_they_find_side_by_side()
     {

@@ -7,7 +7,7 @@ summary: "Why a read can miss a write, when it can't, and what that costs."
 minutes: 25
 paper: ["4.5", "6"]
 fast_track: true
-speed: 2
+speed: 1
 views: [ring]
 scenario:
   dynamokv: 1
@@ -55,7 +55,7 @@ steps:
     views_then: [plots]
     shows: { plot: staleness }
     text: |
-      We let the board run until a thousand prices were read, which takes about a quarter of a minute. A read is *stale* if it misses a change that somebody had been told was saved, before the read began.
+      We let the board run until a thousand prices were read, which takes less than half a minute. A read is *stale* if it misses a change that somebody had been told was saved, before the read began.
     question: "With N = 3, R = 2 and W = 2: how many of a thousand reads are stale?"
     options:
       - text: "About half: a third copy is always behind"

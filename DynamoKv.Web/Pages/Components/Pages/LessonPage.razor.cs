@@ -51,7 +51,7 @@ public sealed partial class LessonPage
     /// <summary>Why the run stands, or that it is not now that is on show; null: neither.</summary>
     private string? Note => State switch
     {
-        { StoppedBecause: { } because } => IsLive || State.IsOver ? because : TextTemplate.Fill(PlayText.RunStopped, because),
+        { StoppedBecause: { } because } => IsLive || State.IsOver ? because : TextTemplate.Fill(PlayText.LessonStopped, because),
         { IsAtHead: false } => LabText.Past,
         _ => null,
     };
