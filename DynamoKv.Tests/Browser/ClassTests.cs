@@ -111,7 +111,7 @@ public sealed class ClassTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.GetByText("Open: 1 of 1 have answered.")).ToBeVisibleAsync();
         await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "Go on in the workbench" }).ClickAsync();
         await PlayPage.IsAtAsync(page, at);
-        await Expect(page.GetByText("You drive: what you see here, everybody sees.")).ToBeVisibleAsync();
+        await Expect(page.GetByText("You drive: all see your moment, views and key.")).ToBeVisibleAsync();
         await PlayPage.TimeButton(page, "Step back").ClickAsync();
         await ShowsAsync(ann.Page, at - 1);
         ann.AssertClean();

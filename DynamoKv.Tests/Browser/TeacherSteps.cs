@@ -20,7 +20,7 @@ internal static class TeacherSteps
     public static async Task TeachAsync(IPage page)
     {
         await Button(page, "Teach this").ClickAsync();
-        await Expect(page.GetByText("You drive: what you see here, everybody sees.")).ToBeVisibleAsync();
+        await Expect(page.GetByText("You drive: all see your moment, views and key.")).ToBeVisibleAsync();
         await PlayPage.IsAtWorkAsync(page);
     }
 }

@@ -15,4 +15,10 @@ public sealed class BetTextTests
 
         Assert.Equal(sentence, BetText.TooLong(bet));
     }
+
+    [Theory]
+    [InlineData("one\n*two\n*three", "Only one answer can be right: take the other asterisks away.")]
+    [InlineData("one\n*two\n2 * 3", null)]
+    public void A_second_asterisk_is_refused_and_not_shown_to_the_class(string answers, string? sentence) =>
+        Assert.Equal(sentence, BetText.Problem(BetText.Read("How many?", answers)));
 }

@@ -18,6 +18,10 @@ public static class BetText
         return new BetDraft((question ?? string.Empty).Trim(), [.. typed.Select((line, index) => index == right ? line[1..].Trim() : line)], right < 0 ? null : right);
     }
 
+    /// <summary>What a teacher has to change before a bet is opened; null: nothing.</summary>
+    public static string? Problem(BetDraft bet) =>
+        TooLong(bet) ?? (bet.Options.Where((_, index) => index != bet.Right).Any(option => option.StartsWith(RightMark)) ? ClassText.TwoRight : null);
+
     /// <summary>Which part of a bet is too long, with its length; null: none is.</summary>
     public static string? TooLong(BetDraft bet)
     {
