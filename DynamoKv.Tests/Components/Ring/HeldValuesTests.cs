@@ -128,6 +128,17 @@ public sealed class HeldValuesTests : ComponentBench
             Assert.InRange(double.Parse(slip.GetAttribute("width")!, CultureInfo.InvariantCulture), 30, RingGeometry.SlipRoomFor(nodes)));
     }
 
+    [Theory]
+    [InlineData("milk, bread, tea", "milk, bread, ham", "…tea", "…ham")]
+    [InlineData("milk, bread", "milk, bread, ham", "…bread", "…bread, h…")]
+    [InlineData("milk, tea", "milk, ham", "milk, tea", "milk, ham")]
+    public void The_slips_of_siblings_show_where_they_differ(string one, string other, string oneSlip, string otherSlip)
+    {
+        var held = HeldValues.Of(Cluster((A, Write(SiblingSet.Empty, A, one, 1)), (B, Write(SiblingSet.Empty, B, other, 1))), Drink, VersionMode.Dotted);
+
+        Assert.Equal((oneSlip, otherSlip), (held[A][0].Slip, held[B][0].Slip));
+    }
+
     private static ClusterSnapshot Cluster(params (NodeId Node, SiblingSet Versions)[] rows)
     {
         var empty = ClusterSnapshot.Before([.. rows.Select(row => row.Node).Union([A, B, C])]);

@@ -41,4 +41,19 @@ public sealed class RingLeadTests
         var row = Assert.Single(ComparedKey.Of(partly, partly.Nodes, new Engine.Membership.Placement(Nodes, null, 0), new NodeOptions(), Cart));
         Assert.DoesNotContain(Nodes.Members, member => row.IsMissing(member.Id));
     }
+
+    [Fact]
+    public void Each_stand_in_is_named_beside_the_nodes_that_are_down()
+    {
+        var known = ClusterSnapshot.Before([new("A"), new("B"), new("C"), new("D")]);
+        var hint = ImmutableSortedDictionary<Key, HintView>.Empty.Add(Cart, new HintView(Instant.Zero, Projections.Story.Versions("milk", 1)));
+        var nodes = known.Nodes.ToImmutableSortedDictionary(node => node.Key, node => node.Key.Value switch
+        {
+            "C" => node.Value with { Hints = node.Value.Hints.Add(new NodeId("A"), hint) },
+            "D" => node.Value with { Hints = node.Value.Hints.Add(new NodeId("B"), hint) },
+            _ => node.Value with { Condition = NodeCondition.Down },
+        });
+
+        Assert.EndsWith("is down. C keeps it for A. D keeps it for B.", RingLead.Of(RingLayout.Of(Nodes, known with { Nodes = nodes }, Cart, 2)), StringComparison.Ordinal);
+    }
 }

@@ -25,10 +25,15 @@ public sealed record HeldValue(Dot Dot, string Text)
     /// <summary>For whom it is kept, as a hint; null: it is the node's own.</summary>
     public NodeId? For { get; init; }
 
+    /// <summary>How many of its first letters a slip leaves out, since its siblings begin with them too.</summary>
+    public int Common { get; init; }
+
+    private string Telling => Common == 0 ? Text : "…" + Text[Common..];
+
     /// <summary>What stands on the slip: "milk", "honey → C".</summary>
     public string Slip => For is { } target
-        ? TextTemplate.Fill(RingText.SlipFor, Cut(Text, LettersOfHint), CutFront(target.Value, LettersOfHint))
-        : Cut(Text, MostLetters);
+        ? TextTemplate.Fill(RingText.SlipFor, Cut(Telling, LettersOfHint), CutFront(target.Value, LettersOfHint))
+        : Cut(Telling, MostLetters);
 
     /// <summary>The same where there is room for two lines: "milk, tea," and "honey". One that fits into one stays there.</summary>
     public ImmutableArray<string> SlipLines

@@ -12,7 +12,9 @@ public static class HeldValues
         ArgumentNullException.ThrowIfNull(snapshot);
         var held = snapshot.Nodes.Values.SelectMany(node => Of(node, key)).Where(one => !one.Versions.IsEmpty).ToArray();
         var rules = VersionRules.For(mode);
-        var newest = held.Aggregate(SiblingSet.Empty, (all, one) => rules.Merge(all, one.Versions)).Siblings.Select(version => version.Dot).ToHashSet();
+        var siblings = held.Aggregate(SiblingSet.Empty, (all, one) => rules.Merge(all, one.Versions)).Siblings;
+        var newest = siblings.Select(version => version.Dot).ToHashSet();
+        var common = CommonWords([.. siblings.Select(version => HeldValue.Of(version, snapshot.Now).Text).Distinct()]);
         return held.GroupBy(one => one.Node).ToImmutableDictionary(
             group => group.Key,
             group => group.SelectMany(one => one.Versions.Siblings.Select(version => HeldValue.Of(version, snapshot.Now) with
@@ -20,6 +22,7 @@ public static class HeldValues
                 For = one.For,
                 IsInMemory = one.IsInMemory,
                 IsOutdated = !newest.Contains(version.Dot),
+                Common = newest.Contains(version.Dot) ? common : 0,
             })).OrderBy(value => value.IsOutdated).ThenBy(value => value.For is not null).ToImmutableArray());
     }
 
@@ -30,6 +33,13 @@ public static class HeldValues
     /// <summary>Whether some node has a newer version, and this one has none of the newest for itself.</summary>
     public static bool IsOld(ImmutableArray<HeldValue> held) =>
         Own(held) is { IsEmpty: false } own && own.All(value => value.IsOutdated);
+
+    /// <summary>The length of the words that siblings begin with, where slips would show nothing else.</summary>
+    private static int CommonWords(string[] texts)
+    {
+        var same = texts.Length < 2 ? 0 : texts.Min(text => text.AsSpan().CommonPrefixLength(texts[0]));
+        return same < HeldValue.MostLetters - 1 ? 0 : texts[0].LastIndexOf(' ', same - 1) + 1;
+    }
 
     private static IEnumerable<Holding> Of(NodeView node, Key key)
     {

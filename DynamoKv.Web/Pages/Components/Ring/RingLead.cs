@@ -29,7 +29,7 @@ public static class RingLead
         var homes = key.PreferenceList.Select(home => scene.Nodes.FirstOrDefault(node => node.View.Id == home)).OfType<NodeMark>();
         var kept = scene.Nodes.SelectMany(node => node.Held.Select(held => held.For).OfType<NodeId>().Distinct()
             .Select(target => TextTemplate.Fill(RingText.LeadKept, node.View.Id, target)));
-        return string.Join(' ', homes.Select(home => Trouble(home, newest)).OfType<string>().Concat(kept).Take(MostTroubles).Prepend(lead));
+        return string.Join(' ', homes.Select(home => Trouble(home, newest)).OfType<string>().Take(MostTroubles).Concat(kept.Take(MostTroubles)).Prepend(lead));
     }
 
     /// <summary>What is not as it should be at a node that the key belongs on; null: nothing.</summary>
