@@ -55,7 +55,7 @@ steps:
         says: "There is no such place where one could announce something to the cluster. There are only nodes, and messages from one to another."
       - text: "A, and those who have met somebody who knew"
         right: true
-        says: "News spreads like a rumour: one knows, then two, then about four. For a moment the nodes have different views, and the store has to work all the same. *What happens*, below the picture, tells who hears of X, one after the other."
+        says: "News spreads like a rumour: one knows, then two, then about four. For a moment the nodes have different views, and the store has to work all the same. The words below the picture tell who hears of X, one after the other."
       - text: "Only A, until the administrator has told the other six"
         says: "That would be tedious with seven, and hopeless with seven hundred. Telling one is enough."
       - text: "Nobody, until X proves that it is fast enough"

@@ -63,7 +63,7 @@ steps:
       Every name is turned into a number, always the same one: a *hash*. The numbers lie on a circle, the *ring*. The nodes stand on the same ring,
       each at five places: the small marks in its shape and colour. (The big circles inside only say who there is.)
 
-      The black dot is `cart:09`. Walk clockwise from it: first comes a triangle, C, then a diamond, D, then a circle, A. These three keep the cart.
+      Find the dot named `cart:09`. Walk clockwise from it: first comes a triangle, C, then a diamond, D, then a circle, A. These three keep the cart.
 
       Each small stroke outside the ring is another cart. `cart:08` lies at the top: neighbours in the shop are no neighbours on the ring.
 
@@ -74,7 +74,7 @@ steps:
     text: |
       The places of a node look thrown like dice. They are called *virtual nodes*: here each real node has five.
 
-      The black dot is `cart:lena` now: at the upper left, a little before three squares. Walk clockwise from there: the first place you meet is a square, B. So are the second and the third. Then comes a triangle, C, and then
+      Now find the dot named `cart:lena`: at the upper left, a little before three squares. Walk clockwise from there: the first place you meet is a square, B. So are the second and the third. Then comes a triangle, C, and then
       a circle, A.
     question: "Which nodes keep `cart:lena`?"
     options:

@@ -99,7 +99,7 @@ steps:
       The nodes do not ask a boss where a cart belongs. The *ring* tells them: the name of the key is turned into a place on the ring, and from there one walks clockwise. The first
       three different nodes that one meets keep the cart.
 
-      Walk yourself: the black dot on the ring is `cart:mum`, which nobody has saved yet. The first mark that you meet clockwise has the shape and colour of a node. When you have answered, the numbers 1, 2 and 3 show
+      Walk yourself: find the dot on the ring named `cart:mum`, which nobody has saved yet. The first mark that you meet clockwise has the shape and colour of a node. When you have answered, the numbers 1, 2 and 3 show
       whom one meets first, second and third.
     ask: { about: first_node, key: "cart:mum" }
 
@@ -116,7 +116,7 @@ steps:
         says: "To the store a value is just bytes. It does not know what a cart is, so it can't put two of them together. The milk is gone."
       - text: "Only bread"
         right: true
-        says: "The store took the bread as the new value of the whole cart. It can't know that you wanted both: the phone never said that it had seen the milk."
+        says: "The store took the bread as the new value of the whole cart. In this store a blind put replaces what its coordinator holds, as if it had seen that. A put that says what it has seen replaces only that: lesson 4."
       - text: "Only milk"
         says: "The store never refuses a put because something is there already: it was made so that customers can always write."
       - text: "The store says “no”"

@@ -210,6 +210,6 @@ steps:
     text: |
       Everything is allowed now.
     ideas:
-      - "Press *Forget*, then put `soap` at B. How many versions are left, and what does the clock of the new one say that you had seen?"
+      - "Get `cart:alice`, press *Forget*, then put `soap` at B. How many versions are left, and what does the clock of the new one say that you had seen?"
       - "In *Break something* part B from the others, then put at B and at A. What do the clocks say?"
       - "When two siblings stand in the picture, settle them in *Reconcile by hand* below it."

@@ -150,6 +150,8 @@ public sealed class DemoPromptTests : ComponentBench
         Assert.Equal(StoryStep.Dead, dead.Learn(missed).Step);
         Assert.Equal(AnswerText.Sentence(DemoPlan.Key, missed), DemoText.Caption(dead.Learn(missed), Snapshot));
         Assert.Equal("No answer came from D.", DemoText.Note(dead.Learn(missed)));
+        var late = new ClientResponse.TimedOut(missed.Operation, missed.Coordinator, missed.Replicas, OperationKind.Get, TimeSpan.FromSeconds(1));
+        Assert.EndsWith("only once it is known to be down: read again.", DemoText.Caption(dead.Learn(late), Snapshot), StringComparison.Ordinal);
         Assert.Equal(StoryStep.Found, Look(dead, Read, Story.D).Step);
     }
 

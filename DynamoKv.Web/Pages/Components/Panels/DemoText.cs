@@ -20,6 +20,7 @@ public static class DemoText
             StoryStep.Saving => Saving(plan, snapshot),
             StoryStep.Saved => Saved(plan, snapshot),
             _ when plan.Get is not null => Reading(plan, snapshot),
+            _ when plan.Found is ClientResponse.TimedOut => StoryText.TooFewInTime,
             _ when plan.Found is not null and not ClientResponse.Read { Versions.HasLiveValue: true } => AnswerText.Sentence(DemoPlan.Key, plan.Found),
             StoryStep.Dead => Dead(plan),
             StoryStep.Found => Found(StoryText.Found, plan),
