@@ -10,7 +10,7 @@ public static class VersionLabels
     /// <summary>"v3": D is the name of a node; a write that only a disk knows by its dot.</summary>
     public static string Name(WrittenVersion version) => version.Ordinal > 0
         ? TextTemplate.Fill(VersionsText.Name, version.Ordinal)
-        : TextTemplate.Fill(VersionsText.NameOfUnknown, version.Dot);
+        : TextTemplate.Fill(VersionsText.NameOfUnknown, version.Dot.Actor.Node, version.Dot.Counter);
 
     /// <summary>The name of a dot's version.</summary>
     public static string Name(VersionGraph graph, Dot dot) =>
