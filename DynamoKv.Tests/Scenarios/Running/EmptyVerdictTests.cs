@@ -2,7 +2,6 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
-using DynamoKv.Engine.Simulation;
 
 namespace DynamoKv.Tests.Scenarios.Running;
 
