@@ -58,6 +58,10 @@ public sealed partial class VersionsView
         _keys = KeysOf(Context.Snapshot, shown);
         _graph = (shown ?? Longest()) is { } key ? GraphOf(key) : null;
         _compared = [.. _compared.Where(dot => _graph?.Find(dot) is not null)];
+        if (_graph is not null)
+        {
+            Context.Session.LookAt(_graph.Key); // it may be one that this view has picked
+        }
     }
 
     private static IReadOnlyList<Key> KeysOf(ClusterSnapshot snapshot, Key? chosen)
