@@ -43,6 +43,24 @@ public sealed class BatchAdmissionTests
     }
 
     [Fact]
+    public async Task A_long_line_keeps_its_room_while_it_waits_for_a_short_one_of_its_key()
+    {
+        var pair = Part("a");
+        pair.Add(Part("a", bytes: 10_000).Steps[0]);
+        await BeginAsync(pair, Token);
+        var (two, one) = (BeginAsync(Part("bc"), Token), BeginAsync(Part("d"), Token));
+        Assert.Equal((3, 2), (pair.Steps[1].Weight, _admission.Waiting));
+
+        pair.Steps[0].Answer(Answer);
+        Assert.Equal(2, _admission.Waiting);
+        pair.Steps[1].Answer(Answer);
+
+        await Task.WhenAll(two, one).WaitAsync(Patience, Token);
+        await BeginAsync(Part("e"), Token).WaitAsync(Patience, Token);
+        Assert.False(BeginAsync(Part("f"), Token).IsCompleted);
+    }
+
+    [Fact]
     public async Task Bad_lines_wait_for_nobody()
     {
         await BeginAsync(Part("abcde"), Token);

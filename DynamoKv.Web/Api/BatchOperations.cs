@@ -45,7 +45,7 @@ internal sealed class BatchOperations(IDataClient client, int most, BatchAdmissi
             step.Admission = admission;
             if (_recent.Add(line.Key, step)?.TryPrecede(step, Follow) == true)
             {
-                admission?.GiveBack(step.Weight); // until it begins: a long run of one key would hold everybody to its pace
+                admission?.GiveBack(step.Inherited); // until it begins: a long run of one key would hold everybody to its pace
             }
             else if (IsDirect(line))
             {
@@ -78,7 +78,7 @@ internal sealed class BatchOperations(IDataClient client, int most, BatchAdmissi
             return;
         }
 
-        admission?.Take(step.Weight);
+        admission?.Take(step.Inherited);
         if (IsDirect(step.Line!))
         {
             _local!.Host.Submit([step]);

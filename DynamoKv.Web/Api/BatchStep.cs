@@ -28,6 +28,12 @@ internal sealed class BatchStep : DirectRequest
     /// <summary>The room that it takes at its node.</summary>
     public int Weight => BatchAdmission.WeightOf(Size);
 
+    /// <summary>
+    /// How much of that it takes over from the line of its key before it. The rest it keeps while it waits: short lines
+    /// would else let in any number of long ones.
+    /// </summary>
+    public int Inherited { get; private set; }
+
     /// <summary>Who gets that room back when it is over, whether or not its client reads the answer; null: nobody counts.</summary>
     public BatchAdmission? Admission { get; set; }
 
@@ -49,7 +55,7 @@ internal sealed class BatchStep : DirectRequest
     /// <summary>Lets a later line of the same key begin as soon as this one is over; false: it is.</summary>
     public bool TryPrecede(BatchStep next, Action<BatchStep> begin)
     {
-        _begin = begin;
+        (_begin, next.Inherited) = (begin, Math.Min(Weight, next.Weight));
         return Interlocked.CompareExchange(ref _next, next, null) is null;
     }
 
