@@ -1,4 +1,5 @@
-// Lines that are longer than a reader may hold.
+// Lines that are longer than a reader may hold, or than a read brings.
+using DynamoKv.Tests.Texts;
 using DynamoKv.Web.Api;
 
 namespace DynamoKv.Tests.Api;
@@ -8,22 +9,41 @@ public sealed class NdjsonLinesTests
     private const int MaxBytes = 10;
 
     [Theory]
-    [InlineData(11)]
-    [InlineData(100_000)]
-    public async Task A_line_that_is_too_long_is_told_wherever_it_stands(int length)
+    [InlineData(11, int.MaxValue)]
+    [InlineData(100_000, int.MaxValue)]
+    [InlineData(11, 1)]
+    [InlineData(30, 4)]
+    public async Task A_line_that_is_too_long_is_told_wherever_it_stands(int length, int piece)
     {
         var tooLong = new string('x', length);
         foreach (var end in new[] { "", "\n", "\nc", "\n\n" })
         {
-            using var stream = new MemoryStream(Encoding.UTF8.GetBytes($"a\n{tooLong}\nb\n{tooLong}{end}"));
-            var lines = new NdjsonLines(stream, MaxBytes);
-            var read = new List<string?>();
-            await foreach (var line in lines.ReadAsync(TestContext.Current.CancellationToken))
-            {
-                read.Add(line is { } bytes ? Encoding.UTF8.GetString(bytes.Span) : null);
-            }
+            var read = await ReadAsync($"a\n{tooLong}\nb\n{tooLong}{end}", piece, MaxBytes);
 
             Assert.Equal(end == "\nc" ? ["a", null, "b", null, "c"] : (string?[])["a", null, "b", null], read);
         }
+    }
+
+    // Searching it from its start after each read would look at a terabyte.
+    [Theory]
+    [InlineData("\n")]
+    [InlineData("\r")]
+    public async Task The_longest_line_may_come_in_the_smallest_pieces(string end)
+    {
+        var line = new string('x', RequestBody.MaxBodyBytes);
+
+        Assert.Equal([line, "b"], await ReadAsync($"{line}{end}b{end}", piece: 8, RequestBody.MaxBodyBytes));
+    }
+
+    private static async Task<List<string?>> ReadAsync(string text, int piece, int maxBytes)
+    {
+        using var stream = new PieceStream(Encoding.UTF8.GetBytes(text), piece);
+        var read = new List<string?>();
+        await foreach (var line in new NdjsonLines(stream, maxBytes).ReadAsync(TestContext.Current.CancellationToken))
+        {
+            read.Add(line is { } bytes ? Encoding.UTF8.GetString(bytes.Span) : null);
+        }
+
+        return read;
     }
 }

@@ -81,13 +81,4 @@ public sealed class ReaderFormTests
     }
 
     private static string WrittenOf(byte[] bytes) => ScenarioReader.Read(bytes) is { File: { } file } ? ScenarioWriter.Write(file) : throw new InvalidOperationException("It has problems.");
-
-    /// <summary>Brings a few bytes at a time, as a network does.</summary>
-    private sealed class PieceStream(byte[] bytes, int piece) : MemoryStream(bytes)
-    {
-        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
-            base.ReadAsync(buffer[..Math.Min(piece, buffer.Length)], cancellationToken);
-
-        public override int Read(Span<byte> buffer) => base.Read(buffer[..Math.Min(piece, buffer.Length)]);
-    }
 }

@@ -18,6 +18,7 @@ internal sealed class NdjsonLines(Stream stream, int maxBytes)
 
     private PipeReader? _reader;
     private ReadOnlySequence<byte> _rest; // of what was read
+    private long _searched; // bytes of it that end no line: a long one comes in many reads
     private byte? _end;
     private bool _isLast, _isSkipping;
 
@@ -56,11 +57,12 @@ internal sealed class NdjsonLines(Stream stream, int maxBytes)
             _isSkipping |= _rest.Length > maxBytes;
             var kept = !_isSkipping ? _rest.Start : _end is null ? _rest.GetPosition(_rest.Length - 1) : _rest.End; // the last byte may be half of the first line end
             _reader.AdvanceTo(kept, _rest.End);
+            _searched = _isSkipping ? 0 : _searched;
         }
 
         var read = await _reader.ReadAsync(cancellation);
         (_rest, _isLast) = (read.Buffer, read.IsCompleted);
-        _end ??= EndOf(_rest, _isLast);
+        _end ??= EndOf(_rest.Slice(_searched), _isLast);
         return true;
     }
 
@@ -68,7 +70,7 @@ internal sealed class NdjsonLines(Stream stream, int maxBytes)
     public bool TryTake(out ReadOnlyMemory<byte>? line)
     {
         line = null;
-        while (TryTakeLine(ref _rest, _end ?? LineFeed, _isLast, out var bytes))
+        while (TryTakeLine(out var bytes))
         {
             Number++;
             if (_isSkipping || bytes.Length > maxBytes)
@@ -152,17 +154,18 @@ internal sealed class NdjsonLines(Stream stream, int maxBytes)
         return true;
     }
 
-    private static bool TryTakeLine(ref ReadOnlySequence<byte> buffer, byte ending, bool isEnd, out ReadOnlySequence<byte> line)
+    private bool TryTakeLine(out ReadOnlySequence<byte> line)
     {
-        if (buffer.PositionOf(ending) is { } end)
+        if ((_searched == 0 ? _rest : _rest.Slice(_searched)).PositionOf(_end ?? LineFeed) is { } end)
         {
-            line = buffer.Slice(0, end);
-            buffer = buffer.Slice(buffer.GetPosition(1, end));
+            line = _rest.Slice(0, end);
+            (_rest, _searched) = (_rest.Slice(_rest.GetPosition(1, end)), 0);
             return true;
         }
 
-        line = buffer;
-        buffer = isEnd ? buffer.Slice(buffer.End) : buffer;
-        return isEnd && line.Length > 0;
+        line = _rest;
+        _rest = _isLast ? _rest.Slice(_rest.End) : _rest;
+        _searched = Math.Max(0, _rest.Length - 1); // the last one may be half of the first line end
+        return _isLast && line.Length > 0;
     }
 }
