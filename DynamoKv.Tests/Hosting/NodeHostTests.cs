@@ -141,6 +141,14 @@ public sealed class NodeHostTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Timers_have_their_turn_where_each_input_is_a_batch_of_its_own()
+    {
+        await StartAsync(Founded(One, Two) with { MaxBatch = 1 }, behaviour: Impatient with { Quorum = new(2, 2, 2), Handoff = null });
+
+        Assert.IsType<ClientResponse.TimedOut>(await Soon(_host.PutAsync("a", "1"))); // the other founder never answers
+    }
+
+    [Fact]
     public async Task Whoever_gives_up_is_not_waited_for_and_hears_nothing()
     {
         using var patience = new CancellationTokenSource();

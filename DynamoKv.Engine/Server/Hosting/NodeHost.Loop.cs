@@ -131,7 +131,7 @@ public sealed partial class NodeHost
 
         var until = OldestInput ?? _clock.Elapsed;
         var stepped = 0;
-        for (; stepped < _options.MaxBatch / 2 && life.Timers.TakeDue(until) is { } timer; stepped++)
+        for (; stepped < (_options.MaxBatch + 1) / 2 && life.Timers.TakeDue(until) is { } timer; stepped++)
         {
             life.Node.Step(NodeInput.TimerFired(timer), _clock.Now, outbox);
         }
