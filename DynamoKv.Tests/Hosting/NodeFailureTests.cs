@@ -102,6 +102,31 @@ public sealed class NodeFailureTests : IDisposable
     }
 
     [Fact]
+    public async Task Room_for_a_few_bytes_is_not_enough_to_start()
+    {
+        using var stores = new WatchedStores(new MemoryStoreFactory(), _lever);
+        using var host = Host(stores);
+        _lever.Room = 16 * 1024;
+        await Soon(host.StartAsync(_network.Join(host)));
+        Assert.Equal("The disk is full.", host.Trouble);
+
+        _lever.Room = int.MaxValue;
+        await UntilAsync(() => host.Trouble is null, "the node works");
+        await Soon(host.StopAsync());
+    }
+
+    [Fact]
+    public async Task A_store_with_a_small_largest_size_starts()
+    {
+        using var stores = new SqliteStoreFactory(_folder.Path, new SqliteStoreOptions { MaxPages = 40 });
+        using var host = Host(stores);
+        await Soon(host.StartAsync(_network.Join(host)));
+
+        Assert.IsType<ClientResponse.Written>(await Soon(host.PutAsync("cart", "milk")));
+        await Soon(host.StopAsync());
+    }
+
+    [Fact]
     public async Task What_waited_when_the_node_failed_was_not_begun()
     {
         using var stores = new WatchedStores(new MemoryStoreFactory(), _lever);

@@ -30,6 +30,9 @@ internal sealed class DiskLever : IDisposable
         _problem = holdsRows => (hasBegun |= holdsRows) ? problem() : null;
     }
 
+    /// <summary>A commit with notes of more bytes finds the disk full.</summary>
+    public int Room { get; set; } = int.MaxValue;
+
     /// <summary>The key that can't be written; null: every one can.</summary>
     public string? BadKey { get; set; }
 
@@ -44,8 +47,13 @@ internal sealed class DiskLever : IDisposable
         }
     }
 
-    public void BeforeCommit(bool holdsRows)
+    public void BeforeCommit(bool holdsRows, int noted)
     {
+        if (noted > Room)
+        {
+            throw new StoreFullException("The disk is full.");
+        }
+
         if (holdsRows && _gate?.Task is { IsCompleted: false } opened)
         {
             _arrived.Release();
@@ -65,6 +73,7 @@ internal sealed class DiskLever : IDisposable
 internal sealed class WatchedStore(IReplicaStore inner, DiskLever lever) : IReplicaStore
 {
     private bool _holdsRows;
+    private int _noted;
 
     public NodeId Node => inner.Node;
 
@@ -99,15 +108,19 @@ internal sealed class WatchedStore(IReplicaStore inner, DiskLever lever) : IRepl
 
     public byte[]? ReadNote(string name) => inner.ReadNote(name);
 
-    public void WriteNote(string name, ReadOnlyMemory<byte>? content) => inner.WriteNote(name, content);
+    public void WriteNote(string name, ReadOnlyMemory<byte>? content)
+    {
+        _noted += content?.Length ?? 0;
+        inner.WriteNote(name, content);
+    }
 
     public bool IsCommitFree => !_holdsRows;
 
     public void Commit()
     {
-        var holdsRows = _holdsRows;
-        _holdsRows = false;
-        lever.BeforeCommit(holdsRows);
+        var (holdsRows, noted) = (_holdsRows, _noted);
+        (_holdsRows, _noted) = (false, 0);
+        lever.BeforeCommit(holdsRows, noted);
         inner.Commit();
     }
 

@@ -5,7 +5,6 @@ namespace DynamoKv.Engine.Hosting;
 public sealed partial class NodeHost
 {
     private TimeSpan _rest;
-    private bool _wasFull;
 
     // The thread's body. A life that fails is followed by another one; only a stop ends it, or a disk that is refused
     // at first.
@@ -39,7 +38,7 @@ public sealed partial class NodeHost
         try
         {
             _clock.Read();
-            life = NodeLife.Open(Id, _behaviour, _options, _stores, _clock.Elapsed, Counters, _wasFull);
+            life = NodeLife.Open(Id, _behaviour, _options, _stores, _clock.Elapsed, Counters);
             life.Node.Scope.IsAway = _transport!.IsAway;
             Volatile.Write(ref _lives, _lives + 1);
             _numbers.Begin(life.Store, _clock.Now);
@@ -61,7 +60,6 @@ public sealed partial class NodeHost
     private void OnFailure(Exception failure, NodeLife? life)
     {
         _trouble = Sentence(failure);
-        _wasFull = failure is StoreFullException;
         _rest = life is not null && _clock.Elapsed - life.Began >= _options.GoodLife ? TimeSpan.Zero : _rest;
         RefuseWaiting();
         var why = $"{Id} failed while this was under way, and whether it was done is unknown: {_trouble}";

@@ -43,18 +43,13 @@ internal sealed class NodeLife : IDisposable
     /// <param name="stores">Where its disk is.</param>
     /// <param name="began">When, by the monotonic clock.</param>
     /// <param name="counters">Count on from the lives before.</param>
-    /// <param name="provesRoom">Whether the disk was full before: then it has to prove that there is room again.</param>
     public static NodeLife Open(
-        NodeId id, NodeOptions behaviour, NodeHostOptions options, IStoreFactory stores, TimeSpan began, NodeCounters counters, bool provesRoom)
+        NodeId id, NodeOptions behaviour, NodeHostOptions options, IStoreFactory stores, TimeSpan began, NodeCounters counters)
     {
         var store = stores.Open(id);
         try
         {
-            if (provesRoom)
-            {
-                ProveRoom(store);
-            }
-
+            ProveRoom(store);
             FirstStart.Prepare(store, options.Founders, behaviour.Quorum);
             var chance = new DeterministicRandom(BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));
             var node = new DynamoNode(id, behaviour, new RingCatalogue(founders: null), store, chance) { Counters = counters };
@@ -75,7 +70,15 @@ internal sealed class NodeLife : IDisposable
     // A few bytes find room on a full disk, and the first request would be the next to fail.
     private static void ProveRoom(IReplicaStore store)
     {
-        store.WriteNote(RoomNote, new byte[RoomBytes]);
+        try
+        {
+            store.WriteNote(RoomNote, new byte[RoomBytes]);
+        }
+        catch (StoreFullException)
+        {
+            return; // a store with a largest size refuses each write by itself, and can still be read and emptied
+        }
+
         store.Commit();
         store.WriteNote(RoomNote, null);
         store.Commit();
