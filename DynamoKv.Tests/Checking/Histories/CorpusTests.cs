@@ -1,5 +1,6 @@
 // Hand-made histories, each with the verdict of every checker: DynamoKv.Tests/Checking/Histories/corpus.
 using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Checking.Histories.Sessions;
 using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Checking.Histories;
@@ -66,6 +67,18 @@ public sealed class CorpusTests
             "linearizable: fail: Read c2-1 showed nothing of 'cart', "
             + "although put c1-1 ('milk') was acknowledged 16.0 ms before it began (lines 10, 15, 20, 25).",
             Checkers.All[0].Check(history).ToString());
+    }
+
+    [Theory]
+    [InlineData("milk", VerdictOutcome.Pass)]
+    [InlineData("bread", VerdictOutcome.Unknown)]
+    public void A_write_that_timed_out_without_a_version_leaves_a_session_open_only_if_it_is_seen(string shown, VerdictOutcome outcome)
+    {
+        var rows = HistoryScript.Parse("c1 0-10 put x tea", "c1 20-25 get x -> tea", "c1 30-40 put x milk saw tea", "c1 50-? put x bread", $"c2 60-65 get x -> {shown}").Rows;
+        var history = History.Of(rows.Select(row => row.IsOk ? row : row with { Written = new HistoryValue("bread"), Context = null }));
+
+        Assert.Equal(outcome, new SessionChecker(SessionGuarantee.WritesFollowReads).Check(history).Outcome);
+        Assert.Equal(outcome, new SessionChecker(SessionGuarantee.MonotonicWrites).Check(history).Outcome);
     }
 
     private static string[] LinesOf(string name) => File.ReadAllLines(Path.Combine(Folder, $"{name}.txt"));

@@ -33,7 +33,7 @@ public sealed class SessionChecker(SessionGuarantee guarantee) : HistoryChecker
         long operations = 0, without = 0;
         foreach (var key in history.Registers)
         {
-            foreach (var session in key.Rows.Where(row => row.Process is not null).GroupBy(row => row.Process!, StringComparer.Ordinal))
+            foreach (var session in RowsOf(key).GroupBy(row => row.Process!, StringComparer.Ordinal))
             {
                 var walk = new SessionWalk(key);
                 foreach (var row in session)
@@ -75,6 +75,14 @@ public sealed class SessionChecker(SessionGuarantee guarantee) : HistoryChecker
         !history.TellsCausality ? "Last-write-wins keeps no contexts that say what was seen."
         : history.Rows.Length > 0 && !history.NamesClients ? "The history does not say which client asked what."
         : null;
+
+    // A write of unknown outcome of which no version is known, and which no read showed, may never have been done.
+    private static IEnumerable<HistoryRow> RowsOf(KeyRows key)
+    {
+        var shown = new Lazy<HashSet<int?>>(() => [.. key.Reads.SelectMany(read => read.Seen).Select(value => key.WriterOf(value)?.Number)]);
+        return key.Rows.Where(row => row.Process is not null
+            && (row is not { Outcome: HistoryOutcome.Info, Context: null, Written: { Dot: null } } || shown.Value.Contains(row.Number)));
+    }
 
     private static string Ago(HistoryRow earlier, HistoryRow later) => Phrase.Time(later.Begin - earlier.End);
 
