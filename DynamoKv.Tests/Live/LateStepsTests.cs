@@ -1,8 +1,10 @@
 // What a busy member tells late keeps its duration, and what it could not tell is unknown.
+using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Projections.Series;
 using DynamoKv.Web.Components.Flow;
 using DynamoKv.Web.Components.Plots;
+using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Live.Tracing;
 using static DynamoKv.Tests.Live.LiveBench;
 
@@ -12,7 +14,8 @@ public sealed class LateStepsTests
 {
     private static readonly OperationId Operation = new(N1, 1);
     private static readonly TraceEvent Entered = new TraceEvent.RequestEntered(Put("tea", "green") with { Operation = Operation });
-    private static readonly TraceEvent Answered = new TraceEvent.ClientAnswered(new ClientResponse.Written(Operation, N1, Participation.None, SiblingSet.Empty, default));
+    private static readonly ClientResponse Written = new ClientResponse.Written(Operation, N1, Participation.None, SiblingSet.Empty, default);
+    private static readonly TraceEvent Answered = new TraceEvent.ClientAnswered(Written);
 
     [Fact]
     public void An_operation_that_is_heard_after_newer_entries_took_as_long_as_it_did()
@@ -45,6 +48,48 @@ public sealed class LateStepsTests
         AssertState(OperationState.Succeeded);
 
         void AssertState(OperationState state) => Assert.Equal((state, state), (log.Head.Operations[0].State, FlowOf(log).Told!.State));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void It_is_unknown_also_where_its_coordinator_has_settled_it(bool isSettledFirst)
+    {
+        var log = new BoundedClusterLog(2_000, 10);
+        (NodeId Node, TraceEvent What)[] steps = [(N2, new TraceEvent.OperationSettled(Written)), (N1, new WorldEvent.TraceMissing(N1, 5, "too fast"))];
+        log.Add(Instant.Zero, N1, 0, Entered);
+        foreach (var (node, what) in isSettledFirst ? steps : steps.Reverse())
+        {
+            log.Add(Instant.Zero, node, 0, what);
+        }
+
+        Assert.Equal((OperationState.Unknown, OperationState.Unknown), (log.Head.Operations[0].State, FlowOf(log).Told!.State));
+    }
+
+    [Fact]
+    public void The_end_of_a_trace_stands_behind_its_last_steps_and_is_told_also_when_those_are_dropped()
+    {
+        var inbox = new TraceInbox(capacity: 10);
+        foreach (var node in new[] { N1, N2 })
+        {
+            inbox.Add(node, new TraceBatch([new TracedStep(Instant.Zero, Entered)], 0, 0), TimeSpan.Zero);
+            inbox.End(node, "killed");
+            Assert.DoesNotContain(inbox.Take().Gaps, gap => gap.Node == node);
+        }
+
+        Assert.Equal(new WorldEvent.TraceMissing(N2, null, "killed"), Assert.Single(inbox.Clear()));
+    }
+
+    [Fact]
+    public void An_answer_that_was_counted_before_the_client_had_its_own_is_not_told_as_later()
+    {
+        var log = new BoundedClusterLog(2_000, 10);
+        log.Add(Instant.Zero, N1, 0, Entered);
+        log.Add(new Instant(900), N1, 0, Answered);
+        var before = log.Head;
+        log.Add(new Instant(550), N2, 0, new TraceEvent.AnswerCounted(Operation, N3, true, 3, 2));
+
+        Assert.Equal("n3 has it too, and says so at the same moment.", Narration.Of(log.Read(3, 1)[0], before)!.Text);
     }
 
     [Fact]

@@ -74,7 +74,7 @@ internal sealed partial class LiveSession
         }
 
         _followers.Clear();
-        _inbox.Clear();
+        _inbox.Clear().ForEach(Say);
         _wanted.Clear();
         foreach (var member in _members.Values.Where(member => member.IsHeard))
         {
@@ -162,7 +162,7 @@ internal sealed partial class LiveSession
             if (_followers.ContainsKey(node) && _members.TryGetValue(node, out var member) && !member.IsTraceLost)
             {
                 (member.IsHeard, member.IsTraceLost) = (false, true);
-                Say(new WorldEvent.TraceMissing(node, null, reason));
+                _inbox.End(node, reason);
             }
         }
     }

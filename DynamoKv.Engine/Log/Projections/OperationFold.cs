@@ -24,7 +24,7 @@ internal static class OperationFold
                 Change(operations, counted.Operation, view => view with { Reached = counted.Reached });
                 break;
             case TraceEvent.OperationSettled settled:
-                Change(operations, settled.Response.Operation, view => view.EndedAt is null ? Settle(view, settled.Response, entry.HappenedAt) : view);
+                Change(operations, settled.Response.Operation, view => view.State == OperationState.Running ? Settle(view, settled.Response, entry.HappenedAt) : view);
                 break;
             case TraceEvent.ClientAnswered answered:
                 Change(operations, answered.Response.Operation, view => Settle(view, answered.Response, entry.HappenedAt) with { IsHeard = true });
@@ -72,7 +72,7 @@ internal static class OperationFold
     {
         for (var index = 0; index < operations.Count; index++)
         {
-            if (operations[index] is { State: OperationState.Running } view && view.Id.Entry == entry)
+            if (operations[index] is { IsHeard: false } view && view.Id.Entry == entry)
             {
                 operations[index] = view with { State = OperationState.Unknown };
             }

@@ -19,7 +19,7 @@ internal static class ReplicaAnswerNarration
             var isRead = IsReading(operation);
             var delay = entry.HappenedAt - endedAt;
             var held = isRead ? HeldWords(entry, what, before, operation.Key) : null;
-            var line = delay == TimeSpan.Zero
+            var line = delay <= TimeSpan.Zero // a member that is heard late may have counted before the client had its answer
                 ? Fill(isRead ? ReadCountedThen : WriteCountedThen, what.Replica, held)
                 : Fill(isRead ? ReadCountedLate : WriteCountedLate, what.Replica, Duration(delay), held);
             return new(CaptionTone.Progress, line, what.Operation);

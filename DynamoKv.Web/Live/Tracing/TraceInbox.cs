@@ -14,6 +14,7 @@ internal sealed class TraceInbox(int capacity)
 
     private const int MaxKnown = 20_000;
     private readonly SortedDictionary<(NodeId Node, long Tick), long> _missed = [];
+    private readonly List<(WorldEvent.TraceMissing Gap, long Tick)> _ends = [];
     private readonly HashSet<CauseMark> _known = [];
     private readonly Queue<CauseMark> _knownInOrder = new();
     private List<Waiting> _waiting = [];
@@ -40,6 +41,9 @@ internal sealed class TraceInbox(int capacity)
         }
     }
 
+    /// <summary>Takes that a member is not heard any more.</summary>
+    public void End(NodeId node, string reason) => _ends.Add((new WorldEvent.TraceMissing(node, null, reason), _tick));
+
     /// <summary>What has waited long enough, in its order, and what is missing among or right after it.</summary>
     public (List<HeardStep> Steps, IReadOnlyList<WorldEvent.TraceMissing> Gaps) Take()
     {
@@ -51,13 +55,14 @@ internal sealed class TraceInbox(int capacity)
         return (steps, TakeGaps());
     }
 
-    /// <summary>Nobody watches any more: what waits is dropped.</summary>
-    public void Clear()
+    /// <summary>Nobody watches any more: what waits is dropped. Gives the ends of traces, which still have to be told.</summary>
+    public List<WorldEvent.TraceMissing> Clear()
     {
         _waiting.Clear();
         _missed.Clear();
         _known.Clear();
         _knownInOrder.Clear();
+        return TakeGaps();
     }
 
     /// <summary>
@@ -92,11 +97,16 @@ internal sealed class TraceInbox(int capacity)
     // Not before what was heard before them: a request that is told after its gap would seem to wait for ever.
     private List<WorldEvent.TraceMissing> TakeGaps()
     {
-        var due = _missed.Where(gap => !_waiting.Exists(waiting => waiting.Step.Node == gap.Key.Node && waiting.Since <= gap.Key.Tick)).ToList();
+        var due = _missed.Where(gap => IsAllTold(gap.Key.Node, gap.Key.Tick)).ToList();
         due.ForEach(gap => _missed.Remove(gap.Key));
-        return [.. due.GroupBy(gap => gap.Key.Node, gap => gap.Value).Select(counts => new WorldEvent.TraceMissing(
-            counts.Key, counts.Sum(), "it said more than could be read in time, or something that this version does not know."))];
+        var ends = _ends.FindAll(end => IsAllTold(end.Gap.Node, end.Tick));
+        _ends.RemoveAll(ends.Contains);
+        var counted = due.GroupBy(gap => gap.Key.Node, gap => gap.Value).Select(counts => new WorldEvent.TraceMissing(
+            counts.Key, counts.Sum(), "it said more than could be read in time, or something that this version does not know."));
+        return [.. counted, .. ends.Select(end => end.Gap)];
     }
+
+    private bool IsAllTold(NodeId node, long until) => !_waiting.Exists(waiting => waiting.Step.Node == node && waiting.Since <= until);
 
     private bool IsEarly(Waiting waiting, HashSet<CauseMark> told, HashSet<CauseMark> coming) =>
         _tick - waiting.Since <= MostTicks
