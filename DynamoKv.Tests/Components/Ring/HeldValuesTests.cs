@@ -88,6 +88,14 @@ public sealed class HeldValuesTests : ComponentBench
     public void A_value_has_two_lines_where_one_would_cut_it(string text, string lines) =>
         Assert.Equal(lines.Split('|'), new HeldValue(default, text).SlipLines);
 
+    [Theory]
+    [InlineData("milk, tea", 6, null, "milk, tea")]
+    [InlineData("milk, bread, tea", 13, null, "milk, bread,|tea")]
+    [InlineData("milk, bread, eggs, cheese, tea", 27, null, "…tea")]
+    [InlineData("milk, bread, tea", 13, "B", "…tea → B")]
+    public void A_sibling_alone_on_its_node_is_whole_or_shows_where_it_differs(string text, int common, string? target, string lines) =>
+        Assert.Equal(lines.Split('|'), new HeldValue(default, text) { Common = common, For = target is null ? null : new NodeId(target) }.SlipLines);
+
     [Fact]
     public void The_picture_and_its_table_show_what_a_put_left_on_the_nodes()
     {

@@ -35,18 +35,25 @@ public sealed record HeldValue(Dot Dot, string Text)
         ? TextTemplate.Fill(RingText.SlipFor, Cut(Telling, LettersOfHint), CutFront(target.Value, LettersOfHint))
         : Cut(Telling, MostLetters);
 
-    /// <summary>The same where there is room for two lines: "milk, tea," and "honey". One that fits into one stays there.</summary>
-    public ImmutableArray<string> SlipLines
+    /// <summary>
+    /// The same where there is room for two lines: "milk, tea," and "honey". One that fits into one stays there, and one that
+    /// fits into two is whole.
+    /// </summary>
+    public ImmutableArray<string> SlipLines =>
+        (this with { Common = 0 }).Lines is var whole && whole.Any(line => line.EndsWith('…')) ? Lines : whole;
+
+    private ImmutableArray<string> Lines
     {
         get
         {
-            if (For is { } target && Text.Length > LettersOfHint)
+            var text = Telling;
+            if (For is { } target && text.Length > LettersOfHint)
             {
-                return [Cut(Text, LettersOfLine), TextTemplate.Fill(RingText.SlipFor, "", CutFront(target.Value, LettersOfLine)).Trim()];
+                return [Cut(text, LettersOfLine), TextTemplate.Fill(RingText.SlipFor, "", CutFront(target.Value, LettersOfLine)).Trim()];
             }
 
-            var end = For is null && Slip != Text ? Text.LastIndexOf(' ', Math.Min(LettersOfLine, Text.Length - 1)) : -1;
-            return end <= 0 ? [Slip] : [Text[..end], Cut(Text[(end + 1)..], LettersOfLine)];
+            var end = For is null && Slip != text ? text.LastIndexOf(' ', Math.Min(LettersOfLine, text.Length - 1)) : -1;
+            return end <= 0 ? [Slip] : [text[..end], Cut(text[(end + 1)..], LettersOfLine)];
         }
     }
 
