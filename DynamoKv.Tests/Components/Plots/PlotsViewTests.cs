@@ -80,6 +80,17 @@ public sealed class PlotsViewTests : ViewBench
     }
 
     [Fact]
+    public void A_fault_that_is_older_than_the_log_begins_with_the_axis()
+    {
+        Engine.Projections.Series.FaultWindow[] faults = [new("n3 is slow", AtSecond(10), null, 1)];
+        var plots = new PlotSeries([new(AtSecond(50), AtSecond(55), [])], [], [], faults, FreshFrom: null) { Offset = 50 };
+
+        var band = Assert.Single(plots.Of(PlotKind.Operations).Bands);
+
+        Assert.Equal((0, 5), (band.From, band.Until));
+    }
+
+    [Fact]
     public void A_sentence_says_what_became_of_the_requests()
     {
         var at = ReadAt(0);

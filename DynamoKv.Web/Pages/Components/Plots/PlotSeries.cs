@@ -176,8 +176,9 @@ public sealed record PlotSeries(
     private static string NameOf(FaultWindow[] together) =>
         together.Length == 1 ? together[0].What : TextTemplate.Fill(PlotsText.AndMore, together[0].What, together.Length - 1);
 
+    // A fault may be older than all that a real cluster's log still has.
     private PlotBand Band(string what, Instant from, Instant? until) =>
-        new(what, from.SinceStart.TotalSeconds - Offset, until is { } end ? end.SinceStart.TotalSeconds - Offset : Until);
+        new(what, Math.Max(0, from.SinceStart.TotalSeconds - Offset), until is { } end ? end.SinceStart.TotalSeconds - Offset : Until);
 
     private bool IsHeard(NodeId node, PlotBucket bucket) => !Gaps.Any(gap => gap.Node == node && gap.Covers(bucket.From, bucket.Until));
 
