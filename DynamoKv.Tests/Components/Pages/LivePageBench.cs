@@ -14,11 +14,13 @@ namespace DynamoKv.Tests.Components.Pages;
 /// both of its replicas.
 /// </summary>
 /// <param name="options">What bounds its picture; null: the usual.</param>
-public abstract class LivePageBench(LiveOptions? options = null) : IAsyncLifetime
+/// <param name="quorum">Its N, R and W, and then nobody takes faults; null: the usual.</param>
+public abstract class LivePageBench(LiveOptions? options = null, Quorum? quorum = null) : IAsyncLifetime
 {
     private static readonly string[] Scripts = ["motion", "nodes", "page", "settings", "flow", "export", "class"];
 
-    private protected LiveBench Bench { get; } = new(options, LiveBench.N2);
+    private protected LiveBench Bench { get; } =
+        quorum is null ? new(options, LiveBench.N2) : new(LiveBench.Behaviour with { Quorum = quorum }, options ?? LiveBench.Quick);
 
     private protected BunitContext Page { get; } = new();
 

@@ -43,8 +43,8 @@ public sealed partial class LivePanel
             var placement = Session.PlacementAt(Snapshot.EventNumber);
             var quorum = Session.Options.Quorum.Among(placement.Current.Members.Length);
             var homes = HomesOf(placement, quorum);
-            var isThere = homes >= Math.Max(quorum.R, quorum.W);
-            var isForNone = Snapshot.Nodes.Count - Away.Count() < Math.Min(quorum.R, quorum.W);
+            var needed = Math.Max(quorum.R, quorum.W);
+            var (isThere, isForNone) = (homes >= needed, Snapshot.Nodes.Count - Away.Count() < needed);
             var detail = TextTemplate.Fill(homes == quorum.N ? FigureText.Homes : FigureText.FewestHomes, homes, quorum.N, quorum.R, quorum.W);
             return new(FigureText.Quorum, isThere ? FigureText.Yes : isForNone ? FigureText.ForNone : FigureText.NotForAll, detail) { IsBad = !isThere };
         }
