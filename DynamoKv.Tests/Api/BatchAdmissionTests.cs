@@ -60,6 +60,37 @@ public sealed class BatchAdmissionTests
         Assert.False(BeginAsync(Part("f"), Token).IsCompleted);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task A_batch_gives_all_its_room_back_whenever_its_client_goes(int stage)
+    {
+        var (pair, operations) = (Part("a"), new BatchOperations(new SilentCluster(), most: 100, _admission));
+        pair.Add(Part("a", bytes: 10_000).Steps[0]);
+        EndAt(0);
+        await operations.BeginAsync(pair, Token);
+        EndAt(1);
+        pair.Steps[0].Answer(Answer);
+        if (EndAt(2))
+        {
+            pair.Steps[1].Answer(Answer); // it had begun
+        }
+
+        await BeginAsync(Part("bcde"), Token).WaitAsync(Patience, Token);
+        Assert.False(BeginAsync(Part("f"), Token).IsCompleted);
+
+        bool EndAt(int now)
+        {
+            if (now == stage)
+            {
+                operations.End();
+            }
+
+            return now == stage;
+        }
+    }
+
     [Fact]
     public async Task Bad_lines_wait_for_nobody()
     {

@@ -16,7 +16,9 @@ internal sealed class BatchOperations(IDataClient client, int most, BatchAdmissi
     private readonly LocalMemberClient? _local = client as LocalMemberClient;
     private readonly List<DirectRequest> _direct = [];
     private readonly RecentLines _recent = new(most);
-    private volatile bool _isEnded;
+    private readonly Lock _gate = new();
+    private int _kept; // room of lines that wait for an earlier one of their key
+    private bool _isEnded;
 
     /// <summary>Begins lines when there is room for them.</summary>
     public async ValueTask BeginAsync(BatchPart part, CancellationToken cancellation)
@@ -30,7 +32,14 @@ internal sealed class BatchOperations(IDataClient client, int most, BatchAdmissi
     }
 
     /// <summary>Nobody waits for answers any more: what has not begun never will.</summary>
-    public void End() => _isEnded = true;
+    public void End()
+    {
+        lock (_gate)
+        {
+            admission?.GiveBack(_kept);
+            (_isEnded, _kept) = (true, 0);
+        }
+    }
 
     /// <summary>Lines that the node of this process can take as they are reach it in one go.</summary>
     private void Begin(BatchPart part)
@@ -43,11 +52,12 @@ internal sealed class BatchOperations(IDataClient client, int most, BatchAdmissi
             }
 
             step.Admission = admission;
-            if (_recent.Add(line.Key, step)?.TryPrecede(step, Follow) == true)
+            if (_recent.Add(line.Key, step) is { } before && TryWait(before, step))
             {
-                admission?.GiveBack(step.Inherited); // until it begins: a long run of one key would hold everybody to its pace
+                continue;
             }
-            else if (IsDirect(line))
+
+            if (IsDirect(line))
             {
                 _direct.Add(step);
             }
@@ -59,6 +69,23 @@ internal sealed class BatchOperations(IDataClient client, int most, BatchAdmissi
         }
 
         SendDirect();
+    }
+
+    /// <summary>Lets a line wait for the one of its key before it; false: that is over.</summary>
+    private bool TryWait(BatchStep before, BatchStep step)
+    {
+        lock (_gate)
+        {
+            if (!before.TryPrecede(step, Follow))
+            {
+                return false;
+            }
+
+            var kept = _isEnded ? 0 : step.Weight - step.Inherited;
+            _kept += kept;
+            admission?.GiveBack(step.Weight - kept); // until it begins: a long run of one key would hold everybody to its pace
+            return true;
+        }
     }
 
     private void SendDirect()
@@ -73,9 +100,14 @@ internal sealed class BatchOperations(IDataClient client, int most, BatchAdmissi
     /// <summary>Begins a line when that of the same key before it is over: perhaps on the node's loop, which must not wait.</summary>
     private void Follow(BatchStep step)
     {
-        if (_isEnded)
+        lock (_gate)
         {
-            return;
+            if (_isEnded)
+            {
+                return;
+            }
+
+            _kept -= step.Weight - step.Inherited;
         }
 
         admission?.Take(step.Inherited);
