@@ -47,7 +47,9 @@ public sealed class LateStepsTests
         log.Add(Instant.Zero, N1, 0, Answered);
         AssertState(OperationState.Succeeded);
 
-        void AssertState(OperationState state) => Assert.Equal((state, state), (log.Head.Operations[0].State, FlowOf(log).Told!.State));
+        void AssertState(OperationState state) => Assert.Equal(
+            (state, state, state),
+            (log.Head.Operations[0].State, FlowOf(log).Told!.State, new RunFacts(VersionMode.Dotted).Add(log.Read(1, log.Last)).Operations[0].State));
     }
 
     [Theory]
@@ -78,6 +80,17 @@ public sealed class LateStepsTests
         }
 
         Assert.Equal(new WorldEvent.TraceMissing(N2, null, "killed"), Assert.Single(inbox.Clear()));
+    }
+
+    [Fact]
+    public void Of_a_member_that_is_gone_nothing_comes_after_the_end_of_its_trace()
+    {
+        var inbox = new TraceInbox(capacity: 10);
+        inbox.Add(N1, new TraceBatch([new TracedStep(Instant.Zero, Entered)], 0, 0), TimeSpan.Zero);
+        inbox.End(N1, "stopped");
+
+        Assert.Equal("stopped", Assert.Single(inbox.Forget(N1)).Reason);
+        Assert.All(new[] { inbox.Take(), inbox.Take() }, taken => Assert.Equal((0, 0), (taken.Steps.Count, taken.Gaps.Count)));
     }
 
     [Fact]

@@ -212,6 +212,7 @@ internal sealed partial class LiveSession
             _members.Remove(gone.Node);
             _answers.Forget(gone.Node);
             Say(_faults.Forget(gone.Node));
+            WriteGaps(_inbox.Forget(gone.Node)); // any line of it that came later would bring it back
             Say(new WorldEvent.MemberGone(gone.Node));
         }
 

@@ -74,7 +74,7 @@ internal sealed partial class LiveSession
         }
 
         _followers.Clear();
-        _inbox.Clear().ForEach(Say);
+        WriteGaps(_inbox.Clear());
         _wanted.Clear();
         foreach (var member in _members.Values.Where(member => member.IsHeard))
         {
@@ -97,12 +97,7 @@ internal sealed partial class LiveSession
 
             var (steps, gaps) = _inbox.Take();
             steps.ForEach(Write);
-            foreach (var gap in gaps)
-            {
-                Say(gap);
-                _members.GetValueOrDefault(gap.Node)?.HasShownRows = false; // what was missed may have changed them
-            }
-
+            WriteGaps(gaps);
             Publish();
             isDue = _time.GetElapsedTime(_askedAt) >= _options.RefreshEvery;
             if (isDue)
@@ -115,6 +110,15 @@ internal sealed partial class LiveSession
         if (isDue)
         {
             _ = RefreshAsync(CancellationToken.None);
+        }
+    }
+
+    private void WriteGaps(IEnumerable<WorldEvent.TraceMissing> gaps)
+    {
+        foreach (var gap in gaps)
+        {
+            Say(gap);
+            _members.GetValueOrDefault(gap.Node)?.HasShownRows = false; // what was missed may have changed them
         }
     }
 

@@ -55,6 +55,13 @@ internal sealed class TraceInbox(int capacity)
         return (steps, TakeGaps());
     }
 
+    /// <summary>A member is gone: what waits of it is dropped. Gives the gaps that are due by that.</summary>
+    public List<WorldEvent.TraceMissing> Forget(NodeId node)
+    {
+        _waiting.RemoveAll(waiting => waiting.Step.Node == node);
+        return TakeGaps();
+    }
+
     /// <summary>Nobody watches any more: what waits is dropped. Gives the ends of traces, which still have to be told.</summary>
     public List<WorldEvent.TraceMissing> Clear()
     {

@@ -82,12 +82,16 @@ public sealed class RunFacts(VersionMode mode)
                 Delays.Add(sent, entry.At);
                 break;
             case WorldEvent.NodeCrashed crashed:
-                Abandon(crashed.Node);
+                LoseSight(crashed.Node).ForEach(operation => _open.Remove(operation)); // an answer dies with the node at which its client waits
                 _faults.Add(entry);
+                break;
+            case WorldEvent.TraceMissing gap:
+                _gaps.Add(gap, entry.At);
+                HasMissed |= gap.Events > 0;
+                LoseSight(gap.Node); // unless the answer is heard after all
                 break;
             case WorldEvent.OfLive live:
                 _gaps.Add(live, entry.At);
-                HasMissed |= live is WorldEvent.TraceMissing { Events: > 0 };
                 break;
             default:
                 _faults.Add(entry);
@@ -153,13 +157,11 @@ public sealed class RunFacts(VersionMode mode)
         _operations[open.Index] = fact;
     }
 
-    // An answer dies with the node at which its client waits.
-    private void Abandon(NodeId node)
+    /// <summary>Makes the operations unknown whose clients wait at a node, and gives them.</summary>
+    private List<OperationId> LoseSight(NodeId node)
     {
-        foreach (var operation in _open.Keys.Where(operation => operation.Entry == node).ToArray())
-        {
-            Change(operation, fact => fact with { State = OperationState.Unknown });
-            _open.Remove(operation);
-        }
+        List<OperationId> waiting = [.. _open.Keys.Where(operation => operation.Entry == node)];
+        waiting.ForEach(operation => Change(operation, fact => fact with { State = OperationState.Unknown }));
+        return waiting;
     }
 }

@@ -67,7 +67,7 @@ public sealed class MotionComposer
 
         var isNews = !isFresh && own != _told;
         _told = own;
-        return isNews || operation.EndedAt is null || snapshot.InFlight.Values.Any(message => message.Message.About == own) ? RequestOf(own) : "";
+        return isNews || operation.State == OperationState.Running || snapshot.InFlight.Values.Any(message => message.Message.About == own) ? RequestOf(own) : "";
     }
 
     private MotionFrame Whole(IRunWindow viewer)
