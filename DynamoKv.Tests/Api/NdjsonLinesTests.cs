@@ -38,8 +38,9 @@ public sealed class NdjsonLinesTests
     private static async Task<List<string?>> ReadAsync(string text, int piece, int maxBytes)
     {
         using var stream = new PieceStream(Encoding.UTF8.GetBytes(text), piece);
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(20));
         var read = new List<string?>();
-        await foreach (var line in new NdjsonLines(stream, maxBytes).ReadAsync(TestContext.Current.CancellationToken))
+        await foreach (var line in new NdjsonLines(stream, maxBytes).ReadAsync(patience.Token))
         {
             read.Add(line is { } bytes ? Encoding.UTF8.GetString(bytes.Span) : null);
         }
