@@ -1,5 +1,6 @@
 // Nodes that go, come back elsewhere, or are there twice.
 using System.Net;
+using System.Net.Sockets;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Hosting.Networking;
 
@@ -85,6 +86,22 @@ public sealed class MovingNodeTests
         var refused = await Assert.ThrowsAsync<SeedSilentException>(() => second.Transport.IntroduceAsync(first.Address, CancellationToken.None));
 
         Assert.StartsWith("Another process with the node id b runs", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_link_that_got_no_socket_once_calls_again()
+    {
+        var calls = 0;
+        await using var a = await Member.StartAsync(Member.Options("a") with
+        {
+            FindNodePort = (address, _) => calls++ == 0 ? throw new SocketException((int)SocketError.TooManyOpenSockets) : Task.FromResult(address),
+        });
+        await using var b = await Member.StartAsync("b");
+        Member.Introduce(a, b);
+
+        await a.SendUntilReceivedAsync(b);
+
+        Assert.Equal(2, calls);
     }
 
     [Fact]

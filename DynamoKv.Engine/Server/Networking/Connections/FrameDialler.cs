@@ -36,7 +36,7 @@ internal static class FrameDialler
                 return AsCall(new FrameConnection(input, output, options.PingAfter, time), HangUp);
             }
         }
-        catch (Exception no) when (no is SocketException or AuthenticationException || TransportTrouble.IsExpected(no))
+        catch (Exception no) when (no is AuthenticationException || TransportTrouble.IsExpected(no))
         {
             // Whatever it was, gRPC is tried next.
         }

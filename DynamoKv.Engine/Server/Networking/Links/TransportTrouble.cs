@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Security.Authentication;
 using DynamoKv.Engine.Networking.Handshakes;
 using Grpc.Core;
@@ -10,7 +11,7 @@ internal static class TransportTrouble
     /// <summary>Whether an exception is one of those that a network makes.</summary>
     public static bool IsExpected(Exception broken) =>
         broken is RpcException or HandshakeException or FormatException or OperationCanceledException or TimeoutException
-            or IOException or HttpRequestException or ObjectDisposedException or InvalidOperationException;
+            or IOException or SocketException or HttpRequestException or ObjectDisposedException or InvalidOperationException;
 
     /// <summary>One sentence.</summary>
     public static string Sentence(string whom, Exception broken) => broken switch
