@@ -64,6 +64,7 @@ public sealed class GrpcTransportTests
 
         await b.Inbox.NextAsync();
         Assert.Equal(large, (await b.Inbox.NextAsync()).Message);
+        Assert.InRange(b.Inbox.MostBytes, 9_000_000, 9_001_000); // so that it counts while it waits for its node
         Assert.IsType<Message.ReplicaPutAcknowledged>((await b.Inbox.NextAsync()).Message);
     }
 

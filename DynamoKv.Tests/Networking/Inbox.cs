@@ -22,8 +22,12 @@ internal sealed class Inbox(int capacity = int.MaxValue) : IMessageReceiver
     /// <summary>Whether messages that came together are kept unread, as by a node that is busy.</summary>
     public bool IsBusy { get; set; }
 
+    /// <summary>The most bytes that anything it was brought said to hold.</summary>
+    public int MostBytes { get; private set; }
+
     public int Receive(NodeId sender, IReceivedMessages messages)
     {
+        MostBytes = Math.Max(MostBytes, messages.Bytes);
         if (IsBusy && _unread.Writer.TryWrite((sender, messages)))
         {
             return 0;

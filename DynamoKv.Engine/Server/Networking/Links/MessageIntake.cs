@@ -16,6 +16,7 @@ internal sealed class MessageIntake
     private readonly Action _end;
     private volatile WireException? _malformed;
     private int _dropped;
+    private int _unclaimed; // bytes that were read here since the last message
 
     /// <summary>Takes frames from now on.</summary>
     /// <param name="sender">Whose they are.</param>
@@ -66,7 +67,7 @@ internal sealed class MessageIntake
 
     private void ReadHere(WireFrame frame)
     {
-        _dropped = 0;
+        (_dropped, _unclaimed) = (0, int.CreateSaturating((long)_unclaimed + frame.Bytes.Length));
         var messages = _reader.Read(frame.Bytes);
         _counters.Received.Count(messages, frame.Bytes.Length);
         if (_dropped > 0)
@@ -87,10 +88,12 @@ internal sealed class MessageIntake
         {
             TakeUnderFaults(message);
         }
-        else if (!_receiver.TryReceive(_sender, message))
+        else
         {
-            _dropped++;
+            _dropped += _receiver.Receive(_sender, new WholeMessage(message, _unclaimed));
         }
+
+        _unclaimed = 0;
     }
 
     private void TakeUnderFaults(Message message)
@@ -111,5 +114,13 @@ internal sealed class MessageIntake
                 }
             });
         }
+    }
+
+    /// <summary>A message that came in parts, with their bytes: those count while it waits for the node.</summary>
+    private sealed record WholeMessage(Message Message, int Bytes) : IReceivedMessages
+    {
+        public int Count => 1;
+
+        public void Read(Action<Message> take) => take(Message);
     }
 }
