@@ -18,7 +18,7 @@ internal static class ConditionalWrite
             return await client.SubmitAsync(absent with { Context = null, OnlyIfAbsent = true, Options = Guarded(absent) }, cancellation);
         }
 
-        var asked = new RequestOptions(Timeout: write.Options.Timeout, Replicas: write.Options.Replicas);
+        var asked = new RequestOptions(Timeout: write.Options.Timeout, IsSloppy: write.Options.IsSloppy, Replicas: write.Options.Replicas);
         var found = await client.SubmitAsync(new ClientRequest.Get(default, write.Key, asked), cancellation);
         if (found is not ClientResponse.Read read)
         {

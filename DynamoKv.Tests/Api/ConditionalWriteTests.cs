@@ -1,0 +1,33 @@
+// What a write with a condition asks of its cluster.
+using DynamoKv.Web.Api;
+
+namespace DynamoKv.Tests.Api;
+
+public sealed class ConditionalWriteTests
+{
+    [Theory]
+    [InlineData(false)]
+    [InlineData(null)]
+    public async Task Its_read_takes_stand_ins_only_where_the_write_does(bool? isSloppy)
+    {
+        var cluster = new BusyCluster();
+        var put = new ClientRequest.Put(default, Key.Of("cart"), new RequestOptions(IsSloppy: isSloppy), WriteContent.Text("milk"), null, OnlyIfAbsent: false);
+
+        await ConditionalWrite.SubmitAsync(cluster, put, Preconditions.Of("\"5f1c0a9be2d37744\"", null)!, TestContext.Current.CancellationToken);
+
+        Assert.Equal(isSloppy, Assert.IsType<ClientRequest.Get>(Assert.Single(cluster.Asked)).Options.IsSloppy);
+    }
+
+    private sealed class BusyCluster : IDataClient
+    {
+        public List<ClientRequest> Asked { get; } = [];
+
+        public HashRing Ring => throw new NotSupportedException();
+
+        public Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation)
+        {
+            Asked.Add(request);
+            return Task.FromResult<ClientResponse>(new ClientResponse.Overloaded(default, new NodeId("A"), Participation.None, 1));
+        }
+    }
+}
