@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using System.Threading.Channels;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Live.Faults;
@@ -10,6 +11,11 @@ namespace DynamoKv.Web.Live.Members;
 /// <summary>Asks another member by questions, each with a time of its own.</summary>
 internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, LiveOptions options, TimeProvider time) : IMemberClient
 {
+    /// <summary>So many requests are under way to it: each is a call of its own, and a node greets only 32 callers at a time.</summary>
+    private const int MaxRequests = 16;
+
+    private readonly Channel<bool> _underWay = Channel.CreateBounded<bool>(MaxRequests);
+
     public NodeId Node => node;
 
     public Task<MemberAccount> AccountAsync(CancellationToken cancellation) =>
@@ -33,11 +39,19 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, 
     public async Task<MerkleNode?> MerkleTreeAsync(RingPosition position, int levels, CancellationToken cancellation) =>
         (await AskAsync<MerkleAsked, MerkleTold>(PeerSubjects.Merkle, new MerkleAsked(position, levels), options.AskTimeout, cancellation)).Root;
 
-    public Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation)
+    public async Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation)
     {
         var asked = request with { Operation = new OperationId(node, 0) }; // a name that can be written down: the other member gives another one
         var patience = ((request.Options.Timeout ?? TimeSpan.FromSeconds(1)) * 2) + options.AskTimeout;
-        return AskAsync<ClientRequest, ClientResponse>(PeerSubjects.Request, asked, patience, cancellation);
+        await TakeTurnAsync(cancellation);
+        try
+        {
+            return await AskAsync<ClientRequest, ClientResponse>(PeerSubjects.Request, asked, patience, cancellation);
+        }
+        finally
+        {
+            _underWay.Reader.TryRead(out _);
+        }
     }
 
     public Task<CommandAnswer> SendCommandAsync(NodeCommand command, CancellationToken cancellation) =>
@@ -51,6 +65,20 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, 
         await foreach (var batch in questions.FollowAsync(node, PeerSubjects.Trace, LiveJson.Write(new NothingAsked()), cancellation))
         {
             yield return TraceBatch.Read(batch);
+        }
+    }
+
+    private async Task TakeTurnAsync(CancellationToken cancellation)
+    {
+        using var late = new CancellationTokenSource(options.CommandTimeout, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellation, late.Token);
+        try
+        {
+            await _underWay.Writer.WriteAsync(true, either.Token);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            throw new NodeBusyException($"Too many requests wait to be passed on to {node}, so this one was not done: send it to {node} itself.");
         }
     }
 

@@ -1,0 +1,58 @@
+// How many requests are passed on to another member at a time.
+using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Networking;
+using DynamoKv.Web.Live.Members;
+using static DynamoKv.Tests.Live.LiveBench;
+
+namespace DynamoKv.Tests.Live;
+
+public sealed class RemoteMemberClientTests
+{
+    private readonly HeldQuestions _peer = new();
+
+    [Fact]
+    public async Task Sixteen_requests_are_under_way_and_the_others_follow_however_those_end()
+    {
+        var puts = Submit(100, wait: TimeSpan.FromMinutes(1));
+        Assert.Equal(16, _peer.Asked);
+
+        _peer.Answer.SetException(new PeerSilentException(N2, "gone"));
+
+        await Assert.ThrowsAsync<PeerSilentException>(() => Soon(Task.WhenAll(puts)));
+        Assert.Equal(100, _peer.Asked);
+    }
+
+    [Fact]
+    public async Task One_that_gets_no_turn_hears_that_it_was_not_done()
+    {
+        var puts = Submit(17, wait: TimeSpan.FromMilliseconds(250));
+
+        var refusal = await Assert.ThrowsAsync<NodeBusyException>(() => Soon(puts[^1]));
+
+        Assert.Equal(("Too many requests wait to be passed on to n2, so this one was not done: send it to n2 itself.", 16), (refusal.Message, _peer.Asked));
+    }
+
+    private Task<ClientResponse>[] Submit(int count, TimeSpan wait)
+    {
+        var client = new RemoteMemberClient(N2, _peer, Quick with { CommandTimeout = wait }, TimeProvider.System);
+        return [.. Enumerable.Range(0, count).Select(number => client.SubmitAsync(Put($"k{number}", "milk"), CancellationToken.None))];
+    }
+
+    private sealed class HeldQuestions : IPeerQuestions
+    {
+        private int _asked;
+
+        public int Asked => Volatile.Read(ref _asked);
+
+        public TaskCompletionSource<ReadOnlyMemory<byte>> Answer { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public Task<ReadOnlyMemory<byte>> AskAsync(NodeId peer, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation)
+        {
+            Interlocked.Increment(ref _asked);
+            return Answer.Task;
+        }
+
+        public IAsyncEnumerable<ReadOnlyMemory<byte>> FollowAsync(NodeId peer, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation) =>
+            throw new NotSupportedException();
+    }
+}
