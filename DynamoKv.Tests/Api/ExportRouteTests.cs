@@ -25,6 +25,37 @@ public sealed class ExportRouteTests(SharedServer server)
         Assert.Equal(["left", "right"], twice["siblings"].EnumerateArray().Select(sibling => sibling.GetProperty("value").GetString()).Order());
     }
 
+    [Theory]
+    [InlineData(1, "utf8")]
+    [InlineData(4, "base64")]
+    public async Task The_largest_values_are_imported_again_however_JSON_spells_them(int siblings, string encoding)
+    {
+        var (source, target) = (server.OwnRun(), server.OwnRun());
+        var context = (await server.PutAsync(source + "/data/zeros?w=3", new { value = "base" }))["context"].GetString()!;
+        var values = Enumerable.Range(1, siblings).Select(first => (byte[])[(byte)first, .. new byte[(1 << 20) - 1]]).ToArray();
+        foreach (var value in values)
+        {
+            using var bytes = new ByteArrayContent(value);
+            await server.SendAsync(HttpMethod.Put, source + "/data/zeros?w=3", bytes, ("X-Dynamo-Context", context));
+        }
+
+        var export = await server.GetAsync(source + "/export?prefix=zeros");
+        var import = await ImportAsync(target, export.Text);
+
+        Assert.Equal((true, 1), (export.Body.Length > 4 << 20, Count(Lines(import)[^1], "imported")));
+        Assert.Equal(encoding, Lines(export)[0].GetProperty("siblings")[0].GetProperty("encoding").GetString());
+        var read = (await server.GetAsync(target + "/data/zeros"))["siblings"].EnumerateArray().Select(sibling => sibling.GetProperty("value").GetString());
+        Assert.Equal(values.Select(Encoding.UTF8.GetString), read.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_line_of_more_than_16_mebibytes_is_named_and_the_next_is_imported()
+    {
+        var import = Lines(await ImportAsync(server.OwnRun(), new string('x', (16 << 20) + 1) + "\n{\"key\":\"tea\",\"value\":\"green\"}"));
+
+        Assert.Equal((1, 413, 1), (Count(import[0], "line"), Count(import[0], "status"), Count(import[1], "imported")));
+    }
+
     [Fact]
     public async Task What_was_deleted_is_not_exported()
     {

@@ -17,6 +17,9 @@ internal sealed class ExportStream(IClusterSession session, IReadOnlyList<NodeId
 
     private const int PageRows = 2_000;
 
+    // JSON spells a byte of text with up to six: values of more bytes together might be too long for an import, and go as base64.
+    private const int MostTextBytes = ImportLine.MaxBytes / 8;
+
     /// <summary>The export that is asked for.</summary>
     /// <exception cref="ApiException">When members are silent and nobody said that a part will do.</exception>
     public static IResult Of(ApiCall call)
@@ -87,16 +90,17 @@ internal sealed class ExportStream(IClusterSession session, IReadOnlyList<NodeId
     private ExportedKey Line(Key key, SiblingSet versions)
     {
         var seen = versions.Context;
-        return new ExportedKey(key.Text, [.. versions.Siblings.Where(sibling => !sibling.IsTombstone).Select(Shape)])
+        var mayBeText = versions.Siblings.Sum(sibling => (long)sibling.Value.Length) <= MostTextBytes;
+        return new ExportedKey(key.Text, [.. versions.Siblings.Where(sibling => !sibling.IsTombstone).Select(sibling => Shape(sibling, mayBeText))])
         {
             Context = seen.Count <= CausalContext.MaxEntries ? new CausalContext(seen, null).Encode() : null,
             ExportedAt = Shapes.Seconds(session.Now),
         };
     }
 
-    private static ExportedValue Shape(Sibling sibling)
+    private static ExportedValue Shape(Sibling sibling, bool mayBeText)
     {
-        var (value, encoding) = Shapes.Value(sibling.Value);
+        var (value, encoding) = mayBeText ? Shapes.Value(sibling.Value) : Shapes.Base64(sibling.Value);
         return new ExportedValue(value, encoding, sibling.ContentType, Shapes.Seconds(sibling.WrittenAt))
         {
             Dot = sibling.Dot.ToString(),

@@ -15,6 +15,11 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     /// <summary>The most versions of one line.</summary>
     public const int MaxSiblings = 100;
 
+    /// <summary>The most bytes of one line: it has all siblings of its key.</summary>
+    public const int MaxBytes = 16 * 1024 * 1024;
+
+    public const string TooLongSentence = "The line is longer than 16 MiB: leave it out, and put the values of its key one by one.";
+
     private static readonly string[] OfVersion = ["value", "encoding", "content_type", "metadata", "timestamp", "dot", "expires_at", "ttl_seconds"];
     private static readonly string[] OfLine = ["key", "context", "exported_at"];
 

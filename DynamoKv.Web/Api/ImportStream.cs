@@ -27,7 +27,7 @@ internal sealed class ImportStream(ApiCall call) : IResult
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         ExportRoutes.RequireLines(httpContext.Request);
-        var body = new NdjsonLines(PatientBody.Of(httpContext, call.Time), RequestBody.MaxBodyBytes);
+        var body = new NdjsonLines(PatientBody.Of(httpContext, call.Time), ImportLine.MaxBytes);
         var window = new ImportWindow(CountAsync);
         try
         {
@@ -59,7 +59,7 @@ internal sealed class ImportStream(ApiCall call) : IResult
     {
         try
         {
-            var text = bytes ?? throw new ApiException(StatusCodes.Status413PayloadTooLarge, "The line is longer than 4 MiB.");
+            var text = bytes ?? throw new ApiException(StatusCodes.Status413PayloadTooLarge, ImportLine.TooLongSentence);
             var line = ImportLine.Parse(text);
             Task<ImportOutcome> TakeAsync() => _careful?.TakeAsync(line) ?? PutAsync(line);
             return window.BeginAsync(

@@ -30,7 +30,9 @@ internal static class Shapes
     /// <summary>UTF-8 text as it is, other bytes in base64.</summary>
     public static (string Value, string Encoding) Value(ReadOnlyMemory<byte> bytes) => Utf8.IsValid(bytes.Span)
         ? (Encoding.UTF8.GetString(bytes.Span), "utf8")
-        : (Convert.ToBase64String(bytes.Span), "base64");
+        : Base64(bytes);
+
+    public static (string Value, string Encoding) Base64(ReadOnlyMemory<byte> bytes) => (Convert.ToBase64String(bytes.Span), "base64");
 
     public static SiblingInfo Sibling(Sibling sibling)
     {

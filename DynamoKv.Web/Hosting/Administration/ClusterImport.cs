@@ -52,13 +52,13 @@ internal static class ClusterImport
     {
         var lines = 0L;
         await using var source = File.OpenRead(file);
-        var all = new NdjsonLines(source, RequestBody.MaxBodyBytes);
+        var all = new NdjsonLines(source, ImportLine.MaxBytes);
         await foreach (var line in all.ReadAsync(CancellationToken.None))
         {
             lines++;
             try
             {
-                ImportLine.Parse(line ?? throw ApiException.BadRequest("The line is longer than 4 MiB."));
+                ImportLine.Parse(line ?? throw ApiException.BadRequest(ImportLine.TooLongSentence));
             }
             catch (ApiException wrong)
             {
