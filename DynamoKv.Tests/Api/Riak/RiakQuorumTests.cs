@@ -38,6 +38,19 @@ public sealed class RiakQuorumTests(RiakServer server)
     }
 
     [Fact]
+    public async Task A_condition_is_checked_where_the_bucket_keeps_its_one_copy()
+    {
+        var bucket = $"/buckets/{server.Bucket()}";
+        await server.SetAsync(bucket + "/props", """{"props":{"n_val":1}}""");
+        foreach (var path in Enumerable.Range(0, 30).Select(number => $"{bucket}/keys/k{number}"))
+        {
+            await server.StoreAsync(path, "milk");
+
+            Assert.Equal(204, (await server.StoreAsync(path, "bread", ("If-Match", "*"))).Status);
+        }
+    }
+
+    [Fact]
     public async Task A_bucket_has_its_own_n_val_and_words_and_numbers_count_by_it()
     {
         var bucket = "/buckets/" + server.Bucket();

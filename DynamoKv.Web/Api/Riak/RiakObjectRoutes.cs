@@ -85,7 +85,7 @@ internal static class RiakObjectRoutes
     /// <exception cref="RiakProblem">When one does not: 412; when there is nothing to delete: 404.</exception>
     private static async Task<RiakObject> AllowedAsync(RiakCall call, BucketProperties bucket, Preconditions conditions, bool isDelete = false)
     {
-        var stored = await FindAsync(call, bucket, RequestOptions.None);
+        var stored = await FindAsync(call, bucket, RiakParameters.Condition(call, bucket));
         if (stored.IsMissing && isDelete)
         {
             throw RiakProblem.NotFound();
@@ -125,13 +125,14 @@ internal static class RiakObjectRoutes
         var nothing = new CausalContext(VectorClock.Empty, null);
         if (stored is null)
         {
-            var answer = await call.GetAsync(call.Name.ObjectKey, RequestOptions.None);
+            var options = new RequestOptions(Replicas: RiakParameters.Replicas(call, bucket));
+            var answer = await call.GetAsync(call.Name.ObjectKey, options);
             if (answer is ClientResponse.QuorumMissed { Replicas.LacksOwn: true })
             {
                 return nothing; // a write is taken though nobody who is up knows what is there
             }
 
-            stored = Found(answer, bucket, RequestOptions.None);
+            stored = Found(answer, bucket, options);
         }
 
         return stored.IsMissing ? stored.Context : nothing;

@@ -45,6 +45,17 @@ internal static class RiakParameters
             : write with { Read = Most(read.Read ?? cluster.R, both), PrimariesRead = read.PrimariesRead, Write = Most(write.Write ?? cluster.W, both) };
     }
 
+    /// <summary>The terms of the read that checks a condition: those of a get, with no fewer answers than the cluster asks for.</summary>
+    public static RequestOptions Condition(RiakCall call, BucketProperties bucket)
+    {
+        var read = Read(call, bucket);
+        return read.Read > Math.Min(call.Session.Options.Quorum.R, bucket.Replicas) ? read : read with { Read = null };
+    }
+
+    /// <summary>The bucket's n_val; null: it is the cluster's N.</summary>
+    public static int? Replicas(RiakCall call, BucketProperties bucket) =>
+        bucket.Replicas == call.Replicas ? null : bucket.Replicas;
+
     // What the client does not name, and the bucket has as the cluster has it, is left to the cluster: it asks for no
     // more than there are members.
     private static int? OwnOrNull(RiakCall call, int count, int standard, params ReadOnlySpan<string> names)
@@ -97,9 +108,6 @@ internal static class RiakParameters
         "false" => false,
         _ => standard, // "default", or not said; all else is refused
     };
-
-    private static int? Replicas(RiakCall call, BucketProperties bucket) =>
-        bucket.Replicas == call.Replicas ? null : bucket.Replicas;
 
     private static int Count(RiakCall call, BucketProperties bucket, string name, RiakCount standard)
     {
