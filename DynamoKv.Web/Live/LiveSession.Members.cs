@@ -212,6 +212,11 @@ internal sealed partial class LiveSession
             _members.Remove(gone.Node);
             _answers.Forget(gone.Node);
             Say(_faults.Forget(gone.Node));
+            if (gone.IsHeard)
+            {
+                _inbox.End(gone.Node, "it has left the cluster.");
+            }
+
             WriteGaps(_inbox.Forget(gone.Node)); // any line of it that came later would bring it back
             Say(new WorldEvent.MemberGone(gone.Node));
         }
