@@ -43,7 +43,11 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, 
     {
         var asked = request with { Operation = new OperationId(node, 0) }; // a name that can be written down: the other member gives another one
         var patience = ((request.Options.Timeout ?? TimeSpan.FromSeconds(1)) * 2) + options.AskTimeout;
-        await TakeTurnAsync(cancellation);
+        if (!_underWay.Writer.TryWrite(true))
+        {
+            await WaitForTurnAsync(cancellation);
+        }
+
         try
         {
             return await AskAsync<ClientRequest, ClientResponse>(PeerSubjects.Request, asked, patience, cancellation);
@@ -68,7 +72,7 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, 
         }
     }
 
-    private async Task TakeTurnAsync(CancellationToken cancellation)
+    private async Task WaitForTurnAsync(CancellationToken cancellation)
     {
         using var late = new CancellationTokenSource(options.CommandTimeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellation, late.Token);
