@@ -15,8 +15,8 @@ namespace DynamoKv.Tests.Browser.Site;
 [Collection(SiteCollection.Name)]
 public sealed class SiteTests(SiteFixture fixture) : BrowserTest
 {
-    /// <summary>Milliseconds in which the browser makes a whole run, or its log: it interprets the engine, beside other tests.</summary>
-    private const float Computing = 60_000;
+    /// <summary>Milliseconds in which the browser starts the program, or makes a whole run or its log: it interprets them, beside other tests.</summary>
+    private const float Computing = 120_000;
 
     private static readonly BuiltInScenarios Library = new(Repository.PathOf("scenarios"));
 
@@ -53,7 +53,7 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
         await page.WaitForURLAsync(new Regex($"[?&]e={moment}&did="));
         var link = page.Url;
 
-        await page.ReloadAsync();
+        await LoadAsync(page, () => page.ReloadAsync());
         await PlayPage.IsAtAsync(page, moment);
         await Expect(page.Locator("svg.ring")).ToContainTextAsync("milk");
 
@@ -64,7 +64,7 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
         // It controls the page when it has kept every file, which takes long while others use the processors.
         await page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null", null, new PageWaitForFunctionOptions { Timeout = 90_000 });
         await page.Context.SetOfflineAsync(true);
-        await page.GotoAsync($"{fixture.Address}/lab/main?e=40&v=ring,flow"); // no file is there
+        await LoadAsync(page, () => page.GotoAsync($"{fixture.Address}/lab/main?e=40&v=ring,flow")); // no file is there
         await PlayPage.IsAtAsync(page, 40);
         watched.AssertClean();
         other.AssertClean();
@@ -110,18 +110,31 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
         await page.WaitForURLAsync(new Regex("/scenarios/my.my-scenario/edit"));
         await page.WaitForFunctionAsync("() => localStorage.getItem('dynamokv-scenario:my-scenario.yaml') !== null");
 
-        await page.GotoAsync(fixture.Address + "/scenarios");
+        await LoadAsync(page, () => page.GotoAsync(fixture.Address + "/scenarios"));
         await Expect(page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "my-scenario" })).ToBeVisibleAsync();
         watched.AssertClean();
     }
 
     private async Task<WatchedPage> OpenAsync(string path, BrowserNewContextOptions? options = null)
     {
-        var loading = Stopwatch.StartNew();
+        var began = Stopwatch.GetTimestamp();
         var watched = await WatchedPage.OpenAsync(fixture.Browser, fixture.Address, path, options);
-        await Expect(watched.Page.Locator("main h1")).ToBeVisibleAsync(new LocatorAssertionsToBeVisibleOptions { Timeout = Computing }); // it is loaded, and the run made
-        TestContext.Current.TestOutputHelper?.WriteLine($"{path}: there after {loading.Elapsed.TotalSeconds:0.0} s");
+        await IsThereAsync(watched.Page, began);
         return watched;
+    }
+
+    /// <summary>Each load starts the whole program anew: a later one may take longer than the first.</summary>
+    private static async Task LoadAsync(IPage page, Func<Task> navigate)
+    {
+        var began = Stopwatch.GetTimestamp();
+        await navigate();
+        await IsThereAsync(page, began);
+    }
+
+    private static async Task IsThereAsync(IPage page, long began)
+    {
+        await Expect(page.Locator("main h1")).ToBeVisibleAsync(new LocatorAssertionsToBeVisibleOptions { Timeout = Computing }); // it is loaded, and the run made
+        TestContext.Current.TestOutputHelper?.WriteLine($"{page.Url}: there after {Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s");
     }
 
     private static async Task GoToAsync(IPage page, string[] place)
