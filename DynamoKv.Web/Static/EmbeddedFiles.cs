@@ -10,15 +10,8 @@ namespace DynamoKv.Web.Static;
 /// </summary>
 internal static class EmbeddedFiles
 {
-    private const string Folder = "scenarios";
-    private const string Scenarios = Folder + "/";
+    private const string Scenarios = "scenarios/";
     private const string Lessons = Scenarios + "lessons/";
-
-    /// <summary>Where what people save stands while the page is open.</summary>
-    public const string DataFolder = "/data";
-
-    /// <summary>The scenarios among it.</summary>
-    public const string SavedScenarios = DataFolder + "/" + Folder;
 
     /// <summary>
     /// A scenario of the library by its name; null: there is none. It alone is read: the library reads all, which takes

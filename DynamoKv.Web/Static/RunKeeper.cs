@@ -15,7 +15,6 @@ internal sealed class RunKeeper(SimulationOptions options, RunRegistry runs, Run
 
     private readonly Dictionary<string, (SimulationSession Run, int Acts, RunRecipe Recipe)> _known = new(StringComparer.Ordinal);
     private IJSObjectReference? _module;
-    private readonly KeptScenarios _scenarios = new(EmbeddedFiles.SavedScenarios);
     private KeptRun[] _others = [];
     private string _kept = "";
 
@@ -28,7 +27,6 @@ internal sealed class RunKeeper(SimulationOptions options, RunRegistry runs, Run
     {
         _module = await browser.InvokeAsync<IJSObjectReference>("import", "./js/static/keeper.js");
         await _module.InvokeVoidAsync("hearDownloads", DotNetObjectReference.Create(new RunDownloads(runs, replays, _module)));
-        await _scenarios.ReadAsync(_module);
         var kept = KeptRunJson.Read(await _module.InvokeAsync<string?>("read"));
         var asked = RunAddress.Read(navigation.ToBaseRelativePath(navigation.Uri));
         var before = kept.FirstOrDefault(run => run.Name == asked.Run);
@@ -75,7 +73,6 @@ internal sealed class RunKeeper(SimulationOptions options, RunRegistry runs, Run
         var text = KeptRunJson.Write([.. open.Select(run => new KeptRun(run.Name, RecipeOf(run), run.Current.Playback.LastEvent, run.Current.Playback.Speed))]);
         await Module.InvokeVoidAsync("keep", text == _kept ? null : text, navigation.Uri, shown is null ? "" : RecipeOf(shown).Write());
         _kept = text;
-        await _scenarios.KeepAsync(Module);
     }
 
     private RunRecipe RecipeOf(SimulationSession run)

@@ -5,6 +5,7 @@ using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Links;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.AspNetCore.Components.WebAssembly.Hosting;
+using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.Static;
 
@@ -33,7 +34,9 @@ internal static class StaticEdition
         services.AddSingleton(TimeProvider.System);
         services.AddSingleton(new ServerFacts([]));
         services.AddSingleton(new ServerReach(HasOthers: false) { HasServer = false });
-        services.AddSingleton(_ => EmbeddedFiles.WithFiles(() => ScenarioLibrary.Of(EmbeddedFiles.DataFolder)));
+        services.AddSingleton(provider => new SavedScenarios(new BrowserScenarios((IJSInProcessRuntime)provider.GetRequiredService<IJSRuntime>())));
+        services.AddSingleton(provider => EmbeddedFiles.WithFiles(
+            () => new ScenarioLibrary(new BuiltInScenarios(BuiltInScenarios.StandardRoot), provider.GetRequiredService<SavedScenarios>())));
         services.AddSingleton(_ => EmbeddedFiles.WithFiles(() => LessonLibrary.Standard));
         services.AddSingleton<RunStores>();
         services.AddSingleton<RunRegistry>();

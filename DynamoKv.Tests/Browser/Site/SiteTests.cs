@@ -18,6 +18,16 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
     /// <summary>Milliseconds in which the browser starts the program, or makes a whole run or its log: it interprets them, beside other tests.</summary>
     private const float Computing = 120_000;
 
+    private const string ReadSaved = "() => localStorage.getItem('dynamokv-scenario:my-scenario.yaml')";
+
+    private const string FillStorage = """
+        () => {
+          for (let length = 1 << 22, entry = 0; length > 0; entry++) {
+            try { localStorage.setItem(`filling-${entry}`, 'x'.repeat(length)); } catch { length >>= 1; }
+          }
+        }
+        """;
+
     private static readonly BuiltInScenarios Library = new(Repository.PathOf("scenarios"));
 
     /// <summary>All others run with DYNAMOKV_SCENARIOS=all.</summary>
@@ -102,16 +112,26 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
     }
 
     [Fact]
-    public async Task A_scenario_that_was_saved_is_there_the_next_time()
+    public async Task A_scenario_is_called_saved_when_the_browser_has_it_and_is_there_the_next_time()
     {
         await using var watched = await OpenAsync("/scenarios/new/edit");
         var page = watched.Page;
-        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Save", Exact = true }).ClickAsync();
-        await page.WaitForURLAsync(new Regex("/scenarios/my.my-scenario/edit"));
-        await page.WaitForFunctionAsync("() => localStorage.getItem('dynamokv-scenario:my-scenario.yaml') !== null");
+        var save = page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Save", Exact = true });
+        await page.EvaluateAsync(FillStorage);
+        await save.ClickAsync();
+        await Expect(page.GetByText("It was not saved: This browser has no room for it")).ToBeVisibleAsync();
+        await Expect(page.GetByText("Saved as")).ToHaveCountAsync(0);
+
+        await page.EvaluateAsync("() => localStorage.clear()");
+        await save.ClickAsync();
+        await Expect(page.GetByText("Saved as my-scenario.")).ToBeVisibleAsync();
+        Assert.Contains("name: my-scenario", await page.EvaluateAsync<string>(ReadSaved), StringComparison.Ordinal);
 
         await LoadAsync(page, () => page.GotoAsync(fixture.Address + "/scenarios"));
-        await Expect(page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "my-scenario" })).ToBeVisibleAsync();
+        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Delete my-scenario" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Delete it" }).ClickAsync();
+        await Expect(page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "my-scenario" })).ToHaveCountAsync(0);
+        Assert.Null(await page.EvaluateAsync<string?>(ReadSaved));
         watched.AssertClean();
     }
 

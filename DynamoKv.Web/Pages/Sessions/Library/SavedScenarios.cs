@@ -2,9 +2,8 @@ using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Web.Sessions.Library;
 
-/// <summary>The scenarios that people saved on this server: one file each in a folder. Thread-safe.</summary>
-/// <param name="root">The folder; made when something is saved.</param>
-public sealed class SavedScenarios(string root)
+/// <summary>The scenarios that people saved here. Thread-safe.</summary>
+public sealed class SavedScenarios
 {
     /// <summary>The most scenarios that are kept.</summary>
     public const int MaxCount = 500;
@@ -15,8 +14,17 @@ public sealed class SavedScenarios(string root)
     /// <summary>The longest name.</summary>
     public const int MaxNameLength = SavedTexts.MaxNameLength;
 
-    private readonly SavedTexts _texts = new(root);
+    private readonly ITextStore _texts;
     private readonly Lock _gate = new();
+
+    /// <summary>Those of a server: one file each in a folder.</summary>
+    /// <param name="root">The folder; made when something is saved.</param>
+    public SavedScenarios(string root)
+        : this(new SavedTexts(root))
+    {
+    }
+
+    internal SavedScenarios(ITextStore texts) => _texts = texts;
 
     /// <summary>Whether a name may name a scenario.</summary>
     public static bool IsName(string name) => SavedTexts.IsName(name);
@@ -44,7 +52,7 @@ public sealed class SavedScenarios(string root)
     /// <param name="text">The scenario.</param>
     /// <param name="mayReplace">Whether one of the same name may go.</param>
     /// <exception cref="NotSavedException">When it is invalid, too long, one too many, or another one has its name.</exception>
-    /// <exception cref="IOException">When the disk does not take it.</exception>
+    /// <exception cref="IOException">When the disk or the browser does not take it.</exception>
     public ScenarioEntry Save(string text, bool mayReplace)
     {
         ArgumentNullException.ThrowIfNull(text);
@@ -64,7 +72,7 @@ public sealed class SavedScenarios(string root)
 
             if (Read(file.Name) is null && _texts.Names().Count() >= MaxCount)
             {
-                throw new NotSavedException($"The server keeps {MaxCount} scenarios and no more: delete one first.");
+                throw new NotSavedException($"{MaxCount} scenarios are kept here and no more: delete one first.");
             }
 
             _texts.Write(file.Name, text);

@@ -7,7 +7,7 @@ namespace DynamoKv.Web.Sessions.Library;
 /// of lower-case letters, digits and hyphens: no name leads out of the folder. Not thread-safe.
 /// </summary>
 /// <param name="root">The folder; made when something is saved.</param>
-internal sealed class SavedTexts(string root)
+internal sealed class SavedTexts(string root) : ITextStore
 {
     /// <summary>The longest text, in characters.</summary>
     public const int MaxLength = 32_000;
@@ -31,25 +31,23 @@ internal sealed class SavedTexts(string root)
         }
     }
 
-    /// <summary>All names, in no order; files that have none are passed over.</summary>
-    /// <exception cref="IOException">When the folder can't be read.</exception>
+    /// <inheritdoc/>
     public IEnumerable<string> Names() => Directory.Exists(root)
         ? Directory.EnumerateFiles(root, "*" + Extension).Select(file => Path.GetFileNameWithoutExtension(file)).Where(IsName)
         : [];
 
-    /// <summary>What a file holds; null: there is none, or none that was saved here.</summary>
+    /// <inheritdoc/>
     public byte[]? Read(string name) =>
         IsName(name) && new FileInfo(PathOf(name)) is { Exists: true, Length: <= MaxLength * 4 } file ? File.ReadAllBytes(file.FullName) : null;
 
-    /// <summary>Saves a text, and replaces the one of its name.</summary>
-    /// <exception cref="IOException">When the disk does not take it.</exception>
+    /// <inheritdoc/>
     public void Write(string name, string text)
     {
         Directory.CreateDirectory(root);
         AtomicFile.Write(PathOf(name), text);
     }
 
-    /// <summary>Deletes one; nothing happens when it is gone already.</summary>
+    /// <inheritdoc/>
     public void Delete(string name)
     {
         if (IsName(name) && Directory.Exists(root))

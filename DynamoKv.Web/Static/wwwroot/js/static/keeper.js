@@ -12,26 +12,6 @@ export function read() {
   }
 }
 
-// What people have saved: one entry a file, so that two tabs do not undo each other's.
-const files = 'dynamokv-scenario:';
-
-export function readFiles() {
-  try {
-    return Object.keys(localStorage).filter(key => key.startsWith(files)).map(key => [key.slice(files.length), localStorage.getItem(key)]);
-  } catch {
-    return [];
-  }
-}
-
-export function keepFile(file, text) {
-  try {
-    if (text === null) localStorage.removeItem(files + file);
-    else localStorage.setItem(files + file, text);
-  } catch {
-    // then it is there as long as the page is open
-  }
-}
-
 // With it the page opens without a network, and every address of the app leads to it. It begins when the app is there: both at once take longer.
 export function keepPage() {
   const folder = document.baseURI;
