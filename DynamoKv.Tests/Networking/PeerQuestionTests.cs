@@ -1,6 +1,7 @@
 // Questions between processes, over real sockets.
 using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Networking.Handshakes;
+using DynamoKv.Engine.Networking.Wire;
 
 namespace DynamoKv.Tests.Networking;
 
@@ -130,6 +131,35 @@ public sealed class PeerQuestionTests
         Assert.StartsWith("b is answering as many questions as it may", refused.Message, StringComparison.Ordinal);
         await patience.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
+    }
+
+    [Fact]
+    public async Task Questions_that_a_member_has_no_room_to_greet_are_put_again_and_answered_once()
+    {
+        await using var a = await Member.StartAsync("a");
+        await using var b = await Member.StartAsync(Member.Options("b") with { MaxGreetings = 1 });
+        Member.Introduce(a, b);
+        string[] questions = ["1", "2", "3", "4", "5", "6"];
+
+        var answers = await Task.WhenAll(questions.Select(question => AskAsync(a, b.Id, "echo", question)));
+
+        Assert.Equal(questions.Select(question => $"a: {question}"), answers);
+        Assert.Equal(questions.Length, b.Transport.Snapshot().QuestionsAnswered);
+    }
+
+    [Fact]
+    public async Task A_member_that_never_has_room_to_greet_is_given_up()
+    {
+        await using var a = await Member.StartAsync(Member.Options("a") with { ConnectWithin = TimeSpan.FromMilliseconds(300) });
+        await using var b = await Member.StartAsync(Member.Options("b") with { MaxGreetings = 1, ConnectWithin = TimeSpan.FromMinutes(1) });
+        Member.Introduce(a, b);
+        using var lingering = new RawCaller(b.Address);
+        await lingering.SendAsync(FrameField.Hello, RawCaller.Node("c").Hello(Purpose.Question, b.Id).Encode());
+        await lingering.ReceiveAsync(FrameField.Challenge);
+
+        await Assert.ThrowsAsync<PeerSilentException>(() => FollowAsync(a, b.Id, "three", int.MaxValue));
+
+        Assert.Equal(0, b.Transport.Snapshot().QuestionsAnswered);
     }
 
     private static async Task<string> AskAsync(Member asker, NodeId peer, string subject, string question) =>

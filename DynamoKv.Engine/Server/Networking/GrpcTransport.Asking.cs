@@ -107,7 +107,7 @@ public sealed partial class GrpcTransport
     private async Task<Call> BeginAsync(NodeId peer, WireQuestion question, CancellationToken cancellation)
     {
         var address = await FindAsync(peer, 0, cancellation).ConfigureAwait(false);
-        var call = await _caller.CallAsync(address, Purpose.Question, peer, cancellation).ConfigureAwait(false);
+        var call = await _caller.CallUntilGreetedAsync(address, Purpose.Question, peer, cancellation).ConfigureAwait(false);
         try
         {
             await AskAsync(call, question, cancellation).ConfigureAwait(false);

@@ -60,6 +60,29 @@ internal sealed class Caller(Identity self, AddressBook book, TransportOptions o
         }
     }
 
+    /// <summary>
+    /// As <see cref="CallAsync"/>, and again after a rest where the callee greets too many others, for as long as a
+    /// call may take. Who is turned away has said nothing yet, so nothing is said twice.
+    /// </summary>
+    public async Task<Call> CallUntilGreetedAsync(
+        string address, Purpose purpose, NodeId? receiver, CancellationToken cancellation)
+    {
+        var began = time.GetTimestamp();
+        var rest = new BackOff(options.FirstRest, options.LongestRest, new DeterministicRandom((ulong)began));
+        while (true)
+        {
+            try
+            {
+                return await CallAsync(address, purpose, receiver, cancellation).ConfigureAwait(false);
+            }
+            catch (RpcException full) when (full.StatusCode == StatusCode.ResourceExhausted
+                && time.GetElapsedTime(began) < options.ConnectWithin)
+            {
+                await Task.Delay(rest.Next(), time, cancellation).ConfigureAwait(false);
+            }
+        }
+    }
+
     private void Learn(PeerConversation conversation, string dialled)
     {
         var (callee, process) = (conversation.Callee.Receiver, conversation.Callee.Process);
