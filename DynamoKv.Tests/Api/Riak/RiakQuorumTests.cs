@@ -50,6 +50,32 @@ public sealed class RiakQuorumTests(RiakServer server)
         }
     }
 
+    [Theory]
+    [InlineData("r=many")]
+    [InlineData("pr=7")]
+    public async Task A_conditional_put_passes_over_the_parameters_of_a_read(string query)
+    {
+        var path = $"/buckets/{server.Bucket()}/keys/k?{query}";
+
+        Assert.Equal(204, (await server.StoreAsync(path, "milk", ("If-None-Match", "*"))).Status);
+        Assert.Equal(204, (await server.StoreAsync(path, "bread", ("If-Match", "*"))).Status);
+    }
+
+    [Theory]
+    [InlineData("If-Match")]
+    [InlineData("If-None-Match")]
+    public async Task A_condition_is_checked_at_as_many_primaries_as_the_bucket_asks_for(string header)
+    {
+        const string Strict = "/buckets/strict";
+        using var own = new RiakServer();
+        await own.SetAsync(Strict + "/props", """{"props":{"pr":"all"}}""");
+        var primary = (await own.GetAsync(Strict + "/keys/k/preflist"))["preflist"][2].GetProperty("node").GetString()!;
+        own.Runs.Main.Controls!.Apply(new CrashAction(new NodeId(primary), CrashLoss.Memory));
+
+        Assert.Equal(503, (await own.StoreAsync(Strict + "/keys/k", "milk", (header, "*"))).Status);
+        Assert.Equal(204, (await own.StoreAsync(Strict + "/keys/k", "milk")).Status);
+    }
+
     [Fact]
     public async Task A_bucket_has_its_own_n_val_and_words_and_numbers_count_by_it()
     {

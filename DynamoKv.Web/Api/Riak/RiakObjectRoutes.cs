@@ -45,7 +45,7 @@ internal static class RiakObjectRoutes
         }
 
         var context = vclock ?? await SeenAsync(call, bucket, stored);
-        var written = await PutAsync(call, bucket, isOnlyIfAbsent ? Guarded(options) : options, content, context, isOnlyIfAbsent);
+        var written = await PutAsync(call, bucket, isOnlyIfAbsent ? RiakParameters.WriteIfAbsent(call, bucket) : options, content, context, isOnlyIfAbsent);
         await AnswerAsync(call, bucket, written, StatusCodes.Status204NoContent, StatusCodes.Status200OK);
     }
 

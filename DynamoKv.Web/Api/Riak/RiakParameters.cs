@@ -45,11 +45,29 @@ internal static class RiakParameters
             : write with { Read = Most(read.Read ?? cluster.R, both), PrimariesRead = read.PrimariesRead, Write = Most(write.Write ?? cluster.W, both) };
     }
 
-    /// <summary>The terms of the read that checks a condition: those of a get, with no fewer answers than the cluster asks for.</summary>
+    /// <summary>
+    /// The terms of the read that checks a condition: the bucket's, with no fewer answers than the cluster asks for.
+    /// An r or pr in the query is not looked at: they are no parameters of a put.
+    /// </summary>
     public static RequestOptions Condition(RiakCall call, BucketProperties bucket)
     {
-        var read = Read(call, bucket);
-        return read.Read > Math.Min(call.Session.Options.Quorum.R, bucket.Replicas) ? read : read with { Read = null };
+        var cluster = call.Session.Options.Quorum;
+        var primaries = Math.Min(bucket.PrimariesRead.Of(bucket.Replicas), bucket.Replicas);
+        var answers = Math.Min(Most(bucket.Read.Of(bucket.Replicas), primaries), bucket.Replicas);
+        return new RequestOptions(
+            Read: answers > cluster.R ? answers : null, PrimariesRead: primaries == cluster.PrimariesRead ? null : primaries,
+            Timeout: Timeout(call), Replicas: Replicas(call, bucket))
+        {
+            NotFoundCounts = bucket.NotFoundCounts,
+            IsBasicQuorum = bucket.IsBasicQuorum,
+        };
+    }
+
+    /// <summary>The terms of a write only where nothing is: its coordinator reads first, and checks the condition.</summary>
+    public static RequestOptions WriteIfAbsent(RiakCall call, BucketProperties bucket)
+    {
+        var read = Condition(call, bucket);
+        return Write(call, bucket) with { Read = read.Read, PrimariesRead = read.PrimariesRead, OnlyIfUnchanged = true };
     }
 
     /// <summary>The bucket's n_val; null: it is the cluster's N.</summary>
