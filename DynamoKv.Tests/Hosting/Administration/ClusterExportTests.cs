@@ -51,6 +51,30 @@ public sealed class ClusterExportTests
         Assert.Contains("milk", Assert.Single(File.ReadLines(file)), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_key_that_is_too_long_to_be_restored_is_named_when_it_is_exported()
+    {
+        using var server = new ServerFixture();
+        server.UseKestrel(0);
+        server.StartServer();
+        var context = (await server.PutAsync("/api/v1/data/films?w=3", new { value = "none" }))["context"].GetString()!;
+        foreach (var number in Enumerable.Range(1, 13))
+        {
+            using var film = new ByteArrayContent([(byte)number, .. new byte[(1 << 20) - 1]]);
+            await server.SendAsync(HttpMethod.Put, "/api/v1/data/films?w=3", film, ("X-Dynamo-Context", context));
+        }
+
+        using var folder = new TemporaryFolder();
+        var file = Path.Combine(folder.Path, "all.ndjson");
+        var url = server.ClientOptions.BaseAddress.GetLeftPart(UriPartial.Authority);
+
+        var done = await AdminBench.RunAsync(null, "backup", "--export", "--out", file, "--url", url);
+        var restored = await AdminBench.RunAsync(null, "restore", "--file", file, "--url", url);
+
+        Assert.Equal((0, 1), (done.Code, restored.Code));
+        Assert.StartsWith("The line of the key \"films\" is longer than 16 MiB, so restore will refuse", done.Errors, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("--partial")]
     [InlineData("--prefix=cart")]

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using DynamoKv.Web.Api;
 
 namespace DynamoKv.Web.Hosting.Administration;
@@ -9,7 +10,7 @@ internal static class ClusterExport
     private const string Partial = $"?{ExportStream.PartialQuery}";
     private const string Switch = "--partial";
 
-    /// <summary>Writes the file, and says so where members were silent; gives its rows.</summary>
+    /// <summary>Writes the file, and says so where members were silent or a line is too long for an import; gives its rows.</summary>
     public static async Task<long> WriteAsync(AdminCall call, string file)
     {
         try
@@ -34,6 +35,14 @@ internal static class ClusterExport
         if (coverage is [var asked, var all] && asked != all)
         {
             await call.Errors.WriteLineAsync($"Only {asked} of {all} members answered: what the others hold alone is missing.");
+        }
+
+        foreach (var line in File.ReadLines(file).Where(line => Encoding.UTF8.GetByteCount(line) > ImportLine.MaxBytes))
+        {
+            using var exported = JsonDocument.Parse(line);
+            await call.Errors.WriteLineAsync(
+                $"The line of the key {exported.RootElement.GetProperty("key").GetRawText()} is longer than 16 MiB, "
+                + "so restore will refuse this file: merge the key's siblings, and export again.");
         }
 
         return rows;
