@@ -76,6 +76,22 @@ public sealed class RiakQuorumTests(RiakServer server)
         Assert.Equal(204, (await own.StoreAsync(Strict + "/keys/k", "milk")).Status);
     }
 
+    [Theory]
+    [InlineData("", null, null)]
+    [InlineData("?r=one", null, null)]
+    [InlineData("?r=all", 3, null)]
+    [InlineData("?rw=all", 3, null)]
+    [InlineData("?pr=all", 3, 3)]
+    public async Task The_condition_of_a_delete_is_checked_by_its_own_parameters(string query, int? answers, int? primaries)
+    {
+        using var bench = new SessionBench();
+        using var asked = new AskedServer(bench);
+
+        await asked.SendAsync(HttpMethod.Delete, "/buckets/b/keys/k" + query, null, ("If-Match", "*"));
+
+        Assert.Equal((answers, primaries), (asked.Last!.Read, asked.Last.PrimariesRead));
+    }
+
     [Fact]
     public async Task A_bucket_has_its_own_n_val_and_words_and_numbers_count_by_it()
     {

@@ -85,7 +85,7 @@ internal static class RiakObjectRoutes
     /// <exception cref="RiakProblem">When one does not: 412; when there is nothing to delete: 404.</exception>
     private static async Task<RiakObject> AllowedAsync(RiakCall call, BucketProperties bucket, Preconditions conditions, bool isDelete = false)
     {
-        var stored = await FindAsync(call, bucket, RiakParameters.Condition(call, bucket));
+        var stored = await FindAsync(call, bucket, isDelete ? RiakParameters.ConditionOfDelete(call, bucket) : RiakParameters.Condition(call, bucket));
         if (stored.IsMissing && isDelete)
         {
             throw RiakProblem.NotFound();

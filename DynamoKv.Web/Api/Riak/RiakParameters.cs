@@ -63,6 +63,13 @@ internal static class RiakParameters
         };
     }
 
+    /// <summary>The same for a delete, whose r, pr and rw count for it.</summary>
+    public static RequestOptions ConditionOfDelete(RiakCall call, BucketProperties bucket)
+    {
+        var delete = Delete(call, bucket);
+        return Condition(call, bucket) with { Read = delete.Read > call.Session.Options.Quorum.R ? delete.Read : null, PrimariesRead = delete.PrimariesRead };
+    }
+
     /// <summary>The terms of a write only where nothing is: its coordinator reads first, and checks the condition.</summary>
     public static RequestOptions WriteIfAbsent(RiakCall call, BucketProperties bucket)
     {
