@@ -52,27 +52,29 @@ public sealed class ClusterExportTests
     }
 
     [Fact]
-    public async Task A_key_that_is_too_long_to_be_restored_is_named_when_it_is_exported()
+    public async Task A_key_that_is_too_long_to_be_restored_is_named_and_the_last_export_without_it_is_kept()
     {
         using var server = new ServerFixture();
         server.UseKestrel(0);
         server.StartServer();
         var context = (await server.PutAsync("/api/v1/data/films?w=3", new { value = "none" }))["context"].GetString()!;
+        using var folder = new TemporaryFolder();
+        var file = Path.Combine(folder.Path, "all.ndjson");
+        var url = server.ClientOptions.BaseAddress.GetLeftPart(UriPartial.Authority);
+        string[] export = ["backup", "--export", "--prefix", "films", "--out", file, "--url", url];
+        await AdminBench.RunAsync(null, export);
         foreach (var number in Enumerable.Range(1, 13))
         {
             using var film = new ByteArrayContent([(byte)number, .. new byte[(1 << 20) - 1]]);
             await server.SendAsync(HttpMethod.Put, "/api/v1/data/films?w=3", film, ("X-Dynamo-Context", context));
         }
 
-        using var folder = new TemporaryFolder();
-        var file = Path.Combine(folder.Path, "all.ndjson");
-        var url = server.ClientOptions.BaseAddress.GetLeftPart(UriPartial.Authority);
-
-        var done = await AdminBench.RunAsync(null, "backup", "--export", "--out", file, "--url", url);
+        var (first, second) = (await AdminBench.RunAsync(null, export), await AdminBench.RunAsync(null, export));
         var restored = await AdminBench.RunAsync(null, "restore", "--file", file, "--url", url);
 
-        Assert.Equal((0, 1), (done.Code, restored.Code));
-        Assert.StartsWith("The line of the key \"films\" is longer than 16 MiB, so restore will refuse", done.Errors, StringComparison.Ordinal);
+        Assert.Equal((0, 0, 1), (first.Code, second.Code, restored.Code));
+        Assert.StartsWith("The line of the key \"films\" is longer than 16 MiB, so restore will refuse", second.Errors, StringComparison.Ordinal);
+        Assert.Contains("\"value\":\"none\"", Assert.Single(File.ReadLines($"{file}.previous")), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -42,7 +42,12 @@ internal static partial class BackupSource
         !HasRows(older) ? null
         : !HasRows(newer) ? "had rows, and the new one has none"
         : OriginOf(older) is var origin && origin != OriginOf(newer) ? $"was {origin}"
+        : TooLongLinesOf(newer).Any() && !TooLongLinesOf(older).Any() ? "can be restored, and the new one can't"
         : null;
+
+    /// <summary>The lines of an export that no import takes.</summary>
+    public static IEnumerable<string> TooLongLinesOf(string file) =>
+        KindOf(file) == BackupKind.Node ? [] : LinesOf(file).Where(line => Encoding.UTF8.GetByteCount(line) > ImportLine.MaxBytes);
 
     // The backup of a node has a first and a last line of its own.
     private static bool HasRows(string file) => LinesOf(file).Skip(KindOf(file) == BackupKind.Node ? 2 : 0).Any();

@@ -37,7 +37,7 @@ internal static class ClusterExport
             await call.Errors.WriteLineAsync($"Only {asked} of {all} members answered: what the others hold alone is missing.");
         }
 
-        foreach (var line in File.ReadLines(file).Where(line => Encoding.UTF8.GetByteCount(line) > ImportLine.MaxBytes))
+        foreach (var line in BackupSource.TooLongLinesOf(file))
         {
             using var exported = JsonDocument.Parse(line);
             await call.Errors.WriteLineAsync(
