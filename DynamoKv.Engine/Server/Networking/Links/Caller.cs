@@ -75,10 +75,15 @@ internal sealed class Caller(Identity self, AddressBook book, TransportOptions o
             {
                 return await CallAsync(address, purpose, receiver, cancellation).ConfigureAwait(false);
             }
-            catch (RpcException full) when (full.StatusCode == StatusCode.ResourceExhausted
-                && time.GetElapsedTime(began) < options.ConnectWithin)
+            catch (RpcException full) when (full.StatusCode == StatusCode.ResourceExhausted)
             {
-                await Task.Delay(rest.Next(), time, cancellation).ConfigureAwait(false);
+                var pause = rest.Next();
+                if (time.GetElapsedTime(began) + pause > options.ConnectWithin)
+                {
+                    throw;
+                }
+
+                await Task.Delay(pause, time, cancellation).ConfigureAwait(false);
             }
         }
     }
