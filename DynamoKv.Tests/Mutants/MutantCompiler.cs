@@ -15,6 +15,10 @@ internal sealed class MutantCompiler
     /// <summary>How the engine's files are read.</summary>
     public static readonly CSharpParseOptions Parsing = new(LanguageVersion.Latest, DocumentationMode.None);
 
+    // On one thread: a concurrent build fills the pool's queue, and the sockets of the tests beside it wait until it is done.
+    private static readonly CSharpCompilationOptions Compiling = new(
+        OutputKind.DynamicallyLinkedLibrary, optimizationLevel: OptimizationLevel.Release, concurrentBuild: false, nullableContextOptions: NullableContextOptions.Enable);
+
     private static readonly string[] OfTheSdk =
         ["System", "System.Collections.Generic", "System.IO", "System.Linq", "System.Net.Http", "System.Threading", "System.Threading.Tasks"];
 
@@ -36,7 +40,7 @@ internal sealed class MutantCompiler
             "DynamoKv.Engine.Mutant",
             [Parse(GlobalUsings(), "GlobalUsings.cs"), Parse(MutantWeaver.Switch, "MutantSwitch.cs"), .. trees],
             References(),
-            new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, optimizationLevel: OptimizationLevel.Release, nullableContextOptions: NullableContextOptions.Enable)));
+            Compiling));
     }
 
     /// <summary>

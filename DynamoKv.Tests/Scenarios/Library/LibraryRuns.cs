@@ -20,7 +20,7 @@ public sealed class LibraryRuns
     {
         var jobs = Names.SelectMany(name => SweepCells.Of(Read(name)).SelectMany(cell =>
             Enumerable.Range(0, Math.Max(FewestSeeds, cell.File.Repeat)).Select(nth => (name, cell, Seed: cell.File.Seed + (ulong)nth))));
-        Parallel.ForEach(jobs, job => _runs.GetOrAdd(job.name, _ => []).Add(Run(job.cell.File, job.Seed)));
+        Parallel.ForEach(jobs, new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount }, job => _runs.GetOrAdd(job.name, _ => []).Add(Run(job.cell.File, job.Seed)));
     }
 
     /// <summary>The files' names, without their ending, sorted.</summary>
