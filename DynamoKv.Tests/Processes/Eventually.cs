@@ -5,13 +5,16 @@ namespace DynamoKv.Tests.Processes;
 
 internal static class Eventually
 {
-    /// <summary>Looks until it is so, for a minute and a half at most: a busy machine starts a node slowly.</summary>
+    /// <summary>How long real nodes are waited for: a busy machine starts one slowly.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+
+    /// <summary>Looks until it is so, or the patience is over.</summary>
     public static async Task IsSoAsync(Func<Task<bool>> isSo, string what)
     {
         using var looks = new PeriodicTimer(TimeSpan.FromMilliseconds(25));
         for (var watch = Stopwatch.StartNew(); !await isSo(); await looks.WaitForNextTickAsync(CancellationToken.None))
         {
-            Assert.True(watch.Elapsed < TimeSpan.FromSeconds(90), $"It never came true that {what}.");
+            Assert.True(watch.Elapsed < Patience, $"It never came true that {what}.");
         }
     }
 }

@@ -57,7 +57,8 @@ public sealed class LiveCluster : IAsyncLifetime
     internal static async Task<WatchedPage> WatchAsync(BrowserFixture fixture, RealNode node)
     {
         var watched = await OpenAsync(fixture, node, "/cluster");
-        await Expect(watched.Page.GetByText("as all members tell of them while this page is open")).ToBeVisibleAsync();
+        await Expect(watched.Page.GetByText("as all members tell of them while this page is open"))
+            .ToBeVisibleAsync(new LocatorAssertionsToBeVisibleOptions { Timeout = (float)Eventually.Patience.TotalMilliseconds });
         return watched;
     }
 
