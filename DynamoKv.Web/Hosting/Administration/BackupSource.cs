@@ -42,12 +42,13 @@ internal static partial class BackupSource
         !HasRows(older) ? null
         : !HasRows(newer) ? "had rows, and the new one has none"
         : OriginOf(older) is var origin && origin != OriginOf(newer) ? $"was {origin}"
-        : TooLongLinesOf(newer).Any() && !TooLongLinesOf(older).Any() ? "can be restored, and the new one can't"
+        : HasTooLongLine(newer) && !HasTooLongLine(older) ? "can be restored, and the new one can't"
         : null;
 
-    /// <summary>The lines of an export that no import takes.</summary>
-    public static IEnumerable<string> TooLongLinesOf(string file) =>
-        KindOf(file) == BackupKind.Node ? [] : LinesOf(file).Where(line => Encoding.UTF8.GetByteCount(line) > ImportLine.MaxBytes);
+    /// <summary>Whether a line of an export is longer than an import takes.</summary>
+    public static bool IsTooLong(string line) => Encoding.UTF8.GetByteCount(line) > ImportLine.MaxBytes;
+
+    private static bool HasTooLongLine(string file) => KindOf(file) != BackupKind.Node && LinesOf(file).Any(IsTooLong);
 
     // The backup of a node has a first and a last line of its own.
     private static bool HasRows(string file) => LinesOf(file).Skip(KindOf(file) == BackupKind.Node ? 2 : 0).Any();

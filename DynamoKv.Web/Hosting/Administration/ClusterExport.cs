@@ -30,26 +30,40 @@ internal static class ClusterExport
         var prefix = call.Text("prefix");
         query = prefix is null ? query : query.Add(Parameters.Prefix.Name, prefix);
         using var answer = await call.Client.StreamAsync(HttpMethod.Get, Route + query.Value, null);
-        var rows = await BackupFiles.KeepAsync(call, call.Client, answer, file, lines => Count(lines, prefix));
+        List<string> tooLong = [];
+        var rows = await BackupFiles.KeepAsync(call, call.Client, answer, file, lines => Count(lines, prefix, tooLong));
         var coverage = answer.Headers.TryGetValues(ExportStream.CoverageHeader, out var said) ? said.First().Split(" of ") : [];
         if (coverage is [var asked, var all] && asked != all)
         {
             await call.Errors.WriteLineAsync($"Only {asked} of {all} members answered: what the others hold alone is missing.");
         }
 
-        foreach (var line in BackupSource.TooLongLinesOf(file))
+        foreach (var key in tooLong)
         {
-            using var exported = JsonDocument.Parse(line);
             await call.Errors.WriteLineAsync(
-                $"The line of the key {exported.RootElement.GetProperty("key").GetRawText()} is longer than 16 MiB, "
-                + "so restore will refuse this file: merge the key's siblings, and export again.");
+                $"The line of the key {key} is longer than 16 MiB, so restore will refuse this file: merge the key's siblings, and export again.");
         }
 
         return rows;
     }
 
-    // A slip in the prefix must not put an empty file in the place of a good one.
-    private static long Count(IEnumerable<string> lines, string? prefix) => prefix is null || lines.Any()
-        ? lines.LongCount()
-        : throw new ServerRefusedException($"No key begins with '{prefix}', so nothing was written: a prefix is plain text, without wildcards.");
+    /// <summary>Counts the lines, and notes the keys of those that are too long, as JSON spells them.</summary>
+    private static long Count(IEnumerable<string> lines, string? prefix, List<string> tooLong)
+    {
+        var rows = 0L;
+        foreach (var line in lines)
+        {
+            rows++;
+            if (BackupSource.IsTooLong(line))
+            {
+                using var exported = JsonDocument.Parse(line);
+                tooLong.Add(exported.RootElement.GetProperty("key").GetRawText());
+            }
+        }
+
+        // A slip in the prefix must not put an empty file in the place of a good one.
+        return prefix is null || rows > 0
+            ? rows
+            : throw new ServerRefusedException($"No key begins with '{prefix}', so nothing was written: a prefix is plain text, without wildcards.");
+    }
 }
