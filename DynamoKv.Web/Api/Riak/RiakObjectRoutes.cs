@@ -38,14 +38,15 @@ internal static class RiakObjectRoutes
         var conditions = Preconditions.Of(call.Http.Request.Headers);
         var vclock = Vclock(call);
         var isOnlyIfAbsent = conditions is { IsOnlyIfAbsent: true };
-        var stored = conditions is { BindWrites: true } && !isOnlyIfAbsent ? await AllowedAsync(call, bucket, conditions) : null;
+        var stored = conditions is { BindWrites: true } && !isOnlyIfAbsent ? await AllowedAsync(call, bucket, conditions, RiakParameters.Condition(call, bucket)) : null;
         if (stored is not null && conditions!.NamesVersion)
         {
             (vclock, options) = (stored.Context, Guarded(options));
         }
 
         var context = vclock ?? await SeenAsync(call, bucket, stored);
-        var written = await PutAsync(call, bucket, isOnlyIfAbsent ? RiakParameters.WriteIfAbsent(call, bucket) : options, content, context, isOnlyIfAbsent);
+        options = isOnlyIfAbsent ? Guarded(RiakParameters.WriteIfAbsent(call, bucket, options)) : options;
+        var written = await PutAsync(call, bucket, options, content, context, isOnlyIfAbsent);
         await AnswerAsync(call, bucket, written, StatusCodes.Status204NoContent, StatusCodes.Status200OK);
     }
 
@@ -73,7 +74,7 @@ internal static class RiakObjectRoutes
         var vclock = Vclock(call);
         if (Preconditions.Of(call.Http.Request.Headers) is { BindWrites: true } conditions)
         {
-            var stored = await AllowedAsync(call, bucket, conditions, isDelete: true);
+            var stored = await AllowedAsync(call, bucket, conditions, RiakParameters.ConditionOfDelete(call, bucket, options), isDelete: true);
             (vclock, options) = conditions.NamesVersion ? (stored.Context, Guarded(options)) : (vclock ?? stored.Context, options);
         }
 
@@ -83,9 +84,9 @@ internal static class RiakObjectRoutes
 
     /// <summary>What is stored, if the conditions of a write hold for it.</summary>
     /// <exception cref="RiakProblem">When one does not: 412; when there is nothing to delete: 404.</exception>
-    private static async Task<RiakObject> AllowedAsync(RiakCall call, BucketProperties bucket, Preconditions conditions, bool isDelete = false)
+    private static async Task<RiakObject> AllowedAsync(RiakCall call, BucketProperties bucket, Preconditions conditions, RequestOptions read, bool isDelete = false)
     {
-        var stored = await FindAsync(call, bucket, isDelete ? RiakParameters.ConditionOfDelete(call, bucket) : RiakParameters.Condition(call, bucket));
+        var stored = await FindAsync(call, bucket, read);
         if (stored.IsMissing && isDelete)
         {
             throw RiakProblem.NotFound();

@@ -64,17 +64,14 @@ internal static class RiakParameters
     }
 
     /// <summary>The same for a delete, whose r, pr and rw count for it.</summary>
-    public static RequestOptions ConditionOfDelete(RiakCall call, BucketProperties bucket)
-    {
-        var delete = Delete(call, bucket);
-        return Condition(call, bucket) with { Read = delete.Read > call.Session.Options.Quorum.R ? delete.Read : null, PrimariesRead = delete.PrimariesRead };
-    }
+    public static RequestOptions ConditionOfDelete(RiakCall call, BucketProperties bucket, RequestOptions delete) =>
+        Condition(call, bucket) with { Read = delete.Read > call.Session.Options.Quorum.R ? delete.Read : null, PrimariesRead = delete.PrimariesRead };
 
     /// <summary>The terms of a write only where nothing is: its coordinator reads first, and checks the condition.</summary>
-    public static RequestOptions WriteIfAbsent(RiakCall call, BucketProperties bucket)
+    public static RequestOptions WriteIfAbsent(RiakCall call, BucketProperties bucket, RequestOptions write)
     {
         var read = Condition(call, bucket);
-        return Write(call, bucket) with { Read = read.Read, PrimariesRead = read.PrimariesRead, OnlyIfUnchanged = true };
+        return write with { Read = read.Read, PrimariesRead = read.PrimariesRead };
     }
 
     /// <summary>The bucket's n_val; null: it is the cluster's N.</summary>
