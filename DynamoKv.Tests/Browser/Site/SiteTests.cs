@@ -15,8 +15,11 @@ namespace DynamoKv.Tests.Browser.Site;
 [Collection(SiteCollection.Name)]
 public sealed class SiteTests(SiteFixture fixture) : BrowserTest
 {
-    /// <summary>Milliseconds in which the browser starts the program, or makes a whole run or its log: it interprets them, beside other tests.</summary>
-    private const float Computing = 120_000;
+    /// <summary>Milliseconds in which the browser makes a whole run, or its log: it interprets the engine, beside other tests.</summary>
+    private const float Computing = 60_000;
+
+    /// <summary>Milliseconds in which it starts the program, and makes the run of the address.</summary>
+    private const float Loading = 120_000;
 
     private const string ReadSaved = "() => localStorage.getItem('dynamokv-scenario:my-scenario.yaml')";
 
@@ -126,11 +129,14 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
         await save.ClickAsync();
         await Expect(page.GetByText("Saved as my-scenario.")).ToBeVisibleAsync();
         Assert.Contains("name: my-scenario", await page.EvaluateAsync<string>(ReadSaved), StringComparison.Ordinal);
+        await page.WaitForURLAsync(new Regex("/scenarios/my.my-scenario/edit"));
 
         await LoadAsync(page, () => page.GotoAsync(fixture.Address + "/scenarios"));
+        var card = page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "my-scenario" });
+        await Expect(card).ToBeVisibleAsync();
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Delete my-scenario" }).ClickAsync();
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Delete it" }).ClickAsync();
-        await Expect(page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "my-scenario" })).ToHaveCountAsync(0);
+        await Expect(card).ToHaveCountAsync(0);
         Assert.Null(await page.EvaluateAsync<string?>(ReadSaved));
         watched.AssertClean();
     }
@@ -153,7 +159,7 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
 
     private static async Task IsThereAsync(IPage page, long began)
     {
-        await Expect(page.Locator("main h1")).ToBeVisibleAsync(new LocatorAssertionsToBeVisibleOptions { Timeout = Computing }); // it is loaded, and the run made
+        await Expect(page.Locator("main h1")).ToBeVisibleAsync(new LocatorAssertionsToBeVisibleOptions { Timeout = Loading }); // it is loaded, and the run made
         TestContext.Current.TestOutputHelper?.WriteLine($"{page.Url}: there after {Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s");
     }
 
