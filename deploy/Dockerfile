@@ -2,7 +2,7 @@
 # From the repository's root: docker build --file deploy/Dockerfile --tag dynamokv .
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
-COPY Directory.Build.props Directory.Packages.props .editorconfig appsettings.json ./
+COPY Directory.Build.props Directory.Build.targets Directory.Packages.props .editorconfig appsettings.json ./
 COPY docs/glossary.md docs/
 COPY scenarios/ scenarios/
 COPY DynamoKv.Engine/ DynamoKv.Engine/

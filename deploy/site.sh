@@ -25,7 +25,7 @@ fi
 
 made=$(mktemp -d)
 trap 'rm -rf "$made"' EXIT
-dotnet publish "$root/DynamoKv.Web/Static" -c Release --nologo -v quiet -o "$made" -p:RunAnalyzers=false "-p:HasTwins=${DYNAMOKV_COMPRESS:-true}"
+dotnet publish "$root/DynamoKv.Web/Static" -c Release --nologo -v quiet -o "$made" "-p:HasTwins=${DYNAMOKV_COMPRESS:-true}"
 site=$made/wwwroot
 
 # A host that knows only files finds a page at each address that a first visit may lead to. The service worker answers for all others.
