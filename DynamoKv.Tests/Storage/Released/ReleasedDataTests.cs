@@ -1,50 +1,88 @@
-using System.IO.Compression;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Storage.Sqlite;
-using DynamoKv.Tests.Architecture;
 using DynamoKv.Tests.Hosting;
+using DynamoKv.Tests.Hosting.Administration;
 using static DynamoKv.Tests.Hosting.HostBench;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.Storage.Released;
 
-/// <summary>
-/// Opens the databases that released versions made: each file beside this one is the disk of node-1 of three, named
-/// after the commit whose program wrote it. Every release adds its own (docs/testing.md).
-/// </summary>
+/// <summary>Opens the replica databases, backups and exports that released versions wrote.</summary>
 public sealed class ReleasedDataTests : IDisposable
 {
-    private static readonly string Here = Repository.PathOf("DynamoKv.Tests/Storage/Released");
+    private static readonly string LargeValue = string.Concat(Enumerable.Repeat("0123456789", 10_000));
 
     private readonly TemporaryFolder _folder = new();
 
-    public static TheoryData<string> Disks => [.. Directory.GetFiles(Here, "*.gz").Select(file => Path.GetFileName(file))];
+    public static TheoryData<string> Databases => ReleasedFiles.CommitsWith("replica.db");
+
+    public static TheoryData<string> Backups => ReleasedFiles.CommitsWith("backup");
+
+    public static TheoryData<string> Exports => ReleasedFiles.CommitsWith("export");
 
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [MemberData(nameof(Disks))]
-    public async Task A_disk_of_an_earlier_version_has_all_its_keys_versions_deletes_and_members(string name)
+    [MemberData(nameof(Databases))]
+    public async Task A_replica_database_keeps_its_values_siblings_tombstones_and_members(string commit)
     {
-        Directory.CreateDirectory(Path.Combine(_folder.Path, "node-1"));
-        await using (var packed = new GZipStream(File.OpenRead(Path.Combine(Here, name)), CompressionMode.Decompress))
-        await using (var file = File.Create(Path.Combine(_folder.Path, "node-1", "replica.db")))
-        {
-            await packed.CopyToAsync(file, TestContext.Current.CancellationToken);
-        }
+        ReleasedFiles.Unpack(commit, "replica.db", Path.Combine(_folder.Path, "node-1"));
 
         using var disks = new SqliteStoreFactory(_folder.Path);
         using var host = Host(disks, Quick with { Quorum = new Quorum(3, 2, 2) }, NodeHostOptions.Default);
         await Soon(host.StartAsync(new InProcessNetwork().Join(host)));
-        var (rows, said) = await Soon(host.LookAsync(node => (node.Disk.Scan(null, 100), node.Snapshot()), CancellationToken.None));
+        var (rows, snapshot) = await Soon(host.LookAsync(node => (node.Disk.Scan(null, 100), node.Snapshot()), CancellationToken.None));
 
-        Assert.Equal(
-            Enumerable.Range(0, 10).Select(number => $"value-{number}"),
-            rows.Where(row => row.Key.Text.StartsWith("key-", StringComparison.Ordinal)).Select(row => row.Value.Siblings[0].ValueAsText()));
-        Assert.Equal(["bread", "tea"], rows.Single(row => row.Key == Key.Of("cart")).Value.Siblings.Select(sibling => sibling.ValueAsText()).Order(StringComparer.Ordinal));
+        AssertValues(commit, key => ValuesOf(rows.Single(row => row.Key == Key.Of(key)).Value));
         Assert.False(rows.Single(row => row.Key == Key.Of("gone")).Value.HasLiveValue);
-        Assert.Equal(["node-1", "node-2", "node-3"], said.Placement!.Current.Members.Select(member => member.Id.Value));
-        Assert.Equal(new Quorum(3, 2, 2), said.Placement.Quorum);
+        Assert.Equal(["node-1", "node-2", "node-3"], snapshot.Placement!.Current.Members.Select(member => member.Id.Value));
+        Assert.Equal(new Quorum(3, 2, 2), snapshot.Placement.Quorum);
         await Soon(host.StopAsync());
+    }
+
+    [Theory]
+    [MemberData(nameof(Backups))]
+    public async Task A_backup_restores_its_values_siblings_and_tombstones(string commit)
+    {
+        var file = ReleasedFiles.Unpack(commit, "backup", _folder.Path);
+        var data = Path.Combine(_folder.Path, "data");
+
+        var restored = await AdminBench.RunAsync(null, "restore", "--file", file, "--id", "node-1", "--data", data, "--deleted-keys-may-return");
+
+        Assert.True(restored.Code == 0, restored.Errors);
+        using var disks = new SqliteStoreFactory(data);
+        using var store = disks.Open(One);
+        AssertValues(commit, key => ValuesOf(store.Read(Key.Of(key)).Versions));
+        Assert.False(store.Read(Key.Of("gone")).Versions.HasLiveValue);
+        Assert.Single(store.Read(Key.Of("gone")).Versions.Siblings);
+    }
+
+    [Theory]
+    [MemberData(nameof(Exports))]
+    public async Task An_export_imports_its_values_and_siblings(string commit)
+    {
+        var file = ReleasedFiles.Unpack(commit, "export", _folder.Path);
+        await using var node = new AdminBench();
+        await node.InitializeAsync();
+
+        var imported = await node.AdminAsync("restore", "--file", file, "--overwrite");
+
+        Assert.True(imported.Code == 0, imported.Errors);
+        var rows = await Soon(node.Host.LookAsync(replica => replica.Disk.Scan(null, 100), CancellationToken.None));
+        AssertValues(commit, key => ValuesOf(rows.Single(row => row.Key == Key.Of(key)).Value));
+        Assert.DoesNotContain(rows, row => row.Key == Key.Of("gone"));
+    }
+
+    private static IEnumerable<string?> ValuesOf(SiblingSet versions) =>
+        versions.Siblings.Select(sibling => sibling.ValueAsText()).Order(StringComparer.Ordinal);
+
+    private static void AssertValues(string commit, Func<string, IEnumerable<string?>> valuesOf)
+    {
+        Assert.All(Enumerable.Range(0, 10), number => Assert.Equal([$"value-{number}"], valuesOf($"key-{number}")));
+        Assert.Equal(["bread", "tea"], valuesOf("cart"));
+        if (commit != "ada8de1") // Its data has no large value. Database version 5 stores these in a separate table.
+        {
+            Assert.Equal([LargeValue], valuesOf("large"));
+        }
     }
 }

@@ -1,0 +1,46 @@
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Engine.Simulation.Swarm;
+using DynamoKv.Tests.Architecture;
+
+namespace DynamoKv.Tests.Scenarios.Library;
+
+/// <summary>
+/// Compares log hashes with those of commit 2d42acc. Users cite these hashes, and a stored run resumes only if its
+/// replay has the same hash. Text inside log entries is part of the hash, so it can be reworded only for display.
+/// </summary>
+public sealed class ReleasedHashTests
+{
+    private const string RandomRun = "random-run-";
+
+    /// <summary>One hash per sweep cell, by the name of the scenario or random run.</summary>
+    private static readonly Dictionary<string, string[]> Pinned = File
+        .ReadLines(Repository.PathOf("DynamoKv.Tests/Scenarios/Library/released-hashes.txt"))
+        .Select(line => line.Split(' '))
+        .ToDictionary(fields => fields[0], fields => fields[1..]);
+
+    public static TheoryData<string> Scenarios => [.. LibraryRuns.Names];
+
+    public static TheoryData<string> RandomRuns => [.. Pinned.Keys.Where(name => name.StartsWith(RandomRun, StringComparison.Ordinal))];
+
+    [Theory]
+    [MemberData(nameof(Scenarios))]
+    public void A_library_scenario_has_its_pinned_log_hash(string name) =>
+        AssertPinned(name, [.. SweepCells.Of(LibraryRuns.Read(name)).Select(cell => ScenarioRunner.RunToEnd(cell.File, cell.File.Seed).Hash)]);
+
+    /// <summary>Random runs log faults and refusals that no library scenario reaches.</summary>
+    [Slow]
+    [Theory]
+    [MemberData(nameof(RandomRuns))]
+    public void A_random_run_has_its_pinned_log_hash(string name)
+    {
+        var seed = ulong.Parse(name[RandomRun.Length..], CultureInfo.InvariantCulture);
+        using var run = new SimulationRun(SwarmScenario.Create(seed), new MemoryStoreFactory());
+        run.RunUntil(SwarmScenario.End);
+        AssertPinned(name, [run.LogHash()]);
+    }
+
+    private static void AssertPinned(string name, string[] hashes) => Assert.True(
+        Pinned.GetValueOrDefault(name, []).SequenceEqual(hashes),
+        $"released-hashes.txt does not have this line. Add it only for a new scenario or a correctness fix:\n{name} {string.Join(' ', hashes)}");
+}

@@ -1,0 +1,28 @@
+using System.IO.Compression;
+using DynamoKv.Tests.Architecture;
+
+namespace DynamoKv.Tests.Storage.Released;
+
+/// <summary>
+/// Data written by released versions. Each file is named after the commit that wrote it, and docs/testing.md describes
+/// its contents.
+/// </summary>
+internal static class ReleasedFiles
+{
+    private static readonly string Folder = Repository.PathOf("DynamoKv.Tests/Storage/Released");
+
+    /// <summary>The commits that have a file of this kind, such as "replica.db".</summary>
+    public static TheoryData<string> CommitsWith(string kind) =>
+        [.. Directory.GetFiles(Folder, $"*.{kind}.gz").Select(file => Path.GetFileName(file).Split('.')[0])];
+
+    /// <summary>Unpacks a file into a folder under the name of its kind, and returns its path.</summary>
+    public static string Unpack(string commit, string kind, string folder)
+    {
+        var path = Path.Combine(Directory.CreateDirectory(folder).FullName, kind);
+        using var source = File.OpenRead(Path.Combine(Folder, $"{commit}.{kind}.gz"));
+        using var packed = new GZipStream(source, CompressionMode.Decompress);
+        using var target = File.Create(path);
+        packed.CopyTo(target);
+        return path;
+    }
+}
