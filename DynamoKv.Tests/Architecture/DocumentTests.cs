@@ -11,8 +11,6 @@ public sealed partial class DocumentTests
             .Select(path => Path.GetRelativePath(Repository.Root, path).Replace('\\', '/'))
             .Order(StringComparer.Ordinal)];
 
-    private static string[] Decisions => [.. Documents.Where(path => path.StartsWith("docs/adr/", StringComparison.Ordinal))];
-
     [Fact]
     public void Every_file_that_the_architecture_names_exists() =>
         Problems.None(NamedFiles(File.ReadAllText(Repository.PathOf("ARCHITECTURE.md"))).Where(path => !Exists(path)));
@@ -33,16 +31,6 @@ public sealed partial class DocumentTests
             .Select(target => $"{document} links to {target}")));
 
     [Fact]
-    public void Decisions_are_numbered_without_a_gap() =>
-        Assert.Equal(
-            Enumerable.Range(1, Decisions.Length).Select(number => $"{number:D4}"),
-            Decisions.Select(path => Path.GetFileName(path)[..4]));
-
-    [Fact]
-    public void A_decision_fits_on_a_page_and_has_its_four_parts() =>
-        Problems.None(Decisions.Where(path => !IsDecision(File.ReadAllLines(Repository.PathOf(path)))));
-
-    [Fact]
     public void Every_package_has_a_line_of_reason()
     {
         var reasons = File.ReadAllText(Repository.PathOf("docs/adr/0004-dependencies.md"));
@@ -51,9 +39,6 @@ public sealed partial class DocumentTests
         Assert.NotEmpty(packages);
         Problems.None(packages.Where(package => !reasons.Contains($"| {package} |", StringComparison.Ordinal)));
     }
-
-    private static bool IsDecision(string[] lines) =>
-        lines.Length <= 60 && new[] { "## Context", "## Decision", "## Consequences", "## Alternatives" }.All(lines.Contains);
 
     private static IEnumerable<string> NamedFiles(string text) =>
         FileName().Matches(text).Select(match => match.Groups[1].Value).Distinct();

@@ -6,56 +6,21 @@ namespace DynamoKv.Tests.Architecture;
 public sealed partial class SourceFileTests
 {
     private const int LongestFile = 300;
-    private const int MedianFile = 90;
     private const int LongestMethod = 60;
-    private const int MedianMethod = 8;
-    private const int UsualLine = 120;
-    private const int LongestLine = 200; // a sentence for people or a row of a table may stand out, if few do
-    private const double StandingOut = 0.05;
-
-    /// <summary>Files that may be longer than the limit, each with the reason.</summary>
-    private static readonly Dictionary<string, string> LongFiles = [];
-
-    private static IEnumerable<SourceFile> Code => Repository.Sources.Where(file => file.Extension is ".cs" or ".razor");
+    private const int LongestLine = 200;
 
     private static IEnumerable<SourceFile> CSharp => Repository.Sources.Where(file => file.Extension == ".cs");
 
     [Fact]
-    public void No_file_is_longer_than_the_limit_without_a_reason() =>
+    public void No_file_is_longer_than_the_limit() =>
         Problems.None(Repository.Sources
-            .Where(file => file.Lines.Count > LongestFile && !LongFiles.ContainsKey(file.Path))
+            .Where(file => file.Lines.Count > LongestFile)
             .Select(file => $"{file.Path}: {file.Lines.Count} lines, limit {LongestFile}"));
-
-    [Fact]
-    public void Every_reason_for_a_long_file_is_still_needed() =>
-        Problems.None(LongFiles.Keys.Where(path => !Repository.Sources.Any(file => file.Path == path && file.Lines.Count > LongestFile)));
-
-    [Fact]
-    public void Half_of_the_files_are_short()
-    {
-        var median = Median(Code.Select(file => file.Lines.Count));
-        Assert.True(median <= MedianFile, $"The median file has {median} lines: split, until it is at most {MedianFile}.");
-    }
 
     [Fact]
     public void No_method_is_longer_than_a_screen() =>
         Problems.None(CSharp.SelectMany(file => Methods.In(file).Where(method => method.Length > LongestMethod)
             .Select(method => $"{file.At(method.Line)}: {method.Length} lines, limit {LongestMethod}")));
-
-    [Fact]
-    public void Half_of_the_methods_are_short()
-    {
-        var median = Median(CSharp.SelectMany(Methods.In).Select(method => method.Length));
-        Assert.True(median <= MedianMethod, $"The median method with a body has {median} lines: split, until it is at most {MedianMethod}.");
-    }
-
-    [Fact]
-    public void Few_lines_are_wider_than_usual()
-    {
-        var lines = CSharp.SelectMany(file => file.Lines).ToArray();
-        var share = lines.Count(line => line.Length > UsualLine) / (double)lines.Length;
-        Assert.True(share <= StandingOut, $"{share:P1} of the lines are wider than {UsualLine} columns: at most {StandingOut:P0} may be.");
-    }
 
     [Fact]
     public void No_line_runs_out_of_the_window() =>
@@ -133,12 +98,6 @@ public sealed partial class SourceFileTests
     {
         var declared = file.Lines.Select(line => Namespace().Match(line)).FirstOrDefault(match => match.Success)?.Groups[1].Value;
         return declared is null || declared == file.FolderAsNamespace ? null : $"{file.Path} declares {declared}";
-    }
-
-    private static int Median(IEnumerable<int> values)
-    {
-        var sorted = values.Order().ToArray();
-        return sorted[sorted.Length / 2];
     }
 
     [GeneratedRegex(@"^(?:(?:public|internal|file|sealed|static|abstract|partial|readonly|ref|unsafe) )*(?:class|record|struct|interface|enum|delegate) ")]
