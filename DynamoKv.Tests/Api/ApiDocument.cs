@@ -14,14 +14,18 @@ public sealed class ApiDocument
 {
     private const string Shapes = "#/components/schemas/";
 
+    /// <summary>Compiled schemas, shared by servers with the same components because compiling them is slow.</summary>
+    private static readonly ConcurrentDictionary<string, ConcurrentDictionary<string, JsonSchema>> Compiled = new(StringComparer.Ordinal);
+
     private readonly IReadOnlyList<Route> _routes;
     private readonly JsonObject _shapes;
-    private readonly ConcurrentDictionary<string, JsonSchema> _read = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, JsonSchema> _read;
 
     public ApiDocument(string json)
     {
         var document = JsonNode.Parse(json)!;
         _shapes = Closed(document["components"]!["schemas"]!.AsObject());
+        _read = Compiled.GetOrAdd(_shapes.ToJsonString(), _ => new(StringComparer.Ordinal));
         _routes =
         [
             .. document["paths"]!.AsObject()

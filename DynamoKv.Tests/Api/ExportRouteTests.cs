@@ -25,6 +25,7 @@ public sealed class ExportRouteTests(SharedServer server)
         Assert.Equal(["left", "right"], twice["siblings"].EnumerateArray().Select(sibling => sibling.GetProperty("value").GetString()).Order());
     }
 
+    [Slow]
     [Theory]
     [InlineData(1, "utf8")]
     [InlineData(4, "base64")]

@@ -5,6 +5,7 @@ namespace DynamoKv.Tests.Api;
 
 public sealed class HalfDuplexTests(ListeningServer server) : IClassFixture<ListeningServer>
 {
+    [Slow]
     [Fact]
     public async Task A_client_that_sends_a_long_batch_before_it_reads_gets_every_answer()
     {

@@ -3,6 +3,7 @@ namespace DynamoKv.Tests.Browser;
 /// <summary>
 /// The base of every test in a browser. Without a browser it skips the test, or fails it where one is required.
 /// </summary>
+[Slow]
 public abstract class BrowserTest
 {
     /// <summary>Lets the test begin only if there is a browser for it.</summary>

@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace DynamoKv.Tests.Deployment;
 
 /// <summary>The script that makes the secrets of a cluster: nodes take the folder as it is.</summary>
+[Slow]
 public sealed class MakeSecretsTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

@@ -34,6 +34,7 @@ public sealed class SweepJobTests : IDisposable
         }
     }
 
+    [Slow]
     [Fact]
     public async Task Two_parts_and_their_sum_are_what_one_machine_makes()
     {

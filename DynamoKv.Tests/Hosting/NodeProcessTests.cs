@@ -10,6 +10,7 @@ using static DynamoKv.Tests.Hosting.HostBench;
 
 namespace DynamoKv.Tests.Hosting;
 
+[Slow]
 public sealed class NodeProcessTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

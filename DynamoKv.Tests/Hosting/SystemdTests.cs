@@ -5,6 +5,7 @@ using DynamoKv.Tests.Storage;
 
 namespace DynamoKv.Tests.Hosting;
 
+[Slow]
 public sealed class SystemdTests
 {
     [Fact]

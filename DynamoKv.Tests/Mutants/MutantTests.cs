@@ -4,6 +4,7 @@ using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Mutants;
 
+[Slow]
 public sealed class MutantTests
 {
     private const ulong Seeds = 200;

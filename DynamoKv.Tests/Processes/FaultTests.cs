@@ -4,6 +4,7 @@ using DynamoKv.Benchmarks.Processes;
 namespace DynamoKv.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Slow]
 public sealed class FaultTests(SharedCluster shared) : IAsyncLifetime
 {
     public ValueTask InitializeAsync() => shared.CalmAsync();

@@ -5,6 +5,7 @@ using DynamoKv.Tests.Storage;
 namespace DynamoKv.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Slow]
 public sealed class PlaceTests(SharedCluster shared) : IAsyncLifetime
 {
     public ValueTask InitializeAsync() => shared.CalmAsync();

@@ -4,6 +4,7 @@ using DynamoKv.Tests.Api;
 namespace DynamoKv.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Slow]
 public sealed class SameScriptTests(SharedCluster shared) : IAsyncLifetime
 {
     private static readonly string[] SimulatedNodes = ["A", "B", "C"];

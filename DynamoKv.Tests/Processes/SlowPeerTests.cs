@@ -4,6 +4,7 @@ using System.Diagnostics;
 namespace DynamoKv.Tests.Processes;
 
 [Collection(TimedProcessCollection.Name)]
+[Slow]
 public sealed class SlowPeerTests(SharedCluster shared, ITestOutputHelper output) : IAsyncLifetime
 {
     private const int Requests = 60;

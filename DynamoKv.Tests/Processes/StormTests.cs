@@ -6,6 +6,7 @@ using DynamoKv.Tests.Storage;
 namespace DynamoKv.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Slow]
 public sealed class StormTests(SharedCluster shared, ITestOutputHelper output) : IAsyncLifetime
 {
     public ValueTask InitializeAsync() => shared.CalmAsync();

@@ -12,6 +12,7 @@ namespace DynamoKv.Tests.Processes;
 /// DYNAMOKV_OLD_PROGRAM names its DynamoKv.Web.dll (docs/testing.md).
 /// </summary>
 [Collection(ProcessCollection.Name)]
+[Slow]
 public sealed class UpgradeTests : IDisposable
 {
     private readonly string _old = Environment.GetEnvironmentVariable("DYNAMOKV_OLD_PROGRAM") ?? "";

@@ -9,6 +9,7 @@ public sealed class DeterminismTests
 {
     private const int Seeds = 50;
 
+    [Slow]
     [Fact]
     public void Fifty_stormy_seeds_give_the_same_logs_in_three_processes()
     {

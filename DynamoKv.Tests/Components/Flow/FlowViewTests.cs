@@ -78,6 +78,7 @@ public sealed class FlowViewTests : FlowBench
         Assert.Equal(2, view.FindAll(".flow-names text").Count(name => name.TextContent.Trim() == "A"));
     }
 
+    [Slow]
     [Fact]
     public void Every_thing_of_the_picture_is_a_row_of_the_table()
     {

@@ -9,6 +9,7 @@ namespace DynamoKv.Tests.Components.Logs;
 
 public sealed class LogViewTests : ViewBench
 {
+    [Slow]
     [Fact]
     public void A_search_finds_what_a_look_at_every_entry_finds_at_200_moments_forwards_and_back()
     {

@@ -18,6 +18,7 @@ public sealed class MerkleTreesViewTests : ViewBench
     private static readonly NodeId A = new("A");
     private static readonly Key Alice = Key.Of("cart:alice");
 
+    [Slow]
     [Fact]
     public void The_twin_shows_the_trees_of_what_the_disks_hold_at_200_moments_and_the_picture_is_the_twin()
     {

@@ -11,6 +11,7 @@ namespace DynamoKv.Tests.Components.Plots;
 
 public sealed class PlotsViewTests : ViewBench
 {
+    [Slow]
     [Fact]
     public void What_became_of_operations_adds_up_to_those_of_the_log_at_200_moments()
     {

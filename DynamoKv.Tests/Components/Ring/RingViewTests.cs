@@ -68,6 +68,7 @@ public sealed class RingViewTests : ViewBench
         Assert.Contains("leaving", leaving.TextContent, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void At_200_moments_the_table_is_the_projection_of_the_log_and_the_picture_is_the_table()
     {

@@ -11,6 +11,7 @@ namespace DynamoKv.Tests.Components.States;
 
 public sealed class StateViewTests : ViewBench
 {
+    [Slow]
     [Fact]
     public void The_lines_are_the_projection_of_the_log_at_200_moments_and_exactly_what_the_step_changed_is_underlined()
     {

@@ -16,6 +16,7 @@ public sealed class VersionsViewTests : ViewBench
 {
     private static readonly Key[] Keys = [.. new[] { "cart:alice", "cart:bob", "cart:erin", "session:17", "profile:bob" }.Select(Key.Of)];
 
+    [Slow]
     [Fact]
     public void The_twin_is_the_projection_of_the_log_at_200_moments_and_the_picture_is_the_twin()
     {

@@ -21,6 +21,7 @@ public sealed class ExactLatencyTests
         Assert.Equal(["WAN R=2 W=1 write"], far);
     }
 
+    [Slow]
     [Fact]
     public void What_is_drawn_exceeds_it_as_often_as_it_should()
     {

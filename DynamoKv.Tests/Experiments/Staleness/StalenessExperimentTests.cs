@@ -8,6 +8,7 @@ public sealed class StalenessExperimentTests
 {
     private static readonly ImmutableArray<double> Times = [0, 0.2, 0.5, 1, 2];
 
+    [Slow]
     [Theory]
     [InlineData(1, 1)]
     [InlineData(1, 2)]

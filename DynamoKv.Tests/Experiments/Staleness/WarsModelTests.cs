@@ -9,6 +9,7 @@ public sealed class WarsModelTests
     private const int Trials = 400_000;
 
     // R = W = 1, N = 3: an independent simulation, ten million trials of the same model.
+    [Slow]
     [Theory]
     [InlineData("LNKD-SSD", 0, .9735)]
     [InlineData("LNKD-DISK", 0, .4365)]
@@ -27,6 +28,7 @@ public sealed class WarsModelTests
 
     // Printed is where 99.9 % of 50,000 trials ended, to two digits: that is as sure as this many trials make it. In
     // milliseconds it may be off by far more where the tail is flat (55.12 for 52.7).
+    [Slow]
     [Fact]
     public void Latencies_are_those_of_the_published_table()
     {

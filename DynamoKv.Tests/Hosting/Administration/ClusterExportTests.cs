@@ -51,6 +51,7 @@ public sealed class ClusterExportTests
         Assert.Contains("milk", Assert.Single(File.ReadLines(file)), StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task A_key_that_is_too_long_to_be_restored_is_named_and_the_last_export_without_it_is_kept()
     {

@@ -5,6 +5,7 @@ using DynamoKv.Web.Hosting.Experiments;
 
 namespace DynamoKv.Tests.Hosting.Experiments;
 
+[Slow]
 public sealed class KilledExperimentTests
 {
     private const string Sweep = """

@@ -6,6 +6,7 @@ using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Hosting.Running;
 
+[Slow]
 public sealed class OutsiderTests : IDisposable
 {
     private const string Text = """

@@ -4,6 +4,7 @@ using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Hosting.Running;
 
+[Slow]
 public sealed class RunProcessTests : IDisposable
 {
     private readonly RunFolder _folder = new();

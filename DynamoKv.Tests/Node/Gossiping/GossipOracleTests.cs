@@ -10,6 +10,7 @@ public sealed class GossipOracleTests
     /// 20 % faster, because a reply carries what its sender heard earlier in the same round, and must not be 5 %
     /// slower.
     /// </summary>
+    [Slow]
     [Theory]
     [InlineData(10, 3.4, 60)]
     [InlineData(100, 6.5, 20)]

@@ -7,6 +7,7 @@ namespace DynamoKv.Tests.Projections.Graphs;
 
 public sealed class VersionGraphTests
 {
+    [Slow]
     [Fact]
     public void The_graph_is_what_the_slow_way_finds_at_200_moments_of_stormy_runs()
     {

@@ -7,6 +7,7 @@ namespace DynamoKv.Tests.Projections.Series;
 
 public sealed class RunFactsTests
 {
+    [Slow]
     [Fact]
     public void Reads_that_missed_an_acknowledged_write_are_found_as_the_slow_way_finds_them()
     {

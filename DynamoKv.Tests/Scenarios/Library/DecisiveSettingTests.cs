@@ -8,6 +8,7 @@ namespace DynamoKv.Tests.Scenarios.Library;
 /// An assertion that holds whatever the setting is shows nothing. Each row changes the setting that its scenario is
 /// about.
 /// </summary>
+[Slow]
 public sealed class DecisiveSettingTests
 {
     [Theory]

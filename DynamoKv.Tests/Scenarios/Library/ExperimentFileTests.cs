@@ -7,6 +7,7 @@ using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Scenarios.Library;
 
+[Slow]
 public sealed class ExperimentFileTests
 {
     private static readonly ConcurrentDictionary<string, Lazy<ExperimentReport>> Reports = new(StringComparer.Ordinal);

@@ -4,6 +4,7 @@ using DynamoKv.Engine.Scenarios.Assertions;
 
 namespace DynamoKv.Tests.Scenarios.Library;
 
+[Slow]
 public sealed class LibraryTests(LibraryRuns library) : IClassFixture<LibraryRuns>
 {
     public static TheoryData<string> Names { get; } = [.. LibraryRuns.Names];

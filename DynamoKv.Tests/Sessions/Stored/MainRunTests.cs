@@ -106,6 +106,7 @@ public sealed class MainRunTests
         Assert.Contains("started with seed 7", next.Main.BegunBecause, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task A_long_run_comes_back_while_the_server_is_up_and_nobody_is_told_that_a_key_is_not_there()
     {

@@ -85,6 +85,7 @@ public sealed class StoredRunTests
         Assert.Equal(session.Verdicts.Single().ToString(), again.Verdicts.Single().ToString());
     }
 
+    [Slow]
     [Fact]
     public void A_run_that_hits_the_limit_of_recorded_lines_says_so_and_keeps_what_it_has()
     {
@@ -103,6 +104,7 @@ public sealed class StoredRunTests
         Assert.Equal(RunLines.MaxLines, shown.LastEvent);
     }
 
+    [Slow]
     [Fact]
     public void Opening_a_long_run_tells_how_far_it_is_and_can_be_cancelled()
     {

@@ -8,6 +8,7 @@ public sealed class LogOfRunsTests
 {
     private const int Steps = 4_000;
 
+    [Slow]
     [Theory]
     [InlineData(1)]
     [InlineData(2)]

@@ -8,6 +8,7 @@ public sealed class BulkTests
 {
     private const int Seeds = 30;
 
+    [Slow]
     [Fact]
     public void Puts_in_bulk_keep_every_promise_also_where_rows_are_refused()
     {
@@ -53,6 +54,7 @@ public sealed class BulkTests
     public void A_late_refusal_of_who_is_no_replica_any_more_does_not_make_it_its_own_fallback() =>
         Assert.Null(SwarmKind.Bulk.Judge(3814).Report);
 
+    [Slow]
     [Fact]
     public void A_storm_has_the_same_log_whether_rows_are_kept_as_bytes_or_as_objects()
     {

@@ -4,6 +4,7 @@ using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Simulation.Swarm;
 
+[Slow]
 public sealed class LossTests
 {
     private const int Seeds = 40;

@@ -5,6 +5,7 @@ using static DynamoKv.Tests.Simulation.Worlds;
 
 namespace DynamoKv.Tests.Simulation.Swarm;
 
+[Slow]
 public sealed class SwarmTests(SwarmPass pass) : IClassFixture<SwarmPass>
 {
     [Fact]
