@@ -14,23 +14,23 @@ internal static class FileRules
     private const int MostNames = 20;
 
     /// <summary>The first thing that is wrong.</summary>
-    public static string? Problem(ScenarioFile file) => Problems(file).FirstOrDefault();
+    public static string? Problem(ScenarioFile file) => Problems(file).FirstOrDefault()?.Message;
 
     /// <summary>All that is wrong, once for each fault.</summary>
-    public static IEnumerable<string> Problems(ScenarioFile file)
+    public static IEnumerable<ScenarioError> Problems(ScenarioFile file)
     {
         if (file.Until <= TimeSpan.Zero)
         {
-            return ["until: it has to be more than zero."]; // all times are measured against it
+            return [new("until", "until: it has to be more than zero.")]; // all times are measured against it
         }
 
-        string[] own = [.. OwnProblems(file)];
-        var named = own.Select(PlaceOf).ToHashSet(StringComparer.Ordinal);
+        ScenarioError[] own = [.. OwnProblems(file)];
+        var named = own.Where(error => error.Id is not null).Select(error => (error.Section, error.Id)).ToHashSet();
         var others = ScenarioRules.Problems(file.ToScenario());
-        return own.Concat(others.Where(problem => !named.Contains(PlaceOf(problem))));
+        return own.Concat(others.Where(error => !named.Contains((error.Section, error.Id))));
     }
 
-    private static IEnumerable<string> OwnProblems(ScenarioFile file)
+    private static IEnumerable<ScenarioError> OwnProblems(ScenarioFile file)
     {
         var joins = file.Faults.Where(fault => fault.What is PlannedAction.Do { Action: JoinAction }).ToArray();
         var nodes = file.Cluster.Nodes.Concat(joins.Select(NodeOf)).Concat(file.ByHand.Select(line => line.Action).Select(ComingBy).OfType<NodeId>()).ToHashSet();
@@ -39,30 +39,27 @@ internal static class FileRules
         return
         [
             .. file.Assertions.CountBy(assertion => assertion.Id).Where(id => id.Value > 1)
-                .Select(id => $"assert: two assertions are called '{id.Key}'."),
+                .Select(id => new ScenarioError("assert", $"assert: two assertions are called '{id.Key}'.") { Id = id.Key }),
             .. (file.Cluster.Node.Gossip?.Seeds ?? []).Where(seed => !nodes.Contains(seed))
-                .Select(seed => $"cluster.gossip.seeds: {Unknown(seed, file)}"),
+                .Select(seed => new ScenarioError("cluster.gossip.seeds", $"cluster.gossip.seeds: {Unknown(seed, file)}")),
             .. file.Assertions.OfType<Assertion.Eventually>().Where(state => !nodes.Contains(state.State.Node))
-                .Select(state => $"assert: {state.Id}: {Unknown(state.State.Node, file)}"),
+                .Select(state => ScenarioError.OfItem("assert", state.Id, Unknown(state.State.Node, file))),
             .. file.Assertions.OfType<Assertion.NobodySuspects>().Where(one => !nodes.Contains(one.Node))
-                .Select(one => $"assert: {one.Id}: {Unknown(one.Node, file)}"),
-            .. file.Assertions.Select(assertion => ServiceProblem(assertion, file)).OfType<string>(),
+                .Select(one => ScenarioError.OfItem("assert", one.Id, Unknown(one.Node, file))),
+            .. file.Assertions.Select(assertion => ServiceProblem(assertion, file)).OfType<ScenarioError>(),
             .. joins.Where(join => !mayComeBack && file.Cluster.Nodes.Contains(NodeOf(join)))
-                .Select(join => $"faults: {join.Id}: {NodeOf(join)} is a node of this cluster already: "
-                    + "give the one that joins a new name."),
+                .Select(join => ScenarioError.OfItem(
+                    "faults", join.Id, $"{NodeOf(join)} is a node of this cluster already: give the one that joins a new name.")),
             .. file.Faults.Where(fault => fault.Begins >= end)
-                .Select(fault => $"faults: {fault.Id}: it would begin at {fault.Begins} s, and all faults end at {end} s: "
-                    + "move it, or 'until'."),
-            .. file.Faults.Select(fault => ClientProblem(fault, file)).OfType<string>(),
-            .. Listed(WorkloadProblem(file)),
+                .Select(fault => ScenarioError.OfItem(
+                    "faults", fault.Id, $"it would begin at {fault.Begins} s, and all faults end at {end} s: move it, or 'until'.")),
+            .. file.Faults.Select(fault => ClientProblem(fault, file)).OfType<ScenarioError>(),
+            .. Listed(ScenarioError.At(ScenarioError.WholeFile, WorkloadProblem(file))),
             .. Listed(BackgroundProblem(file)),
         ];
     }
 
-    private static string[] Listed(string? problem) => problem is null ? [] : [problem];
-
-    // "faults: crash-b", of "faults: crash-b: there is no node 'Q'."
-    private static string PlaceOf(string problem) => string.Join(':', problem.Split(':').Take(2));
+    private static ScenarioError[] Listed(ScenarioError? problem) => problem is null ? [] : [problem];
 
     private static string? WorkloadProblem(ScenarioFile file)
     {
@@ -76,28 +73,29 @@ internal static class FileRules
     }
 
     // Clients without names are in the log only once a node has taken what they ask: the rest would count nowhere.
-    private static string? BackgroundProblem(ScenarioFile file) =>
+    private static ScenarioError? BackgroundProblem(ScenarioFile file) =>
         file.Background is null ? null
-        : file.Cluster.Service is not null ? "background: what busy nodes refuse these clients would count nowhere: use 'workload' with cluster.service."
+        : file.Cluster.Service is not null
+            ? new ScenarioError("background", "background: what busy nodes refuse these clients would count nowhere: use 'workload' with cluster.service.")
         : file.Faults.FirstOrDefault(fault => fault.What.Selectors.Any(one => one is NodeSelector.Clients)) is { } cut
-            ? $"faults: {cut.Id}: what is cut off of clients in 'background' would count nowhere: use 'workload'."
+            ? ScenarioError.OfItem("faults", cut.Id, "what is cut off of clients in 'background' would count nowhere: use 'workload'.")
         : null;
 
-    private static string? ServiceProblem(Assertion assertion, ScenarioFile file) => assertion switch
+    private static ScenarioError? ServiceProblem(Assertion assertion, ScenarioFile file) => assertion switch
     {
         Assertion.Recovered { Fault: { } fault } when file.Faults.All(known => known.Id != fault) => file.Faults.IsEmpty
-            ? $"assert: {assertion.Id}: there is no fault '{fault}': this scenario has none."
-            : $"assert: {assertion.Id}: there is no fault '{fault}': {NearestWord.Advice(fault, [.. file.Faults.Select(known => known.Id)])}",
+            ? ScenarioError.OfItem("assert", assertion.Id, $"there is no fault '{fault}': this scenario has none.")
+            : ScenarioError.OfItem("assert", assertion.Id, $"there is no fault '{fault}': {NearestWord.Advice(fault, [.. file.Faults.Select(known => known.Id)])}"),
         Assertion.NoWorse { Window: var window, Than: var than } when window.From < than.Until && than.From < window.Until =>
-            $"assert: {assertion.Id}: the two windows overlap: compare two that lie apart.",
+            ScenarioError.OfItem("assert", assertion.Id, "the two windows overlap: compare two that lie apart."),
         _ => null,
     };
 
-    private static string? ClientProblem(PlannedFault fault, ScenarioFile file)
+    private static ScenarioError? ClientProblem(PlannedFault fault, ScenarioFile file)
     {
         string[] known = [.. Enumerable.Range(1, file.Workload?.Clients ?? 0).Select(ClientLoad.NameOf), .. file.Workload?.Script.Select(step => step.Client) ?? []];
         return fault.What.Selectors.OfType<NodeSelector.Clients>().SelectMany(clients => clients.Names).FirstOrDefault(name => !known.Contains(name)) is { } stranger
-            ? $"faults: {fault.Id}: there is no client '{stranger}': {NearestWord.Advice(stranger, [.. known.Distinct().Take(MostNames)])}"
+            ? ScenarioError.OfItem("faults", fault.Id, $"there is no client '{stranger}': {NearestWord.Advice(stranger, [.. known.Distinct().Take(MostNames)])}")
             : null;
     }
 

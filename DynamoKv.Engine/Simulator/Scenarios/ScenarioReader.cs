@@ -2,6 +2,7 @@
 using DynamoKv.Engine.Scenarios.Grammar;
 using DynamoKv.Engine.Scenarios.Shapes;
 using DynamoKv.Engine.Scenarios.Text;
+using DynamoKv.Engine.Simulation.Runtime;
 
 namespace DynamoKv.Engine.Scenarios;
 
@@ -58,7 +59,7 @@ public static class ScenarioReader
         var file = ScenarioGrammar.File.Read(root, scope);
         foreach (var problem in scope.Count == 0 ? FileRules.Problems(file) : [])
         {
-            scope.Fail(PlaceOf(root, problem), problem);
+            scope.Fail(PlaceOf(root, problem), problem.Message);
         }
 
         if (scope.Count == 0)
@@ -79,20 +80,18 @@ public static class ScenarioReader
         }
     }
 
-    // The engine names the fault or step that it refuses: that is where the problem stands.
-    private static TextNode PlaceOf(TextNode root, string problem)
+    // Falls back to the enclosing section, and then to the whole file, if the text does not contain the item.
+    private static TextNode PlaceOf(TextNode root, ScenarioError error)
     {
-        if (root is not TextNode.Mapping file)
+        if (root is not TextNode.Mapping file || error.Section == ScenarioError.WholeFile)
         {
             return root;
         }
 
-        var section = problem.StartsWith("faults", StringComparison.Ordinal) ? file.Find("faults")
-            : problem.StartsWith("workload", StringComparison.Ordinal) ? file.Find("background")
-            : problem.StartsWith("by_hand", StringComparison.Ordinal) ? HandLine(file, problem)
-            : problem.StartsWith("clients", StringComparison.Ordinal) ? (file.Find("workload") as TextNode.Mapping)?.Find("script") ?? file.Find("workload")
-            : Below(file, problem.Split(':')[0]);
-        return (section as TextNode.Sequence)?.Items.FirstOrDefault(item => IsNamedBy(item, problem)) ?? section ?? root;
+        var section = Below(file, error.Section);
+        var items = (section as TextNode.Sequence)?.Items ?? [];
+        var item = error.Index is { } index ? items.ElementAtOrDefault(index) : items.FirstOrDefault(one => HasId(one, error.Id));
+        return item ?? section ?? root;
     }
 
     // "cluster.gossip.seeds" as far as it is there.
@@ -112,14 +111,6 @@ public static class ScenarioReader
         return found;
     }
 
-    private static TextNode? HandLine(TextNode.Mapping file, string problem)
-    {
-        var lines = (file.Find("by_hand") as TextNode.Sequence)?.Items ?? [];
-        var digits = problem["by_hand: line ".Length..problem.IndexOf(',', StringComparison.Ordinal)];
-        return int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number <= lines.Length ? lines[number - 1] : file.Find("by_hand");
-    }
-
-    private static bool IsNamedBy(TextNode item, string problem) =>
-        item is TextNode.Mapping map && map.Find("id") is TextNode.Scalar id
-        && (problem.Contains($" {id.Value}:", StringComparison.Ordinal) || problem.Contains($"'{id.Value}'", StringComparison.Ordinal));
+    private static bool HasId(TextNode item, string? id) =>
+        item is TextNode.Mapping map && map.Find("id") is TextNode.Scalar scalar && scalar.Value == id;
 }

@@ -15,8 +15,12 @@ internal static class ClientRules
     private static readonly TimeSpan ShortestPeriod = TimeSpan.FromMilliseconds(1);
 
     /// <summary>What is wrong, once for each step of the script.</summary>
-    public static IEnumerable<string> Problems(ClientOptions clients, NodeTable nodes) =>
-        SettingProblem(clients) is { } problem ? [problem] : ScriptProblems(clients.Script, nodes);
+    public static IEnumerable<ScenarioError> Problems(ClientOptions clients, NodeTable nodes) =>
+        SettingProblem(clients) is { } problem ? [Error(problem)] : ScriptProblems(clients.Script, nodes);
+
+    // All of these errors are reported at the script, or at 'workload' if the file has no script.
+    private static ScenarioError Error(string problem, string? step = null) =>
+        new("workload.script", $"clients: {problem}") { Id = step };
 
     private static string? SettingProblem(ClientOptions clients) =>
         (clients.MaxWaiting < 1 ? "max_waiting is below 1: give at least 1." : null)
@@ -99,23 +103,23 @@ internal static class ClientRules
         : keys.Zipf is >= 0 and <= MaxZipf ? null
         : $"load.keys: the exponent of Zipf's law is {ScenarioText.Number(keys.Zipf)}: give 0 to {MaxZipf}.";
 
-    private static IEnumerable<string> ScriptProblems(ImmutableArray<ScriptStep> script, NodeTable nodes)
+    private static IEnumerable<ScenarioError> ScriptProblems(ImmutableArray<ScriptStep> script, NodeTable nodes)
     {
         if (script.Length > MaxSteps)
         {
-            return [$"script has {script.Length:N0} steps: give at most {MaxSteps:N0}."];
+            return [Error($"script has {script.Length:N0} steps: give at most {MaxSteps:N0}.")];
         }
 
         var known = new HashSet<string>(StringComparer.Ordinal);
-        string[] ofNames = [.. script.Select(step => NameProblem(step, known)).OfType<string>()]; // all are known then
+        ScenarioError[] ofNames = [.. script.Select(step => NameProblem(step, known)).OfType<ScenarioError>()]; // all are known then
         var others = script.Select(step => (step.Id, Problem: StepProblem(step, known, nodes)));
-        return ofNames.Concat(others.Where(step => step.Problem is not null).Select(step => $"script: step {step.Id}: {step.Problem}"));
+        return ofNames.Concat(others.Where(step => step.Problem is not null).Select(step => Error($"script: step {step.Id}: {step.Problem}", step.Id)));
     }
 
-    private static string? NameProblem(ScriptStep step, HashSet<string> known) =>
+    private static ScenarioError? NameProblem(ScriptStep step, HashSet<string> known) =>
         !IsName(step.Id) || !IsName(step.Client)
-            ? $"script: the step '{step.Id}' of the client '{step.Client}' needs an id and a client of 1 to {MaxNameLength} characters."
-        : !known.Add(step.Id) ? $"script: two steps are called '{step.Id}': an id stands for one step."
+            ? Error($"script: the step '{step.Id}' of the client '{step.Client}' needs an id and a client of 1 to {MaxNameLength} characters.", step.Id)
+        : !known.Add(step.Id) ? Error($"script: two steps are called '{step.Id}': an id stands for one step.", step.Id)
         : null;
 
     private static string? StepProblem(ScriptStep step, HashSet<string> known, NodeTable nodes) =>

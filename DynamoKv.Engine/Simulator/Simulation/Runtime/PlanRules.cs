@@ -10,16 +10,16 @@ internal static class PlanRules
     private const int MaxFaults = 10_000;
 
     /// <summary>What is wrong, once for each fault.</summary>
-    public static IEnumerable<string> Problems(Scenario scenario, NodeTable nodes)
+    public static IEnumerable<ScenarioError> Problems(Scenario scenario, NodeTable nodes)
     {
         if (scenario.CalmAt is { } calm && calm < Instant.Zero)
         {
-            return ["The calm lies before the run begins."];
+            return [new(ScenarioError.WholeFile, "The calm lies before the run begins.")];
         }
 
         if (scenario.Faults.Length > MaxFaults)
         {
-            return [$"faults: there are {scenario.Faults.Length:N0}: give at most {MaxFaults:N0}."];
+            return [new("faults", $"faults: there are {scenario.Faults.Length:N0}: give at most {MaxFaults:N0}.")];
         }
 
         var names = new HashSet<string>(StringComparer.Ordinal);
@@ -29,7 +29,7 @@ internal static class PlanRules
                 ?? (fault.Start is FaultStart.Now ? "nobody says when it begins." : null)
                 ?? Problem(fault, scenario, nodes)))
             .Where(one => one.Problem is not null)
-            .Select(one => $"faults: {one.Id}: {one.Problem}");
+            .Select(one => ScenarioError.OfItem("faults", one.Id, one.Problem!));
     }
 
     /// <summary>What is wrong with a fault that somebody puts in.</summary>

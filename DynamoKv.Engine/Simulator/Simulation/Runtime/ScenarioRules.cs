@@ -8,13 +8,13 @@ internal static class ScenarioRules
     private const int MaxMembers = 1000;
 
     /// <summary>Null when it can be run; else one sentence that names the place.</summary>
-    public static string? Problem(Scenario scenario) => Problems(scenario).FirstOrDefault();
+    public static string? Problem(Scenario scenario) => Problems(scenario).FirstOrDefault()?.Message;
 
     /// <summary>
     /// Everything that is wrong with steps and planned faults; where the cluster itself can't be, one sentence about
     /// that.
     /// </summary>
-    public static IEnumerable<string> Problems(Scenario scenario)
+    public static IEnumerable<ScenarioError> Problems(Scenario scenario)
     {
         if (SettingProblem(scenario) is { } problem)
         {
@@ -23,20 +23,27 @@ internal static class ScenarioRules
 
         var nodes = WithThoseThatCome(scenario);
         var ofClients = scenario.Clients is { } clients ? ClientRules.Problems(clients, nodes) : [];
-        return [.. ofClients.Select(one => $"clients: {one}"), .. PlanRules.Problems(scenario, nodes)];
+        return [.. ofClients, .. PlanRules.Problems(scenario, nodes)];
     }
 
-    private static string? SettingProblem(Scenario scenario) =>
-        MemberProblem(scenario)
-        ?? Prefixed("node.quorum", scenario.Node.Quorum.Problem())
-        ?? NetworkProblem(scenario.Network)
-        ?? (scenario.Disk.MaxBatch < 1 ? $"disk.max_batch is {scenario.Disk.MaxBatch}: give at least 1." : null)
-        ?? (scenario.Service is { MaxWaiting: < 1 } ? "service.queue is below 1: at least one request waits." : null)
-        ?? (scenario.Workload is { } workload ? WorkloadProblem(workload) : null)
-        ?? (scenario.Workload is not null && scenario.Clients is not null ? "clients: a scenario has a workload or named clients, not both." : null)
-        ?? LinkProblem(scenario)
-        ?? TimelineProblem(scenario)
+    // Scenario.Workload is the 'background' section of a file, and Scenario.Clients is its 'workload' section.
+    private static ScenarioError? SettingProblem(Scenario scenario) =>
+        ScenarioError.At(ScenarioError.WholeFile, MemberProblem(scenario) ?? Prefixed("node.quorum", scenario.Node.Quorum.Problem()))
+        ?? ScenarioError.At("network", NetworkProblem(scenario.Network))
+        ?? ScenarioError.At(ScenarioError.WholeFile, CapacityProblem(scenario))
+        ?? ScenarioError.At("background", scenario.Workload is { } workload ? WorkloadProblem(workload) : null)
+        ?? ScenarioError.At("workload.script", ClientKindProblem(scenario))
+        ?? ScenarioError.At("network.links", LinkProblem(scenario))
+        ?? ScenarioError.At(ScenarioError.WholeFile, TimelineProblem(scenario))
         ?? HandProblem(scenario);
+
+    private static string? CapacityProblem(Scenario scenario) =>
+        scenario.Disk.MaxBatch < 1 ? $"disk.max_batch is {scenario.Disk.MaxBatch}: give at least 1."
+        : scenario.Service is { MaxWaiting: < 1 } ? "service.queue is below 1: at least one request waits."
+        : null;
+
+    private static string? ClientKindProblem(Scenario scenario) =>
+        scenario is { Workload: not null, Clients: not null } ? "clients: a scenario has a workload or named clients, not both." : null;
 
     private static string? MemberProblem(Scenario scenario)
     {
@@ -120,7 +127,7 @@ internal static class ScenarioRules
         return null;
     }
 
-    private static string? HandProblem(Scenario scenario)
+    private static ScenarioError? HandProblem(Scenario scenario)
     {
         var nodes = WithThoseThatCome(scenario);
         var before = Instant.Zero;
@@ -130,7 +137,7 @@ internal static class ScenarioRules
             var problem = at < before ? "it lies before the line above it: put the lines in the order of their times." : ProblemOf(action, scenario, nodes);
             if (problem is not null)
             {
-                return $"by_hand: line {index + 1}, at {at} s: {problem}";
+                return new ScenarioError("by_hand", $"by_hand: line {index + 1}, at {at} s: {problem}") { Index = index };
             }
 
             before = at;

@@ -1,0 +1,23 @@
+namespace DynamoKv.Engine.Simulation.Runtime;
+
+/// <summary>A validation error, with the part of the scenario file at which it is reported.</summary>
+/// <param name="Section">A path such as "cluster.gossip.seeds", or <see cref="WholeFile"/>.</param>
+/// <param name="Message">The complete message, including its "section: id: " prefix.</param>
+internal sealed record ScenarioError(string Section, string Message)
+{
+    /// <summary>The section of an error that is reported at the start of the file.</summary>
+    public const string WholeFile = "";
+
+    /// <summary>The id of the item in the section's list, or null if the error does not identify one by id.</summary>
+    public string? Id { get; init; }
+
+    /// <summary>The zero-based index of the item in the section's list, for items that have no id.</summary>
+    public int? Index { get; init; }
+
+    /// <summary>Creates an error about one item of a section. The message is "section: id: reason".</summary>
+    public static ScenarioError OfItem(string section, string id, string reason) =>
+        new(section, $"{section}: {id}: {reason}") { Id = id };
+
+    /// <summary>Creates an error, or returns null if there is no message.</summary>
+    public static ScenarioError? At(string section, string? message) => message is null ? null : new(section, message);
+}
