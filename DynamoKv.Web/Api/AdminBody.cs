@@ -24,7 +24,8 @@ internal static class AdminBody
 
     /// <summary>A node that must be named.</summary>
     public static string Required(this JsonElement body, string name) =>
-        body.Text(name) is { Length: > 0 } text ? text : throw ApiException.BadRequest($"The body has no '{name}': send {{\"{name}\": \"...\"}}.");
+        body.Text(name) is { Length: > 0 } text ? text : throw ApiException.BadRequest(
+            $"The required field '{name}' is missing. Send {{\"{name}\": \"...\"}}.");
 
     /// <summary>A known node; null when the property is absent.</summary>
     public static NodeId? Node(this JsonElement body, ApiCall call, string name) =>
@@ -40,6 +41,6 @@ internal static class AdminBody
 
         return property.ValueKind is JsonValueKind.True or JsonValueKind.False
             ? property.GetBoolean()
-            : throw ApiException.BadRequest($"The property '{name}' must be true or false.");
+            : throw ApiException.BadRequest($"The field '{name}' must be true or false.");
     }
 }

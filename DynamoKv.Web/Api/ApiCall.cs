@@ -32,7 +32,8 @@ internal sealed class ApiCall
 
         if (_session is null && Stored is null)
         {
-            throw new ApiException(StatusCodes.Status404NotFound, $"There is no run '{Shown.Of(RunName)}': see GET /api/v1/runs.");
+            throw new ApiException(StatusCodes.Status404NotFound,
+                $"Run '{Shown.Of(RunName)}' was not found. Use GET /api/v1/runs to list the runs.");
         }
     }
 
@@ -52,7 +53,9 @@ internal sealed class ApiCall
     /// <summary>The run.</summary>
     /// <exception cref="ApiException">When it is kept, but not open.</exception>
     public IClusterSession Session => _session ?? throw new ApiException(
-        StatusCodes.Status409Conflict, $"{RunName} is kept, but not open: open it with POST {Root}/control {{\"action\":\"pause\"}}, and use the run in the answer.");
+        StatusCodes.Status409Conflict,
+        $"Run '{RunName}' is stored but not open. Open it with POST {Root}/control {{\"action\":\"pause\"}}, then "
+        + "use the run name from the response.");
 
     /// <summary>The cluster as this client uses it: at the node that "via" names, else wherever it gets in.</summary>
     public IDataClient Client => _client ??= Session.ClientAt(Via());
@@ -112,13 +115,16 @@ internal sealed class ApiCall
 
         return NodeId.TryParse(text, out var node) && Head.Nodes.ContainsKey(node)
             ? node
-            : throw ApiException.BadRequest($"The query parameter 'via' is '{Shown.Of(text)}': the nodes are {string.Join(", ", Head.Nodes.Keys)}.");
+            : throw ApiException.BadRequest(
+                $"Unknown node '{Shown.Of(text)}' in the query parameter 'via'. Valid nodes: "
+                + $"{string.Join(", ", Head.Nodes.Keys)}.");
     }
 
     /// <summary>A node that the path or the body names; another one is not found.</summary>
     public NodeId Known(string name) => NodeId.TryParse(name, out var node) && Head.Nodes.ContainsKey(node)
         ? node
-        : throw new ApiException(StatusCodes.Status404NotFound, $"There is no node '{Shown.Of(name)}': the nodes are {string.Join(", ", Head.Nodes.Keys)}.");
+        : throw new ApiException(StatusCodes.Status404NotFound,
+            $"Node '{Shown.Of(name)}' was not found. Valid nodes: {string.Join(", ", Head.Nodes.Keys)}.");
 
     /// <summary>
     /// The node of the path with which the viewer is compared; it must be another one, and each must hear the other.
@@ -128,7 +134,7 @@ internal sealed class ApiCall
         var target = Known(name);
         if (target == source)
         {
-            throw ApiException.BadRequest($"{source} can't be compared with itself: name another node.");
+            throw ApiException.BadRequest($"Cannot compare node {source} with itself. Specify a different target node.");
         }
 
         var head = Head;
@@ -136,7 +142,9 @@ internal sealed class ApiCall
             && Session.Inspect(source)?.Suspects.Contains(target) != true
             ? target
             : throw new ApiException(
-                StatusCodes.Status503ServiceUnavailable, $"{source} can't reach {target} now: restart it, let it go on, or heal the network between them and wait a moment.");
+                StatusCodes.Status503ServiceUnavailable,
+                $"Node {source} cannot reach node {target}. Restart or resume any node that is down or paused, or "
+                + "heal the network between them, then retry in a moment.");
     }
 
     private static bool IsUp(ClusterSnapshot head, NodeId node) => head.Nodes[node].Condition == NodeCondition.Up;
@@ -152,8 +160,8 @@ internal sealed class ApiCall
     public ApiException Down(NodeId viewer) => new(
         StatusCodes.Status503ServiceUnavailable,
         Session.Mode == SessionMode.Live && Http.RequestServices.GetRequiredService<IReadiness>().Problem is { } problem
-            ? $"{problem} Until then ask another member, at its own address."
-            : $"{viewer} is down: ask another node with ?via=.");
+            ? $"{problem} In the meantime, send requests directly to another member."
+            : $"Node {viewer} is down. Use ?via= to query another node.");
 }
 
 /// <summary>

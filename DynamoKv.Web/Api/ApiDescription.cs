@@ -12,10 +12,13 @@ namespace DynamoKv.Web.Api;
 internal static partial class ApiDescription
 {
     private const string About =
-        "A Dynamo-style key-value cluster. Routes below /api/v1 act on the cluster of a real node, and of a simulator on the shared run 'main'; there the same routes "
-        + "below /api/v1/runs/{run} act on another. Times are unix seconds; what happened inside a simulated run (siblings, events, nodes) has virtual seconds since that run began. "
-        + "Every error is a problem (RFC 9457) with one sentence in \"error\". Limits: value 1 MiB, key 1,024 bytes, body 4 MiB, JSON depth 16, request line 4 KiB, "
-        + "headers 16 KiB, 1,000 connections, 100 readers of /ws. A WebSocket at /ws streams the state and the operations of main.";
+        "A Dynamo-style key-value cluster. On a real node, routes under /api/v1 apply to the node's cluster. In the "
+        + "simulator, they apply to the shared run 'main', and the same routes under /api/v1/runs/{run} apply to "
+        + "other runs. Timestamps are in Unix seconds, except that times within a simulated run (of siblings, events "
+        + "and nodes) are in simulated seconds since the run started. Errors are returned as RFC 9457 problem "
+        + "details, with a message in the \"error\" field. Limits: 1 MiB per value, 1,024 bytes per key, 4 MiB per "
+        + "request body, 16 levels of JSON nesting, 4 KiB per request line, 16 KiB of headers, 1,000 connections and "
+        + "100 WebSocket clients. The WebSocket at /ws streams the state and operations of the run 'main'.";
 
     public static void Configure(OpenApiOptions options)
     {
@@ -104,7 +107,7 @@ internal static partial class ApiDescription
             {
                 ["ETag"] = new OpenApiHeader
                 {
-                    Description = "The version that was written, for If-Match; left out where siblings stand beside it.",
+                    Description = "The ETag of the new version, for use with If-Match. Omitted if the key has siblings.",
                     Schema = Text(),
                 },
             };
@@ -112,7 +115,7 @@ internal static partial class ApiDescription
 
         if (answers.TryGetValue("400", out var problem))
         {
-            answers["default"] = new OpenApiResponse { Description = "Any other refusal.", Content = problem.Content };
+            answers["default"] = new OpenApiResponse { Description = "Any other error.", Content = problem.Content };
         }
 
         foreach (var type in known.OfType<OtherTypes>().SelectMany(others => others.ContentTypes))
@@ -129,34 +132,48 @@ internal static partial class ApiDescription
 
     private static void AddVersionHeaders(OpenApiResponse answer) => answer.Headers = new Dictionary<string, IOpenApiHeader>
     {
-        ["ETag"] = new OpenApiHeader { Description = "The version of what is stored, for If-Match and If-None-Match.", Schema = Text() },
-        ["Last-Modified"] = new OpenApiHeader { Description = "When its newest version was written.", Schema = Text() },
-        [DataRoutes.ContextHeader] = new OpenApiHeader { Description = "What was read, for the write that supersedes it.", Schema = Text() },
+        ["ETag"] = new OpenApiHeader { Description =
+            "Identifies the stored version, for use with If-Match and If-None-Match.", Schema = Text() },
+        ["Last-Modified"] = new OpenApiHeader { Description =
+            "The time at which the newest version was written.", Schema = Text() },
+        [DataRoutes.ContextHeader] = new OpenApiHeader { Description =
+            "The causal context of this read. Send it with your next write to supersede the versions that you read.",
+            Schema = Text() },
     };
 
     private static void AddConditions(OpenApiOperation operation, bool isWrite)
     {
-        operation.Parameters!.Add(Header("If-Match", "ETags of reads: 412 unless one of them is that of what is stored. *: unless something live is."));
+        operation.Parameters!.Add(Header("If-Match",
+            "One or more ETags from earlier reads. The request fails with 412 unless one of them matches the stored "
+            + "version. Use * to require only that the key exists."));
         operation.Parameters.Add(Header("If-None-Match", isWrite
-            ? "*: 412 unless nothing live is stored. ETags: 412 when one of them is that of what is stored."
-            : "ETags of reads: 304 when one of them is that of what is stored."));
+            ? "Use * to write only if the key does not exist, or list ETags to write only if none of them matches the "
+                + "stored version. Otherwise, the request fails with 412."
+            : "One or more ETags from earlier reads. The response is 304 if one of them matches the stored version."));
         operation.Parameters.Add(isWrite
-            ? Header("If-Unmodified-Since", "The Last-Modified of a read: 412 when something was written later. To the second: an ETag says more.")
-            : Header("If-Modified-Since", "The Last-Modified of a read: 304 unless something was written later."));
+            ? Header("If-Unmodified-Since",
+                "The Last-Modified time from an earlier read. The request fails with 412 if the key has been written "
+                + "since then. Times have a resolution of one second, so an ETag is more precise.")
+            : Header("If-Modified-Since",
+                "The Last-Modified time from an earlier read. The response is 304 if the key has not been written since then."));
     }
 
     private static void AddBody(OpenApiOperation operation, string? method, AcceptedBody? known)
     {
         if (method == "PUT")
         {
-            operation.Parameters!.Add(Header(DataRoutes.ContextHeader, "The context of the read that this write supersedes."));
-            operation.Parameters.Add(Header("Content-Encoding", $"The coding of the body, which is taken off: one of {ContentCoding.Accepted}."));
+            operation.Parameters!.Add(Header(DataRoutes.ContextHeader,
+                "The context from an earlier read. The write supersedes the versions returned by that read."));
+            operation.Parameters.Add(Header("Content-Encoding",
+                $"The compression format of the request body ({ContentCoding.Accepted}). The server decompresses the "
+                + "body before storing the value."));
             operation.RequestBody = Body(Object(("value", Text()), ("context", Text()), ("ttl_seconds", Schema(QueryKind.Number))), isRequired: true);
             operation.RequestBody.Content!["application/octet-stream"] = new OpenApiMediaType();
         }
         else if (method == "DELETE" && operation.Parameters!.Any(parameter => parameter.Name == "key"))
         {
-            operation.Parameters!.Add(Header(DataRoutes.ContextHeader, "The context of the read that this delete supersedes."));
+            operation.Parameters!.Add(Header(DataRoutes.ContextHeader,
+                "The context from an earlier read. The delete supersedes the versions returned by that read."));
         }
         else if (known is not null)
         {
@@ -203,14 +220,15 @@ internal static partial class ApiDescription
 
     private static string RoutePartDescription(string name) => name switch
     {
-        "key" => "1 to 1,024 bytes of UTF-8, percent-encoded once. "
-            + "Any character but U+0000 is allowed: a key with that one is reached by POST /data:batch alone.",
-        "format" => "log, scenario, shiviz or html.",
-        "number" => "The number of an experiment, as POST /api/v1/experiments gave it.",
-        "id" => "The id of a fault.",
-        "kind" => "csv or json.",
-        "target_node" => "The node that is compared with.",
-        _ => "The name of a run: 'main', or one that POST /api/v1/runs gave.",
+        "key" =>
+            "The key: 1 to 1,024 bytes of UTF-8, percent-encoded once. A key that contains U+0000 can be accessed "
+            + "only through POST /data:batch.",
+        "format" => "The export format: log, scenario, shiviz or html.",
+        "number" => "The experiment ID returned by POST /api/v1/experiments.",
+        "id" => "The fault ID.",
+        "kind" => "The export format: csv or json. Sweeps also support runs, means and verdicts.",
+        "target_node" => "The node to compare with.",
+        _ => "The run name: 'main', or a name returned by POST /api/v1/runs.",
     };
 
     [GeneratedRegex(@"\{(\w+)\}")]

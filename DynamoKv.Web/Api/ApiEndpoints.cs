@@ -56,8 +56,9 @@ public static class ApiEndpoints
         BackupRoutes.Map(main);
         main.MapApi("GET", "/resources", RiakServerRoutes.List)
             .Describe<Dictionary<string, string>>(
-                "What is where", "What GET / answers to a client that accepts only JSON: the server, and the resources that Riak clients look for. "
-                + "All values are texts.", 400);
+                "List API resources",
+                "Returns a description of the server and the resource paths that Riak clients look for. All "
+                + "values are strings. GET / returns the same response to clients that accept only JSON.", 400);
         var one = main.MapGroup("/runs/{run}");
         MapRun(one);
         RunRoutes.MapOne(one);

@@ -39,9 +39,11 @@ internal sealed class ApiErrors(RequestDelegate next, TimeProvider time, ILogger
         RunLimitException or NodeDownException or NodeBusyException or RunStoppedException or RunReturningException => (StatusCodes.Status503ServiceUnavailable, problem.Message),
         ExperimentRefusedException { IsForNow: var isForNow } => (isForNow ? StatusCodes.Status503ServiceUnavailable : StatusCodes.Status400BadRequest, problem.Message),
         NodeSilentException or NodeStoppedException => (StatusCodes.Status504GatewayTimeout, problem.Message),
-        DecoderFallbackException => (StatusCodes.Status400BadRequest, "The body is not in the charset that its Content-Type names."),
+        DecoderFallbackException => (StatusCodes.Status400BadRequest,
+            "The request body is not valid in the charset specified by its Content-Type header."),
         BadHttpRequestException bad => (bad.StatusCode, BadRequestSentence(bad)),
-        _ => (StatusCodes.Status500InternalServerError, "The server met an error of its own; its log has the details. Nothing is known about the outcome."),
+        _ => (StatusCodes.Status500InternalServerError,
+            "An internal server error occurred, and the outcome of the request is unknown. See the server log for details."),
     };
 
     private static string BadRequestSentence(BadHttpRequestException bad) => bad.StatusCode == StatusCodes.Status413PayloadTooLarge
@@ -70,11 +72,15 @@ internal sealed class ApiErrors(RequestDelegate next, TimeProvider time, ILogger
 
         var error = response.StatusCode switch
         {
-            404 when IsOfFaults(context) => "This node takes no faults: start it with --enable-chaos to break it on purpose.",
-            404 => $"There is no route {context.Request.Path}: see /openapi/v1.json, or /scalar in a browser, for those that exist.",
-            405 => $"{context.Request.Method} is not possible here: use {response.Headers.Allow}.",
-            415 => "The content type is not supported here: send application/json.",
-            _ => "The request was refused.",
+            404 when IsOfFaults(context) =>
+                "Fault injection is disabled on this node. To enable it, start the node with --enable-chaos.",
+            404 =>
+                $"No route matches {context.Request.Path}. For a list of routes, see /openapi/v1.json or open /scalar "
+                + "in a browser.",
+            405 =>
+                $"The {context.Request.Method} method is not allowed on this route. Allowed methods: {response.Headers.Allow}.",
+            415 => "This route does not support the request's content type. Use application/json.",
+            _ => "The request was rejected.",
         };
         return AnswerAsync(context, response.StatusCode, error);
     }

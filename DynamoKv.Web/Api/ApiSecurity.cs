@@ -9,8 +9,9 @@ internal static class ApiSecurity
     private const string Scheme = "token";
 
     private const string About =
-        "A token of DynamoKv:Security:Tokens, sent as 'Authorization: Bearer ...'. It has one or more of the scopes read, write, admin and chaos, none of which includes another. "
-        + "A server without tokens asks nobody for one.";
+        "An access token configured in DynamoKv:Security:Tokens and sent as 'Authorization: Bearer ...'. Each token "
+        + "has one or more of the scopes read, write, admin and chaos. No scope implies another. If no tokens are "
+        + "configured, the server does not require authentication.";
 
     public static void Configure(OpenApiOptions options)
     {
@@ -36,6 +37,6 @@ internal static class ApiSecurity
         var scopes = required.Scope.Words().Split(' ');
         string[][] enough = required.IsAnyEnough ? [.. scopes.Select(scope => (string[])[scope])] : [scopes];
         operation.Security = [.. enough.Select(all => new OpenApiSecurityRequirement { [new OpenApiSecuritySchemeReference(Scheme, document)] = [.. all] })];
-        operation.Description = $"{operation.Description} Scope: {string.Join(required.IsAnyEnough ? " or " : " and ", scopes)}.".TrimStart();
+        operation.Description = $"{operation.Description} Required scope: {string.Join(required.IsAnyEnough ? " or " : " and ", scopes)}.".TrimStart();
     }
 }

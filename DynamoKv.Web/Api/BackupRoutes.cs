@@ -9,18 +9,22 @@ internal static class BackupRoutes
 {
     public static void Map(IEndpointRouteBuilder routes) => routes.MapApi("GET", "/backup", Backup)
         .DescribeLines<BackupHeader>(
-            "Back this node up", "What its disk holds, versions and tombstones included: a header with the time, a line a row with a checksum, and a last line with the count and a digest. "
-            + "Its hints are no part of it: their targets get them from other replicas.", 400, 409, 503)
+            "Back up this node",
+            "Streams the node's stored data, including versions and tombstones. The first line is a header with a "
+            + "timestamp, each following line is a row with a checksum, and the last line contains the row count "
+            + "and a digest. Hints are not included, because their target nodes can get the data from other "
+            + "replicas.", 400, 409, 503)
         .WithMetadata(NeedsNoPicture.Instance)
         .Requires(AccessScope.Admin);
 
     private static BackupStream Backup(ApiCall call) => new(
         call.Http.RequestServices.GetService<INodeHost>()
-        ?? throw new ApiException(StatusCodes.Status409Conflict, "A simulated node is not backed up: GET /api/v1/export writes the live data of a run."),
+        ?? throw new ApiException(StatusCodes.Status409Conflict,
+            "Simulated nodes cannot be backed up. Use GET /api/v1/export to export the run's live data."),
         call.Time, call.Http.RequestServices.GetService<IBackupWatch>());
 }
 
-/// <summary>The first line of a backup.</summary>
+/// <summary>The header line of a backup.</summary>
 internal sealed record BackupHeader(int DynamokvBackup, string Node, long Incarnation, long Keys, long Timestamp);
 
 /// <summary>Writes the rows page by page between the node's steps, and gathers nothing in memory.</summary>

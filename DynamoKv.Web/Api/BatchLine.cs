@@ -6,8 +6,9 @@ namespace DynamoKv.Web.Api;
 internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Content, CausalContext? Context)
 {
     private const string Shape =
-        "The line is no JSON object such as {\"op\":\"put\",\"key\":\"...\",\"value\":\"...\"}: op is put, get or delete; "
-        + "a put may have context, encoding, content_type and ttl_seconds, a delete context, both if_match and if_none_match.";
+        "The line must be a JSON object such as {\"op\":\"put\",\"key\":\"...\",\"value\":\"...\"}, where op is put, "
+        + "get or delete. A put also accepts encoding, content_type and ttl_seconds. Both put and delete accept "
+        + "context, if_match and if_none_match.";
 
     /// <summary>On what the write depends; null: on nothing.</summary>
     public Preconditions? Conditions { get; private init; }
@@ -43,7 +44,7 @@ internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Cont
             "put" => OperationKind.Put,
             "get" => OperationKind.Get,
             "delete" => OperationKind.Delete,
-            _ => throw ApiException.BadRequest("'op' must be put, get or delete."),
+            _ => throw ApiException.BadRequest("The field 'op' must be put, get or delete."),
         };
         if (!Key.TryCreate(order.Key, out var key, out var error))
         {
@@ -70,23 +71,25 @@ internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Cont
     {
         if (kind != OperationKind.Put && (order.Value ?? order.Encoding ?? order.ContentType ?? (object?)order.TtlSeconds) is not null)
         {
-            throw ApiException.BadRequest("'value', 'encoding', 'content_type' and 'ttl_seconds' belong to a put only.");
+            throw ApiException.BadRequest(
+                "The fields 'value', 'encoding', 'content_type' and 'ttl_seconds' are valid only for a put.");
         }
 
         if (kind == OperationKind.Get && (order.Context ?? order.IfMatch ?? order.IfNoneMatch) is not null)
         {
-            throw ApiException.BadRequest("'context', 'if_match' and 'if_none_match' belong to a put or a delete only.");
+            throw ApiException.BadRequest(
+                "The fields 'context', 'if_match' and 'if_none_match' are valid only for a put or a delete.");
         }
     }
 
     private static WriteContent ContentOf(BatchOrder order)
     {
-        var value = order.Value ?? throw ApiException.BadRequest("A put needs 'value'.");
+        var value = order.Value ?? throw ApiException.BadRequest("A put requires the field 'value'.");
         var bytes = order.Encoding switch
         {
             null or "utf8" => Encoding.UTF8.GetBytes(value),
             "base64" => ImportLine.Bytes(value),
-            var other => throw ApiException.BadRequest($"'encoding' is '{other}': it must be utf8 or base64."),
+            var other => throw ApiException.BadRequest($"Unknown encoding '{other}'. Use utf8 or base64."),
         };
         RequestBody.RefuseLargeValue(bytes.Length);
         var type = DataRoutes.CheckedContentType(order.ContentType ?? WriteContent.TextContentType);

@@ -44,8 +44,9 @@ internal sealed class BatchLineReader(AccessScope scopes, Action<AccessScope> re
             refused(needed);
         }
 
-        return new BatchStep(size, BatchAnswers.Failed(line.Op, line.Key.Text, StatusCodes.Status403Forbidden, $"The token lacks the scope {needed.Words()}."));
+        return new BatchStep(size, BatchAnswers.Failed(line.Op, line.Key.Text, StatusCodes.Status403Forbidden,
+            $"The access token does not have the '{needed.Words()}' scope."));
     }
 
-    private static ApiException TooLong() => new(StatusCodes.Status413PayloadTooLarge, "The line is longer than 4 MiB.");
+    private static ApiException TooLong() => new(StatusCodes.Status413PayloadTooLarge, "The line exceeds the 4 MiB limit.");
 }

@@ -6,12 +6,15 @@ internal static class BatchRoutes
     public static void Map(IEndpointRouteBuilder routes) =>
         routes.MapApi("POST", "/data:batch", call => new BatchStream(call), Parameters.Via)
             .DescribeLines<BatchAnswer>(
-                "Many operations",
-                "A line an operation, {\"op\": put, get or delete, \"key\", \"value\"?, \"context\"?, \"encoding\"?, \"content_type\"?, \"ttl_seconds\"?, \"if_match\"?, \"if_none_match\"?}; "
-                + "a line an answer in the same order, each with its own status, while lines are still read. A bad line does not spoil the others. "
-                + "A get takes the scope read, a put or a delete the scope write: a line that the token does not allow is answered 403. "
-                + "Many batches at one real node take turns. "
-                + "Up to 1,024 operations are under way at a time; those of one key are done one after the other. A line has at most 4 MiB, a batch any number of lines.",
+                "Run a batch of operations",
+                "Send one JSON object per line, with \"op\" (put, get or delete) and \"key\". Depending on the "
+                + "operation, a line can also contain \"value\", \"context\", \"encoding\", \"content_type\", "
+                + "\"ttl_seconds\", \"if_match\" and \"if_none_match\". The server streams one response line per "
+                + "operation, in request order, each with its own status. An invalid line does not affect the others. "
+                + "A get requires the read scope, and a put or delete requires the write scope. A line that the "
+                + "access token does not permit gets status 403. Concurrent batches on the same real node take turns. "
+                + "Up to 1,024 operations are in flight at a time, and operations on the same key run in order. A "
+                + "line can be up to 4 MiB long, and a batch can have any number of lines.",
                 400, 404, 415)
             .WithMetadata(NeedsNoPicture.Instance, new AcceptedBody(
                 true, ExportRoutes.ContentType, ("op", QueryKind.Text), ("key", QueryKind.Text), ("value", QueryKind.Text), ("context", QueryKind.Text),

@@ -8,9 +8,12 @@ namespace DynamoKv.Web.Api;
 internal sealed record BatchOrder(
     string? Op, string? Key, string? Value, string? Context, string? Encoding, string? ContentType, long? TtlSeconds, string? IfMatch, string? IfNoneMatch);
 
-/// <summary>The answer to one line of a batch.</summary>
-[Description("In the order of the lines. status is the one that the operation's own route would answer with. What does not apply is left out: "
-    + "value, encoding, content_type, content_encoding and etag of a get that found one value, siblings of one that found several (300), error where nothing was done.")]
+/// <summary>The result of one operation in a batch.</summary>
+[Description(
+    "Results are in request order. status is the HTTP status that the operation would return as a single request. "
+    + "Fields that do not apply are omitted. A get that finds one value returns value, encoding, content_type, "
+    + "content_encoding and etag. A get that finds several (status 300) returns siblings. A failed operation returns "
+    + "error.")]
 internal sealed record BatchAnswer(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Op,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Key,
@@ -28,7 +31,7 @@ internal sealed record BatchAnswer(
 
     public IReadOnlyList<SiblingInfo>? Siblings { get; init; }
 
-    /// <summary>The entity tag of what a get found, for if_match.</summary>
+    /// <summary>The ETag returned by a get, for use with if_match.</summary>
     public string? Etag { get; init; }
 
     public string? Error { get; init; }

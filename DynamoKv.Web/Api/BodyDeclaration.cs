@@ -20,13 +20,15 @@ internal static class BodyDeclaration
         var headers = request.Headers;
         if (headers.ContentRange.Count > 0)
         {
-            throw ApiException.BadRequest("Content-Range: a part of a value can't be written, send all of it without that header.");
+            throw ApiException.BadRequest(
+                "Partial writes are not supported. Remove the Content-Range header and send the whole value.");
         }
 
         var transfer = headers.TransferEncoding.ToString();
         return transfer.Length == 0 || transfer.Equals("chunked", StringComparison.OrdinalIgnoreCase)
             ? request.Body
-            : throw new ApiException(StatusCodes.Status501NotImplemented, $"The Transfer-Encoding '{Shown.Of(transfer)}' is not understood: send the body chunked or with its length.");
+            : throw new ApiException(StatusCodes.Status501NotImplemented,
+                $"Unsupported Transfer-Encoding '{Shown.Of(transfer)}'. Use chunked encoding or send a Content-Length header.");
     }
 
     /// <summary>The body without its content coding.</summary>
@@ -58,7 +60,8 @@ internal static class BodyDeclaration
         }
         catch (Exception unknown) when (unknown is ArgumentException or NotSupportedException)
         {
-            throw new ApiException(StatusCodes.Status415UnsupportedMediaType, $"The charset '{Shown.Of(charset)}' is not understood: send the text in UTF-8.");
+            throw new ApiException(StatusCodes.Status415UnsupportedMediaType,
+                $"Unsupported charset '{Shown.Of(charset)}'. Send the body as UTF-8.");
         }
     }
 }

@@ -6,5 +6,5 @@ namespace DynamoKv.Web.Api;
 /// </summary>
 internal sealed class BrokenOffException(string why) : Exception(why)
 {
-    public override string ToString() => $"The answer was broken off on purpose. {Message}";
+    public override string ToString() => $"The server deliberately aborted the response. {Message}";
 }

@@ -15,9 +15,13 @@ internal static class ClockRoutes
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/vector-clock", ClockAsync, Parameters.ViewedBy)
-            .Describe<ClockAnswer>("What a node has seen", "Its clock, its newest events, and its keys with concurrent versions; of a real node by its first 10,000 rows.", 400, 404);
+            .Describe<ClockAnswer>("Get a node's vector clock",
+                "Returns the node's merged vector clock, its most recent events, and its keys that have siblings. On "
+                + "a real node, only the first 10,000 rows are examined.", 400, 404);
         routes.MapApi("GET", "/vector-clock/compare/{target_node}", CompareAsync, Parameters.ViewedBy).Describe<ClockComparisonAnswer>(
-            "Compare two nodes' clocks", "The source is via, or the first node that is up. 503 when they can't reach each other.", 400, 404, 503);
+            "Compare the vector clocks of two nodes",
+            "Compares the source node with the target node. The source is the node specified by 'via', or by "
+            + "default the first node that is up. Returns 503 if the two nodes cannot reach each other.", 400, 404, 503);
     }
 
     private static async Task<IResult> ClockAsync(ApiCall call)
@@ -30,8 +34,9 @@ internal static class ClockRoutes
         return JsonAnswer.Of(new ClockAnswer(
             viewer.Value, clock, new NodeEvents(OwnEvents(call, viewer), viewer.Value, clock, Shapes.Names(tick.Head.Nodes.Keys)), conflicts, call.Now,
             rows.Count < MaxRows
-                ? $"{viewer} holds {rows.Count} keys, {conflicts.Count} of them with concurrent versions."
-                : $"Of the first {MaxRows:N0} keys of {viewer} {conflicts.Count} have concurrent versions."));
+                ? $"Node {viewer} stores {rows.Count} {(rows.Count == 1 ? "key" : "keys")}, including "
+                    + $"{conflicts.Count} with siblings."
+                : $"The first {MaxRows:N0} keys on node {viewer} include {conflicts.Count} with siblings."));
     }
 
     private static List<EventInfo> OwnEvents(ApiCall call, NodeId node)

@@ -10,21 +10,27 @@ internal static class ClusterRoutes
 
     /// <summary>What this server is.</summary>
     public static string Greeting(IClusterSession session) =>
-        session.Mode == SessionMode.Live ? "DynamoKv: a Dynamo-style key-value cluster." : "DynamoKv: a Dynamo-style key-value cluster, simulated.";
+        session.Mode == SessionMode.Live ? "DynamoKv: a Dynamo-style key-value cluster." :
+            "DynamoKv: a simulated Dynamo-style key-value cluster.";
 
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/status", StatusAsync, Parameters.ViewedBy)
-            .Describe<StatusAnswer>("Status of a node", "A node, its storage, and how replication stands.", 400, 404);
+            .Describe<StatusAnswer>("Get node status",
+                "Returns the node's state, storage statistics and replication status.", 400, 404);
         routes.MapApi("GET", "/ring", call => JsonAnswer.Of(Ring(call)))
-            .Describe<RingAnswer>("The ring", "All virtual nodes sorted by hash, and all nodes.", 400, 404);
+            .Describe<RingAnswer>("Get the ring", "Returns all nodes, and all virtual nodes sorted by hash.", 400, 404);
         routes.MapApi("GET", "/storage", StorageAsync, Parameters.ViewedBy)
-            .Describe<StorageAnswer>("Storage of a node", "What its disk holds, with its first 1,000 live keys. "
-                + "Where these are not all, a value that has outlived its ttl_seconds counts in key_count until it is reaped.", 400, 404);
+            .Describe<StorageAnswer>("Get node storage statistics",
+                "Returns the node's storage statistics and its first 1,000 live keys. If the node has more keys than "
+                + "that, key_count includes expired values until they are reaped.", 400, 404);
         routes.MapApi("GET", "/cluster", call => JsonAnswer.Of(Cluster(call)), Parameters.ViewedBy)
-            .Describe<ClusterAnswer>("The cluster", "Ring and nodes, who is joining or leaving, and the ranges that are on their way.", 400, 404);
+            .Describe<ClusterAnswer>("Get cluster state",
+                "Returns the ring, the nodes, the members that are joining or leaving, and the transfers in progress.", 400, 404);
         routes.MapApi("GET", "/info", call => JsonAnswer.Of(Info(call)))
-            .Describe<InfoAnswer>("The server", "What this server is and has. Anybody may ask: a node that joins finds the port of the others here.", 400, 404)
+            .Describe<InfoAnswer>("Get server information",
+                "Returns the server's version and features. No access token is required, because a joining node uses "
+                + "this route to discover the node-to-node port.", 400, 404)
             .WithMetadata(NeedsNoPicture.Instance).Requires(AccessScope.None);
     }
 
@@ -57,14 +63,15 @@ internal static class ClusterRoutes
         var (members, alive) = ClusterFacts.Members(session, tick);
         if (session.Mode != SessionMode.Live)
         {
-            return $"{session.Title}: {alive} of {members} nodes alive at {tick.Playback.Now} s.";
+            return $"{session.Title}: {alive} of {members} nodes are up at {tick.Playback.Now} s.";
         }
 
         var quorum = session.Options.Quorum;
         var silent = session.Ring.Members.Count(member => tick.Head.Nodes.GetValueOrDefault(member.Id)?.Condition is NodeCondition.Silent or NodeCondition.Down);
         string?[] sentences =
         [
-            HealthSentence.Of(session, tick.Head, viewer, session.Inspect(viewer), tick.Playback.Now), $"{alive} of {members} members answer.",
+            HealthSentence.Of(session, tick.Head, viewer, session.Inspect(viewer), tick.Playback.Now),
+                $"{alive} of {members} members are responding.",
             quorum.Shortage(members), DefaultRequests.Problem(quorum, members - silent, Math.Max(1, members)), // who was not asked yet may be there
             .. HealthSentence.Fillings(session, tick.Head),
         ];

@@ -17,7 +17,7 @@ internal static class Commands
         CommandAnswer.Refused refused => refused.Reason,
         CommandAnswer.PlanShown shown => shown.Message,
         CommandAnswer.Compared compared => MerkleFacts.Message(compared.Comparison),
-        _ => throw new InvalidOperationException($"No sentence is known for {answer.GetType().Name}."),
+        _ => throw new InvalidOperationException($"No message is defined for {answer.GetType().Name}."),
     };
 
     /// <summary>

@@ -9,19 +9,21 @@ namespace DynamoKv.Web.Api;
 /// <summary>GET /compare.</summary>
 internal static class CompareRoutes
 {
-    private static readonly QueryParameter First = new("a", QueryKind.Text, "The name of the first run ('main' without it).");
+    private static readonly QueryParameter First = new("a", QueryKind.Text, "The name of the first run. Default: 'main'.");
     private static readonly QueryParameter Second = new("b", QueryKind.Text, "The name of the second run.");
 
     public static void Map(IEndpointRouteBuilder routes) => routes.MapApi("GET", "/compare", CompareAsync, First, Second)
         .Describe<RunComparisonAnswer>(
-            "Two runs beside each other",
-            "The first line in which their logs differ, as each has it, and figures and verdicts side by side; both as far as they have come. A stored run has to be opened first.",
+            "Compare two runs",
+            "Returns the first event at which the two logs differ, and the metrics and verdicts of both runs so far. "
+            + "A stored run must be opened before it can be compared.",
             400, 404, 409)
         .WithMetadata(NeedsNoPicture.Instance);
 
     private static async Task<IResult> CompareAsync(ApiCall call)
     {
-        var second = call.Query.Text(Second.Name) ?? throw ApiException.BadRequest("The query parameter 'b' is missing: name the run to compare with.");
+        var second = call.Query.Text(Second.Name) ?? throw ApiException.BadRequest(
+            "The query parameter 'b' is required. Set it to the name of the run to compare with.");
         var (one, other) = (Find(call, call.Query.Text(First.Name) ?? RunRegistry.MainName), Find(call, second));
         return JsonAnswer.Of(Shape(await SessionComparison.OfAsync(one, other, call.Http.RequestAborted)));
     }
@@ -29,8 +31,11 @@ internal static class CompareRoutes
     private static IClusterSession Find(ApiCall call, string name) =>
         call.Runs.Find(name) ?? (StoredRuns.NumberOf(name) is { } id && call.Runs.StoredRuns?.Find(id) is not null
             ? throw new ApiException(
-                StatusCodes.Status409Conflict, $"{name} is kept, but not open: open it with POST /api/v1/runs/{name}/control {{\"action\":\"pause\"}}, and compare the run in the answer.")
-            : throw new ApiException(StatusCodes.Status404NotFound, $"There is no run '{Shown.Of(name)}': see GET /api/v1/runs."));
+                StatusCodes.Status409Conflict,
+                $"Run '{name}' is stored but not open. Open it with POST /api/v1/runs/{name}/control "
+                + $"{{\"action\":\"pause\"}}, then use the run name from the response.")
+            : throw new ApiException(StatusCodes.Status404NotFound,
+                $"Run '{Shown.Of(name)}' was not found. Use GET /api/v1/runs to list the runs."));
 
     private static RunComparisonAnswer Shape(SessionComparison compared)
     {

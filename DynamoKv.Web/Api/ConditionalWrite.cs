@@ -45,7 +45,7 @@ internal static class ConditionalWrite
         ClientRequest.Put put => put with { Context = put.Context ?? read.Context },
         ClientRequest.Delete delete when namesVersion => delete with { Context = read.Context, Options = Guarded(delete) },
         ClientRequest.Delete delete => delete with { Context = delete.Context ?? read.Context },
-        _ => throw new InvalidOperationException($"{write.GetType().Name} writes nothing."),
+        _ => throw new InvalidOperationException($"{write.GetType().Name} is not a write request."),
     };
 
     private static RequestOptions Guarded(ClientRequest write) => write.Options with { OnlyIfUnchanged = true };

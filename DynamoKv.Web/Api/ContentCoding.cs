@@ -36,7 +36,9 @@ internal static class ContentCoding
     {
         request.HttpContext.Response.Headers.AcceptEncoding = Accepted;
         return new ApiException(
-            StatusCodes.Status415UnsupportedMediaType, $"The Content-Encoding '{Shown.Of(coding)}' is not understood: send the body plain, or in one of {Accepted}.");
+            StatusCodes.Status415UnsupportedMediaType,
+            $"Unsupported Content-Encoding '{Shown.Of(coding)}'. Send the body uncompressed, or use one of these "
+            + $"encodings: {Accepted}.");
     }
 
     /// <summary>Counts what comes over the wire.</summary>
@@ -71,11 +73,14 @@ internal static class ContentCoding
             }
             catch (Exception broken) when (broken is InvalidDataException or InvalidOperationException)
             {
-                throw ApiException.BadRequest($"The body is not whole, or not in the Content-Encoding '{coding}' that its header names.");
+                throw ApiException.BadRequest(
+                    "The request body could not be decompressed. It is truncated or does not match the "
+                    + $"Content-Encoding '{coding}'.");
             }
         }
 
         private static ApiException TooMuch() => new(
-            StatusCodes.Status413PayloadTooLarge, $"The body grows to more than {MostGrowth} times its size when it is decoded: send it plain.");
+            StatusCodes.Status413PayloadTooLarge,
+            $"The request body expands to more than {MostGrowth} times its compressed size. Send it uncompressed.");
     }
 }

@@ -32,7 +32,9 @@ internal static class DataAnswers
     /// <summary>The answer to a delete.</summary>
     public static IResult Delete(ApiCall call, ClientResponse response) => response is ClientResponse.Deleted deleted
         ? WithContext(call, deleted.Context.Encode(), JsonAnswer.Of(new DeleteAnswer(
-            call.Key.Text, "The key was deleted: what the context covers is superseded by a tombstone.", deleted.Context.Encode(), deleted.Dot.ToString(),
+            call.Key.Text,
+            "The key was deleted. A tombstone supersedes the versions included in the context.",
+            deleted.Context.Encode(), deleted.Dot.ToString(),
             Responsible(call), deleted.Coordinator.Value, Asked(deleted), Shapes.Write(call.Key, deleted.Replicas, true), Shapes.Clock(deleted.Versions.Context),
             call.Session.LastEvent, call.Now)))
         : Other(call, response);
@@ -42,30 +44,39 @@ internal static class DataAnswers
     {
         ClientResponse.NothingToDelete nothing => NotFound(call, nothing.Context.Encode()),
         ClientResponse.AlreadyExists exists => Problem(
-            call, 412, "The key already has a value, so If-None-Match: * wrote nothing: read it, and put with its context.", exists.Context.Encode()),
+            call, 412,
+            "Nothing was written, because the key already exists and the request specified If-None-Match: *. To "
+            + "update the key, read it and write with the returned context.", exists.Context.Encode()),
         ClientResponse.Changed changed => Problem(
-            call, 412, "What is stored is not what the conditions ask for, so nothing was done: read the key, and go on with the ETag that comes with it.", changed.Context.Encode()),
+            call, 412,
+            "The stored version does not satisfy the request's precondition, so nothing was changed. Read the key "
+            + "again and retry with the new ETag.", changed.Context.Encode()),
         ClientResponse.TooManySiblings many => Problem(
-            call, 409, $"The key has {many.Count} siblings, the limit is {many.Limit}: read it, merge, and put with the context of the read.", many.Context.Encode()),
-        ClientResponse.Refused refused when PassingRefusal.Is(refused) => Retry(call, Problem(call, 503, refused.Reason)),
-        ClientResponse.Refused refused => Problem(call, 400, refused.Reason),
+            call, 409,
+            $"The key has {many.Count} siblings, and the limit is {many.Limit}. Read the key, merge the siblings, "
+            + "and write the result with the context from that read.", many.Context.Encode()),
+        ClientResponse.Refused refused when PassingRefusal.Is(refused) => Retry(call, Problem(call, 503, Failure(refused).Error)),
+        ClientResponse.Refused refused => Problem(call, 400, Failure(refused).Error),
         ClientResponse.Overloaded loaded => Retry(call, Problem(call, 503, Failure(loaded).Error)),
         ClientResponse.QuorumMissed missed => Retry(call, Missed(call, missed)),
         ClientResponse.TimedOut late => TimedOut(call, late),
-        _ => throw new InvalidOperationException($"No HTTP answer is known for {response.GetType().Name}."),
+        _ => throw new InvalidOperationException($"No HTTP response is defined for {response.GetType().Name}."),
     };
 
     /// <summary>The status and sentence of a write that was not done, where only these are told.</summary>
     public static (int Status, string Error) Failure(ClientResponse response) => response switch
     {
-        ClientResponse.AlreadyExists => (412, "The key already has a value."),
-        ClientResponse.Changed => (412, "What is stored is not what the conditions ask for."),
-        ClientResponse.TooManySiblings many => (409, $"The key has {many.Count} siblings, the limit is {many.Limit}."),
-        ClientResponse.Refused refused => (PassingRefusal.Is(refused) ? 503 : 400, refused.Reason),
-        ClientResponse.Overloaded loaded => (503, $"Node {loaded.Coordinator} has {loaded.Limit:N0} operations under way and takes no more: try again in a moment."),
-        ClientResponse.QuorumMissed missed => (503, $"The {Word(missed.Kind)} quorum was missed: {Count(missed.Replicas)}."),
-        ClientResponse.TimedOut late => (504, $"No quorum within {late.Waited.TotalMilliseconds:N0} ms: {(late.Kind == OperationKind.Get ? "nothing was read" : "outcome unknown")}."),
-        _ => throw new InvalidOperationException($"No HTTP answer is known for {response.GetType().Name}."),
+        ClientResponse.AlreadyExists => (412, "The key already exists."),
+        ClientResponse.Changed => (412, "The stored version does not satisfy the precondition."),
+        ClientResponse.TooManySiblings many => (409, $"The key has {many.Count} siblings, and the limit is {many.Limit}."),
+        ClientResponse.Refused refused => (PassingRefusal.Is(refused) ? 503 : 400, LoggedText.ForDisplay(refused.Reason)),
+        ClientResponse.Overloaded loaded => (503,
+            $"Node {loaded.Coordinator} is overloaded, with {loaded.Limit:N0} operations in progress. Retry in a moment."),
+        ClientResponse.QuorumMissed missed => (503, $"The {Word(missed.Kind)} quorum was not reached. {Count(missed.Replicas)}"),
+        ClientResponse.TimedOut late => (504,
+            $"No quorum was reached within {late.Waited.TotalMilliseconds:N0} ms. "
+            + $"{(late.Kind == OperationKind.Get ? "The read failed." : "The outcome of the write is unknown.")}"),
+        _ => throw new InvalidOperationException($"No HTTP response is defined for {response.GetType().Name}."),
     };
 
     /// <summary>No live value: with the context of the tombstones, if there are any.</summary>
@@ -86,17 +97,20 @@ internal static class DataAnswers
 
     private static JsonAnswer Missed(ApiCall call, ClientResponse.QuorumMissed missed)
     {
-        var seen = missed.MayBeSeen ? " Some replica holds the write: it may be read later." : "";
-        var problem = Problems.Shape(503, $"The {Word(missed.Kind)} quorum was missed: {Count(missed.Replicas)}.{seen}", call.Time);
+        var seen = missed.MayBeSeen ? " At least one replica stored the write, so a later read may return it." : "";
+        var problem = Problems.Shape(503,
+            $"The {Word(missed.Kind)} quorum was not reached. {Count(missed.Replicas)}{seen}", call.Time);
         return Problems.Answer(WithParticipants(call, problem, missed.Kind, missed.Replicas));
     }
 
     private static JsonAnswer TimedOut(ApiCall call, ClientResponse.TimedOut late)
     {
         var what = late.Kind == OperationKind.Get
-            ? "nothing was read: try again."
-            : "outcome unknown. The write may or may not be read later: read the key before you write again.";
-        var problem = Problems.Shape(504, $"No quorum within {late.Waited.TotalMilliseconds:N0} ms ({Count(late.Replicas)}): {what}", call.Time);
+            ? "Retry the read."
+            : "The outcome of the write is unknown, and a later read may or may not return it. Read the key before "
+                + "writing again.";
+        var problem = Problems.Shape(504,
+            $"No quorum was reached within {late.Waited.TotalMilliseconds:N0} ms. {Count(late.Replicas)} {what}", call.Time);
         return Problems.Answer(WithParticipants(call, problem, late.Kind, late.Replicas));
     }
 
@@ -109,34 +123,38 @@ internal static class DataAnswers
     {
         if (replicas.Asked.Length < replicas.Required && !replicas.Asked.IsEmpty)
         {
-            return $"{replicas.Required} have to answer, and only {string.Join(", ", replicas.Asked)} can hold the key: start more nodes, or ask with a smaller r or w";
+            return $"The quorum is {replicas.Required}, but only {string.Join(", ", replicas.Asked)} can store the key. "
+                + "Start more nodes, or use a smaller r or w.";
         }
 
         if (replicas.LacksOwn)
         {
             var standIns = string.Join(", ", replicas.Hinted.Select(standIn => standIn.Holder));
-            return $"{replicas.Succeeded.Length} answered, but {standIns} only stood in for the key's own replicas, of which more are needed";
+            return $"Too few primary replicas responded. Responses received: {replicas.Succeeded.Length}, including those "
+                + $"from fallback nodes ({standIns}).";
         }
 
         if (replicas is { Required: > 0, Succeeded: [], Failed: [], Silent: [_, ..] away } && away.Length < replicas.Asked.Length)
         {
-            return $"{replicas.Required} have to answer and {string.Join(", ", away)} can't be reached, so nobody was asked: try again later, or with a smaller r or w";
+            return $"The request was not sent to any replica, because the quorum is {replicas.Required} and "
+                + $"{string.Join(", ", away)} cannot be reached. Retry later, or use a smaller r or w.";
         }
 
         if (replicas is { Required: > 0, Silent: [_, ..] needed } && replicas.Succeeded.Length >= replicas.Required)
         {
-            return $"{replicas.Succeeded.Length} answered, but not enough of those that are needed: while members or N, R and W change, "
-                + $"the old and the new replicas each need their quorum; silent: {string.Join(", ", needed)}";
+            return "While the membership or N, R and W are changing, both the old and the new replicas must reach a "
+                + $"quorum. Responses received: {replicas.Succeeded.Length}. No response from "
+                + $"{string.Join(", ", needed)}.";
         }
 
         // Without a coordinator nobody knows how many are needed.
         var parts = new[]
         {
-            replicas.Required == 0 ? "" : $"{replicas.Succeeded.Length} of {replicas.Required} needed answered",
-            replicas.Silent.IsEmpty ? "" : $"silent: {string.Join(", ", replicas.Silent)}",
-            replicas.Failed.IsEmpty ? "" : $"failed: {string.Join(", ", replicas.Failed)}",
+            replicas.Required == 0 ? "" : $"Received {replicas.Succeeded.Length} of {replicas.Required} required responses.",
+            replicas.Silent.IsEmpty ? "" : $"No response from {string.Join(", ", replicas.Silent)}.",
+            replicas.Failed.IsEmpty ? "" : $"The request failed on {string.Join(", ", replicas.Failed)}.",
         }.Where(part => part.Length > 0).ToList();
-        return parts.Count == 0 ? "nobody answered" : string.Join(", ", parts);
+        return parts.Count == 0 ? "No replica responded." : string.Join(' ', parts);
     }
 
     private static string Word(OperationKind kind) => kind == OperationKind.Get ? "read" : "write";

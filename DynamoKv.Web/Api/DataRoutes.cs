@@ -23,29 +23,36 @@ internal static class DataRoutes
             Parameters.W, Parameters.PrimariesWrite, Parameters.Sloppy, Parameters.Timeout, Parameters.Via, Parameters.TimeToLive)
             .Describe<PutAnswer>(
                 "Write a value",
-                "A JSON body {\"value\", \"context\"?, \"ttl_seconds\"?}, or any other content type with the value's bytes as body "
-                + "and the context in X-Dynamo-Context. Without a context the write is blind: it supersedes what its coordinator holds. "
-                + "If-Match with the ETag of a read writes only where that is still what is stored, If-None-Match: * only where nothing live is. "
-                + "After ttl_seconds the value reads as deleted. "
-                + "The answer has the ETag of what was written, unless siblings stand beside it; "
-                + "its message says when JSON was stored as it came, because it was sent as another type.",
+                "Send a JSON body with \"value\" and, optionally, \"context\" and \"ttl_seconds\". With any other "
+                + "content type, the whole body is the value, and the context goes in the X-Dynamo-Context header. A "
+                + "write without a context is a blind write, which supersedes the versions stored on its coordinator. "
+                + "With If-Match, the write succeeds only if the ETag matches the stored version. With If-None-Match: "
+                + "*, it succeeds only if the key does not exist. After ttl_seconds, the value is treated as deleted. "
+                + "The response includes the ETag of the new version unless the key has siblings. If a JSON body was "
+                + "stored verbatim because it was sent with another content type, the response contains a warning in "
+                + "\"message\".",
                 400, 409, 412, 413, 415, 503, 504)
             .WithMetadata(NeedsNoPicture.Instance, TakesConditions.Instance).Requires(AccessScope.Write);
         routes.MapApi("GET", Pattern, GetAsync, Parameters.R, Parameters.PrimariesRead, Parameters.Timeout, Parameters.Raw, Parameters.Via)
-            .Describe<GetAnswer>("Read a value", "300 with every sibling when versions are concurrent; 404 with a context in the header, and in the body where a tombstone is known. "
-                + "With raw=true the value's bytes, of the type that they were stored with. 304 without a body when the client has the version that If-None-Match names.",
+            .Describe<GetAnswer>("Read a value",
+                "Returns the value and its context. If the key has concurrent versions, returns 300 with all "
+                + "siblings. A 404 response has a context in the X-Dynamo-Context header, and also in the body if the "
+                + "key has a tombstone. With raw=true, returns the raw bytes of the value with its stored content "
+                + "type. Returns 304 with no body if If-None-Match matches the stored version.",
                 400, 404, 409, 412, 503, 504)
             .Answers<GetAnswer>(StatusCodes.Status300MultipleChoices, "application/json")
             .Produces(StatusCodes.Status304NotModified)
             .WithMetadata(new OtherTypes("*/*"), NeedsNoPicture.Instance, TakesConditions.Instance);
         routes.MapApi("HEAD", Pattern, GetAsync, Parameters.R, Parameters.PrimariesRead, Parameters.Timeout, Parameters.Raw, Parameters.Via)
-            .Describe<GetAnswer>("Read a value's headers", "As GET, without a body.", 400, 404, 409, 412, 503, 504)
+            .Describe<GetAnswer>("Read a value's headers", "Same as GET, but returns no body.", 400, 404, 409, 412, 503, 504)
             .Answers<GetAnswer>(StatusCodes.Status300MultipleChoices, "application/json")
             .Produces(StatusCodes.Status304NotModified)
             .WithMetadata(NeedsNoPicture.Instance, TakesConditions.Instance);
         routes.MapApi("DELETE", Pattern, DeleteAsync, Parameters.W, Parameters.PrimariesWrite, Parameters.Sloppy, Parameters.Timeout, Parameters.Via)
-            .Describe<DeleteAnswer>("Delete a value", "With the context in X-Dynamo-Context; without one it reads first and deletes exactly what it saw. "
-                + "If-Match with the ETag of a read deletes only where that is still what is stored.", 400, 404, 409, 412, 415, 503, 504)
+            .Describe<DeleteAnswer>("Delete a value",
+                "Deletes the versions included in the context, which you send in the X-Dynamo-Context header. Without "
+                + "a context, the server reads the key first and deletes exactly the versions that it finds. With "
+                + "If-Match, the delete succeeds only if the ETag matches the stored version.", 400, 404, 409, 412, 415, 503, 504)
             .WithMetadata(NeedsNoPicture.Instance, TakesConditions.Instance).Requires(AccessScope.Write);
     }
 
@@ -100,7 +107,9 @@ internal static class DataRoutes
         var isSloppy = call.Query.Choice(Parameters.Sloppy.Name);
         if (isSloppy == true && call.Session.Options.Handoff is null)
         {
-            throw ApiException.BadRequest("This cluster has no hinted handoff, so sloppy=true can't be: leave it out, writes go to the key's primaries only.");
+            throw ApiException.BadRequest(
+                "Cannot use sloppy=true, because hinted handoff is disabled in this cluster. Omit the parameter to "
+                + "write only to the key's primary replicas.");
         }
 
         return new RequestOptions(
@@ -137,14 +146,16 @@ internal static class DataRoutes
         }
 
         var body = await RequestBody.ReadObjectAsync(http, BodyWords);
-        var value = body.Text("value") ?? throw ApiException.BadRequest("The body has no 'value': send {\"value\": \"...\"}.");
+        var value = body.Text("value") ?? throw ApiException.BadRequest(
+            "The required field 'value' is missing. Send {\"value\": \"...\"}.");
         RequestBody.RefuseLargeValue(Encoding.UTF8.GetByteCount(value));
         return (WriteContent.Text(value) with { TimeToLive = OneOf(TimeToLive(body), life) }, ContextOf(http.Request, body));
     }
 
     private static TimeSpan? OneOf(TimeSpan? ofBody, TimeSpan? ofQuery) =>
         ofBody is null || ofQuery is null || ofBody == ofQuery ? ofBody ?? ofQuery
-        : throw ApiException.BadRequest("The body and the query parameter name different ttl_seconds: give them once.");
+        : throw ApiException.BadRequest(
+            "The request body and the query string specify different values for ttl_seconds. Specify it only once.");
 
     /// <summary>The context of a JSON body, or of the header.</summary>
     private static string? ContextOf(HttpRequest request, JsonElement body)
@@ -152,7 +163,9 @@ internal static class DataRoutes
         var (said, header) = (body.Text("context"), Header(request, ContextHeader));
         return said is null || header is null || said == header
             ? said ?? header
-            : throw ApiException.BadRequest($"The body and {ContextHeader} name different contexts: send the one of the newest read.");
+            : throw ApiException.BadRequest(
+                $"The request body and the {ContextHeader} header contain different contexts. Send only the context "
+                + "from your most recent read.");
     }
 
     /// <summary>A delete may send its context as a put does.</summary>
@@ -165,7 +178,9 @@ internal static class DataRoutes
 
         return RequestBody.IsJson(http.Request)
             ? ContextOf(http.Request, await RequestBody.ReadObjectAsync(http, "context"))
-            : throw ApiException.BadRequest($"A delete takes no body but {{\"context\": \"...\"}} as application/json: send none, and the context in {ContextHeader}.");
+            : throw ApiException.BadRequest(
+                $"The body of a delete request must be {{\"context\": \"...\"}}, sent as application/json. "
+                + $"Alternatively, omit the body and send the context in the {ContextHeader} header.");
     }
 
     private static TimeSpan? TimeToLive(IQueryCollection query)
@@ -190,7 +205,8 @@ internal static class DataRoutes
         var most = (long)WriteContent.MaxTimeToLive.TotalSeconds;
         return seconds >= 1 && seconds <= most
             ? TimeSpan.FromSeconds(seconds)
-            : throw ApiException.BadRequest($"ttl_seconds must be a whole number of seconds from 1 to {most} (ten years): leave it out for a value that stays.");
+            : throw ApiException.BadRequest(
+                $"ttl_seconds must be an integer from 1 to {most} (ten years). Omit it if the value should not expire.");
     }
 
     private static string ContentType(HttpRequest request) => CheckedContentType(request.ContentType ?? RawContentType);
@@ -200,11 +216,13 @@ internal static class DataRoutes
     {
         if (type.Length > MaxContentTypeLength)
         {
-            throw ApiException.BadRequest($"The content type has {type.Length} characters: at most {MaxContentTypeLength} are kept.");
+            throw ApiException.BadRequest(
+                $"The content type is {type.Length} characters long. The limit is {MaxContentTypeLength}.");
         }
 
         return WriteContent.IsContentType(type)
             ? type
-            : throw ApiException.BadRequest("The content type may hold printable ASCII characters only: name the type of the bytes, such as image/png.");
+            : throw ApiException.BadRequest(
+                "The content type must contain only printable ASCII characters. Use a media type such as image/png.");
     }
 }

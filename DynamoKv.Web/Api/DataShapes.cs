@@ -4,56 +4,60 @@ using System.Text.Json.Serialization;
 
 namespace DynamoKv.Web.Api;
 
-/// <summary>Who took part in a write.</summary>
-[Description("silent_nodes were asked and had not answered when the write was settled: they may hold it all the same. "
-    + "hinted are fallbacks that keep the write for a primary that did not answer; they count for the quorum.")]
+/// <summary>The nodes that took part in a write, and whether the write quorum was reached.</summary>
+[Description(
+    "silent_nodes lists the nodes that had not responded when the write completed. They may still have stored it. "
+    + "hinted lists the fallback nodes that stored the write for an unresponsive primary replica. They count toward "
+    + "the quorum.")]
 internal sealed record WriteResult(
     string Key, IReadOnlyList<string> SuccessfulNodes, IReadOnlyList<string> FailedNodes, IReadOnlyList<string> SilentNodes,
     IReadOnlyList<HintInfo> Hinted, int ReplicationLevel, bool QuorumAchieved, int Required);
 
-/// <summary>A copy kept for another node.</summary>
+/// <summary>A hint: a write that a fallback node stores on behalf of another node.</summary>
 internal sealed record HintInfo(string Intended, string Holder);
 
-/// <summary>Who took part in a read.</summary>
+/// <summary>The number of nodes that responded to a read, and the nodes updated by read repair.</summary>
 internal sealed record ReadResult(int NodesResponded, int Required, bool QuorumAchieved, IReadOnlyList<string> RepairedNodes);
 
 /// <summary>One version of a value.</summary>
-[Description("timestamp is by the clock of the write's coordinator: in simulation virtual seconds since the run began. value is base64 where it is no UTF-8 text. "
-    + "expires_at, on the same clock, stands only where the value has a time to live. "
-    + "content_encoding stands only where a Riak client stored the value in a coding, such as gzip: it is as that client sent it.")]
+[Description(
+    "timestamp comes from the clock of the write's coordinator. In a simulation, it is in simulated seconds since the "
+    + "run started. value is base64-encoded if it is not valid UTF-8. expires_at uses the same clock and is present "
+    + "only if the value has a time to live. content_encoding is present only if a Riak client stored the value with "
+    + "an encoding such as gzip. The value is then returned exactly as that client sent it.")]
 internal sealed record SiblingInfo(
     string Value, string Encoding, string ContentType, IReadOnlyDictionary<string, long> VectorClock, string Dot, double Timestamp, bool Deleted)
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ContentEncoding { get; init; }
 
-    /// <summary>When the value counts as deleted; left out where it stays.</summary>
+    /// <summary>The time at which the value expires. Omitted if the value has no time to live.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? ExpiresAt { get; init; }
 }
 
-/// <summary>Answer of a put; dot is the name of the new version.</summary>
+/// <summary>The response to a write. The dot field identifies the new version.</summary>
 internal sealed record PutAnswer(
     string Key, string Value, string Encoding, string Context, string Dot, string ResponsibleNode, string Coordinator,
     IReadOnlyList<string> ReplicationNodes, WriteResult ReplicationResult, IReadOnlyDictionary<string, long> VectorClock,
     long EventCount, double Timestamp)
 {
-    /// <summary>A sentence for whoever may have meant something else; left out where there is nothing to say.</summary>
+    /// <summary>A warning about a likely mistake in the request. Omitted if there is no warning.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Message { get; init; }
 }
 
-/// <summary>Answer of a get; value is null and conflict true when versions are concurrent.</summary>
+/// <summary>The response to a read. If the key has siblings, value is null and conflict is true.</summary>
 internal sealed record GetAnswer(
     string Key, string? Value, string? Encoding, string Context, IReadOnlyList<SiblingInfo> Siblings, bool Conflict, string ResponsibleNode,
     string Coordinator, IReadOnlyList<string> ReplicationNodes, ReadResult ReadResult, IReadOnlyDictionary<string, long> VectorClock, double Timestamp);
 
-/// <summary>Answer of a delete; dot is the name of the tombstone.</summary>
+/// <summary>The response to a delete. The dot field identifies the tombstone.</summary>
 internal sealed record DeleteAnswer(
     string Key, string Message, string Context, string Dot, string ResponsibleNode, string Coordinator, IReadOnlyList<string> ReplicationNodes,
     WriteResult ReplicationResult, IReadOnlyDictionary<string, long> VectorClock, long EventCount, double Timestamp);
 
-/// <summary>Every error: an RFC 9457 problem with one sentence to act on.</summary>
+/// <summary>An error response in RFC 9457 problem details format. The error field contains the message.</summary>
 internal sealed record ProblemAnswer(string Type, string Title, int Status, string Detail, string Error, double Timestamp)
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

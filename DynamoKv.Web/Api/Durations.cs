@@ -5,7 +5,7 @@ namespace DynamoKv.Web.Api;
 /// <summary>Durations as the scenario language writes them: "300ms", "-5s", "1.5m", "1h".</summary>
 internal static partial class Durations
 {
-    public const string Allowed = "a time such as \"300ms\", \"15s\", \"10m\" or \"1h\"";
+    public const string Allowed = "a duration such as \"300ms\", \"15s\", \"10m\" or \"1h\"";
 
     private static readonly TimeSpan Longest = TimeSpan.FromDays(366);
 
@@ -19,7 +19,7 @@ internal static partial class Durations
             : double.MaxValue;
         return Math.Abs(milliseconds) <= Longest.TotalMilliseconds
             ? TimeSpan.FromMilliseconds(milliseconds)
-            : throw ApiException.BadRequest($"The property '{property}' must be {Allowed}.");
+            : throw ApiException.BadRequest($"The field '{property}' must be {Allowed}.");
     }
 
     private static TimeSpan UnitOf(string unit) => unit switch

@@ -31,7 +31,9 @@ internal sealed partial record EntityTags(bool IsAny, IReadOnlyList<(bool IsWeak
         var list = List().Match(text);
         return list.Success
             ? new EntityTags(false, [.. list.Groups["tag"].Captures.Select(tag => TagOf(tag.Value))])
-            : throw ApiException.BadRequest($"{name} is '{Shown.Of(text)}': send the ETag of a read with its quotes, several with commas between them, or * alone.");
+            : throw ApiException.BadRequest(
+                $"Invalid {name} value '{Shown.Of(text)}'. Send a quoted ETag from an earlier read, a comma-separated "
+                + "list of ETags, or *.");
     }
 
     /// <summary>Whether a tag is among them. Strong comparison: a weak tag is equal to none.</summary>

@@ -14,10 +14,11 @@ internal static class EventRoutes
     public static void Map(IEndpointRouteBuilder routes) =>
         routes.MapApi("GET", "/events", EventsAsync, Parameters.EventKey, Parameters.Limit, Parameters.Cursor, Parameters.ViewedBy)
             .Describe<EventsAnswer>(
-                "The log of the run",
-                "The newest lines, newest last; next_cursor leads to older ones. Of a real cluster the newest are kept only, and its members tell all "
-                + "that they do only while somebody watches. The newest writes of each key, and what was trouble with it, they keep always: with key, "
-                + "the first page has them too.", 400, 404);
+                "List recent events",
+                "Returns the most recent events in chronological order. Use next_cursor to fetch older events. A real "
+                + "cluster retains only recent events, and its members report all their activity only while a client "
+                + "is watching. Members always retain the latest writes and errors for each key, and the first page "
+                + "includes these if you specify 'key'.", 400, 404);
 
     private static async Task<IResult> EventsAsync(ApiCall call)
     {
@@ -84,7 +85,8 @@ internal static class EventRoutes
 
         return long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
-            : throw ApiException.BadRequest("The query parameter 'cursor' is no cursor of this route: use the next_cursor of the page before.");
+            : throw ApiException.BadRequest(
+                "The cursor is not valid for this route. Use the next_cursor value from the previous page.");
     }
 
     private static Key? EventKey(ApiCall call)

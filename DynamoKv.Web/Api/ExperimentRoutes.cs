@@ -13,34 +13,45 @@ internal static class ExperimentRoutes
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/experiments", List)
-            .Describe<ExperimentsAnswer>("All experiments", "The newest first, and under 'published' what can be measured by name. 409 when the cluster is real.", 400, 409)
+            .Describe<ExperimentsAnswer>("List experiments",
+                "Returns all experiments, newest first. The 'published' field lists the published results that you "
+                + "can reproduce by name. Returns 409 on a real cluster.", 400, 409)
             .WithMetadata(NeedsNoPicture.Instance);
         routes.MapApi("POST", "/experiments", StartAsync)
             .DescribeCreated<ExperimentCreatedAnswer>(
                 "Start an experiment",
-                "{\"name\": \"figure-3\", \"size\": \"quick\" or \"full\"} measures a published result again; a scenario document (application/json or application/yaml), or "
-                + "{\"scenario\": \"its text\", \"seed\": n}, is run over its sweep and its repeats, with the same seeds in each cell. It waits for its turn and goes on without the client. "
-                + "Answers 201; 400 with 'problems' for an invalid scenario; 503 when too many wait; 409 when the cluster is real.", 400, 409, 413, 415, 503)
+                "To reproduce a published result, send {\"name\": \"figure-3\", \"size\": \"quick\"}. The size is "
+                + "quick or full. To run a scenario's sweep and repeats, send the scenario as application/json or "
+                + "application/yaml, or send {\"scenario\": \"scenario text\", \"seed\": n}. Every cell uses the same "
+                + "seeds. The experiment is queued and runs in the background. Returns 201 on success, 400 with "
+                + "'problems' if the scenario is invalid, 503 if the queue is full, and 409 on a real cluster.",
+                400, 409, 413, 415, 503)
             .WithMetadata(NeedsNoPicture.Instance, AcceptedBody.Required(("name", QueryKind.Text), ("size", QueryKind.Text), ("scenario", QueryKind.Text), ("seed", QueryKind.Number)));
         routes.MapApi("GET", "/experiments/{number}", call => JsonAnswer.Of(Shape(Desk(call), Stored(call))))
-            .Describe<ExperimentAnswer>("An experiment", "How far it has come, how fast it goes and how long it still takes.", 400, 404, 409)
+            .Describe<ExperimentAnswer>("Get an experiment",
+                "Returns the experiment's progress, speed and estimated time remaining.", 400, 404, 409)
             .WithMetadata(NeedsNoPicture.Instance);
         routes.MapApi("POST", "/experiments/{number}/control", ControlAsync)
             .Describe<ExperimentAnswer>(
-                "Cancel an experiment, or go on with it",
-                "{\"action\": \"cancel\"} ends it; what is done of it stays. {\"action\": \"resume\"} goes on with what is missing.", 400, 404, 409, 415)
+                "Cancel or resume an experiment",
+                "{\"action\": \"cancel\"} stops the experiment and keeps its completed parts. {\"action\": "
+                + "\"resume\"} runs the remaining parts.", 400, 404, 409, 415)
             .WithMetadata(NeedsNoPicture.Instance, AcceptedBody.Required(("action", QueryKind.Text)));
         routes.MapApi("GET", "/experiments/{number}/result", call => JsonAnswer.Of(Result(call).Document))
-            .Describe<ReportDocument>("What came of an experiment", "As far as it has come: figures beside what is known of them, the cells of a sweep, the numbers of its plots.", 400, 404, 409)
+            .Describe<ReportDocument>("Get experiment results",
+                "Returns the results so far: measured and reference values, sweep cells and plot data.", 400, 404, 409)
             .WithMetadata(NeedsNoPicture.Instance);
         routes.MapApi("GET", "/experiments/{number}/export/{kind}", Export)
             .Describe<ReportDocument>(
-                "An experiment as a file",
-                "csv: a row a figure. json: as the result. Of a sweep csv holds two tables; each by itself: "
-                + "runs, a row a run; means, a row a cell; verdicts, what came of the assertions.", 400, 404, 409)
+                "Export experiment results",
+                "The csv format has one row per metric, and the json format is the same as the result route's "
+                + "response. For a sweep, the csv file contains two tables. Sweep tables are also available "
+                + "separately: runs (one row per run), means (one row per cell) and verdicts (the assertion results).",
+                400, 404, 409)
             .WithMetadata(NeedsNoPicture.Instance, new OtherTypes("text/csv"));
         routes.MapApi("DELETE", "/experiments/{number}", Delete)
-            .Describe<ExperimentDeletedAnswer>("Delete an experiment", "Ends it, and takes all that came of it out of the archive for good.", 400, 404, 409)
+            .Describe<ExperimentDeletedAnswer>("Delete an experiment",
+                "Stops the experiment and permanently deletes its results from the archive.", 400, 404, 409)
             .WithMetadata(NeedsNoPicture.Instance);
     }
 
@@ -66,19 +77,21 @@ internal static class ExperimentRoutes
         {
             return name is null && size is null
                 ? Created(call, scheduler.Start(file.Name, ExperimentKind.Scenario, ScenarioWriter.Write(file with { Seed = order.Seed ?? file.Seed })))
-                : throw ApiException.BadRequest("A scenario has its own name and size: leave 'name' and 'size' out.");
+                : throw ApiException.BadRequest("The fields 'name' and 'size' cannot be combined with a scenario. Remove them.");
         }
 
         if (name is null || order.Seed is not null)
         {
-            throw ApiException.BadRequest("Send {\"name\": \"figure-3\", \"size\": \"quick\"}, or a scenario: see GET /api/v1/experiments for the names.");
+            throw ApiException.BadRequest(
+                "Send either a scenario or the name of a published result, such as {\"name\": \"figure-3\", \"size\": "
+                + "\"quick\"}. Use GET /api/v1/experiments to list the names.");
         }
 
         var published = size switch
         {
             null or "quick" => ExperimentSize.Quick,
             "full" => ExperimentSize.Full,
-            _ => throw ApiException.BadRequest($"The property 'size' is '{Shown.Of(size)}': it must be quick or full."),
+            _ => throw ApiException.BadRequest($"Unknown size '{Shown.Of(size)}'. Use quick or full."),
         };
         return Created(call, scheduler.Start(name, ExperimentKind.Published, published.ToString()));
     }
@@ -92,12 +105,13 @@ internal static class ExperimentRoutes
                 scheduler.Cancel(stored.Id);
                 break;
             case "resume" when stored.State == ExperimentState.Done:
-                throw new ApiException(StatusCodes.Status409Conflict, "It is done already: there is nothing to go on with.");
+                throw new ApiException(StatusCodes.Status409Conflict,
+                    "The experiment cannot be resumed, because it has already finished.");
             case "resume":
                 scheduler.Resume(stored.Id);
                 break;
             default:
-                throw ApiException.BadRequest("The property 'action' must be cancel or resume.");
+                throw ApiException.BadRequest("The field 'action' must be cancel or resume.");
         }
 
         return JsonAnswer.Of(Shape(scheduler, Stored(call)));
@@ -107,7 +121,7 @@ internal static class ExperimentRoutes
     {
         var stored = Stored(call);
         Desk(call).Remove(stored.Id);
-        return JsonAnswer.Of(new ExperimentDeletedAnswer(stored.Id, $"The experiment {stored.Name} and all that came of it are gone."));
+        return JsonAnswer.Of(new ExperimentDeletedAnswer(stored.Id, $"Experiment '{stored.Name}' and its results were deleted."));
     }
 
     private static RunFile Export(ApiCall call)
@@ -123,7 +137,8 @@ internal static class ExperimentRoutes
             "verdicts" when !report.Cells.IsEmpty => Table(ReportText.VerdictsToCsv(report)),
             _ => throw new ApiException(
                 StatusCodes.Status404NotFound,
-                $"There is no export '{Shown.Of(kind)}': use csv or json{(report.Cells.IsEmpty ? "" : ", or runs, means or verdicts")}."),
+                $"Unknown export format '{Shown.Of(kind)}'. Use "
+                + $"{(report.Cells.IsEmpty ? "csv or json" : "csv, json, runs, means or verdicts")}."),
         };
 
         RunFile Table(string text) => new($"{document.Name}-{kind}.csv", "text/csv", text);
@@ -134,18 +149,20 @@ internal static class ExperimentRoutes
         var (scheduler, stored) = (Desk(call), Stored(call));
         return scheduler.MadeOf(stored) is { } experiment && scheduler.ReportOf(stored) is { } report
             ? (experiment, report, ReportDocument.Of(experiment, report))
-            : throw new ApiException(StatusCodes.Status409Conflict, "This version does not know the experiment any more: it can only be deleted.");
+            : throw new ApiException(StatusCodes.Status409Conflict,
+                "This version of DynamoKv no longer supports this experiment. You can only delete it.");
     }
 
     private static ExperimentScheduler Desk(ApiCall call) => call.Http.RequestServices.GetService<ExperimentScheduler>()
-        ?? throw new NotSimulatedException("Experiments are made with simulated clusters: this server runs a real node.");
+        ?? throw new NotSimulatedException("Experiments require the simulator, but this server is running a real node.");
 
     private static StoredExperiment Stored(ApiCall call)
     {
         var text = (string)call.Http.Request.RouteValues["number"]!;
         return long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var id) && Desk(call).Find(id) is { } stored
             ? stored
-            : throw new ApiException(StatusCodes.Status404NotFound, $"There is no experiment '{Shown.Of(text)}': see GET /api/v1/experiments.");
+            : throw new ApiException(StatusCodes.Status404NotFound,
+                $"Experiment '{Shown.Of(text)}' was not found. Use GET /api/v1/experiments to list the experiments.");
     }
 
     private static ExperimentAnswer Shape(ExperimentScheduler scheduler, StoredExperiment stored)

@@ -3,43 +3,52 @@ using System.ComponentModel;
 
 namespace DynamoKv.Web.Api;
 
-/// <summary>One of two runs that are compared.</summary>
-[Description("through: the last line of which figures are counted.")]
+/// <summary>One of the two runs being compared.</summary>
+[Description("through is the number of the last event included in the metrics.")]
 internal sealed record ComparedRunInfo(string Run, string Title, ulong? Seed, string Url, long EventCount, long Through);
 
-/// <summary>A number of two runs; null: the run has none.</summary>
+/// <summary>A metric's value in each of two runs. The value is null for a run that does not have the metric.</summary>
 internal sealed record FigurePairInfo(string Name, string Unit, double? First, double? Second, double? Difference);
 
-/// <summary>What came of one assertion in two runs; null: the run has no such assertion.</summary>
+/// <summary>
+/// An assertion's verdict in each of two runs. The verdict is null for a run that does not have the assertion.
+/// </summary>
 internal sealed record VerdictPairInfo(string Id, string? First, string? Second, bool Differs);
 
-/// <summary>An operation as its client knows it, with the lines of the log that begin and end it; 0: it has none.</summary>
+/// <summary>
+/// An operation as its client observed it, with the numbers of its start and end events (0 if there is no such event).
+/// </summary>
 internal sealed record ToldOperation(string Told, long BeginLine, long EndLine);
 
-/// <summary>The first operation of a client that went otherwise.</summary>
+/// <summary>The first client operation that differs between two runs.</summary>
 internal sealed record ClientDifferenceInfo(string? Client, ToldOperation First, ToldOperation Second);
 
-/// <summary>Answer of GET /api/v1/compare.</summary>
-[Description("part_at: the number of the first line in which the logs differ; null: as far as both go, or as far as was compared (cut), they are the same. "
-    + "first_line and second_line: that line as each has it, as GET /api/v1/runs/{run}/log gives it, or of the longer one the first that the other lacks. "
-    + "clients: the first operation in which the same client asked or was told something else; null: none.")]
+/// <summary>The result of comparing two runs.</summary>
+[Description(
+    "part_at is the number of the first event at which the logs differ. It is null if the logs are identical up to "
+    + "the end of the shorter log, or up to the comparison limit (see cut). first_line and second_line contain that "
+    + "event from each run, in the format of GET /api/v1/runs/{run}/log. If one log is longer, its field contains the "
+    + "first extra event. clients is the first operation in which the same client sent a different request or "
+    + "received a different response, or null if there is none.")]
 internal sealed record RunComparisonAnswer(
     ComparedRunInfo First, ComparedRunInfo Second, long? PartAt, long SharedEvents, bool Cut, string? FirstLine, string? SecondLine, ClientDifferenceInfo? Clients,
     IReadOnlyList<FigurePairInfo> Figures, IReadOnlyList<VerdictPairInfo> Verdicts);
 
-/// <summary>Something that can be measured.</summary>
+/// <summary>A published result that can be reproduced as an experiment.</summary>
 internal sealed record KnownExperiment(string Name, string Title, string Claim, string Source);
 
-/// <summary>An experiment and how far it has come.</summary>
-[Description("state is waiting, running, done, cancelled or failed. parts_per_second and seconds_left: null while it is not being run, or while nobody can tell yet. Times are unix seconds.")]
+/// <summary>An experiment and its progress.</summary>
+[Description(
+    "state is 'waiting', 'running', 'done', 'cancelled' or 'failed'. parts_per_second and seconds_left are null if "
+    + "the experiment is not running or no estimate is available yet. Times are in Unix seconds.")]
 internal sealed record ExperimentAnswer(
     long Id, string Name, string Kind, string State, int Parts, int Done, double? PartsPerSecond, double? SecondsLeft, double BegunAt, double? EndedAt, string? Message, string Url);
 
-/// <summary>Answer of GET /api/v1/experiments.</summary>
+/// <summary>The response to GET /api/v1/experiments.</summary>
 internal sealed record ExperimentsAnswer(IReadOnlyList<ExperimentAnswer> Experiments, IReadOnlyList<KnownExperiment> Published);
 
-/// <summary>Answer of POST /api/v1/experiments.</summary>
+/// <summary>The ID and URL of a new experiment.</summary>
 internal sealed record ExperimentCreatedAnswer(long Id, string Url);
 
-/// <summary>Answer of DELETE of an experiment.</summary>
+/// <summary>Confirms that an experiment was deleted.</summary>
 internal sealed record ExperimentDeletedAnswer(long Id, string Message);

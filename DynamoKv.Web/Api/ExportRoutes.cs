@@ -15,7 +15,7 @@ internal static class ExportRoutes
     {
         if (request.ContentType?.Split(';')[0].Trim().ToLowerInvariant() is not (ContentType or "application/ndjson" or "application/json"))
         {
-            throw new ApiException(StatusCodes.Status415UnsupportedMediaType, $"Send the lines as {ContentType}.");
+            throw new ApiException(StatusCodes.Status415UnsupportedMediaType, $"Send the body as {ContentType}.");
         }
 
         if (request.HttpContext.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
@@ -27,18 +27,19 @@ internal static class ExportRoutes
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/export", ExportStream.Of, Parameters.Prefix, Parameters.Partial)
-            .DescribeLines<ExportedKey>("Export all live data", "A JSON object a line, in key order, as the merge of what the members hold. "
-                + "503 while a member does not answer, "
-                + "as keys could be missing, unless partial=true. "
-                + "X-Dynamo-Coverage says who answered, X-Dynamo-Hints how many copies still wait for their node and are not in it.", 400, 404, 503, 504)
+            .DescribeLines<ExportedKey>("Export all live data",
+                "Streams one JSON object per key, in key order, merged from all members. If a member is not "
+                + "responding, keys could be missing, so the request fails with 503 unless you specify partial=true. "
+                + "The X-Dynamo-Coverage header reports how many members responded. The X-Dynamo-Hints header reports "
+                + "the number of undelivered hints, which are not included in the export.", 400, 404, 503, 504)
             .WithMetadata(new OtherShapes(typeof(ExportBreak)));
         routes.MapApi("POST", "/import", call => new ImportStream(call), Parameters.Overwrite)
             .DescribeLines<ImportSummary>(
                 "Import data",
-                "Lines of an export. Without overwrite=false each is written, over newer values and deletes too: "
-                + "'replaced' counts those. With it only what the cluster does not hold, has not deleted and did not write later. "
-                + "A bad line does not spoil the others: the answer is a line a problem, "
-                + "then a line with the counts.", 400, 404, 409, 415, 503)
+                "Imports lines in the export format. By default, every line is written, even over newer values and "
+                + "deletes, and 'replaced' counts those cases. With overwrite=false, a line is skipped if the cluster "
+                + "already has its value, or if the key was written or deleted later. An invalid line does not affect "
+                + "the others. The response has one line per error, followed by a summary line.", 400, 404, 409, 415, 503)
             .WithMetadata(NeedsNoPicture.Instance, new OtherShapes(typeof(ImportProblem)), new AcceptedBody(
                 true, ContentType, ("key", QueryKind.Text), ("value", QueryKind.Text), ("siblings", QueryKind.Text),
                 ("context", QueryKind.Text), ("exported_at", QueryKind.Decimal)))

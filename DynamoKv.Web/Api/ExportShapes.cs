@@ -5,39 +5,43 @@ using System.Text.Json.Serialization;
 
 namespace DynamoKv.Web.Api;
 
-/// <summary>A line of an export, and of an import.</summary>
-[Description("siblings are the live versions; several when they are concurrent. An import needs of each only value, and encoding and content_type where they are not utf8 and text; "
-    + "expires_at is when the value counts as deleted, where ttl_seconds was given. "
-    + "context, exported_at and dot let an import tell what a cluster has written or deleted since.")]
+/// <summary>One line of an export or import: a key and its live versions.</summary>
+[Description(
+    "siblings lists the live versions, of which there are several if they are concurrent. An import requires only "
+    + "value for each version, plus encoding and content_type if the value is not UTF-8 text. expires_at is the "
+    + "expiration time of a value that has a time to live. An import uses context, exported_at and dot to detect "
+    + "writes and deletes made since the export.")]
 internal sealed record ExportedKey(string Key, IReadOnlyList<ExportedValue> Siblings)
 {
-    /// <summary>Everything that the versions have seen; left out where it is too long for a context.</summary>
+    /// <summary>The causal context of the key's versions. Omitted if it exceeds the size limit for a context.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Context { get; init; }
 
-    /// <summary>When the key was read, in seconds of the cluster.</summary>
+    /// <summary>The time at which the key was exported, in seconds on the cluster's clock.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? ExportedAt { get; init; }
 }
 
-/// <summary>A live version.</summary>
+/// <summary>A live version of an exported key.</summary>
 internal sealed record ExportedValue(string Value, string Encoding, string ContentType, double Timestamp)
 {
-    /// <summary>What the Riak-compatible routes keep beside the value; left out where there is none.</summary>
+    /// <summary>Metadata stored with the value by the Riak-compatible routes. Omitted if there is none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Metadata { get; init; }
 
-    /// <summary>The name of the write that made it.</summary>
+    /// <summary>The identifier of the write that created this version.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Dot { get; init; }
 
-    /// <summary>When it counts as deleted, in seconds of the cluster that wrote it; left out where it stays.</summary>
+    /// <summary>
+    /// The time at which the value expires, in seconds on the source cluster's clock. Omitted if the value has no time to live.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? ExpiresAt { get; init; }
 }
 
-/// <summary>The last line of an export that is not whole.</summary>
-[Description("The last line where a member stopped answering on the way; the connection is broken after it.")]
+/// <summary>The last line of an incomplete export.</summary>
+[Description("Sent if a member stops responding during the export. The server then aborts the connection.")]
 internal sealed record ExportBreak(string Error)
 {
     /// <summary>Reads such a line; null: it is another, or cut off.</summary>
@@ -47,36 +51,42 @@ internal sealed record ExportBreak(string Error)
             : null;
 }
 
-/// <summary>A line that was not imported.</summary>
+/// <summary>A line that could not be imported, and the reason.</summary>
 internal sealed record ImportProblem(long Line, string? Key, int Status, string Error);
 
-/// <summary>The last line of an import's answer.</summary>
-[Description("expired: lines whose every version had outlived its time and was left out. errors_left_out: problems beyond the first 1,000, which are counted in failed but not listed. "
-    + "skipped: with overwrite=false, the lines of which nothing was written.")]
+/// <summary>The summary line at the end of an import response.</summary>
+[Description(
+    "expired is the number of lines that were skipped because all their versions had expired. errors_left_out is the "
+    + "number of errors beyond the first 1,000, which are counted in failed but not listed. skipped counts the lines "
+    + "that were not written because of overwrite=false.")]
 internal sealed record ImportSummary(bool Done, long Lines, long Imported, long Expired, long Failed, long ErrorsLeftOut, double Timestamp)
 {
-    /// <summary>Left out with overwrite=false, which replaces nothing newer.</summary>
+    /// <summary>Counts of lines that overwrote newer or possibly newer data. Omitted with overwrite=false.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportReplacements? Replaced { get; init; }
 
-    /// <summary>Left out where everything is written.</summary>
+    /// <summary>Counts of skipped lines, by reason. Present only with overwrite=false.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportSkips? Skipped { get; init; }
 
-    /// <summary>Left out where everything is written.</summary>
+    /// <summary>
+    /// The number of imported keys that may have been deleted since the export. Present only with overwrite=false.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    [Description("Of the imported lines, those of whose keys the cluster knew nothing, where the export is older than its memory "
-        + "of deletes or does not say how old it is: what was deleted since is back.")]
+    [Description(
+        "The number of imported keys that the cluster had no record of, when the export is undated or older than the "
+        + "tombstone grace period. Any of these keys that were deleted since the export have been restored.")]
     public long? MaybeDeleted { get; init; }
 }
 
-/// <summary>Imported lines that took the place of something which their export does not have.</summary>
-[Description("newer: it was written or deleted after the export. "
-    + "unknown: nobody can tell, as the line has no context, or one of another cluster.")]
+/// <summary>Counts of imported lines that overwrote data that was not in the export.</summary>
+[Description(
+    "newer counts keys that were written or deleted after the export. unknown counts lines whose order cannot be "
+    + "determined, because they have no context or a context from another cluster.")]
 internal sealed record ImportReplacements(long Newer, long Unknown);
 
-/// <summary>Lines of which nothing was written, by reason.</summary>
-[Description("same: the cluster holds these values already. newer: it holds something written later. "
-    + "deleted: the key was deleted later. "
-    + "unknown: it holds something, and the line does not say when its value was written.")]
+/// <summary>Counts of lines that were not written, by reason.</summary>
+[Description(
+    "same: the cluster already has these values. newer: the cluster has a newer value. deleted: the key was deleted "
+    + "later. unknown: the key exists, and the line does not specify when its value was written.")]
 internal sealed record ImportSkips(long Same, long Newer, long Deleted, long Unknown);

@@ -30,8 +30,9 @@ internal sealed class ExportStream(IClusterSession session, IReadOnlyList<NodeId
             ? new ExportStream(call.Session, members, silent)
             : throw new ApiException(
                 StatusCodes.Status503ServiceUnavailable,
-                string.Join(", ", silent) + $" {(silent.Count == 1 ? "does" : "do")} not answer, so keys could be missing: "
-                + $"try again when all members answer, or take what there is with ?{PartialQuery}.");
+                $"{string.Join(", ", silent)} {(silent.Count == 1 ? "is" : "are")} not responding, so the export could "
+                + $"be missing keys. Retry when all members are up, or use ?{PartialQuery} to export the available "
+                + "data.");
     }
 
     public async Task ExecuteAsync(HttpContext httpContext)
@@ -72,8 +73,9 @@ internal sealed class ExportStream(IClusterSession session, IReadOnlyList<NodeId
     // The status may have left: then a last line tells whoever keeps the file, and the exception ends the connection.
     private static async Task BreakOffAsync(HttpContext http, NdjsonWriter lines, List<NodeId> lost)
     {
-        var sentence = $"{string.Join(", ", lost)} stopped answering during the export, so keys could be missing: "
-            + $"export again, with ?{PartialQuery} while a member is away.";
+        var sentence =
+            $"{string.Join(", ", lost)} stopped responding during the export, so keys could be missing. Run the export "
+            + $"again, and use ?{PartialQuery} if a member is still down.";
         if (!http.Response.HasStarted)
         {
             throw new NodeSilentException(sentence);

@@ -24,13 +24,15 @@ internal static partial class FaultBody
     {
         if (Kinds(body) is not [var kind])
         {
-            throw ApiException.BadRequest($"The body must hold exactly one of {string.Join(", ", Words[2..])}.");
+            throw ApiException.BadRequest(
+                $"The request body must contain exactly one of these fields: {string.Join(", ", Words[2..])}.");
         }
 
         if (kind is "crash" or "pause")
         {
             throw new FaultRefusedException(
-                "A real node can't stop a process from within and start it again: end or freeze it (kill -KILL, kill -STOP), and start it again yourself.");
+                "A real node cannot crash or pause itself. Use kill -KILL or kill -STOP on its process, then restart "
+                + "or resume the process yourself.");
         }
 
         var what = new FaultProperties(kind, body.GetProperty(kind));
@@ -50,7 +52,8 @@ internal static partial class FaultBody
 
     private static string Id(string id) => IdPattern().IsMatch(id)
         ? id
-        : throw ApiException.BadRequest("The property 'id' must be 1 to 63 letters, digits or '-', the first one no '-'.");
+        : throw ApiException.BadRequest(
+            "The field 'id' must consist of 1 to 63 letters, digits or hyphens, and cannot start with a hyphen.");
 
     private static ImmutableArray<ImmutableArray<NodeId>> Groups(FaultProperties words)
     {
@@ -62,7 +65,8 @@ internal static partial class FaultBody
 
         ImmutableArray<ImmutableArray<NodeId>> read = [.. groups.EnumerateArray().Select(group => words.Nodes("groups", group, MostNodes))];
         var twice = read.SelectMany(group => group).GroupBy(node => node).FirstOrDefault(same => same.Count() > 1);
-        return twice is null ? read : throw ApiException.BadRequest($"{twice.Key} stands in 'groups' twice: each node is in one group at most.");
+        return twice is null ? read : throw ApiException.BadRequest(
+            $"Node {twice.Key} appears more than once in 'groups'. A node can belong to only one group.");
     }
 
     private static LinkAction Link(string id, FaultProperties words)
@@ -72,7 +76,7 @@ internal static partial class FaultBody
             words.Share("loss"), words.Share("duplicate"));
         return !link.Delay.IsZero || link.Loss > 0 || link.Duplicate > 0
             ? link
-            : throw ApiException.BadRequest("A link fault needs a 'delay', a 'loss' or a 'duplicate' above zero.");
+            : throw ApiException.BadRequest("A link fault requires a 'delay', 'loss' or 'duplicate' value greater than zero.");
     }
 
     private static ClockAction Clock(string id, FaultProperties words)
@@ -81,7 +85,7 @@ internal static partial class FaultBody
         var drift = words.Number("drift_ppm", -100_000, 100_000) ?? 0;
         return offset != TimeSpan.Zero || drift != 0
             ? new ClockAction(id, words.Node("node"), offset, drift)
-            : throw ApiException.BadRequest("A clock fault needs an 'offset' or a 'drift_ppm' that is not zero.");
+            : throw ApiException.BadRequest("A clock fault requires a nonzero 'offset' or 'drift_ppm' value.");
     }
 
     private static FaultAction Disk(string id, FaultProperties words)
@@ -91,7 +95,8 @@ internal static partial class FaultBody
         {
             (true, null) => new FullDiskAction(id, words.Node("node")),
             (false, { IsZero: false }) => new SlowDiskAction(id, words.Node("node"), delay),
-            _ => throw ApiException.BadRequest("A disk fault needs either \"full\": true or a \"slow\" above zero."),
+            _ => throw ApiException.BadRequest(
+                "A disk fault requires either \"full\": true or a \"slow\" delay greater than zero."),
         };
     }
 

@@ -13,14 +13,15 @@ internal sealed class FaultProperties(string kind, JsonElement words)
     {
         if (words.ValueKind != JsonValueKind.Object)
         {
-            throw ApiException.BadRequest($"The property '{kind}' must be an object with {string.Join(", ", allowed)}.");
+            throw ApiException.BadRequest($"The field '{kind}' must be an object. Allowed fields: {string.Join(", ", allowed)}.");
         }
 
         foreach (var property in words.EnumerateObject())
         {
             if (!allowed.Contains(property.Name))
             {
-                throw ApiException.BadRequest($"The property '{kind}.{property.Name}' is not known here: use {string.Join(", ", allowed)}.");
+                throw ApiException.BadRequest(
+                    $"Unknown field '{kind}.{property.Name}'. Allowed fields: {string.Join(", ", allowed)}.");
             }
         }
 
@@ -30,9 +31,9 @@ internal sealed class FaultProperties(string kind, JsonElement words)
     public JsonElement? Get(string name) => words.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null ? value : null;
 
     public ApiException Wrong(string name, string allowed) =>
-        ApiException.BadRequest($"The property '{kind}.{name}' must be {allowed}.");
+        ApiException.BadRequest($"The field '{kind}.{name}' must be {allowed}.");
 
-    public NodeId Node(string name) => NodeOrNull(name) ?? throw Wrong(name, "the name of a node");
+    public NodeId Node(string name) => NodeOrNull(name) ?? throw Wrong(name, "a node name");
 
     public NodeId? NodeOrNull(string name) => Get(name) is { } value ? NodeOf(name, value) : null;
 
@@ -41,13 +42,13 @@ internal sealed class FaultProperties(string kind, JsonElement words)
     {
         { ValueKind: JsonValueKind.Array } list => Nodes(name, list, MostNodes),
         { } one => [NodeOf(name, one)],
-        null => throw Wrong(name, "the name of a node, or an array of them"),
+        null => throw Wrong(name, "a node name or an array of node names"),
     };
 
     public ImmutableArray<NodeId> Nodes(string name, JsonElement list, int most) =>
         list.ValueKind == JsonValueKind.Array && list.GetArrayLength() is > 0 and var length && length <= most
             ? [.. list.EnumerateArray().Select(one => NodeOf(name, one))]
-            : throw Wrong(name, $"made of arrays of 1 to {most} node names");
+            : throw Wrong(name, $"specified using arrays of 1 to {most} node names");
 
     public TimeSpan? Duration(string name) => Get(name) switch
     {
@@ -62,7 +63,7 @@ internal sealed class FaultProperties(string kind, JsonElement words)
         var delay = Get(name) is { ValueKind: JsonValueKind.Object } dist ? Constant(name, dist) : Duration(name);
         return delay is null ? null
             : delay >= TimeSpan.Zero && delay <= TimeSpan.FromMinutes(1) ? Latency.Constant(delay.Value)
-            : throw Wrong(name, "from 0s to 1m");
+            : throw Wrong(name, "between 0s and 1m");
     }
 
     public double? Number(string name, double low, double high) => Get(name) switch
@@ -83,7 +84,7 @@ internal sealed class FaultProperties(string kind, JsonElement words)
         return text.GetString() is [.. var digits, '%'] && double.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var percent)
             && percent is >= 0 and <= 100
             ? percent / 100
-            : throw Wrong(name, "a number from 0 to 1, or a text such as \"5%\"");
+            : throw Wrong(name, "a number from 0 to 1, or a percentage such as \"5%\"");
     }
 
     public bool Flag(string name) => Get(name)?.ValueKind switch
@@ -98,9 +99,9 @@ internal sealed class FaultProperties(string kind, JsonElement words)
         var inner = new FaultProperties($"{kind}.{name}", dist).Only("dist", "value");
         return inner.Get("dist") is { ValueKind: JsonValueKind.String } word && word.ValueEquals("constant") && inner.Duration("value") is { } value
             ? value
-            : throw Wrong(name, "a time such as \"300ms\", or {\"dist\": \"constant\", \"value\": \"300ms\"}");
+            : throw Wrong(name, "a duration such as \"300ms\", or {\"dist\": \"constant\", \"value\": \"300ms\"}");
     }
 
     private NodeId NodeOf(string name, JsonElement value) =>
-        value.ValueKind == JsonValueKind.String && NodeId.TryParse(value.GetString(), out var node) ? node : throw Wrong(name, "made of names of nodes");
+        value.ValueKind == JsonValueKind.String && NodeId.TryParse(value.GetString(), out var node) ? node : throw Wrong(name, "specified using valid node names");
 }

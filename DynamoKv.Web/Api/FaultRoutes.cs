@@ -14,23 +14,31 @@ internal static class FaultRoutes
         }
 
         routes.MapApi("POST", "/faults", InjectAsync).DescribeCreated<FaultCreatedAnswer>(
-            "Put a fault in",
-            "In a simulation any fault of the section 'faults' of a scenario, in its words (docs/scenario-language.md): "
-            + "{\"for\": \"10s\", \"crash\": {\"node\": \"primary(cart)\"}}, "
-            + "{\"partition\": {\"shape\": \"halves\"}}, {\"disk\": {\"node\": \"random(1)\", \"bitflip\": {\"keys\": 3}}}, {\"join\": {\"node\": \"F\"}}. "
-            + "Without 'at', 'on' or 'every' it begins now, and without 'for' it lasts until it is healed; expires_at is in virtual seconds. An invalid one answers 400 with 'problems'. "
-            + "A real node takes {\"partition\": {\"groups\": [[\"a\"], [\"b\", \"c\"]]}}, {\"cut\": {\"from\": \"a\", \"to\": [\"b\"]}}, "
-            + "{\"link\": {\"from\": \"a\", \"to\": \"b\", \"delay\": \"300ms\", \"loss\": \"5%\", \"duplicate\": 0.02}}, "
-            + "{\"clock\": {\"node\": \"a\", \"offset\": \"-5s\", \"drift_ppm\": 200}}, {\"disk\": {\"node\": \"a\", \"full\": true}} or {\"disk\": {\"node\": \"a\", \"slow\": \"50ms\"}}; "
-            + "with \"id\" and \"for\" if you like. It breaks its own side only, and every fault there expires by itself: after 60s, or 'for', at most 10m.",
+            "Inject a fault",
+            "A simulation accepts any fault that is valid in the 'faults' section of a scenario (see "
+            + "docs/scenario-language.md). Examples: {\"for\": \"10s\", \"crash\": {\"node\": \"primary(cart)\"}}, "
+            + "{\"partition\": {\"shape\": \"halves\"}}, {\"disk\": {\"node\": \"random(1)\", \"bitflip\": {\"keys\": "
+            + "3}}}, {\"join\": {\"node\": \"F\"}}. The fault starts immediately unless you specify 'at', 'on' or "
+            + "'every'. It lasts until it is healed unless you specify 'for'. expires_at is in simulated seconds. An "
+            + "invalid fault returns 400 with 'problems'. A real node accepts these faults: {\"partition\": "
+            + "{\"groups\": [[\"a\"], [\"b\", \"c\"]]}}, {\"cut\": {\"from\": \"a\", \"to\": [\"b\"]}}, {\"link\": "
+            + "{\"from\": \"a\", \"to\": \"b\", \"delay\": \"300ms\", \"loss\": \"5%\", \"duplicate\": 0.02}}, "
+            + "{\"clock\": {\"node\": \"a\", \"offset\": \"-5s\", \"drift_ppm\": 200}}, {\"disk\": {\"node\": \"a\", "
+            + "\"full\": true}} and {\"disk\": {\"node\": \"a\", \"slow\": \"50ms\"}}. The fields 'id' and 'for' are "
+            + "optional. A real node applies the fault only to itself, and the fault expires after the duration in "
+            + "'for' (default: 60s, maximum: 10m).",
             400, 404, 409, 415, 503)
             .WithMetadata(AcceptedBody.Required([.. FaultReading.Words.Select(word => (word, QueryKind.Text))]), NeedsNoPicture.Instance)
             .Requires(AccessScope.Chaos);
         routes.MapApi("GET", "/faults", call => JsonAnswer.Of(new FaultsAnswer([.. Desk(call).InForce(call.Session).Select(Shape)], call.Now)))
-            .Describe<FaultsAnswer>("Faults in force", "Sorted by id; in a simulation also those that wait for their time. expires_at null: lasts until it is healed.", 400, 404)
+            .Describe<FaultsAnswer>("List active faults",
+                "Returns the active faults, sorted by ID. In a simulation, scheduled faults are also included. If "
+                + "expires_at is null, the fault lasts until it is healed.", 400, 404)
             .WithMetadata(NeedsNoPicture.Instance).Requires(AccessScope.Chaos);
         routes.MapApi("DELETE", "/faults/{id}", Heal)
-            .Describe<FaultHealedAnswer>("Heal a fault", "All that it broke, and all that was still to come of it. 404 when none of this id is in force.", 400, 404, 409, 503)
+            .Describe<FaultHealedAnswer>("Heal a fault",
+                "Ends the fault's current effects and cancels its future ones. Returns 404 if no active fault has this ID.",
+                400, 404, 409, 503)
             .WithMetadata(NeedsNoPicture.Instance).Requires(AccessScope.Chaos);
     }
 
@@ -63,23 +71,27 @@ internal static class FaultRoutes
     private static JsonAnswer Created(ApiCall call, FaultInForce fault)
     {
         call.Http.Response.Headers.Location = $"{call.Root}/faults/{Uri.EscapeDataString(fault.Id)}";
-        return JsonAnswer.Of(new FaultCreatedAnswer(fault.Id, Seconds(fault.ExpiresAt), fault.Description), StatusCodes.Status201Created);
+        return JsonAnswer.Of(
+            new FaultCreatedAnswer(fault.Id, Seconds(fault.ExpiresAt), LoggedText.ForDisplay(fault.Description)),
+            StatusCodes.Status201Created);
     }
 
     private static JsonAnswer Heal(ApiCall call)
     {
         var id = ((string)call.Http.Request.RouteValues["id"]!).Replace("%2F", "/", StringComparison.OrdinalIgnoreCase); // all else is decoded: "p1/B"
         return Desk(call).Heal(call.Session, id, Caller(call))
-            ? JsonAnswer.Of(new FaultHealedAnswer(id, $"{id} is healed."))
-            : throw new ApiException(StatusCodes.Status404NotFound, $"No fault '{id}' is in force: see GET {call.Root}/faults.");
+            ? JsonAnswer.Of(new FaultHealedAnswer(id, $"Fault '{id}' was healed."))
+            : throw new ApiException(StatusCodes.Status404NotFound,
+                $"No active fault has the ID '{id}'. Use GET {call.Root}/faults to list the active faults.");
     }
 
     private static IFaultRegistry Desk(ApiCall call) => call.Http.RequestServices.GetRequiredService<IFaultRegistry>();
 
     private static string Caller(ApiCall call) =>
-        $"{call.Http.Items[RequiredScope.CallerItem] ?? "anybody"} from {call.Http.Connection.RemoteIpAddress ?? IPAddress.None}";
+        $"{call.Http.Items[RequiredScope.CallerItem] ?? "an anonymous client"} from {call.Http.Connection.RemoteIpAddress ?? IPAddress.None}";
 
-    private static FaultInfo Shape(FaultInForce fault) => new(fault.Id, fault.Description, Seconds(fault.ExpiresAt));
+    private static FaultInfo Shape(FaultInForce fault) =>
+        new(fault.Id, LoggedText.ForDisplay(fault.Description), Seconds(fault.ExpiresAt));
 
     private static double? Seconds(DateTimeOffset? at) => at?.ToUnixTimeMilliseconds() / 1000.0;
 }

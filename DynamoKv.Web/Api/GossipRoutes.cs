@@ -8,17 +8,27 @@ internal static class GossipRoutes
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/gossip/members", Members, Parameters.ViewedBy)
-            .Describe<GossipMembersAnswer>("Members as a node sees them", "Failure detection is local: two nodes may differ.", 400, 404, 503);
+            .Describe<GossipMembersAnswer>("Get a node's view of the membership",
+                "Each node runs its own failure detector, so two nodes may report different states for the same member.",
+                400, 404, 503);
         routes.MapApi("GET", "/gossip/status", Status, Parameters.ViewedBy)
-            .Describe<GossipStatusAnswer>("Gossip of a node", "What it thinks of the others, counted, and how gossip is set.", 400, 404, 503);
+            .Describe<GossipStatusAnswer>("Get a node's gossip status",
+                "Returns the gossip settings and the number of members that the node considers alive, suspected or dead.",
+                400, 404, 503);
         routes.MapApi("GET", "/gossip/rumors", call => JsonAnswer.Of(GossipRumors.Of(call)))
-            .Describe<RumorsAnswer>("Membership changes still spreading", "Changes that not every node that is up knows yet.", 400, 404);
+            .Describe<RumorsAnswer>(
+                "List membership changes that are still propagating",
+                "Returns the membership changes that have not yet reached every running node.", 400, 404);
         routes.MapApi("POST", "/gossip/join", JoinAsync, Parameters.Asked)
-            .Describe<MembershipAnswer>("Join at once", "As cluster/join and cluster/commit; gossip spreads it.", 400, 404, 409, 415, 503, 504)
+            .Describe<MembershipAnswer>("Add a node immediately",
+                "Equivalent to POST cluster/join followed by POST cluster/commit. Gossip propagates the change.",
+                400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(
                 ("node_id", QueryKind.Text), ("address", QueryKind.Text), ("tokens", QueryKind.Number), ("rack", QueryKind.Text)));
         routes.MapApi("POST", "/gossip/leave", LeaveAsync, Parameters.Asked)
-            .Describe<MembershipAnswer>("Leave at once", "As cluster/leave and cluster/commit; gossip spreads it.", 400, 404, 409, 415, 503, 504)
+            .Describe<MembershipAnswer>("Decommission a node immediately",
+                "Equivalent to POST cluster/leave followed by POST cluster/commit. Gossip propagates the change.",
+                400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(("node_id", QueryKind.Text)));
     }
 

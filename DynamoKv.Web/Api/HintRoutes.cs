@@ -9,10 +9,14 @@ internal static class HintRoutes
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/hints", HintsAsync, Parameters.Holder)
-            .Describe<HintsAnswer>("What nodes keep for others", "Hints by holder and intended node (Dynamo 4.6); without via of all nodes.", 400, 404);
+            .Describe<HintsAnswer>("List hints",
+                "Returns hints, grouped by the node that stores them and their target node. Includes all nodes unless "
+                + "you specify 'via'. Hinted handoff is described in the Dynamo paper (section 4.6).", 400, 404);
         routes.MapApi("POST", "/hints/deliver", DeliverAsync).Describe<DeliverAnswer>(
             "Deliver hints now",
-            "{\"node_id\"?: the holder, \"target_node_id\"?: for whom}; without them all that are up, for all. A hint is forgotten only after its acknowledgement.",
+            "Starts hint delivery. The optional field \"node_id\" selects the node that stores the hints, and "
+            + "\"target_node_id\" selects their target. By default, every running node delivers all its hints. A hint "
+            + "is deleted only after its target acknowledges it.",
             400, 404, 409, 415, 503, 504).WithMetadata(AcceptedBody.Optional(("node_id", QueryKind.Text), ("target_node_id", QueryKind.Text)));
     }
 
@@ -49,7 +53,7 @@ internal static class HintRoutes
         NodeId[] holders = body.Node(call, "node_id") is { } one ? [one] : [.. Holders(call)];
         var answers = await Commands.AskAsync(call, holders, new NodeCommand.DeliverHints(default, target));
         return JsonAnswer.Of(new DeliverAnswer(
-            answers.Count == 0 ? "No node that is up keeps a hint: there is nothing to deliver." : "Asked the holders to deliver what they keep.",
+            answers.Count == 0 ? "No running node has any hints to deliver." : "Hint delivery was requested.",
             answers, call.Now));
     }
 

@@ -3,20 +3,24 @@ using System.ComponentModel;
 
 namespace DynamoKv.Web.Api;
 
-/// <summary>What one node keeps for another.</summary>
-[Description("oldest is virtual seconds since the run began. reachable is whether the holder takes the intended node for reachable, and under_way how many hints "
-    + "were sent and are not acknowledged yet; both are null while the holder is down. keys are the first 100.")]
+/// <summary>The hints that one node stores for another node.</summary>
+[Description(
+    "oldest is the time of the oldest hint, in simulated seconds since the run started. reachable indicates whether "
+    + "the node that stores the hints considers the target reachable. under_way is the number of hints sent but not "
+    + "yet acknowledged. Both are null while the node that stores the hints is down. keys lists the first 100 keys.")]
 internal sealed record KeptHints(
     string Holder, string Intended, long Count, IReadOnlyList<string> Keys, bool Truncated, double Oldest, double AgeSeconds, long? Bytes, bool? Reachable,
     int? UnderWay);
 
-/// <summary>Answer of GET /api/v1/hints.</summary>
-[Description("overflowed and expired count hints that were dropped in the present lives of the nodes that are up: anti-entropy has to mend what they held.")]
+/// <summary>The response to GET /api/v1/hints.</summary>
+[Description(
+    "overflowed and expired count the hints that running nodes have dropped since they last started. Anti-entropy "
+    + "must repair the affected keys.")]
 internal sealed record HintsAnswer(IReadOnlyList<KeptHints> Hints, long TotalHints, long Overflowed, long Expired, double Timestamp);
 
-/// <summary>What a node said to an administrator.</summary>
-[Description("done is null when the node did not answer in time: whether it did it is unknown.")]
+/// <summary>One node's response to an administrative command.</summary>
+[Description("done is null if the node did not respond in time, in which case the outcome is unknown.")]
 internal sealed record NodeReply(string NodeId, bool? Done, string Message);
 
-/// <summary>Answer of POST /api/v1/hints/deliver.</summary>
+/// <summary>The response to POST /api/v1/hints/deliver.</summary>
 internal sealed record DeliverAnswer(string Message, IReadOnlyList<NodeReply> Answers, double Timestamp);

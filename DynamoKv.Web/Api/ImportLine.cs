@@ -18,7 +18,8 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     /// <summary>The most bytes of one line: it has all siblings of its key.</summary>
     public const int MaxBytes = 16 * 1024 * 1024;
 
-    public const string TooLongSentence = "The line is longer than 16 MiB: leave it out, and put the values of its key one by one.";
+    public const string TooLongSentence =
+        "The line exceeds the 16 MiB limit. Remove it, and write the key's values individually.";
 
     private static readonly string[] OfVersion = ["value", "encoding", "content_type", "metadata", "timestamp", "dot", "expires_at", "ttl_seconds"];
     private static readonly string[] OfLine = ["key", "context", "exported_at"];
@@ -33,8 +34,9 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         if (line.ValueKind != JsonValueKind.Object || line.Text("key") is not { } name)
         {
             throw ApiException.BadRequest(line.ValueKind == JsonValueKind.Object && line.TryGetProperty("error", out _)
-                ? "The export broke off here, so keys are missing: make a new one, or delete this line to take what came before it."
-                : "The line is no JSON object with 'key' and 'siblings' (or 'value').");
+                ? "The export was interrupted at this line, so keys are missing. Create a new export, or delete this "
+                    + "line to import the lines before it."
+                : "The line must be a JSON object with 'key' and either 'siblings' or 'value'.");
         }
 
         if (!Key.TryCreate(name, out var key, out var error))
@@ -60,7 +62,8 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
 
     private static CausalContext? ReadContext(JsonElement line) => line.Text("context") is not { } text ? null
         : CausalContext.TryDecode(text, out var context, out _) ? context
-        : throw ApiException.BadRequest("'context' is damaged: send the line as the export has it, or leave the context out.");
+        : throw ApiException.BadRequest(
+            "The field 'context' is invalid. Send the line exactly as it was exported, or omit the context.");
 
     private static void RefuseOthers(JsonElement line, IReadOnlyList<string> allowed)
     {
@@ -68,7 +71,7 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         {
             if (!allowed.Contains(property.Name))
             {
-                throw ApiException.BadRequest($"The property '{Shown.Of(property.Name)}' is not known here: {NearestWord.Advice(property.Name, allowed)}");
+                throw ApiException.BadRequest(Shown.Unknown("field", property.Name, allowed));
             }
         }
     }
@@ -77,7 +80,8 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     {
         if (siblings.ValueKind != JsonValueKind.Array || siblings.GetArrayLength() is 0 or > MaxSiblings)
         {
-            throw ApiException.BadRequest($"'siblings' must be an array of 1 to {MaxSiblings} objects with 'value'.");
+            throw ApiException.BadRequest(
+                $"The field 'siblings' must be an array of 1 to {MaxSiblings} objects, each with a 'value' field.");
         }
 
         foreach (var sibling in siblings.EnumerateArray().Where(sibling => sibling.ValueKind == JsonValueKind.Object))
@@ -93,21 +97,22 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         WrittenAt = Number(sibling, "timestamp"),
         Dot = sibling.Text("dot") is not { } text ? null
             : Dot.TryParse(text, out var dot) ? dot
-            : throw ApiException.BadRequest($"'dot' is '{Shown.Of(text)}': it must be node/incarnation:counter, as the export has it."),
+            : throw ApiException.BadRequest(
+                $"Invalid dot '{Shown.Of(text)}'. Use the export's format, node/incarnation:counter."),
     };
 
     private static WriteContent ReadContent(JsonElement sibling)
     {
         if (sibling.ValueKind != JsonValueKind.Object || sibling.Text("value") is not { } value)
         {
-            throw ApiException.BadRequest("A version has no 'value'.");
+            throw ApiException.BadRequest("Each version requires the field 'value'.");
         }
 
         var bytes = sibling.Text("encoding") switch
         {
             null or "utf8" => Encoding.UTF8.GetBytes(value),
             "base64" => Bytes(value),
-            var other => throw ApiException.BadRequest($"'encoding' is '{Shown.Of(other)}': it must be utf8 or base64."),
+            var other => throw ApiException.BadRequest($"Unknown encoding '{Shown.Of(other)}'. Use utf8 or base64."),
         };
         RequestBody.RefuseLargeValue(bytes.Length);
         return new WriteContent(bytes, DataRoutes.CheckedContentType(sibling.Text("content_type") ?? WriteContent.TextContentType))
@@ -119,11 +124,11 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
 
     private static double? Number(JsonElement sibling, string name) => !sibling.TryGetProperty(name, out var number) || number.ValueKind == JsonValueKind.Null ? null
         : number.ValueKind == JsonValueKind.Number && number.TryGetDouble(out var seconds) ? seconds
-        : throw ApiException.BadRequest($"The property '{name}' must be a number of seconds.");
+        : throw ApiException.BadRequest($"The field '{name}' must be a number of seconds.");
 
     private static string Metadata(string text) => WriteContent.IsMetadata(text)
         ? text
-        : throw ApiException.BadRequest($"'metadata' is longer than {WriteContent.MaxMetadataBytes:N0} bytes.");
+        : throw ApiException.BadRequest($"The field 'metadata' exceeds the limit of {WriteContent.MaxMetadataBytes:N0} bytes.");
 
     /// <summary>What a base64 text stands for.</summary>
     public static byte[] Bytes(string text)
@@ -131,7 +136,7 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         var bytes = new byte[text.Length];
         return Convert.TryFromBase64String(text, bytes, out var length)
             ? bytes[..length]
-            : throw ApiException.BadRequest("'value' is no base64.");
+            : throw ApiException.BadRequest("The field 'value' is not valid base64.");
     }
 }
 

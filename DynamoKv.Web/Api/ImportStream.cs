@@ -48,8 +48,9 @@ internal sealed class ImportStream(ApiCall call) : IResult
         catch (Exception problem) when (problem is NodeBusyException or NodeStoppedException or NodeSilentException or NodeDownException)
         {
             var (status, error) = ApiErrors.Judge(problem);
-            throw new ApiException(status, $"{error} The import broke off at line {_awaited:N0}, with {_imported:N0} imported and {_failed:N0} failed before it; "
-                + $"up to {ImportWindow.MaxLines} lines from there on may be written too. Send it again.");
+            throw new ApiException(status,
+                $"{error} The import stopped at line {_awaited:N0} ({_imported:N0} imported, {_failed:N0} failed). Up "
+                + $"to {ImportWindow.MaxLines} more lines may also have been written. Run the import again.");
         }
 
         await AnswerAsync(httpContext);

@@ -19,23 +19,25 @@ internal sealed record JoinOrder(NodeId Node, string Address, int Tokens, string
         var name = body.Required("node_id");
         if (!NodeId.TryParse(name, out var node))
         {
-            throw ApiException.BadRequest($"'{Shown.Of(name)}' is no name of a node: use 1 to 63 letters, digits, points, dashes or underscores.");
+            throw ApiException.BadRequest(
+                $"Invalid node name '{Shown.Of(name)}'. Use 1 to 63 letters, digits, periods, hyphens or underscores.");
         }
 
         var address = body.Required("address");
         if (address.Length > MaxAddressLength)
         {
-            throw ApiException.BadRequest($"The address has {address.Length} characters: at most {MaxAddressLength} are kept.");
+            throw ApiException.BadRequest($"The address is {address.Length} characters long. The limit is {MaxAddressLength}.");
         }
 
         if (body.Text("rack") is { Length: > MaxRackLength } rack)
         {
-            throw ApiException.BadRequest($"The rack's name has {rack.Length} characters: at most {MaxRackLength} are kept.");
+            throw ApiException.BadRequest($"The rack name is {rack.Length} characters long. The limit is {MaxRackLength}.");
         }
 
         if (call.Session.Mode == SessionMode.Simulation && !call.Head.Nodes.ContainsKey(node) && call.Head.Nodes.Count >= MaxNodes)
         {
-            throw new ApiException(StatusCodes.Status409Conflict, $"This run has {MaxNodes} nodes already, the most it may have.");
+            throw new ApiException(StatusCodes.Status409Conflict,
+                $"Cannot add a node, because this run already has the maximum of {MaxNodes} nodes.");
         }
 
         return new JoinOrder(node, address, ReadTokens(body, RingMember.EvenTokens(call.Session.Ring.Members.Select(member => member.Tokens))), body.Text("rack"));
@@ -68,6 +70,6 @@ internal sealed record JoinOrder(NodeId Node, string Address, int Tokens, string
 
         return tokens.ValueKind == JsonValueKind.Number && tokens.TryGetInt32(out var count) && count is >= 1 and <= RingMember.MaxTokens
             ? count
-            : throw ApiException.BadRequest($"The property 'tokens' must be a whole number from 1 to {RingMember.MaxTokens}.");
+            : throw ApiException.BadRequest($"The field 'tokens' must be an integer from 1 to {RingMember.MaxTokens}.");
     }
 }

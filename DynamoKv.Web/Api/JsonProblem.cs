@@ -35,10 +35,11 @@ internal static class JsonProblem
         {
             var (line, offset) = ((int)(broken.LineNumber ?? 0) + 1, broken.BytePositionInLine ?? 0);
             return ApiException.BadRequest(
-                $"{what} is not valid JSON at {Place(what, line, offset)}: send an object such as {example}.{PastedCharacter.Near(Encoding.UTF8.GetString(bytes), line)}");
+                $"{what} is not valid JSON at {Place(what, line, offset)}. Send an object such as "
+                + $"{example}.{PastedCharacter.Near(Encoding.UTF8.GetString(bytes), line)}");
         }
 
-        return ApiException.BadRequest($"{what} is not valid JSON: send an object such as {example}.");
+        return ApiException.BadRequest($"{what} is not valid JSON. Send an object such as {example}.");
     }
 
     /// <summary>
@@ -50,7 +51,7 @@ internal static class JsonProblem
         if (TextDecoding.ProblemOf(bytes) is { } wrong)
         {
             var place = wrong.Line == 1 ? "" : $"line {wrong.Line}, ";
-            return ApiException.BadRequest($"{what} is {wrong.Cause} in {place}column {wrong.Column}; send it as UTF-8.");
+            return ApiException.BadRequest($"{what} is {wrong.Cause} at {place}column {wrong.Column}. Send it as UTF-8.");
         }
 
         var reader = ReaderOf(bytes);
@@ -63,7 +64,7 @@ internal static class JsonProblem
                 {
                     var before = bytes[..(int)reader.TokenStartIndex];
                     var place = Place(what, before.Count((byte)'\n') + 1, before.Length - before.LastIndexOf((byte)'\n') - 1);
-                    return ApiException.BadRequest($"{what} is not valid JSON at {place}: {reason}");
+                    return ApiException.BadRequest($"{what} is not valid JSON at {place}. {reason}");
                 }
             }
         }
@@ -83,7 +84,7 @@ internal static class JsonProblem
         switch (reader.TokenType)
         {
             case JsonTokenType.StartObject or JsonTokenType.StartArray when reader.CurrentDepth >= RequestBody.MaxDepth:
-                return $"it is nested deeper than {RequestBody.MaxDepth} levels.";
+                return $"The nesting depth exceeds the limit of {RequestBody.MaxDepth} levels.";
             case JsonTokenType.StartObject:
                 names.Push(new HashSet<string>(StringComparer.Ordinal));
                 return null;
@@ -91,7 +92,7 @@ internal static class JsonProblem
                 names.Pop();
                 return null;
             case JsonTokenType.PropertyName when reader.GetString() is { } name && !names.Peek().Add(name):
-                return $"the property '{Shown.Of(name)}' stands there twice.";
+                return $"The field '{Shown.Of(name)}' appears more than once.";
             default:
                 return null;
         }

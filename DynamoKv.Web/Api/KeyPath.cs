@@ -14,7 +14,7 @@ internal sealed class KeyPath(RequestDelegate next, TimeProvider time)
     private const string DataPart = "data/";
     private const string KeysPart = "keys/";
     private const string DotsAreDropped =
-        " Clients that shorten paths drop the keys '.' and '..': curl sends them with --path-as-is.";
+        " Many HTTP clients remove the keys '.' and '..' when they normalize the path. With curl, use --path-as-is.";
     private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
     private static readonly string[] KeyViews = ["/preference-list", "/replicas"];
 
@@ -22,7 +22,8 @@ internal sealed class KeyPath(RequestDelegate next, TimeProvider time)
     /// <exception cref="ApiException">When the path is spelled in another way than its route: 404.</exception>
     public static Key Of(HttpContext context) => context.Items[typeof(KeyPath)] is Key key
         ? key
-        : throw new ApiException(StatusCodes.Status404NotFound, "The path is not spelled as its route: use /api/v1/data/{key}, in lower case.");
+        : throw new ApiException(StatusCodes.Status404NotFound,
+            "The path does not match the route exactly. Use /api/v1/data/{key}, with the part before the key in lowercase.");
 
     public Task InvokeAsync(HttpContext context)
     {
@@ -33,7 +34,9 @@ internal sealed class KeyPath(RequestDelegate next, TimeProvider time)
 
         if (!TryDecode(split.RawKey, out var text))
         {
-            return Problems.Answer(400, "The key in the path is not valid percent-encoded UTF-8: encode each byte once as %XX.", time).ExecuteAsync(context);
+            return Problems.Answer(400,
+                "The key in the path is not valid percent-encoded UTF-8. Encode each byte once as %XX.",
+                time).ExecuteAsync(context);
         }
 
         if (!Key.TryCreate(text, out var key, out var error))

@@ -8,11 +8,15 @@ internal static class KeyPlacementRoutes
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/keys", KeysAsync, Parameters.Prefix, Parameters.Limit, Parameters.Cursor)
-            .Describe<KeysAnswer>("List keys", "Live keys in the order of their UTF-8 bytes, a page at a time.", 400, 404);
+            .Describe<KeysAnswer>("List keys", "Returns one page of live keys, sorted by their UTF-8 bytes.", 400, 404);
         routes.MapApi("GET", "/keys/{key}/preference-list", PreferenceList)
-            .Describe<PreferenceListAnswer>("Who is responsible for a key", "The walk of the ring from the key: primaries, then fallbacks in order.", 400, 404);
+            .Describe<PreferenceListAnswer>("Get a key's preference list",
+                "Returns the nodes in ring order from the key's position: first the primary replicas, then the fallback nodes.",
+                400, 404);
         routes.MapApi("GET", "/keys/{key}/replicas", ReplicasAsync)
-            .Describe<ReplicasAnswer>("What each replica holds", "The versions of a key on each node, without reading through a quorum. What has outlived its ttl_seconds is deleted.", 400, 404);
+            .Describe<ReplicasAnswer>("Inspect a key's replicas",
+                "Returns the versions of the key that each node stores, without performing a quorum read. Expired "
+                + "values are shown as deleted.", 400, 404);
     }
 
     private static async Task<IResult> KeysAsync(ApiCall call)

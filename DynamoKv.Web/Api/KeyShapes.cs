@@ -4,32 +4,38 @@ using System.Text.Json.Serialization;
 
 namespace DynamoKv.Web.Api;
 
-/// <summary>Answer of GET /api/v1/keys.</summary>
-[Description("Live keys on the nodes that are up, in ordinal order. Where coverage.answered is less than coverage.needed, keys may be missing.")]
+/// <summary>One page of live keys.</summary>
+[Description(
+    "Lists the live keys on all running nodes, in ordinal order. If coverage.answered is less than coverage.needed, "
+    + "keys may be missing.")]
 internal sealed record KeysAnswer(IReadOnlyList<string> Keys, string? NextCursor, CoverageInfo Coverage);
 
-/// <summary>How many nodes answered a listing, and how many would make it complete.</summary>
+/// <summary>The number of nodes that responded, and the number required for a complete listing.</summary>
 internal sealed record CoverageInfo(int Answered, int Needed);
 
-/// <summary>Answer of GET /api/v1/keys/{key}/preference-list.</summary>
-[Description("partition is the range of positions (start exclusive, end inclusive, wrapping) that holds the key.")]
+/// <summary>A key's position on the ring and its preference list.</summary>
+[Description(
+    "partition is the range of the ring that contains the key. The start is exclusive, the end is inclusive, and the "
+    + "range can wrap around.")]
 internal sealed record PreferenceListAnswer(string Key, uint Hash, PartitionInfo Partition, IReadOnlyList<PreferredNode> Nodes);
 
-/// <summary>A range of positions.</summary>
+/// <summary>A range of positions on the ring.</summary>
 internal sealed record PartitionInfo(uint Start, uint End);
 
-/// <summary>A node of a preference list; position counts from 1.</summary>
+/// <summary>A node in a preference list. Positions start at 1.</summary>
 internal sealed record PreferredNode(string NodeId, int Position, string Role, string Status);
 
-/// <summary>Answer of GET /api/v1/keys/{key}/replicas.</summary>
-[Description("The key's primaries in preference order, then any other node that holds a version, then hints, each with hint_for. What a crashed node holds is what its disk holds.")]
+/// <summary>The versions of a key on each node, including hints.</summary>
+[Description(
+    "Lists the key's primary replicas in preference order, then any other nodes that store a version, then hints "
+    + "(marked with hint_for). For a crashed node, the versions on its disk are shown.")]
 internal sealed record ReplicasAnswer(string Key, IReadOnlyList<ReplicaInfo> Replicas);
 
-/// <summary>What one replica holds now.</summary>
+/// <summary>The versions that one replica currently stores.</summary>
 internal sealed record ReplicaInfo(
     string NodeId, string Status, IReadOnlyList<SiblingInfo> Siblings, IReadOnlyDictionary<string, long> VectorClock)
 {
-    /// <summary>For whom it keeps them, when they are a hint.</summary>
+    /// <summary>The target node, if these versions are stored as a hint.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? HintFor { get; init; }
 }

@@ -12,9 +12,11 @@ internal static class LossRoutes
     public static void Map(IEndpointRouteBuilder routes) =>
         routes.MapApi("POST", "/cluster/forget", ForgetAsync, Parameters.Asked)
             .Describe<MembershipAnswer>(
-                "Forget or replace a lost member",
-                "{\"node_id\", \"confirm\", \"by\"?, \"address\"?, \"tokens\"?, \"rack\"?}. confirm is the name once more. Planned and committed at once, also while a change waits for it; "
-                + "with by another node joins in its place. Refused while it answers.",
+                "Remove or replace a lost member",
+                "Set both \"node_id\" and \"confirm\" to the name of the lost member. To replace the member, also set "
+                + "\"by\" and \"address\" to the name and address of the new node, and optionally set \"tokens\" and "
+                + "\"rack\". The change is committed immediately, even if another change is waiting for the lost "
+                + "member. The request is rejected if the member is still responding.",
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(
                 ("node_id", QueryKind.Text), ("confirm", QueryKind.Text), ("by", QueryKind.Text), ("address", QueryKind.Text), ("tokens", QueryKind.Number), ("rack", QueryKind.Text)));
@@ -25,7 +27,8 @@ internal static class LossRoutes
         var lost = NodeOf(body.Required("node_id"));
         if (body.Required("confirm") != lost.Value)
         {
-            throw ApiException.BadRequest($"What {lost} holds alone is given up: send its name once more as 'confirm'.");
+            throw ApiException.BadRequest(
+                $"Any data stored only on {lost} will be lost. To confirm, set the field 'confirm' to the node's name.");
         }
 
         var at = MembershipRoutes.Planner(call, but: lost);
@@ -33,7 +36,9 @@ internal static class LossRoutes
         var known = accounts.Find(account => account.Self == at)?.Membership.Members.FirstOrDefault(member => member.Record.Id == lost);
         if (accounts.Find(account => account.Self != lost && Hears(account, lost, known)) is { } witness)
         {
-            throw new ApiException(StatusCodes.Status409Conflict, $"{witness.Self} still hears {lost}: stop it first, or plan that it leaves.");
+            throw new ApiException(StatusCodes.Status409Conflict,
+                $"Node {witness.Self} is still receiving heartbeats from {lost}. Stop {lost} first, or decommission it "
+                + "with a planned leave.");
         }
 
         var few = Few(call, at, lost);
@@ -57,8 +62,9 @@ internal static class LossRoutes
         var away = account.Membership.Members.Where(member => member.Status == PeerStatus.Down).Select(member => member.Record.Id).Append(lost).ToHashSet();
         var (copies, keys) = (placement.Quorum.Among(placement.Current.Members.Length).R, (long)Math.Round(FewCopies.Share(placement, away) * call.Session.KeyCount));
         return keys == 0
-            ? $"Every key has at least {copies} copies left."
-            : string.Create(CultureInfo.InvariantCulture, $"About {keys:N0} keys have fewer than {copies} copies left: what only the lost had is gone.");
+            ? $"Every key still has at least {copies} {(copies == 1 ? "replica" : "replicas")}."
+            : string.Create(CultureInfo.InvariantCulture,
+                $"About {keys:N0} keys now have fewer than {copies} replicas. Any data stored only on lost nodes is gone.");
     }
 
     private static NodeCommand.StageJoin? Newcomer(ApiCall call, NodeId at, NodeId lost, JsonElement body)
@@ -73,10 +79,12 @@ internal static class LossRoutes
         var address = body.Required("address");
         return NodeAddress.TryNormalize(address, out var normal)
             ? new NodeCommand.StageJoin(0, by, normal, JoinOrder.ReadTokens(body, known?.Tokens ?? RingMember.DefaultTokens), body.Text("rack") ?? known?.Rack)
-            : throw ApiException.BadRequest($"'{Shown.Of(address)}' is no address of a node: write one such as http://10.0.0.5:8081.");
+            : throw ApiException.BadRequest(
+                $"Invalid node address '{Shown.Of(address)}'. Use a URL such as http://10.0.0.5:8081.");
     }
 
     private static NodeId NodeOf(string name) => NodeId.TryParse(name, out var node)
         ? node
-        : throw ApiException.BadRequest($"'{Shown.Of(name)}' is no name of a node: use 1 to 63 letters, digits, points, dashes or underscores.");
+        : throw ApiException.BadRequest(
+            $"Invalid node name '{Shown.Of(name)}'. Use 1 to 63 letters, digits, periods, hyphens or underscores.");
 }

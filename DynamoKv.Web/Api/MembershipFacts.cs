@@ -20,7 +20,7 @@ internal static class MembershipFacts
             .GroupBy(seen => (seen.Transfer.Source, seen.Transfer.InsteadOf, seen.Transfer.Target))
             .Select(seen => Shape(seen.OrderByDescending(one => one.Self == one.Transfer.Target).First().Transfer))
             .Select(transfer => accounts.Any(said => said.IsBeingFilled && said.Self.Value == transfer.From)
-                ? transfer with { Error = $"{transfer.From} is still being filled itself" }
+                ? transfer with { Error = $"the source node {transfer.From} is still rebuilding its own replicas" }
                 : transfer),
         .. accounts.SelectMany(said => (said.AntiEntropy?.FilledFrom ?? []).Select(source => Filling(said, source))),
     ];
@@ -68,10 +68,11 @@ internal static class MembershipFacts
         [.. viewer?.Membership.Members.Where(member => member.Record.Phase == phase).Select(member => member.Record.Id.Value) ?? []];
 
     private static TransferInfo Filling(NodeSnapshot said, NodeId source) => new(
-        source.Value, said.Self.Value, "all that both hold", "an empty disk is filled", said.Store.Keys, KeysTotal: null, BytesPerSecond: 0,
+        source.Value, said.Self.Value, "all shared ranges", "replica rebuild", said.Store.Keys, KeysTotal: null, BytesPerSecond: 0,
         said.AntiEntropy!.ExchangingWith == source ? "running" : "waiting", Error: null);
 
     private static TransferInfo Shape(TransferView transfer) => new(
-        transfer.Source.Value, transfer.Target.Value, transfer.Ranges == 1 ? "1 range" : $"{transfer.Ranges} ranges", transfer.Reason, transfer.KeysDone,
+        transfer.Source.Value, transfer.Target.Value, transfer.Ranges == 1 ? "1 range" : $"{transfer.Ranges} ranges",
+        LoggedText.ForDisplay(transfer.Reason), transfer.KeysDone,
         transfer.KeysTotal, (long)transfer.BytesPerSecond, transfer.State.ToString().ToLowerInvariant(), transfer.Problem);
 }

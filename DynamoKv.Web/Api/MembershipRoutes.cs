@@ -5,26 +5,38 @@ namespace DynamoKv.Web.Api;
 /// <summary>POST of /cluster/join, leave, plan, commit and clear.</summary>
 internal static class MembershipRoutes
 {
-    private const string Staged = " Nothing changes until POST cluster/commit. Without via the member is asked that has a plan, else the first that is up.";
+    private const string Staged =
+        " The change takes effect only after POST cluster/commit. Without 'via', the request goes to the member that "
+        + "already has a plan, or else to the first member that is up.";
 
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("POST", "/cluster/join", JoinAsync, Parameters.Asked)
             .Describe<MembershipAnswer>(
                 "Plan a join",
-                "{\"node_id\", \"address\", \"tokens\"?, \"rack\"?}. Without tokens it gets as many as the members have. In simulation the node's process is started." + Staged,
+                "Adds a join to the plan. The fields \"node_id\" and \"address\" are required, and \"tokens\" and "
+                + "\"rack\" are optional. By default, the new node gets as many ring tokens as the existing members. "
+                + "In a simulation, this request also starts the node." + Staged,
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(
                 ("node_id", QueryKind.Text), ("address", QueryKind.Text), ("tokens", QueryKind.Number), ("rack", QueryKind.Text)));
         routes.MapApi("POST", "/cluster/leave", LeaveAsync, Parameters.Asked)
-            .Describe<MembershipAnswer>("Plan a leave", "{\"node_id\"}. Its keys go to others before it is gone." + Staged, 400, 404, 409, 415, 503, 504)
+            .Describe<MembershipAnswer>("Plan a leave",
+                "Adds a leave (decommission) of the member in \"node_id\" to the plan. The member transfers its keys "
+                + "to other members before it leaves." + Staged, 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(("node_id", QueryKind.Text)));
         routes.MapApi("POST", "/cluster/plan", PlanAsync, Parameters.Asked)
-            .Describe<PlanAnswer>("Show the plan", "Shares of the ring before and after, and what would move.", 400, 404, 409, 503, 504);
+            .Describe<PlanAnswer>("Show the plan",
+                "Returns each node's share of the ring before and after the planned change, and the data that would move.",
+                400, 404, 409, 503, 504);
         routes.MapApi("POST", "/cluster/commit", call => DoAsync(call, new NodeCommand.CommitPlan(default)), Parameters.Asked)
-            .Describe<MembershipAnswer>("Carry the plan out", "All of it or, when it is impossible, nothing: 409 with the reason.", 400, 404, 409, 503, 504);
+            .Describe<MembershipAnswer>("Commit the plan",
+                "Applies all planned changes. If the plan cannot be applied, nothing changes, and the response is 409 "
+                + "with the reason.", 400, 404, 409, 503, 504);
         routes.MapApi("POST", "/cluster/clear", ClearAsync, Parameters.Asked)
-            .Describe<MembershipAnswer>("Empty the plan", "Nothing is changed. Without via every plan is emptied, whoever keeps it.", 400, 404, 409, 503, 504);
+            .Describe<MembershipAnswer>("Clear the plan",
+                "Discards the planned changes without applying them. Without 'via', the plans on all members are cleared.",
+                400, 404, 409, 503, 504);
     }
 
     /// <summary>Stages a join and starts the node where it does not run yet.</summary>
@@ -35,12 +47,14 @@ internal static class MembershipRoutes
         var known = call.Session.Inspect(at)?.Membership.Members.FirstOrDefault(member => member.Record.Id == order.Node)?.Record;
         if (known is { Phase: not MemberPhase.Removed } && order.IsAt(call.Session, known.Address))
         {
-            return (at, $"{order.Node} is a member at this address already: there is nothing to do.");
+            return (at, $"Node {order.Node} is already a member at this address. Nothing was changed.");
         }
 
         if (order.Holder(call.Session) is { } holder)
         {
-            throw new ApiException(StatusCodes.Status409Conflict, $"{Shown.Of(order.Address)} is the address of {holder}: give the one at which {order.Node} runs.");
+            throw new ApiException(StatusCodes.Status409Conflict,
+                $"The address {Shown.Of(order.Address)} already belongs to node {holder}. Specify the address of node "
+                + $"{order.Node}.");
         }
 
         RefuseUnderWay(call, at, leaving: null);
@@ -72,8 +86,12 @@ internal static class MembershipRoutes
         var mayGo = known.Members.Any(member => member.Record.Id == leaving && (member.Record.Phase == MemberPhase.Joining || silent.Contains(member)));
         if (!mayGo && known.Plan is null)
         {
-            throw new ApiException(StatusCodes.Status409Conflict, $"A change is under way and waits for {string.Join(", ", waiting)}: plan this when it has ended."
-                + (silent.Count == 0 ? "" : $" {silent[0].Record.Id} is silent: start it, or replace or forget it if it never returns."));
+            throw new ApiException(StatusCodes.Status409Conflict,
+                $"Another membership change is in progress and is waiting for {string.Join(", ", waiting)}. Retry "
+                + "after it completes."
+                + (silent.Count == 0 ? "" :
+                    $" Node {silent[0].Record.Id} is not responding. Start it, or replace or remove it if it is "
+                    + "permanently lost."));
         }
     }
 
@@ -135,7 +153,8 @@ internal static class MembershipRoutes
         {
             throw new ApiException(
                 StatusCodes.Status409Conflict,
-                $"There are plans at {string.Join(" and ", planners)}: say which with ?via={planners[0]}, or empty them all with POST cluster/clear.");
+                $"Several members have a plan: {string.Join(", ", planners)}. Select one with a parameter such as "
+                + $"?via={planners[0]}, or clear all plans with POST cluster/clear.");
         }
 
         var others = MembersUp(call).Select(member => member.Self).Where(member => member != but).ToList();

@@ -4,64 +4,75 @@ using System.Text.Json.Serialization;
 
 namespace DynamoKv.Web.Api;
 
-/// <summary>Answer of join, leave, commit and clear.</summary>
-[Description("plan is what is staged at the node that was asked; null: nothing is.")]
+/// <summary>The result of a membership request, with the cluster state and the current plan.</summary>
+[Description("plan contains the changes planned on the queried node, or null if there are none.")]
 internal sealed record MembershipAnswer(string Message, ClusterAnswer Cluster, PlanInfo? Plan);
 
-/// <summary>Answer of POST /api/v1/cluster/plan.</summary>
+/// <summary>The response to POST /api/v1/cluster/plan.</summary>
 internal sealed record PlanAnswer(string Message, PlanInfo? Plan, double Timestamp);
 
-/// <summary>What a change of the members would do.</summary>
-[Description("at: the node that keeps the plan. quorum: the cluster's N, R and W after the change; null: they stay. "
-    + "before and after are shares (0..1) of the ring. "
-    + "keys_to_move is an estimate from the share that moves, and counts each copy of a key.")]
+/// <summary>A planned membership change and its expected effects.</summary>
+[Description(
+    "at is the node that stores the plan. quorum contains N, R and W after the change, or null if they do not change. "
+    + "before and after are shares of the ring, from 0 to 1. keys_to_move is estimated from the share of the ring "
+    + "that moves, and counts each replica of a key separately.")]
 internal sealed record PlanInfo(
     string At, IReadOnlyList<string> Joining, IReadOnlyList<string> Leaving, IReadOnlyList<ShareInfo> Shares, IReadOnlyList<MoveInfo> Moves, long KeysToMove, QuorumShape? Quorum);
 
-/// <summary>N, R and W.</summary>
-[Description("n: copies of a key; r: answers that make a read; w: acknowledgements that make a write; pr and pw: how many of these must be primaries.")]
+/// <summary>The replication factor (N), read quorum (R) and write quorum (W).</summary>
+[Description(
+    "n is the number of replicas per key. r is the number of responses required for a read. w is the number of "
+    + "acknowledgements required for a write. pr and pw specify how many of those must come from primary replicas.")]
 internal sealed record QuorumShape(int N, int R, int W, int Pr, int Pw);
 
-/// <summary>Answer of GET /api/v1/cluster/quorum.</summary>
-[Description("next: the numbers after the change that is under way; null: none is. copies: how many a key has now, n or as many as there are members.")]
+/// <summary>The cluster's current and pending values of N, R and W.</summary>
+[Description(
+    "next contains the values that will apply after the change in progress, or null if there is none. copies is the "
+    + "current number of replicas per key: n or the number of members, whichever is smaller.")]
 internal sealed record QuorumAnswer(QuorumShape Quorum, QuorumShape? Next, int Copies, int Members, string Message);
 
-/// <summary>A node's share of the ring.</summary>
+/// <summary>A node's share of the ring before and after a planned change.</summary>
 internal sealed record ShareInfo(string NodeId, double Before, double After);
 
-/// <summary>Ranges that would move.</summary>
+/// <summary>The data that a planned change would move from one node to another.</summary>
 internal sealed record MoveInfo(string From, string To, double RingShare, long Keys);
 
-/// <summary>A member as one node sees it.</summary>
-[Description("last_seen is virtual seconds since the run began. status is what the asked node thinks of it: alive, suspected, dead, unknown. "
-    + "phi is how suspicious its silence is; null without gossip. "
-    + "version and commit are its own build; null while it does not tell them: it is silent, or of a version that does not.")]
+/// <summary>A member's state as observed by one node.</summary>
+[Description(
+    "last_seen is in simulated seconds since the run started. status is the queried node's view of the member: alive, "
+    + "suspected, dead or unknown. phi is the failure detector's suspicion level, or null if gossip is disabled. "
+    + "version and commit identify the member's build. They are null if the member is not responding or is too old to "
+    + "report them.")]
 internal sealed record PeerInfo(
     string NodeId, string Address, string Status, double? LastSeen, long HeartbeatSeq, long Incarnation, double? Phi, string Phase,
     string? Version, string? Commit);
 
-/// <summary>Answer of GET /gossip/members.</summary>
+/// <summary>The response to GET /gossip/members.</summary>
 internal sealed record GossipMembersAnswer(
     IReadOnlyDictionary<string, PeerInfo> ClusterMembers, int TotalMembers, int AliveMembers, string CurrentNode, double Timestamp);
 
-/// <summary>Answer of GET /gossip/status.</summary>
+/// <summary>The response to GET /gossip/status.</summary>
 internal sealed record GossipStatusAnswer(GossipCounts GossipStatus, GossipConfig Config, double Timestamp);
 
-/// <summary>What one node thinks of its cluster, counted.</summary>
+/// <summary>The number of members in each state, as observed by one node.</summary>
 internal sealed record GossipCounts(string CurrentNode, int ClusterSize, int AliveNodes, int SuspectedNodes, int DeadNodes, int ActiveRumors);
 
-/// <summary>How the nodes gossip, in seconds.</summary>
-[Description("suspicion_timeout is null when phi decides, not a timeout. gossip_interval is null: gossip is off.")]
+/// <summary>The gossip settings. Intervals and timeouts are in seconds.</summary>
+[Description(
+    "suspicion_timeout is null if the failure detector uses a phi threshold instead of a timeout. gossip_interval is "
+    + "null if gossip is disabled.")]
 internal sealed record GossipConfig(double? GossipInterval, double ProbeInterval, double? SuspicionTimeout, double? PhiThreshold);
 
-/// <summary>Answer of GET /gossip/rumors.</summary>
+/// <summary>The response to GET /gossip/rumors.</summary>
 internal sealed record RumorsAnswer(IReadOnlyDictionary<string, RumorInfo> Rumors, int TotalRumors, double Timestamp);
 
-/// <summary>A change of a member that not everybody who is up knows yet.</summary>
-[Description("origin is the first node that knew it, null when that lies too far back; timestamp is virtual seconds; spread_count: how many nodes know it.")]
+/// <summary>A membership change that has not yet reached every running node.</summary>
+[Description(
+    "origin is the first node that learned of the change, or null if that event is too old. timestamp is in simulated "
+    + "seconds. spread_count is the number of nodes that know about the change.")]
 internal sealed record RumorInfo(string Type, RumorData Data, string? Origin, double Timestamp, int SpreadCount);
 
-/// <summary>What a rumor says.</summary>
+/// <summary>The member affected by a membership change.</summary>
 internal sealed record RumorData(string NodeId, int Generation)
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

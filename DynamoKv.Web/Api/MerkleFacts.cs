@@ -17,7 +17,8 @@ internal static class MerkleFacts
         var at = position ?? said.Trees.MaxBy(tree => tree.KeyCount)!.Range.End;
         if (await call.Session.MerkleTreeAsync(node, at, levels, call.Cancellation) is not { } root)
         {
-            throw new ApiException(StatusCodes.Status404NotFound, $"{node} is no replica of the range at {at.Value}: leave 'range' out, or ask another node.");
+            throw new ApiException(StatusCodes.Status404NotFound,
+                $"Node {node} is not a replica for the range at position {at.Value}. Omit 'range', or query another node.");
         }
 
         var depth = said.Trees.FirstOrDefault(one => one.Range == root.Range)?.Depth ?? levels;
@@ -42,10 +43,15 @@ internal static class MerkleFacts
     public static string Message(Comparison comparison)
     {
         var counts = comparison.Counts;
-        var cost = $"{counts.Hashes:N0} hashes and {counts.Bytes:N0} bytes, a full copy is about {comparison.FullCopyBytes:N0}";
-        return counts.Differing == 0 ? $"{comparison.Source} and {comparison.Target} hold the same ({cost})."
-            : comparison.IsDryRun ? $"{comparison.Source} and {comparison.Target} differ in {counts.Differing:N0} keys ({cost}). Nothing was changed."
-            : $"{comparison.Source} and {comparison.Target} differed in {counts.Differing:N0} keys: {counts.Pulled:N0} pulled, {counts.Pushed:N0} pushed ({cost}).";
+        var cost =
+            $"The comparison used {counts.Hashes:N0} hashes and {counts.Bytes:N0} bytes. A full copy would take about "
+            + $"{comparison.FullCopyBytes:N0} bytes.";
+        var keys = $"{counts.Differing:N0} {(counts.Differing == 1 ? "key" : "keys")}";
+        return counts.Differing == 0 ? $"Nodes {comparison.Source} and {comparison.Target} are in sync. {cost}"
+            : comparison.IsDryRun
+                ? $"Nodes {comparison.Source} and {comparison.Target} differ in {keys}. Nothing was changed. {cost}"
+            : $"Nodes {comparison.Source} and {comparison.Target} differed in {keys} ({counts.Pulled:N0} pulled, "
+                + $"{counts.Pushed:N0} pushed). {cost}";
     }
 
     private static List<string> Names(Comparison comparison, KeyDifference difference) =>

@@ -13,15 +13,24 @@ internal static class MerkleRoutes
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/merkle-tree", TreeAsync, Parameters.Range, Parameters.Depth, Parameters.ViewedBy)
-            .Describe<MerkleAnswer>("A Merkle tree", "Of one range of the node; without range of the one with the most keys.", 400, 404, 503);
+            .Describe<MerkleAnswer>("Get a Merkle tree",
+                "Returns the node's Merkle tree for one range. By default, the range with the most keys is used.", 400, 404, 503);
         routes.MapApi("GET", "/merkle-tree/compare/{target_node}", CompareAsync, Parameters.Range, Parameters.Depth, Parameters.ViewedBy)
-            .Describe<MerkleComparisonAnswer>("Compare two nodes", "The source compares its trees with the target's; nothing is changed.", 400, 404, 409, 503, 504);
+            .Describe<MerkleComparisonAnswer>("Compare the Merkle trees of two nodes",
+                "Compares the source node's Merkle trees with those of the target node. No data is changed.",
+                400, 404, 409, 503, 504);
         routes.MapApi("POST", "/merkle-tree/sync", SyncAsync, Parameters.ViewedBy)
-            .Describe<SyncAnswer>("Even two nodes out", "{\"target_node_id\", \"dry_run\"?, \"sync_mode\"?: pull, push or bidirectional}.", 400, 404, 409, 415, 503, 504)
+            .Describe<SyncAnswer>("Synchronize two nodes",
+                "Runs anti-entropy between the source node and the node in \"target_node_id\". The optional field "
+                + "\"sync_mode\" is pull, push or bidirectional (the default). Set \"dry_run\" to true to report the "
+                + "differences without changing any data.", 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(
                 ("target_node_id", QueryKind.Text), ("dry_run", QueryKind.Flag), ("sync_mode", QueryKind.Text)));
         routes.MapApi("POST", "/vector-clock/sync", SyncClocksAsync, Parameters.ViewedBy)
-            .Describe<ClockSyncAnswer>("Exchange versions", "{\"target_node_id\", \"dry_run\"?}: afterwards both hold the same versions of what they share.", 400, 404, 409, 415, 503, 504)
+            .Describe<ClockSyncAnswer>("Exchange versions between two nodes",
+                "Exchanges versions between the source node and the node in \"target_node_id\", so that both have the "
+                + "same versions of their shared keys. Set \"dry_run\" to true to report the differences without "
+                + "changing any data.", 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(("target_node_id", QueryKind.Text), ("dry_run", QueryKind.Flag)));
     }
 
@@ -36,9 +45,9 @@ internal static class MerkleRoutes
         var tree = await MerkleFacts.TreeAsync(call, viewer, Position(call), Levels(call));
         return JsonAnswer.Of(new MerkleAnswer(tree, call.Now, tree.State switch
         {
-            "ready" => $"{viewer} has {tree.KeyCount} keys in this range.",
-            "building" => $"{viewer} is still building its trees: ask again in a moment.",
-            _ => "This cluster runs without anti-entropy.",
+            "ready" => $"Node {viewer} has {tree.KeyCount} {(tree.KeyCount == 1 ? "key" : "keys")} in this range.",
+            "building" => $"Node {viewer} is still building its Merkle trees. Retry in a moment.",
+            _ => "Anti-entropy is disabled in this cluster.",
         }));
     }
 
@@ -85,7 +94,7 @@ internal static class MerkleRoutes
     private static async Task<Comparison> ExchangeAsync(ApiCall call, NodeId source, NodeId target, bool isDryRun, SyncMode mode) =>
         await Commands.AskAsync(call, source, new NodeCommand.ExchangeWith(default, target, isDryRun, mode)) is CommandAnswer.Compared compared
             ? compared.Comparison
-            : throw new InvalidOperationException($"{source} answered a comparison with something else.");
+            : throw new InvalidOperationException($"Node {source} returned an unexpected response to a comparison request.");
 
     private static async Task<RingPosition?> SharedAsync(ApiCall call, NodeId source, NodeId target)
     {
@@ -106,7 +115,7 @@ internal static class MerkleRoutes
         null or "bidirectional" => SyncMode.Both,
         "pull" => SyncMode.Pull,
         "push" => SyncMode.Push,
-        var other => throw ApiException.BadRequest($"The property 'sync_mode' is '{other}': it must be pull, push or bidirectional."),
+        var other => throw ApiException.BadRequest($"Unknown sync_mode '{other}'. Use pull, push or bidirectional."),
     };
 
     private static string Word(SyncMode mode) => mode == SyncMode.Both ? "bidirectional" : mode.ToString().ToLowerInvariant();
@@ -122,6 +131,7 @@ internal static class MerkleRoutes
 
         return uint.TryParse(text, System.Globalization.NumberStyles.None, System.Globalization.CultureInfo.InvariantCulture, out var position)
             ? new RingPosition(position)
-            : throw ApiException.BadRequest($"The query parameter 'range' is '{text}': it must be a position of the ring, 0 to {uint.MaxValue}.");
+            : throw ApiException.BadRequest(
+                $"The query parameter 'range' must be a ring position from 0 to {uint.MaxValue}, not '{text}'.");
     }
 }

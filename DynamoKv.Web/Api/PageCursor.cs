@@ -16,6 +16,6 @@ internal static class PageCursor
 
         return cursor.Length <= 2_048 && Base64Url.IsValid(cursor)
             ? Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor))
-            : throw ApiException.BadRequest("The query parameter 'cursor' is no cursor of this server: use the next_cursor of the page before.");
+            : throw ApiException.BadRequest("The cursor is not valid. Use the next_cursor value from the previous page.");
     }
 }

@@ -3,30 +3,48 @@ namespace DynamoKv.Web.Api;
 /// <summary>All query parameters of the API, by name, with the sentence that describes each.</summary>
 internal static class Parameters
 {
-    public static readonly QueryParameter Via = new("via", QueryKind.Text, "The node at which the request enters; without it the next in turn that is up.");
-    public static readonly QueryParameter ViewedBy = new("via", QueryKind.Text, "The node whose view is shown; without it the first that is up.");
-    public static readonly QueryParameter Holder = new("via", QueryKind.Text, "Only what this node keeps; without it of all nodes.");
-    public static readonly QueryParameter Asked = new("via", QueryKind.Text, "The node that is asked and keeps the plan; without it one that has a plan, else the first that is up.");
-    public static readonly QueryParameter Range = new("range", QueryKind.Number, "Any position of the range (0..4294967295); without it the range with the most keys.");
-    public static readonly QueryParameter Depth = new("depth", QueryKind.Number, "How many levels below the root are shown (0..10; 4 without it).");
-    public static readonly QueryParameter R = new("r", QueryKind.Number, "Replies that make this read (1..N).");
-    public static readonly QueryParameter W = new("w", QueryKind.Number, "Acknowledgements that make this write (1..N).");
-    public static readonly QueryParameter PrimariesRead = new("pr", QueryKind.Number, "How many of the replies must be from primaries (0..r).");
-    public static readonly QueryParameter PrimariesWrite = new("pw", QueryKind.Number, "How many of the acknowledgements must be from primaries (0..w).");
-    public static readonly QueryParameter Timeout = new("timeout_ms", QueryKind.Number, "How long the coordinator waits, in virtual milliseconds (1..60000).");
-    public static readonly QueryParameter Sloppy = new("sloppy", QueryKind.Flag, "Whether fallbacks may stand in for primaries that do not answer (hinted handoff); without it as the cluster is set.");
+    public static readonly QueryParameter Via = new("via", QueryKind.Text,
+        "The node that receives the request. By default, requests rotate among the nodes that are up.");
+    public static readonly QueryParameter ViewedBy = new("via", QueryKind.Text,
+        "The node to query. Default: the node that serves the request or, in a simulation, the first node that is up.");
+    public static readonly QueryParameter Holder = new("via", QueryKind.Text,
+        "Returns only the hints stored on this node. Default: all nodes.");
+    public static readonly QueryParameter Asked = new("via", QueryKind.Text,
+        "The member that handles the request and stores the plan. Default: the member that already has a plan, or "
+        + "else the first member that is up.");
+    public static readonly QueryParameter Range = new("range", QueryKind.Number,
+        "Any ring position within the range (0 to 4294967295). Default: the range with the most keys.");
+    public static readonly QueryParameter Depth = new("depth", QueryKind.Number,
+        "The number of levels to return below the root (0 to 10). Default: 4.");
+    public static readonly QueryParameter R = new("r", QueryKind.Number,
+        "The read quorum: the number of responses required for this read (1 to N).");
+    public static readonly QueryParameter W = new("w", QueryKind.Number,
+        "The write quorum: the number of acknowledgements required for this write (1 to N).");
+    public static readonly QueryParameter PrimariesRead = new("pr", QueryKind.Number,
+        "The number of responses that must come from primary replicas (0 to r).");
+    public static readonly QueryParameter PrimariesWrite = new("pw", QueryKind.Number,
+        "The number of acknowledgements that must come from primary replicas (0 to w).");
+    public static readonly QueryParameter Timeout = new("timeout_ms", QueryKind.Number,
+        "How long the coordinator waits for a quorum, in milliseconds (1 to 60000). A simulation uses simulated time.");
+    public static readonly QueryParameter Sloppy = new("sloppy", QueryKind.Flag,
+        "Whether fallback nodes can accept the write for unresponsive primary replicas (hinted handoff). Default: the "
+        + "cluster setting.");
     public static readonly QueryParameter TimeToLive = new(
         "ttl_seconds", QueryKind.Number,
-        "After how many seconds the value counts as deleted (1..315360000); without it the value stays.");
-    public static readonly QueryParameter Raw = new("raw", QueryKind.Flag, "true: the bytes of the value with its own content type, as a download.");
-    public static readonly QueryParameter Prefix = new("prefix", QueryKind.Text, "Only keys that begin so (ordinal).");
-    public static readonly QueryParameter Partial = new("partial", QueryKind.Flag, "true: what the members that answer hold, even if keys are missing then.");
+        "The time to live in seconds (1 to 315360000). By default, the value does not expire.");
+    public static readonly QueryParameter Raw = new("raw", QueryKind.Flag,
+        "If true, returns the raw bytes of the value as a download, with its stored content type.");
+    public static readonly QueryParameter Prefix = new("prefix", QueryKind.Text,
+        "Returns only keys that start with this prefix (case-sensitive).");
+    public static readonly QueryParameter Partial = new("partial", QueryKind.Flag,
+        "If true, exports the data from the members that respond, even if some keys may be missing.");
     public static readonly QueryParameter Overwrite = new(
         "overwrite", QueryKind.Flag,
-        "false: keep what the cluster has written or deleted since; without it every line is written.");
-    public static readonly QueryParameter Limit = new("limit", QueryKind.Number, "The most entries of the answer (1..1000; 100 without it).");
-    public static readonly QueryParameter Cursor = new("cursor", QueryKind.Text, "The next_cursor of the page before.");
-    public static readonly QueryParameter EventKey = new("key", QueryKind.Text, "Only events that name this key.");
+        "If false, preserves writes and deletes made since the export. By default, every line is written.");
+    public static readonly QueryParameter Limit = new("limit", QueryKind.Number,
+        "The maximum number of entries to return (1 to 1000). Default: 100.");
+    public static readonly QueryParameter Cursor = new("cursor", QueryKind.Text, "The next_cursor value from the previous page.");
+    public static readonly QueryParameter EventKey = new("key", QueryKind.Text, "Returns only events that involve this key.");
 
     /// <summary>The longest wait that a request may ask for.</summary>
     public const int MaxTimeoutMilliseconds = 60_000;

@@ -57,7 +57,9 @@ internal sealed class PatientBody : BodyStream
             catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
             {
                 throw new ApiException(
-                    StatusCodes.Status408RequestTimeout, $"No line came for {_silence.TotalMinutes:0.##} minutes: what was answered is done, send the rest in a new request.");
+                    StatusCodes.Status408RequestTimeout,
+                    $"The request timed out because no data arrived for {_silence.TotalMinutes:0.##} minutes. The "
+                    + "lines received so far were processed. Send the remaining lines in a new request.");
             }
         }
     }

@@ -39,7 +39,9 @@ internal sealed record Preconditions
         if (headers.IfMatch.Count + headers.IfNoneMatch.Count + headers.IfUnmodifiedSince.Count > 0 && !HttpMethods.IsGet(request.Method) && !HttpMethods.IsHead(request.Method))
         {
             throw ApiException.BadRequest(
-                "Only values have entity tags: send If-Match, If-None-Match and If-Unmodified-Since to /data/{key}, and if_match or if_none_match in the lines of a batch.");
+                "This route does not support conditional requests. Use If-Match, If-None-Match and "
+                + "If-Unmodified-Since with /data/{key}. In a batch, set if_match or if_none_match on individual "
+                + "lines.");
         }
     }
 

@@ -27,13 +27,14 @@ internal sealed record AcceptedQuery(IReadOnlyList<QueryParameter> Parameters)
             if (!Parameters.Any(parameter => string.Equals(parameter.Name, name, StringComparison.OrdinalIgnoreCase)))
             {
                 throw ApiException.BadRequest(Parameters.Count == 0
-                    ? $"The query parameter '{name}' is not known here: this route takes none."
-                    : $"The query parameter '{Shown.Of(name)}' is not known here: {NearestWord.Advice(name, [.. Parameters.Select(parameter => parameter.Name)])}");
+                    ? $"Unknown query parameter '{name}'. This route does not accept query parameters."
+                    : Shown.Unknown("query parameter", name, [.. Parameters.Select(parameter => parameter.Name)]));
             }
 
             if (values.Count > 1)
             {
-                throw ApiException.BadRequest($"The query parameter '{name}' is given {values.Count} times: give it once.");
+                throw ApiException.BadRequest(
+                    $"The query parameter '{name}' appears {values.Count} times. Specify it only once.");
             }
         }
     }
@@ -54,7 +55,8 @@ internal static class QueryReading
 
         return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) && value >= low && value <= high
             ? value
-            : throw ApiException.BadRequest($"The query parameter '{name}' is '{text}': it must be a whole number from {low} to {high}.");
+            : throw ApiException.BadRequest(
+                $"The query parameter '{name}' must be an integer from {low} to {high}, not '{text}'.");
     }
 
     public static bool Flag(this IQueryCollection query, string name) => query.Choice(name) ?? false;
@@ -64,6 +66,6 @@ internal static class QueryReading
     {
         null => null,
         var text when bool.TryParse(text, out var choice) => choice, // in any capitals: Python writes True
-        var text => throw ApiException.BadRequest($"The query parameter '{name}' is '{text}': it must be true or false."),
+        var text => throw ApiException.BadRequest($"The query parameter '{name}' must be true or false, not '{text}'."),
     };
 }

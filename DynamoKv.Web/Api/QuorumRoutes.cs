@@ -10,11 +10,15 @@ internal static class QuorumRoutes
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/cluster/quorum", call => JsonAnswer.Of(Answer(call)), Parameters.ViewedBy)
-            .Describe<QuorumAnswer>("The cluster's N, R and W", "They belong to the cluster: what a node was set to counts only where it founds one.", 400, 404);
+            .Describe<QuorumAnswer>("Get N, R and W",
+                "Returns the replication factor and quorums, which are cluster-wide settings. A node's own "
+                + "configuration applies only when that node creates a new cluster.", 400, 404);
         routes.MapApi("POST", "/cluster/quorum", StageAsync, Parameters.Asked)
             .Describe<MembershipAnswer>(
-                "Plan other numbers for N, R and W",
-                "{\"n\", \"r\", \"w\", \"pr\"?, \"pw\"?}; what is left out stays as it is. Copies move as they do when a member joins. Nothing changes until POST cluster/commit.",
+                "Plan a change to N, R and W",
+                "Send any of the fields \"n\", \"r\", \"w\", \"pr\" and \"pw\". Omitted fields keep their current "
+                + "values. Replicas are transferred in the same way as when a member joins. The change takes effect "
+                + "only after POST cluster/commit.",
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required([.. Names.Select(name => (name, QueryKind.Number))]));
     }
@@ -25,7 +29,7 @@ internal static class QuorumRoutes
         var (quorum, members) = (call.Session.Options.Quorum, Math.Max(1, call.Session.Ring.Members.Length));
         return new QuorumAnswer(
             Shape(quorum), account?.Membership.Numbers?.Next is { } next ? Shape(next) : null, quorum.Among(members).N, members,
-            quorum.Shortage(members) ?? $"Each key has {quorum.N} {(quorum.N == 1 ? "copy" : "copies")}.");
+            quorum.Shortage(members) ?? $"Each key has {quorum.N} {(quorum.N == 1 ? "replica" : "replicas")}.");
     }
 
     /// <summary>N, R and W as JSON.</summary>
@@ -56,6 +60,6 @@ internal static class QuorumRoutes
 
         return property.ValueKind == JsonValueKind.Number && property.TryGetInt32(out var count)
             ? count
-            : throw ApiException.BadRequest($"The property '{name}' must be a whole number.");
+            : throw ApiException.BadRequest($"The field '{name}' must be an integer.");
     }
 }

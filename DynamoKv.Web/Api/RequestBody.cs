@@ -18,7 +18,7 @@ internal static class RequestBody
     /// <summary>How deep JSON may be nested.</summary>
     public const int MaxDepth = 16;
 
-    public const string TooLargeSentence = "The body is larger than 4 MiB: a value may have at most 1 MiB.";
+    public const string TooLargeSentence = "The request body exceeds the 4 MiB limit. A value can be at most 1 MiB.";
 
     // A length that is only declared gets no more room than this.
     private const int MostRoomAhead = 128 * 1024;
@@ -46,14 +46,15 @@ internal static class RequestBody
     {
         if (element.ValueKind != JsonValueKind.Object)
         {
-            throw ApiException.BadRequest($"The body must be a JSON object with {string.Join(", ", allowed)}.");
+            throw ApiException.BadRequest(
+                $"The request body must be a JSON object. Allowed fields: {string.Join(", ", allowed)}.");
         }
 
         foreach (var property in element.EnumerateObject())
         {
             if (!allowed.Contains(property.Name))
             {
-                throw ApiException.BadRequest($"The property '{Shown.Of(property.Name)}' is not known here: {NearestWord.Advice(property.Name, allowed)}");
+                throw ApiException.BadRequest(Shown.Unknown("field", property.Name, allowed));
             }
         }
 
@@ -70,7 +71,7 @@ internal static class RequestBody
 
         if (property.ValueKind != JsonValueKind.String)
         {
-            throw ApiException.BadRequest($"The property '{name}' must be a string.");
+            throw ApiException.BadRequest($"The field '{name}' must be a string.");
         }
 
         try
@@ -79,7 +80,7 @@ internal static class RequestBody
         }
         catch (InvalidOperationException)
         {
-            throw ApiException.BadRequest($"The property '{name}' holds half a character (a lone surrogate): send whole characters.");
+            throw ApiException.BadRequest($"The field '{name}' contains an unpaired UTF-16 surrogate. Send valid Unicode text.");
         }
     }
 
@@ -87,7 +88,8 @@ internal static class RequestBody
     {
         if (bytes > MaxValueBytes)
         {
-            throw new ApiException(StatusCodes.Status413PayloadTooLarge, $"The value has {bytes:N0} bytes: at most {MaxValueBytes:N0} (1 MiB) are kept.");
+            throw new ApiException(StatusCodes.Status413PayloadTooLarge,
+                $"The value is {bytes:N0} bytes long. The limit is {MaxValueBytes:N0} bytes (1 MiB).");
         }
     }
 

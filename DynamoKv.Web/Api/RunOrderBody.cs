@@ -33,7 +33,8 @@ internal sealed record RunOrderBody(ScenarioFile? File, ulong? Seed, IReadOnlyLi
 
         if (!RequestBody.IsJson(http.Request))
         {
-            throw new ApiException(StatusCodes.Status415UnsupportedMediaType, "Send the body as application/json, or a scenario as application/yaml.");
+            throw new ApiException(StatusCodes.Status415UnsupportedMediaType,
+                "Send the body as application/json. A scenario can also be sent as application/yaml.");
         }
 
         var bytes = await RequestBody.ReadBytesAsync(http);
@@ -60,7 +61,7 @@ internal sealed record RunOrderBody(ScenarioFile? File, ulong? Seed, IReadOnlyLi
 
     private static ulong SeedOf(JsonElement seed) => seed.ValueKind == JsonValueKind.Number && seed.TryGetUInt64(out var value)
         ? value
-        : throw ApiException.BadRequest("The property 'seed' must be a whole number from 0 to 18446744073709551615.");
+        : throw ApiException.BadRequest("The field 'seed' must be an integer from 0 to 18446744073709551615.");
 }
 
 /// <summary>Reads a seed from a query.</summary>
@@ -68,5 +69,6 @@ internal static class SeedReading
 {
     public static ulong? Seed(this IQueryCollection query, string name) => query.Text(name) is not { } text ? null
         : ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed) ? seed
-        : throw ApiException.BadRequest($"The query parameter '{name}' is '{Shown.Of(text)}': it must be a whole number from 0 to 18446744073709551615.");
+        : throw ApiException.BadRequest(
+            $"The query parameter '{name}' must be an integer from 0 to 18446744073709551615, not '{Shown.Of(text)}'.");
 }

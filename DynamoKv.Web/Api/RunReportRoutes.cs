@@ -8,23 +8,28 @@ namespace DynamoKv.Web.Api;
 /// </summary>
 internal static class RunReportRoutes
 {
-    private static readonly QueryParameter From = new("from", QueryKind.Number, "The number of the first event (1 without it).");
-    private static readonly QueryParameter To = new("to", QueryKind.Number, "The number of the last event (the newest without it).");
+    private static readonly QueryParameter From = new("from", QueryKind.Number,
+        "The number of the first event to return. Default: 1.");
+    private static readonly QueryParameter To = new("to", QueryKind.Number,
+        "The number of the last event to return. Default: the most recent event.");
 
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/log", LogOf, From, To)
-            .DescribeLines<LogLineAnswer>("The log of a run", "A JSON object an event, one a line: the canonical lines over which the log's hash is taken. Of a stored run "
-                + "what is recorded.", 400, 404)
+            .DescribeLines<LogLineAnswer>("Get a run's event log",
+                "Streams one JSON object per event, in the canonical format from which the log hash is computed. For "
+                + "a stored run, only the recorded events are returned.", 400, 404)
             .WithMetadata(TakesStoredRuns.Instance);
         routes.MapApi("GET", "/verdicts", VerdictsAsync)
-            .Describe<VerdictsAnswer>("The verdicts of a run", "What came of the scenario's assertions, as far as the run has come; outcome is pass, fail or unknown.", 400, 404)
+            .Describe<VerdictsAnswer>("Get a run's verdicts",
+                "Returns the verdict so far for each assertion in the scenario. The outcome is pass, fail or unknown.", 400, 404)
             .WithMetadata(TakesStoredRuns.Instance);
         routes.MapApi("GET", "/export/{format}", Export)
             .DescribeLines<LogLineAnswer>(
-                "A run as a file",
-                "log: as above. scenario: YAML that does the same again, event for event, with all that people did. shiviz: for the ShiViz drawing tool. "
-                + "html: a replay that needs no server and no network.", 400, 404, 409)
+                "Export a run",
+                "The log format is the event log. The scenario format is a YAML file that reproduces the run exactly, "
+                + "including all user actions. The shiviz format is for the ShiViz visualization tool. The html "
+                + "format is a standalone replay that works offline.", 400, 404, 409)
             .WithMetadata(new OtherTypes("application/yaml", "text/plain", "text/html"))
             .WithMetadata(TakesStoredRuns.Instance)
             .Requires(AccessScope.Read, takesSignIn: true); // the workbench links to these files
@@ -34,7 +39,8 @@ internal static class RunReportRoutes
     {
         var from = call.Query.Number(From.Name, 1, int.MaxValue) ?? 1;
         var to = call.Query.Number(To.Name, 1, int.MaxValue) ?? int.MaxValue;
-        return to >= from ? new RunLogStream(SourceOf(call), from, to) : throw ApiException.BadRequest($"The query parameter 'to' is {to}, before 'from', which is {from}.");
+        return to >= from ? new RunLogStream(SourceOf(call), from, to) : throw ApiException.BadRequest(
+            $"The query parameter 'to' ({to}) cannot be less than 'from' ({from}).");
     }
 
     private static async Task<IResult> VerdictsAsync(ApiCall call) => JsonAnswer.Of(call.Stored is { } stored
@@ -58,7 +64,8 @@ internal static class RunReportRoutes
             "scenario" => new RunFile($"{source.FileName}.yaml", "application/yaml", Saved(call, source)),
             "shiviz" => new ShivizStream(source),
             "html" => new RunFile($"{source.FileName}.html", "text/html", Page(call)),
-            _ => throw new ApiException(StatusCodes.Status404NotFound, $"There is no export '{Shown.Of(format)}': use log, scenario, shiviz or html."),
+            _ => throw new ApiException(StatusCodes.Status404NotFound,
+                $"Unknown export format '{Shown.Of(format)}'. Use log, scenario, shiviz or html."),
         };
     }
 
@@ -69,11 +76,12 @@ internal static class RunReportRoutes
     {
         var text = call.Stored is { } stored ? call.Runs.StoredRuns!.TextOf(stored.Id) : call.Session.SaveAsScenario() is { } file ? ScenarioWriter.Write(file) : null;
         return text is null
-            ? throw new ApiException(StatusCodes.Status409Conflict, "This run has no scenario: it is a real cluster.")
+            ? throw new ApiException(StatusCodes.Status409Conflict, "A real cluster cannot be exported as a scenario.")
             : source.Headed(text);
     }
 
     private static string Page(ApiCall call) => call.Http.RequestServices.GetRequiredService<IReplayPages>().Of(call.Stored is { } stored
-        ? throw new ApiException(StatusCodes.Status409Conflict, $"{call.RunName} is not open: open it first, with POST {call.Root}/control {{\"action\":\"pause\"}}.")
+        ? throw new ApiException(StatusCodes.Status409Conflict,
+            $"Run '{call.RunName}' is not open. Open it first with POST {call.Root}/control {{\"action\":\"pause\"}}.")
         : call.Session);
 }

@@ -7,21 +7,26 @@ internal static class RunRoutes
 {
     private const string ToEnd = "to_end";
 
-    private static readonly QueryParameter SeedOfRun = new("seed", QueryKind.Number, "In place of the scenario's own seed.");
-    private static readonly QueryParameter Play = new("play", QueryKind.Text, "to_end: runs the scenario to its end, and answers with its verdicts.");
+    private static readonly QueryParameter SeedOfRun = new("seed", QueryKind.Number, "Overrides the scenario's seed.");
+    private static readonly QueryParameter Play = new("play", QueryKind.Text,
+        "Set to to_end to run the scenario to completion and return its verdicts.");
 
     /// <summary>Routes above all runs.</summary>
     public static void MapAll(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/runs", call => JsonAnswer.Of(RunShape.All(call.Runs)))
-            .Describe<RunsAnswer>("All runs", "The shared run 'main' and people's own ones; under 'stored' the runs that are kept and not open, the newest first.", 400);
+            .Describe<RunsAnswer>("List runs",
+                "Returns the shared run 'main' and all other open runs. The 'stored' field lists the stored runs that "
+                + "are not open, newest first.", 400);
         routes.MapApi("POST", "/runs", CreateAsync, SeedOfRun, Play)
             .DescribeCreated<RunCreatedAnswer>(
                 "Start a run",
-                "Without a body a fresh run of the demo; {\"seed\": n} picks its seed. A scenario document (application/json or application/yaml) starts a run of that scenario; "
-                + "{\"scenario\": \"its text\", \"seed\": n} is the same; with \"play\": \"to_end\", or ?play=to_end, it runs to its end and the answer has its verdicts. "
-                + "An invalid one answers 400 with 'problems': every line, reason and nearest word. "
-                + "409 when the cluster is real.", 400, 409, 413, 415, 503)
+                "With no body, starts a new run of the demo. Send {\"seed\": n} to choose its seed. To run a "
+                + "scenario, send the scenario as application/json or application/yaml, or send {\"scenario\": "
+                + "\"scenario text\", \"seed\": n}. With \"play\": \"to_end\" or ?play=to_end, the scenario runs to "
+                + "completion, and the response includes its verdicts. An invalid scenario returns 400 with "
+                + "'problems', which lists the line, reason and any suggested keyword for each error. Returns 409 on "
+                + "a real cluster.", 400, 409, 413, 415, 503)
             .WithMetadata(AcceptedBody.Optional(("seed", QueryKind.Number), ("scenario", QueryKind.Text), ("play", QueryKind.Text)));
     }
 
@@ -29,20 +34,24 @@ internal static class RunRoutes
     public static void MapOne(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "", call => call.Stored is { } stored ? JsonAnswer.Of(RunShape.Of(stored)) : JsonAnswer.Of(RunShape.Of(call.Session)))
-            .Describe<RunAnswer>("A run", "Where it stands; of a stored one (stored-17) what is kept of it.", 400, 404)
+            .Describe<RunAnswer>("Get a run",
+                "Returns the current state of an open run, or the saved summary of a stored run such as stored-17.", 400, 404)
             .WithMetadata(TakesStoredRuns.Instance, new OtherShapes(typeof(StoredRunAnswer)));
         routes.MapApi("POST", "/control", ControlAsync).Describe<RunAnswer>(
-            "Steer a run",
-            "{\"action\": \"play\"} lets a paused run move; \"pause\"; \"step\" to the next log entry; {\"action\": \"speed\", \"speed\": virtual seconds per second}; "
-            + "{\"action\": \"seek\", \"to\": virtual seconds} runs on to a later time; "
-            + "{\"action\": \"fork\", \"event\": n} starts a run that shares the past up to an event. A stored run is opened first: it goes on under the name in the answer. "
-            + "409 when the cluster is real, the run is a recording, or it belongs to a class.", 400, 404, 409, 415, 503)
+            "Control a run",
+            "Set \"action\" to play (resume), pause, step (advance to the next event), speed, seek or fork. "
+            + "{\"action\": \"speed\", \"speed\": n} sets the speed to n simulated seconds per second. {\"action\": "
+            + "\"seek\", \"to\": n} advances the run to n simulated seconds. {\"action\": \"fork\", \"event\": n} "
+            + "starts a new run that is identical up to event n. A stored run is opened first and continues under the "
+            + "name in the response. Returns 409 if the cluster is real, the run is a recording, or the run belongs "
+            + "to a class.", 400, 404, 409, 415, 503)
             .Answers<RunCreatedAnswer>(StatusCodes.Status201Created, "application/json")
             .WithMetadata(TakesStoredRuns.Instance, AcceptedBody.Required(("action", QueryKind.Text), ("speed", QueryKind.Decimal), ("to", QueryKind.Decimal), ("event", QueryKind.Number)));
         routes.MapApi("DELETE", "", DeleteAsync)
             .Describe<RunDeletedAnswer>(
                 "Delete a run",
-                "Ends it where it is open, and takes it out of the archive for good. 409 for main, which everybody shares, and for the runs of a class.", 400, 404, 409, 503)
+                "Closes the run if it is open, and permanently deletes it from the archive. Returns 409 for the "
+                + "shared run 'main' and for runs that belong to a class.", 400, 404, 409, 503)
             .WithMetadata(TakesStoredRuns.Instance);
         RunReportRoutes.Map(routes);
     }
@@ -65,7 +74,7 @@ internal static class RunRoutes
         isToEnd |= IsToEnd(order.Around?.Text(Play.Name));
         if (isToEnd && order.File is null)
         {
-            throw ApiException.BadRequest($"'{Play.Name}' needs a scenario: the demo has no end.");
+            throw ApiException.BadRequest($"The '{Play.Name}' option requires a scenario, because the demo runs indefinitely.");
         }
 
         var session = order.File is { } file ? call.Runs.Create(file, seed ?? order.Seed) : call.Runs.Create(seed ?? order.Seed);
@@ -82,7 +91,9 @@ internal static class RunRoutes
     {
         null => false,
         ToEnd => true,
-        _ => throw ApiException.BadRequest($"'{Play.Name}' is '{Shown.Of(play)}': it can be {ToEnd}; without it the run plays at its own speed."),
+        _ => throw ApiException.BadRequest(
+            $"Invalid value '{Shown.Of(play)}' for '{Play.Name}'. Use {ToEnd}, or omit the option to play the run at "
+            + "its normal speed."),
     };
 
     private static async Task<IResult> ControlAsync(ApiCall call)
@@ -94,7 +105,7 @@ internal static class RunRoutes
         RefuseStray(body, action, "event", "fork");
         if (action is not ("play" or "pause" or "step" or "speed" or "seek" or "fork"))
         {
-            throw ApiException.BadRequest("The property 'action' must be play, pause, step, speed, seek or fork.");
+            throw ApiException.BadRequest("The field 'action' must be play, pause, step, speed, seek or fork.");
         }
 
         var session = call.Stored is { } stored ? await Task.Run(() => call.Runs.Open(stored.Id, new OpeningWatch(_ => { }, call.Http.RequestAborted))) : call.Session;
@@ -104,7 +115,7 @@ internal static class RunRoutes
             return Created(call, await session.ForkAsync(number, new OpeningWatch(_ => { }, call.Http.RequestAborted)));
         }
 
-        var controls = session.Controls ?? throw new NotSimulatedException(session.Limits.Speed ?? "This run can't be controlled.");
+        var controls = session.Controls ?? throw new NotSimulatedException(session.Limits.Speed ?? "This run cannot be controlled.");
         switch (action)
         {
             case "play":
@@ -132,12 +143,14 @@ internal static class RunRoutes
         var isTime = body.TryGetProperty("to", out var to) && to.ValueKind == JsonValueKind.Number;
         if (!isTime || !to.TryGetDouble(out var seconds) || seconds < 0 || seconds > TimeSpan.FromDays(3_650).TotalSeconds)
         {
-            throw ApiException.BadRequest("The property 'to' must be a number of virtual seconds from 0 to ten years.");
+            throw ApiException.BadRequest(
+                "The field 'to' must be a number of simulated seconds between 0 and 315360000 (ten years).");
         }
 
         var time = Instant.After(TimeSpan.FromSeconds(seconds));
         return time >= now ? Task.Run(() => controls.MoveTo(time, cancellation), cancellation) : throw new ApiException(
-            StatusCodes.Status409Conflict, $"The run stands at {now} s: to go back, fork it at an event of the past.");
+            StatusCodes.Status409Conflict,
+            $"Cannot seek backward, because the run is already at {now} s. To go back, fork the run at an earlier event.");
     }
 
     private static Task<IResult> DeleteAsync(ApiCall call)
@@ -160,7 +173,8 @@ internal static class RunRoutes
         }
 
         var isGone = stored is { } id && call.Runs.DeleteStored(id);
-        return Task.FromResult<IResult>(JsonAnswer.Of(new RunDeletedAnswer(call.RunName, isGone ? "It is closed, and gone from the archive." : "It is closed; it was not in the archive.")));
+        return Task.FromResult<IResult>(JsonAnswer.Of(new RunDeletedAnswer(call.RunName, isGone ?
+            "The run was closed and deleted from the archive." : "The run was closed. It was not in the archive.")));
     }
 
     /// <summary>A property that the action would ignore is refused.</summary>
@@ -168,7 +182,7 @@ internal static class RunRoutes
     {
         if (action != (owner ?? property) && body.TryGetProperty(property, out _))
         {
-            throw ApiException.BadRequest($"The property '{property}' belongs to the action '{owner ?? property}' only.");
+            throw ApiException.BadRequest($"The field '{property}' is valid only with the action '{owner ?? property}'.");
         }
     }
 
@@ -181,7 +195,8 @@ internal static class RunRoutes
             && value is >= SimulationOptions.MinSpeed and <= SimulationOptions.MaxSpeed
             ? value
             : throw ApiException.BadRequest(
-                $"The property 'speed' must be a number from {SimulationOptions.MinSpeed} to {SimulationOptions.MaxSpeed:F0}: virtual seconds per second.");
+                $"The field 'speed' must be a number from {SimulationOptions.MinSpeed} to "
+                + $"{SimulationOptions.MaxSpeed:F0} (simulated seconds per second).");
 
     private static long Event(JsonElement body, long last)
     {
@@ -192,7 +207,7 @@ internal static class RunRoutes
 
         return property.ValueKind == JsonValueKind.Number && property.TryGetInt64(out var number) && number >= 0 && number <= last
             ? number
-            : throw ApiException.BadRequest($"The property 'event' must be a whole number from 0 to {last}, the newest event.");
+            : throw ApiException.BadRequest($"The field 'event' must be an integer from 0 to {last} (the most recent event).");
     }
 
     private static JsonAnswer Created(ApiCall call, IClusterSession session, VerdictsAnswer? result = null)

@@ -5,48 +5,58 @@ using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Web.Api;
 
-/// <summary>A line of a run's log.</summary>
-[Description("timestamp is virtual seconds since the run began; cause is the id of the line that led to this one.")]
+/// <summary>An event in a run's event log.</summary>
+[Description("timestamp is in simulated seconds since the run started. cause is the ID of the event that caused this one.")]
 internal sealed record EventInfo(
     string Id, string Type, string? Key, string? Value, string? NodeId, IReadOnlyDictionary<string, long>? VectorClock, double Timestamp, string? Cause);
 
 /// <summary>A key with concurrent versions.</summary>
 internal sealed record ConflictInfo(string Key, IReadOnlyList<SiblingInfo> Siblings);
 
-/// <summary>Answer of GET /api/v1/events.</summary>
-[Description("The newest lines that fit, newest last; next_cursor leads to older ones, null: there are none. key_history is what each replica stored of the key asked for, on this page.")]
+/// <summary>One page of events, in chronological order.</summary>
+[Description(
+    "events contains the most recent matching events, in chronological order. Use next_cursor to fetch older events. "
+    + "It is null if there are none. key_history contains the events on this page in which a replica stored the "
+    + "requested key.")]
 internal sealed record EventsAnswer(
     string NodeId, long TotalEvents, IReadOnlyList<EventInfo> Events, string? NextCursor, IReadOnlyList<EventInfo> KeyHistory,
     IReadOnlyList<ConflictInfo> Conflicts, IReadOnlyDictionary<string, long> VectorClock, double Timestamp);
 
-/// <summary>Answer of GET /api/v1/info.</summary>
-[Description("merkle_tree, vector_clock, event_history: whether this version has them. node_port: where a real node listens for other nodes. "
-    + "commit: what the server was built from; null when that was no git checkout.")]
+/// <summary>The server's version and features.</summary>
+[Description(
+    "merkle_tree, vector_clock and event_history indicate whether this version supports each feature. node_port is "
+    + "the port on which a real node listens for other nodes. commit is the commit that the server was built from, or "
+    + "null if it was built outside a Git checkout.")]
 internal sealed record InfoAnswer(
     string Message, string Version, string NodeId, string Api, string Websocket, bool MerkleTree, bool VectorClock, bool EventHistory,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? NodePort, string? Commit);
 
-/// <summary>A run and where it stands.</summary>
-[Description("now and end are virtual seconds since the run began; speed is virtual seconds per second. A run moves while somebody watches it or awaits an answer, and is not paused. "
-    + "stored_as: under which name it is kept; not_kept: why it could not be. begun_because: why it began in place of the run before; not there when it did not.")]
+/// <summary>A run and its current state.</summary>
+[Description(
+    "now and end are in simulated seconds since the run started. speed is in simulated seconds per second. Unless it "
+    + "is paused, a run advances while a client is watching it or waiting for a response. stored_as is the run's name "
+    + "in the archive, and not_kept is the reason if it could not be stored. begun_because is present only if this "
+    + "run replaced an earlier one, and gives the reason.")]
 internal sealed record RunAnswer(
     string Run, string Title, ulong? Seed, string Url, bool Paused, bool Moving, bool Behind, double Speed, double Now, long EventCount, string? StoppedBecause,
     string? StoredAs, string? NotKept, double? End,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? BegunBecause);
 
-/// <summary>A run that is kept and not open.</summary>
-[Description("begun_at and kept_at are unix seconds, now is virtual seconds. recorded: how many of the events can be read without running it again.")]
+/// <summary>A run that is stored in the archive and is not open.</summary>
+[Description(
+    "begun_at and kept_at are in Unix seconds, and now is in simulated seconds. recorded is the number of events that "
+    + "can be read without replaying the run.")]
 internal sealed record StoredRunAnswer(
     string Run, string Title, ulong Seed, string Url, string Engine, double BegunAt, double KeptAt, double Now, long EventCount, long Recorded, int Interventions, string LogHash,
     string? Parent, long? ForkEvent, bool Over, string? StoppedBecause, bool? AsExpected, long Bytes);
 
-/// <summary>All runs of the server.</summary>
+/// <summary>All open and stored runs on the server.</summary>
 internal sealed record RunsAnswer(IReadOnlyList<RunAnswer> Runs, IReadOnlyList<StoredRunAnswer> Stored);
 
-/// <summary>Answer of DELETE of a run.</summary>
+/// <summary>Confirms that a run was deleted.</summary>
 internal sealed record RunDeletedAnswer(string Run, string Message);
 
-/// <summary>A line of a log; each event adds words of its own.</summary>
+/// <summary>An event in the event log. Each event type has additional fields.</summary>
 internal sealed record LogLineAnswer(
     long N,
     string At,
@@ -54,22 +64,24 @@ internal sealed record LogLineAnswer(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] long? Cause,
     string Event);
 
-/// <summary>What came of a run's assertions, and its numbers so far.</summary>
-[Description("over: the scenario has come to its end, and this is final. as_expected: null when nobody can tell. Quantiles are milliseconds.")]
+/// <summary>A run's assertion verdicts and metrics so far.</summary>
+[Description(
+    "over is true if the scenario has finished and the results are final. as_expected is null if the result cannot be "
+    + "determined. Quantiles are in milliseconds.")]
 internal sealed record VerdictsAnswer(string Run, bool Over, bool? AsExpected, IReadOnlyList<VerdictInfo> Verdicts, RunFigures? Figures);
 
-/// <summary>What came of an assertion; lines are the events that show it.</summary>
+/// <summary>The verdict for one assertion. The lines field lists the events that support the verdict.</summary>
 internal sealed record VerdictInfo(string Id, string Kind, string Expected, string Outcome, bool? AsExpected, string Sentence, IReadOnlyList<long> Lines);
 
-/// <summary>What is wrong with a scenario, and where; the sentence has it all.</summary>
+/// <summary>An error in a scenario and its location. The sentence field contains the complete message.</summary>
 internal sealed record ScenarioProblemInfo(int Line, int Column, string Path, string Reason, string Sentence);
 
-/// <summary>Answer of POST /api/v1/runs and of a fork.</summary>
-[Description("result: of a run that was played to its end, what came of it.")]
+/// <summary>The name and URL of a new or forked run.</summary>
+[Description("result contains the verdicts if the run was played to completion.")]
 internal sealed record RunCreatedAnswer(
     string Run, string Url, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] VerdictsAnswer? Result = null);
 
-/// <summary>Answer of the probes.</summary>
+/// <summary>The result of a liveness or readiness check.</summary>
 internal sealed record HealthAnswer(
     string Status, double Timestamp, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Message = null);
 

@@ -6,13 +6,14 @@ internal static class ServerRoutes
     public static void Map(IEndpointRouteBuilder routes)
     {
         Probe(routes, "/health/live", (time, _) => Task.FromResult<IResult>(JsonAnswer.Of(new HealthAnswer("live", UnixTime.Now(time)))))
-            .Describe<HealthAnswer>("Is the process alive", "200 while the server answers at all.", 400);
+            .Describe<HealthAnswer>("Check liveness", "Returns 200 whenever the server is able to respond.", 400);
         var readiness = new Lazy<IReadiness>(routes.ServiceProvider.GetRequiredService<IReadiness>);
         Probe(routes, "/health/ready", (time, cancellation) => ReadyAsync(readiness.Value, time, cancellation))
             .Describe<HealthAnswer>(
-                "Does it take requests",
-                "503 with the reason when the main run has stopped for good, or the node does not work or knows no ring. "
-                + "200 with a message where it takes them, and too few members are there for default reads or writes, or it is still being filled.",
+                "Check readiness",
+                "Returns 503 with the reason if the main run has stopped permanently, or if the node is not "
+                + "operational or has no ring yet. Otherwise, returns 200. The 200 response includes a message if too "
+                + "few members are up for the default read or write quorum, or if a replica rebuild is in progress.",
                 400, 503);
     }
 

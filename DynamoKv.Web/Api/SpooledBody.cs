@@ -58,7 +58,7 @@ internal sealed partial class SpooledBody(Stream body, SpoolSpace space, ILogger
     {
         if (!space.TryTake(piece.Length))
         {
-            Warn("DynamoKv:Limits:MaxBatchSpoolMebibytes is reached");
+            Warn("the limit DynamoKv:Limits:MaxBatchSpoolMebibytes was reached");
             return false;
         }
 
@@ -120,7 +120,9 @@ internal sealed partial class SpooledBody(Stream body, SpoolSpace space, ILogger
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A batch waits for its client to take answers, and no more of its body can be kept meanwhile ({Reason}): "
-        + "the client has to read while it sends, send shorter batches, or use /api/v1/import")]
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "A batch is stalled because the client is not reading responses and the server cannot buffer more of the "
+        + "request ({Reason}). The client must read responses while sending, send smaller batches, or use "
+        + "/api/v1/import.")]
     private static partial void Stalled(ILogger log, string reason);
 }

@@ -10,8 +10,8 @@ internal static class UnannouncedJson
 {
     /// <summary>The sentence for the answer; null: the bytes are what they seem.</summary>
     public static string? NoteOn(WriteContent content) => content.Value.Span.StartsWith("{"u8) && IsBody(content.Value)
-        ? $"The whole body was stored as the value, as it was sent as {content.ContentType}: "
-            + "to store only what 'value' says, send it as application/json."
+        ? $"The entire body was stored as the value because it was sent as {content.ContentType}. To store only the "
+            + "'value' field, send the body as application/json."
         : null;
 
     private static bool IsBody(ReadOnlyMemory<byte> bytes)

@@ -82,8 +82,8 @@ internal sealed class WebSocketFeed(WebSocket socket, IClusterSession session, T
     {
         var (code, reason) = (isSlow, isStopping) switch
         {
-            (true, _) => (WebSocketCloseStatus.PolicyViolation, "too slow: frames were waiting"),
-            (_, true) => (WebSocketCloseStatus.EndpointUnavailable, "the server stops"),
+            (true, _) => (WebSocketCloseStatus.PolicyViolation, "The client is not reading frames fast enough."),
+            (_, true) => (WebSocketCloseStatus.EndpointUnavailable, "The server is shutting down."),
             _ => (WebSocketCloseStatus.NormalClosure, "done"),
         };
         if (socket.State is not (WebSocketState.Open or WebSocketState.CloseReceived))

@@ -32,14 +32,16 @@ internal sealed class WebSocketFrames(TimeProvider time)
         TraceEvent.RequestEntered entered => Remember(entered.Request, entry.HappenedAt),
         TraceEvent.ClientAnswered answered => Operation(answered.Response, entry),
         TraceEvent.OperationSettled { Response: ClientResponse.Read { Versions.Siblings.Length: > 1 } read } => Conflict(read, entry),
-        WorldEvent.NodeCrashed crashed => Fault(entry, crashed.Node, $"Node {crashed.Node} crashed: {crashed.Cause}"),
+        WorldEvent.NodeCrashed crashed => Fault(entry, crashed.Node,
+            $"Node {crashed.Node} crashed: {LoggedText.ForDisplay(crashed.Cause)}"),
         WorldEvent.NodeRestarted restarted => Fault(entry, restarted.Node, $"Node {restarted.Node} was restarted."),
-        WorldEvent.NodePaused paused => Fault(entry, paused.Node, $"Node {paused.Node} stands still."),
-        WorldEvent.NodeResumed resumed => Fault(entry, resumed.Node, $"Node {resumed.Node} goes on."),
+        WorldEvent.NodePaused paused => Fault(entry, paused.Node, $"Node {paused.Node} was paused."),
+        WorldEvent.NodeResumed resumed => Fault(entry, resumed.Node, $"Node {resumed.Node} was resumed."),
         WorldEvent.MemberFound or WorldEvent.MemberGone => Membership(entry),
-        WorldEvent.MemberSilent silent => Fault(entry, silent.Node, $"{silent.Node} does not answer {silent.SeenBy}."),
-        WorldEvent.FaultInjected injected => Fault(entry, null, injected.Description),
-        WorldEvent.FaultHealed healed => Fault(entry, null, $"{healed.Fault} is over."),
+        WorldEvent.MemberSilent silent => Fault(entry, silent.Node,
+            $"Node {silent.Node} is not responding to node {silent.SeenBy}."),
+        WorldEvent.FaultInjected injected => Fault(entry, null, LoggedText.ForDisplay(injected.Description)),
+        WorldEvent.FaultHealed healed => Fault(entry, null, $"Fault '{healed.Fault}' was healed."),
         _ => null,
     };
 
@@ -75,8 +77,9 @@ internal sealed class WebSocketFrames(TimeProvider time)
 
     private byte[]? Membership(LogEntry entry) => entry.What switch
     {
-        WorldEvent.MemberFound found => Frame("membership", entry, found.Node, $"{found.Node} is a member."),
-        WorldEvent.MemberGone gone => Frame("membership", entry, gone.Node, $"{gone.Node} is no member any more."),
+        WorldEvent.MemberFound found => Frame("membership", entry, found.Node, $"Node {found.Node} is a member of the cluster."),
+        WorldEvent.MemberGone gone => Frame("membership", entry, gone.Node,
+            $"Node {gone.Node} is no longer a member of the cluster."),
         _ => null,
     };
 

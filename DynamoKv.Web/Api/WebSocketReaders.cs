@@ -14,13 +14,14 @@ internal sealed class WebSocketReaders(int limit, IRunRegistry runs, TimeProvide
     {
         if (!http.WebSockets.IsWebSocketRequest)
         {
-            throw ApiException.BadRequest("/ws speaks WebSocket only: connect with ws://.");
+            throw ApiException.BadRequest("/ws accepts only WebSocket connections. Connect with a ws:// URL.");
         }
 
         if (Interlocked.Increment(ref _count) > limit)
         {
             Interlocked.Decrement(ref _count);
-            throw new ApiException(StatusCodes.Status503ServiceUnavailable, $"{limit} readers listen already: try again later.");
+            throw new ApiException(StatusCodes.Status503ServiceUnavailable,
+                $"The limit of {limit} WebSocket clients has been reached. Try again later.");
         }
 
         try

@@ -22,7 +22,7 @@ internal static class BucketPropertyRules
         "dw" or "pr" or "pw" => CountProblem(value, 0, replicas),
         "name" => value.ValueKind == JsonValueKind.String && value.ValueEquals(bucket.Bucket) ? null : "cannot be changed",
         "dvv_enabled" => IsFlag(value) ? null : "not_boolean", // Riak wants false beside last_write_wins; here versions always have dots
-        _ => MeansNothing(value) ? null : "not supported here",
+        _ => MeansNothing(value) ? null : "not supported by DynamoKv",
     };
 
     /// <summary>Whether it is kept: what changes nothing is not.</summary>
@@ -37,7 +37,7 @@ internal static class BucketPropertyRules
             return "not_integer";
         }
 
-        return number <= kept ? null : $"this cluster keeps {kept} copies of a key: use 1 to {kept}";
+        return number <= kept ? null : $"must be between 1 and {kept}, the cluster's replication factor";
     }
 
     private static string? CountProblem(JsonElement value, int least, int replicas) =>

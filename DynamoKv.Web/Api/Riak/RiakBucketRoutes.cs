@@ -157,7 +157,9 @@ internal static class RiakBucketRoutes
     {
         if (call.Name is { Style: RiakStyle.Types, Type: RiakName.DefaultType, Bucket: "" })
         {
-            throw RiakProblem.BadRequest("The properties of the default bucket type are the cluster's own: set those of a bucket.");
+            throw RiakProblem.BadRequest(
+                "The properties of the default bucket type come from the cluster settings and cannot be changed here. "
+                + "Set the properties on a bucket instead.");
         }
     }
 

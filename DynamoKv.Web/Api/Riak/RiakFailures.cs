@@ -18,11 +18,13 @@ internal static class RiakFailures
         ClientResponse.Overloaded => Unavailable("Error:\noverload\n"),
         ClientResponse.AlreadyExists or ClientResponse.Changed => RiakProblem.ConditionFailed(),
         ClientResponse.NothingToDelete => RiakProblem.NotFound(),
-        ClientResponse.Refused refused when PassingRefusal.Is(refused) => Unavailable(refused.Reason + "\n"),
-        ClientResponse.Refused refused => RiakProblem.BadRequest(refused.Reason),
+        ClientResponse.Refused refused when PassingRefusal.Is(refused) => Unavailable(LoggedText.ForDisplay(refused.Reason) + "\n"),
+        ClientResponse.Refused refused => RiakProblem.BadRequest(LoggedText.ForDisplay(refused.Reason)),
         ClientResponse.TooManySiblings many => new RiakProblem(
-            StatusCodes.Status409Conflict, $"The object has {many.Count} siblings, the limit is {many.Limit}: read it, merge, and store it with its X-Riak-Vclock.\n"),
-        _ => throw new InvalidOperationException($"No Riak answer is known for {response.GetType().Name}."),
+            StatusCodes.Status409Conflict,
+            $"The object has {many.Count} siblings, and the limit is {many.Limit}. Read the object, merge the "
+            + "siblings, and store the result with the X-Riak-Vclock from that read.\n"),
+        _ => throw new InvalidOperationException($"No Riak response is defined for {response.GetType().Name}."),
     };
 
     private static RiakProblem Unavailable(string text) => new(StatusCodes.Status503ServiceUnavailable, text);

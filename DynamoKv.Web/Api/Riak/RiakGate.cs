@@ -50,8 +50,10 @@ internal sealed class RiakGate(RequestDelegate next, ILogger<RiakGate> log) : Er
             : RiakText.AnswerAsync(context, response.StatusCode, response.StatusCode switch
             {
                 StatusCodes.Status404NotFound => RiakProblem.NotFoundText,
-                StatusCodes.Status405MethodNotAllowed => $"{context.Request.Method} is not possible here: use {response.Headers.Allow}.\n",
-                _ => "The request was refused.\n",
+                StatusCodes.Status405MethodNotAllowed =>
+                    $"The {context.Request.Method} method is not allowed on this route. Allowed methods: "
+                    + $"{response.Headers.Allow}.\n",
+                _ => "The request was rejected.\n",
             });
     }
 }

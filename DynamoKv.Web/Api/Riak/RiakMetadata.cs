@@ -38,7 +38,7 @@ internal static class RiakMetadata
         var metadata = lines.ToString();
         return WriteContent.IsMetadata(metadata)
             ? metadata
-            : throw RiakProblem.BadRequest($"The metadata headers are too long: at most {WriteContent.MaxMetadataBytes} bytes are kept.");
+            : throw RiakProblem.BadRequest($"The metadata headers exceed the limit of {WriteContent.MaxMetadataBytes} bytes.");
     }
 
     /// <summary>
@@ -86,7 +86,7 @@ internal static class RiakMetadata
         var value = string.Join(", ", values.AsEnumerable());
         if (!IsHeader(header, value))
         {
-            throw RiakProblem.BadRequest("A metadata header holds a character that no header can carry back.");
+            throw RiakProblem.BadRequest("A metadata header contains a character that is not valid in an HTTP response header.");
         }
 
         lines.Append(header).Append(": ").Append(value).Append('\n');

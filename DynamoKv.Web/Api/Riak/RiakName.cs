@@ -69,5 +69,6 @@ internal sealed record RiakName(RiakStyle Style, string Type, string Bucket, str
     private static Key KeyOf(string text) => Engine.Primitives.Key.TryCreate(text, out var key, out _)
         ? key
         : throw RiakProblem.BadRequest(
-            $"Type, bucket and key have {Encoding.UTF8.GetByteCount(text) - Objects.Length} bytes together: at most {Engine.Primitives.Key.MaxBytes - Properties.Length - 2} are kept.");
+            $"The bucket type, bucket and key total {Encoding.UTF8.GetByteCount(text) - Objects.Length} bytes. The "
+            + $"limit is {Engine.Primitives.Key.MaxBytes - Properties.Length - 2}.");
 }

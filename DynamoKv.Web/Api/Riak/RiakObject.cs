@@ -67,7 +67,8 @@ internal sealed record RiakObject(IReadOnlyList<Sibling> Contents, CausalContext
         return Convert.TryFromBase64String(text, bytes, out var length)
             && CausalContext.TryDecode(Base64Url.EncodeToString(bytes.AsSpan(0, length)), out var context, out _)
             ? context
-            : throw RiakProblem.BadRequest("The X-Riak-Vclock header is damaged: read the object again and send the one that comes with it.");
+            : throw RiakProblem.BadRequest(
+                "The X-Riak-Vclock header is invalid. Read the object again and send the header from that response.");
     }
 
     /// <summary>The name of a content; the same on every node.</summary>

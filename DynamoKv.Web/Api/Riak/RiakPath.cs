@@ -102,5 +102,5 @@ internal static class RiakPath
     }
 
     private static RiakProblem BadlyEncoded() =>
-        RiakProblem.BadRequest("A name in the path is not valid percent-encoded UTF-8: encode each byte once as %XX.");
+        RiakProblem.BadRequest("A name in the path is not valid percent-encoded UTF-8. Encode each byte once as %XX.");
 }

@@ -20,5 +20,6 @@ internal sealed class RiakProblem(int status, string text) : Exception(text)
 
     /// <summary>A route of Riak's that is not part of the subset.</summary>
     public static RiakProblem NotSupported(string what) =>
-        new(StatusCodes.Status501NotImplemented, $"{what} not supported here: this is the key/value part of the Riak API.\n");
+        new(StatusCodes.Status501NotImplemented,
+            $"{what} not supported. DynamoKv implements only the key/value part of the Riak API.\n");
 }
