@@ -29,6 +29,9 @@ internal static class CaptionFormat
             : string.Join(", ", texts[..^1]) + CaptionSentences.And + texts[^1];
     }
 
+    /// <summary>"1 range" or "2 ranges".</summary>
+    public static string Count(long count, string one, string many) => Fill("{0:N0} {1}", count, count == 1 ? one : many);
+
     public static string Keys(long count) => count switch
     {
         0 => CaptionSentences.NoKeys,
@@ -68,7 +71,7 @@ internal static class CaptionFormat
 
         if (!contentType.StartsWith("text/", StringComparison.Ordinal))
         {
-            return Fill(CaptionSentences.Bytes, value.Length);
+            return value.Length == 1 ? CaptionSentences.OneByte : Fill(CaptionSentences.Bytes, value.Length);
         }
 
         var text = Encoding.UTF8.GetString(value.Span);

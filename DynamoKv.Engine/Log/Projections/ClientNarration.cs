@@ -6,13 +6,14 @@ namespace DynamoKv.Engine.Projections;
 internal static class ClientNarration
 {
     private const string Asked = "{0} asks {1} to {2} {3}.";
-    private const string AskedLate = "{0} asks {1} to {2} {3}, {5} late: it had to wait for its last answer.";
-    private const string AskedAgain = "{0} has no answer and asks {1} to {2} {3}: attempt {4}.";
-    private const string WaitedTooLong = "{0} has waited long enough.";
-    private const string ConnectionBroken = "{0} loses its connection: it does not know what became of its request.";
-    private const string NotTaken = "{0} is turned away.";
-    private const string NobodyUp = "{0} finds no node that is up.";
-    private const string LineFull = "{0} has too much in line: it gives {1} up before it has asked.";
+    private const string AskedLate =
+        "{0} asks {1} to {2} {3}, {5} late because it was waiting for its previous response.";
+    private const string AskedAgain = "{0} retries and asks {1} to {2} {3} (attempt {4}).";
+    private const string WaitedTooLong = "{0} times out waiting for a response.";
+    private const string ConnectionBroken = "{0} loses its connection. The outcome of its request is unknown.";
+    private const string NotTaken = "{0}'s request is not accepted because the node is down or overloaded.";
+    private const string NobodyUp = "{0} cannot send its request because no node is up.";
+    private const string LineFull = "{0}'s queue is full, so it drops request {1} without sending it.";
 
     public static Narration.Line? Of(LogEntry entry, WorldEvent.OfClient what) => what switch
     {

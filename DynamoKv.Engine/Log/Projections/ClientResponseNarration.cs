@@ -30,7 +30,7 @@ internal static class ClientResponseNarration
             ClientResponse.QuorumMissed missed => (CaptionTone.Trouble, Counted(QuorumText(missed), key, missed)),
             ClientResponse.TimedOut late => (CaptionTone.Trouble, Counted(TimeoutText(late), key, late)),
             ClientResponse.Overloaded busy => (CaptionTone.Trouble, Fill(Overloaded, busy.Coordinator, busy.Limit)),
-            ClientResponse.Refused refused => (CaptionTone.Trouble, Fill(Refused, refused.Reason)),
+            ClientResponse.Refused refused => (CaptionTone.Trouble, Fill(Refused, LoggedText.ForDisplay(refused.Reason))),
             _ => throw new InvalidOperationException($"No caption is known for {response.GetType().Name}."),
         };
         return new(tone, text, response.Operation);

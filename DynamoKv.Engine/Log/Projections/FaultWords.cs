@@ -12,7 +12,7 @@ public static class FaultWords
     private const string Twice = ", duplicates ";
     private const string Constant = "{ dist: constant, value: ";
 
-    /// <summary>"a bad link from A to C: 100 ms slower, loses 10 %"; other faults are words already.</summary>
+    /// <summary>The display text of a logged fault description.</summary>
     public static string Of(string description)
     {
         ArgumentNullException.ThrowIfNull(description);
@@ -20,31 +20,32 @@ public static class FaultWords
         var loss = twice < 0 ? -1 : description.LastIndexOf(Loss, twice, StringComparison.Ordinal);
         if (!description.StartsWith(BadLink, StringComparison.Ordinal) || delay < 0 || loss < delay)
         {
-            return description;
+            return LoggedText.ForDisplay(description);
         }
 
         string?[] does =
         [
             Slower(description[(delay + Delay.Length)..loss]),
-            Share(description[(loss + Loss.Length)..twice], "loses"),
-            Share(description[(twice + Twice.Length)..], "delivers twice"),
+            Share(description[(loss + Loss.Length)..twice], "message loss"),
+            Share(description[(twice + Twice.Length)..], "duplicate messages"),
         ];
-        return $"{description[..delay]}: {string.Join(", ", does.OfType<string>().DefaultIfEmpty("no worse than others"))}";
+        var ends = description[BadLink.Length..delay].Split(' ').Select(word => word == "anyone" ? "any node" : word);
+        return $"a degraded link from {string.Join(' ', ends)} ({string.Join(", ", does.OfType<string>().DefaultIfEmpty("no effect"))})";
     }
 
-    /// <summary>"100 ms slower"; null: it is not.</summary>
+    /// <summary>"100 ms extra delay"; null: it is not.</summary>
     private static string? Slower(string delay)
     {
         if (!delay.StartsWith(Constant, StringComparison.Ordinal))
         {
-            return "delay " + delay;
+            return "extra delay " + delay;
         }
 
         var time = delay[Constant.Length..].TrimEnd(' ', '}');
         var unit = time.TakeWhile(sign => char.IsAsciiDigit(sign) || sign == '.').Count();
-        return time == "0ms" ? null : $"{time[..unit]} {time[unit..]} slower";
+        return time == "0ms" ? null : $"{time[..unit]} {time[unit..]} extra delay";
     }
 
     private static string? Share(string share, string what) =>
-        double.Parse(share, CultureInfo.InvariantCulture) is > 0 and var part ? string.Create(CultureInfo.InvariantCulture, $"{what} {part * 100:0.##} %") : null;
+        double.Parse(share, CultureInfo.InvariantCulture) is > 0 and var part ? string.Create(CultureInfo.InvariantCulture, $"{part * 100:0.##}% {what}") : null;
 }

@@ -6,12 +6,12 @@ namespace DynamoKv.Engine.Projections;
 internal static class LiveNarration
 {
     private const string Found = "{0} is a member of this cluster.";
-    private const string Gone = "{0} is no member any more.";
-    private const string Back = "{0} answers again.";
-    private const string Silent = "{0} does not answer {1}: it may be down, stand still, or be cut off.";
-    private const string Down = "{0} has been silent for so long that {1} takes it for down; it may also be cut off.";
-    private const string Missing = "{0:N0} events of what {1} said are missing here: {2}";
-    private const string Unheard = "From here on nothing is known of what {0} does: {1}";
+    private const string Gone = "{0} is no longer a member of this cluster.";
+    private const string Back = "{0} is responding again.";
+    private const string Silent = "{0} is not responding to {1}. It may be down, paused or unreachable.";
+    private const string Down = "{1} marks {0} as down after a long silence. {0} may only be unreachable.";
+    private const string Missing = "The log is missing {0} from {1}: {2}";
+    private const string Unheard = "Events from {0} are no longer being received: {1}";
 
     public static Narration.Line? Of(WorldEvent.OfLive what, ClusterSnapshot before) => what switch
     {
@@ -21,7 +21,11 @@ internal static class LiveNarration
         WorldEvent.MemberTold told when WasSilent(told, before) => new(CaptionTone.Mended, Fill(Back, told.Node), null),
         WorldEvent.TraceMissing { IsUnwatched: true } => null,
         WorldEvent.TraceMissing missing => new(
-            CaptionTone.Trouble, missing.Events is { } count ? Fill(Missing, count, missing.Node, missing.Reason) : Fill(Unheard, missing.Node, missing.Reason), null),
+            CaptionTone.Trouble,
+            missing.Events is { } count
+                ? Fill(Missing, Count(count, "event", "events"), missing.Node, LoggedText.ForDisplay(missing.Reason))
+                : Fill(Unheard, missing.Node, LoggedText.ForDisplay(missing.Reason)),
+            null),
         _ => null,
     };
 

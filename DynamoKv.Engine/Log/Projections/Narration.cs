@@ -26,7 +26,8 @@ public static class Narration
             TraceEvent.RowDamaged damaged => new Line(
                 CaptionTone.Fault, Fill(RowDamaged, entry.Node, damaged.Key), null),
             TraceEvent.WriteRefused refused => new Line(
-                CaptionTone.Fault, Fill(WriteRefused, entry.Node, refused.Key, refused.Reason), refused.Operation),
+                CaptionTone.Fault, Fill(WriteRefused, entry.Node, refused.Key, LoggedText.ForDisplay(refused.Reason)),
+                refused.Operation),
             TraceEvent.Started { Incarnation: > 1 } started => new Line(
                 CaptionTone.Mended, Fill(Started, entry.Node, started.Incarnation, Keys(started.Keys)), null),
             TraceEvent.OfHandoff what => HandoffNarration.Of(entry, what),
@@ -68,7 +69,12 @@ public static class Narration
 
     private static Line Coordinate(LogEntry entry, TraceEvent.Coordinating what)
     {
-        var template = what.Kind == OperationKind.Put ? CoordinatingWrite : CoordinatingRead;
+        var template = what.Kind switch
+        {
+            OperationKind.Put => CoordinatingWrite,
+            OperationKind.Delete => CoordinatingDelete,
+            _ => CoordinatingRead,
+        };
         var others = what.Replicas.Remove(entry.Node!.Value);
         var text = others.IsEmpty ? Fill(CoordinatingAlone, entry.Node) : Fill(template, entry.Node, Join(others), what.Required);
         return new Line(CaptionTone.Progress, text, what.Operation);

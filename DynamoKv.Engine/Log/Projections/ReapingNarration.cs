@@ -9,17 +9,23 @@ internal static class ReapingNarration
     public static Narration.Line? Of(LogEntry entry, TraceEvent.OfReaping what) => what switch
     {
         TraceEvent.ReapingProposed { IsSecond: true } proposed => new(
-            CaptionTone.Progress, Fill("{0} asks everybody once more about {1}, for what was on its way the first time.", entry.Node, Keys(proposed.Keys)), null),
+            CaptionTone.Progress, Fill(
+                "{0} asks all members again about reaping {1}, in case a write was in flight the first time.",
+                entry.Node, Keys(proposed.Keys)), null),
         TraceEvent.ReapingProposed proposed => new(
-            CaptionTone.Progress, Fill("{0} asks all {1} others whether {2} can be forgotten for good.", entry.Node, proposed.Members, Keys(proposed.Keys)), null),
+            CaptionTone.Progress, Fill(
+                "{0} asks {1} whether the tombstones for {2} can be reaped.",
+                entry.Node, Others(proposed.Members), Keys(proposed.Keys)), null),
         TraceEvent.ReapingEnded { Silent.IsEmpty: false } ended => new(
-            CaptionTone.Fault, Fill("{0} does not answer: the tombstones stay.", Join(ended.Silent)), null),
+            CaptionTone.Fault, Fill("The tombstones are kept because there is no response from {0}.", Join(ended.Silent)), null),
         TraceEvent.ReapingEnded { Agreed: 0 } => new(
-            CaptionTone.Progress, "Somebody holds something else: the tombstones stay.", null),
+            CaptionTone.Progress, "The tombstones are kept because a member holds a different version.", null),
         TraceEvent.ReapingEnded { IsSecond: false } ended => new(
-            CaptionTone.Progress, Fill("Everybody agrees about {0}, and is asked once more in a while.", Keys(ended.Agreed)), null),
+            CaptionTone.Progress, Fill("All members agree to reap {0}. A second round will confirm this.", Keys(ended.Agreed)), null),
         TraceEvent.ReapingEnded ended => new(
-            CaptionTone.Mended, Fill("Everybody agrees to forget {0} for good.", Keys(ended.Agreed)), null),
+            CaptionTone.Mended, Fill("All members confirm, so the tombstones for {0} are reaped.", Keys(ended.Agreed)), null),
         _ => null,
     };
+
+    private static string Others(int count) => count == 1 ? "the other member" : Fill("the {0} other members", count);
 }

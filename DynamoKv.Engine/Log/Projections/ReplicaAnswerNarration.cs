@@ -39,14 +39,14 @@ internal static class ReplicaAnswerNarration
     private static bool IsReading(OperationView operation) => !operation.IsWriting && operation.Request
         is ClientRequest.Get or ClientRequest.Delete { Context: null } or ClientRequest.Put { OnlyIfAbsent: true };
 
-    /// <summary>What the replica said that it holds: " milk"; empty: of a real cluster that is not known.</summary>
+    /// <summary>What the replica said that it holds: " with milk"; empty: of a real cluster that is not known.</summary>
     private static string HeldWords(LogEntry entry, TraceEvent.AnswerCounted what, ClusterSnapshot before, Key key)
     {
         var told = what.Replica == entry.Node ? Own(before, what.Replica, key)
             : before.Arrived is { Message: Message.ReplicaGetAnswered answer, Sender: var sender }
                 && (answer.Operation, sender) == (what.Operation, what.Replica) ? answer.Versions
             : null;
-        return told is null ? "" : told.IsEmpty ? ReadNone : " " + Join(told.Siblings.Select(Value));
+        return told is null ? "" : told.IsEmpty ? ReadNone : " with " + Join(told.Siblings.Select(Value));
     }
 
     /// <summary>

@@ -17,10 +17,12 @@ internal static class WorldNarration
         WorldEvent.NodeResumed resumed => Mended(Fill(Resumed, resumed.Node)),
         WorldEvent.BitFlipped flipped => Fault(Fill(BitFlipped, flipped.Node, flipped.Key)),
         WorldEvent.FaultInjected fault => Fault(Fill(FaultInjected, FaultWords.Of(fault.Description))),
-        WorldEvent.FaultPlanned planned => Fault(Fill(Planned, planned.Plan)),
-        WorldEvent.SelectorResolved { Nodes.IsEmpty: true } nobody => Fault(Fill(SelectsNobody, nobody.Fault, nobody.Selector)),
-        WorldEvent.SelectorResolved resolved => Fault(Fill(Selects, resolved.Fault, resolved.Selector, Join(resolved.Nodes))),
-        WorldEvent.FaultPassedOver passed => Fault(Fill(PassedOver, passed.Fault, passed.Reason)),
+        WorldEvent.FaultPlanned planned => Fault(Fill(Planned, LoggedText.ForDisplay(planned.Plan))),
+        WorldEvent.SelectorResolved { Nodes.IsEmpty: true } nobody => Fault(
+            Fill(SelectsNobody, nobody.Fault, LoggedText.ForDisplay(nobody.Selector))),
+        WorldEvent.SelectorResolved resolved => Fault(
+            Fill(Selects, resolved.Fault, LoggedText.ForDisplay(resolved.Selector), Join(resolved.Nodes))),
+        WorldEvent.FaultPassedOver passed => Fault(Fill(PassedOver, passed.Fault, LoggedText.ForDisplay(passed.Reason))),
         WorldEvent.FaultHealed healed => Mended(Fill(FaultHealed, Describe(healed.Fault, before))),
         _ => null,
     };
