@@ -6,7 +6,7 @@ namespace DynamoKv.Engine.Checking;
 /// <param name="Witness">The lines of the log that show it.</param>
 public sealed record Violation(string Invariant, string Sentence, ImmutableArray<long> Witness)
 {
-    /// <summary>"NoResurrection: n2 holds ... (lines 12, 40)".</summary>
+    /// <summary>"NoResurrection: n2 holds ... (events 12, 40)".</summary>
     public override string ToString() =>
-        $"{Invariant}: {Sentence}{(Witness.IsEmpty ? "" : $" (lines {string.Join(", ", Witness)})")}";
+        $"{Invariant}: {Sentence}{(Witness.IsEmpty ? "" : $" ({(Witness.Length == 1 ? "event" : "events")} {string.Join(", ", Witness)})")}";
 }

@@ -40,12 +40,12 @@ public sealed class History
         {
             if (!numbers.Add(row.Number))
             {
-                throw new ArgumentException($"Two rows of the history have the number {row.Number}.", nameof(rows));
+                throw new ArgumentException($"Two rows in the history have the same number, {row.Number}.", nameof(rows));
             }
 
             if (row.IsOk && row.Returned is null)
             {
-                throw new ArgumentException($"The operation {row.Operation} is done, but nobody says when.", nameof(rows));
+                throw new ArgumentException($"Operation {row.Operation} succeeded but has no end time.", nameof(rows));
             }
         }
 

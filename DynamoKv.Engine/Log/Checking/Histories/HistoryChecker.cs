@@ -22,7 +22,7 @@ public abstract class HistoryChecker
 
         var (sentence, rows) = Explain(history, judged.Findings[0]);
         var more = judged.Findings.Count - 1;
-        return new HistoryVerdict(Name, VerdictOutcome.Fail, more == 0 ? sentence : $"{sentence} {Phrase.Count(more, "more breach", "more breaches")} like it.")
+        return new HistoryVerdict(Name, VerdictOutcome.Fail, sentence + Phrase.More(more))
         {
             Breaches = judged.Findings.Count,
             Example = rows,

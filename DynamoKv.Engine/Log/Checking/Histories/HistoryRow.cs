@@ -69,6 +69,9 @@ public sealed record HistoryRow
     /// <summary>The line of the log that ends it; 0: none.</summary>
     public long EndLine { get; init; }
 
+    /// <summary>Whether the line numbers refer to a history file rather than to events in a log.</summary>
+    internal bool IsFromFile { get; init; }
+
     /// <summary>When the client meant to ask: latency counts from here (no coordinated omission).</summary>
     public Instant IntendedAt => Intended ?? Invoked;
 

@@ -6,35 +6,42 @@ internal static class Phrase
     /// <summary>"put c1-4 ('milk')" or "read c2-1".</summary>
     public static string Of(HistoryRow row) => row.Kind switch
     {
+        HistoryKind.Read when row.Operation == Recorded.RunCsv.AtRest => "the final read of all disks",
         HistoryKind.Read => $"read {row.Operation}",
         HistoryKind.Delete => $"delete {row.Operation}",
         HistoryKind.Add => $"add {row.Operation} ({row.Written})",
-        _ when row.Compared is { } compared => $"cas {row.Operation} ({compared} to {row.Written})",
+        _ when row.Compared is { } compared => $"compare-and-set {row.Operation} ({compared} to {row.Written})",
         _ => row.Written is { } written ? $"put {row.Operation} ({written})" : $"put {row.Operation}",
     };
 
     /// <summary>The same at the beginning of a sentence.</summary>
     public static string Opening(HistoryRow row) => $"{char.ToUpperInvariant(Of(row)[0])}{Of(row)[1..]}";
 
-    /// <summary>" (lines 12, 40)" or nothing.</summary>
+    /// <summary>"the final read (c2-1)" or "the final read of all disks".</summary>
+    public static string Final(HistoryRow read) =>
+        read.Operation == Recorded.RunCsv.AtRest ? Of(read) : $"the final read ({read.Operation})";
+
+    /// <summary>" (events 12, 40)" for a log, " (lines 12, 40)" for a history file, or nothing.</summary>
     public static string Lines(params ReadOnlySpan<HistoryRow> rows)
     {
         var lines = new SortedSet<long>();
+        var noun = "event";
         foreach (var row in rows)
         {
             lines.Add(row.BeginLine);
             lines.Add(row.EndLine);
+            noun = row.IsFromFile ? "line" : noun;
         }
 
         lines.Remove(0);
-        return lines.Count == 0 ? "" : $" (lines {string.Join(", ", lines)})";
+        return lines.Count == 0 ? "" : $" ({noun}{(lines.Count == 1 ? "" : "s")} {string.Join(", ", lines)})";
     }
 
-    /// <summary>What a read showed: "nothing", "'milk'", "'milk' and 'bread'".</summary>
+    /// <summary>What a read showed: "no value", "'milk'", "'milk' and 'bread'".</summary>
     public static string Shown(HistoryRow read)
     {
         string[] live = [.. read.Seen.Where(value => !value.IsTombstone).Select(value => value.ToString())];
-        return live.Length == 0 ? "nothing" : string.Join(" and ", live.Take(4)) + (live.Length > 4 ? Text($" and {live.Length - 4} more") : "");
+        return live.Length == 0 ? "no value" : string.Join(" and ", live.Take(4)) + (live.Length > 4 ? Text($" and {live.Length - 4} more") : "");
     }
 
     /// <summary>"16.0 ms".</summary>
@@ -48,6 +55,14 @@ internal static class Phrase
 
     /// <summary>"1 read" or "2 reads".</summary>
     public static string Count(long count, string one, string many) => Text($"{count:N0} {(count == 1 ? one : many)}");
+
+    /// <summary>"1 of 5 reads was" or "2 of 5 reads were".</summary>
+    public static string Were(long part, long total, string one, string many) =>
+        Text($"{part:N0} of {Count(total, one, many)} {(part == 1 || total == 1 ? "was" : "were")}");
+
+    /// <summary>A sentence, with a leading space, that counts further violations; empty if there are none.</summary>
+    public static string More(long count) =>
+        count == 0 ? "" : $" {Count(count, "similar violation was", "similar violations were")} also found.";
 
     /// <summary>"12.5%".</summary>
     public static string Share(double share) => share is > 0 and < 0.000_005 ? "less than 0.001%" : Text($"{share * 100:0.###}%");

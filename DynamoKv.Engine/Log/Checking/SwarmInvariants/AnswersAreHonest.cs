@@ -17,7 +17,9 @@ internal sealed class AnswersAreHonest(CausalLedger ledger, RunVerdict verdict) 
         var row = history.At(sent.Sender).Row;
         if (sent.Message is Message.ReplicaGetMatched matched && matched.Digest != row.Digest)
         {
-            Violate($"{sent.Sender} says that it holds the row of '{history.Key}' that {sent.Receiver} holds, and it has another.", entry.Cause, entry.Number);
+            Violate(
+                $"{sent.Sender} reported that its row for '{history.Key}' matches the row on {sent.Receiver}, but the rows differ.",
+                entry.Cause, entry.Number);
         }
         else if (!Expectations.LosesConcurrentWrites)
         {
@@ -30,11 +32,15 @@ internal sealed class AnswersAreHonest(CausalLedger ledger, RunVerdict verdict) 
         var (shown, held) = (history.ClosureOf(versions), history.HeldBy(sent.Sender));
         if (shown.FirstMissingOf(held) is { } hidden)
         {
-            Violate($"{sent.Sender} holds the {history.Writes[hidden]} of '{history.Key}' and did not show it.", history.Writes[hidden].StoredAt, entry.Number);
+            Violate(
+                $"{sent.Sender} holds {history.Writes[hidden]} on '{history.Key}' but omitted it from a read response.",
+                history.Writes[hidden].StoredAt, entry.Number);
         }
         else if (held.FirstMissingOf(shown) is { } invented)
         {
-            Violate($"{sent.Sender} shows the {history.Writes[invented]} of '{history.Key}' and does not hold it.", history.Writes[invented].StoredAt, entry.Number);
+            Violate(
+                $"{sent.Sender} returned {history.Writes[invented]} on '{history.Key}' but does not hold that write.",
+                history.Writes[invented].StoredAt, entry.Number);
         }
     }
 }

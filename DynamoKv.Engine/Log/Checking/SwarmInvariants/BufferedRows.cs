@@ -15,7 +15,9 @@ internal static class BufferedRows
             var found = disk.RowOf(history.Key);
             if (!said.EverInRow.Covers(history.ClosureOf(found)))
             {
-                verdict.Add(new Violation(nameof(BufferedRows), $"The disk of {disk.Node} holds {found} of '{history.Key}', which it has never said to hold.", [line]));
+                verdict.Add(new Violation(nameof(BufferedRows),
+                    $"{disk.Node}'s disk holds {found} for '{history.Key}', which the node never reported storing.",
+                    [line]));
             }
             else if (!said.IsDamaged)
             {

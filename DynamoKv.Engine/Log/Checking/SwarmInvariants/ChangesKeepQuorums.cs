@@ -38,8 +38,8 @@ internal sealed class ChangesKeepQuorums(CausalLedger ledger, RunVerdict verdict
                 if (write is { AcknowledgedAt: > 0, AcknowledgedBy.IsStrict: true } && write.AcknowledgedBy.Count > _replaced.Count && holders < needed)
                 {
                     Violate(
-                        $"The change has ended, and {holders} of the primaries {string.Join(", ", primaries)} hold the {write} of '{history.Key}', "
-                        + $"which {write.AcknowledgedBy.Count} had acknowledged.",
+                        $"After the membership change, {write} on '{history.Key}' is stored on only {holders} of the primary replicas ({string.Join(", ", primaries)}), "
+                        + $"although it was acknowledged with a quorum of {write.AcknowledgedBy.Count}.",
                         write.StoredAt, write.AcknowledgedAt, line);
                 }
             }

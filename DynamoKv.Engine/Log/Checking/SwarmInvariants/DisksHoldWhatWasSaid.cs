@@ -14,7 +14,7 @@ internal static class DisksHoldWhatWasSaid
             var found = disk.RowOf(history.Key);
             if (!said.IsDamaged && !found.Equals(said.Row))
             {
-                Add($"{disk.Node} has said to hold {said.Row} of '{history.Key}', and its disk holds {found}.");
+                Add($"{disk.Node} reported storing {said.Row} for '{history.Key}', but its disk holds {found}.");
             }
 
             foreach (var (target, versions) in said.Hints)
@@ -22,7 +22,7 @@ internal static class DisksHoldWhatWasSaid
                 var hint = disk.HintsOf(history.Key).FirstOrDefault(one => one.Target == target)?.Versions ?? SiblingSet.Empty;
                 if (!hint.Equals(versions))
                 {
-                    Add($"{disk.Node} has said to keep {versions} of '{history.Key}' for {target}, and its disk holds {hint}.");
+                    Add($"{disk.Node} reported storing {versions} of '{history.Key}' as a hint for {target}, but its disk holds {hint}.");
                 }
             }
         }

@@ -12,19 +12,19 @@ internal sealed class DotsAreUnique(CausalLedger ledger, RunVerdict verdict) : I
 
         if (change.LacksItsWrite)
         {
-            Violate($"{change.Node} stored a write of '{change.History.Key}', and gave it a name that was given before.", entry.Number);
+            Violate($"{change.Node} stored a write to '{change.History.Key}' with a dot that was already in use.", entry.Number);
         }
 
         if (change.Stranger is { } stranger)
         {
-            Violate($"{change.Node} holds {stranger.Dot} of '{change.History.Key}', which its author never stored.", entry.Number);
+            Violate($"{change.Node} holds version {stranger.Dot} of '{change.History.Key}', which its coordinator never stored.", entry.Number);
         }
 
         foreach (var sibling in change.After.Siblings)
         {
             if (change.History.Find(sibling.Dot) is { } known && !IsSame(known.Version, sibling))
             {
-                Violate($"The name {sibling.Dot} was given to two writes of '{change.History.Key}'.", known.StoredAt, entry.Number);
+                Violate($"The dot {sibling.Dot} was assigned to two different writes to '{change.History.Key}'.", known.StoredAt, entry.Number);
             }
         }
     }

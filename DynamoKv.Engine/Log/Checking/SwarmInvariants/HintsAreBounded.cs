@@ -12,7 +12,9 @@ internal sealed class HintsAreBounded(CausalLedger ledger, RunVerdict verdict) :
     {
         if (_tooMany is { } late && !(entry.Node == late.Node && entry.What is TraceEvent.HintDropped))
         {
-            Violate($"{late.Node} keeps {_kept[late.Node][late.Target].Count} hints for {late.Target}, and may keep {Expectations.MaxHints}.", late.Line);
+            Violate(
+                $"{late.Node} holds {_kept[late.Node][late.Target].Count} hints for {late.Target}, but the limit is {Expectations.MaxHints}.",
+                late.Line);
         }
 
         _tooMany = null;

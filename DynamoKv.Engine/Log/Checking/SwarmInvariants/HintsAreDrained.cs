@@ -18,7 +18,8 @@ internal sealed class HintsAreDrained(CausalLedger ledger, RunVerdict verdict) :
         {
             if (node.Hints is [var hint, ..] && state.HandsHintsOver(node.Node))
             {
-                return $"{node.Node} still keeps {node.Hints.Count} hint(s), the first for {hint.Target} of '{hint.Key}'.";
+                return $"{node.Node} still holds {node.Hints.Count} undelivered {(node.Hints.Count == 1 ? "hint" : "hints, including one")} "
+                    + $"for {hint.Target} (key '{hint.Key}').";
             }
         }
 

@@ -13,7 +13,9 @@ internal sealed class HintsArriveBeforeTheyGo(CausalLedger ledger, RunVerdict ve
         if (hint.History.At(hint.Target).EverInRow.FirstMissingOf(hint.Content) is { } missing)
         {
             var write = hint.History.Writes[missing];
-            Violate($"{entry.Node} forgot its hint for {hint.Target}, who never stored the {write} of '{hint.History.Key}'.", write.StoredAt, entry.Number);
+            Violate(
+                $"{entry.Node} deleted its hint for {hint.Target}, but {hint.Target} never stored {write} on '{hint.History.Key}'.",
+                write.StoredAt, entry.Number);
         }
     }
 }

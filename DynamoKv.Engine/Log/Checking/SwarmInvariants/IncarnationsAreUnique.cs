@@ -23,7 +23,7 @@ internal sealed class IncarnationsAreUnique(CausalLedger ledger, RunVerdict verd
     {
         if (_newest.TryGetValue(node, out var last) && incarnation <= last.Incarnation)
         {
-            Violate($"{node} began its life {incarnation} although it had come to {last.Incarnation} before.", last.Line, line);
+            Violate($"{node} started as incarnation {incarnation}, although it had already reached incarnation {last.Incarnation}.", last.Line, line);
         }
 
         Note(node, incarnation, line);

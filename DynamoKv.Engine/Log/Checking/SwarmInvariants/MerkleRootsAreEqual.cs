@@ -21,7 +21,7 @@ internal sealed class MerkleRootsAreEqual(CausalLedger ledger, RunVerdict verdic
         {
             if (!roots.TryAdd(tree.Range, tree) && roots[tree.Range].Root != tree.Root)
             {
-                return $"{roots[tree.Range].Node} and {tree.Node} have different Merkle roots over {tree.Range}: {roots[tree.Range].Root} and {tree.Root}.";
+                return $"{roots[tree.Range].Node} and {tree.Node} have different Merkle roots for range {tree.Range}: {roots[tree.Range].Root} and {tree.Root}.";
             }
         }
 

@@ -24,7 +24,9 @@ internal sealed class NoAcknowledgedWriteLost(CausalLedger ledger, RunVerdict ve
             {
                 if (write is { AcknowledgedAt: > 0, WasDropped: false } && !present.Contains(write.Index))
                 {
-                    Violate($"The {write} of '{history.Key}' was acknowledged, and nobody holds it or anything that had seen it.", write.StoredAt, write.AcknowledgedAt);
+                    Violate(
+                        $"The acknowledged {write} on '{history.Key}' is lost. No node holds that write or a version that supersedes it.",
+                        write.StoredAt, write.AcknowledgedAt);
                 }
             }
         }

@@ -43,7 +43,7 @@ internal sealed class NoFalseSibling(CausalLedger ledger, RunVerdict verdict) : 
         if (Expectations.KeepsCausality)
         {
             Violate(
-                $"At {entry.Node} the {older} and the {newer} of '{history.Key}' stand side by side, and the second had seen the first.",
+                $"On node {entry.Node}, {older} and {newer} are siblings of '{history.Key}', although the second supersedes the first.",
                 older.StoredAt, newer.StoredAt, entry.Number);
         }
     }

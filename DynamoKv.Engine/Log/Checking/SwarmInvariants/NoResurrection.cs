@@ -34,7 +34,7 @@ internal sealed class NoResurrection(CausalLedger ledger, RunVerdict verdict) : 
             if (delete is { AcknowledgedAt: > 0, WasDropped: false } && delete.Version.IsTombstone && delete.Past.Contains(live.Index))
             {
                 Violate(
-                    $"{node} holds the {live} of '{history.Key}', which the acknowledged {delete} had deleted.",
+                    $"{node} still holds {live} on '{history.Key}', although the acknowledged {delete} superseded it.",
                     live.StoredAt, delete.StoredAt, delete.AcknowledgedAt);
                 return;
             }

@@ -15,7 +15,9 @@ internal sealed class NothingIsForgottenUnseen(CausalLedger ledger, RunVerdict v
         {
             if (change.History.Find(sibling.Dot) is { } gone && !held.Contains(gone.Index))
             {
-                Violate($"{change.Node} dropped the {gone} of '{change.History.Key}', and nothing that it keeps had seen it.", gone.StoredAt, entry.Number);
+                Violate(
+                    $"{change.Node} discarded {gone} on '{change.History.Key}', but holds no version that supersedes it.",
+                    gone.StoredAt, entry.Number);
             }
         }
     }

@@ -20,7 +20,9 @@ internal sealed class OrphanedRowsGoWhenReplicasHaveThem(CausalLedger ledger, Ru
 
         if (holders < Expectations.LeastCopies)
         {
-            Violate($"{entry.Node} removed its row of '{stray.History.Key}', and only {holders} of {Expectations.LeastCopies} have stored what it held.", entry.Number);
+            Violate(
+                $"{entry.Node} removed its row for '{stray.History.Key}' when only {holders} of the required {Expectations.LeastCopies} replicas had stored it.",
+                entry.Number);
         }
     }
 }

@@ -18,12 +18,14 @@ internal sealed class ReadsHaveTheirQuorum(CausalLedger ledger, RunVerdict verdi
         var track = Ledger.TrackOf(read.Operation, coordinator);
         if (track.Answered.Count < needed)
         {
-            Violate($"The read {read.Operation} was answered with {track.Answered.Count} of {needed} replicas.", entry.Number);
+            Violate($"Read {read.Operation} completed with too few replica responses ({track.Answered.Count} of {needed} required).", entry.Number);
         }
 
         if (!Expectations.LosesConcurrentWrites && history.ClosureOf(read.Versions).FirstMissingOf(track.Seen) is { } hidden)
         {
-            Violate($"The read {read.Operation} was told of the {history.Writes[hidden]} of '{history.Key}' and does not show it.", history.Writes[hidden].StoredAt, entry.Number);
+            Violate(
+                $"Read {read.Operation} received {history.Writes[hidden]} on '{history.Key}' from a replica but did not return it.",
+                history.Writes[hidden].StoredAt, entry.Number);
         }
 
         if (Expectations is { WritesReadsBack: true, LosesConcurrentWrites: false })
@@ -43,7 +45,7 @@ internal sealed class ReadsHaveTheirQuorum(CausalLedger ledger, RunVerdict verdi
 
         if (!read.Versions.IsEmpty && holders < needed)
         {
-            Violate($"The read {read.Operation} was answered before {needed} nodes held what it shows: {holders} did.", line);
+            Violate($"Read {read.Operation} completed before enough nodes had stored its result ({holders} of {needed} required).", line);
         }
     }
 }

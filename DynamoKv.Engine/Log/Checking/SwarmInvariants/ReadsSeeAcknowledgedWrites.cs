@@ -44,7 +44,7 @@ internal sealed class ReadsSeeAcknowledgedWrites(CausalLedger ledger, RunVerdict
             if (Expectations.MustMeet(write.AcknowledgedBy, terms) && promised.Contains(write.Index) && !shown.Contains(write.Index))
             {
                 Violate(
-                    $"The read {read.Operation} shows nothing of the {write} of '{history.Key}', which was acknowledged before it began.",
+                    $"Read {read.Operation} missed {write} on '{history.Key}', which was acknowledged before the read began.",
                     write.StoredAt, write.AcknowledgedAt, lines.Began, lines.Ended);
             }
         }

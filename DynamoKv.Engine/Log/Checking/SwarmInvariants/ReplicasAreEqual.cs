@@ -24,7 +24,7 @@ internal sealed class ReplicasAreEqual(CausalLedger ledger, RunVerdict verdict) 
             {
                 if (Find(state, primary) is not { } node)
                 {
-                    return $"{primary}, a primary of '{history.Key}', is down.";
+                    return $"{primary}, a primary replica of '{history.Key}', is down.";
                 }
 
                 first ??= node;

@@ -30,7 +30,9 @@ internal sealed class StaleRingsAreRefused(CausalLedger ledger, RunVerdict verdi
     {
         if (_delivered.TryGetValue(entry.Cause, out var asked) && _epochs.TryGetValue(answer.Sender, out var known) && asked < known)
         {
-            Violate($"{answer.Sender} knows membership {known} and answered {answer.Receiver}, who had chosen it by membership {asked}.", entry.Cause, entry.Number);
+            Violate(
+                $"{answer.Sender} is at membership epoch {known} but accepted a request that {answer.Receiver} sent at the older epoch {asked}.",
+                entry.Cause, entry.Number);
         }
     }
 }

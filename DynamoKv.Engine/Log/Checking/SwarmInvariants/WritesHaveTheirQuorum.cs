@@ -18,11 +18,13 @@ internal sealed class WritesHaveTheirQuorum(CausalLedger ledger, RunVerdict verd
         var (history, terms) = (Ledger.Of(request.Key), Expectations.TermsOf(request, stored.Replicas));
         if (history.Find(stored.Dot) is not { } write)
         {
-            Violate($"{stored.Operation} is said to be stored as {stored.Dot}, and nobody has stored it.", entry.Number);
+            Violate($"Write {stored.Operation} was acknowledged as version {stored.Dot}, but no node stored it.", entry.Number);
         }
         else if (CountHolders(history, write, terms.IsStrict) is var holders && holders < terms.Count)
         {
-            Violate($"The {write} of '{history.Key}' is said to be stored by {terms.Count}, and only {holders} have stored it.", write.StoredAt, entry.Number);
+            Violate(
+                $"The {write} on '{history.Key}' was acknowledged before enough nodes had stored it ({holders} of {terms.Count} required).",
+                write.StoredAt, entry.Number);
         }
     }
 

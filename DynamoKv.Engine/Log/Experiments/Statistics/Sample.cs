@@ -13,7 +13,7 @@ public sealed class Sample
         Array.Sort(_sorted);
         if (_sorted.Length > 0 && double.IsNaN(_sorted[0]))
         {
-            throw new ArgumentException("A sample can't hold what is not a number.", nameof(values));
+            throw new ArgumentException("A sample cannot contain NaN.", nameof(values));
         }
     }
 

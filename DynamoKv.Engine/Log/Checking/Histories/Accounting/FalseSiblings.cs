@@ -10,7 +10,7 @@ public sealed class FalseSiblings : HistoryChecker
     {
         if (!history.TellsCausality)
         {
-            return new CheckerFindings { Doubt = "Last-write-wins keeps no contexts that say what was seen." };
+            return new CheckerFindings { Doubt = "This check requires causal contexts, which last-write-wins does not keep." };
         }
 
         var judged = new CheckerFindings();
@@ -27,7 +27,7 @@ public sealed class FalseSiblings : HistoryChecker
             }
         }
 
-        judged.Summary = $"{Phrase.Count(reads, "read", "reads")} showed siblings, and no sibling had seen another.";
+        judged.Summary = $"{Phrase.Count(reads, "read", "reads")} returned siblings, and no sibling descended from another.";
         return judged;
     }
 
@@ -35,8 +35,8 @@ public sealed class FalseSiblings : HistoryChecker
     {
         var (read, older, newer) = (finding.Culprit, finding.First!, finding.Second!);
         return new Explanation(
-            $"{Phrase.Opening(read)} showed {older.Written} beside {newer.Written} of '{read.Key}', although {Phrase.Of(newer)} had seen {Phrase.Of(older)} "
-            + $"and so replaces it{Phrase.Lines(older, newer, read)}.",
+            $"{Phrase.Opening(read)} returned {older.Written} and {newer.Written} as siblings of '{read.Key}', "
+            + $"although {Phrase.Of(newer)} supersedes {Phrase.Of(older)}{Phrase.Lines(older, newer, read)}.",
             [older, newer, read]);
     }
 

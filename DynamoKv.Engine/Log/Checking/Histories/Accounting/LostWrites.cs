@@ -37,7 +37,8 @@ public sealed class LostWrites : HistoryChecker
                 }
                 else if (last.IsPuzzling)
                 {
-                    judged.Doubt = $"The last read of '{key.Key}' shows what nobody in this history wrote: what that had seen is unknown.";
+                    judged.Doubt = $"The final read of '{key.Key}' returned a value that no operation in this history wrote, "
+                        + "so the writes it supersedes are unknown.";
                 }
                 else
                 {
@@ -48,10 +49,11 @@ public sealed class LostWrites : HistoryChecker
 
         if (unread > 0)
         {
-            judged.Doubt ??= $"Nobody read the key after {Phrase.Count(unread, "acknowledged write", "acknowledged writes")}: read every key at the end.";
+            judged.Doubt ??= $"{Phrase.Count(unread, "acknowledged write was", "acknowledged writes were")} not followed by a read. "
+                + "Read every key at the end of the run.";
         }
 
-        judged.Summary = $"{Phrase.Count(accounted, "acknowledged write is", "acknowledged writes are")} shown or replaced by a write that had seen them.";
+        judged.Summary = $"{Phrase.Count(accounted, "acknowledged write was", "acknowledged writes were")} either returned by the final read or superseded.";
         return judged;
     }
 
@@ -59,8 +61,9 @@ public sealed class LostWrites : HistoryChecker
     {
         var (write, read) = (finding.Culprit, finding.First!);
         return new Explanation(
-            $"{Phrase.Opening(write)} on '{write.Key}' was acknowledged {Phrase.At(write.Returned!.Value)}, but the last {Phrase.Of(read)}, "
-            + $"{Phrase.Time(read.Begin - write.End)} later, showed {Phrase.Shown(read)}, which had never seen it{Phrase.Lines(write, read)}.",
+            $"{Phrase.Opening(write)} on '{write.Key}' was acknowledged {Phrase.At(write.Returned!.Value)} and then lost. "
+            + $"{Phrase.Time(read.Begin - write.End)} later, {Phrase.Final(read)} returned {Phrase.Shown(read)}, "
+            + $"with no version that descends from that write{Phrase.Lines(write, read)}.",
             [write, read]);
     }
 }

@@ -40,8 +40,9 @@ public sealed class Resurrection : HistoryChecker
 
         judged.Doubt = unread == 0
             ? null
-            : $"Nobody read the key after {Phrase.Count(unread, "acknowledged delete", "acknowledged deletes")}: read every key at the end.";
-        judged.Summary = $"Nothing is back that {Phrase.Count(deletes, "acknowledged delete", "acknowledged deletes")} took away.";
+            : $"{Phrase.Count(unread, "acknowledged delete was", "acknowledged deletes were")} not followed by a read. "
+                + "Read every key at the end of the run.";
+        judged.Summary = $"No deleted value reappeared ({Phrase.Count(deletes, "acknowledged delete", "acknowledged deletes")} checked).";
         return judged;
     }
 
@@ -49,8 +50,8 @@ public sealed class Resurrection : HistoryChecker
     {
         var (delete, read, write) = (finding.Culprit, finding.First!, finding.Second!);
         return new Explanation(
-            $"{Phrase.Opening(read)} showed {write.Written} of '{read.Key}' {Phrase.Time(read.Begin - delete.End)} after {Phrase.Of(delete)} was acknowledged, "
-            + $"which had seen {Phrase.Of(write)}{Phrase.Lines(write, delete, read)}.",
+            $"{Phrase.Opening(read)} returned {write.Written} for '{read.Key}' {Phrase.Time(read.Begin - delete.End)} after {Phrase.Of(delete)} was acknowledged, "
+            + $"although that delete supersedes {Phrase.Of(write)}{Phrase.Lines(write, delete, read)}.",
             [write, delete, read]);
     }
 

@@ -37,8 +37,9 @@ public sealed class SetAccounting : HistoryChecker
 
         judged.Findings.AddRange(report.Unexpected.Select(read => new Finding(read)));
         var unread = report.Count(ElementFate.NeverRead);
-        judged.Doubt = unread == 0 ? null : $"No read began after {Phrase.Count(unread, "acknowledged add", "acknowledged adds")}: read every set at the end.";
-        judged.Summary = $"{Phrase.Count(report.Count(ElementFate.Stable), "acknowledged element is", "acknowledged elements are")} there to stay.";
+        judged.Doubt = unread == 0 ? null : $"{Phrase.Count(unread, "acknowledged add was", "acknowledged adds were")} not followed by a read. "
+            + "Read every set at the end of the run.";
+        judged.Summary = $"{Phrase.Count(report.Count(ElementFate.Stable), "acknowledged element is", "acknowledged elements are")} still present in the final read.";
         return judged;
     }
 
@@ -47,15 +48,15 @@ public sealed class SetAccounting : HistoryChecker
         var row = finding.Culprit;
         if (!row.IsWrite)
         {
-            return new Explanation($"{Phrase.Opening(row)} showed an element of '{row.Key}' that nobody had added{Phrase.Lines(row)}.", [row]);
+            return new Explanation($"{Phrase.Opening(row)} returned an element of '{row.Key}' that was never added{Phrase.Lines(row)}.", [row]);
         }
 
         var element = Measure(history).Elements.First(one => one.Key == row.Key && one.Adds.Any(add => add.Number == row.Number));
         var absent = element.LastAbsent!;
-        var known = element.IsAcknowledged ? "was acknowledged" : "was seen";
+        var known = element.IsAcknowledged ? "was acknowledged" : "was visible to a read";
         return new Explanation(
-            $"{Phrase.Opening(row)} to '{row.Key}' {known}, but the last {Phrase.Of(absent)}, {Phrase.At(absent.Invoked)}, does not show it; "
-            + $"it was there for {Phrase.Time(element.Latency)}{Phrase.Lines(row, absent)}.",
+            $"{Phrase.Opening(row)} to '{row.Key}' {known}, but the element is missing from {Phrase.Final(absent)} {Phrase.At(absent.Invoked)}. "
+            + $"The element was visible for {Phrase.Time(element.Latency)}{Phrase.Lines(row, absent)}.",
             [row, absent]);
     }
 }

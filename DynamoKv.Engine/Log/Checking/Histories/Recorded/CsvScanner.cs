@@ -96,7 +96,8 @@ internal sealed class CsvScanner(string text, RecordedFormat format)
             var length = text.AsSpan(start).IndexOf('"');
             if (length < 0)
             {
-                throw new RecordedHistoryException(format, line, column, "a quote opens here and none closes it: write \"\" for a quote within a cell.");
+                throw new RecordedHistoryException(format, line, column,
+                    "A quoted field is missing its closing quote. To include a quote in a field, write \"\".");
             }
 
             for (_at = start; _at < start + length; _at++)
@@ -108,7 +109,8 @@ internal sealed class CsvScanner(string text, RecordedFormat format)
             if (++_at >= text.Length || text[_at] != '"')
             {
                 return _at >= text.Length || text[_at] == '\n' || text[_at] == _separator ? unquoted.WrittenSpan.ToString()
-                    : throw new RecordedHistoryException(format, _line, _at - _lineStart + 1, "a quoted cell goes on behind its quote: write \"\" for a quote within a cell.");
+                    : throw new RecordedHistoryException(format, _line, _at - _lineStart + 1,
+                        "Unexpected text follows the closing quote. To include a quote in a field, write \"\".");
             }
 
             unquoted.Write("\"");

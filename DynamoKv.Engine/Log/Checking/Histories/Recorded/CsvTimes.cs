@@ -18,7 +18,7 @@ internal sealed class CsvTimes(string unit, bool isFromZero = false)
         "ms" => 1_000m,
         "us" => 1m,
         "ns" => 0.001m,
-        _ => throw new ArgumentException($"'{unit}' is no unit: it must be s, ms, us or ns.", nameof(unit)),
+        _ => throw new ArgumentException($"Unknown time unit '{unit}'. Use s, ms, us or ns.", nameof(unit)),
     };
 
     /// <summary>Whether they are dates, which have no unit.</summary>
@@ -37,13 +37,13 @@ internal sealed class CsvTimes(string unit, bool isFromZero = false)
         if (time is null)
         {
             throw csv.Wrong(
-                cell, $"'{text}' is no time: write a number, as 12.5, or a date, as 2026-01-31T12:00:00.125Z.");
+                cell, $"'{text}' is not a valid time. Use a number such as 12.5 or a timestamp such as 2026-01-31T12:00:00.125Z.");
         }
 
         _first ??= decimal.Floor(time.Value);
         var since = time.Value - _first.Value;
         return Math.Abs(since) < Furthest ? (long)decimal.Floor(since)
-            : throw csv.Wrong(cell, $"this is 95 years from the first time: see whether --unit is right, which is {unit}.");
+            : throw csv.Wrong(cell, $"This time is more than 95 years from the first time in the file. Check that --unit ({unit}) is correct.");
     }
 
     // "2026-01-31T12:00:00.125+01:00"; without an offset all times have the same one, whichever it is.

@@ -58,7 +58,7 @@ internal sealed class EdnScanner(string text)
             case '"':
                 return new EdnValue(EdnKind.Text, Quoted(), None, line, column);
             case ')' or ']' or '}':
-                throw Wrong($"'{text[_at]}' closes what nothing has opened.");
+                throw Wrong($"Unexpected '{text[_at]}' with no matching opening bracket.");
             case '#' when _at + 1 < text.Length && text[_at + 1] == '{':
                 _at++;
                 return new EdnValue(EdnKind.Set, "", Items('}', depth), line, column);
@@ -82,7 +82,7 @@ internal sealed class EdnScanner(string text)
             if (_at >= text.Length)
             {
                 throw new RecordedHistoryException(
-                    RecordedFormat.Jepsen, line, column, $"nothing closes what opens here: the file was cut off, or a '{close}' is missing.");
+                    RecordedFormat.Jepsen, line, column, $"This bracket is never closed. The file is truncated, or a '{close}' is missing.");
             }
 
             if (text[_at] == close)
@@ -99,12 +99,12 @@ internal sealed class EdnScanner(string text)
     {
         SkipBlanks(depth + 1);
         return _at < text.Length ? ReadDeeper(depth)
-            : throw Wrong($"the text ends after {what}: the file was cut off.");
+            : throw Wrong($"Unexpected end of file after {what}. The file may be truncated.");
     }
 
     private EdnValue ReadDeeper(int depth) =>
         depth < MostDepth ? Read(depth + 1)
-            : throw Wrong($"values lie in each other more than {MostDepth} deep here: this is no history.");
+            : throw Wrong($"Values are nested more than {MostDepth} levels deep. Check that this file is a history.");
 
     private string Name()
     {
@@ -152,7 +152,8 @@ internal sealed class EdnScanner(string text)
         }
 
         return _at++ < text.Length ? quoted.ToString()
-            : throw new RecordedHistoryException(RecordedFormat.Jepsen, line, column, "a quote opens here and none closes it: the file was cut off.");
+            : throw new RecordedHistoryException(RecordedFormat.Jepsen, line, column,
+                "A string is missing its closing quote. The file may be truncated.");
     }
 
     // Comments go to the end of their line; "#_" takes the value behind it away.
@@ -177,7 +178,7 @@ internal sealed class EdnScanner(string text)
             {
                 _at += 2;
                 _ = depth < MostDepth ? Following(depth, "'#_'")
-                    : throw Wrong($"more than {MostDepth} values are taken away by one another here: this is no history.");
+                    : throw Wrong($"Discard markers ('#_') are nested more than {MostDepth} levels deep. Check that this file is a history.");
             }
             else
             {

@@ -28,12 +28,14 @@ internal sealed class JepsenEdn(string text, RecordedHistoryOptions options)
         _edn.TryEnter();
         while (_edn.Next() is { } value)
         {
-            Take(value[":type"] is null ? throw EdnScanner.Wrong(value, $"this is no operation: a history is of maps such as {Example}.") : value);
+            Take(value[":type"] is null ? throw EdnScanner.Wrong(value,
+                $"Expected an operation. A history consists of maps such as {Example}.") : value);
         }
 
         if (_single.FirstOrDefault(read => _addedTo.Contains(read.Key)).Value is { } sum)
         {
-            throw EdnScanner.Wrong(sum, $"'{sum}' is one value, where :add makes a set: this is a counter, which can't be judged; registers and sets can.");
+            throw EdnScanner.Wrong(sum, $"A read returned the single value '{sum}' for a key that uses :add, so the key is a counter. "
+                + "Only registers and sets can be checked.");
         }
 
         foreach (var begun in _open.Values.OrderBy(begun => begun.At))
@@ -41,7 +43,7 @@ internal sealed class JepsenEdn(string text, RecordedHistoryOptions options)
             Add(begun, HistoryOutcome.Info, null, null);
         }
 
-        var times = _hasTimes ? "" : "There is no :time: from one event to the next counts as 1 ms.";
+        var times = _hasTimes ? "" : "The history has no :time field, so consecutive events are assumed to be 1 ms apart.";
         return new RecordedHistory(_rows.ToHistory(), RecordedFormat.Jepsen, times.Length == 0 ? [] : [times]);
     }
 
@@ -60,13 +62,14 @@ internal sealed class JepsenEdn(string text, RecordedHistoryOptions options)
         {
             case ":invoke" when begun is not null:
                 throw EdnScanner.Wrong(
-                    map, $"process {process} begins an operation, but its last one, of line {begun.Map.Line}, has not ended: a process does one thing at a time.");
+                    map, $"Process {process} invokes an operation before its previous one (line {begun.Map.Line}) has completed. "
+                        + "A process can run only one operation at a time.");
             case ":invoke":
                 _open.Add(client, Begin(map, client));
                 break;
             case ":ok" or ":fail" when begun is null:
                 throw EdnScanner.Wrong(
-                    map, $"process {process} ends an operation that it never began: the beginning of the file is missing.");
+                    map, $"Process {process} completes an operation that it never invoked. The beginning of the file may be missing.");
             case ":ok":
                 Add(begun!, HistoryOutcome.Ok, map, map[":value"]);
                 break;
@@ -79,7 +82,7 @@ internal sealed class JepsenEdn(string text, RecordedHistoryOptions options)
             case ":info":
                 break; // a remark
             default:
-                throw EdnScanner.Wrong(type, $"'{type}' is no type: :invoke, :ok, :fail and :info are.");
+                throw EdnScanner.Wrong(type, $"Unknown type '{type}'. Use :invoke, :ok, :fail or :info.");
         }
     }
 
@@ -97,7 +100,7 @@ internal sealed class JepsenEdn(string text, RecordedHistoryOptions options)
 
     private Begun Begin(EdnValue map, string client)
     {
-        var f = map[":f"] ?? throw EdnScanner.Wrong(map, $"this operation has no :f: write what it does, as {Example}.");
+        var f = map[":f"] ?? throw EdnScanner.Wrong(map, $"This operation has no :f field. Specify its function, as in {Example}.");
         HistoryKind? kind = f.Name.TrimStart(':') switch
         {
             "read" or "r" or "get" => HistoryKind.Read,
@@ -109,7 +112,7 @@ internal sealed class JepsenEdn(string text, RecordedHistoryOptions options)
         if (kind is null)
         {
             throw EdnScanner.Wrong(
-                f, $"'{f}' can't be judged: registers with :read, :write, :cas and :delete can, and sets with :add and :read.");
+                f, $"Unsupported function '{f}'. Use :read, :write, :cas or :delete for registers, and :add or :read for sets.");
         }
 
         var isCas = f.Name == ":cas";
@@ -117,7 +120,7 @@ internal sealed class JepsenEdn(string text, RecordedHistoryOptions options)
         if (isCas && !value.IsPair)
         {
             throw EdnScanner.Wrong(
-                value, "a :cas has to say what it wants to find and what to write: [old new], or [key [old new]].");
+                value, "A :cas operation requires an expected value and a new value. Use [old new] or [key [old new]].");
         }
 
         return new Begun(map, client, _now, kind.Value, key)
@@ -139,7 +142,9 @@ internal sealed class JepsenEdn(string text, RecordedHistoryOptions options)
         var namesKey = value.IsPair && (!isCas || value.Items[1].IsPair);
         _namesKeys ??= namesKey;
         return _namesKeys != namesKey
-            ? throw EdnScanner.Wrong(value, $"this value {(namesKey ? "names a key, and others before it" : "names no key, and others before it do")}: write [key value] everywhere, or nowhere.")
+            ? throw EdnScanner.Wrong(value,
+                $"This value {(namesKey ? "includes a key, but earlier values do not" : "has no key, but earlier values do")}. "
+                + "Use [key value] in every operation or in none.")
             : namesKey ? (KeyOf(value.Items[0]), value.Items[1]) : (Key.Of(OnlyKey), value);
     }
 

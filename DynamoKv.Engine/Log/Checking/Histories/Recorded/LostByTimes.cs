@@ -41,9 +41,9 @@ public sealed class LostByTimes : HistoryChecker
             }
         }
 
-        judged.Summary = $"{Phrase.Count(kept, "acknowledged write is", "acknowledged writes are")} shown by the last read of the key or replaced by what it shows"
-            + $"{(unread == 0 ? "" : $"; nobody read the key after {Phrase.Count(unread, "other", "others")}")}.";
-        judged.Doubt = kept == 0 ? "Nobody read a key after an acknowledged write: read every key at the end." : null;
+        judged.Summary = $"{Phrase.Count(kept, "acknowledged write was", "acknowledged writes were")} either returned by the final read or overwritten."
+            + $"{(unread == 0 ? "" : $" {Phrase.Count(unread, "other write was", "other writes were")} not followed by a read.")}";
+        judged.Doubt = kept == 0 ? "No key was read after an acknowledged write. Read every key at the end of the run." : null;
         return judged;
     }
 
@@ -51,8 +51,8 @@ public sealed class LostByTimes : HistoryChecker
     {
         var (write, read) = (finding.Culprit, finding.First!);
         return new Explanation(
-            $"{Phrase.Opening(write)} on '{write.Key}' was acknowledged {Phrase.Time(read.Begin - write.End)} before the last {Phrase.Of(read)} began, "
-            + $"but that showed {Phrase.Shown(read)}, which is older{Phrase.Lines(write, read)}.",
+            $"{Phrase.Opening(write)} on '{write.Key}' was acknowledged {Phrase.Time(read.Begin - write.End)} before {Phrase.Final(read)} began, "
+            + $"but that read missed the write and returned {Phrase.Shown(read)}{Phrase.Lines(write, read)}.",
             [write, read]);
     }
 }

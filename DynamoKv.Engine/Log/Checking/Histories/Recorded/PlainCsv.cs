@@ -32,26 +32,28 @@ internal sealed class PlainCsv(string text, RecordedHistoryOptions options)
             if (_csv.Count != width)
             {
                 throw _csv.Wrong(
-                    Math.Min(width, _csv.Count - 1), $"this row has {_csv.Count} cells and the first line {width}: put a value with a separator in it into quotes.");
+                    Math.Min(width, _csv.Count - 1), $"This row has {Phrase.Count(_csv.Count, "field", "fields")}, but the header has {width}. "
+                        + "Put quotes around any value that contains the separator.");
             }
 
             Take();
         }
 
-        var key = _places["key"] < 0 ? $" There is no column for the key: all is about one, '{JepsenEdn.OnlyKey}'." : "";
-        return new RecordedHistory(_rows.ToHistory(), RecordedFormat.Csv, [$"Times {(_times.AreDates ? "" : $"are in {options.Unit ?? DefaultUnit} and ")}count from the first start.{key}"]);
+        var key = _places["key"] < 0 ? $" The file has no key column, so all operations apply to a single key, '{JepsenEdn.OnlyKey}'." : "";
+        return new RecordedHistory(_rows.ToHistory(), RecordedFormat.Csv,
+            [$"Times are {(_times.AreDates ? "" : $"in {options.Unit ?? DefaultUnit}, ")}relative to the first start time.{key}"]);
     }
 
     private int ReadHeader()
     {
         if (!_csv.Read())
         {
-            throw _csv.Wrong(0, "it is empty: name another file.");
+            throw _csv.Wrong(0, "The file is empty. Specify a different file.");
         }
 
         if (text.AsSpan(0, Math.Min(text.Length, 400)).Contains(":invoke", StringComparison.Ordinal))
         {
-            throw _csv.Wrong(0, "this is Jepsen's history.txt: name history.edn, which stands beside it.");
+            throw _csv.Wrong(0, "This file is Jepsen's history.txt. Use history.edn from the same folder instead.");
         }
 
         string[] names = [.. Enumerable.Range(0, _csv.Count).Select(cell => _csv[cell].Trim().ToString())];
@@ -62,7 +64,8 @@ internal sealed class PlainCsv(string text, RecordedHistoryOptions options)
             if (place < 0 && (isNamed || column is "call" or "value" or "start" or "end"))
             {
                 throw _csv.Wrong(
-                    0, $"there is no column '{named ?? column}' among {string.Join(", ", names.Select(name => $"'{name}'"))}: say which it is with --{column}.");
+                    0, $"Column '{named ?? column}' was not found. The header has {string.Join(", ", names.Select(name => $"'{name}'"))}. "
+                        + $"Specify the column with --{column}.");
             }
 
             _places.Add(column, place);
@@ -74,15 +77,17 @@ internal sealed class PlainCsv(string text, RecordedHistoryOptions options)
     private void Take()
     {
         var (start, end) = (_places["start"], _places["end"]);
-        var kind = Word("call", Calls, "read, write, delete, cas, or add for sets");
+        var kind = Word("call", Calls, "read, write, delete, cas or add (for sets)");
         var begin = _times.Read(_csv, start);
         var over = _csv[end].IsWhiteSpace() ? (long?)null : _times.Read(_csv, end);
         var outcome = _csv[_places["outcome"]].IsWhiteSpace() ? over is null ? HistoryOutcome.Info : HistoryOutcome.Ok
-            : Word("outcome", Outcomes, "ok, fail (it never takes effect) or unknown (it may)");
+            : Word("outcome", Outcomes, "ok, fail (did not take effect) or unknown (may have taken effect)");
         if (over < begin || (over is null && outcome == HistoryOutcome.Ok))
         {
             throw _csv.Wrong(
-                end, over is null ? "this is done, but has no end: write when its answer came." : "this ends before it begins: see whether --start and --end name the right columns.");
+                end,
+                over is null ? "This operation succeeded but has no end time. Add the time at which the response arrived."
+                : "This operation ends before it starts. Check that --start and --end specify the correct columns.");
         }
 
         var client = _csv[_places["client"]].IsWhiteSpace() ? null : _csv.TextOf(_places["client"]);
@@ -107,14 +112,15 @@ internal sealed class PlainCsv(string text, RecordedHistoryOptions options)
         var isCas = row.Kind == HistoryKind.Write && _csv[_places["call"]].Trim().Equals("cas", StringComparison.OrdinalIgnoreCase);
         if (row.Kind is HistoryKind.Write or HistoryKind.Add && _csv[value].IsEmpty)
         {
-            throw _csv.Wrong(value, "this writes no value: write one, or 'delete' as its call.");
+            throw _csv.Wrong(value, "This write has no value. Add a value, or change the call to 'delete'.");
         }
 
         return row.Kind switch
         {
             HistoryKind.Read => row.IsOk && !_csv[value].IsEmpty ? row with { Seen = [new HistoryValue(_csv.TextOf(value))] } : row,
             HistoryKind.Delete => row with { Written = new HistoryValue(null) },
-            _ when isCas && _places["expected"] < 0 => throw _csv.Wrong(_places["call"], "a cas needs a column with what it had to find: say which it is with --expected."),
+            _ when isCas && _places["expected"] < 0 => throw _csv.Wrong(_places["call"],
+                "A cas operation requires a column with the expected value. Specify the column with --expected."),
             _ => row with
             {
                 Written = new HistoryValue(_csv.TextOf(value)),
@@ -135,7 +141,7 @@ internal sealed class PlainCsv(string text, RecordedHistoryOptions options)
         var place = _places[column];
         return words.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(_csv[place].Trim(), out var meant)
             ? meant
-            : throw _csv.Wrong(place, $"'{_csv.TextOf(place)}' is no {column}: write {wanted}, or say with --{column} which column has it.");
+            : throw _csv.Wrong(place, $"Unknown {column} '{_csv.TextOf(place)}'. Use {wanted}, or specify a different column with --{column}.");
     }
 
     private static FrozenDictionary<string, T> Words<T>(params (T Meant, string Words)[] words) =>

@@ -20,7 +20,7 @@ public sealed record RecordedHistory(History History, RecordedFormat Format, Imm
     /// <summary>When all was at rest, and a reader asked all disks; null: nobody did.</summary>
     public Instant? SettledFrom { get; init; }
 
-    /// <summary>"EDN of Jepsen".</summary>
+    /// <summary>"Jepsen EDN".</summary>
     public string FormatName => RecordedHistoryException.NameOf(Format);
 
     /// <summary>What clients were told, without the reads at rest.</summary>
@@ -39,7 +39,7 @@ public sealed record RecordedHistory(History History, RecordedFormat Format, Imm
         var format = options.Format ?? FormatOf(text);
         if (options.IdleFor(format) is { } idle)
         {
-            throw new RecordedHistoryException(format, 1, 1, $"{idle} is said here by the file itself: leave it out.");
+            throw new RecordedHistoryException(format, 1, 1, $"The option {idle} does not apply to this file format. Remove the option.");
         }
 
         var read = format switch
@@ -48,9 +48,11 @@ public sealed record RecordedHistory(History History, RecordedFormat Format, Imm
             RecordedFormat.Csv => new PlainCsv(text, options).Read(),
             _ => new JepsenEdn(text, options).Read(),
         };
-        return read.History.Rows.Length == 0 ? throw new RecordedHistoryException(format, 1, 1, "no client asked for anything here: name another file.")
+        return read.History.Rows.Length == 0 ? throw new RecordedHistoryException(format, 1, 1,
+            "The file contains no client operations. Specify a different file.")
             : options.Initial is null && format != RecordedFormat.Run && FirstUnwritten(read.History) is { } ghost
-            ? read with { Notes = read.Notes.Add($"Nobody wrote {ghost}, which was read: where keys held it before, say so with --initial.") }
+            ? read with { Notes = read.Notes.Add(
+                $"A read returned {ghost}, which no operation wrote. If this is the initial value of the keys, specify it with --initial.") }
             : read;
     }
 

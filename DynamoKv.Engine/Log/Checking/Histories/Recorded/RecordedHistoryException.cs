@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Checking.Histories.Recorded;
 public sealed class RecordedHistoryException : FormatException
 {
     internal RecordedHistoryException(RecordedFormat format, int line, int column, string problem)
-        : base(string.Create(CultureInfo.InvariantCulture, $"line {line}, column {column}, read as {NameOf(format)}: {problem}")) =>
+        : base(string.Create(CultureInfo.InvariantCulture, $"line {line}, column {column} (read as {NameOf(format)}): {problem}")) =>
         (Format, Line, Column) = (format, line, column);
 
     /// <summary>What it was taken for.</summary>
@@ -22,8 +22,8 @@ public sealed class RecordedHistoryException : FormatException
     /// <summary>A format as people call it.</summary>
     internal static string NameOf(RecordedFormat format) => format switch
     {
-        RecordedFormat.Run => "history.csv of a run",
+        RecordedFormat.Run => "DynamoKv history.csv",
         RecordedFormat.Csv => "CSV",
-        _ => "EDN of Jepsen",
+        _ => "Jepsen EDN",
     };
 }

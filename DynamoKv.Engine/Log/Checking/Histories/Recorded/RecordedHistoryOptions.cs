@@ -24,10 +24,10 @@ public sealed record RecordedHistoryOptions
     /// <summary>What a file of a format says itself, although it is given here; null: nothing is given in vain.</summary>
     internal string? IdleFor(RecordedFormat format) =>
         format == RecordedFormat.Csv ? null
-        : Unit is not null ? "The unit of times"
-        : !Columns.IsEmpty ? $"The column '{Columns.Keys.Order(StringComparer.Ordinal).First()}'"
+        : Unit is not null ? "--unit"
+        : !Columns.IsEmpty ? $"--{Columns.Keys.Order(StringComparer.Ordinal).First()}"
         : format == RecordedFormat.Jepsen ? null
-        : Initial is not null ? "What keys held before"
-        : NothingIsUnknown ? "What a read without a value tells"
+        : Initial is not null ? "--initial"
+        : NothingIsUnknown ? "--nil-is-unknown"
         : null;
 }

@@ -57,10 +57,13 @@ public sealed class RecordedJudge
     private static string? Missing(string kind, RecordedHistory recorded)
     {
         var history = recorded.History;
-        return kind == "set_complete" ? history.Keys.Any(key => key.IsSet) ? null : "Nobody added anything to a set."
-            : !(kind is "no_lost_acked_writes" or "no_resurrection" ? history : recorded.Asked).Registers.Any(key => key.Rows.Any(row => Tells(row, kind))) ? "Nobody read a value."
-            : kind is "read_your_writes" or "monotonic_reads" && !history.NamesClients ? "The history does not say which client asked what."
-            : kind is "monotonic_writes" or "writes_follow_reads" or "no_false_siblings" && !recorded.TellsVersions ? "The history does not say what a write had seen: it has no contexts."
+        return kind == "set_complete" ? history.Keys.Any(key => key.IsSet) ? null : "The history contains no adds to a set."
+            : !(kind is "no_lost_acked_writes" or "no_resurrection" ? history : recorded.Asked).Registers.Any(key => key.Rows.Any(row => Tells(row, kind)))
+                ? "The history contains no successful reads."
+            : kind is "read_your_writes" or "monotonic_reads" && !history.NamesClients
+                ? "The history does not record which client issued each operation."
+            : kind is "monotonic_writes" or "writes_follow_reads" or "no_false_siblings" && !recorded.TellsVersions
+                ? "This check requires causal contexts, which the history does not record."
             : kind == "no_resurrection" && !IsAbout(kind, history) ? "No delete was acknowledged."
             : null;
     }
@@ -87,6 +90,6 @@ public sealed class RecordedJudge
         "monotonic_reads" => SessionGuarantee.MonotonicReads,
         "monotonic_writes" => SessionGuarantee.MonotonicWrites,
         "writes_follow_reads" => SessionGuarantee.WritesFollowReads,
-        _ => throw new ArgumentException($"There is no promise '{kind}': {string.Join(", ", Kinds)} are.", nameof(kind)),
+        _ => throw new ArgumentException($"Unknown check '{kind}'. Use one of: {string.Join(", ", Kinds)}.", nameof(kind)),
     };
 }

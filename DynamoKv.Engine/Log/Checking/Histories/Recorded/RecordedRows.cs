@@ -35,7 +35,7 @@ internal sealed class RecordedRows(RecordedHistoryOptions options)
             _sets.Add(row.Key);
         }
 
-        _rows.Add(row);
+        _rows.Add(row with { IsFromFile = true });
         _elements.Add(elements);
     }
 
@@ -72,7 +72,7 @@ internal sealed class RecordedRows(RecordedHistoryOptions options)
     private static HistoryRow First(Key key, string value, long at) => new()
     {
         Number = 0,
-        Operation = "before the history",
+        Operation = "before the history began",
         Kind = HistoryKind.Write,
         Key = key,
         Written = new HistoryValue(value),

@@ -52,14 +52,15 @@ internal sealed class RunCsv(string text)
         if (Needed.FirstOrDefault(column => !_places.ContainsKey(column)) is { } missing)
         {
             throw _csv.Wrong(
-                0, $"there is no column '{missing}': name the history.csv of a run, or read it with --format csv.");
+                0, $"Column '{missing}' was not found. Specify the history.csv file of a run, or read this file with --format csv.");
         }
 
         var width = _csv.Count;
         while (_csv.Read())
         {
             _rows.Add(_csv.Count == width ? Row()
-                : throw _csv.Wrong(_csv.Count - 1, $"this row has {_csv.Count} cells and the first line {width}: the file was cut off or changed."));
+                : throw _csv.Wrong(_csv.Count - 1,
+                    $"This row has {Phrase.Count(_csv.Count, "field", "fields")}, but the header has {width}. The file may have been truncated or edited."));
         }
 
         var tellsVersions = _places.ContainsKey("context");
@@ -76,14 +77,14 @@ internal sealed class RunCsv(string text)
             "put" => HistoryKind.Write,
             "delete" => HistoryKind.Delete,
             "add" => HistoryKind.Add,
-            var other => throw Wrong("kind", $"'{other}' is no kind of operation: get, put, delete, add and rest are."),
+            var other => throw Wrong("kind", $"Unknown operation kind '{other}'. Use get, put, delete, add or rest."),
         };
         var outcome = this["outcome"] switch
         {
             "ok" => HistoryOutcome.Ok,
             "fail" => HistoryOutcome.Fail,
             "info" => HistoryOutcome.Info,
-            var other => throw Wrong("outcome", $"'{other}' is no outcome: ok, fail and info are."),
+            var other => throw Wrong("outcome", $"Unknown outcome '{other}'. Use ok, fail or info."),
         };
         var dots = this["dots"].Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(DotOf).ToArray();
         var returned = this["returned_ms"].Length == 0 ? (Instant?)null : TimeOf("returned_ms");
@@ -96,10 +97,12 @@ internal sealed class RunCsv(string text)
             Key = Key.TryCreate(Plain(this["key"]), out var key, out var error) ? key : throw Wrong("key", error),
             Context = ContextOf(this["context"]),
             Invoked = TimeOf("invoked_ms"),
-            Returned = returned is null && outcome == HistoryOutcome.Ok ? throw Wrong("returned_ms", "this is done, but has no end: the file was changed.") : returned,
+            Returned = returned is null && outcome == HistoryOutcome.Ok ? throw Wrong("returned_ms",
+                "This operation succeeded but has no end time. The file may have been edited.") : returned,
             Outcome = outcome,
             BeginLine = _csv.Line,
             EndLine = _csv.Line,
+            IsFromFile = true,
         };
         return kind == HistoryKind.Read ? row with { Seen = Seen(dots) }
             : kind == HistoryKind.Write && this["written"].Length == 0 && dots.Length == 0 ? row
@@ -124,7 +127,8 @@ internal sealed class RunCsv(string text)
     };
 
     private Dot DotOf(string text) =>
-        Dot.TryParse(text, out var dot) ? dot : throw Wrong("dots", $"'{text}' names no write: the file was changed.");
+        Dot.TryParse(text, out var dot) ? dot : throw Wrong("dots",
+            $"'{text}' is not a valid dot (write identifier). The file may have been edited.");
 
     private Instant TimeOf(string column) => new(_times.Read(_csv, _places[column]));
 

@@ -41,8 +41,11 @@ public sealed class SessionByTimes(SessionGuarantee guarantee) : HistoryChecker
             }
         }
 
-        judged.Doubt = reads == 0 ? "No client read a key again that it knew something of." : null;
-        judged.Summary = $"{Phrase.Count(reads, "read", "reads")} showed nothing older than what the client {(guarantee == SessionGuarantee.ReadYourWrites ? "had written" : "had read")}.";
+        judged.Doubt = reads == 0
+            ? $"No client read a key that it had previously {(guarantee == SessionGuarantee.ReadYourWrites ? "written" : "read")}."
+            : null;
+        judged.Summary = $"No read returned a value older than one its client had already {(guarantee == SessionGuarantee.ReadYourWrites ? "written" : "read")} "
+            + $"({Phrase.Count(reads, "read", "reads")} checked).";
         return judged;
     }
 
@@ -50,8 +53,9 @@ public sealed class SessionByTimes(SessionGuarantee guarantee) : HistoryChecker
     {
         var (read, earlier) = (finding.Culprit, finding.First!);
         return new Explanation(
-            $"{Phrase.Opening(read)} showed {Phrase.Shown(read)} of '{read.Key}', which is older than what the same client's {Phrase.Of(earlier)} "
-            + $"{(earlier.IsWrite ? "wrote" : $"showed ({Phrase.Shown(earlier)})")} {Phrase.Time(read.Begin - earlier.End)} before{Phrase.Lines(earlier, read)}.",
+            $"{Phrase.Opening(read)} returned {Phrase.Shown(read)} for '{read.Key}', although the same client's {Phrase.Of(earlier)} "
+            + $"had {(earlier.IsWrite ? "written a newer value" : $"returned a newer value ({Phrase.Shown(earlier)})")} "
+            + $"{Phrase.Time(read.Begin - earlier.End)} earlier{Phrase.Lines(earlier, read)}.",
             [earlier, read]);
     }
 

@@ -35,12 +35,13 @@ public sealed class LinearizableRegister : HistoryChecker
             judged.Findings.AddRange(register.Impossible.Concat(search.Culprits).Select(read => new Finding(read)));
             if (search.IsOutOfBudget)
             {
-                judged.Doubt ??= Phrase.Text($"The search gave up on '{key.Key}' after {most:N0} steps: too many of its operations overlap.");
+                judged.Doubt ??= Phrase.Text(
+                    $"The linearizability search on '{key.Key}' stopped after {most:N0} steps because too many operations overlap.");
             }
         }
 
-        judged.Summary = $"{Phrase.Count(operations, "operation", "operations")} on {Phrase.Count(keys, "key", "keys")} "
-            + "stand in an order that explains every read.";
+        judged.Summary = $"The history of {Phrase.Count(operations, "operation", "operations")} on {Phrase.Count(keys, "key", "keys")} "
+            + "is linearizable.";
         return judged;
     }
 

@@ -31,18 +31,18 @@ internal static class RegisterExplanation
         }
 
         return new Explanation(
-            $"{Shown(read)}, although {Phrase.Of(missed)} was acknowledged {Phrase.Time(read.Begin - missed.End)} before it began{Phrase.Lines(missed, read)}.",
+            $"{Shown(read)}, although {Phrase.Of(missed)} was acknowledged {Phrase.Time(read.Begin - missed.End)} before the read began{Phrase.Lines(missed, read)}.",
             [missed, read]);
     }
 
     private static string Shown(HistoryRow read) =>
-        $"{Phrase.Opening(read)} {(read.Compared is null ? "showed" : "found")} {Phrase.Shown(read)} of '{read.Key}'";
+        $"{Phrase.Opening(read)} {(read.Compared is null ? "returned" : "found")} {Phrase.Shown(read)} for '{read.Key}'";
 
     private static Explanation Unordered(KeyRows key, HistoryRow read)
     {
         var register = new RegisterHistory(key);
         return (register.HasUniqueValues ? Inverted(register.Operations, read) : null) ?? Contradicted(register.Operations, read)
-            ?? new Explanation($"{Shown(read)}, and no order of the operations on that key explains this{Phrase.Lines(read)}.", [read]);
+            ?? new Explanation($"{Shown(read)}, but no ordering of the operations on that key allows this result{Phrase.Lines(read)}.", [read]);
     }
 
     // An earlier read had shown a newer value.
@@ -62,8 +62,8 @@ internal static class RegisterExplanation
             if (ownFirstEnd < lastBegins[earlier.Value] || own.Value == RegisterOperation.Nothing)
             {
                 return new Explanation(
-                    $"{Shown(read)} {Phrase.Time(own.Begin - earlier.End)} after {Phrase.Of(earlier.Row)} had shown {Phrase.Shown(earlier.Row)}, "
-                    + $"which is newer{Phrase.Lines(earlier.Row, read)}.",
+                    $"{Shown(read)} {Phrase.Time(own.Begin - earlier.End)} after {Phrase.Of(earlier.Row)} had returned {Phrase.Shown(earlier.Row)}, "
+                    + $"which is a newer state{Phrase.Lines(earlier.Row, read)}.",
                     [earlier.Row, read]);
             }
         }
@@ -86,9 +86,9 @@ internal static class RegisterExplanation
             .. search.HeldInstead.Select(value => operations.LastOrDefault(one => one.IsWrite && one.Value == value && one.Begin <= read.End).Row)
                 .OfType<HistoryRow>().OrderBy(row => row.Begin),
         ];
-        var held = writers.Length < search.HeldInstead.Count ? ["nothing"] : (string[])[];
-        var others = writers.Length == 0 ? held : [.. held, $"what {string.Join(" or ", writers.Select(Phrase.Of))} wrote"];
+        var held = writers.Length < search.HeldInstead.Count ? ["no value"] : (string[])[];
+        var others = writers.Length == 0 ? held : [.. held, $"the value written by {string.Join(" or ", writers.Select(Phrase.Of))}"];
         return new Explanation(
-            $"{Shown(read)}, although at its end the key can only have held {string.Join(" or ", others)}{Phrase.Lines([.. writers, read])}.", [.. writers, read]);
+            $"{Shown(read)}, but when the operation ended, the key could only have held {string.Join(" or ", others)}{Phrase.Lines([.. writers, read])}.", [.. writers, read]);
     }
 }

@@ -61,13 +61,14 @@ internal sealed class RegisterHistory
 
         if (read.LiveCount > 1)
         {
-            return $"a register holds one value at a time: {string.Join(" and ", read.Seen.Select(key.WriterOf).OfType<HistoryRow>().Select(Phrase.Of))}";
+            return "a register holds only one value at a time. The values came from "
+                + $"{string.Join(" and ", read.Seen.Select(key.WriterOf).OfType<HistoryRow>().Select(Phrase.Of).DefaultIfEmpty("unknown writes"))}";
         }
 
         var writer = key.WriterOf(LiveValue(read));
-        return writer is null ? "nobody wrote that"
-            : !writer.MayHaveHappened ? $"{Phrase.Of(writer)} was said to have failed"
-            : writer.Begin > read.End ? $"{Phrase.Of(writer)} began only afterwards"
+        return writer is null ? "no operation wrote that value"
+            : !writer.MayHaveHappened ? $"{Phrase.Of(writer)} was reported as failed"
+            : writer.Begin > read.End ? $"{Phrase.Of(writer)} did not begin until later"
             : null;
     }
 

@@ -33,7 +33,7 @@ public sealed class RegularRegister : HistoryChecker
             }
         }
 
-        judged.Summary = $"{Phrase.Count(reads, "read", "reads")} missed no write that was acknowledged before.";
+        judged.Summary = $"No read missed a previously acknowledged write ({Phrase.Count(reads, "read", "reads")} checked).";
         return judged;
     }
 

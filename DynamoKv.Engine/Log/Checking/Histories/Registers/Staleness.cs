@@ -40,8 +40,8 @@ public sealed class Staleness : HistoryChecker
         var report = Measure(history);
         var judged = new CheckerFindings
         {
-            Summary = $"{Phrase.Text($"{report.Stale.Length:N0} of ")}{Phrase.Count(report.Reads, "read", "reads")} "
-                + $"were stale ({Phrase.Share(report.StaleShare)}).",
+            Summary = $"{Phrase.Were(report.Stale.Length, report.Reads, "read", "reads")} "
+                + $"stale ({Phrase.Share(report.StaleShare)}).",
         };
         if (report.StaleShare > MaxShare)
         {
@@ -57,8 +57,8 @@ public sealed class Staleness : HistoryChecker
         var first = RegisterExplanation.Missed(history.Keys.First(key => key.Key == finding.Culprit.Key), finding.Culprit)!.Value;
         return first with
         {
-            Sentence = $"{Phrase.Share(report.StaleShare)} of {Phrase.Count(report.Reads, "read", "reads")} were stale, "
-                + $"more than {Phrase.Share(MaxShare)}: {first.Sentence}",
+            Sentence = $"{Phrase.Were(report.Stale.Length, report.Reads, "read", "reads")} stale ({Phrase.Share(report.StaleShare)}), "
+                + $"above the limit of {Phrase.Share(MaxShare)}. {first.Sentence}",
         };
     }
 

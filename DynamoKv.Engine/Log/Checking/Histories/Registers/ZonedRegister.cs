@@ -28,13 +28,13 @@ public sealed class ZonedRegister : HistoryChecker
             }
             else
             {
-                judged.Doubt ??= $"Two writes of '{key.Key}' can't be told apart: zones need unique values.";
+                judged.Doubt ??= $"Two writes to '{key.Key}' are indistinguishable. The zone-based check requires unique values.";
             }
 
             zoned += register.Operations.Length;
         }
 
-        judged.Summary = $"The zones of {Phrase.Count(zoned, "operation", "operations")} lie apart.";
+        judged.Summary = $"The zone-based check found no conflicts in {Phrase.Count(zoned, "operation", "operations")}.";
         return judged;
     }
 

@@ -47,7 +47,7 @@ public sealed class Availability : HistoryChecker
         var report = Measure(history);
         var judged = new CheckerFindings
         {
-            Doubt = report.Total == 0 ? "Nothing was asked in that window." : null,
+            Doubt = report.Total == 0 ? "No operations were requested in the time window." : null,
             Summary = $"{Sentence(history)}.",
         };
         if (report.Share < MinShare)
@@ -59,14 +59,14 @@ public sealed class Availability : HistoryChecker
     }
 
     private protected override Explanation Explain(History history, Finding finding) =>
-        new($"{Sentence(history)}, less than {Phrase.Share(MinShare)}; the first that was not: {Phrase.Of(finding.Culprit)}, "
-            + $"asked for '{finding.Culprit.Key}' {Phrase.At(finding.Culprit.IntendedAt)}{Phrase.Lines(finding.Culprit)}.", [finding.Culprit]);
+        new($"{Sentence(history)}, below the required {Phrase.Share(MinShare)}. The first unsuccessful operation was {Phrase.Of(finding.Culprit)} "
+            + $"on '{finding.Culprit.Key}', requested {Phrase.At(finding.Culprit.IntendedAt)}{Phrase.Lines(finding.Culprit)}.", [finding.Culprit]);
 
     private string Sentence(History history)
     {
         var (report, attempts) = (Measure(history), Counted(history).Sum(intent => intent.Attempts.Length));
-        return $"{Phrase.Text($"{report.Done:N0} of ")}{Phrase.Count(report.Total, "operation", "operations")} were done ({Phrase.Share(report.Share)})"
-            + (attempts == report.Total ? "" : $" in {Phrase.Count(attempts, "attempt", "attempts")}");
+        return $"{Phrase.Text($"{report.Done:N0} of ")}{Phrase.Count(report.Total, "operation", "operations")} succeeded "
+            + $"({Phrase.Share(report.Share)}{(attempts == report.Total ? "" : $"; {Phrase.Count(attempts, "attempt", "attempts")} in total")})";
     }
 
     private IEnumerable<HistoryIntent> Counted(History history) =>

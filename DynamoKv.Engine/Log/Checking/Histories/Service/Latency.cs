@@ -33,10 +33,10 @@ public sealed class Latency : HistoryChecker
     {
         if (Measure(history).Quantile(Share) is not { } quantile)
         {
-            return new CheckerFindings { Doubt = "Nothing was done in that window: nobody waited for an answer." };
+            return new CheckerFindings { Doubt = "No operation succeeded in the time window, so there is no latency to measure." };
         }
 
-        var judged = new CheckerFindings { Summary = $"{Sentence(history, quantile)}." };
+        var judged = new CheckerFindings { Summary = Sentence(history, quantile) };
         if (quantile > Max)
         {
             judged.Findings.AddRange(Wanted(history).Where(intent => intent.Wait > Max).Select(intent => new Finding(intent.DoneBy!, Others: intent.Attempts)));
@@ -46,16 +46,20 @@ public sealed class Latency : HistoryChecker
     }
 
     private protected override Explanation Explain(History history, Finding finding) =>
-        new($"{Sentence(history, Measure(history).Quantile(Share)!.Value)}, longer than {Phrase.Time(Max)}; the first that did: {Phrase.Of(finding.Culprit)} of "
-            + $"'{finding.Culprit.Key}' with {Phrase.Time(finding.Culprit.Returned!.Value - finding.Culprit.IntendedAt)}{Phrase.Lines(finding.Culprit)}"
-            + $"{OwnLine.Phrased(history, finding.Others![0])}.", [finding.Culprit]);
+        new(Sentence(history, Measure(history).Quantile(Share)!.Value, $", above the limit of {Phrase.Time(Max)}")
+            + $" The first operation over the limit was {Phrase.Of(finding.Culprit)} on "
+            + $"'{finding.Culprit.Key}', which took {Phrase.Time(finding.Culprit.Returned!.Value - finding.Culprit.IntendedAt)}{Phrase.Lines(finding.Culprit)}."
+            + OwnLine.Phrased(history, finding.Others![0]), [finding.Culprit]);
 
     // What was never done has no latency: whoever reads the percentile has to know how much that was.
-    private string Sentence(History history, TimeSpan quantile)
+    private string Sentence(History history, TimeSpan quantile, string comparison = "")
     {
         var (done, wanted) = (Measure(history).Sorted.Length, Wanted(history).Count());
-        var rest = wanted > done ? $", {Phrase.Count(wanted - done, "other is", "others are")} not known to be done" : "";
-        return $"The {Phrase.Text($"{Share * 100:0.###}")}th percentile of {Phrase.Count(done, "operation that was", "operations that were")} done took {Phrase.Time(quantile)}{rest}";
+        var rest = wanted > done
+            ? $" This excludes {Phrase.Count(wanted - done, "operation", "operations")} that failed or had an unknown outcome."
+            : "";
+        return $"The p{Phrase.Text($"{Share * 100:0.###}")} latency of {Phrase.Count(done, "successful operation", "successful operations")} "
+            + $"was {Phrase.Time(quantile)}{comparison}.{rest}";
     }
 
     private IEnumerable<HistoryIntent> Wanted(History history) =>

@@ -7,8 +7,8 @@ namespace DynamoKv.Engine.Checking.Histories.Service;
 internal static class OwnLine
 {
     /// <summary>
-    /// "; it stood 985.0 ms in its client's own line, most of it behind read c1-4 (lines 12, 40)"; nothing when it was
-    /// asked in time.
+    /// A sentence, with a leading space, that says how long the operation waited in its client's queue; empty if it
+    /// was sent on time.
     /// </summary>
     /// <param name="first">The first attempt.</param>
     public static string Phrased(History history, HistoryRow first)
@@ -19,9 +19,9 @@ internal static class OwnLine
         }
 
         var behind = LongestAhead(history, first) is { } longest
-            ? $", most of it behind {Phrase.Of(longest)}{Phrase.Lines(longest)}"
+            ? $", mostly behind {Phrase.Of(longest)}{Phrase.Lines(longest)}"
             : "";
-        return $"; it stood {Phrase.Time(first.Invoked - first.IntendedAt)} in its client's own line{behind}";
+        return $" That operation waited {Phrase.Time(first.Invoked - first.IntendedAt)} in the client's queue{behind}.";
     }
 
     // Each operation holds the line until the next begins: one that failed without an answer does, too.

@@ -24,7 +24,8 @@ public sealed class Timeliness : HistoryChecker
     private protected override CheckerFindings Judge(History history)
     {
         var (wanted, late) = Measure(history);
-        var judged = new CheckerFindings { Doubt = wanted == 0 ? "Nothing was asked in that time." : null, Summary = $"{Sentence(wanted, late.Length)}." };
+        var judged = new CheckerFindings { Doubt = wanted == 0
+            ? "No operations were requested in the time window." : null, Summary = $"{Sentence(wanted, late.Length)}." };
         if (wanted - late.Length < LatencyReport.CountOf(Share, wanted))
         {
             judged.Findings.AddRange(late.Select(intent => new Finding(intent.Attempts[0], Others: intent.Attempts[1..])));
@@ -37,13 +38,13 @@ public sealed class Timeliness : HistoryChecker
     {
         var (wanted, late) = Measure(history);
         return new Explanation(
-            $"{Sentence(wanted, late.Length)}, less than {Phrase.Share(Share)}; the first that was not: {Phrase.Of(finding.Culprit)}, "
-            + $"asked for '{finding.Culprit.Key}' {Phrase.At(finding.Culprit.IntendedAt)}{Phrase.Lines(finding.Culprit)}"
-            + $"{OwnLine.Phrased(history, finding.Culprit)}.", [finding.Culprit]);
+            $"{Sentence(wanted, late.Length)}, below the required {Phrase.Share(Share)}. The first slow or unsuccessful operation was {Phrase.Of(finding.Culprit)} "
+            + $"on '{finding.Culprit.Key}', requested {Phrase.At(finding.Culprit.IntendedAt)}{Phrase.Lines(finding.Culprit)}."
+            + OwnLine.Phrased(history, finding.Culprit), [finding.Culprit]);
     }
 
     private string Sentence(int wanted, int late) =>
-        $"{Phrase.Text($"{wanted - late:N0} of ")}{Phrase.Count(wanted, "operation", "operations")} were done within {Phrase.Time(Max)} "
+        $"{Phrase.Text($"{wanted - late:N0} of ")}{Phrase.Count(wanted, "operation", "operations")} succeeded within {Phrase.Time(Max)} "
         + $"({Phrase.Share(wanted == 0 ? 1 : (double)(wanted - late) / wanted)})";
 
     private (int Wanted, ImmutableArray<HistoryIntent> Late) Measure(History history)

@@ -15,7 +15,7 @@ public sealed class SessionChecker(SessionGuarantee guarantee) : HistoryChecker
         SessionGuarantee.MonotonicReads => "monotonic reads",
         SessionGuarantee.MonotonicWrites => "monotonic writes",
         SessionGuarantee.WritesFollowReads => "writes follow reads",
-        _ => throw new InvalidOperationException($"There is no guarantee '{guarantee}'."),
+        _ => throw new InvalidOperationException($"Unknown session guarantee '{guarantee}'."),
     };
 
     private bool IsAboutOwnWrites => guarantee is SessionGuarantee.ReadYourWrites or SessionGuarantee.MonotonicWrites;
@@ -43,8 +43,9 @@ public sealed class SessionChecker(SessionGuarantee guarantee) : HistoryChecker
             }
         }
 
-        judged.Doubt = without == 0 ? null : $"{Phrase.Count(without, "operation comes", "operations come")} without a context: nobody knows what was seen.";
-        judged.Summary = $"{Phrase.Count(operations, "operation", "operations")} knew what their clients had known before.";
+        judged.Doubt = without == 0 ? null
+            : $"{Phrase.Count(without, "operation has", "operations have")} no causal context, so the guarantee cannot be checked.";
+        judged.Summary = $"The {Name} guarantee held for {Phrase.Count(operations, "operation", "operations")}.";
         return judged;
     }
 
@@ -55,25 +56,25 @@ public sealed class SessionChecker(SessionGuarantee guarantee) : HistoryChecker
         var sentence = guarantee switch
         {
             SessionGuarantee.ReadYourWrites =>
-                $"{Phrase.Opening(later)} of {client} showed {Phrase.Shown(later)} of '{later.Key}', although {client}'s own {Phrase.Of(missing)} was "
-                + $"acknowledged {Ago(missing, later)} before",
+                $"{Phrase.Opening(later)} by {client} returned {Phrase.Shown(later)} for '{later.Key}', although {client}'s own {Phrase.Of(missing)} was "
+                + $"acknowledged {Ago(missing, later)} earlier",
             SessionGuarantee.MonotonicReads =>
-                $"{Phrase.Opening(later)} of {client} showed {Phrase.Shown(later)} of '{later.Key}' and knew nothing of {Phrase.Of(missing)}, "
-                + $"which {client}'s {Phrase.Of(earlier)} had known {Ago(earlier, later)} before",
+                $"{Phrase.Opening(later)} by {client} returned {Phrase.Shown(later)} for '{later.Key}' and missed {Phrase.Of(missing)}, "
+                + $"which {client}'s {Phrase.Of(earlier)} had observed {Ago(earlier, later)} earlier",
             SessionGuarantee.MonotonicWrites =>
-                $"{client}'s {Phrase.Of(later)} on '{later.Key}' stands beside {client}'s own {Phrase.Of(missing)} and not after it, "
-                + $"although that was acknowledged {Ago(missing, later)} before",
+                $"{Phrase.Opening(later)} by {client} on '{later.Key}' does not descend from {client}'s own {Phrase.Of(missing)}, "
+                + $"which was acknowledged {Ago(missing, later)} earlier",
             _ =>
-                $"{client}'s {Phrase.Of(later)} on '{later.Key}' does not come after {Phrase.Of(missing)}, which {client}'s {Phrase.Of(earlier)} had known "
-                + $"{Ago(earlier, later)} before",
+                $"{Phrase.Opening(later)} by {client} on '{later.Key}' does not descend from {Phrase.Of(missing)}, which {client}'s {Phrase.Of(earlier)} had observed "
+                + $"{Ago(earlier, later)} earlier",
         };
         HistoryRow[] rows = [.. new[] { missing, earlier, later }.DistinctBy(row => row.Number)];
         return new Explanation($"{sentence}{Phrase.Lines(rows)}.", [.. rows]);
     }
 
     private static string? Obstacle(History history) =>
-        !history.TellsCausality ? "Last-write-wins keeps no contexts that say what was seen."
-        : history.Rows.Length > 0 && !history.NamesClients ? "The history does not say which client asked what."
+        !history.TellsCausality ? "This check requires causal contexts, which last-write-wins does not keep."
+        : history.Rows.Length > 0 && !history.NamesClients ? "The history does not record which client issued each operation."
         : null;
 
     // A write of unknown outcome of which no version is known, and which no read showed, may never have been done.
