@@ -16,7 +16,7 @@ internal static class AssertionJudge
         Decide(assertion, evidence) is var verdict && verdict.Outcome != VerdictOutcome.Unknown && MissingEvidence.For(assertion, evidence) is { } nothing
             ? Say(assertion, verdict.Kind, VerdictOutcome.Unknown, nothing)
             : verdict.Outcome == VerdictOutcome.Fail && BrokenDuring(verdict.Lines, evidence) is { Length: > 0 } faults
-            ? verdict with { Sentence = $"{verdict.Sentence} Broken meanwhile ({string.Join("; ", faults)})." }
+            ? verdict with { Sentence = $"{verdict.Sentence} Active {(faults.Length == 1 ? "fault" : "faults")} at the time: {string.Join("; ", faults)}." }
             : verdict;
 
     /// <summary>What was broken while the operations were under way that a sentence names: why it happened, more often than not.</summary>
@@ -55,18 +55,19 @@ internal static class AssertionJudge
         Assertion.Siblings siblings => SiblingAssertion.Judge(siblings, evidence),
         Assertion.HintsDrained drained => evidence.Watch.HintsAt(drained) switch
         {
-            (false, _) => Say(drained, "hints_drained", VerdictOutcome.Unknown, "The run ended before that time."),
-            (_, null) => Say(drained, "hints_drained", VerdictOutcome.Pass, "Nobody kept a hint at that time."),
+            (false, _) => Say(drained, "hints_drained", VerdictOutcome.Unknown, "The run ended before the deadline for delivering hints."),
+            (_, null) => Say(drained, "hints_drained", VerdictOutcome.Pass, "No undelivered hints remained at the deadline."),
             (_, { } kept) => Torn(drained, "hints_drained", kept, evidence),
         },
         Assertion.MerkleEqual => evidence.Disks.Trees.IsEmpty
-            ? Say(assertion, "merkle_equal", VerdictOutcome.Unknown, "No node keeps Merkle trees.")
+            ? Say(assertion, "merkle_equal", VerdictOutcome.Unknown, "No node has Merkle trees to compare.")
             : Running.Disks.RootsThatDiffer(evidence.Disks) is { } rift
             ? Torn(assertion, "merkle_equal", rift, evidence)
-            : Say(assertion, "merkle_equal", VerdictOutcome.Pass, Phrase.Text($"{evidence.Disks.Trees.Length:N0} trees were compared, and those of one range have one root.")),
+            : Say(assertion, "merkle_equal", VerdictOutcome.Pass,
+                $"The Merkle roots match for every range ({Phrase.Count(evidence.Disks.Trees.Length, "tree", "trees")} compared)."),
         Assertion.Durable => UnderReplicationAssertion.Judge(assertion, evidence),
         Assertion.Eventually eventually => ConvergenceAssertions.Judge(eventually, evidence),
-        _ => throw new InvalidOperationException($"There is no judge for {assertion.GetType().Name}."),
+        _ => throw new InvalidOperationException($"No checker exists for the assertion type {assertion.GetType().Name}."),
     };
 
     /// <summary>A verdict in the words of the language.</summary>

@@ -9,10 +9,12 @@ namespace DynamoKv.Engine.Scenarios.Running;
 /// </summary>
 internal static class ConvergenceAssertions
 {
-    private const string Stormy = "The run was never calm: a fault was active or a node down until its end.";
-    private const string NotYet = "Faults, clients or steps are still to come.";
+    private const string Stormy =
+        "Convergence cannot be measured because a fault was active or a node was down until the end of the run.";
+    private const string NotYet =
+        "Convergence cannot be measured yet because faults, client requests or steps are still pending.";
 
-    private static readonly string Looks = $"(looked at every {Took(Watch.Every)})";
+    private static readonly string Looks = $"(checked every {Took(Watch.Every)})";
 
     public static AssertionVerdict Judge(Assertion.Converged converged, Evidence evidence)
     {
@@ -24,7 +26,7 @@ internal static class ConvergenceAssertions
 
         if (watch.LastWrite is null && MissingEvidence.IsEmpty(evidence))
         {
-            return AssertionJudge.Say(converged, "converged", VerdictOutcome.Unknown, "Nobody wrote anything: there was nothing in which replicas could differ.");
+            return AssertionJudge.Say(converged, "converged", VerdictOutcome.Unknown, "Nothing was written, so the replicas could not diverge.");
         }
 
         var old = "";
@@ -33,26 +35,28 @@ internal static class ConvergenceAssertions
             var behind = (watch.CaughtUpAt ?? evidence.End) - fault;
             if (watch.CaughtUpAt is null)
             {
-                return AssertionJudge.Torn(converged, "converged", watch.Missing!, evidence, $"{Took(behind)} after the last fault: ");
+                return AssertionJudge.Torn(converged, "converged", watch.Missing!, evidence,
+                    $"The replicas had not caught up {Took(behind)} after the last fault. ");
             }
 
-            old = $"{Took(behind)} after the last fault every replica held what had been written before, and no hint of it was left";
+            old = $"All earlier writes had reached every replica, with no hints left for them, {Took(behind)} after the last fault";
             if (behind > converged.Within)
             {
                 return AssertionJudge.Say(converged, "converged", VerdictOutcome.Fail, $"{old} {Looks}{TooLong(converged.Within)}");
             }
 
-            old += "; ";
+            old += ". ";
         }
 
         var (from, what) = Later(watch.LastFault, watch.LastWrite);
         if (watch.EqualSince is not { } equal)
         {
-            return AssertionJudge.Torn(converged, "converged", watch.Unrest!, evidence, $"{Took(evidence.End - from)} after {what}: ");
+            return AssertionJudge.Torn(converged, "converged", watch.Unrest!, evidence,
+                $"The replicas had not converged {Took(evidence.End - from)} after {what}. ");
         }
 
         var took = Between(from, equal);
-        var sentence = $"{old}{Took(took)} after {what} all replicas were equal and no hint was left {Looks}";
+        var sentence = $"{old}All replicas were identical and no hints remained {Took(took)} after {what} {Looks}";
         return took <= converged.Within
             ? AssertionJudge.Say(converged, "converged", VerdictOutcome.Pass, $"{sentence}.")
             : AssertionJudge.Say(converged, "converged", VerdictOutcome.Fail, sentence + TooLong(converged.Within));
@@ -68,8 +72,8 @@ internal static class ConvergenceAssertions
 
         var (from, what) = Later(watch.LastFault, watch.LastWriteOf(eventually));
         var sentence = watch.ReachedAt(eventually) is { } at
-            ? $"{state} held {Took(Between(from, at))} after {what} {Looks}"
-            : $"{state} did not hold within {Took(evidence.End - from)} after {what}";
+            ? $"The condition {state} was met {Took(Between(from, at))} after {what} {Looks}"
+            : $"The condition {state} was still not met {Took(evidence.End - from)} after {what}";
         return watch.ReachedAt(eventually) is { } reached && reached - from <= eventually.Within
             ? AssertionJudge.Say(eventually, "eventually", VerdictOutcome.Pass, $"{sentence}.")
             : AssertionJudge.Torn(eventually, "eventually", new Divergence(sentence + TooLong(eventually.Within), state.Key, [.. evidence.Disks.Nodes.Select(node => node.Node)]), evidence);
@@ -80,12 +84,12 @@ internal static class ConvergenceAssertions
     private static (Instant From, string What) Later(Instant? fault, Instant? write) =>
         fault is { } last && !(write > last) ? (last, "the last fault")
         : write is { } asked ? (asked, "the last write")
-        : (Instant.Zero, "the beginning");
+        : (Instant.Zero, "the start of the run");
 
     // What was so before it counted was so at once.
     private static TimeSpan Between(Instant from, Instant until) => until > from ? until - from : TimeSpan.Zero;
 
     private static string Took(TimeSpan time) => Phrase.Time(time.Ticks / TimeSpan.TicksPerMicrosecond);
 
-    private static string TooLong(TimeSpan within) => $": {Took(within)} were allowed.";
+    private static string TooLong(TimeSpan within) => $". The limit is {Took(within)}.";
 }

@@ -43,7 +43,7 @@ internal static class Disks
             {
                 if (!rows.TryGetValue(primary, out var held))
                 {
-                    return new Divergence($"{primary}, a primary of '{key}', is down.", key, [primary]);
+                    return new Divergence($"{primary}, a primary replica of '{key}', is down.", key, [primary]);
                 }
 
                 var own = held.RowOf(key);

@@ -113,7 +113,7 @@ internal sealed record Evidence
     {
         Number = number,
         Process = client,
-        Operation = $"of {client ?? "a client"}, who found nobody",
+        Operation = $"by {client ?? "a client"} (no node was up)",
         Kind = kind switch { OperationKind.Get => HistoryKind.Read, OperationKind.Delete => HistoryKind.Delete, _ => HistoryKind.Write },
         Key = key,
         Written = kind == OperationKind.Delete ? new HistoryValue(null) : null,

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Projections.Series;
 
 namespace DynamoKv.Engine.Scenarios.Running;
@@ -31,5 +32,6 @@ public sealed class FaultFold
     /// <summary>All windows so far, in the order in which they began.</summary>
     /// <param name="now">When those end that nobody closed.</param>
     public ImmutableArray<FaultWindow> Windows(Instant now) => [.. _seen.All.Select(window => new FaultWindow(
-        window.Fault is { } fault ? $"{fault}: {window.What}" : window.What, window.From, window.Until ?? now, window.Line) { IsOpen = window.Until is null })];
+        window.Fault is { } fault ? $"{fault}: {FaultWords.Of(window.What)}" : window.What,
+        window.From, window.Until ?? now, window.Line) { IsOpen = window.Until is null })];
 }

@@ -21,15 +21,16 @@ internal static class FreshnessAssertions
         var share = new Proportion(looks.Count(look => look.IsFresh), looks.Length);
         if (looks.Length == 0)
         {
-            return AssertionJudge.Say(wanted, "fresh_probability", VerdictOutcome.Unknown, "No read began so long after an acknowledged write and before the next one.");
+            return AssertionJudge.Say(wanted, "fresh_probability", VerdictOutcome.Unknown,
+                $"No read began at least {Phrase.Time(wanted.At)} after an acknowledged write and before the next write.");
         }
 
         var interval = share.Wilson(NormalQuantile.TwoSided(wanted.Confidence));
         var outcome = interval.Low >= wanted.Min ? VerdictOutcome.Pass : interval.High < wanted.Min ? VerdictOutcome.Fail : VerdictOutcome.Unknown;
         HistoryRow[] stale = [.. looks.Where(look => !look.IsFresh).Select(look => look.Read)];
-        var sentence = $"{Phrase.Share(share.Share)} of {Phrase.Count(looks.Length, "read", "reads")} that began {Phrase.Time(wanted.At.Ticks / 10)} or more "
-            + $"after the last acknowledged write were fresh ({Phrase.Share(wanted.Confidence)} interval "
-            + $"{Phrase.Share(interval.Low)} to {Phrase.Share(interval.High)}; at least {Phrase.Share(wanted.Min)} are asked for).";
+        var sentence = $"Of {Phrase.Count(looks.Length, "read", "reads")} that began at least {Phrase.Time(wanted.At.Ticks / 10)} "
+            + $"after the last acknowledged write, {Phrase.Share(share.Share)} were fresh ({Phrase.Share(wanted.Confidence)} confidence interval: "
+            + $"{Phrase.Share(interval.Low)} to {Phrase.Share(interval.High)}). The required minimum is {Phrase.Share(wanted.Min)}.";
         return stale is [var first, ..]
             ? AssertionJudge.Say(wanted, "fresh_probability", outcome, sentence, first.BeginLine, first.EndLine) with { Witness = outcome == VerdictOutcome.Fail ? [.. stale] : [] }
             : AssertionJudge.Say(wanted, "fresh_probability", outcome, sentence);
@@ -40,13 +41,15 @@ internal static class FreshnessAssertions
         var expected = Expected(evidence);
         if (expected.Length < FewestReads)
         {
-            return AssertionJudge.Say(wanted, "pbs_matches", VerdictOutcome.Unknown, $"{Phrase.Count(expected.Length, "read", "reads")} while no fault was active: {FewestReads} are the fewest.");
+            return AssertionJudge.Say(wanted, "pbs_matches", VerdictOutcome.Unknown,
+                $"Too few reads ran while no fault was active ({expected.Length} of {FewestReads} required).");
         }
 
         var (predicted, measured) = Compare(expected);
         var interval = measured.Wilson();
-        var sentence = $"The model predicts {Phrase.Share(predicted)} fresh reads for these legs and these times, measured are {Phrase.Share(measured.Share)} "
-            + $"of {Phrase.Count(expected.Length, "read", "reads")} (95% interval {Phrase.Share(interval.Low)} to {Phrase.Share(interval.High)}).";
+        var sentence = $"The PBS model predicts {Phrase.Share(predicted)} fresh reads for these network latencies and read times. "
+            + $"The run measured {Phrase.Share(measured.Share)} "
+            + $"of {Phrase.Count(expected.Length, "read", "reads")} (95% confidence interval: {Phrase.Share(interval.Low)} to {Phrase.Share(interval.High)}).";
         if (Math.Abs(predicted - measured.Share) <= wanted.Tolerance)
         {
             return AssertionJudge.Say(wanted, "pbs_matches", VerdictOutcome.Pass, sentence);

@@ -21,16 +21,17 @@ internal static class IdleSteps
     }
 
     private static string? TellUnbegun(StillRun run) => run.UnbegunFaults.IsEmpty ? null
-        : $"{Names([.. run.UnbegunFaults.Select(id => $"'{id}'")])} never began: the event or the time for that did not come before 'until'.";
+        : $"{(run.UnbegunFaults.Length == 1 ? "Fault" : "Faults")} {Names([.. run.UnbegunFaults.Select(id => $"'{id}'")])} never started "
+            + "because the trigger event or start time did not occur before 'until'.";
 
     private static string? TellLate(ScenarioFile file, Instant end) => file.ByHand.Any(line => line.At > end)
-        ? $"What 'by_hand' has after {ScenarioText.Duration(end.SinceStart)} was not done: the run ended then."
+        ? $"The run ended at {ScenarioText.Duration(end.SinceStart)}, so later 'by_hand' actions were not performed."
         : null;
 
     // No mistake of the file: a sweep may pass through such a cell, and a run may change N.
     private static string? TellTerms(ScenarioFile file) =>
         file.Workload is { Clients: > 0 } work && file.Cluster.Node.ProblemWith(file.Cluster.Node.Quorum, work.Request) is { } problem
-            ? $"Nodes refuse 'workload.request': {problem}"
+            ? $"The nodes reject the settings in 'workload.request'. {LoggedText.ForDisplay(problem)}"
             : null;
 
     // "2 nodes of 'roll' never had their turn: D and E."
@@ -39,7 +40,8 @@ internal static class IdleSteps
         string[] missed = fault.InTurn is null ? []
             : [.. fault.What.Selectors.SelectMany(selector => NodesOf(selector, file)).Where((_, index) => fault.Begins + fault.TurnOf(index) >= Instant.After(file.Until)).Select(node => node.Value)];
         return missed.Length == 0 ? null
-            : string.Create(CultureInfo.InvariantCulture, $"{missed.Length:N0} {(missed.Length == 1 ? "node" : "nodes")} of '{fault.Id}' never had their turn before 'until': {Names(missed)}.");
+            : string.Create(CultureInfo.InvariantCulture,
+                $"Fault '{fault.Id}' did not reach {missed.Length:N0} {(missed.Length == 1 ? "node" : "nodes")} before 'until': {Names(missed)}.");
     }
 
     // Files that were written so go on working: a node counts for the first group that has it.
@@ -53,8 +55,8 @@ internal static class IdleSteps
         var places = partition.Groups.SelectMany(group => NodesOf(group, file).Distinct()).CountBy(node => node);
         string[] shared = [.. places.Where(node => node.Value > 1).Select(node => node.Key.Value)];
         return shared.Length == 0 ? null
-            : $"'{fault.Id}' has {Names(shared)} in two groups, and only the first counted: "
-                + "leave a node out of all groups if it is to reach both sides.";
+            : $"Fault '{fault.Id}' lists {Names(shared)} in more than one group, and only the first group applies. "
+                + "To let a node reach both sides of the partition, omit it from all groups.";
     }
 
     private static IEnumerable<NodeId> NodesOf(NodeSelector selector, ScenarioFile file) => selector switch
@@ -75,7 +77,7 @@ internal static class IdleSteps
 
         var taken = log.Select(entry => entry.What).OfType<WorldEvent.OfClient>().Select(what => what.Intent).ToHashSet(StringComparer.Ordinal);
         ScriptStep[] idle = [.. script.Where(step => !taken.Contains(step.Id))];
-        var groups = idle.GroupBy(step => step.Start is ScriptStart.After after ? $"waited for {after.Awaited}" : "had no time left", StringComparer.Ordinal);
+        var groups = idle.GroupBy(step => step.Start is ScriptStart.After after ? $"waited for {after.Awaited}" : "did not start before the run ended", StringComparer.Ordinal);
         var count = string.Create(CultureInfo.InvariantCulture, $"{idle.Length:N0} {(idle.Length == 1 ? "step" : "steps")} never ran");
         return idle.Length == 0 ? null : $"{count}: {string.Join("; ", groups.Select(group => $"{Names([.. group.Select(step => step.Id)])} {group.Key}"))}.";
     }

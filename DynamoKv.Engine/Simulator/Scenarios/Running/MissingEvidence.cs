@@ -17,11 +17,12 @@ internal static class MissingEvidence
         Assertion.Linearizable linear => WithoutReads(evidence, linear.Key),
         Assertion.Regular regular => WithoutReads(evidence, regular.Key),
         Assertion.NoFalseSiblings => WithoutReads(evidence),
-        Assertion.NoLostWrites => HasDone(evidence, HistoryKind.Write) ? null : "No write was acknowledged, but for adds to sets, of which set_complete speaks.",
+        Assertion.NoLostWrites => HasDone(evidence, HistoryKind.Write) ? null
+            : "No write was acknowledged. Adds to sets are checked separately by set_complete.",
         Assertion.NoResurrection => HasDone(evidence, HistoryKind.Delete) ? null : "No delete was acknowledged.",
         Assertion.Session session => WithoutSession(session.Guarantee, evidence.Asked),
-        Assertion.MerkleEqual => IsEmpty(evidence) ? "Nobody wrote anything: the trees are empty." : null,
-        Assertion.Eventually { State.Key: var key } => IsWritten(evidence, key) ? null : $"Nobody wrote '{key}'{Meant(evidence, key)}",
+        Assertion.MerkleEqual => IsEmpty(evidence) ? "Nothing was written, so the Merkle trees are empty." : null,
+        Assertion.Eventually { State.Key: var key } => IsWritten(evidence, key) ? null : $"No client wrote to '{key}'{Meant(evidence, key)}",
         _ => null,
     };
 
@@ -32,11 +33,12 @@ internal static class MissingEvidence
     {
         if (key is { } wanted && evidence.Asked.Rows.All(row => row.Key != wanted))
         {
-            return $"Nobody asked for '{wanted}'{Meant(evidence, wanted)}";
+            return $"No client requested '{wanted}'{Meant(evidence, wanted)}";
         }
 
         var reads = evidence.Asked.OfKey(key).Registers.SelectMany(rows => rows.Reads).Where(read => window.Contains(read.Invoked));
-        return reads.Any() ? null : $"No read{(key is null ? "" : $" of '{key}'")}{(window == TimeWindow.Always ? "" : " in that window")} was answered.";
+        return reads.Any() ? null
+            : $"No read{(key is null ? "" : $" of '{key}'")}{(window == TimeWindow.Always ? "" : " in the time window")} succeeded.";
     }
 
     private static bool HasDone(Evidence evidence, HistoryKind kind) => evidence.Asked.Registers.SelectMany(key => key.Rows).Any(row => row.IsOk && row.Kind == kind);
@@ -56,12 +58,12 @@ internal static class MissingEvidence
         };
         var hasPair = history.Registers.SelectMany(key => key.Rows.Where(row => row is { Process: not null, IsOk: true }).GroupBy(row => row.Process))
             .Any(session => session.SkipWhile(row => row.IsWrite != (earlier == "written")).Skip(1).Any(row => row.IsWrite == (later == "written")));
-        return hasPair ? null : $"No client has {later} a key that it had {earlier} before.";
+        return hasPair ? null : $"No client {(later == "written" ? "wrote" : "read")} a key that it had previously {earlier}.";
     }
 
     private static string Meant(Evidence evidence, Key key)
     {
         string[] known = [.. evidence.Asked.Keys.Select(one => one.Key.ToString())];
-        return NearestWord.Find(key.ToString(), known) is { } near ? $": did you mean '{near}'?" : ".";
+        return NearestWord.Find(key.ToString(), known) is { } near ? $". Did you mean '{near}'?" : ".";
     }
 }

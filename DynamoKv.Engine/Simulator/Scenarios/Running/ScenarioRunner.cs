@@ -34,7 +34,8 @@ public sealed class ScenarioRunner : IDisposable
         ArgumentNullException.ThrowIfNull(run);
         _file = file;
         Run = run;
-        _watch = run.Watch as Watch ?? throw new ArgumentException("The run was not watched from its beginning: make it with Begin.", nameof(run));
+        _watch = run.Watch as Watch ?? throw new ArgumentException(
+            "The run was not monitored from the start. Create it with ScenarioRunner.Begin.", nameof(run));
         End = Instant.After(EndOf(file));
     }
 

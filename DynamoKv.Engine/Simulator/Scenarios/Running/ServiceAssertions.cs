@@ -10,11 +10,13 @@ internal static class ServiceAssertions
 {
     public static AssertionVerdict Judge(Assertion.Recovered recovered, Evidence evidence)
     {
-        var name = recovered.Fault is { } id ? $"'{id}'" : "the last fault";
+        var name = recovered.Fault is { } id ? $"fault '{id}'" : "the last fault";
         if ((recovered.Fault is { } fault ? evidence.FaultEnds.GetValueOrDefault(fault) : evidence.Watch.LastFault) is not { } end)
         {
             return AssertionJudge.Say(
-                recovered, "recovered", VerdictOutcome.Unknown, recovered.Fault is null ? "Nothing was broken: there was nothing to recover from." : $"{name} never began, or never ended.");
+                recovered, "recovered", VerdictOutcome.Unknown, recovered.Fault is null
+                    ? "No fault occurred, so there was nothing to recover from."
+                    : $"Fault '{recovered.Fault}' never started or never ended.");
         }
 
         var verdict = AssertionJudge.Told(
@@ -27,7 +29,7 @@ internal static class ServiceAssertions
                 Window = new TimeWindow(end + recovered.Within),
             },
             evidence.Asked);
-        return verdict with { Sentence = $"Later than {Took(recovered.Within)} after the end of {name}: {char.ToLowerInvariant(verdict.Sentence[0])}{verdict.Sentence[1..]}" };
+        return verdict with { Sentence = $"{verdict.Sentence} The time window starts {Took(recovered.Within)} after {name} ended." };
     }
 
     /// <summary>The other window gives the bound that this one has to keep.</summary>
@@ -48,11 +50,18 @@ internal static class ServiceAssertions
         };
         if (bound.Before is null)
         {
-            return AssertionJudge.Say(wanted, "no_worse", VerdictOutcome.Unknown, "Nothing that counts happened in the window with which it is compared.");
+            return AssertionJudge.Say(wanted, "no_worse", VerdictOutcome.Unknown,
+                "The baseline window contains no matching operations to compare with.");
         }
 
         var verdict = AssertionJudge.Told(wanted, "no_worse", bound.Checker, history);
-        return verdict with { Sentence = $"{verdict.Sentence[..^1]}; in the other window it was {bound.Before}." };
+        var metric = wanted.Figure switch
+        {
+            ServiceFigure.Latency => "latency",
+            ServiceFigure.StaleReads => "stale read rate",
+            _ => "availability",
+        };
+        return verdict with { Sentence = $"{verdict.Sentence} In the baseline window, the {metric} was {bound.Before}." };
     }
 
     private static string Took(TimeSpan time) => Phrase.Time(time.Ticks / TimeSpan.TicksPerMicrosecond);

@@ -15,13 +15,14 @@ internal static class SetAssertion
             return AssertionJudge.Say(complete, "set_complete", VerdictOutcome.Unknown, "No add was acknowledged.");
         }
 
-        var sentence = Phrase.Text($"{report.Count(ElementFate.Lost):N0} of {report.Acknowledged:N0} acknowledged adds are lost ({Phrase.Share(report.LostShare)})");
+        var sentence = $"{Phrase.Were(report.Count(ElementFate.Lost), report.Acknowledged, "acknowledged add", "acknowledged adds")} "
+            + $"lost ({Phrase.Share(report.LostShare)})";
         if (report.LostShare <= complete.MaxLost)
         {
             return AssertionJudge.Say(complete, "set_complete", VerdictOutcome.Pass, $"{sentence}.");
         }
 
         var breach = new SetAccounting().Check(evidence.History);
-        return AssertionJudge.Say(complete, "set_complete", VerdictOutcome.Fail, $"{sentence}: {breach.Sentence}", breach.Lines.AsSpan()) with { Witness = breach.Witness };
+        return AssertionJudge.Say(complete, "set_complete", VerdictOutcome.Fail, $"{sentence}. {breach.Sentence}", breach.Lines.AsSpan()) with { Witness = breach.Witness };
     }
 }

@@ -11,10 +11,10 @@ internal static class SiblingAssertion
         HistoryRow[] reads = [.. evidence.Asked.Rows.Where(row => row is { Kind: HistoryKind.Read, IsOk: true })];
         if (reads.MaxBy(row => row.LiveCount) is not { } most)
         {
-            return AssertionJudge.Say(siblings, "siblings", VerdictOutcome.Unknown, "Nobody read anything.");
+            return AssertionJudge.Say(siblings, "siblings", VerdictOutcome.Unknown, "No read succeeded.");
         }
 
-        var sentence = $"{Phrase.Opening(most)} showed {Phrase.Count(most.LiveCount, "version", "versions")} of '{most.Key}', the most of all reads.";
+        var sentence = $"{Phrase.Opening(most)} returned {Phrase.Count(most.LiveCount, "version", "versions")} of '{most.Key}', the most of any read.";
         return most.LiveCount <= siblings.Max
             ? AssertionJudge.Say(siblings, "siblings", VerdictOutcome.Pass, sentence, most.BeginLine, most.EndLine)
             : AssertionJudge.Say(siblings, "siblings", VerdictOutcome.Fail, sentence, most.BeginLine, most.EndLine) with { Witness = [.. reads.Where(row => row.LiveCount > siblings.Max)] };

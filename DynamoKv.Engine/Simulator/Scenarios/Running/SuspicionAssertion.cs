@@ -16,12 +16,13 @@ internal static class SuspicionAssertion
         {
             return AssertionJudge.Say(
                 wanted, "nobody_suspects", VerdictOutcome.Fail,
-                $"{first.By} took {node} for unreachable {Phrase.At(first.From)}{(first.Until is null ? " and did not change its mind" : "")}.", first.Line);
+                $"Node {first.By} marked {node} as unreachable {Phrase.At(first.From)}{(first.Until is null ? " and never marked it as reachable again" : "")}.", first.Line);
         }
 
         return evidence.Log.Any(entry => entry.What is WorldEvent.MessageSent sent && sent.Receiver == node && window.Contains(entry.At))
-            ? AssertionJudge.Say(wanted, "nobody_suspects", VerdictOutcome.Pass, $"No other node took {node} for unreachable.")
-            : AssertionJudge.Say(wanted, "nobody_suspects", VerdictOutcome.Unknown, $"Nobody sent {node} anything{(window == TimeWindow.Always ? "" : " in that window")}: nobody could have noticed.");
+            ? AssertionJudge.Say(wanted, "nobody_suspects", VerdictOutcome.Pass, $"No other node marked {node} as unreachable.")
+            : AssertionJudge.Say(wanted, "nobody_suspects", VerdictOutcome.Unknown,
+                $"No messages were sent to {node}{(window == TimeWindow.Always ? "" : " in the time window")}, so no node could have suspected it.");
     }
 
     // Who crashes forgets.

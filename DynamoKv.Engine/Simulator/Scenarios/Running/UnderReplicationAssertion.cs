@@ -13,7 +13,8 @@ internal static class UnderReplicationAssertion
     {
         if (!evidence.History.TellsCausality)
         {
-            return AssertionJudge.Say(assertion, "durable", VerdictOutcome.Unknown, "Last-write-wins keeps no contexts that say what was seen.");
+            return AssertionJudge.Say(assertion, "durable", VerdictOutcome.Unknown,
+                "This check requires causal contexts, which last-write-wins does not keep.");
         }
 
         var quorum = evidence.Scenario.Node.Quorum;
@@ -36,14 +37,17 @@ internal static class UnderReplicationAssertion
 
         return lost.Count > 0 ? Broken(assertion, quorum.W, lost)
             : counted == 0 ? AssertionJudge.Say(assertion, "durable", VerdictOutcome.Unknown, "No write was acknowledged.")
-            : AssertionJudge.Say(assertion, "durable", VerdictOutcome.Pass, $"{Phrase.Count(counted, "acknowledged write is", "acknowledged writes are")} known to {quorum.W} disks or more.");
+            : AssertionJudge.Say(assertion, "durable", VerdictOutcome.Pass,
+                $"{Phrase.Count(counted, "acknowledged write is", "acknowledged writes are")} stored or superseded "
+                + $"on at least {Phrase.Count(quorum.W, "disk", "disks")}.");
     }
 
     private static AssertionVerdict Broken(Assertion assertion, int quorum, List<(HistoryRow Write, int Disks)> lost)
     {
         var (first, known) = lost[0];
-        var sentence = $"{Phrase.Opening(first)} on '{first.Key}' was acknowledged, and {Phrase.Count(known, "disk knows", "disks know")} it at rest: fewer than W = {quorum}.";
-        var more = lost.Count == 1 ? "" : $" {Phrase.Count(lost.Count - 1, "more breach", "more breaches")} like it.";
+        var sentence = $"{Phrase.Opening(first)} on '{first.Key}' was acknowledged, but at the end of the run it is stored or superseded "
+            + $"on {Phrase.Count(known, "disk", "disks")}, fewer than W = {quorum}.";
+        var more = Phrase.More(lost.Count - 1);
         var verdict = AssertionJudge.Say(assertion, "durable", VerdictOutcome.Fail, sentence + more, first.BeginLine, first.EndLine);
         return verdict with { Witness = [.. lost.Select(one => one.Write)] };
     }
