@@ -67,10 +67,10 @@ internal sealed class FlowLives
                 Hear(_untraced, shown.Node, entry);
                 break;
             case WorldEvent.TraceMissing { Events: null } lost:
-                Lose(_untraced, lost.Node, entry, lost.Reason);
+                Lose(_untraced, lost.Node, entry, LoggedText.ForDisplay(lost.Reason));
                 break;
             case WorldEvent.TraceMissing missing:
-                _spans.Add(new FlowSpan(missing.Node, FlowSpanKind.Missing, Math.Max(0, entry.Number - 1), entry.At, entry.Number, entry.At) { Reason = missing.Reason });
+                _spans.Add(new FlowSpan(missing.Node, FlowSpanKind.Missing, Math.Max(0, entry.Number - 1), entry.At, entry.Number, entry.At) { Reason = LoggedText.ForDisplay(missing.Reason) });
                 break;
             case WorldEvent.MemberSilent silent:
                 Lose(_silent, silent.Node, entry, null);

@@ -40,7 +40,7 @@ public sealed record FlowBackdrop(FlowBand Band, double X1, double X2, int Row)
     public static string NameOf(FlowBand band)
     {
         ArgumentNullException.ThrowIfNull(band);
-        return FlowLabelPlaces.Short(band.Description.Split(':')[0], MaxName);
+        return FlowLabelPlaces.Short(band.Description.Split([":", " ("], StringSplitOptions.None)[0], MaxName);
     }
 
     /// <summary>From which magnification on, in pixels a unit, there is room for its name.</summary>

@@ -24,7 +24,8 @@ public static class AnswerText
             late.Kind == OperationKind.Get ? RequestText.AnswerTimedOutRead : RequestText.AnswerTimedOut,
             TextTemplate.Fill("{0:0.##} s", late.Waited.TotalSeconds)),
         ClientResponse.Overloaded busy => TextTemplate.Fill(RequestText.AnswerBusy, busy.Coordinator, busy.Limit),
-        ClientResponse.Refused refused => TextTemplate.Fill(RequestText.AnswerRefused, refused.Reason),
+        ClientResponse.Refused refused => TextTemplate.Fill(
+            RequestText.AnswerRefused, LoggedText.ForDisplay(refused.Reason)),
         _ => throw new InvalidOperationException($"No sentence is known for {response.GetType().Name}."),
     };
 

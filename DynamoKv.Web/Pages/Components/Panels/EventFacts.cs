@@ -20,9 +20,14 @@ public static class EventFacts
         using var line = JsonDocument.Parse(LogLine.Format(new LogEntry(1, Instant.Zero, null, 0, what)));
         var text = string.Join(", ", line.RootElement.EnumerateObject()
             .Where(property => !Known.Contains(property.Name))
-            .Select(property => TextTemplate.Fill("{0} {1}", property.Name, Plain(property.Value))));
+            .Select(property => TextTemplate.Fill("{0} {1}", property.Name, Display(property))));
         return text.Length <= MaxLength ? text : text[..(MaxLength - 1)] + "…";
     }
+
+    private static string Display(JsonProperty property) =>
+        property is { Name: "reason", Value.ValueKind: JsonValueKind.String }
+            ? VisibleText.Of(LoggedText.ForDisplay(property.Value.ToString()))
+            : Plain(property.Value);
 
     private static string Plain(JsonElement value) => value.ValueKind switch
     {

@@ -22,14 +22,15 @@ public static partial class EventText
         TraceEvent.VersionsStored stored => TextTemplate.Fill(
             "{0} {1} {2} {3}", stored.Operation, stored.Key, stored.Versions.Context, Kind(stored.Reason)),
         TraceEvent.AnswerCounted counted => TextTemplate.Fill(
-            "{0} {1} {2}, {3} of {4}", counted.Operation, counted.Replica, counted.IsSuccess ? "yes" : "no", counted.Reached, counted.Required),
+            "{0} {1} {2}, {3} of {4}", counted.Operation, counted.Replica, counted.IsSuccess ? "succeeded" : "failed", counted.Reached, counted.Required),
         TraceEvent.OperationSettled settled => Response(settled.Response),
         TraceEvent.ClientAnswered answered => Response(answered.Response),
         TraceEvent.RepairSent repair => TextTemplate.Fill("{0} {1} → {2}", repair.Operation, repair.Key, repair.Replica),
         TraceEvent.PeerSuspected suspected => suspected.Peer.Value,
         TraceEvent.PeerHeardAgain heard => heard.Peer.Value,
         TraceEvent.RowDamaged damaged => TextTemplate.Of(damaged.Key),
-        TraceEvent.WriteRefused refused => TextTemplate.Fill("{0} {1}: {2}", refused.Operation, refused.Key, refused.Reason),
+        TraceEvent.WriteRefused refused => TextTemplate.Fill(
+            "{0} {1}: {2}", refused.Operation, refused.Key, LoggedText.ForDisplay(refused.Reason)),
         WorldEvent.MessageSeen seen => TextTemplate.Fill("#{0} {1} → {2} {3}", seen.Number, seen.Node, seen.Receiver, Kind(seen.What)),
         WorldEvent.OfLive live => EventFacts.Of(live),
         WorldEvent world => World(world),
@@ -47,18 +48,22 @@ public static partial class EventText
         WorldEvent.MessageDelivered delivered => TextTemplate.Fill("#{0} {1} → {2}", delivered.Number, delivered.Sender, delivered.Receiver),
         WorldEvent.MessageDropped dropped => TextTemplate.Fill(
             "#{0} {1} → {2}: {3}", dropped.Number, dropped.Sender, dropped.Receiver, Kind(dropped.Reason)),
-        WorldEvent.MessageDuplicated copy => TextTemplate.Fill("#{0} again as #{1}", copy.Number, copy.CopyNumber),
+        WorldEvent.MessageDuplicated copy => TextTemplate.Fill("#{0} duplicated as #{1}", copy.Number, copy.CopyNumber),
         WorldEvent.MessageDelayed delayed => TextTemplate.Fill("#{0} {1} → {2}: {3}", delayed.Number, delayed.Sender, delayed.Receiver, TextTemplate.Seconds(delayed.ArrivesAt)),
-        WorldEvent.NodeCrashed crashed => TextTemplate.Fill("{0}, loses {1}: {2}", crashed.Node, Kind(crashed.Loss), crashed.Cause),
+        WorldEvent.NodeCrashed crashed => TextTemplate.Fill(
+            "{0}, data lost: {1}, cause: {2}", crashed.Node, Kind(crashed.Loss), LoggedText.ForDisplay(crashed.Cause)),
         WorldEvent.NodeRestarted restarted => restarted.Node.Value,
         WorldEvent.NodePaused paused => paused.Node.Value,
         WorldEvent.NodeResumed resumed => resumed.Node.Value,
         WorldEvent.BitFlipped flipped => TextTemplate.Fill("{0}: {1}", flipped.Node, flipped.Key),
-        WorldEvent.FaultInjected fault => TextTemplate.Fill("{0}: {1}", fault.Fault, fault.Description),
+        WorldEvent.FaultInjected fault => TextTemplate.Fill(
+            "{0}: {1}", fault.Fault, LoggedText.ForDisplay(fault.Description)),
         WorldEvent.FaultHealed healed => healed.Fault,
-        WorldEvent.FaultPlanned planned => planned.Plan,
-        WorldEvent.SelectorResolved resolved => TextTemplate.Fill("{0}: {1} = {2}", resolved.Fault, resolved.Selector, string.Join(", ", resolved.Nodes)),
-        WorldEvent.FaultPassedOver passed => TextTemplate.Fill("{0}: {1}", passed.Fault, passed.Reason),
+        WorldEvent.FaultPlanned planned => LoggedText.ForDisplay(planned.Plan),
+        WorldEvent.SelectorResolved resolved => TextTemplate.Fill(
+            "{0}: {1} = {2}", resolved.Fault, LoggedText.ForDisplay(resolved.Selector), string.Join(", ", resolved.Nodes)),
+        WorldEvent.FaultPassedOver passed => TextTemplate.Fill(
+            "{0}: {1}", passed.Fault, LoggedText.ForDisplay(passed.Reason)),
         WorldEvent.ClientAsked asked => TextTemplate.Fill("{0} {1}: {2} {3} {4}", asked.Client, asked.Intent, asked.Operation, Kind(asked.Kind), asked.Key),
         WorldEvent.ClientHeard heard => TextTemplate.Fill("{0} {1}: {2} {3}", heard.Client, heard.Intent, heard.Operation, Kind(heard.Outcome)),
         WorldEvent.ClientLeft left => TextTemplate.Fill("{0} {1}: {2}", left.Client, left.Intent, Kind(left.Reason)),

@@ -83,7 +83,7 @@ public sealed class KeyboardMap : IEquatable<KeyboardMap>
     public KeyboardMap With(KeyboardAct act, string key) =>
         CanBe(key) && LineOf(Lines, act) is { IsChangeable: true } && TakenBy(key, act) is null
             ? Of(Changed.SetItem(act, key))
-            : throw new ArgumentException($"“{key}” can't be the key of {act}: choose one letter, digit or sign that does nothing yet.");
+            : throw new ArgumentException($"Cannot use “{key}” as the shortcut for {act}. Choose a single letter, digit or symbol that is not already in use.");
 
     /// <inheritdoc/>
     public bool Equals(KeyboardMap? other) =>
