@@ -31,7 +31,7 @@ internal sealed class BrowserScenarios(IJSInProcessRuntime browser) : ITextStore
         }
         catch (JSException refused)
         {
-            throw new IOException("This browser has no room for it, or lets this page keep nothing: download it, or delete a saved scenario.", refused);
+            throw new IOException("Browser storage is full or disabled. Download the scenario, or delete a saved scenario to free up space.", refused);
         }
     }
 

@@ -18,7 +18,7 @@ internal sealed class RunKeeper(SimulationOptions options, RunRegistry runs, Run
     private KeptRun[] _others = [];
     private string _kept = "";
 
-    private IJSObjectReference Module => _module ?? throw new InvalidOperationException("The run of the address comes first.");
+    private IJSObjectReference Module => _module ?? throw new InvalidOperationException("The run in the page URL must be loaded first.");
 
     /// <summary>Makes the runs that the address names, as far as they had come in this tab.</summary>
     /// <param name="tell">Is told what share of it is done.</param>

@@ -41,6 +41,6 @@ public static class BetText
         BetState.Open => TextTemplate.Fill(ClassText.BetOpen, bet.Answered, members),
         BetState.Closed => TextTemplate.Fill(ClassText.BetClosed, bet.Answered, members),
         BetState.Revealed => TextTemplate.Fill(ClassText.BetRevealed, bet.Answered, members),
-        _ => throw new ArgumentOutOfRangeException(nameof(bet), bet.State, "There is no such state."),
+        _ => throw new ArgumentOutOfRangeException(nameof(bet), bet.State, "Unknown prediction state."),
     };
 }

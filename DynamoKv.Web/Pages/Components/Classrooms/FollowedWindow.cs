@@ -15,7 +15,7 @@ public sealed class FollowedWindow(Classroom room, ClassScreen screen) : IRunWin
     public ShownMoment? Moment { get; private set; }
 
     /// <inheritdoc/>
-    public ViewerState State => Moment?.State ?? throw new InvalidOperationException("Nothing is on show.");
+    public ViewerState State => Moment?.State ?? throw new InvalidOperationException("No run is being presented.");
 
     /// <inheritdoc/>
     public IReadOnlyList<LogEntry> Passed { get; private set; } = [];

@@ -25,6 +25,6 @@ public static class RefusalText
         ClassRefusal.NoSuchOption => ClassText.RefusedNoSuchOption,
         ClassRefusal.NotReleased => ClassText.RefusedNotReleased,
         ClassRefusal.NothingShown => ClassText.RefusedNothingShown,
-        _ => throw new ArgumentOutOfRangeException(nameof(refusal), refusal, "There is no such refusal."),
+        _ => throw new ArgumentOutOfRangeException(nameof(refusal), refusal, "Unknown refusal reason."),
     };
 }

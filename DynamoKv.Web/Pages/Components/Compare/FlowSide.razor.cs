@@ -24,7 +24,7 @@ public sealed partial class FlowSide : IViewHost
     [Inject]
     private NavigationManager Navigation { get; set; } = null!;
 
-    private ViewContext Context => _context ?? throw new InvalidOperationException("Nothing is shown yet.");
+    private ViewContext Context => _context ?? throw new InvalidOperationException("The view has not been initialized.");
 
     /// <inheritdoc/>
     public void Select(Selection selection)

@@ -43,6 +43,6 @@ public sealed record ActGate(IReadOnlyCollection<ActKind> Allowed)
         ActKind.Hints => LessonText.MayHints,
         ActKind.Repair => LessonText.MayRepair,
         ActKind.Members => LessonText.MayMembers,
-        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "There is no word for this kind of act."),
+        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Unknown action kind."),
     };
 }

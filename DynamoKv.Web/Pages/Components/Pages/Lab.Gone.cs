@@ -66,7 +66,7 @@ public sealed partial class Lab
         }
         catch (Exception refused) when (Refusals.Covers(refused))
         {
-            Notices.Add(TextTemplate.Fill(PlayText.RunFailed, refused.Message), Severity.Warning);
+            Notices.Add(TextTemplate.Fill(PlayText.RunFailed, LoggedText.ForDisplay(refused.Message)), Severity.Warning);
         }
         finally
         {

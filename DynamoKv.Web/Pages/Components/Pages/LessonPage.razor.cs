@@ -42,7 +42,7 @@ public sealed partial class LessonPage
     [Inject]
     private BrowserMemory Memory { get; set; } = null!;
 
-    private Lesson Lesson => _entry?.Lesson ?? throw new InvalidOperationException($"The lesson {Id} can't be shown.");
+    private Lesson Lesson => _entry?.Lesson ?? throw new InvalidOperationException($"Lesson '{Id}' cannot be displayed.");
 
     private LessonStep Step => _progress.StepOf(Lesson);
 

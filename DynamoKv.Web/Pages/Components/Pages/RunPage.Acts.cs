@@ -171,7 +171,7 @@ public abstract partial class RunPage
         }
         catch (Exception refused) when (Refusals.Covers(refused))
         {
-            Notices.Add(TextTemplate.Fill(PlayText.RunFailed, refused.Message), Severity.Warning);
+            Notices.Add(TextTemplate.Fill(PlayText.RunFailed, LoggedText.ForDisplay(refused.Message)), Severity.Warning);
             return null;
         }
     }
@@ -185,7 +185,7 @@ public abstract partial class RunPage
         }
         catch (Exception refused) when (Refusals.Covers(refused))
         {
-            Notices.Add(TextTemplate.Fill(PlayText.RunFailed, refused.Message), Severity.Warning);
+            Notices.Add(TextTemplate.Fill(PlayText.RunFailed, LoggedText.ForDisplay(refused.Message)), Severity.Warning);
         }
     }
 }

@@ -38,7 +38,7 @@ public abstract partial class RunPage
         }
         catch (Exception refused) when (Refusals.Covers(refused))
         {
-            Notices.Add(TextTemplate.Fill(PlayText.RunFailed, refused.Message), Severity.Warning);
+            Notices.Add(TextTemplate.Fill(PlayText.RunFailed, LoggedText.ForDisplay(refused.Message)), Severity.Warning);
             return false;
         }
     }
@@ -47,7 +47,7 @@ public abstract partial class RunPage
     {
         if (answer is CommandAnswer.Refused refused)
         {
-            Notices.Add(TextTemplate.Fill(ClusterText.CommandRefused, node, refused.Reason), Severity.Warning);
+            Notices.Add(TextTemplate.Fill(ClusterText.CommandRefused, node, LoggedText.ForDisplay(refused.Reason)), Severity.Warning);
             return false;
         }
 

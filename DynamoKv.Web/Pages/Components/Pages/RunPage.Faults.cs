@@ -68,7 +68,7 @@ public abstract partial class RunPage
         }
         catch (FaultRefusedException refused)
         {
-            Notices.Add(TextTemplate.Fill(PlayText.RunFailed, refused.Message), Severity.Warning);
+            Notices.Add(TextTemplate.Fill(PlayText.RunFailed, LoggedText.ForDisplay(refused.Message)), Severity.Warning);
         }
         catch (OperationCanceledException)
         {

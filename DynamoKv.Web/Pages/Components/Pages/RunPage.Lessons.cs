@@ -59,7 +59,7 @@ public abstract partial class RunPage
         LessonAct.Act done when NeedlessAct.Is(done.Action, Session.Current.Head) => Task.CompletedTask,
         LessonAct.Act done => Do(() => Session.Controls?.Apply(done.Action)),
         LessonAct.Wait wait => WaitAsync(wait.Time),
-        _ => throw new InvalidOperationException($"'{act}' can't be done here."),
+        _ => throw new InvalidOperationException($"The action '{act}' is not supported on this page."),
     };
 
     private async Task AskAsync(LessonAct.Ask ask)

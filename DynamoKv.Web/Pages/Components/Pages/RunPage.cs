@@ -53,7 +53,7 @@ public abstract partial class RunPage : ComponentBase, IAsyncDisposable
 
     private protected bool HasRun => _viewer is not null;
 
-    private protected RunViewer Viewer => _viewer ?? throw new InvalidOperationException("No run is on show.");
+    private protected RunViewer Viewer => _viewer ?? throw new InvalidOperationException("No run is open on this page.");
 
     private protected ViewerState State => Viewer.State;
 

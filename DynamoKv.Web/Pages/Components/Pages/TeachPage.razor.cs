@@ -67,7 +67,7 @@ public sealed partial class TeachPage
         SubjectGroup.Demo => ClassText.GroupDemo,
         SubjectGroup.Lesson => ClassText.GroupLesson,
         SubjectGroup.Scenario => ClassText.GroupScenario,
-        _ => throw new ArgumentOutOfRangeException(nameof(group), group, "There is no such group."),
+        _ => throw new ArgumentOutOfRangeException(nameof(group), group, "Unknown topic group."),
     };
 
     private static string TitleOf(ClassSubject subject) =>

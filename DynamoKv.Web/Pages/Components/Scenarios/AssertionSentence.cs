@@ -58,7 +58,7 @@ public static class AssertionSentence
         SessionGuarantee.MonotonicReads => AssertionText.MonotonicReads,
         SessionGuarantee.MonotonicWrites => AssertionText.MonotonicWrites,
         SessionGuarantee.WritesFollowReads => AssertionText.WritesFollowReads,
-        _ => throw new InvalidOperationException($"There is no sentence for {guarantee}."),
+        _ => throw new InvalidOperationException($"Unknown session guarantee: {guarantee}."),
     };
 
     private static string Kind(HistoryKind? kind) => kind switch
@@ -74,5 +74,5 @@ public static class AssertionSentence
         ? TextTemplate.Fill(AssertionText.Window, claim, SpacedDuration.Text(from.SinceStart), SpacedDuration.Text(until.SinceStart))
         : claim;
 
-    private static string Share(double share) => string.Create(CultureInfo.InvariantCulture, $"{share * 100:0.####} %");
+    private static string Share(double share) => string.Create(CultureInfo.InvariantCulture, $"{share * 100:0.####}%");
 }

@@ -5,7 +5,7 @@ public static class FreshScenario
 {
     /// <summary>The text.</summary>
     public const string Text = """
-        # A scenario: what is run, what breaks, and what has to hold.
+        # A scenario defines a cluster, a workload, faults and assertions.
         dynamokv: 1
         name: my-scenario
         summary: "A node crashes while four clients read and write."

@@ -60,7 +60,7 @@ public static class ScenarioPieces
     {
         var (file, problems) = ScenarioReader.Read($"{head}{section}:\n{Item}{OneLine(line)}\n");
         var value = file is null ? null : find(file);
-        return new(value, value is null ? problems.FirstOrDefault()?.Reason ?? "Nothing stands there." : null);
+        return new(value, value is null ? problems.FirstOrDefault()?.Reason ?? "The entry is empty." : null);
     }
 
     private static string OneLine(string text) => text.ReplaceLineEndings(" ");

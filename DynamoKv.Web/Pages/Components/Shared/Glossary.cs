@@ -52,7 +52,7 @@ public static partial class Glossary
     private static IReadOnlyList<GlossaryWord> Load()
     {
         using var stream = typeof(Glossary).Assembly.GetManifestResourceStream(Document)
-            ?? throw new InvalidOperationException($"The server carries no {Document}.");
+            ?? throw new InvalidOperationException($"The embedded resource {Document} is missing.");
         using var reader = new StreamReader(stream);
         return Read(reader.ReadToEnd());
     }

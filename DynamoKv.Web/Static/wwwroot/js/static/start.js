@@ -20,12 +20,12 @@
 
   var isOld = typeof WebAssembly !== 'object' || typeof BigInt64Array === 'undefined' || !('replaceAll' in String.prototype) || !('fetch' in window);
   if (isOld) {
-    say('This browser is too old for the simulation.', 'Open the page in a newer one: Chrome or Edge 95, Firefox 100, Safari 16.4, or later.');
+    say('This browser is too old to run the simulation.', 'Use Chrome 95, Edge 95, Firefox 100, Safari 16.4 or later.');
     return;
   }
 
   if (location.protocol === 'file:') {
-    say('A browser runs no program from a folder of your disk.', 'Put the folder on any web host, or start one beside it: python3 -m http.server');
+    say('This site cannot run directly from a local file.', 'Upload the folder to a web host, or serve it locally by running this command in the folder: python3 -m http.server');
     return;
   }
 
@@ -33,11 +33,11 @@
   function onFailure(event) {
     var script = event.target && event.target.src;
     var reason = event.reason ? String(event.reason.message || event.reason) : event.message || script || '';
-    say('The program could not be loaded.', 'Load the page again. If that does not help, the folder on the host is not whole: copy all of it anew. (' + reason + ')');
+    say('The application could not be loaded.', 'Reload the page. If the problem persists, files are missing from the web host. Upload the entire site folder again. (' + reason + ')');
     if (!script) return;
     fetch(script).then(function (answer) {
       var type = answer.headers.get('Content-Type') || 'nothing';
-      if (answer.ok && !/javascript/.test(type)) say('The host sends scripts as ' + type + '.', 'It has to send .js files as text/javascript: browsers run no others.');
+      if (answer.ok && !/javascript/.test(type)) say('The web host serves scripts as ' + type + '.', 'Configure it to serve .js files as text/javascript, or browsers will not run them.');
     });
   }
   window.addEventListener('unhandledrejection', onFailure);
