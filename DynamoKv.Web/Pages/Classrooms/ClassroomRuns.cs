@@ -11,8 +11,8 @@ namespace DynamoKv.Web.Classrooms;
 public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits limits)
 {
     private const string Teacher = "";
-    private const string OnlyOwner = "This run belongs to somebody who explores in a class: only he and the teacher end it.";
-    private const string OnlyTeacher = "This run belongs to a class: only its teacher acts here.";
+    private const string OnlyOwner = "This run belongs to a student in a class. Only that student or the teacher can close it.";
+    private const string OnlyTeacher = "This run belongs to a class. Only the teacher can change it.";
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, List<IClusterSession>> _open = new(StringComparer.Ordinal);
@@ -164,13 +164,13 @@ public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits lim
             {
                 var runs = string.Join(", ", OpenOf(owner).Select(session => session.Name));
                 throw new RunLimitException(owner == Teacher
-                    ? $"You have {most} runs in this class already ({runs}): go on in one of them, or choose anew what is taught."
-                    : $"You have {most} runs in this class already ({runs}): go on in one of them, or go back to the teacher and explore afresh.");
+                    ? $"You have reached the limit of {most} runs in this class ({runs}). Continue one of them, or select a topic again."
+                    : $"You have reached the limit of {most} runs in this class ({runs}). Continue one of them, or go back to the class and start exploring again.");
             }
 
             if (owner != Teacher && CountExplored() + _reserved.Count(other => other != Teacher) >= limits.MaxRuns)
             {
-                throw new RunLimitException($"All who explore in this class have {limits.MaxRuns} runs already: follow the teacher, or explore together with somebody.");
+                throw new RunLimitException($"This class has reached its limit of {limits.MaxRuns} student runs. Follow the teacher, or work with another student.");
             }
 
             _reserved.Add(owner);
@@ -193,7 +193,7 @@ public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits lim
 
     private SessionLimits Terms()
     {
-        var why = OnlyTeacher + (_isReleased ? " Fork it or explore." : " When the teacher releases the class, fork it or explore.");
+        var why = OnlyTeacher + (_isReleased ? " Fork the run to explore on your own." : " You can fork the run once the teacher lets students explore.");
         return new SessionLimits(why, why, _isReleased ? null : why, why);
     }
 

@@ -22,6 +22,6 @@ public static class ResultsTable
         CellState.Answered => "answered",
         CellState.Right => "right",
         CellState.Wrong => "wrong",
-        _ => throw new ArgumentOutOfRangeException(nameof(state), state, "There is no such state."),
+        _ => throw new ArgumentOutOfRangeException(nameof(state), state, "Unknown cell state."),
     };
 }

@@ -19,20 +19,20 @@ public static class ClusterHealth
         var members = snapshot.Nodes.Count;
         if (members > 0 && away.Length == members)
         {
-            return "No member has answered yet: this page has just begun to ask them.";
+            return "Waiting for the first response from the cluster members.";
         }
 
         var answers = away.Length == 0
-            ? members == 1 ? "The one member answers" : Fill("All {0} members answer", members)
-            : Fill("{0} of {1} members answer, {2} {3} not", members - away.Length, members, string.Join(", ", away), away.Length == 1 ? "does" : "do");
+            ? members == 1 ? "The only member is up" : Fill("All {0} members are up", members)
+            : Fill("{0} of {1} members {3} up (not responding: {2})", members - away.Length, members, string.Join(", ", away), members - away.Length == 1 ? "is" : "are");
         var hints = snapshot.Nodes.Values.Sum(node => (long)node.HintCount);
-        var waiting = hints == 0 ? "" : Fill("; {0:N0} {1} as hints to be handed over", hints, hints == 1 ? "copy waits" : "copies wait");
+        var waiting = hints == 0 ? "" : Fill(" {0:N0} {1} awaiting delivery.", hints, hints == 1 ? "hint is" : "hints are");
         var carried = quorum.Among(placement.Current.Members.Length);
         var shortage = quorum.Shortage(placement.Current.Members.Length) is { } sentence ? " " + sentence : "";
         var homes = away.Length > 0 && members - away.Length < Math.Max(carried.R, carried.W)
-            ? $"that is too few for {Missed(members - away.Length, carried)}, whatever the key"
+            ? $"No key has enough replicas available for {Missed(members - away.Length, carried)}"
             : Homes(FewestHomes(placement, away.ToHashSet(), carried.N), carried);
-        return $"{answers}; {homes}{waiting}.{shortage}";
+        return $"{answers}. {homes}.{waiting}{shortage}";
     }
 
     /// <summary>Of the key that is worst off: how many of its homes answer.</summary>
@@ -45,9 +45,9 @@ public static class ClusterHealth
     }
 
     private static string Homes(int fewest, Quorum quorum) =>
-        fewest == quorum.N ? fewest == 1 ? "every key has its home" : Fill("every key has all of its {0} homes", fewest)
-        : fewest >= Math.Max(quorum.R, quorum.W) ? Fill("every key has at least {0} of its {1} homes, enough for R = {2} and W = {3}", fewest, quorum.N, quorum.R, quorum.W)
-        : Fill("some keys have {0} of their {1} homes, too few for {2} unless others stand in", fewest == 0 ? "none" : $"only {fewest}", quorum.N, Missed(fewest, quorum));
+        fewest == quorum.N ? fewest == 1 ? "Every key has its replica available" : Fill("Every key has all {0} replicas available", fewest)
+        : fewest >= Math.Max(quorum.R, quorum.W) ? Fill("Every key has at least {0} of {1} replicas available, enough for R = {2} and W = {3}", fewest, quorum.N, quorum.R, quorum.W)
+        : Fill("Some keys have {0} of their {1} replicas available, too few for {2} without fallback nodes", fewest == 0 ? "none" : $"only {fewest}", quorum.N, Missed(fewest, quorum));
 
     private static string Missed(int fewest, Quorum quorum) => (fewest < quorum.R, fewest < quorum.W) switch
     {

@@ -12,7 +12,7 @@ public static class DefaultRequests
         var members = said.Membership.Members.Where(member => member.Record.IsInCurrentRing).ToList();
         var heard = members.Count(member => member.Status is PeerStatus.Up or PeerStatus.Suspect && !said.Suspects.Contains(member.Record.Id));
         return said.Placement is { } placement && Problem(placement.Quorum, heard, Math.Max(1, members.Count)) is { } problem
-            ? $"{said.Self} hears {heard} of {members.Count} members, itself among them. {problem}"
+            ? $"{said.Self} can reach {heard} of {members.Count} members, including itself. {problem}"
             : null;
     }
 
@@ -26,9 +26,9 @@ public static class DefaultRequests
         var needed = quorum.Among(members);
         return (alive < needed.R, alive < needed.W) switch
         {
-            (true, true) => $"Default reads and writes do not work now: too few members for R = {needed.R} and W = {needed.W}.",
-            (true, false) => $"Default reads do not work now: too few members for R = {needed.R}.",
-            (false, true) => $"Default writes do not work now: too few members for W = {needed.W}.",
+            (true, true) => $"Too few members are reachable for reads and writes with the default quorums (R = {needed.R}, W = {needed.W}).",
+            (true, false) => $"Too few members are reachable for reads with the default quorum (R = {needed.R}).",
+            (false, true) => $"Too few members are reachable for writes with the default quorum (W = {needed.W}).",
             _ => null,
         };
     }

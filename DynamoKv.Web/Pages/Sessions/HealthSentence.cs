@@ -31,10 +31,10 @@ public static class HealthSentence
     private static string Of(NodeView node, NodeSnapshot? said, Instant now, IEnumerable<NodeId> unanswered, IEnumerable<NodeId> deaf) => node.Condition switch
     {
         NodeCondition.Up => Up(node, said, now, unanswered, [.. deaf]),
-        NodeCondition.Paused => $"{node.Id} stands still: it takes nothing in.",
-        NodeCondition.Silent => $"{node.Id} does not answer: it may be down, stand still, or be cut off.",
-        NodeCondition.Down => $"{node.Id} is down: nobody hears from it.",
-        _ => $"Nothing was heard of {node.Id} yet.",
+        NodeCondition.Paused => $"{node.Id} is paused and is not processing messages.",
+        NodeCondition.Silent => $"{node.Id} is not responding. It may be down, paused or cut off by a network partition.",
+        NodeCondition.Down => $"{node.Id} is down.",
+        _ => $"No status has been received from {node.Id} yet.",
     };
 
     /// <summary>
@@ -54,8 +54,8 @@ public static class HealthSentence
             : [];
 
     internal static string Filling(NodeId[] members) => members is [var only]
-        ? $"{only} may not have all of its keys yet: take no other member's disk away until it is filled."
-        : $"{string.Join(", ", members)} may not have all of their keys yet: take no disk away until they are filled.";
+        ? $"{only} is rebuilding its replicas and may be missing keys. Do not wipe or replace another member's disk until the rebuild finishes."
+        : $"{string.Join(", ", members)} are rebuilding their replicas and may be missing keys. Do not wipe or replace any disk until the rebuilds finish.";
 
     // What goes wrong on the way to others is a node's trouble too, though it can't know.
     private static string Up(NodeView node, NodeSnapshot? said, Instant now, IEnumerable<NodeId> unanswered, NodeId[] deaf)
@@ -64,12 +64,12 @@ public static class HealthSentence
         AddSilent(troubles, node.Suspects, said?.Membership.Members ?? [], unanswered);
         if (deaf.Length > 0)
         {
-            troubles.Add($"is not heard by {Names(deaf)}");
+            troubles.Add($"is suspected by {Names(deaf)}");
         }
 
         if (node.HintCount > 0)
         {
-            troubles.Add($"keeps {Count(node.HintCount, "hint")} for others");
+            troubles.Add($"holds {Count(node.HintCount, "hint")} for other nodes");
         }
 
         if (said is { } account)
@@ -77,9 +77,11 @@ public static class HealthSentence
             AddOwn(troubles, account);
         }
 
-        var uptime = node.StartedAt is { } start ? $" for {Duration(now - start)}" : "";
-        var state = $"{node.Id} is up{uptime} with {Count(KeysOf(node, said), "key")}";
-        return troubles.Count == 0 ? state + " and has no trouble." : $"{state}; it {string.Join(", ", troubles)}.";
+        var uptime = node.StartedAt is { } start ? $"uptime {Duration(now - start)}, " : "";
+        var state = uptime + Count(KeysOf(node, said), "key");
+        return troubles.Count == 0
+            ? $"{node.Id} is healthy ({state})."
+            : $"{node.Id} is up ({state}). It {string.Join(". It ", troubles)}.";
     }
 
     /// <summary>
@@ -91,9 +93,9 @@ public static class HealthSentence
         var former = members.Where(member => member.Record.Phase == MemberPhase.Removed).Select(member => member.Record.Id).ToList();
         var unheard = With(PeerStatus.Unknown).Except(former).ToList();
         var silent = With(PeerStatus.Suspect).Concat(With(PeerStatus.Down)).Concat(missed).Except(former).Except(unheard).Order().ToList();
-        Add("hears nothing of {0}", silent);
-        Add("has not heard of {0} yet", unheard);
-        Add("has no answer from {0} yet", [.. unanswered.Except(silent).Except(unheard).Except(former)]);
+        Add("cannot reach {0}", silent);
+        Add("has had no contact with {0} yet", unheard);
+        Add("is waiting for a response from {0}", [.. unanswered.Except(silent).Except(unheard).Except(former)]);
 
         IEnumerable<NodeId> With(PeerStatus status) => members.Where(member => member.Status == status).Select(member => member.Record.Id);
 
@@ -110,7 +112,7 @@ public static class HealthSentence
     {
         if (said.Membership.Members.Any(member => member.Record.Id == said.Self && member.Record.Phase == MemberPhase.Removed))
         {
-            troubles.Add("is no member any more, because it has left or was forgotten");
+            troubles.Add("has left the cluster or was removed");
         }
         else if (!said.IsMember)
         {
@@ -119,17 +121,17 @@ public static class HealthSentence
 
         if (said.Store.DamagedRows > 0)
         {
-            troubles.Add($"has found {Count(said.Store.DamagedRows, "damaged row")}");
+            troubles.Add($"has found {Count(said.Store.DamagedRows, "corrupt row")}");
         }
 
         if (said.AntiEntropy is { IsReady: false } building)
         {
-            troubles.Add(string.Create(CultureInfo.InvariantCulture, $"builds its trees ({building.Progress * 100:0} %)"));
+            troubles.Add(string.Create(CultureInfo.InvariantCulture, $"is building its Merkle trees ({building.Progress * 100:0}%)"));
         }
 
         if (said.AntiEntropy is { FilledFrom: [_, ..] sources })
         {
-            troubles.Add($"began with an empty disk and is being filled by {Names(sources)}");
+            troubles.Add($"started with an empty disk and is rebuilding its replicas from {Names(sources)}");
         }
 
         AddChanging(troubles, said, MemberPhase.Joining, "joining", "join");
@@ -146,7 +148,7 @@ public static class HealthSentence
 
         if (changing.Count > 0)
         {
-            troubles.Add($"waits for {Names(changing)} to {others}");
+            troubles.Add($"is waiting for {Names(changing)} to {others}");
         }
     }
 

@@ -41,7 +41,7 @@ public interface IClusterRun
     /// <param name="eventNumber">The event.</param>
     /// <param name="watch">Who is told how far it is, and may end it; null: nobody. The past is simulated again, beside this run.</param>
     Task<IClusterSession> ForkAsync(long eventNumber, OpeningWatch? watch = null) =>
-        (Controls ?? throw new NotSimulatedException(Limits.Runs ?? "This run can't be forked.")).ForkAsync(eventNumber, watch);
+        (Controls ?? throw new NotSimulatedException(Limits.Runs ?? "This run cannot be forked.")).ForkAsync(eventNumber, watch);
 
     /// <summary>
     /// Somebody has it open without letting it move: while at least one is held, it is not closed for want of viewers.

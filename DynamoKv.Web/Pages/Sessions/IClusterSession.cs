@@ -123,11 +123,11 @@ public interface IRunRegistry
     /// <param name="stored">Its number in the archive.</param>
     /// <param name="watch">Who is told how far it is, and may end it; null: nobody.</param>
     /// <exception cref="OperationCanceledException">When it was ended.</exception>
-    IClusterSession Open(long stored, OpeningWatch? watch = null) => throw new KeyNotFoundException("This server keeps no runs.");
+    IClusterSession Open(long stored, OpeningWatch? watch = null) => throw new KeyNotFoundException("This server does not store runs.");
     /// <summary>Ends a run of one's own; it stays in the archive.</summary>
     /// <exception cref="ArgumentException">When it is not one's own, or there is none.</exception>
     /// <exception cref="RunReservedException">When only somebody else may end it.</exception>
-    void Close(string name) => throw new ArgumentException("This server has no runs of one's own.");
+    void Close(string name) => throw new ArgumentException("This server does not support personal runs.");
     /// <summary>Deletes a run from the archive; false: there is none. One that is open stays open.</summary>
     /// <exception cref="RunReservedException">When it is open, and only somebody else may end it.</exception>
     bool DeleteStored(long stored) => false;

@@ -24,8 +24,8 @@ public readonly record struct Visitor(string Name, AccessScope Scopes)
 
     /// <summary>Why he may not do what needs these scopes, in a sentence; null: he may.</summary>
     public string? WhyNot(AccessScope needed) => (needed & ~Scopes) is var missing && missing == AccessScope.None ? null
-        : Scopes == AccessScope.None ? "You are signed out: sign in again."
-        : $"The token with which you signed in lacks the scope {missing.Words()}.";
+        : Scopes == AccessScope.None ? "You are signed out. Sign in again to continue."
+        : $"Your access token is missing a required scope: {missing.Words()}.";
 
     /// <summary>Refuses what he may not do.</summary>
     /// <exception cref="ScopeMissingException">When he may not; the message names the scope.</exception>

@@ -77,7 +77,7 @@ public sealed class PageRuns(IRunRegistry registry, int most, Func<string, IClus
             var opened = string.Join(", ", _opened.Select(name => $"/lab/{name}"));
             throw new RunLimitException(string.Create(
                 CultureInfo.InvariantCulture,
-                $"This page has opened {most} runs already: go on in one of them ({opened}); each is closed when nobody has looked at it for a while."));
+                $"This page has reached its limit of {most} open runs ({opened}). Continue one of them, or wait for an idle run to close automatically."));
         }
 
         _coming++;

@@ -41,7 +41,7 @@ internal sealed class PendingCommands
         {
             _waits.Remove(number);
             wait.Answer.TrySetException(new NodeSilentException(
-                $"Node {wait.Node} did not answer within {Patience.TotalSeconds:0} s of virtual time: whether it was done is unknown."));
+                $"Node {wait.Node} did not respond within {Patience.TotalSeconds:0} s of simulated time. The outcome of the command is unknown."));
         }
     }
 

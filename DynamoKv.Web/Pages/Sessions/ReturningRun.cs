@@ -126,5 +126,5 @@ internal sealed class ReturningRun(StoredRun stored, ScenarioFile file, TimeProv
 
     private string Sentence => string.Create(
         CultureInfo.InvariantCulture,
-        $"The cluster of before the restart is being brought back with all its keys: {Volatile.Read(ref _share):P0} of {stored.Events:N0} events are simulated again. Try again in a moment.");
+        $"Restoring the cluster and its keys after a server restart ({Volatile.Read(ref _share):0%} of {stored.Events:N0} events replayed). Try again in a moment.");
 }

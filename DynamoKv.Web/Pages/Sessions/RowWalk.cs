@@ -22,7 +22,7 @@ public static class RowWalk
             for (var isFirst = true; ; isFirst = false)
             {
                 var page = await (ahead ?? rows.ReadAsync(node, query, over.Token).AsTask())
-                    ?? throw new NodeSilentException($"{node} does not answer: what it holds nobody can tell now.");
+                    ?? throw new NodeSilentException($"{node} is not responding, so its keys cannot be listed.");
                 var isLast = page.IsLast || page.Rows.IsEmpty;
                 query = isLast ? query : query with { After = page.Rows[^1].Key, Limit = Math.Max(query.Limit, PageRows) };
                 ahead = isFirst || isLast ? null : rows.ReadAsync(node, query, over.Token).AsTask();

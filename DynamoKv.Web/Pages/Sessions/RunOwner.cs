@@ -10,7 +10,7 @@ namespace DynamoKv.Web.Sessions;
 /// <param name="owners">Which browser opened which run.</param>
 public sealed class RunOwner(RunOwners owners)
 {
-    private const string WhyOpen = "Another visitor has opened this run: only he ends it. It closes when nobody has looked at it for a while.";
+    private const string WhyOpen = "Only the visitor who opened this run can close it. The run also closes automatically after a period with no viewers.";
 
     private readonly ConditionalWeakTable<IClusterSession, IClusterSession> _seen = []; // a run stays the same object for as long as it is looked at
 

@@ -36,7 +36,7 @@ public sealed partial class RunRegistry
         {
             if (!_held.TryAdd(run.Name, reserved))
             {
-                throw new InvalidOperationException($"Somebody holds {run.Name} already.");
+                throw new InvalidOperationException($"Run {run.Name} is already reserved.");
             }
         }
 

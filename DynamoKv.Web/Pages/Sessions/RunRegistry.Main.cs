@@ -24,8 +24,8 @@ public sealed partial class RunRegistry
         if (!_stores.IsFirst)
         {
             return FreshMain(
-                "Another server goes on with the cluster of this data folder. "
-                + "This one has a cluster of its own, which is forgotten when it stops: start it with another --data to keep it.");
+                "Another server is using this data folder, so this server started a temporary cluster that is lost when it stops. "
+                + "To keep the cluster, use --data to specify a different folder.");
         }
 
         if (_storedRuns?.All.Where(run => run.Name == MainName).MaxBy(run => run.Id) is not { } stored)
@@ -40,18 +40,18 @@ public sealed partial class RunRegistry
 
         return ScenarioReader.Read(_storedRuns.TextOf(stored.Id)!).File is { } file
             ? new ReturningRun(stored, file, _time)
-            : FreshMain($"The cluster of before was kept by another version, whose scenario this one does not understand: "
-                + $"it is {StoredRuns.NameOf(stored.Id)} among the runs, and a new one has begun.");
+            : FreshMain($"A new cluster was started because the previous one was saved by an incompatible version of DynamoKv. "
+                + $"The previous cluster is listed as {StoredRuns.NameOf(stored.Id)} on the Runs page.");
     }
 
     private string? WhyNotOn(StoredRun stored)
     {
         var kept = StoredRuns.NameOf(stored.Id);
         var (n, r, w) = (_options.Quorum.N, _options.Quorum.R, _options.Quorum.W);
-        return stored.StoppedBecause is not null ? $"The cluster of before had come to its end: it is {kept} among the runs, and a new one has begun."
+        return stored.StoppedBecause is not null ? $"A new cluster was started because the previous one had stopped. The previous cluster is listed as {kept} on the Runs page."
             : stored.Seed != _options.Seed || (stored.Quorum is { } quorum && (quorum.N, quorum.R, quorum.W) != (n, r, w)) ? string.Create(
                 CultureInfo.InvariantCulture,
-                $"This server was started with seed {_options.Seed}, N = {n}, R = {r}, W = {w}, the cluster of before with others: it is {kept} among the runs, and a new one has begun.")
+                $"A new cluster was started because the settings changed (now seed {_options.Seed}, N = {n}, R = {r}, W = {w}). The previous cluster is listed as {kept} on the Runs page.")
             : null;
     }
 
@@ -78,18 +78,18 @@ public sealed partial class RunRegistry
         }
         catch (OperationCanceledException)
         {
-            next = FreshMain($"The cluster of before was left: it is {StoredRuns.NameOf(back.Stored.Id)} among the runs, and a new one has begun.");
+            next = FreshMain($"The restore was canceled and a new cluster was started. The previous cluster is listed as {StoredRuns.NameOf(back.Stored.Id)} on the Runs page.");
         }
         catch (Exception broken) when (broken is not OutOfMemoryException)
         {
             // Whatever keeps the old run from going on must not leave the server without one.
-            var reason = broken is RunRecordedException ? broken.Message : "Simulating it again met an internal error; the server's log has the details.";
+            var reason = broken is RunRecordedException ? broken.Message : "An internal error occurred during replay. See the server log for details.";
             if (broken is not RunRecordedException)
             {
                 SessionLogMessages.RunBroke(_log, MainName, broken);
             }
 
-            next = FreshMain($"The cluster of before can't go on; it is {StoredRuns.NameOf(back.Stored.Id)} among the runs, and a new one has begun. {reason}");
+            next = FreshMain($"A new cluster was started because the previous one ({StoredRuns.NameOf(back.Stored.Id)} on the Runs page) could not be restored. {reason}");
         }
 
         Replace(back, next);
@@ -104,14 +104,14 @@ public sealed partial class RunRegistry
             return;
         }
 
-        var kept = session.Keeping.StoredAs is { } id ? $"it is {StoredRuns.NameOf(id)} among the runs, with its keys" : "it was not kept";
+        var kept = session.Keeping.StoredAs is { } id ? $"is saved with its keys as {StoredRuns.NameOf(id)} on the Runs page" : "was not saved";
         var why = session.Current.Playback.LastEvent >= _options.MaxLogEntries
-            ? string.Create(CultureInfo.InvariantCulture, $"reached its limit of {_options.MaxLogEntries:N0} log entries")
-            : "could not go on";
+            ? string.Create(CultureInfo.InvariantCulture, $"reached its limit of {_options.MaxLogEntries:N0} events")
+            : "could not continue";
         IOwnRun next;
         try
         {
-            next = FreshMain($"The cluster of before {why}: {kept}, and a new one has begun.");
+            next = FreshMain($"A new cluster was started because the previous one {why}. The previous cluster {kept}.");
         }
         catch (Exception trouble) when (trouble is StoreFailedException or StoreFullException or IOException or UnauthorizedAccessException)
         {

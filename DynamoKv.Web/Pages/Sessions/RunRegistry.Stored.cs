@@ -17,7 +17,7 @@ public sealed partial class RunRegistry
     /// <inheritdoc/>
     public IClusterSession Open(long stored, OpeningWatch? watch = null)
     {
-        var run = _storedRuns?.Find(stored) ?? throw new KeyNotFoundException($"There is no stored run {StoredRuns.NameOf(stored)}.");
+        var run = _storedRuns?.Find(stored) ?? throw new KeyNotFoundException($"Stored run {StoredRuns.NameOf(stored)} was not found.");
         if (All.FirstOrDefault(session => session.Keeping.StoredAs == stored) is { } open)
         {
             return open;
@@ -25,7 +25,7 @@ public sealed partial class RunRegistry
 
         var reading = ScenarioReader.Read(_storedRuns.TextOf(stored)!);
         var file = reading.File ?? throw new RunRecordedException(
-            $"The scenario of this run is not understood by this version ({reading.Problems[0]}): it can only be exported, and deleted.");
+            $"This version of DynamoKv cannot read the run's scenario ({reading.Problems[0]}). You can only export or delete the run.");
         try
         {
             return Add(PlanOf(file, run, watch) with { Stop = watch?.Stop ?? CancellationToken.None });
@@ -42,7 +42,7 @@ public sealed partial class RunRegistry
         var session = Find(name);
         if (session is null || name == MainName)
         {
-            throw new ArgumentException("The run main is shared by everybody: it can't be closed.");
+            throw new ArgumentException("The run 'main' is shared by all users and cannot be closed.");
         }
 
         RequireOthersMayEnd(name);
@@ -99,10 +99,10 @@ public sealed partial class RunRegistry
         }
 
         throw new RunRecordedException(stored.Engine == StoredRuns.Engine
-            ? "Simulated again, this run takes another course than it did: the engine has changed, or the limits of this server have. "
-                + "What was recorded is shown, and nothing can be done to it."
-            : $"This run was simulated by engine {stored.Engine}, this server has {StoredRuns.Engine}, and with it the run takes another course: "
-                + "what was recorded is shown, and nothing can be done to it.");
+            ? "The replay differs from the original run because the engine or this server's limits have changed. "
+                + "The run is available as a read-only recording."
+            : $"This run was created by engine version {stored.Engine} and replays differently on this server's version, {StoredRuns.Engine}. "
+                + "The run is available as a read-only recording.");
     }
 
     private RecordedSession AddRecorded(StoredRun run, ScenarioFile file, string why)
@@ -110,7 +110,7 @@ public sealed partial class RunRegistry
         var log = _storedRuns!.LogOf(run.Id).ToArray();
         if (log.Length < run.Events)
         {
-            why += string.Create(CultureInfo.InvariantCulture, $" Recorded are the first {log.Length:N0} of {run.Events:N0} events.");
+            why += string.Create(CultureInfo.InvariantCulture, $" Only the first {log.Length:N0} of {run.Events:N0} events were recorded.");
         }
 
         return AddOwn(run.Name, name => new RecordedSession(name, run, file, log, why, Release, _time));

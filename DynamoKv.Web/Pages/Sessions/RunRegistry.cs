@@ -70,7 +70,7 @@ public sealed partial class RunRegistry : IRunRegistry, IRunFactory, IDisposable
         {
             throw new RunLimitException(string.Create(
                 CultureInfo.InvariantCulture,
-                $"The scenario has {file.Cluster.Nodes.Length} nodes: a run that is watched has {_options.MaxNodes} at most. Run it without a browser, or with fewer nodes."));
+                $"The scenario has {file.Cluster.Nodes.Length} nodes, but interactive runs are limited to {_options.MaxNodes}. Run it from the command line, or use fewer nodes."));
         }
     }
 
@@ -215,7 +215,7 @@ public sealed partial class RunRegistry : IRunRegistry, IRunFactory, IDisposable
             if (_own.Count + _reserved.Count >= _options.MaxRuns)
             {
                 throw new RunLimitException(
-                    $"The server holds its most runs already ({_options.MaxRuns} beside main): use one of them, or wait; a run is closed after "
+                    $"The server has reached its limit of {_options.MaxRuns} open runs in addition to 'main'. Use an existing run, or try again later. A run closes after "
                     + $"{_options.RunIdleTime.TotalMinutes.ToString("0.#", CultureInfo.InvariantCulture)} minutes without a viewer.");
             }
 

@@ -75,14 +75,14 @@ internal sealed class SimulatedFaultRegistry : IFaultRegistry
 
     private static T Try<T>(IClusterSession session, Func<IRunControls, T> change)
     {
-        var controls = session.Controls ?? throw new FaultRefusedException(session.Limits.Faults ?? "Nothing can be broken in this run.");
+        var controls = session.Controls ?? throw new FaultRefusedException(session.Limits.Faults ?? "Faults cannot be injected into this run.");
         try
         {
             return change(controls);
         }
         catch (ArgumentException senseless)
         {
-            throw new FaultRefusedException(senseless.Message);
+            throw new FaultRefusedException(LoggedText.ForDisplay(senseless.Message));
         }
     }
 }

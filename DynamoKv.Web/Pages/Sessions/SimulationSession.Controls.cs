@@ -41,7 +41,7 @@ public sealed partial class SimulationSession : IRunControls
         if (!(virtualSecondsPerSecond is >= SimulationOptions.MinSpeed and <= SimulationOptions.MaxSpeed))
         {
             throw new ArgumentException(
-                $"The speed must be from {SimulationOptions.MinSpeed} to {SimulationOptions.MaxSpeed:F0} virtual seconds per second.");
+                $"The speed must be between {SimulationOptions.MinSpeed} and {SimulationOptions.MaxSpeed:F0} simulated seconds per second.");
         }
 
         Change(() => _pacer.Speed = virtualSecondsPerSecond);
@@ -52,7 +52,7 @@ public sealed partial class SimulationSession : IRunControls
     {
         _isPaused = true;
         FailAll(new RunPausedException(
-            $"The run was paused before the answer came, so the outcome is unknown: resume it with POST /api/v1/runs/{Name}/control {{\"action\": \"play\"}} and read the key."));
+            $"The run was paused before the response arrived, so the outcome is unknown. Resume the run with POST /api/v1/runs/{Name}/control {{\"action\": \"play\"}} and read the key."));
     });
 
     /// <inheritdoc/>
@@ -159,7 +159,7 @@ public sealed partial class SimulationSession : IRunControls
         ThrowWhenStopped();
         if (time < _run.Now)
         {
-            throw new ArgumentException($"The run stands at {_run.Now} s already: fork it at an event of the past instead.");
+            throw new ArgumentException($"The run has already reached {_run.Now} s. To go back in time, fork the run at an earlier event.");
         }
 
         var target = End is { } end && end < time ? end : time;

@@ -74,7 +74,7 @@ public sealed partial class SimulationSession
         if (_isPaused)
         {
             throw new RunPausedException(
-                $"The run {Name} is paused: resume it with POST /api/v1/runs/{Name}/control {{\"action\":\"play\"}}, or press Play on its page.");
+                $"Run '{Name}' is paused. Resume it with POST /api/v1/runs/{Name}/control {{\"action\":\"play\"}}, or press Play on its page.");
         }
     }
 
@@ -88,15 +88,15 @@ public sealed partial class SimulationSession
 
     private NodeId Checked(NodeId node) => ConditionOf(node) switch
     {
-        null => throw new ArgumentException($"There is no node '{node}': the nodes are {string.Join(", ", NodeIds)}."),
-        NodeCondition.Down => throw new NodeDownException($"Node {node} is down: restart it, or send the request to another node."),
+        null => throw new ArgumentException($"Unknown node '{node}'. Valid nodes: {string.Join(", ", NodeIds)}."),
+        NodeCondition.Down => throw new NodeDownException($"Node {node} is down. Restart it, or send the request to another node."),
         _ => node,
     };
 
     /// <summary>A paused node looks silent to its clients; it is chosen only when no other is left.</summary>
     private NodeId NextInTurn() =>
         Rotate(NodeCondition.Up) ?? Rotate(NodeCondition.Paused) ?? Rotate(NodeCondition.Unknown)
-        ?? throw new NodeDownException("Every node is down: restart one.");
+        ?? throw new NodeDownException("All nodes are down. Restart at least one node.");
 
     private NodeId? Rotate(NodeCondition wanted)
     {

@@ -53,7 +53,7 @@ public sealed partial class SimulationSession
             {
                 // A defect must stop this run only, visibly, not the server with all other runs.
                 SessionLogMessages.RunBroke(_log, Name, broken);
-                Stop("An internal error stopped this run; the server's log has the details. Start another run.");
+                Stop("An internal error stopped this run. See the server log for details, and start a new run.");
             }
 
             Publish();
@@ -98,7 +98,7 @@ public sealed partial class SimulationSession
         {
             Stop(_run.Log.Count < _options.MaxLogEntries ? limit : string.Create(
                 CultureInfo.InvariantCulture,
-                $"This run has reached its limit of {_options.MaxLogEntries:N0} log entries and stands still: look at any moment of it, act in its past, or start another run."));
+                $"This run has reached its limit of {_options.MaxLogEntries:N0} events. You can review it, fork it at an earlier event, or start a new run."));
         }
     }
 
@@ -159,6 +159,6 @@ public sealed partial class SimulationSession
 /// <summary>What sessions write to the server's log.</summary>
 internal static partial class SessionLogMessages
 {
-    [LoggerMessage(Level = LogLevel.Error, Message = "Run {Run} broke")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "Run {Run} failed with an internal error")]
     public static partial void RunBroke(ILogger log, string run, Exception broken);
 }

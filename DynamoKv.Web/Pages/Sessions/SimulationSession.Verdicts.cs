@@ -202,7 +202,7 @@ public sealed partial class SimulationSession
         {
             Stop(string.Create(
                 CultureInfo.InvariantCulture,
-                $"The scenario is over, after {End!.Value.SinceStart.TotalSeconds:0.###} s: look at any moment of it, or act in its past to try something else."));
+                $"The scenario ended after {End!.Value.SinceStart.TotalSeconds:0.###} s. You can review the run, or fork it at an earlier event to try something else."));
         }
     }
 

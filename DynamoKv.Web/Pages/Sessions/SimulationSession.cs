@@ -242,6 +242,6 @@ public sealed partial class SimulationSession : IOwnRun
     private bool IsShared => Name == RunRegistry.MainName;
 
     private string ClosedSentence => IsShared
-        ? "This run has ended, and another one has followed it: load the page again to see that one."
-        : $"The run {Name} was closed: start another one, or use main.";
+        ? "This run has ended and was replaced by a new run. Reload the page to see the new run."
+        : $"Run '{Name}' was closed. Start a new run, or use the shared run 'main'.";
 }

@@ -12,7 +12,7 @@ namespace DynamoKv.Web.Sessions;
 internal sealed class VisitedRun(IClusterSession run) : RestrictedRun(run)
 {
     /// <summary>Why it can't be acted in.</summary>
-    public const string Why = "Another visitor has opened this run: fork it, and go on in one of your own.";
+    public const string Why = "This run belongs to another visitor. Fork it to make your own changes.";
 
     public override bool IsOthers => true;
 

@@ -16,7 +16,7 @@ internal static class LiveJson
 
     /// <exception cref="JsonException">When it can't be read.</exception>
     public static T Read<T>(ReadOnlyMemory<byte> json) =>
-        JsonSerializer.Deserialize<T>(json.Span, Options) ?? throw new JsonException($"A {typeof(T).Name} is missing.");
+        JsonSerializer.Deserialize<T>(json.Span, Options) ?? throw new JsonException($"Expected a value of type {typeof(T).Name}, but found null.");
 
     private static JsonSerializerOptions MakeOptions()
     {

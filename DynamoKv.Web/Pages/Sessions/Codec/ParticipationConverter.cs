@@ -8,7 +8,7 @@ internal sealed class ParticipationConverter : JsonConverter<Participation>
 {
     public override Participation Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
-        var parts = JsonSerializer.Deserialize<Parts>(ref reader, options) ?? throw new JsonException("Who took part is missing.");
+        var parts = JsonSerializer.Deserialize<Parts>(ref reader, options) ?? throw new JsonException("The list of participating replicas is missing.");
         return new Participation(Of(parts.Asked), Of(parts.Succeeded), Of(parts.Failed), Of(parts.Silent), parts.Required).WithHinted(Of(parts.Hinted));
     }
 

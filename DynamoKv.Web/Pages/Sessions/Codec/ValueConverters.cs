@@ -7,7 +7,7 @@ namespace DynamoKv.Web.Sessions.Codec;
 internal sealed class NodeIdConverter : JsonConverter<NodeId>
 {
     public override NodeId Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        NodeId.TryParse(reader.GetString(), out var id) ? id : throw new JsonException("A node's name is malformed.");
+        NodeId.TryParse(reader.GetString(), out var id) ? id : throw new JsonException("The node name is invalid.");
 
     public override void Write(Utf8JsonWriter writer, NodeId value, JsonSerializerOptions options) =>
         writer.WriteStringValue(value.Value);

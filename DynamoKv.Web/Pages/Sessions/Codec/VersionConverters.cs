@@ -48,7 +48,7 @@ internal sealed class CausalContextConverter : JsonConverter<CausalContext>
     public override CausalContext Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
         var parts = JsonSerializer.Deserialize<Parts>(ref reader, options);
-        return parts is { Clock: not null } ? new CausalContext(parts.Clock, parts.Fastest) : throw new JsonException("A context has no clock.");
+        return parts is { Clock: not null } ? new CausalContext(parts.Clock, parts.Fastest) : throw new JsonException("The causal context has no vector clock.");
     }
 
     public override void Write(Utf8JsonWriter writer, CausalContext value, JsonSerializerOptions options) =>
@@ -67,7 +67,7 @@ internal sealed class WriteContentConverter : JsonConverter<WriteContent>
         {
             return parts is { Type: not null }
                 ? new WriteContent(parts.Value, parts.Type) { TimeToLive = parts.Life, Metadata = parts.Metadata ?? "" }
-                : throw new JsonException("A value has no content type.");
+                : throw new JsonException("The value has no content type.");
         }
         catch (ArgumentException malformed)
         {

@@ -20,13 +20,13 @@ internal static class ExperimentMaking
             return made;
         }
 
-        problem = $"It has {made.Parts.Length:N0} runs: {maxParts:N0} are the most.";
+        problem = $"The experiment has {made.Parts.Length:N0} runs, but the limit is {maxParts:N0}.";
         return null;
     }
 
     private static IExperiment? OfPublished(string name, string size, out string problem)
     {
-        problem = $"There is no published result '{name}' of the size '{size}'.";
+        problem = $"There is no published result named '{name}' with size '{size}'.";
         return Enum.TryParse<ExperimentSize>(size, out var known) ? PublishedResults.Find(name, known) : null;
     }
 

@@ -80,7 +80,7 @@ public sealed class ExperimentScheduler(ExperimentStore store, TimeProvider time
         {
             if (store.All().Count(one => one.State == ExperimentState.Waiting) >= Limits.MaxWaiting)
             {
-                throw new ExperimentRefusedException($"{Limits.MaxWaiting} experiments wait already: let one end, or cancel one.") { IsForNow = true };
+                throw new ExperimentRefusedException($"The queue is full ({Limits.MaxWaiting} experiments). Wait for an experiment to finish, or cancel one.") { IsForNow = true };
             }
 
             var made = ExperimentMaking.Make(name, kind, definition, Limits.MaxParts, out var problem) ?? throw new ExperimentRefusedException(problem);
@@ -170,7 +170,7 @@ public sealed class ExperimentScheduler(ExperimentStore store, TimeProvider time
     {
         if (MadeOf(stored) is not { } experiment)
         {
-            End(stored.Id, ExperimentState.Failed, "This program does not know the experiment.");
+            End(stored.Id, ExperimentState.Failed, "This version of DynamoKv does not support this experiment.");
             return;
         }
 

@@ -25,7 +25,7 @@ internal static class ReplayPage
         page.Replace("{{title}}", Escaped(title));
         page.Append(CultureInfo.InvariantCulture, $"<h1>{Escaped(title)}</h1>\n<p class=\"summary\">{Escaped(summary)}</p>\n<p>{Escaped(Summary(record))}</p>\n");
         page.Append(ReplayTemplate.Player);
-        page.Append("<h2>Verdicts</h2>\n<table><thead><tr><th scope=\"col\">assertion<th scope=\"col\">verdict<th scope=\"col\">expected<th scope=\"col\">why</thead><tbody>\n");
+        page.Append("<h2>Verdicts</h2>\n<table><thead><tr><th scope=\"col\">Assertion<th scope=\"col\">Verdict<th scope=\"col\">Expected<th scope=\"col\">Reason</thead><tbody>\n");
         foreach (var verdict in record.Verdicts)
         {
             page.Append($"<tr><td>{Escaped($"{verdict.Id} {verdict.Kind}").Replace("_", "_<wbr>", StringComparison.Ordinal)}")
@@ -41,8 +41,8 @@ internal static class ReplayPage
 
     private static string Summary(RunRecord record) => string.Create(
         CultureInfo.InvariantCulture,
-        $"{record.VirtualSeconds:0.###} s of virtual time, {record.LogLines:N0} lines of log, "
-        + $"{record.Figures.Done:N0} operations done, {record.Figures.Failed:N0} not, {record.Figures.Unknown:N0} unknown. Log hash {record.Hash}.");
+        $"{record.VirtualSeconds:0.###} s of simulated time, {record.LogLines:N0} events. "
+        + $"Operations: {record.Figures.Done:N0} succeeded, {record.Figures.Failed:N0} failed, {record.Figures.Unknown:N0} with unknown outcome. Log hash: {record.Hash}.");
 
     private static string Mark(VerdictRecord verdict) => verdict.AsExpected switch
     {
@@ -52,7 +52,7 @@ internal static class ReplayPage
     };
 
     private static string LinksTo(VerdictRecord verdict) =>
-        verdict.Lines.Count == 0 ? "" : $" <span>line {string.Join(", ", verdict.Lines.Select(line => $"<a href=\"#{line}\" data-line=\"{line}\">{line}</a>"))}</span>";
+        verdict.Lines.Count == 0 ? "" : $" <span>event {string.Join(", ", verdict.Lines.Select(line => $"<a href=\"#{line}\" data-line=\"{line}\">{line}</a>"))}</span>";
 
     // The story: a frame for each line that has a caption, with what was to be seen then.
     private static string Frames(IReadOnlyCollection<NodeId> nodes, ReplayStory story)
@@ -98,7 +98,7 @@ internal static class ReplayPage
         Names(json, "down", snapshot.Nodes.Values.Where(node => node.Condition == NodeCondition.Down).Select(node => node.Id.Value));
         Names(json, "paused", snapshot.Nodes.Values.Where(node => node.Condition == NodeCondition.Paused).Select(node => node.Id.Value));
         Messages(json, snapshot.InFlight.Values.Take(MostMessages), caption.At);
-        Names(json, "faults", snapshot.Faults.Values.Select(fault => fault.Description));
+        Names(json, "faults", snapshot.Faults.Values.Select(fault => LoggedText.ForDisplay(fault.Description)));
         if (frame.Key is { } key)
         {
             json.WriteString("key", key.Text);
@@ -137,7 +137,7 @@ internal static class ReplayPage
     {
         [{ IsTombstone: true }] => "deleted",
         [var one] when one.ContentType.StartsWith("text/", StringComparison.Ordinal) => Cut(one.ValueAsText()),
-        [_] => "a value",
+        [_] => "non-text",
         _ => $"{held.Siblings.Length} versions",
     };
 

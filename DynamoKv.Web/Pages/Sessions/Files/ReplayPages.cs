@@ -6,7 +6,7 @@ internal sealed class ReplayPages : IReplayPages
 {
     public string Of(IClusterSession session)
     {
-        var outcome = session.JudgeRun() ?? throw new NotSimulatedException("A replay is made of a simulated run; this is a real cluster.");
+        var outcome = session.JudgeRun() ?? throw new NotSimulatedException("Replays are available only for simulated runs, not for a real cluster.");
         return ReplayPage.Of(
             RunRecord.Of(session.Title, "", outcome), session.Scenario?.Summary ?? "", [.. session.Current.Head.Nodes.Keys], session.ReadLog(1, ReplayPage.MostLines), outcome);
     }

@@ -35,14 +35,14 @@ internal static class ReplayTemplate
 
     /// <summary>The story.</summary>
     public const string Player = """
-        <h2>The story</h2>
+        <h2>Replay</h2>
         <p id="said"></p>
         <div class="controls"><button id="play" type="button">Play</button>
-        <button id="back" type="button" aria-label="One back">&#8592;</button><button id="next" type="button" aria-label="One on">&#8594;</button>
-        <input id="cursor" type="range" min="0" value="0" aria-label="Which caption"><output id="time"></output></div>
-        <div class="story"><div><svg id="ring" viewBox="0 0 420 420" width="420" role="img" aria-label="The nodes and the messages under way"></svg>
+        <button id="back" type="button" aria-label="Previous event">&#8592;</button><button id="next" type="button" aria-label="Next event">&#8594;</button>
+        <input id="cursor" type="range" min="0" value="0" aria-label="Playback position"><output id="time"></output></div>
+        <div class="story"><div><svg id="ring" viewBox="0 0 420 420" width="420" role="img" aria-label="Nodes and in-flight messages"></svg>
         <p id="key"></p><p id="faults" aria-live="polite"></p></div>
-        <ol id="captions" tabindex="0" aria-label="Captions"></ol></div>
+        <ol id="captions" tabindex="0" aria-label="Events"></ol></div>
         <p id="whole"></p>
 
         """;
@@ -60,8 +60,8 @@ internal static class ReplayTemplate
           const angle = index / replay.nodes.length * 2 * Math.PI - Math.PI / 2;
           place[node] = [210 + 160 * Math.cos(angle), 210 + 160 * Math.sin(angle)];
         });
-        const more = ': the beginning, and what stands around each fault and each verdict. A dashed line: something was left out there. The log has all of it.';
-        by('whole').textContent = `${replay.frames.length} captions${replay.isWhole ? '.' : more}`;
+        const more = ', covering the start of the run and the time around each fault and verdict. Dashed lines mark omitted events. See the event log for the full run.';
+        by('whole').textContent = `This replay shows ${replay.frames.length} events${replay.isWhole ? '.' : more}`;
         by('cursor').max = Math.max(0, replay.frames.length - 1);
         replay.frames.forEach((frame, index) => {
           const line = document.createElement('li');
@@ -101,7 +101,7 @@ internal static class ReplayTemplate
             if (down || paused) ring.append(svg('text', { x, y: y - size - 5, 'text-anchor': 'middle', fill: 'currentColor', 'font-size': 12 }, down ? 'down' : 'paused'));
             if (held) ring.append(slip(x, y + size, held, down));
           });
-          by('key').textContent = frame.key ? `Slips: ${frame.key}` : '';
+          by('key').textContent = frame.key ? `Labels show the value of ${frame.key}` : '';
         }
         let run = 0;
         function show(index) {
@@ -117,10 +117,10 @@ internal static class ReplayTemplate
             if (share < 1) requestAnimationFrame(step);
           });
           const broken = [...frame.faults, ...frame.down.map(node => node + ' is down'), ...frame.paused.map(node => node + ' is paused')];
-          by('faults').textContent = broken.length ? 'Broken: ' + broken.join('; ') : 'Nothing is broken.';
+          by('faults').textContent = broken.length ? 'Active faults: ' + broken.join('; ') : 'No active faults.';
           by('said').textContent = frame.text;
           by('cursor').value = shown;
-          by('time').textContent = `${(frame.t / 1000).toFixed(3)} s, line ${frame.n}`;
+          by('time').textContent = `${(frame.t / 1000).toFixed(3)} s, event ${frame.n}`;
           by('captions').querySelector('[aria-current]')?.removeAttribute('aria-current');
           const line = by('captions').children[shown];
           line.setAttribute('aria-current', 'true');

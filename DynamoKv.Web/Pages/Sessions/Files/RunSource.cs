@@ -23,7 +23,7 @@ internal sealed record RunSource(string Title, ulong? Seed, string FileName, lon
 
     /// <summary>The scenario that does the same again, as a file that says so.</summary>
     public string Headed(string scenario) =>
-        string.Create(CultureInfo.InvariantCulture, $"# {Title}, seed {Seed}, up to event {LastEvent}: does the same again, event for event.\n{scenario}");
+        string.Create(CultureInfo.InvariantCulture, $"# Reproduces {Title} (seed {Seed}) exactly, up to event {LastEvent}.\n{scenario}");
 
     // A run that moves on meanwhile is written as far as it was when the first page was read.
     private static IEnumerable<LogEntry> Pages(IClusterSession session, long from)

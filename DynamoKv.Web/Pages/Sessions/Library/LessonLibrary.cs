@@ -71,20 +71,20 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
         var reading = Read(text);
         if (reading.Lesson is not { } lesson)
         {
-            throw new NotSavedException($"The lesson is not right yet: {reading.Problems[0]}");
+            throw new NotSavedException($"The lesson is invalid: {reading.Problems[0]}");
         }
 
-        var texts = _texts ?? throw new NotSavedException("Nothing is kept here: download the lesson.");
+        var texts = _texts ?? throw new NotSavedException("Lessons cannot be saved here. Download the lesson instead.");
         lock (_gate)
         {
             if (All.FirstOrDefault(entry => entry.Id == lesson.Id) is { } other && !(other.IsOwn && other.Id == replaced))
             {
-                throw new NotSavedException($"There is a lesson '{other.Id}' already: give this one another id{(other.IsOwn ? ", or change that one: Edit, among the lessons" : "")}.");
+                throw new NotSavedException($"A lesson with the ID '{other.Id}' already exists. Use a different ID{(other.IsOwn ? ", or edit the existing lesson from the Lessons page" : "")}.");
             }
 
             if (All.Count(entry => entry.IsOwn && entry.Id != lesson.Id) >= MaxOwn)
             {
-                throw new NotSavedException($"The server keeps {MaxOwn} lessons of your own and no more: delete one first.");
+                throw new NotSavedException($"This server has reached its limit of {MaxOwn} saved lessons. Delete a lesson first.");
             }
 
             texts.Write(lesson.Id, text);

@@ -28,7 +28,7 @@ public sealed class QuorumTrials(BuiltInScenarios scenarios)
 
     private RunFigures Run(Quorum quorum)
     {
-        var file = File ?? throw new InvalidOperationException($"The scenario {ScenarioName} is not there.");
+        var file = File ?? throw new InvalidOperationException($"Scenario '{ScenarioName}' was not found.");
         var cluster = file.Cluster with { Node = file.Cluster.Node with { Quorum = quorum } };
         return RunFigures.Of(ScenarioRunner.RunToEnd(file with { Cluster = cluster, Assertions = [] }, file.Seed).History);
     }

@@ -60,19 +60,19 @@ public sealed class SavedScenarios
         var reading = ScenarioReader.Read(text);
         if (reading.File is not { } file)
         {
-            throw new NotSavedException($"The scenario is not right yet: {reading.Problems[0]}");
+            throw new NotSavedException($"The scenario is invalid: {reading.Problems[0]}");
         }
 
         lock (_gate)
         {
             if (Read(file.Name) is not null && !mayReplace)
             {
-                throw new NotSavedException($"There is a scenario '{file.Name}' already: give this one another name, or replace it.");
+                throw new NotSavedException($"A scenario named '{file.Name}' already exists. Use a different name, or replace the existing scenario.");
             }
 
             if (Read(file.Name) is null && _texts.Names().Count() >= MaxCount)
             {
-                throw new NotSavedException($"{MaxCount} scenarios are kept here and no more: delete one first.");
+                throw new NotSavedException($"The limit of {MaxCount} saved scenarios has been reached. Delete a scenario first.");
             }
 
             _texts.Write(file.Name, text);

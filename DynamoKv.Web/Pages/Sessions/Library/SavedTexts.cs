@@ -27,7 +27,7 @@ internal sealed class SavedTexts(string root) : ITextStore
     {
         if (text.Length > MaxLength)
         {
-            throw new NotSavedException(string.Create(CultureInfo.InvariantCulture, $"The text has {text.Length:N0} characters: at most {MaxLength:N0} are kept."));
+            throw new NotSavedException(string.Create(CultureInfo.InvariantCulture, $"The text has {text.Length:N0} characters, but the limit is {MaxLength:N0}."));
         }
     }
 

@@ -34,7 +34,7 @@ internal static class PackedText
         }
         catch (Exception broken) when (broken is FormatException or InvalidDataException or InvalidOperationException or IOException)
         {
-            throw new InvalidDataException("The link was cut off on its way: copy all of it.", broken);
+            throw new InvalidDataException("The link is incomplete. Copy the entire link and try again.", broken);
         }
     }
 }

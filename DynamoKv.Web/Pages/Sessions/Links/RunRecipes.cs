@@ -47,7 +47,7 @@ internal sealed class RunRecipes(Func<string, ScenarioFile?> known)
         }
 
         var from = recipe.Scenario is null || recipe.Scenario == Demo.Name ? Demo : known(recipe.Scenario)
-            ?? throw new InvalidDataException($"The link names the scenario {recipe.Scenario}, which this version does not have: open a newer one.");
+            ?? throw new InvalidDataException($"The link uses the scenario '{recipe.Scenario}', which this version of DynamoKv does not include. Open the link in a newer version.");
         var seeded = Single(from) with { Seed = recipe.Seed ?? from.Seed };
         return recipe.Acts is null ? seeded : Read(SavedScenario.WithActs(ScenarioWriter.Write(seeded with { ByHand = [] }), PackedText.Unpack(recipe.Acts).Split('\n')));
     }
@@ -71,6 +71,6 @@ internal sealed class RunRecipes(Func<string, ScenarioFile?> known)
     private static ScenarioFile Read(string text)
     {
         var reading = ScenarioReader.Read(text);
-        return reading.File ?? throw new InvalidDataException($"The link has a run that this version can't make ({reading.Problems[0]}): open a newer one.");
+        return reading.File ?? throw new InvalidDataException($"This version of DynamoKv cannot load the run in this link ({reading.Problems[0]}). Open the link in a newer version.");
     }
 }

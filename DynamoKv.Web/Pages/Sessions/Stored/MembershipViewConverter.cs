@@ -10,7 +10,7 @@ internal sealed class MembershipViewConverter : JsonConverter<MembershipView>
 {
     public override MembershipView Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
-        var parts = JsonSerializer.Deserialize<Parts>(ref reader, options) ?? throw new JsonException("A membership view is missing.");
+        var parts = JsonSerializer.Deserialize<Parts>(ref reader, options) ?? throw new JsonException("The membership view is missing.");
         try
         {
             var known = MembershipView.Of(MembershipFormat.Decode(parts.Records)).With(parts.Numbers is null ? null : QuorumFormat.Decode(parts.Numbers));

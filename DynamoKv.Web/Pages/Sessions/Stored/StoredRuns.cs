@@ -142,7 +142,7 @@ public sealed partial class StoredRuns(RunArchive archive, RunRetention retentio
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A run of '{Title}' could not be kept, and goes on: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A run of '{Title}' could not be saved but is still running: {Reason}")]
     private static partial void NotKept(ILogger log, string title, string reason);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Old runs could not be deleted: {Reason}")]
