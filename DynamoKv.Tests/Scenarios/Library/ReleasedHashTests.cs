@@ -1,6 +1,5 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
-using DynamoKv.Engine.Simulation.Swarm;
 using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Scenarios.Library;
