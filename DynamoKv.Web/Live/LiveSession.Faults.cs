@@ -36,17 +36,17 @@ internal sealed partial class LiveSession : IMemberFaults
 
         if (places.Count == 0)
         {
-            throw new FaultRefusedException($"No fault '{id}' is in force.");
+            throw new FaultRefusedException($"There is no active fault with the ID '{id}'.");
         }
 
         var told = await TellAsync(places, FaultOrder.ToHeal(id, Caller(caller)), cancellation);
         if (told.Any(answer => answer.Problem is not null))
         {
-            throw new FaultRefusedException($"{Problems(told)} There the fault ends by itself.");
+            throw new FaultRefusedException($"{Problems(told)} On nodes where the fault could not be healed, it will expire automatically.");
         }
     }
 
-    private string Caller(string caller) => $"{caller}, on the page of {_host.Id}";
+    private string Caller(string caller) => $"{caller}, using the web interface of {_host.Id}";
 
     /// <summary>
     /// Who has to break something. Of a partition those on this member's side are enough, since a link that is blocked

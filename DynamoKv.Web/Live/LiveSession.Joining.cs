@@ -34,7 +34,10 @@ internal sealed partial class LiveSession
         }
         catch (SeedSilentException silent)
         {
-            return new Newcomer(null, $"{silent.Message} Until {node} answers there its join waits, and every later change with it: start it with --no-join.");
+            return new Newcomer(
+                null,
+                $"{silent.Message} The join and all later cluster changes will wait until {node} responds at that address. "
+                + $"Start {node} with --no-join.");
         }
         catch (Exception unclear) when (unclear is JsonException || (IsSilence(unclear) && !cancellation.IsCancellationRequested))
         {
@@ -42,7 +45,7 @@ internal sealed partial class LiveSession
         }
 
         return new Newcomer(account.Said.Self == node ? ForeignCluster(node, account)
-            : $"At {address} answers {account.Said.Self}, not {node}: give the address at which {node} runs.", null);
+            : $"The node at {address} is {account.Said.Self}, not {node}. Specify the address where {node} is running.", null);
     }
 
     /// <summary>
@@ -60,7 +63,8 @@ internal sealed partial class LiveSession
         }
 
         var what = others.Length > 0 ? $"with {string.Join(", ", others)}" : keys == 1 ? "with 1 key" : string.Create(CultureInfo.InvariantCulture, $"with {keys:N0} keys");
-        return $"{node} has a cluster of its own, {what}: the two would be mixed. Stop it and start it with an empty data folder and --seeds.";
+        return $"{node} already belongs to a separate cluster {what}, so adding it would merge the two clusters. "
+            + $"Stop {node}, then restart it with an empty data folder and --seeds.";
     }
 
     /// <summary>What was found where a node is to join from.</summary>

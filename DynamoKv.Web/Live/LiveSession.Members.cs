@@ -214,7 +214,7 @@ internal sealed partial class LiveSession
             Say(_faults.Forget(gone.Node));
             if (gone.IsHeard)
             {
-                _inbox.End(gone.Node, "it has left the cluster.");
+                _inbox.End(gone.Node, "The node has left the cluster.");
             }
 
             WriteGaps(_inbox.Forget(gone.Node)); // any line of it that came later would bring it back

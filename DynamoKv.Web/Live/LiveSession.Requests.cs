@@ -51,7 +51,7 @@ internal sealed partial class LiveSession
             }
             catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
             {
-                throw new PeerSilentException(node, $"{node} did not answer within {_options.CommandTimeout.TotalSeconds:0} s.");
+                throw new PeerSilentException(node, $"{node} did not respond within {_options.CommandTimeout.TotalSeconds:0} s.");
             }
         });
         await AskAgainAsync(node);
@@ -83,7 +83,7 @@ internal sealed partial class LiveSession
         lock (_gate)
         {
             return _members.GetValueOrDefault(node)?.Client
-                ?? throw new ArgumentException($"There is no node '{node}': the nodes are {string.Join(", ", _members.Keys)}.");
+                ?? throw new ArgumentException($"Unknown node '{node}'. The nodes in this cluster are {string.Join(", ", _members.Keys)}.");
         }
     }
 
@@ -104,7 +104,7 @@ internal sealed partial class LiveSession
         }
         catch (PeerSilentException silent)
         {
-            throw new NodeSilentException($"{silent.Message} Whether {node} did it is unknown.");
+            throw new NodeSilentException($"{silent.Message} It is not known whether {node} completed the request.");
         }
     }
 }

@@ -65,7 +65,7 @@ internal sealed partial class LiveSession : IClusterSession, ITraceReader, IDisp
     public Instant Now => LiveTime.Now(_time);
 
     /// <inheritdoc/>
-    public string Title => $"{_options.ClusterName}, seen from {_host.Id}";
+    public string Title => $"{_options.ClusterName}, as seen from {_host.Id}";
 
     /// <inheritdoc/>
     public ulong? Seed => null;

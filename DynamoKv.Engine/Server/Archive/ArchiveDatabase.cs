@@ -58,7 +58,7 @@ public sealed class ArchiveDatabase : IDisposable
             }
             catch (SqliteException error)
             {
-                throw SqliteErrors.AtWork(error, "Reading the archive failed");
+                throw SqliteErrors.AtWork(error, "Could not read the run archive");
             }
         }
     }
@@ -82,7 +82,7 @@ public sealed class ArchiveDatabase : IDisposable
                 RollBack();
                 if (error is SqliteException failed)
                 {
-                    throw SqliteErrors.AtWork(failed, "Writing the archive failed");
+                    throw SqliteErrors.AtWork(failed, "Could not write to the run archive");
                 }
 
                 throw;
@@ -108,8 +108,9 @@ public sealed class ArchiveDatabase : IDisposable
         catch (SqliteException error)
         {
             throw error.SqliteErrorCode is raw.SQLITE_NOTADB or raw.SQLITE_CORRUPT
-                ? new StoreRefusedException($"'{path}' is damaged or no archive: move it away, and a new one is made.", error)
-                : SqliteErrors.AtWork(error, $"Opening '{path}' failed");
+                ? new StoreRefusedException(
+                    $"'{path}' is corrupt or is not a run archive. Move the file elsewhere so that DynamoKv can create a new archive.", error)
+                : SqliteErrors.AtWork(error, $"Could not open '{path}'");
         }
     }
 
@@ -146,12 +147,14 @@ public sealed class ArchiveDatabase : IDisposable
         var isOurs = connection.QuerySingle<long>("PRAGMA application_id") == ArchiveSchema.ApplicationId;
         if (!isOurs && (version > 0 || connection.QuerySingle<long>("SELECT COUNT(*) FROM sqlite_schema") > 0))
         {
-            throw new StoreRefusedException($"'{path}' is no archive of DynamoKv: move it away, and a new one is made.");
+            throw new StoreRefusedException(
+                $"'{path}' is not a DynamoKv run archive. Move the file elsewhere so that DynamoKv can create a new archive.");
         }
 
         if (version > SchemaVersion)
         {
-            throw new StoreRefusedException($"'{path}' has schema {version}, this program knows up to {SchemaVersion}: use a newer DynamoKv.");
+            throw new StoreRefusedException(
+                $"'{path}' uses schema version {version}, but this release supports only versions up to {SchemaVersion}. Upgrade DynamoKv.");
         }
     }
 

@@ -27,12 +27,14 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
     {
         if (JoinQuestion.Decode(question.Span) is not { } join)
         {
-            return new JoinAnswer(JoinOutcome.Refused, $"{host.Id} does not understand how {asker} asks to join.").Encode();
+            return new JoinAnswer(JoinOutcome.Refused, $"{host.Id} could not parse the join request from {asker}.").Encode();
         }
 
         if (join.Node != asker.Value)
         {
-            return new JoinAnswer(JoinOutcome.Refused, $"{asker} can't ask for {join.Node} to join: each node asks for itself.").Encode();
+            return new JoinAnswer(
+                JoinOutcome.Refused,
+                $"{asker} cannot send a join request on behalf of {join.Node}. Each node must send its own request.").Encode();
         }
 
         await _one.WaitAsync(cancellation).ConfigureAwait(false);
@@ -86,20 +88,20 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
             new NodeCommand.StageJoin(default, node, join.Address, join.Tokens, join.Rack), CancellationToken.None).ConfigureAwait(false);
         if (staged is CommandAnswer.Refused refused)
         {
-            return new JoinAnswer(JoinOutcome.Refused, refused.Reason);
+            return new JoinAnswer(JoinOutcome.Refused, LoggedText.ForDisplay(refused.Reason));
         }
 
         var committed = await host.SendCommandAsync(new NodeCommand.CommitPlan(default), CancellationToken.None).ConfigureAwait(false);
         if (committed is not CommandAnswer.Refused later)
         {
-            return new JoinAnswer(JoinOutcome.Accepted, $"{host.Id} has made {node} a member: keys are on their way to it.");
+            return new JoinAnswer(JoinOutcome.Accepted, $"{host.Id} added {node} to the cluster. Keys are being transferred to {node}.");
         }
 
         await host.SendCommandAsync(new NodeCommand.ClearPlan(default), CancellationToken.None).ConfigureAwait(false);
 
         // Mostly another join was first, through another member: the refusal's advice is for administrators.
         known = await host.LookAsync(look => look.MembershipSnapshot(), cancellation).ConfigureAwait(false);
-        return Known(known, node, join) ?? new JoinAnswer(JoinOutcome.Wait, later.Reason);
+        return Known(known, node, join) ?? new JoinAnswer(JoinOutcome.Wait, LoggedText.ForDisplay(later.Reason));
     }
 
     private async Task<string?> UnreachableAsync(NodeId node, string address, CancellationToken cancellation)
@@ -114,12 +116,15 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
         try
         {
             var there = await CallBack(node, address, patience.Token).ConfigureAwait(false);
-            return there == node ? null : $"At {address} answers {there}, not {node}: say with --DynamoKv:Node:Address where {node} is reached.";
+            return there == node
+                ? null
+                : $"The node at {address} is {there}, not {node}. Set --DynamoKv:Node:Address to the address where {node} can be reached.";
         }
         catch (Exception silent) when (silent is SeedSilentException || (silent is OperationCanceledException && !cancellation.IsCancellationRequested))
         {
-            var why = silent is SeedSilentException ? silent.Message : $"Nobody answered within {CallBackWithin.TotalSeconds:0} s.";
-            return $"{host.Id} can't call {node} back at {address}: open its node port for the other members, or say with --DynamoKv:Node:Address where it is reached. {why}";
+            var why = silent is SeedSilentException ? silent.Message : $"There was no response within {CallBackWithin.TotalSeconds:0} s.";
+            return $"{host.Id} cannot connect back to {node} at {address}. {why} Open the node port of {node} to the other members, "
+                + $"or set --DynamoKv:Node:Address to the address where {node} can be reached.";
         }
     }
 
@@ -132,19 +137,25 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
             {
                 // Its machine may be gone: whoever comes with its name and is called back has its place.
                 return record.Address == join.Address || record.Address.Length == 0 || status is PeerStatus.Down
-                    ? new JoinAnswer(JoinOutcome.Accepted, $"{node} is a member already.")
-                    : new JoinAnswer(JoinOutcome.Refused, $"{node} is a member at {record.Address}, not at {join.Address}: choose another id, or stop it there first.");
+                    ? new JoinAnswer(JoinOutcome.Accepted, $"{node} is already a member.")
+                    : new JoinAnswer(
+                        JoinOutcome.Refused,
+                        $"{node} cannot join from {join.Address} because it is already a member at {record.Address}. "
+                        + "Choose a different node ID, or stop the existing node first.");
             }
         }
 
         if (known.Numbers is { Step: > 0 } && !join.KnowsNumbers)
         {
-            return new JoinAnswer(JoinOutcome.Refused, $"This cluster has changed its N, R and W, which the version of {node} does not understand: upgrade it first.");
+            return new JoinAnswer(
+                JoinOutcome.Refused,
+                $"This cluster's N, R and W settings have been changed, and {node} runs a version that does not support such changes. "
+                + $"Upgrade {node} first.");
         }
 
-        return known.Members.IsEmpty ? new JoinAnswer(JoinOutcome.Wait, $"{host.Id} belongs to no cluster yet.")
-            : !known.WaitingFor.IsEmpty ? new JoinAnswer(JoinOutcome.Wait, $"A change is under way and waits for {string.Join(", ", known.WaitingFor)}.")
-            : known.Plan is not null ? new JoinAnswer(JoinOutcome.Wait, $"An administrator's plan is open at {host.Id}: commit or clear it.")
+        return known.Members.IsEmpty ? new JoinAnswer(JoinOutcome.Wait, $"{host.Id} is not a member of a cluster yet.")
+            : !known.WaitingFor.IsEmpty ? new JoinAnswer(JoinOutcome.Wait, $"Another cluster change is in progress and is waiting for {string.Join(", ", known.WaitingFor)}.")
+            : known.Plan is not null ? new JoinAnswer(JoinOutcome.Wait, $"{host.Id} has an uncommitted cluster plan. An administrator must commit or clear the plan.")
             : null;
     }
 }

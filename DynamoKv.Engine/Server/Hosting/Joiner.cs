@@ -13,7 +13,7 @@ public sealed class Joiner(INodeHost host, ISeedQuestions questions, ImmutableAr
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    private volatile string _state = $"{host.Id} has not asked a seed yet.";
+    private volatile string _state = $"{host.Id} has not contacted a seed node yet.";
 
     /// <summary>How the last question ended, one sentence for people.</summary>
     public string State => _state;
@@ -36,7 +36,7 @@ public sealed class Joiner(INodeHost host, ISeedQuestions questions, ImmutableAr
             await Task.Delay(Rest, time, cancellation).ConfigureAwait(false);
         }
 
-        _state = $"{host.Id} knows its cluster.";
+        _state = $"{host.Id} is a member of the cluster.";
     }
 
     // Who has left hears of its cluster before it is a member again.
@@ -53,6 +53,13 @@ public sealed class Joiner(INodeHost host, ISeedQuestions questions, ImmutableAr
         }
     }
 
+    private static string VerbOf(JoinOutcome outcome) => outcome switch
+    {
+        JoinOutcome.Accepted => "accepted",
+        JoinOutcome.Wait => "deferred",
+        _ => "rejected",
+    };
+
     private async Task AskAsync(string seed, CancellationToken cancellation)
     {
         using var patience = new CancellationTokenSource(Patience, time);
@@ -61,8 +68,8 @@ public sealed class Joiner(INodeHost host, ISeedQuestions questions, ImmutableAr
         {
             var answer = await questions.AskAsync(seed, JoinQuestion.Subject, self.Encode(), either.Token).ConfigureAwait(false);
             _state = JoinAnswer.Decode(answer.Span) is { } understood
-                ? $"The seed {seed} says {understood.Outcome.ToString().ToLowerInvariant()}: {understood.Sentence}"
-                : $"The seed {seed} answered what no seed says.";
+                ? $"Seed node {seed} {VerbOf(understood.Outcome)} the join request. {understood.Sentence}"
+                : $"Seed node {seed} sent an invalid response to the join request.";
         }
         catch (SeedSilentException silent)
         {
@@ -70,7 +77,7 @@ public sealed class Joiner(INodeHost host, ISeedQuestions questions, ImmutableAr
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            _state = $"The seed {seed} did not answer within {Patience.TotalSeconds:0} s.";
+            _state = $"Seed node {seed} did not respond within {Patience.TotalSeconds:0} s.";
         }
     }
 }

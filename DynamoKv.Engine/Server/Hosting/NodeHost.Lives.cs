@@ -62,7 +62,7 @@ public sealed partial class NodeHost
         _trouble = Sentence(failure);
         _rest = life is not null && _clock.Elapsed - life.Began >= _options.GoodLife ? TimeSpan.Zero : _rest;
         RefuseWaiting();
-        var why = $"{Id} failed while this was under way, and whether it was done is unknown: {_trouble}";
+        var why = $"{Id} failed while the request was in progress, so the outcome is unknown. {_trouble}";
         _pending.FailAll(() => new NodeStoppedException(why));
         foreach (var look in _looks)
         {
@@ -108,7 +108,7 @@ public sealed partial class NodeHost
     private void End(Exception? failure)
     {
         RefuseWaiting();
-        _pending.FailAll(() => new NodeStoppedException($"{Id} stopped before this was done, and whether it was done is unknown."));
+        _pending.FailAll(() => new NodeStoppedException($"{Id} stopped while the request was in progress, so the outcome is unknown."));
         _trouble ??= $"{Id} has stopped.";
         if (failure is not null)
         {
@@ -134,5 +134,5 @@ public sealed partial class NodeHost
 
     private string Sentence(Exception failure) => failure is StoreFullException or StoreFailedException or StoreRefusedException
         ? failure.Message
-        : $"{Id} failed and starts anew from its disk ({failure.GetType().Name}: {failure.Message})";
+        : $"{Id} failed and is restarting from its data on disk ({failure.GetType().Name}: {failure.Message})";
 }

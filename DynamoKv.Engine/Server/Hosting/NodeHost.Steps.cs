@@ -34,7 +34,7 @@ public sealed partial class NodeHost
                 _looks.Add(look);
                 break;
             default:
-                throw new InvalidOperationException($"{Id} does not know the work {input.Work.GetType().Name}.");
+                throw new InvalidOperationException($"{Id} received a work item of unknown type {input.Work.GetType().Name}.");
         }
     }
 

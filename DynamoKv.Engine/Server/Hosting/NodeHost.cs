@@ -43,7 +43,7 @@ public sealed partial class NodeHost : INodeHost, IDisposable
     {
         if (behaviour.Gossip is null)
         {
-            throw new ArgumentException("A real node needs gossip: it is how the members know of each other.", nameof(behaviour));
+            throw new ArgumentException("A real node requires gossip, because members use it to discover each other.", nameof(behaviour));
         }
 
         (Id, _behaviour, _shown, _options, _stores) = (id, behaviour, behaviour, options, stores);
@@ -88,6 +88,9 @@ public sealed partial class NodeHost : INodeHost, IDisposable
     /// must not block. Null: nobody wants to know.
     /// </summary>
     public Action<IReadOnlyList<MemberRecord>>? MembersChanged { get; init; }
+
+    /// <summary>Called on any thread after the node has accepted and executed a command. Optional.</summary>
+    public Action<NodeCommand>? CommandCompleted { get; init; }
 
     /// <summary>Measures what the node does; null: nobody does.</summary>
     public IHostWatch? Watch { get; init; }
@@ -184,7 +187,9 @@ public sealed partial class NodeHost : INodeHost, IDisposable
 
     /// <inheritdoc/>
     public Task<CommandAnswer> SendCommandAsync(Func<long, NodeCommand> command, CancellationToken cancellation) =>
-        Enqueue(new PendingCommand(command), cancellation);
+        CommandCompleted is { } completed
+            ? SendAndReportAsync(command, completed, cancellation)
+            : Enqueue(new PendingCommand(command), cancellation);
 
     /// <inheritdoc/>
     public Task<T> LookAsync<T>(Func<DynamoNode, T> look, CancellationToken cancellation) =>
@@ -219,6 +224,19 @@ public sealed partial class NodeHost : INodeHost, IDisposable
         return pending.Task;
     }
 
+    private async Task<CommandAnswer> SendAndReportAsync(
+        Func<long, NodeCommand> command, Action<NodeCommand> completed, CancellationToken cancellation)
+    {
+        NodeCommand? sent = null;
+        var answer = await Enqueue(new PendingCommand(number => sent = command(number)), cancellation).ConfigureAwait(false);
+        if (answer is CommandAnswer.Done && sent is not null)
+        {
+            completed(sent);
+        }
+
+        return answer;
+    }
+
     private Task<T> Enqueue<T>(PendingAnswer<T> pending, CancellationToken cancellation)
     {
         pending.EndWith(cancellation);
@@ -235,9 +253,9 @@ public sealed partial class NodeHost : INodeHost, IDisposable
     {
         Interlocked.Increment(ref _refused);
         return new NodeBusyException(
-            _isStopping ? $"{Id} is stopping and takes no more requests: ask another member."
+            _isStopping ? $"{Id} is shutting down and no longer accepts requests. Send the request to another member."
             : _trouble ?? string.Create(
                 CultureInfo.InvariantCulture,
-                $"{Id} has {_options.MaxOpenRequests:N0} requests open or {_options.MaxWaitingRequests:N0} waiting and takes no more: try again in a moment."));
+                $"{Id} has reached its limit of {_options.MaxOpenRequests:N0} requests in progress or {_options.MaxWaitingRequests:N0} queued requests. Try again shortly."));
     }
 }

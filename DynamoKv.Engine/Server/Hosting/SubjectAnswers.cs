@@ -20,5 +20,5 @@ public sealed class SubjectAnswers(IReadOnlyDictionary<string, IPeerAnswers> des
         DeskOf(subject).StreamAsync(asker, subject, question, cancellation);
 
     private IPeerAnswers DeskOf(string subject) => desks.GetValueOrDefault(subject) ?? others
-        ?? throw new NotSupportedException($"Nobody here answers questions about '{subject}': the asker may be of a newer version.");
+        ?? throw new NotSupportedException($"This node does not support '{subject}' requests. The sender may be running a newer version.");
 }

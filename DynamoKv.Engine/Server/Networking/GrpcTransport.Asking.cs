@@ -128,7 +128,7 @@ public sealed partial class GrpcTransport
 
     private async Task<ReadOnlyMemory<byte>> OnlyAnswerAsync(Call call, CancellationToken cancellation) =>
         await new AnswerReader(_options.MaxAnswerBytes).NextAsync(call.Conversation, cancellation).ConfigureAwait(false)
-            ?? throw new HandshakeException($"{call.Conversation.Callee.Receiver} has ended without an answer.");
+            ?? throw new HandshakeException($"{call.Conversation.Callee.Receiver} closed the connection without responding.");
 
     // One time limit and one kind of exception for everything that can go wrong on the way.
     private async Task<T> SpeakAsync<T>(
@@ -151,7 +151,7 @@ public sealed partial class GrpcTransport
                 Notice(new TransportNotice(kind, null, sentence), isNews: _troubles.IsNews(whom, sentence));
             }
 
-            throw silent(patience.IsCancellationRequested ? $"{whom} did not answer within {_options.AnswerWithin.TotalSeconds:0.#} s." : sentence);
+            throw silent(patience.IsCancellationRequested ? $"{whom} did not respond within {_options.AnswerWithin.TotalSeconds:0.#} s." : sentence);
         }
     }
 
@@ -159,7 +159,7 @@ public sealed partial class GrpcTransport
     {
         if (!await _questions.WaitAsync(0, life).ConfigureAwait(false))
         {
-            throw HandshakeResponder.Refused(StatusCode.ResourceExhausted, $"{_self.Self} is answering as many questions as it may: try again.");
+            throw HandshakeResponder.Refused(StatusCode.ResourceExhausted, $"{_self.Self} is handling too many requests from other nodes. Try again.");
         }
 
         try
@@ -170,7 +170,7 @@ public sealed partial class GrpcTransport
         }
         catch (Exception failed) when (failed is not (RpcException or OperationCanceledException or IOException))
         {
-            throw HandshakeResponder.Refused(StatusCode.Internal, $"{_self.Self} can't answer: {failed.Message}");
+            throw HandshakeResponder.Refused(StatusCode.Internal, $"{_self.Self} could not process the request: {failed.Message}");
         }
         finally
         {
@@ -202,7 +202,7 @@ public sealed partial class GrpcTransport
         using var either = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, life);
         if (!await requests.MoveNext(either.Token).ConfigureAwait(false))
         {
-            throw HandshakeResponder.Refused(StatusCode.InvalidArgument, "The caller had no question.");
+            throw HandshakeResponder.Refused(StatusCode.InvalidArgument, "The connecting node did not send a request.");
         }
 
         using var frame = requests.Current;

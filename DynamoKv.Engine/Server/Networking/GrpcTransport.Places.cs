@@ -16,26 +16,27 @@ public sealed partial class GrpcTransport
     {
         if (!MayCall(peer))
         {
-            throw new HandshakeException($"{peer} is no member and is not called.");
+            throw new HandshakeException($"Cannot connect to {peer} because it is not a cluster member.");
         }
 
         if (Faults.IsBlocked(peer, LinkDirections.Outgoing))
         {
-            throw new IOException($"The way to {peer} is blocked by a fault."); // as any broken network, and no matter of trust
+            throw new IOException($"An injected fault is blocking traffic to {peer}."); // as any broken network, and no matter of trust
         }
 
         var own = _book.Find(peer);
         var recorded = Volatile.Read(ref _members).GetValueOrDefault(peer);
         return own is not null && (tries % 2 == 0 || string.IsNullOrEmpty(recorded)) ? own
             : !string.IsNullOrEmpty(recorded) ? await NodePortOfAsync(recorded, cancellation).ConfigureAwait(false)
-            : throw new HandshakeException($"Nobody has said where {peer} is.");
+            : throw new HandshakeException($"The address of {peer} is unknown.");
     }
 
     private async Task<string> NodePortOfAsync(string address, CancellationToken cancellation)
     {
         if (!_book.IsAcceptable(address, out var known))
         {
-            throw new HandshakeException($"{address} may not be called: it is no address, or without a cluster secret not on this machine.");
+            throw new HandshakeException(
+                $"Cannot connect to {address}. Either the address is invalid, or it is on another machine and no cluster secret is configured.");
         }
 
         return _options.FindNodePort is { } find

@@ -87,7 +87,7 @@ public sealed partial class GrpcTransport
         }
         catch (Exception ended) when (ended is OperationCanceledException or IOException or InvalidOperationException)
         {
-            throw new RpcException(new Status(StatusCode.Unavailable, $"{_self.Self} has ended the conversation."), ended.Message);
+            throw new RpcException(new Status(StatusCode.Unavailable, $"{_self.Self} closed the connection."), ended.Message);
         }
     }
 
@@ -95,7 +95,7 @@ public sealed partial class GrpcTransport
     {
         if (!await _greetings.WaitAsync(0, life).ConfigureAwait(false))
         {
-            throw HandshakeResponder.Refused(StatusCode.ResourceExhausted, $"{_self.Self} is greeting as many callers as it may: try again.");
+            throw HandshakeResponder.Refused(StatusCode.ResourceExhausted, $"{_self.Self} has too many handshakes in progress. Try again.");
         }
 
         try
@@ -127,7 +127,7 @@ public sealed partial class GrpcTransport
     {
         if (Faults.IsBlocked(caller.Sender, LinkDirections.Incoming))
         {
-            throw HandshakeResponder.Refused(StatusCode.Unavailable, $"The way from {caller.Sender} is blocked by a fault.");
+            throw HandshakeResponder.Refused(StatusCode.Unavailable, $"An injected fault is blocking traffic from {caller.Sender}.");
         }
 
         if (caller.Sender == _self.Self && !caller.Process.IsSame(_self.Process))
@@ -137,7 +137,7 @@ public sealed partial class GrpcTransport
 
         if (caller.Sender == _self.Self && caller.Purpose == Purpose.Messages)
         {
-            throw HandshakeResponder.Refused(StatusCode.InvalidArgument, $"{_self.Self} has called itself.");
+            throw HandshakeResponder.Refused(StatusCode.InvalidArgument, $"{_self.Self} tried to connect to itself.");
         }
 
         if (caller.Purpose != Purpose.Probe && caller.Sender != _self.Self && _book.Find(caller.Sender) is { } known
@@ -164,7 +164,8 @@ public sealed partial class GrpcTransport
 
     private static RpcException Twin(NodeId node, string address) => HandshakeResponder.Refused(
         StatusCode.AlreadyExists,
-        $"Another process with the node id {node} runs{(address.Length > 0 ? $" at {address}" : "")}: stop it, or give this one an id of its own.");
+        $"Another process with the node ID {node} is already running{(address.Length > 0 ? $" at {address}" : "")}. "
+        + "Stop that process, or give this node a different ID.");
 
     private void Remember(AcceptedCaller caller)
     {
@@ -225,7 +226,7 @@ public sealed partial class GrpcTransport
     private RpcException Misunderstood(NodeId sender, WireException bad)
     {
         Interlocked.Increment(ref _malformed);
-        _options.Noticed?.Invoke(new TransportNotice(TransportNoticeKind.Malformed, sender, $"{sender} sent what no node sends: {bad.Message}"));
-        return HandshakeResponder.Refused(StatusCode.InvalidArgument, $"{_self.Self} does not understand {sender}: {bad.Message}");
+        _options.Noticed?.Invoke(new TransportNotice(TransportNoticeKind.Malformed, sender, $"{sender} sent malformed data. {bad.Message}"));
+        return HandshakeResponder.Refused(StatusCode.InvalidArgument, $"{_self.Self} could not parse the data from {sender}. {bad.Message}");
     }
 }

@@ -67,7 +67,7 @@ public sealed partial class GrpcTransport : ITransport, IPeerQuestions, ISeedQue
     /// <exception cref="ArgumentException">When it is no address.</exception>
     public void Advertise(string address) => _self.Advertise(NodeAddress.TryNormalize(address, out var known)
         ? known
-        : throw new ArgumentException($"'{address}' is no node address: write it like http://10.0.0.1:9081.", nameof(address)));
+        : throw new ArgumentException($"'{address}' is not a valid node address. Use a URL such as http://10.0.0.1:9081.", nameof(address)));
 
     /// <summary>
     /// Says who is a member, and the address by which it was made one: only they are called. What they say themselves

@@ -42,8 +42,8 @@ public sealed class NodeCertificates : IDisposable
         var (from, until, now) = (own.NotBefore.ToUniversalTime(), own.NotAfter.ToUniversalTime(), TimeProvider.System.GetUtcNow());
         all.Dispose();
         throw new CryptographicException(now < from || now > until
-            ? string.Create(CultureInfo.InvariantCulture, $"it is valid from {from:u} to {until:u}, so renew it, or set this machine's clock")
-            : "no authority that is valid now has signed it, so add its own to NodeAuthority");
+            ? string.Create(CultureInfo.InvariantCulture, $"the certificate is valid only from {from:u} to {until:u}. Renew it, or correct this machine's clock")
+            : "the certificate is not signed by a currently valid certificate authority. Add its issuer's certificate to NodeAuthority");
     }
 
     /// <summary>Whether the authority has signed a certificate, and it is valid now.</summary>

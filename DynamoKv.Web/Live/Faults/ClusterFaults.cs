@@ -56,6 +56,7 @@ internal sealed class ClusterFaults
         return news;
     }
 
-    private static string Words(FaultInForce fault) =>
-        fault.ExpiresAt is { } end ? FormattableString.Invariant($"{fault.Description}, until {end.UtcDateTime:HH:mm:ss} UTC") : fault.Description;
+    private static string Words(FaultInForce fault) => fault.ExpiresAt is { } end
+        ? FormattableString.Invariant($"{LoggedText.ForDisplay(fault.Description)}, until {end.UtcDateTime:HH:mm:ss} UTC")
+        : LoggedText.ForDisplay(fault.Description);
 }

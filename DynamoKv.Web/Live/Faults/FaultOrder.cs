@@ -29,7 +29,9 @@ internal sealed record FaultOrder(
         PartitionAction partition => new(fault.Fault, partition.Groups, null, TimeSpan.Zero, lasts, caller),
         LinkAction { Sender: null, Receiver: null, Loss: 0, Duplicate: 0 } link => new(fault.Fault, [], null, DelayOf(link.Delay), lasts, caller),
         SlowDiskAction disk => new(fault.Fault, [], disk.Node, DelayOf(disk.Delay), lasts, caller),
-        _ => throw new FaultRefusedException($"Pages put no such fault into a real cluster: {fault.Description}. Send it to the route of the node."),
+        _ => throw new FaultRefusedException(
+            $"The web interface cannot inject this fault into a real cluster: {LoggedText.ForDisplay(fault.Description)}. "
+            + "Use the node's REST API (POST /api/v1/faults) instead."),
     };
 
     /// <summary>Does it with the faults of this process; says in words what came of it.</summary>
@@ -39,10 +41,10 @@ internal sealed record FaultOrder(
         var who = Caller.Length <= MostWords ? Caller : Caller[..MostWords] + "…";
         if (Fault is not { } fault)
         {
-            return faults.Heal(Id, who) ? new FaultTold($"{Id} is healed.") : new FaultTold($"{Id} was over already.");
+            return faults.Heal(Id, who) ? new FaultTold($"Fault {Id} was healed.") : new FaultTold($"Fault {Id} had already ended.");
         }
 
-        return new FaultTold(faults.Inject(fault, Lasts, who, isShared: true).Description);
+        return new FaultTold(LoggedText.ForDisplay(faults.Inject(fault, Lasts, who, isShared: true).Description));
     }
 
     private FaultAction? Fault => !Groups.IsDefaultOrEmpty ? new PartitionAction(Id, Groups)

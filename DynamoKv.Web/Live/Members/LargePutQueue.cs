@@ -32,7 +32,7 @@ internal sealed class LargePutQueue : IDisposable
         return turn.IsAcquired
             ? await submit(put, cancellation)
             : throw new NodeBusyException(
-                $"{MostWaiting >> 20} MiB of large values wait for this node already, so this one was not written: send fewer at a time.");
+                $"The value was not written because {MostWaiting >> 20} MiB of large values are already queued for this node. Send fewer large values at a time.");
     }
 
     public void Dispose() => _bytes.Dispose();

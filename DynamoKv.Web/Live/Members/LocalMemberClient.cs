@@ -121,7 +121,7 @@ internal sealed class LocalMemberClient(
 
     public Task<FaultTold> BreakAsync(FaultOrder order, CancellationToken cancellation) => faults is { } mine
         ? Task.FromResult(order.Do(mine))
-        : Task.FromException<FaultTold>(new FaultRefusedException($"{host.Id} was not started with --enable-chaos."));
+        : Task.FromException<FaultTold>(new FaultRefusedException($"Fault injection is disabled on {host.Id} because it was not started with --enable-chaos."));
 
     public IAsyncEnumerable<TraceBatch> FollowAsync(CancellationToken cancellation) => _feed.FollowAsync(cancellation);
 

@@ -26,7 +26,7 @@ internal sealed class PeerQuestionHandler(LocalMemberClient local) : IPeerAnswer
             PeerSubjects.Request => PeerReply<ClientResponse>.WriteAsync(() => local.SubmitAsync(LiveJson.Read<ClientRequest>(question), cancellation)),
             PeerSubjects.Command => PeerReply<CommandAnswer>.WriteAsync(() => local.SendCommandAsync(LiveJson.Read<NodeCommand>(question), cancellation)),
             PeerSubjects.Fault => PeerReply<FaultTold>.WriteAsync(() => local.BreakAsync(LiveJson.Read<FaultOrder>(question), cancellation)),
-            _ => PeerReply<NothingAsked>.WriteAsync(() => throw new NotSupportedException($"nobody here knows of '{subject}'.")),
+            _ => PeerReply<NothingAsked>.WriteAsync(() => throw new NotSupportedException($"This node does not support '{subject}' requests.")),
         };
 
     /// <inheritdoc/>
@@ -35,7 +35,7 @@ internal sealed class PeerQuestionHandler(LocalMemberClient local) : IPeerAnswer
     {
         if (subject != PeerSubjects.Trace)
         {
-            throw new NotSupportedException($"Nobody here streams '{subject}'.");
+            throw new NotSupportedException($"This node does not support '{subject}' streams.");
         }
 
         await foreach (var batch in local.FollowAsync(cancellation))

@@ -46,11 +46,11 @@ internal sealed record PeerReply<T>(T? Value, string? Problem, string? Message)
     /// <summary>The value, or the trouble as an exception.</summary>
     public T Unwrap(NodeId peer) => Problem switch
     {
-        null => Value ?? throw new PeerSilentException(peer, $"{peer} answered nothing."),
-        Busy => throw new NodeBusyException(Message ?? $"{peer} has no room."),
-        Senseless => throw new FaultRefusedException(Message ?? $"{peer} refuses the fault."),
-        Stopped => throw new NodeStoppedException(Message ?? $"{peer} stopped."),
-        _ => throw new PeerSilentException(peer, Message ?? $"{peer} does not understand the question."),
+        null => Value ?? throw new PeerSilentException(peer, $"{peer} returned an empty response."),
+        Busy => throw new NodeBusyException(Message ?? $"{peer} is too busy to accept the request."),
+        Senseless => throw new FaultRefusedException(Message ?? $"{peer} rejected the fault."),
+        Stopped => throw new NodeStoppedException(Message ?? $"{peer} has stopped."),
+        _ => throw new PeerSilentException(peer, Message ?? $"{peer} could not process the request."),
     };
 
     /// <summary>Writes an answer; trouble is an answer too.</summary>
@@ -74,7 +74,7 @@ internal sealed record PeerReply<T>(T? Value, string? Problem, string? Message)
         }
         catch (Exception malformed) when (malformed is JsonException or NotSupportedException)
         {
-            return LiveJson.Write(new PeerReply<T>(default, Refused, "The question could not be read: " + malformed.Message));
+            return LiveJson.Write(new PeerReply<T>(default, Refused, "The request is invalid. " + malformed.Message));
         }
     }
 }

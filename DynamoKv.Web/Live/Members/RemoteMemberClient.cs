@@ -82,7 +82,8 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, 
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw new NodeBusyException($"Too many requests wait to be passed on to {node}, so this one was not done: send it to {node} itself.");
+            throw new NodeBusyException(
+                $"The request was rejected because too many requests are waiting to be forwarded to {node}. Send it directly to {node}.");
         }
     }
 
@@ -97,11 +98,11 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, 
         }
         catch (OperationCanceledException) when (late.IsCancellationRequested && !cancellation.IsCancellationRequested)
         {
-            throw new PeerSilentException(node, $"{node} did not answer within {patience.TotalSeconds:0.#} s.");
+            throw new PeerSilentException(node, $"{node} did not respond within {patience.TotalSeconds:0.#} s.");
         }
         catch (Exception strange) when (strange is JsonException or NotSupportedException)
         {
-            throw new PeerSilentException(node, $"{node} answered something that this version can't read: it may be of another version.");
+            throw new PeerSilentException(node, $"The response from {node} could not be parsed. That node may be running a different version.");
         }
     }
 }

@@ -57,7 +57,7 @@ internal sealed class TraceFeed(INodeHost host, int capacity, int maxReaders)
         if (Interlocked.Increment(ref _readers) > maxReaders)
         {
             Interlocked.Decrement(ref _readers);
-            throw new PeerSilentException(host.Id, $"{maxReaders} readers follow {host.Id} already.");
+            throw new PeerSilentException(host.Id, $"{host.Id} has reached its limit of {maxReaders} event stream subscribers.");
         }
     }
 }

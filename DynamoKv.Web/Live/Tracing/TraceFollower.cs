@@ -43,7 +43,7 @@ internal sealed class TraceFollower : IDisposable
             try
             {
                 await ReadAsync(stop);
-                _reader.OnLost(_client.Node, "it ended its trace.");
+                _reader.OnLost(_client.Node, "The node closed its event stream.");
                 await Task.Delay(Rest, _time, stop);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -76,7 +76,7 @@ internal sealed class TraceFollower : IDisposable
     private static string ReasonOf(Exception lost) => lost switch
     {
         PeerSilentException or NodeBusyException or NodeStoppedException => lost.Message,
-        OperationCanceledException => "its connection was closed.",
-        _ => "an error of this server's own ended the reading: " + lost.Message,
+        OperationCanceledException => "The connection to the node was closed.",
+        _ => "This server stopped reading the node's events because of an internal error: " + lost.Message,
     };
 }

@@ -49,7 +49,7 @@ public sealed record RunLines(long First, int Count, byte[] Packed)
         }
         catch (InvalidOperationException damaged)
         {
-            throw new InvalidDataException("A piece of a stored run is damaged.", damaged);
+            throw new InvalidDataException("Part of the stored run is corrupt.", damaged);
         }
     }
 }

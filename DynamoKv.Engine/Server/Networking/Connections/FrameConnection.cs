@@ -55,7 +55,7 @@ internal sealed class FrameConnection
 
     /// <summary>How the other end has ended.</summary>
     /// <exception cref="InvalidOperationException">When it has not.</exception>
-    public Status Status => _end ?? throw new InvalidOperationException("The conversation goes on.");
+    public Status Status => _end ?? throw new InvalidOperationException("The status is not available because the stream is still open.");
 
     /// <summary>Answers a preface with its own; false: something else comes, and all of it is still there.</summary>
     /// <exception cref="IOException">When the caller hangs up without a word, as one does who distrusts the certificate.</exception>
@@ -66,7 +66,7 @@ internal sealed class FrameConnection
         connection.Input.AdvanceTo(first.Buffer.Start);
         if (isGone)
         {
-            throw new IOException("The caller has hung up.");
+            throw new IOException("The peer closed the connection.");
         }
 
         if (!await TryReadPrefaceAsync(connection.Input, cancellation).ConfigureAwait(false))
@@ -161,7 +161,7 @@ internal sealed class FrameConnection
         end is [var code, .. var why] ? new Status((StatusCode)code, Encoding.UTF8.GetString(why)) : Gone().Status;
 
     private static RpcException Gone(Exception? why = null) =>
-        new(new Status(StatusCode.Unavailable, "The connection is broken.", why));
+        new(new Status(StatusCode.Unavailable, "The connection was lost.", why));
 
     private Task EndAsync(Status status, CancellationToken cancellation)
     {
@@ -174,7 +174,7 @@ internal sealed class FrameConnection
         BinaryPrimitives.ReadUInt32BigEndian(_head.AsSpan(1)) is var length and <= NodeService.MaxFrameBytes
             ? (int)length
             : throw new RpcException(new Status(
-                StatusCode.ResourceExhausted, $"A frame is longer than {NodeService.MaxFrameBytes:N0} bytes."));
+                StatusCode.ResourceExhausted, $"A network frame exceeds the limit of {NodeService.MaxFrameBytes:N0} bytes."));
 
     private async ValueTask FillAsync(Memory<byte> room, CancellationToken cancellation)
     {

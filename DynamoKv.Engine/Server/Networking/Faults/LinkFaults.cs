@@ -50,7 +50,7 @@ public sealed class LinkFaults(TimeProvider time, ulong seed, Action<TransportNo
             var living = Living();
             if (living.Length >= MaxFaults)
             {
-                throw new ArgumentException($"There are {MaxFaults} faults already: take some out first.", nameof(fault));
+                throw new ArgumentException($"The limit of {MaxFaults} active faults has been reached. Heal a fault first.", nameof(fault));
             }
 
             number = ++_numbers;
@@ -58,7 +58,8 @@ public sealed class LinkFaults(TimeProvider time, ulong seed, Action<TransportNo
         }
 
         noticed?.Invoke(new TransportNotice(
-            TransportNoticeKind.Fault, fault.Peer, $"Fault {number} is in force for {lasts}: {fault.Kind} with {fault.Peer?.Value ?? "everybody"}, {fault.Directions}."));
+            TransportNoticeKind.Fault, fault.Peer,
+            $"Injected fault {number} (kind: {fault.Kind}, peer: {fault.Peer?.Value ?? "all"}, direction: {fault.Directions}, duration: {lasts})."));
         return number;
     }
 
@@ -76,7 +77,7 @@ public sealed class LinkFaults(TimeProvider time, ulong seed, Action<TransportNo
 
         if (isThere)
         {
-            noticed?.Invoke(new TransportNotice(TransportNoticeKind.Fault, null, $"Fault {number} was taken out."));
+            noticed?.Invoke(new TransportNotice(TransportNoticeKind.Fault, null, $"Fault {number} was healed."));
         }
 
         return isThere;
@@ -112,17 +113,17 @@ public sealed class LinkFaults(TimeProvider time, ulong seed, Action<TransportNo
     {
         if (lasts <= TimeSpan.Zero || lasts > Longest)
         {
-            throw new ArgumentException($"A fault lasts for more than nothing and at most {Longest}.", nameof(lasts));
+            throw new ArgumentException($"The fault duration must be greater than zero and at most {Longest.TotalMinutes:0} minutes.", nameof(lasts));
         }
 
         if (fault.Probability is not (>= 0 and <= 1))
         {
-            throw new ArgumentException("The probability of a fault is from 0 to 1.", nameof(fault));
+            throw new ArgumentException("The fault probability must be between 0 and 1.", nameof(fault));
         }
 
         if (fault.Kind == LinkFaultKind.Delay && (fault.Delay <= TimeSpan.Zero || fault.Delay > TimeSpan.FromMinutes(1)))
         {
-            throw new ArgumentException("A message is held back for more than nothing and at most a minute.", nameof(fault));
+            throw new ArgumentException("The message delay must be greater than zero and at most one minute.", nameof(fault));
         }
     }
 

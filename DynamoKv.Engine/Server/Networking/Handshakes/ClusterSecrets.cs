@@ -65,7 +65,7 @@ public sealed class ClusterSecrets
 
     private static byte[] Key(string secret) => secret.Length >= MinLength
         ? Encoding.UTF8.GetBytes(secret)
-        : throw new ArgumentException($"A cluster secret has at least {MinLength} characters: make one with a generator of passwords.", nameof(secret));
+        : throw new ArgumentException($"The cluster secret must be at least {MinLength} characters long. Use a password generator to create one.", nameof(secret));
 
     private static byte[] Words(HandshakeRole role, ReadOnlySpan<byte> hello, ReadOnlySpan<byte> challenge)
     {

@@ -24,7 +24,7 @@ internal sealed class HandshakeResponder(Identity self)
         var credentials = DecodeProof(proof);
         return self.Secrets.Accepts(credentials.Proofs, HandshakeRole.Caller, hello, challenge)
             ? new AcceptedCaller(caller, credentials.Places, self.Secrets.Prove(HandshakeRole.Callee, hello, challenge))
-            : throw Refused(StatusCode.Unauthenticated, $"{self.Self} does not believe that {caller.Sender} knows this cluster's secret.");
+            : throw Refused(StatusCode.Unauthenticated, $"{self.Self} could not authenticate {caller.Sender}. Check that both nodes use the same cluster secret.");
     }
 
     /// <summary>Lets the caller in.</summary>
@@ -39,7 +39,7 @@ internal sealed class HandshakeResponder(Identity self)
     {
         if (!await requests.MoveNext(cancellation).ConfigureAwait(false))
         {
-            throw Refused(StatusCode.InvalidArgument, "The caller ended before it had greeted.");
+            throw Refused(StatusCode.InvalidArgument, "The connecting node disconnected before completing the handshake.");
         }
 
         using var frame = requests.Current;
@@ -79,13 +79,13 @@ internal sealed class HandshakeResponder(Identity self)
 
     private Hello Checked(Hello caller) =>
         !caller.Versions.Meets(WireVersions.Ours)
-            ? throw Refused(StatusCode.FailedPrecondition, $"{self.Self} speaks no version of the wire format that {caller.Sender} speaks.")
+            ? throw Refused(StatusCode.FailedPrecondition, $"{self.Self} and {caller.Sender} have no wire protocol version in common.")
         : caller.Cluster != self.Cluster
-            ? throw Refused(StatusCode.FailedPrecondition, $"{self.Self} belongs to another cluster than {caller.Sender}.")
+            ? throw Refused(StatusCode.FailedPrecondition, $"{self.Self} and {caller.Sender} belong to different clusters.")
         : caller.Receiver is { } wanted && wanted != self.Self
-            ? throw Refused(StatusCode.FailedPrecondition, $"{caller.Sender} calls {wanted}, and this is {self.Self}.")
+            ? throw Refused(StatusCode.FailedPrecondition, $"{caller.Sender} tried to connect to {wanted} but reached {self.Self} instead.")
         : caller.Receiver is null && caller.Purpose == Purpose.Messages
-            ? throw Refused(StatusCode.FailedPrecondition, $"{caller.Sender} does not say for whom its messages are.")
+            ? throw Refused(StatusCode.FailedPrecondition, $"{caller.Sender} did not specify a recipient for its messages.")
         : caller;
 }
 

@@ -104,6 +104,6 @@ internal static class Nonces
     public static byte[] Read(ref WireReader from, int field, int length)
     {
         var bytes = from.Bytes(field);
-        return bytes.Length == length ? bytes.ToArray() : throw new WireException($"A greeting has {bytes.Length} random bytes instead of {length}.");
+        return bytes.Length == length ? bytes.ToArray() : throw new WireException($"The handshake contains {bytes.Length} random bytes instead of the expected {length}.");
     }
 }

@@ -41,7 +41,7 @@ internal sealed class PeerConversation : IDisposable
             var welcome = Credentials.Decode(await NextAsync(call, FrameField.Welcome, life).ConfigureAwait(false));
             return self.Secrets.Accepts(welcome.Proofs, HandshakeRole.Callee, hello, greeting)
                 ? new PeerConversation(call, callee, welcome)
-                : throw new HandshakeException($"Whoever answers as {callee.Receiver} does not know this cluster's secret.");
+                : throw new HandshakeException($"The node that claims to be {callee.Receiver} failed authentication. Check that both nodes use the same cluster secret.");
         }
         catch
         {
@@ -113,7 +113,7 @@ internal sealed class PeerConversation : IDisposable
     {
         if (!await call.ResponseStream.MoveNext(life).ConfigureAwait(false))
         {
-            throw new HandshakeException("The callee ended before it had greeted.");
+            throw new HandshakeException("The remote node disconnected before completing the handshake.");
         }
 
         using var frame = call.ResponseStream.Current;
@@ -122,8 +122,8 @@ internal sealed class PeerConversation : IDisposable
 
     private static Challenge Checked(Challenge callee, NodeId? receiver) =>
         !callee.Versions.Meets(WireVersions.Ours)
-            ? throw new HandshakeException($"{callee.Receiver} speaks no version of the wire format that this node speaks.")
+            ? throw new HandshakeException($"{callee.Receiver} and this node have no wire protocol version in common.")
         : receiver is { } wanted && wanted != callee.Receiver
-            ? throw new HandshakeException($"{callee.Receiver} answers where {wanted} was expected.")
+            ? throw new HandshakeException($"This node tried to connect to {wanted} but reached {callee.Receiver} instead.")
         : callee;
 }

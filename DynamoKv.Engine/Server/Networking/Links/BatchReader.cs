@@ -77,7 +77,7 @@ internal sealed class BatchReader(int maxMessageBytes, Action<Message> take)
         _parts ??= new ArrayBufferWriter<byte>(2 * bytes.Length);
         if (_parts.WrittenCount > maxMessageBytes - bytes.Length)
         {
-            throw new WireException($"A message in parts is longer than {maxMessageBytes:N0} bytes.");
+            throw new WireException($"A multipart message exceeds the limit of {maxMessageBytes:N0} bytes.");
         }
 
         _parts.Write(bytes);

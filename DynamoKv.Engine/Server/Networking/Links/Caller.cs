@@ -25,7 +25,8 @@ internal sealed class Caller(Identity self, AddressBook book, TransportOptions o
     {
         if (!book.IsAcceptable(address, out var known))
         {
-            throw new HandshakeException($"{address} may not be called: without a cluster secret a node talks to this machine only.");
+            throw new HandshakeException(
+                $"Cannot connect to {address}. Without a cluster secret, a node can connect only to nodes on the same machine.");
         }
 
         using var patience = new CancellationTokenSource(options.ConnectWithin, time);
@@ -53,7 +54,7 @@ internal sealed class Caller(Identity self, AddressBook book, TransportOptions o
             life.Dispose();
             if (patience.IsCancellationRequested && !cancellation.IsCancellationRequested)
             {
-                throw new TimeoutException($"Nobody answered at {known} within {options.ConnectWithin.TotalSeconds:0.#} s.", broken);
+                throw new TimeoutException($"The connection to {known} timed out after {options.ConnectWithin.TotalSeconds:0.#} s.", broken);
             }
 
             throw;

@@ -143,7 +143,7 @@ internal sealed class PeerLink : IAsyncDisposable
         _knowsBulk = call.Conversation.Callee.Versions.KnowsBulk;
         (_state, _tries, _isAway, Counters.Trouble) = (LinkState.Connected, 0, false, null);
         Counters.Connected();
-        _world.Noticed(new TransportNotice(TransportNoticeKind.Connected, _peer, $"{_peer} was reached at {Channels.Called(address, _world.Options)}."));
+        _world.Noticed(new TransportNotice(TransportNoticeKind.Connected, _peer, $"Connected to {_peer} at {Channels.Called(address, _world.Options)}."));
         try
         {
             await PumpAsync(call.Conversation).ConfigureAwait(false);
@@ -183,7 +183,7 @@ internal sealed class PeerLink : IAsyncDisposable
         await ended.ConfigureAwait(false);
         if (!_isStopping)
         {
-            throw new HandshakeException($"{_peer} has ended the conversation.");
+            throw new HandshakeException($"{_peer} closed the connection.");
         }
     }
 

@@ -17,11 +17,11 @@ internal static class TransportTrouble
     public static string Sentence(string whom, Exception broken) => broken switch
     {
         _ when HasOtherCertificate(broken) =>
-            $"{whom} and this node have no certificates of one authority: "
-                + "start all nodes with the same secrets (DYNAMOKV_SECRETS, or DynamoKv:Security:NodeCertificate), or none.",
-        RpcException { StatusCode: StatusCode.Unavailable } => $"{whom} can't be reached.",
+            $"{whom} and this node do not have TLS certificates from the same certificate authority. "
+                + "Start all nodes with the same secrets (DYNAMOKV_SECRETS or DynamoKv:Security:NodeCertificate), or start them all without secrets.",
+        RpcException { StatusCode: StatusCode.Unavailable } => $"{whom} is unreachable.",
         RpcException refused when refused.Status.Detail.Length > 0 => refused.Status.Detail,
-        OperationCanceledException => $"The conversation with {whom} was ended.",
+        OperationCanceledException => $"The connection to {whom} was closed.",
         _ => broken.Message,
     };
 

@@ -23,7 +23,7 @@ internal sealed record WireQuestion(string Subject, ReadOnlyMemory<byte> Body, b
         to.Close(mark);
         return to.Length <= NodeService.MaxFrameBytes
             ? WireFrame.Of(to.Written)
-            : throw new HandshakeException($"A question about '{Subject}' has {Body.Length:N0} bytes: it has to fit into a frame.");
+            : throw new HandshakeException($"The '{Subject}' request is too large ({Body.Length:N0} bytes). A request must fit in a single network frame.");
     }
 
     public static WireQuestion Decode(ReadOnlySpan<byte> frame)
@@ -86,7 +86,7 @@ internal sealed class AnswerReader(int maxBytes)
             }
         }
 
-        return answer.WrittenCount == 0 ? null : throw new HandshakeException("An answer was cut off.");
+        return answer.WrittenCount == 0 ? null : throw new HandshakeException("The response was truncated.");
     }
 
     private bool Add(ReadOnlySpan<byte> frame, ArrayBufferWriter<byte> answer)
@@ -95,7 +95,7 @@ internal sealed class AnswerReader(int maxBytes)
         var piece = reader.BytesOrNone(1);
         if (answer.WrittenCount > maxBytes - piece.Length)
         {
-            throw new HandshakeException($"An answer is longer than {maxBytes:N0} bytes.");
+            throw new HandshakeException($"The response exceeds the limit of {maxBytes:N0} bytes.");
         }
 
         answer.Write(piece);

@@ -50,7 +50,7 @@ internal static class AntiEntropyWire
         Message.SwapVersions => WireKind.SwapVersions,
         Message.VersionsSwapped => WireKind.VersionsSwapped,
         Message.ExchangeRefused => WireKind.ExchangeRefused,
-        _ => throw new InvalidOperationException($"{message.GetType().Name} has no number in wire.proto."),
+        _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 
     private static void WriteBody(WireWriter to, Message.OfAntiEntropy message)

@@ -32,6 +32,6 @@ internal static class HandoffWire
         Message.HintDelivery => WireKind.HintDelivery,
         Message.HintAcknowledged => WireKind.HintAcknowledged,
         Message.HintRefused => WireKind.HintRefused,
-        _ => throw new InvalidOperationException($"{message.GetType().Name} has no number in wire.proto."),
+        _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 }

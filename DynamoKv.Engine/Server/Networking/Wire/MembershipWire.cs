@@ -36,7 +36,7 @@ internal static class MembershipWire
     {
         Message.Gossip => WireKind.Gossip,
         Message.GossipReply => WireKind.GossipReply,
-        _ => throw new InvalidOperationException($"{message.GetType().Name} has no number in wire.proto."),
+        _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 
     private static void Write(WireWriter to, int field, Pulse pulse)
@@ -57,7 +57,7 @@ internal static class MembershipWire
         from.End();
         if (pulses.Length != records.Length)
         {
-            throw new WireException($"A view has {records.Length} members and {pulses.Length} signs of life.");
+            throw new WireException($"The membership view lists {records.Length} members but {pulses.Length} heartbeats.");
         }
 
         var members = ImmutableArray.CreateBuilder<MemberState>(records.Length);
@@ -72,5 +72,5 @@ internal static class MembershipWire
     private static MemberRecord InOrder(ImmutableArray<MemberRecord> records, int index) =>
         index == 0 || records[index - 1].Id < records[index].Id
             ? records[index]
-            : throw new WireException("The members of a view are not in order.");
+            : throw new WireException("The members in the membership view are not sorted.");
 }

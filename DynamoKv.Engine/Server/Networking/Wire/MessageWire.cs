@@ -18,7 +18,7 @@ internal static class MessageWire
             case Message.OfTransfer one: TransferWire.Write(to, one); break;
             case Message.Ping: to.Close(to.Open(WireKind.Ping)); break;
             case Message.Pong: to.Close(to.Open(WireKind.Pong)); break;
-            default: throw new InvalidOperationException($"{message.GetType().Name} has no number in wire.proto.");
+            default: throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto.");
         }
 
         to.Close(mark);
@@ -44,7 +44,7 @@ internal static class MessageWire
         }
         catch (Exception bad) when (bad is FormatException or ArgumentException or OverflowException)
         {
-            throw bad as WireException ?? new WireException($"A message holds what it may not hold: {bad.Message}", bad);
+            throw bad as WireException ?? new WireException($"The message contains an invalid value: {bad.Message}", bad);
         }
     }
 

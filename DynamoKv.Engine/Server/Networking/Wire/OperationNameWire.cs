@@ -107,7 +107,7 @@ internal static class OperationNameWire
         var asked = inner.Nodes(1);
         if (asked.Length > Tally.MaxAsked)
         {
-            throw new WireException($"An answer names {asked.Length} replicas, more than the {Tally.MaxAsked} that may be asked.");
+            throw new WireException($"The response lists {asked.Length} replicas, but the maximum is {Tally.MaxAsked}.");
         }
 
         var all = NodeBits.All(asked);

@@ -90,6 +90,6 @@ internal static class OperationWire
         Message.ReplicaGetRefused => WireKind.ReplicaGetRefused,
         Message.ForwardedRequest => WireKind.ForwardedRequest,
         Message.ForwardedResponse => WireKind.ForwardedResponse,
-        _ => throw new InvalidOperationException($"{message.GetType().Name} has no number in wire.proto."),
+        _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 }

@@ -35,7 +35,7 @@ internal static class ReapingWire
         Message.ReapProposed => WireKind.ReapProposed,
         Message.ReapAnswered => WireKind.ReapAnswered,
         Message.ReapAgreed => WireKind.ReapAgreed,
-        _ => throw new InvalidOperationException($"{message.GetType().Name} has no number in wire.proto."),
+        _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 
     private static void WriteKeys(WireWriter to, int field, ImmutableArray<ReapedKey> keys)
@@ -61,7 +61,7 @@ internal static class ReapingWire
         var flags = ImmutableArray.CreateBuilder<bool>(bytes.Length);
         foreach (var one in bytes)
         {
-            flags.Add(one <= 1 ? one == 1 : throw new WireException("A flag is neither yes nor no."));
+            flags.Add(one <= 1 ? one == 1 : throw new WireException("The message contains a Boolean flag that is neither 0 nor 1."));
         }
 
         return flags.MoveToImmutable();

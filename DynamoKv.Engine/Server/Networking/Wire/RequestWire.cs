@@ -27,7 +27,7 @@ internal static class RequestWire
             Get => new ClientRequest.Get(operation, key, options),
             Put => ReadPut(operation, key, options, ref body),
             Delete => new ClientRequest.Delete(operation, key, options, body.ContextOrNull(1)),
-            _ => throw new UnknownWordException("kind of request"),
+            _ => throw new UnknownWordException("request type"),
         };
         body.End();
         from.End();
@@ -45,7 +45,7 @@ internal static class RequestWire
                 to.Context(1, delete.Context);
                 to.Close(mark);
                 break;
-            default: throw new InvalidOperationException($"{request.GetType().Name} has no number in wire.proto.");
+            default: throw new InvalidOperationException($"{request.GetType().Name} has no field number in wire.proto.");
         }
     }
 

@@ -47,7 +47,7 @@ internal static class ResponseWire
             Refused => new ClientResponse.Refused(operation, coordinator, replicas, body.Text(1)),
             Overloaded => new ClientResponse.Overloaded(operation, coordinator, replicas, body.Count(1)),
             Changed => new ClientResponse.Changed(operation, coordinator, replicas, body.Context(1)),
-            _ => throw new UnknownWordException("kind of answer"),
+            _ => throw new UnknownWordException("response type"),
         };
         body.End();
         from.End();
@@ -67,7 +67,7 @@ internal static class ResponseWire
         ClientResponse.Refused => Refused,
         ClientResponse.Overloaded => Overloaded,
         ClientResponse.Changed => Changed,
-        _ => throw new InvalidOperationException($"{response.GetType().Name} has no number in wire.proto."),
+        _ => throw new InvalidOperationException($"{response.GetType().Name} has no field number in wire.proto."),
     };
 
     private static void WriteBody(WireWriter to, ClientResponse response)

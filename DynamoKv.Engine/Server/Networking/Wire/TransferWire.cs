@@ -66,7 +66,7 @@ internal static class TransferWire
         Message.StrayChecked => WireKind.StrayChecked,
         Message.StrayRows => WireKind.StrayRows,
         Message.StrayRowsMerged => WireKind.StrayRowsMerged,
-        _ => throw new InvalidOperationException($"{message.GetType().Name} has no number in wire.proto."),
+        _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 
     private static void Write(WireWriter to, Message.TransferBatch batch)

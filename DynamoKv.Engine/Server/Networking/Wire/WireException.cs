@@ -7,4 +7,4 @@ public sealed class WireException(string message, Exception? cause = null) : For
 /// <summary>
 /// The bytes are well-formed and say something that this version has no word for: the message is skipped.
 /// </summary>
-internal sealed class UnknownWordException(string what) : FormatException($"The {what} is not known to this version.");
+internal sealed class UnknownWordException(string what) : FormatException($"This version of DynamoKv does not recognize the {what}.");

@@ -31,7 +31,7 @@ internal sealed class WireFrame : IDisposable
     public static WireFrame Of(ReadOnlyMemory<byte> bytes) =>
         System.Runtime.InteropServices.MemoryMarshal.TryGetArray(bytes, out var array)
             ? new WireFrame(array.Array!, array.Offset, array.Count, isBorrowed: false)
-            : throw new ArgumentException("A frame needs bytes of an array.", nameof(bytes));
+            : throw new ArgumentException("The frame's bytes must be backed by an array.", nameof(bytes));
 
     /// <summary>A frame with one field of bytes.</summary>
     public static WireFrame Of(int field, ReadOnlySpan<byte> bytes)

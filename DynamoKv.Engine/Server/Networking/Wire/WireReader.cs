@@ -67,7 +67,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
             WireType.Fixed64 => Take(sizeof(ulong)).Length,
             WireType.Length => TakeLength().Length,
             WireType.Fixed32 => Take(sizeof(uint)).Length,
-            _ => throw Bad("has a field of an unknown layout"),
+            _ => throw Bad("has a field with an unknown wire type"),
         };
         _field = NotRead;
         _tally.UnknownFields++;
@@ -132,7 +132,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
     {
         if (!Has(field))
         {
-            throw Bad($"lacks its field {field}");
+            throw Bad($"is missing required field {field}");
         }
 
         Expect(WireType.Length);
@@ -161,18 +161,18 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
         var text = Bytes(field);
         return Ascii.Equals(text, usual) ? usual
             : Utf8.IsValid(text) ? Encoding.UTF8.GetString(text)
-            : throw Bad("holds a text that is no UTF-8");
+            : throw Bad("contains a string that is not valid UTF-8");
     }
 
     /// <summary>The name of a node that has to be there.</summary>
-    public NodeId Node(int field) => NodeNames.TryRead(Bytes(field), out var node) ? node : throw Bad("holds a name that is no node id");
+    public NodeId Node(int field) => NodeNames.TryRead(Bytes(field), out var node) ? node : throw Bad("contains an invalid node ID");
 
     /// <summary>The same, optional.</summary>
     public NodeId? NodeOrNull(int field) => Has(field) ? Node(field) : null;
 
     /// <summary>A key that has to be there.</summary>
     public Key Key(int field) =>
-        Primitives.Key.TryRead(BytesOrNone(field), out var key) ? key : throw Bad("holds no key where one has to be");
+        Primitives.Key.TryRead(BytesOrNone(field), out var key) ? key : throw Bad("has a missing or invalid key");
 
     /// <summary>The same, optional.</summary>
     public Key? KeyOrNull(int field) => Has(field) ? Key(field) : null;
@@ -189,9 +189,9 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
         return clock;
     }
 
-    private readonly WireException Bad(string what) => new($"A message {what} (byte {_position} of {_bytes.Length}).");
+    private readonly WireException Bad(string what) => new($"The message {what} (at byte {_position} of {_bytes.Length}).");
 
-    private readonly int Narrow(long value) => value is >= int.MinValue and <= int.MaxValue ? (int)value : throw Bad("holds a number out of range");
+    private readonly int Narrow(long value) => value is >= int.MinValue and <= int.MaxValue ? (int)value : throw Bad("contains a number that is out of range");
 
     private ulong Value()
     {
@@ -204,7 +204,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
     {
         if (_type != type)
         {
-            throw Bad($"has its field {_field} in another layout");
+            throw Bad($"uses the wrong wire type for field {_field}");
         }
     }
 
@@ -218,20 +218,20 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
 
         var tag = Unsigned();
         _type = (WireType)(tag & 7);
-        _field = tag is >= 8 and <= uint.MaxValue ? (int)(tag >> 3) : throw Bad("has a field without a number");
+        _field = tag is >= 8 and <= uint.MaxValue ? (int)(tag >> 3) : throw Bad("has an invalid field number");
     }
 
     private ReadOnlySpan<byte> TakeLength()
     {
         var length = Unsigned();
-        return length <= (ulong)(_bytes.Length - _position) ? Take((int)length) : throw Bad("is cut off");
+        return length <= (ulong)(_bytes.Length - _position) ? Take((int)length) : throw Bad("is truncated");
     }
 
     private ReadOnlySpan<byte> Take(int bytes)
     {
         if (bytes > _bytes.Length - _position)
         {
-            throw Bad("is cut off");
+            throw Bad("is truncated");
         }
 
         _position += bytes;
@@ -255,7 +255,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
         {
             if (_position == _bytes.Length)
             {
-                throw Bad("is cut off");
+                throw Bad("is truncated");
             }
 
             var part = _bytes[_position++];
@@ -266,6 +266,6 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, WireTally tally)
             }
         }
 
-        throw Bad("holds a number that is longer than 64 bits");
+        throw Bad("contains a number longer than 64 bits");
     }
 }

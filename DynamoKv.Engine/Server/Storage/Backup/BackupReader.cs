@@ -30,7 +30,7 @@ internal sealed class BackupReader(NodeId? node)
             _line++;
             if (isWhole)
             {
-                throw Bad("it follows the end");
+                throw Bad("there is unexpected data after the backup's footer");
             }
 
             using var line = Parse(text);
@@ -55,7 +55,7 @@ internal sealed class BackupReader(NodeId? node)
 
         if (!isWhole)
         {
-            throw new BackupRefusedException(_line + 1, "it is missing: the backup is cut off");
+            throw new BackupRefusedException(_line + 1, "the line is missing, so the backup is truncated");
         }
     }
 
@@ -68,29 +68,29 @@ internal sealed class BackupReader(NodeId? node)
         }
         catch (JsonException)
         {
-            throw Bad("it is no JSON");
+            throw Bad("the line is not valid JSON");
         }
 
-        return line.RootElement.ValueKind == JsonValueKind.Object ? line : throw Bad("it is no JSON object");
+        return line.RootElement.ValueKind == JsonValueKind.Object ? line : throw Bad("the line is not a JSON object");
     }
 
     private void ReadHeader(JsonElement header)
     {
         if (!header.TryGetProperty(BackupLines.Format, out _))
         {
-            throw Bad("it does not say that this is a backup of a node");
+            throw Bad("the header does not identify the file as a node backup");
         }
 
         var version = Number(header, BackupLines.Format);
         if (version != BackupLines.FormatVersion)
         {
-            throw Bad($"the backup has format {version}, this program reads format {BackupLines.FormatVersion}");
+            throw Bad($"the backup uses format version {version}, but this release reads only version {BackupLines.FormatVersion}");
         }
 
         var source = Text(header, BackupLines.Node);
         if (node is { } wanted && source != wanted.Value)
         {
-            throw Bad($"it is the backup of node '{source}', not of '{wanted}'");
+            throw Bad($"the backup belongs to node '{source}', not '{wanted}'");
         }
 
         Incarnation = Number(header, BackupLines.Incarnation);
@@ -109,19 +109,19 @@ internal sealed class BackupReader(NodeId? node)
 
         if (_lastKey is { } last && Utf8KeyOrder.Instance.Compare(last, key) >= 0)
         {
-            throw Bad($"the key '{key}' is not in order");
+            throw Bad($"the key '{key}' is out of order");
         }
 
         _lastKey = key;
         if (!row.TryGetProperty(BackupLines.Versions, out var encoded) || encoded.ValueKind != JsonValueKind.String
             || !encoded.TryGetBytesFromBase64(out var versions))
         {
-            throw Bad($"the versions of '{key}' are missing or no base64");
+            throw Bad($"the versions of key '{key}' are missing or are not valid Base64");
         }
 
         if (BackupLines.ChecksumOf(key, versions) != Text(row, BackupLines.Checksum))
         {
-            throw Bad($"the row of '{key}' is damaged: its checksum is wrong");
+            throw Bad($"the row for key '{key}' is corrupt (checksum mismatch)");
         }
 
         try
@@ -138,12 +138,12 @@ internal sealed class BackupReader(NodeId? node)
     {
         if (Number(footer, BackupLines.Rows) is var told && told != rows)
         {
-            throw Bad($"it counts {told} rows and {rows} stand before it");
+            throw Bad($"the footer specifies {told} rows, but the backup contains {rows}");
         }
 
         if (Text(footer, BackupLines.Digest) != _sum.DigestSoFar)
         {
-            throw Bad("the digest over all lines is wrong: some line was changed");
+            throw Bad("the backup's digest does not match its contents, so at least one line has been modified");
         }
     }
 
@@ -151,7 +151,7 @@ internal sealed class BackupReader(NodeId? node)
         line.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.Number
             && value.TryGetInt64(out var number) && number >= 0
             ? number
-            : throw Bad($"'{name}' is missing or no whole number");
+            : throw Bad($"the field '{name}' is missing or is not a non-negative integer");
 
     private string Text(JsonElement line, string name)
     {
@@ -167,7 +167,7 @@ internal sealed class BackupReader(NodeId? node)
             // Half a character: JSON can spell it, a text can't hold it.
         }
 
-        throw Bad($"'{name}' is missing or no text");
+        throw Bad($"the field '{name}' is missing or is not a valid string");
     }
 
     private BackupRefusedException Bad(string reason) => new(_line, reason);

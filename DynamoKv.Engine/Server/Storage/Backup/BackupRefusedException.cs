@@ -7,7 +7,7 @@ public sealed class BackupRefusedException : Exception
     /// <param name="line">The line that is wrong, counted from 1; one after the last when lines are missing.</param>
     /// <param name="reason">What is wrong with it, without a full stop.</param>
     public BackupRefusedException(long line, string reason)
-        : base(string.Create(CultureInfo.InvariantCulture, $"Line {line} of the backup: {reason}. Nothing was restored."))
+        : base(string.Create(CultureInfo.InvariantCulture, $"Error on line {line} of the backup: {reason}. Nothing was restored."))
     {
         Line = line;
         Reason = reason;

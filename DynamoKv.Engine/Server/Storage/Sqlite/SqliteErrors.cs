@@ -14,42 +14,44 @@ internal static class SqliteErrors
     /// <param name="error">What the driver said.</param>
     /// <param name="what">The part of the sentence that says what failed.</param>
     public static Exception AtWork(SqliteException error, string what) => IsFull(error)
-        ? new StoreFullException($"{what}: the disk is full. Make room and try again.", error)
-        : new StoreFailedException($"{what}: {error.Message} Open the store anew.", error);
+        ? new StoreFullException($"{what}: the disk is full. Free up disk space and try again.", error)
+        : new StoreFailedException($"{what}: {error.Message} The database must be reopened.", error);
 
     /// <summary>The error of a store that is being opened.</summary>
     public static Exception AtOpening(SqliteException error, StoreFiles files) => error.SqliteErrorCode switch
     {
         raw.SQLITE_NOTADB => new StoreRefusedException(
-            $"'{files.Database}' is not a database: restore it from a backup, or move it away to start node " +
-            $"'{files.Node}' empty.",
+            $"'{files.Database}' is not a valid database. Restore it from a backup, or move it elsewhere to start node " +
+            $"'{files.Node}' with no data.",
             error),
         raw.SQLITE_CORRUPT => Damaged(files, error.Message, error),
         raw.SQLITE_BUSY => new StoreRefusedException(
-            $"'{files.Database}' is in use by another program: close it there first.", error),
+            $"'{files.Database}' is in use by another program. Close the file in that program and try again.", error),
         raw.SQLITE_READONLY => ReadOnly(files, error),
-        _ => AtWork(error, $"Opening '{files.Database}' failed"),
+        _ => AtWork(error, $"Could not open '{files.Database}'"),
     };
 
     /// <summary>The error of a folder that can't be taken.</summary>
     public static Exception AtFolder(Exception error, StoreFiles files) => DiskErrors.IsFull(error)
-        ? new StoreFullException($"Opening '{files.Folder}' failed: the disk is full. Make room and try again.", error)
+        ? new StoreFullException($"Could not open '{files.Folder}': the disk is full. Free up disk space and try again.", error)
         : DiskErrors.IsReadOnly(error)
             ? ReadOnly(files, error)
             : new StoreRefusedException(
-                $"The data folder '{files.Folder}' can't be used: {error.Message} Name another one, or let this user write there.", error);
+                $"Cannot use the data folder '{files.Folder}': {error.Message} "
+                + "Choose a different folder, or give the current user write access to this one.",
+                error);
 
     private static bool IsFull(SqliteException error) =>
         error.SqliteErrorCode == raw.SQLITE_FULL || error.SqliteExtendedErrorCode == NoRoomForLogIndex;
 
     private static StoreRefusedException ReadOnly(StoreFiles files, Exception error) => new(
-        $"'{files.Folder}' is read-only: mount its volume for writing, or name another data folder.", error);
+        $"'{files.Folder}' is read-only. Mount the volume read-write, or choose a different data folder.", error);
 
     /// <summary>
     /// The refusal of a database whose pages are wrong; it is never made anew over what may be saved.
     /// </summary>
     public static StoreRefusedException Damaged(StoreFiles files, string finding, Exception? inner = null) => new(
-        $"'{files.Database}' is damaged ({finding}): restore it from a backup, or erase it so that the other " +
-        "replicas fill it again.",
+        $"'{files.Database}' is corrupt ({finding}). Restore it from a backup, or delete it so that the node " +
+        "can rebuild its data from the other replicas.",
         inner);
 }

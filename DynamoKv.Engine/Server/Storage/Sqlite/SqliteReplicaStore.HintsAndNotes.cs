@@ -22,14 +22,14 @@ internal sealed partial class SqliteReplicaStore
     public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) =>
         Ask(() => _hints.KeysFor(target, limit), "read its hints");
 
-    public void WriteHint(Hint hint) => Change(() => _hints.Write(hint), "A hint", "write a hint");
+    public void WriteHint(Hint hint) => Change(() => _hints.Write(hint), "write a hint");
 
-    public void RemoveHint(NodeId target, Key key) => Change(() => _hints.Remove(target, key), "The removal of a hint", "remove a hint");
+    public void RemoveHint(NodeId target, Key key) => Change(() => _hints.Remove(target, key), "remove a hint");
 
-    public byte[]? ReadNote(string name) => Ask(() => _notes.Read(name), "read a note");
+    public byte[]? ReadNote(string name) => Ask(() => _notes.Read(name), "read a metadata record");
 
     public void WriteNote(string name, ReadOnlyMemory<byte>? content) =>
-        Change(() => _notes.Write(name, content), "A note", "write a note");
+        Change(() => _notes.Write(name, content), "write a metadata record");
 
     private IReadOnlyList<Hint> ReadHintsOf(Key key) => Ask(() => _hints.Of(key), "read its hints");
 
@@ -46,7 +46,7 @@ internal sealed partial class SqliteReplicaStore
         }
     }
 
-    private void Change(Action change, string what, string deed)
+    private void Change(Action change, string deed)
     {
         ThrowIfUnusable();
         try
@@ -57,7 +57,7 @@ internal sealed partial class SqliteReplicaStore
         }
         catch (SqliteException error) when (error.SqliteErrorCode == raw.SQLITE_FULL && IsInTransaction)
         {
-            throw SqliteErrors.AtWork(error, $"{what} of node '{Node}' was not written");
+            throw SqliteErrors.AtWork(error, $"Node '{Node}' could not {deed}");
         }
         catch (SqliteException error)
         {

@@ -119,7 +119,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         }
         catch (SqliteException error) when (error.SqliteErrorCode == raw.SQLITE_FULL && IsInTransaction)
         {
-            throw SqliteErrors.AtWork(error, $"A row of node '{Node}' was not written");
+            throw SqliteErrors.AtWork(error, $"Node '{Node}' could not write a row");
         }
         catch (SqliteException error)
         {
@@ -139,7 +139,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         }
         catch (SqliteException error)
         {
-            throw Failed(error, "scan");
+            throw Failed(error, "scan its rows");
         }
     }
 
@@ -243,7 +243,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         _isFailed = error.SqliteErrorCode != raw.SQLITE_FULL;
         TakeBack();
         return SqliteErrors.AtWork(
-            error, $"The commit of node '{Node}' failed and its writes since the last commit are not on its disk");
+            error, $"Node '{Node}' could not commit, so its writes since the previous commit were not saved to disk");
     }
 
     private StoreFailedException Failed(SqliteException error, string verb)
@@ -251,8 +251,8 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         _isFailed = true;
         TakeBack();
         return new StoreFailedException(
-            $"Node '{Node}' failed to {verb} and its writes since the last commit are not on its disk: {error.Message} " +
-            "Open the store anew.",
+            $"Node '{Node}' could not {verb}, and its writes since the last commit were not saved to disk: {error.Message} " +
+            "The database must be reopened.",
             error);
     }
 
@@ -278,7 +278,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         ObjectDisposedException.ThrowIf(_isClosed, this);
         if (_isFailed)
         {
-            throw new StoreFailedException($"The store of node '{Node}' has failed before: open it anew.");
+            throw new StoreFailedException($"The database of node '{Node}' is unusable after an earlier error and must be reopened.");
         }
     }
 }

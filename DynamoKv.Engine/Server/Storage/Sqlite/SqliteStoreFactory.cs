@@ -8,11 +8,14 @@ public sealed class SqliteStoreFactory(string folder, SqliteStoreOptions? option
     private readonly SqliteStoreOptions _options = options ?? SqliteStoreOptions.Default;
     private readonly Dictionary<NodeId, SqliteReplicaStore> _opened = [];
 
+    /// <summary>Is notified of recovery from an unclean shutdown. Optional.</summary>
+    public IStoreRecoveryObserver? RecoveryObserver { get; init; }
+
     /// <inheritdoc />
     /// <exception cref="StoreFailedException">When the disk can't be read or written.</exception>
     /// <exception cref="StoreFullException">When the disk has no room for a new database.</exception>
     public IReplicaStore Open(NodeId node) =>
-        _opened[node] = SqliteStoreOpening.Open(new StoreFiles(folder, node), _options);
+        _opened[node] = SqliteStoreOpening.Open(new StoreFiles(folder, node), _options, RecoveryObserver);
 
     /// <inheritdoc />
     public void Erase(NodeId node)

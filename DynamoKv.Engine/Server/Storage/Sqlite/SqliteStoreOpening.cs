@@ -18,15 +18,15 @@ internal static class SqliteStoreOpening
     // Older versions can damage a write-ahead log that is reset while two connections are open.
     private static readonly Version OldestSqlite = new(3, 51, 3);
 
-    public static SqliteReplicaStore Open(StoreFiles files, SqliteStoreOptions options)
+    public static SqliteReplicaStore Open(StoreFiles files, SqliteStoreOptions options, IStoreRecoveryObserver? observer = null)
     {
         RefuseOldSqlite();
         var storeLock = TakeFolder(files);
         try
         {
             CreateIfMissing(files, options);
-            var connection = OpenChecked(files, options);
-            return OpenStore(files, connection, storeLock, options);
+            var connection = OpenChecked(files, options, observer);
+            return OpenStore(files, connection, storeLock, options, observer);
         }
         catch (SqliteException error)
         {
@@ -58,7 +58,7 @@ internal static class SqliteStoreOpening
     {
         if (version < OldestSqlite)
         {
-            throw new StoreRefusedException($"SQLite {version} can damage a database: use {OldestSqlite} or newer.");
+            throw new StoreRefusedException($"SQLite {version} can corrupt databases. Use SQLite {OldestSqlite} or later.");
         }
     }
 
@@ -68,12 +68,20 @@ internal static class SqliteStoreOpening
         RefuseOldSqlite(Version.Parse(closed.ServerVersion));
     }
 
-    private static SqliteReplicaStore OpenStore(StoreFiles files, SqliteConnection connection, StoreLock storeLock, SqliteStoreOptions options)
+    private static SqliteReplicaStore OpenStore(
+        StoreFiles files, SqliteConnection connection, StoreLock storeLock, SqliteStoreOptions options, IStoreRecoveryObserver? observer)
     {
         try
         {
-            var store = new SqliteReplicaStore(files.Node, connection, storeLock, StoreHeader.Load(connection), options);
+            var header = StoreHeader.Load(connection);
+            var store = new SqliteReplicaStore(files.Node, connection, storeLock, header, options);
+            var replayedRows = store.Unfolded;
             store.FoldLeftover();
+            if (header.IsClean == 0)
+            {
+                observer?.RecoveryCompleted(files.Node, replayedRows, store.Statistics);
+            }
+
             return store;
         }
         catch
@@ -93,7 +101,7 @@ internal static class SqliteStoreOpening
 
         if (File.Exists(files.WriteAheadLog))
         {
-            throw SqliteErrors.Damaged(files, "the database is gone, its log is there");
+            throw SqliteErrors.Damaged(files, "the database file is missing, but its write-ahead log exists");
         }
 
         foreach (var leftover in files.UnfinishedParts)
@@ -118,13 +126,13 @@ internal static class SqliteStoreOpening
         AtomicFile.Rename(files.Unfinished, files.Database);
     }
 
-    private static SqliteConnection OpenChecked(StoreFiles files, SqliteStoreOptions options)
+    private static SqliteConnection OpenChecked(StoreFiles files, SqliteStoreOptions options, IStoreRecoveryObserver? observer)
     {
         var connection = Connect(files.Database, SqliteOpenMode.ReadWrite);
         try
         {
             SetCheckpointOnClose(connection, isOn: false);
-            Check(connection, files);
+            Check(connection, files, observer);
             SqliteSchema.Migrate(connection, SqliteSchema.Steps);
             Configure(connection, options);
             SetCheckpointOnClose(connection, isOn: true);
@@ -137,28 +145,33 @@ internal static class SqliteStoreOpening
         }
     }
 
-    private static void Check(SqliteConnection connection, StoreFiles files)
+    private static void Check(SqliteConnection connection, StoreFiles files, IStoreRecoveryObserver? observer)
     {
         if (connection.QuerySingle<long>("PRAGMA application_id") != SqliteSchema.ApplicationId)
         {
             throw new StoreRefusedException(
-                $"'{files.Database}' is not a store of DynamoKv: move it away to start node '{files.Node}' empty.");
+                $"'{files.Database}' is not a DynamoKv database. Move it elsewhere to start node '{files.Node}' with no data.");
         }
 
         var version = SqliteSchema.VersionOf(connection);
         if (version > SqliteSchema.CurrentVersion)
         {
             throw new StoreRefusedException(
-                $"'{files.Database}' has schema {version}, this program knows up to {SqliteSchema.CurrentVersion}: " +
-                "use a newer DynamoKv.");
+                $"'{files.Database}' uses schema version {version}, but this release supports only versions up to {SqliteSchema.CurrentVersion}. " +
+                "Upgrade DynamoKv.");
         }
 
         var header = StoreHeader.Load(connection);
         if (header.Node != files.Node.Value)
         {
             throw new StoreRefusedException(
-                $"'{files.Database}' is the store of node '{header.Node}', not of '{files.Node}': " +
-                "give each node its own.");
+                $"'{files.Database}' belongs to node '{header.Node}', not '{files.Node}'. " +
+                "Give each node its own data folder.");
+        }
+
+        if (header.IsClean == 0)
+        {
+            observer?.RecoveryStarted(files.Node, files.Database);
         }
 
         var finding = header.IsClean == 0 ? connection.QueryFirst<string>("PRAGMA quick_check(1)") : "ok";

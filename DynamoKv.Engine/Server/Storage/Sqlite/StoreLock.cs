@@ -25,7 +25,7 @@ internal sealed class StoreLock : IDisposable
         catch (IOException inUse) when (!DiskErrors.IsFull(inUse) && !DiskErrors.IsReadOnly(inUse))
         {
             throw new StoreRefusedException(
-                $"The store of node '{files.Node}' in '{files.Folder}' is already open: stop the other user of this " +
+                $"The database of node '{files.Node}' in '{files.Folder}' is already open. Stop the process that is using this " +
                 "folder first.",
                 inUse);
         }
