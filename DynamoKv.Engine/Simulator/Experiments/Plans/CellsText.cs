@@ -11,16 +11,17 @@ internal static class CellsText
         var figures = cells.SelectMany(cell => cell.Figures).Select(figure => figure.Name).Distinct().ToArray();
         string[][] rows =
         [
-            ["", .. cells.Select(cell => cell.Title.Length == 0 ? "measured" : cell.Title)],
-            ["runs as expected", .. cells.Select(Outcome)],
-            .. figures.Select(name => (string[])[name, .. cells.Select(cell => cell.Find(name)?.Text ?? "")]),
+            ["", .. cells.Select(cell => cell.Title.Length == 0 ? "Measured" : cell.Title)],
+            ["Runs with the expected result", .. cells.Select(Outcome)],
+            .. figures.Select(name => (string[])[CellFigure.LabelOf(name), .. cells.Select(cell => cell.Find(name)?.Text ?? "")]),
         ];
         if (cells.Length > MostBeside)
         {
             rows = [.. rows[0].Select((_, column) => rows.Select(row => row[column]).ToArray())];
         }
 
-        var text = new StringBuilder("In brackets: 95 % intervals.\n\n").Append(Line(rows[0])).Append(Line(rows[0].Select(_ => "---")));
+        var text = new StringBuilder("Ranges in parentheses are 95% confidence intervals.\n\n")
+            .Append(Line(rows[0])).Append(Line(rows[0].Select(_ => "---")));
         foreach (var row in rows[1..])
         {
             text.Append(Line(row));

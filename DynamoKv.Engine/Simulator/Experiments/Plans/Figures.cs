@@ -77,7 +77,7 @@ public sealed class Figures
     /// <exception cref="JsonException">When it is no such line.</exception>
     public static Figures FromLine(string line)
     {
-        var kept = JsonSerializer.Deserialize<Kept>(line) ?? throw new JsonException("The line is empty.");
+        var kept = JsonSerializer.Deserialize<Kept>(line) ?? throw new JsonException("The stored experiment result is empty.");
         var figures = new Figures();
         foreach (var (name, share) in kept.Shares)
         {

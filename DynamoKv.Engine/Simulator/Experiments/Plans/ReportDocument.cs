@@ -1,38 +1,38 @@
 // A report as the shape that other programs read.
 namespace DynamoKv.Engine.Experiments.Plans;
 
-/// <summary>A figure beside what is known of it.</summary>
+/// <summary>A measured result compared with its published and independently computed reference values.</summary>
 public sealed record ReportRow(string What, string Published, string Independent, string Measured, string Interval, long N, string Agrees, string Reason);
 
-/// <summary>A figure of a cell, pooled and by seed.</summary>
+/// <summary>One metric of a sweep cell, both combined across all runs and listed for each seed.</summary>
 public sealed record ReportFigure(string Name, double? Value, string Text, IReadOnlyDictionary<string, double> Seeds)
 {
-    /// <summary>The lower end of its 95 % interval; null: it has none.</summary>
+    /// <summary>The lower bound of the 95% confidence interval, or null if the metric has no interval.</summary>
     public double? Low { get; init; }
 
-    /// <summary>The upper end.</summary>
+    /// <summary>The upper bound of the 95% confidence interval, or null if the metric has no interval.</summary>
     public double? High { get; init; }
 }
 
-/// <summary>A cell of a sweep: what was varied, and what came of its runs.</summary>
+/// <summary>One cell of a sweep: a combination of parameter values and the results of its runs.</summary>
 public sealed record ReportCell(string Title, IReadOnlyDictionary<string, string> Values, int Runs, int AsExpected, IReadOnlyList<ReportFigure> Figures);
 
-/// <summary>A line of a picture, from left to right.</summary>
+/// <summary>One data series of a plot, as [x, y] points ordered from left to right.</summary>
 public sealed record ReportLine(string Name, IReadOnlyList<double[]> Points);
 
-/// <summary>The numbers of a picture.</summary>
+/// <summary>The title, axis labels and data series of a plot.</summary>
 public sealed record ReportPlot(string Title, string XLabel, string YLabel, IReadOnlyList<ReportLine> Lines)
 {
-    /// <summary>What stands at 1, 2 and so on at the bottom; empty: the numbers themselves.</summary>
+    /// <summary>The category labels for x = 1, 2 and so on. Empty if the x-axis is numeric.</summary>
     public IReadOnlyList<string> Names { get; init; } = [];
 }
 
-/// <summary>A report as the shape that other programs read, as a file and over HTTP.</summary>
+/// <summary>An experiment report in machine-readable form, as saved to a file or returned by the API.</summary>
 public sealed record ReportDocument(
     string Name, string Title, string Claim, string Source, string Seeds, int Done, int Parts, string Agrees,
     IReadOnlyList<ReportRow> Rows, IReadOnlyList<ReportCell> Cells, IReadOnlyList<ReportPlot> Plots)
 {
-    /// <summary>The document of a report.</summary>
+    /// <summary>Creates the machine-readable form of an experiment report.</summary>
     public static ReportDocument Of(IExperiment experiment, ExperimentReport report)
     {
         ArgumentNullException.ThrowIfNull(experiment);

@@ -14,7 +14,7 @@ public static class ReportText
     };
 
     /// <summary>What stands where a scenario has no assertion: as expected would say too much.</summary>
-    public const string NothingAsserted = "nothing asserted";
+    public const string NothingAsserted = "no assertions";
 
     /// <summary>"yes", "no" or "unknown".</summary>
     public static string Word(Agreement agreement) => agreement switch
@@ -22,7 +22,7 @@ public static class ReportText
         Agreement.Yes => "yes",
         Agreement.No => "no",
         Agreement.Unknown => "unknown",
-        _ => throw new ArgumentOutOfRangeException(nameof(agreement), agreement, "There is no such agreement."),
+        _ => throw new ArgumentOutOfRangeException(nameof(agreement), agreement, "Unknown agreement value."),
     };
 
     /// <summary>
@@ -68,16 +68,16 @@ public static class ReportText
         ArgumentNullException.ThrowIfNull(report);
         var text = new StringBuilder()
             .Append(CultureInfo.InvariantCulture, $"## {experiment.Title}\n\n`{experiment.Name}`{(experiment.Claim.Length > 0 ? $": {experiment.Claim}" : ".")}")
-            .Append(experiment.Source.Length > 0 ? $" ({experiment.Source}.)\n\n" : "\n\n")
-            .Append(CultureInfo.InvariantCulture, $"Seeds {report.Seeds}, {report.Done:N0} of {report.Parts:N0} parts. ");
+            .Append(experiment.Source.Length > 0 ? $" Source: {experiment.Source}.\n\n" : "\n\n")
+            .Append(CultureInfo.InvariantCulture, $"Seeds: {report.Seeds}. Parts completed: {report.Done:N0} of {report.Parts:N0}. ");
         if (!report.Cells.IsEmpty)
         {
             return text.Append(CellsText.Of(report.Cells, report.Rows)).ToString();
         }
 
-        text.Append(CultureInfo.InvariantCulture, $"Agrees: **{Word(report.Agrees)}**.")
+        text.Append(CultureInfo.InvariantCulture, $"Agrees with the reference results: **{Word(report.Agrees)}**.")
             .Append(report.Summary.Length > 0 ? $" {report.Summary}\n\n" : "\n\n")
-            .Append("| figure | published | independent | measured | 95 % interval | n | agrees |\n|---|---|---|---|---|---|---|\n");
+            .Append("| Metric | Published value | Independent value | Measured value | 95% confidence interval | Trials | Agreement |\n|---|---|---|---|---|---|---|\n");
         foreach (var row in report.Rows)
         {
             text.Append(CultureInfo.InvariantCulture, $"| {row.What} | {row.Published} | {row.Independent} | {row.Measured} | {row.Interval} | {row.Trials:N0} | {Said(row)} |\n");

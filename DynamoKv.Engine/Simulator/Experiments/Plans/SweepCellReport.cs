@@ -41,6 +41,33 @@ public sealed record CellFigure(string Name, double? Value, string Text, Immutab
     /// <summary>The name in one word, as commands and files have it: "stale_reads", "get_p999_ms".</summary>
     public string Word => WordOf(Name);
 
+    /// <summary>Returns the display label for a metric name, such as "Operations per second".</summary>
+    /// <remarks>Metric names are stored keys and cannot change. An unknown name is returned unchanged.</remarks>
+    public static string LabelOf(string name) => name switch
+    {
+        "stale reads" => "Stale reads",
+        "operations done" => "Successful operations",
+        "operations a second" => "Operations per second",
+        "messages an operation" => "Messages per operation",
+        "background messages a node and second" => "Background messages per node per second",
+        "load balance (mean by highest)" => "Load balance (mean load / maximum load)",
+        "divergence, key seconds" => "Replica divergence (key-seconds)",
+        "hints gone after, ms" => "Time to deliver all hints (ms)",
+        "replicas equal after, s" => "Time for replicas to converge (s)",
+        "attempts an operation" => "Attempts per operation",
+        "most siblings" => "Maximum number of siblings",
+        "get p50, ms" => "Get p50 latency (ms)",
+        "get p99, ms" => "Get p99 latency (ms)",
+        "get p99.9, ms" => "Get p99.9 latency (ms)",
+        "put p50, ms" => "Put p50 latency (ms)",
+        "put p99, ms" => "Put p99 latency (ms)",
+        "put p99.9, ms" => "Put p99.9 latency (ms)",
+        "hints kept" => "Hints stored",
+        "gossip messages" => "Gossip messages",
+        "anti-entropy messages" => "Anti-entropy messages",
+        _ => name,
+    };
+
     /// <summary>The word of a name.</summary>
     public static string WordOf(string name)
     {

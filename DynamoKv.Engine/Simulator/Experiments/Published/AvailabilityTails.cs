@@ -22,13 +22,15 @@ public sealed class AvailabilityTails(int trials) : PublishedExperiment
     public override string Name => "availability-tails";
 
     /// <inheritdoc/>
-    public override string Title => "Availability of quorums";
+    public override string Title => "Quorum availability";
 
     /// <inheritdoc/>
-    public override string Claim => "With every node down with probability 0.3, a strict quorum serves with the probability that at least R (or W) of N replicas are up.";
+    public override string Claim =>
+        "If each node is down with probability 0.3, the availability of a strict quorum equals the probability that "
+        + "at least R (for reads) or W (for writes) of the N replicas are up.";
 
     /// <inheritdoc/>
-    public override string Source => "Exact: the tail of a binomial distribution";
+    public override string Source => "Exact calculation from the tail of the binomial distribution";
 
     /// <inheritdoc/>
     protected override IEnumerable<(string Case, ulong Seed, int Trials)> Plan() =>
@@ -55,8 +57,8 @@ public sealed class AvailabilityTails(int trials) : PublishedExperiment
     {
         foreach (var quorum in Quorums)
         {
-            yield return ResultText.Share($"{NameOf(quorum)}: writes that are served", null, Tail(quorum.N, quorum.W), figures.Share($"{NameOf(quorum)} write"));
-            yield return ResultText.Share($"{NameOf(quorum)}: reads that are served", null, Tail(quorum.N, quorum.R), figures.Share($"{NameOf(quorum)} read"));
+            yield return ResultText.Share($"{NameOf(quorum)}: fraction of writes that succeed", null, Tail(quorum.N, quorum.W), figures.Share($"{NameOf(quorum)} write"));
+            yield return ResultText.Share($"{NameOf(quorum)}: fraction of reads that succeed", null, Tail(quorum.N, quorum.R), figures.Share($"{NameOf(quorum)} read"));
         }
     }
 

@@ -26,15 +26,17 @@ public sealed class BoundedStaleness(int trials) : PublishedExperiment
     public override string Name => "pbs-table-4";
 
     /// <inheritdoc/>
-    public override string Title => "Bounded staleness: how soon a read is fresh";
+    public override string Title => "Probabilistically bounded staleness (PBS)";
 
     /// <inheritdoc/>
     public override string Claim =>
-        "Partial quorums are fresh soon: N = 3, the 99.9th percentile of reads and writes, and the share of fresh reads at fixed times after a write.";
+        "With partial quorums, reads usually return the latest value soon after a write. For N = 3, this experiment measures "
+        + "99.9th percentile read and write latency, and the fraction of fresh reads at fixed times after a write.";
 
     /// <inheritdoc/>
     public override string Source =>
-        "Bailis et al., VLDB 2012, table 4; shares at R = W = 1 from an independent simulation of ten million trials";
+        "Bailis et al., \"Probabilistically Bounded Staleness for Practical Partial Quorums\", VLDB 2012, table 4. "
+        + "The reference fractions for R = W = 1 come from an independent simulation of 10 million trials";
 
     /// <inheritdoc/>
     protected override IEnumerable<(string Case, ulong Seed, int Trials)> Plan() =>
@@ -65,15 +67,15 @@ public sealed class BoundedStaleness(int trials) : PublishedExperiment
         {
             foreach (var time in FreshnessTimes.Of(cell.Set))
             {
-                var (what, measured) = ($"{NameOf(cell)}: fresh after {Text(time)} ms", figures.Share(FreshName(cell, time)));
+                var (what, measured) = ($"{NameOf(cell)}: fraction of fresh reads after {Text(time)} ms", figures.Share(FreshName(cell, time)));
                 yield return FreshnessTimes.Independent(cell, time) is { } known
                     ? ResultText.Share(what, null, known, measured)
                     : ResultText.Share(what, figures.Share(ModelName(cell, time)), measured);
             }
 
             var (reads, writes) = Exact.Value[cell];
-            yield return TailRow.Of($"{NameOf(cell)}: 99.9 % of reads within, ms", cell.Read, reads, figures.TailOf($"{NameOf(cell)} read"));
-            yield return TailRow.Of($"{NameOf(cell)}: 99.9 % of writes within, ms", cell.Write, writes, figures.TailOf($"{NameOf(cell)} write"));
+            yield return TailRow.Of($"{NameOf(cell)}: p99.9 read latency (ms)", cell.Read, reads, figures.TailOf($"{NameOf(cell)} read"));
+            yield return TailRow.Of($"{NameOf(cell)}: p99.9 write latency (ms)", cell.Write, writes, figures.TailOf($"{NameOf(cell)} write"));
         }
     }
 
@@ -84,9 +86,9 @@ public sealed class BoundedStaleness(int trials) : PublishedExperiment
     /// <inheritdoc/>
     protected override IEnumerable<Plot> Plots(Figures figures) => LatencySet.Published.Select(set => new Plot
     {
-        Title = $"{set.Name}: fresh reads, predicted and measured",
-        XLabel = "time after the write was acknowledged (ms)",
-        YLabel = "share of reads that are fresh",
+        Title = $"Predicted and measured fresh reads with {set.Name} latencies",
+        XLabel = "Time since the write was acknowledged (ms)",
+        YLabel = "Fraction of fresh reads",
         Lines = [.. PublishedTable.Cells.Where(cell => cell.Set == set && cell.R + cell.W <= 3).SelectMany(cell => Lines(cell, figures))],
     });
 

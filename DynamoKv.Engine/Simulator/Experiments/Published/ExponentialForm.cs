@@ -19,13 +19,15 @@ public sealed class ExponentialForm(int trials) : PublishedExperiment
     public override string Name => "exponential-closed-form";
 
     /// <inheritdoc/>
-    public override string Title => "Staleness by a closed form";
+    public override string Title => "Staleness compared with a closed-form solution";
 
     /// <inheritdoc/>
-    public override string Claim => "With exponential writes (mean 10 ms) and all else at once, a read t after the write is stale with C(N-W,R)/C(N,R) exp(-t R / 10 ms).";
+    public override string Claim =>
+        "If write delays are exponentially distributed (mean 10 ms) and all other messages arrive instantly, a read that starts "
+        + "t ms after a write is acknowledged is stale with probability C(N-W,R)/C(N,R) × exp(-tR/10).";
 
     /// <inheritdoc/>
-    public override string Source => "Bailis et al., VLDB 2012, sections 3 and 4; exact";
+    public override string Source => "Exact calculation based on Bailis et al., VLDB 2012, sections 3 and 4";
 
     /// <inheritdoc/>
     protected override IEnumerable<(string Case, ulong Seed, int Trials)> Plan() =>
@@ -58,16 +60,16 @@ public sealed class ExponentialForm(int trials) : PublishedExperiment
         from quorum in Quorums
         from point in Enumerable.Range(0, Points)
         select ResultText.Share(
-            $"R={quorum.R} W={quorum.W}: fresh after {TimeOf(point)} ms", null, Expected(quorum, TimeOf(point)), figures.Share($"R={quorum.R} W={quorum.W} {point}"));
+            $"R={quorum.R} W={quorum.W}: fraction of fresh reads after {TimeOf(point)} ms", null, Expected(quorum, TimeOf(point)), figures.Share($"R={quorum.R} W={quorum.W} {point}"));
 
     /// <inheritdoc/>
     protected override IEnumerable<Plot> Plots(Figures figures)
     {
         yield return new Plot
         {
-            Title = "Fresh reads by the closed form and through the nodes",
-            XLabel = "time after the write was acknowledged (ms)",
-            YLabel = "share of reads that are fresh",
+            Title = "Fresh reads: closed-form prediction and measured values",
+            XLabel = "Time since the write was acknowledged (ms)",
+            YLabel = "Fraction of fresh reads",
             Lines = [.. Quorums.SelectMany(quorum => Lines(quorum, figures))],
         };
     }
@@ -75,8 +77,8 @@ public sealed class ExponentialForm(int trials) : PublishedExperiment
     private static IEnumerable<PlotLine> Lines((int R, int W) quorum, Figures figures)
     {
         var points = Enumerable.Range(0, Points).ToArray();
-        yield return new PlotLine($"R={quorum.R}, closed form", [.. points.Select(point => (TimeOf(point), Expected(quorum, TimeOf(point))))]);
-        yield return new PlotLine($"R={quorum.R}, nodes", [.. points.Select(point => (TimeOf(point), figures.Share($"R={quorum.R} W={quorum.W} {point}").Share))])
+        yield return new PlotLine($"R={quorum.R}, predicted", [.. points.Select(point => (TimeOf(point), Expected(quorum, TimeOf(point))))]);
+        yield return new PlotLine($"R={quorum.R}, measured", [.. points.Select(point => (TimeOf(point), figures.Share($"R={quorum.R} W={quorum.W} {point}").Share))])
         {
             IsMarksOnly = true,
             Spreads = [.. points.Select(point => figures.Share($"R={quorum.R} W={quorum.W} {point}").Wilson())],

@@ -21,13 +21,16 @@ public sealed class FigureThree : PublishedExperiment
     public override string Name => "figure-3";
 
     /// <inheritdoc/>
-    public override string Title => "The clocks of figure 3";
+    public override string Title => "Vector clocks in figure 3 of the Dynamo paper";
 
     /// <inheritdoc/>
-    public override string Claim => "The clocks of D1 to D5: two writes by Sx, one each by Sy and Sz that do not know each other, and a client that reconciles them through Sx.";
+    public override string Claim =>
+        "Versions D1 to D5 have the vector clocks shown in the Dynamo paper. Node Sx coordinates two writes, Sy and Sz "
+        + "each coordinate a concurrent write, and a client reconciles the resulting siblings through Sx.";
 
     /// <inheritdoc/>
-    public override string Source => "DeCandia et al., SOSP 2007, section 4.4, figure 3";
+    public override string Source =>
+        "DeCandia et al., \"Dynamo: Amazon's Highly Available Key-value Store\", SOSP 2007, section 4.4, figure 3";
 
     /// <inheritdoc/>
     protected override IEnumerable<(string Case, ulong Seed, int Trials)> Plan() =>
@@ -70,7 +73,18 @@ public sealed class FigureThree : PublishedExperiment
         from part in Parts
         from known in Known
         let measured = figures.TextOf($"{part.Case} {known.Version}")
-        select ResultText.Claim($"{part.Case}, {known.Version}", known.Clocks, measured ?? "", 1, measured is null ? null : measured == known.Clocks, "Has to be the same text.");
+        select ResultText.Claim(
+            LabelOf(part.Case, known.Version), known.Clocks, measured ?? "", 1, measured is null ? null : measured == known.Clocks,
+            "The measured clocks must match the published clocks exactly.");
+
+    // The mode and version names are keys in stored results, so they have separate display labels.
+    private static string LabelOf(string mode, string version) =>
+        (mode == nameof(VersionMode.Dotted) ? "Dotted versions: " : "Vector clocks: ") + version switch
+        {
+            "read before D5" => "clocks of the siblings read before D5",
+            "context of that read" => "context returned by the read before D5",
+            _ => $"clock of {version}",
+        };
 
     // All three hold a copy, so the node where a write enters coordinates it.
     private static Scenario ScenarioOf(VersionMode mode, ulong seed) => new()

@@ -12,9 +12,9 @@ internal static class FreshnessLines
     public static IEnumerable<PlotLine> Of(string name, IEnumerable<(double Time, Proportion Fresh)> model, IEnumerable<(double Time, Proportion Fresh)> nodes)
     {
         var measured = nodes.Where(point => point.Fresh.Trials > 0).ToArray();
-        yield return new PlotLine($"{name}, model", [.. model.Where(point => point.Fresh.Trials > 0)
+        yield return new PlotLine($"{name}, predicted", [.. model.Where(point => point.Fresh.Trials > 0)
             .Select(point => (point.Time, point.Fresh.Share))]);
-        yield return new PlotLine($"{name}, nodes", [.. measured.Select(point => (point.Time, point.Fresh.Share))])
+        yield return new PlotLine($"{name}, measured", [.. measured.Select(point => (point.Time, point.Fresh.Share))])
         {
             IsMarksOnly = true,
             Spreads = [.. measured.Select(point => point.Fresh.Wilson())],

@@ -23,15 +23,16 @@ public sealed class GossipRounds(int rumors, int largest) : PublishedExperiment
     public override string Name => "gossip-rounds";
 
     /// <inheritdoc/>
-    public override string Title => "Gossip: until everybody has heard";
+    public override string Title => "Time for gossip to reach every node";
 
     /// <inheritdoc/>
     public override string Claim =>
-        "Push-pull gossip reaches all of 10, 100 and 1,000 nodes in 3.4, 6.5 and 9.2 rounds when all meet at the same moment; nodes that meet each at their own moment need fewer periods.";
+        "With synchronized rounds, push-pull gossip reaches every node in clusters of 10, 100 and 1,000 nodes in 3.4, 6.5 "
+        + "and 9.2 rounds on average. When each node gossips on its own schedule, fewer rounds are needed.";
 
     /// <inheritdoc/>
     public override string Source =>
-        "Rounds in step: independent simulation. Periods out of step: a plain simulation beside the nodes";
+        "An independent simulation for synchronized rounds, and a simple standalone model for unsynchronized rounds";
 
     /// <inheritdoc/>
     protected override IEnumerable<(string Case, ulong Seed, int Trials)> Plan() =>
@@ -58,7 +59,7 @@ public sealed class GossipRounds(int rumors, int largest) : PublishedExperiment
     /// <inheritdoc/>
     protected override IEnumerable<ResultRow> Rows(Figures figures) =>
         Sizes.Where(size => Parts.Any(part => part.Case == NameOf(size.Nodes))).Select(size => ResultText.Of(
-        $"{NameOf(size.Nodes)}: periods until all know", size.Published, GossipModel.MeanPeriods(size.Nodes, size.Nodes < 1000 ? 4000 : 400), figures.MeanOf(NameOf(size.Nodes))));
+        $"{NameOf(size.Nodes)}: gossip rounds to reach every node", size.Published, GossipModel.MeanPeriods(size.Nodes, size.Nodes < 1000 ? 4000 : 400), figures.MeanOf(NameOf(size.Nodes))));
 
     private static double PeriodsUntilAllKnow(SimulationRun run, NodeId source, CancellationToken stop)
     {

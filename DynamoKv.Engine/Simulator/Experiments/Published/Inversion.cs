@@ -22,15 +22,15 @@ public sealed class Inversion(int trials) : PublishedExperiment
     public override string Name => "new-old-inversion";
 
     /// <inheritdoc/>
-    public override string Title => "New/old inversion at R = W = 2 of 3";
+    public override string Title => "New/old inversion with N = 3 and R = W = 2";
 
     /// <inheritdoc/>
     public override string Claim =>
-        "While a write is under way, a read can show the new value and the next one the old: in 6.07 % of all trials when writes are slow, "
-        + "in 0.144 % when they are not, never with synchronous read repair.";
+        "While a write is in progress, one read can return the new value and the next read the old value. This happens in "
+        + "6.07% of trials with slow writes, in 0.144% with fast writes, and never with synchronous read repair.";
 
     /// <inheritdoc/>
-    public override string Source => "Independent simulation; exponential legs";
+    public override string Source => "An independent simulation with exponentially distributed message delays";
 
     /// <inheritdoc/>
     protected override IEnumerable<(string Case, ulong Seed, int Trials)> Plan() =>
@@ -47,5 +47,9 @@ public sealed class Inversion(int trials) : PublishedExperiment
 
     /// <inheritdoc/>
     protected override IEnumerable<ResultRow> Rows(Figures figures) =>
-        Cases.Select(one => ResultText.Share($"{one.Case}: inversions", null, one.Known, figures.Share(one.Case)));
+        Cases.Select(one => ResultText.Share(LabelOf(one.Write, one.Repair), null, one.Known, figures.Share(one.Case)));
+
+    // The case names are keys in stored results, so they have separate display labels.
+    private static string LabelOf(double write, ReadRepairMode repair) => FormattableString.Invariant(
+        $"Inversion rate with {write} ms write delays, 1 ms other delays and {(repair == ReadRepairMode.Sync ? "synchronous" : "no")} read repair");
 }

@@ -46,7 +46,7 @@ internal sealed class InversionTrials
         var (took, inversions) = Pass(begins, stop);
         return took.AsSpan().SequenceEqual(alone)
             ? new Proportion(inversions, _keys.Length)
-            : throw new InvalidOperationException("The writes of the two passes took different times: reads must not share a link with them.");
+            : throw new InvalidOperationException("Write latencies differed between the two passes. Reads must not share a network link with writes.");
     }
 
     private (TimeSpan[] Took, int Inversions) Pass(TimeSpan[]? reads, CancellationToken stop)

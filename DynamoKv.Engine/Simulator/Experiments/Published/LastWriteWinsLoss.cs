@@ -32,13 +32,15 @@ public sealed class LastWriteWinsLoss(int repeats, int adds) : PublishedExperime
     public override string Name => "last-write-wins-loss";
 
     /// <inheritdoc/>
-    public override string Title => "What last-write-wins loses";
+    public override string Title => "Lost updates under last-write-wins";
 
     /// <inheritdoc/>
-    public override string Claim => "Five clients that add 2,000 elements to one set: last-write-wins loses 65 to 75 % of the acknowledged adds without any failure, dotted versions none.";
+    public override string Claim =>
+        "When five clients concurrently add 2,000 elements to one set, last-write-wins loses 65% to 75% of the "
+        + "acknowledged additions, even without faults. Dotted versions lose none.";
 
     /// <inheritdoc/>
-    public override string Source => "Kingsbury's test of Riak (71 %); an independent model (69.5 %)";
+    public override string Source => "Kyle Kingsbury's Jepsen test of Riak (71% lost) and an independent model (69.5% lost)";
 
     /// <inheritdoc/>
     protected override IEnumerable<(string Case, ulong Seed, int Trials)> Plan() =>
@@ -74,11 +76,12 @@ public sealed class LastWriteWinsLoss(int repeats, int adds) : PublishedExperime
         var (losing, keeping, perRun) = (figures.Share(Losing), figures.Share(Keeping), figures.MeanOf(Losing));
         var range = perRun.Count < 2 ? losing.Wilson() : perRun.Interval(); // adds of one run hang together: runs are what is independent
         yield return new ResultRow(
-            "last-write-wins: acknowledged adds that are lost", "0.71", "0.695", ResultText.Number(losing.Share), ResultText.Interval(range), losing.Trials,
-            losing.Trials == 0 ? Agreement.Unknown : losing.Share is >= 0.65 and <= 0.75 ? Agreement.Yes : Agreement.No, "0.65 to 0.75 is asked for.");
+            "Last-write-wins: fraction of acknowledged additions lost", "0.71", "0.695", ResultText.Number(losing.Share), ResultText.Interval(range), losing.Trials,
+            losing.Trials == 0 ? Agreement.Unknown : losing.Share is >= 0.65 and <= 0.75 ? Agreement.Yes : Agreement.No,
+            "The expected range is 0.65 to 0.75.");
         yield return new ResultRow(
-            "dotted versions, merged by the clients: acknowledged adds that are lost", "", "0", ResultText.Number(keeping.Share), ResultText.Interval(keeping.Wilson()),
-            keeping.Trials, keeping.Trials == 0 ? Agreement.Unknown : keeping.Hits == 0 ? Agreement.Yes : Agreement.No, "None may be lost.");
+            "Dotted versions with client-side merging: fraction of acknowledged additions lost", "", "0", ResultText.Number(keeping.Share), ResultText.Interval(keeping.Wilson()),
+            keeping.Trials, keeping.Trials == 0 ? Agreement.Unknown : keeping.Hits == 0 ? Agreement.Yes : Agreement.No, "No acknowledged addition should be lost.");
     }
 
     /// <inheritdoc/>
@@ -87,10 +90,10 @@ public sealed class LastWriteWinsLoss(int repeats, int adds) : PublishedExperime
         double[] times = [.. Times.Where(time => figures.Share(NameOf(VersionMode.LastWriteWins, time)).Trials > 0)];
         yield return new Plot
         {
-            Title = "What last-write-wins loses, by how long a client takes",
-            XLabel = "time between read and write (ms)",
-            YLabel = "share of acknowledged adds that are lost",
-            Lines = [new PlotLine("last-write-wins", [.. times.Select(time => (time, figures.Share(NameOf(VersionMode.LastWriteWins, time)).Share))])],
+            Title = "Updates lost under last-write-wins, by time between read and write",
+            XLabel = "Time between read and write (ms)",
+            YLabel = "Fraction of acknowledged additions lost",
+            Lines = [new PlotLine("Last-write-wins", [.. times.Select(time => (time, figures.Share(NameOf(VersionMode.LastWriteWins, time)).Share))])],
         };
     }
 

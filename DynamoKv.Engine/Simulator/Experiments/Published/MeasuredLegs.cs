@@ -32,14 +32,16 @@ public static class MeasuredLegs
         string[] lines = csv.Split('\n');
         var separator = Separators.MaxBy(one => lines[0].Count(letter => letter == one));
         string[] head = [.. lines[0].Split(separator).Select(NameOf)];
-        var text = new StringBuilder().Append(CultureInfo.InvariantCulture, $"dynamokv: 1\nname: {name}\nsummary: \"Latencies that were measured.\"\n")
+        var text = new StringBuilder().Append(CultureInfo.InvariantCulture, $"dynamokv: 1\nname: {name}\nsummary: \"A scenario built from measured message latencies.\"\n")
             .Append(CultureInfo.InvariantCulture, $"cluster: {{ quorum: {{ n: {n}, r: {reads[0]}, w: {writes[0]}, sloppy: false }} }}\nnetwork:\n  legs:\n");
         foreach (var (leg, names) in Legs)
         {
             var column = Array.FindIndex(head, names.Contains);
             if (column < 0)
             {
-                throw new FormatException($"There is no column '{leg}' in the first line ({Quoted(lines[0].Trim())}): name the columns write, ack, read and reply, each with milliseconds.");
+                throw new FormatException(
+                    $"The header row ({Quoted(lines[0].Trim())}) has no '{leg}' column. "
+                    + "The file must have columns named write, ack, read and reply that contain latencies in milliseconds.");
             }
 
             var values = ValuesOf(lines, separator, column, leg);
@@ -64,11 +66,13 @@ public static class MeasuredLegs
             values.Add(decimal.TryParse(cell, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
                 && value is >= 0 and < 86_400_000
                 ? value
-                : throw new FormatException($"Line {line + 1}, column '{leg}' is {Quoted(cell)}: it must be milliseconds from 0 on, like 1.25."));
+                : throw new FormatException(
+                    $"Invalid latency {Quoted(cell)} on line {line + 1}, column '{leg}'. "
+                    + "Use a non-negative number of milliseconds that is less than one day, such as 1.25."));
         }
 
         values.Sort();
-        return values.Count == 0 ? throw new FormatException($"The column '{leg}' is empty: it needs at least one latency.")
+        return values.Count == 0 ? throw new FormatException($"The '{leg}' column is empty. Add at least one latency value.")
             : values.Count <= MostValues ? [.. values]
             : [.. Enumerable.Range(0, MostValues).Select(
                 place => values[(int)((long)place * (values.Count - 1) / (MostValues - 1))])];

@@ -38,14 +38,15 @@ public sealed class OwnStaleness : PublishedExperiment
     public override string Name => $"pbs-{_file.Name}";
 
     /// <inheritdoc/>
-    public override string Title => $"Bounded staleness of {_file.Name}";
+    public override string Title => $"Bounded staleness for {_file.Name}";
 
     /// <inheritdoc/>
     public override string Claim =>
-        "How soon a read is fresh, and how many versions it is behind: one write after another, one read, no repair, no fault.";
+        "Measures how long a write takes to become visible to reads, and how many versions a stale read lags behind. "
+        + "Each trial makes sequential writes and then reads the key, with no repair and no faults.";
 
     /// <inheritdoc/>
-    public override string Source => "the model of Bailis et al., VLDB 2012, drawn from the same latencies";
+    public override string Source => "The model from Bailis et al., VLDB 2012, sampled with the same latencies";
 
     /// <inheritdoc/>
     public override string? Setup => ScenarioWriter.Write(_file with { Summary = "" });
@@ -97,18 +98,19 @@ public sealed class OwnStaleness : PublishedExperiment
         {
             for (var point = 0; point < cell.Times.Length; point++)
             {
-                var when = point == 0 ? "at once" : $"after {ResultText.Number(cell.Times[point], "0.###")} ms";
-                yield return ResultText.Share($"{cell.Name}: fresh {when}", figures.Share($"{cell.Name} model {point}"), figures.Share($"{cell.Name} fresh {point}"));
+                var when = point == 0 ? "immediately after a write" : $"after {ResultText.Number(cell.Times[point], "0.###")} ms";
+                yield return ResultText.Share($"{cell.Name}: fraction of fresh reads {when}", figures.Share($"{cell.Name} model {point}"), figures.Share($"{cell.Name} fresh {point}"));
             }
 
             for (var back = 1; back < Versions; back++)
             {
                 yield return ResultText.Share(
-                    $"{cell.Name}: one of the last {back + 1} versions at once", figures.Share($"{cell.Name} model within {back}"), figures.Share($"{cell.Name} within {back}"));
+                    $"{cell.Name}: fraction of immediate reads that return one of the last {back + 1} versions",
+                    figures.Share($"{cell.Name} model within {back}"), figures.Share($"{cell.Name} within {back}"));
             }
 
-            yield return TailRow.Of($"{cell.Name}: 99.9 % of reads within, ms", cell.Reads, Looks, figures.TailOf($"{cell.Name} read"));
-            yield return TailRow.Of($"{cell.Name}: 99.9 % of writes within, ms", cell.Writes, Looks, figures.TailOf($"{cell.Name} write"));
+            yield return TailRow.Of($"{cell.Name}: p99.9 read latency (ms)", cell.Reads, Looks, figures.TailOf($"{cell.Name} read"));
+            yield return TailRow.Of($"{cell.Name}: p99.9 write latency (ms)", cell.Writes, Looks, figures.TailOf($"{cell.Name} write"));
         }
     }
 
@@ -122,9 +124,9 @@ public sealed class OwnStaleness : PublishedExperiment
 
         yield return new Plot
         {
-            Title = $"Fresh reads of {_file.Name}, predicted and measured",
-            XLabel = "time after the write was acknowledged (ms)",
-            YLabel = "share of reads that are fresh",
+            Title = $"Predicted and measured fresh reads for {_file.Name}",
+            XLabel = "Time since the write was acknowledged (ms)",
+            YLabel = "Fraction of fresh reads",
             YRange = (0, 1),
             Lines =
             [

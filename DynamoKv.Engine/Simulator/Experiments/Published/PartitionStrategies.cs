@@ -23,13 +23,17 @@ public sealed class PartitionStrategies(int repeats, int keys) : PublishedExperi
     public override string Name => "partition-strategies";
 
     /// <inheritdoc/>
-    public override string Title => "Load over the three partition strategies";
+    public override string Title => "Load balance of the three partitioning strategies";
 
     /// <inheritdoc/>
-    public override string Claim => "With as much metadata, strategy 3 has the best load balancing efficiency (mean load by the highest load) and strategy 2 the worst; S = 30, N = 3.";
+    public override string Claim =>
+        "For the same amount of metadata, partitioning strategy 3 has the best load balancing efficiency (mean load divided "
+        + "by maximum load) and strategy 2 has the worst. The cluster has 30 nodes and N = 3.";
 
     /// <inheritdoc/>
-    public override string Source => "DeCandia et al., SOSP 2007, section 6.2, figure 8 (it prints no numbers)";
+    public override string Source =>
+        "DeCandia et al., \"Dynamo: Amazon's Highly Available Key-value Store\", SOSP 2007, section 6.2, figure 8, "
+        + "which does not give exact values";
 
     /// <inheritdoc/>
     protected override IEnumerable<(string Case, ulong Seed, int Trials)> Plan() =>
@@ -70,7 +74,8 @@ public sealed class PartitionStrategies(int repeats, int keys) : PublishedExperi
                 var mean = figures.MeanOf(NameOf(size, strategy));
                 var (isOrdered, reason) = Order(figures, size);
                 yield return new ResultRow(
-                    $"{NameOf(size, strategy)}: efficiency", strategy switch { (PartitionStrategy)3 => "best", (PartitionStrategy)2 => "worst", _ => "between" }, "",
+                    $"Strategy {(int)strategy} with {size} metadata entries: load balancing efficiency",
+                    strategy switch { (PartitionStrategy)3 => "best", (PartitionStrategy)2 => "worst", _ => "between" }, "",
                     ResultText.Number(mean.Value, "0.###"), ResultText.Interval(mean.Interval(), "0.###"), (long)mean.Count, isOrdered, reason);
             }
         }
@@ -82,11 +87,11 @@ public sealed class PartitionStrategies(int repeats, int keys) : PublishedExperi
         yield return new Plot
         {
             Title = "Load balancing efficiency",
-            XLabel = "metadata of a node (entries)",
-            YLabel = "mean load by the highest load",
+            XLabel = "Metadata entries per node",
+            YLabel = "Mean load / maximum load",
             IsXLogarithmic = true,
             Lines = [.. Strategies.Select(strategy => new PlotLine(
-                $"strategy {(int)strategy}", [.. Metadata.Select(size => ((double)size, figures.MeanOf(NameOf(size, strategy)).Value)).Where(point => double.IsFinite(point.Value))]))],
+                $"Strategy {(int)strategy}", [.. Metadata.Select(size => ((double)size, figures.MeanOf(NameOf(size, strategy)).Value)).Where(point => double.IsFinite(point.Value))]))],
         };
     }
 
@@ -95,16 +100,16 @@ public sealed class PartitionStrategies(int repeats, int keys) : PublishedExperi
         var (one, two, three) = (MeanOf(1), MeanOf(2), MeanOf(3));
         if (one.Count < 2 || two.Count < 2 || three.Count < 2)
         {
-            return (Agreement.Unknown, "Fewer than two clusters of each strategy.");
+            return (Agreement.Unknown, "At least two clusters must be measured for each strategy.");
         }
 
         var isOrdered = three.Value > one.Value && one.Value > two.Value;
         var isSure = Apart(three, one) && Apart(one, two);
         return (isOrdered, isSure) switch
         {
-            (true, true) => (Agreement.Yes, "3 before 1 before 2, each by more than three standard errors."),
-            (_, false) => (Agreement.Unknown, "Two strategies are less than three standard errors apart: more clusters would tell."),
-            _ => (Agreement.No, "The order is another one."),
+            (true, true) => (Agreement.Yes, "Strategy 3 outperforms strategy 1, which outperforms strategy 2. Both gaps exceed three standard errors."),
+            (_, false) => (Agreement.Unknown, "Two strategies differ by less than three standard errors. Measure more clusters to rank them."),
+            _ => (Agreement.No, "The measured ranking of the strategies differs from the published ranking."),
         };
 
         Mean MeanOf(int strategy) => figures.MeanOf(NameOf(size, (PartitionStrategy)strategy));

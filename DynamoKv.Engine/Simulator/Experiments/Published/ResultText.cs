@@ -22,7 +22,7 @@ internal static class ResultText
     /// <summary>A share beside an exact one: it agrees when it lies within three standard errors.</summary>
     public static ResultRow Share(string what, double? published, double independent, Proportion measured)
     {
-        var (agrees, reason) = measured.Trials == 0 ? (Plans.Agreement.Unknown, "Nothing was tried.")
+        var (agrees, reason) = measured.Trials == 0 ? (Plans.Agreement.Unknown, "No trials have been run.")
             : IsRare(independent, measured.Trials) ? JudgeRare(measured.Hits, measured.Trials, independent)
             : Judge(measured.StandardErrorsFrom(independent));
         return new ResultRow(
@@ -44,7 +44,7 @@ internal static class ResultText
         var pooled = (independent + measured).Share;
         var error = Math.Sqrt(pooled * (1 - pooled) * ((1.0 / independent.Trials) + (1.0 / measured.Trials)));
         var rare = RareIn(measured, pooled);
-        var (agrees, reason) = measured.Trials == 0 || independent.Trials == 0 ? (Plans.Agreement.Unknown, "Nothing was tried.")
+        var (agrees, reason) = measured.Trials == 0 || independent.Trials == 0 ? (Plans.Agreement.Unknown, "No trials have been run.")
             : IsRare(pooled, measured.Trials) ? JudgeRare(rare, rare + RareIn(independent, pooled), Part(independent, measured))
             : Judge(error > 0 ? Math.Abs(measured.Share - independent.Share) / error : 0);
         return new ResultRow(
@@ -54,7 +54,7 @@ internal static class ResultText
     /// <summary>A mean beside what is known: it agrees when it lies within three standard errors.</summary>
     public static ResultRow Of(string what, string published, double independent, Mean measured)
     {
-        var (agrees, reason) = measured.Count < 2 ? (Plans.Agreement.Unknown, "Fewer than two trials.")
+        var (agrees, reason) = measured.Count < 2 ? (Plans.Agreement.Unknown, "At least two trials are required.")
             : Judge(Math.Abs(measured.Value - independent) / measured.StandardError);
         return new ResultRow(
             what, published, Number(independent), Number(measured.Value), Interval(measured.Interval()), (long)measured.Count, agrees, reason);
@@ -77,10 +77,12 @@ internal static class ResultText
         var chance = BinomialTail.TwoSided(hits, trials, p);
         return (
             chance >= BinomialTail.ThreeErrors ? Plans.Agreement.Yes : Plans.Agreement.No,
-            string.Create(CultureInfo.InvariantCulture, $"Rare: a count so far out has a chance of {chance:0.####}, {BinomialTail.ThreeErrors} (three standard errors) is allowed."));
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"An exact binomial test for rare events gives p = {chance:0.####} (the minimum is {BinomialTail.ThreeErrors}, equivalent to three standard errors)."));
     }
 
     private static (Agreement, string) Judge(double errors) => (
         errors <= Agreement ? Plans.Agreement.Yes : Plans.Agreement.No,
-        string.Create(CultureInfo.InvariantCulture, $"{errors:0.0} standard errors apart, {Agreement} are allowed."));
+        string.Create(CultureInfo.InvariantCulture, $"The measurement is {errors:0.0} standard errors from the reference value (the limit is {Agreement})."));
 }

@@ -18,14 +18,16 @@ public sealed class RingShares(int rings) : PublishedExperiment
     public override string Name => "ring-shares";
 
     /// <inheritdoc/>
-    public override string Title => "Shares of the ring";
+    public override string Title => "Ring ownership with random tokens";
 
     /// <inheritdoc/>
     public override string Claim =>
-        "The shares of S nodes with V random tokens have the coefficient of variation sqrt((S-1)/(S V+1)); with one token each the largest share is H_S times the mean.";
+        "With S nodes and V random tokens per node, the nodes' shares of the ring have a coefficient of variation of "
+        + "sqrt((S-1)/(SV+1)). With one token per node, the expected largest share is H_S times the mean, where H_S is "
+        + "the S-th harmonic number.";
 
     /// <inheritdoc/>
-    public override string Source => "Exact, for tokens at random: a share is Beta(V, S V - V)";
+    public override string Source => "Exact calculation. With random tokens, each node's share follows a Beta(V, SV - V) distribution";
 
     /// <inheritdoc/>
     protected override IEnumerable<(string Case, ulong Seed, int Trials)> Plan() =>
@@ -54,12 +56,16 @@ public sealed class RingShares(int rings) : PublishedExperiment
         {
             var squares = figures.MeanOf($"{NameOf(size)} squares");
             var expected = (size.Nodes - 1) / ((size.Nodes * (double)size.Tokens) + 1);
-            yield return ResultText.Of($"{NameOf(size)}: squared coefficient of variation", "", expected, squares);
+            yield return ResultText.Of(
+                $"{size.Nodes} nodes with {size.Tokens} {(size.Tokens == 1 ? "token" : "tokens")} each: squared coefficient of variation",
+                "", expected, squares);
         }
 
         foreach (var nodes in OneToken)
         {
-            yield return ResultText.Of($"{NameOf(nodes)}: largest share by the mean", "", Enumerable.Range(1, nodes).Sum(i => 1.0 / i), figures.MeanOf($"{NameOf(nodes)} largest"));
+            yield return ResultText.Of(
+                $"{nodes} nodes with 1 token each: ratio of the largest share to the mean",
+                "", Enumerable.Range(1, nodes).Sum(i => 1.0 / i), figures.MeanOf($"{NameOf(nodes)} largest"));
         }
     }
 

@@ -14,6 +14,7 @@ internal static class TailRow
     /// <summary>Which percentile.</summary>
     public const double Share = 0.999;
 
+    private const string TooFewTrials = "There are too few trials to estimate this percentile.";
     private const int PrintedTrials = 50_000;
     private const int FewestTrials = 20_000;
     private const double Near = 0.02;
@@ -27,7 +28,8 @@ internal static class TailRow
         return new ResultRow(
             what, "", ResultText.Number(drawn, "0.###"), ResultText.Number(ours, "0.###"), ResultText.Interval(measured.QuantileInterval(Share), "0.###"), measured.Count,
             double.IsNaN(ours) ? Agreement.Unknown : errors <= ResultText.Agreement ? Agreement.Yes : Agreement.No,
-            double.IsNaN(ours) ? "Too few trials." : Said($"{errors:0.0} standard errors apart, {ResultText.Agreement} are allowed."));
+            double.IsNaN(ours) ? TooFewTrials
+                : Said($"The measurement is {errors:0.0} standard errors from the model's prediction (the limit is {ResultText.Agreement})."));
     }
 
     /// <summary>The row.</summary>
@@ -36,13 +38,15 @@ internal static class TailRow
         var ours = measured.Quantile(Share);
         var (apart, off) = (Math.Abs(ours - printed) / printed, Math.Abs(printed - exact) / exact);
         var (fromPrinted, (isExact, fromExact)) = (ErrorsFrom(printed, Rounded, PrintedTrials, measured), ResultText.Count(measured.CountAbove(exact), measured.Count, 1 - Share));
-        var (agrees, reason) = double.IsNaN(ours) ? (Agreement.Unknown, "Too few trials.")
-            : !isExact ? (Agreement.No, $"Beside the exact value: {fromExact}")
-            : apart <= Near ? (Agreement.Yes, Said($"{apart:P1} from the printed value: 2 % are allowed. Beside the exact one: {fromExact}"))
-            : fromPrinted > ResultText.Agreement ? (Agreement.No, Said($"{apart:P1} from the printed value, and {fromPrinted:0.0} standard errors of both: {ResultText.Agreement} are allowed."))
-            : measured.Count < FewestTrials ? (Agreement.Unknown, Said($"{apart:P1} from the printed value: {measured.Count:N0} trials are too few to tell."))
-            : (Agreement.Yes, Said($"{apart:P1} from the printed value, which is {off:P1} from the exact one: within the sampling error of {PrintedTrials:N0} trials there ")
-                + Said($"and {measured.Count:N0} here. Beside the exact one: {fromExact}"));
+        var differs = Said($"The measurement differs from the published value by {apart:0.0%}");
+        var exactCheck = $"Comparison with the exact value: {fromExact}";
+        var (agrees, reason) = double.IsNaN(ours) ? (Agreement.Unknown, TooFewTrials)
+            : !isExact ? (Agreement.No, exactCheck)
+            : apart <= Near ? (Agreement.Yes, $"{differs} (the limit is 2%). {exactCheck}")
+            : fromPrinted > ResultText.Agreement ? (Agreement.No, Said($"{differs}, or {fromPrinted:0.0} combined standard errors (the limit is {ResultText.Agreement})."))
+            : measured.Count < FewestTrials ? (Agreement.Unknown, Said($"{differs}, but {measured.Count:N0} trials are too few to draw a conclusion."))
+            : (Agreement.Yes, Said($"{differs}, which is within sampling error ({PrintedTrials:N0} published trials and {measured.Count:N0} measured trials). ")
+                + Said($"The published value itself differs from the exact value by {off:0.0%}. {exactCheck}"));
         return new ResultRow(
             what, ResultText.Number(printed), ResultText.Number(exact, "0.###"), ResultText.Number(ours, "0.###"),
             ResultText.Interval(measured.QuantileInterval(Share), "0.###"), measured.Count, agrees, reason);
@@ -58,8 +62,9 @@ internal static class TailRow
         var near = known.Count(row => IsNear(row.Measured, row.Published));
         var exact = known.Count(row => IsNear(row.Independent, row.Published));
         var within = known.Count(row => row.Interval.Split(" to ") is [var low, var high] && Number(low) <= Number(row.Independent) && Number(row.Independent) <= Number(high));
-        return Said($"Of {known.Length} latencies {near} are within 2 % of the printed value, as {exact} of the exact ones are: what is printed is a sample of {PrintedTrials:N0}. ")
-            + Said($"The 95 % interval holds the exact value in {within}.");
+        return Said($"Of the {known.Length} measured latencies, {near} are within 2% of the published value. ")
+            + Said($"For comparison, {exact} of the exactly computed values are that close, since each published value is an estimate from {PrintedTrials:N0} trials. ")
+            + Said($"The 95% confidence interval contains the exact value in {within} of {known.Length} cases.");
     }
 
     private static bool IsNear(string one, string printed) =>

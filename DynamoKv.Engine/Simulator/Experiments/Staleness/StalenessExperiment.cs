@@ -40,7 +40,7 @@ public sealed class StalenessExperiment : IDisposable
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(plan.Trials);
         if (plan.ReadAfter.IsDefaultOrEmpty || plan.ReadAfter.Any(after => after < TimeSpan.Zero))
         {
-            throw new ArgumentException("Say how long after its write a key is read, at least once and never before it.", nameof(plan));
+            throw new ArgumentException("ReadAfter must contain at least one delay, and no delay can be negative.", nameof(plan));
         }
 
         using var experiment = new StalenessExperiment(plan, stores);

@@ -28,6 +28,6 @@ public sealed record StalenessResult(
             {
                 Within = [.. left.Within.Zip(right.Within, (one, other) => one + other)],
             }
-            : throw new ArgumentException("Results of plans that read at other times can't be added.", nameof(right));
+            : throw new ArgumentException("Cannot combine results from plans with different read delays.", nameof(right));
     }
 }

@@ -26,7 +26,7 @@ public sealed record PairedComparison(string Figure, double Difference, Interval
         {
             var (scale, unit) = IsShare ? (100, " percentage points") : (1, "");
             var range = Seeds < 2 ? "" : $" ({Number(Interval.Low * scale)} to {Number(Interval.High * scale)})";
-            return $"{Number(Difference * scale)}{range}{unit}, {Number(Seeds)} {(Seeds < 2 ? "seed" : "seeds")}";
+            return $"{Number(Difference * scale)}{range}{unit}, based on {Number(Seeds)} {(Seeds < 2 ? "seed" : "seeds")}";
         }
     }
 

@@ -27,19 +27,20 @@ public static class SweepFigurePlot
 
         cells = Turned(cells);
         var (axis, names) = (SweptAxis.Of(cells, word: 0), ShortNames(cells[0]));
-        var (what, unit) = known.IsShare ? (known.Name, " (%)") : known.Name.Split(", ") is [var quantity, var measure] ? (quantity, $" ({measure})") : (known.Name, "");
+        var label = CellFigure.LabelOf(known.Name);
+        var what = label.Split(" (")[0];
         var groups = cells.GroupBy(cell => string.Join(", ", cell.Values.Skip(1).Select((one, index) => $"{names[index + 1]} = {one.Value}"))).ToArray();
         var shown = SweptAxis.Shown([.. groups.Select(group => group.Key)]);
         var lines = groups.Take(MostLines).Select((group, index) => LineOf(group.Key.Length == 0 ? what : shown[index], [.. group], axis, figure)).ToImmutableArray();
         double[] heights = [.. lines.SelectMany(line => line.Points).Select(point => point.Y)];
         var isLogarithmic = !known.IsShare && heights.Min() > 0 && heights.Max() / heights.Min() >= Wide;
-        var left = groups.Length > MostLines ? $", the first {MostLines} of {groups.Length} lines" : "";
+        var left = groups.Length > MostLines ? $", first {MostLines} of {groups.Length} series shown" : "";
         return new Plot
         {
             Name = figure,
-            Title = $"{char.ToUpperInvariant(what[0])}{what[1..]}, by {string.Join(" and ", names)} ({Seeds(cells)}{left})",
+            Title = $"{what} by {string.Join(" and ", names)} ({Seeds(cells)}{left})",
             XLabel = axis.Label,
-            YLabel = what + unit,
+            YLabel = known.IsShare ? $"{label} (%)" : label,
             Lines = lines,
             XRange = axis.Range,
             XPlaces = axis.Places,
@@ -97,5 +98,5 @@ public static class SweepFigurePlot
 
     private static string Seeds(ImmutableArray<SweepCellReport> cells) =>
         cells.Max(cell => cell.Runs) is var runs && runs == 1
-            ? "one seed" : string.Create(CultureInfo.InvariantCulture, $"{runs} seeds, 95 % intervals");
+            ? "1 seed" : string.Create(CultureInfo.InvariantCulture, $"{runs} seeds, 95% confidence intervals");
 }

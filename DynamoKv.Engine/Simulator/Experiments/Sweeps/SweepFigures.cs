@@ -47,7 +47,7 @@ internal static class SweepFigures
     ];
 
     /// <summary>What stands in place of a percentile that would be no more than the longest of few.</summary>
-    public const string TooFew = "too few";
+    public const string TooFew = "too few samples";
 
     private static readonly Dictionary<string, (string Kind, double Share)> Percentiles = new(StringComparer.Ordinal)
     {
@@ -79,7 +79,7 @@ internal static class SweepFigures
         var pooled = known.Aggregate(default(Proportion), (sum, one) => sum + one.Item2);
         var interval = ClusteredShare.Of([.. known.Select(one => one.Item2)]);
         return new CellFigure(
-            name, pooled.Share, string.Create(CultureInfo.InvariantCulture, $"{pooled.Share * 100:0.##} % ({interval.Low * 100:0.##} to {interval.High * 100:0.##})"),
+            name, pooled.Share, string.Create(CultureInfo.InvariantCulture, $"{pooled.Share * 100:0.##}% ({interval.Low * 100:0.##} to {interval.High * 100:0.##})"),
             [.. known.Select(one => (one.Seed, one.Item2.Share))])
         {
             Interval = interval,

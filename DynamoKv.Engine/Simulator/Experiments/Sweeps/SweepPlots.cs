@@ -22,8 +22,8 @@ internal static class SweepPlots
             yield return Latency(cells);
         }
 
-        yield return Series("Divergence: keys whose replicas differ", SweepMeasure.Differing, runs);
-        yield return Series("Handoff: hints that wait", SweepMeasure.Hints, runs);
+        yield return Series("Replica divergence over time", "Keys whose replicas differ", SweepMeasure.Differing, runs);
+        yield return Series("Hinted handoff over time", "Pending hints", SweepMeasure.Hints, runs);
     }
 
     private static Plot Latency(ImmutableArray<SweepCellReport> cells)
@@ -31,15 +31,15 @@ internal static class SweepPlots
         var axis = cells[0].Values.Length == 1 ? SweptAxis.Of(cells, word: 0) : SweptAxis.OfNames(NamesOf(cells[0]), cells.Select(ValuesOf));
         return new Plot
         {
-            Title = "How long clients waited, by cell",
+            Title = "Client latency by sweep cell",
             XLabel = axis.Label,
-            YLabel = "latency (ms)",
+            YLabel = "Latency (ms)",
             IsYLogarithmic = true,
             XRange = axis.Range,
             XPlaces = axis.Places,
             IsXLogarithmic = axis.IsLogarithmic,
             IsStaggered = true,
-            Lines = [.. Quantiles.Select(name => PlotLine.Of(name, Values(name)) with { IsMarksOnly = cells[0].Values.Length > 1 })],
+            Lines = [.. Quantiles.Select(name => PlotLine.Of(CellFigure.LabelOf(name), Values(name)) with { IsMarksOnly = cells[0].Values.Length > 1 })],
         };
 
         (double X, double? Y)[] Values(string name) =>
@@ -50,23 +50,24 @@ internal static class SweepPlots
 
     private static string ValuesOf(SweepCellReport cell) => string.Join(", ", cell.Values.Select(one => one.Value));
 
-    private static Plot Series(string title, string name, IReadOnlyList<(ExperimentPart Part, SweepRun Run)> runs)
+    private static Plot Series(string title, string label, string name, IReadOnlyList<(ExperimentPart Part, SweepRun Run)> runs)
     {
         var cells = runs.GroupBy(one => one.Part.Case).Take(MostLines).ToArray();
         return new Plot
         {
-            Title = runs.Select(one => one.Part.Case).Distinct().Count() > MostLines ? $"{title} (the first {MostLines} cells)" : title,
-            XLabel = "virtual time (s)",
-            YLabel = "mean over the seeds",
+            Title = runs.Select(one => one.Part.Case).Distinct().Count() > MostLines ? $"{title} (first {MostLines} cells)" : title,
+            XLabel = "Simulated time (s)",
+            YLabel = $"{label} (mean across seeds)",
             Bands = Common([.. cells.Select(cell => cell.First().Run.Faults)]),
-            Lines = [.. cells.Select(cell => new PlotLine(cell.Key.Length == 0 ? name : cell.Key, Means([.. cell.Select(one => one.Run.Series[name])])))],
+            Lines = [.. cells.Select(cell => new PlotLine(cell.Key.Length == 0 ? label : cell.Key, Means([.. cell.Select(one => one.Run.Series[name])])))],
         };
     }
 
     // A time that is swept is another one for each line.
     private static ImmutableArray<PlotBand> Common(ImmutableArray<ImmutableArray<SweepFault>> cells) => cells.IsEmpty
         ? []
-        : [.. cells[0].Where(fault => cells.All(faults => faults.Contains(fault))).Select(fault => new PlotBand(fault.What, fault.From, fault.Until))];
+        : [.. cells[0].Where(fault => cells.All(faults => faults.Contains(fault)))
+            .Select(fault => new PlotBand(LoggedText.ForDisplay(fault.What), fault.From, fault.Until))];
 
     private static ImmutableArray<(double X, double Y)> Means(double[][] series) =>
         [.. Enumerable.Range(0, series.Min(one => one.Length) / 2).Select(index => (series[0][2 * index], Mean.Of(series.Select(one => one[(2 * index) + 1])).Value))];

@@ -33,7 +33,7 @@ public sealed record SweepRun(
     /// <summary>What a line says.</summary>
     /// <exception cref="JsonException">When it is no such line.</exception>
     public static SweepRun FromLine(string line) =>
-        JsonSerializer.Deserialize<SweepRun>(line) ?? throw new JsonException("The line is empty.");
+        JsonSerializer.Deserialize<SweepRun>(line) ?? throw new JsonException("The stored result of the run is empty.");
 }
 
 /// <summary>A time in which something was broken, in seconds of virtual time.</summary>

@@ -14,7 +14,7 @@ internal static class SweepVerdicts
         var agrees = runs.Any(one => one.Run.AsExpected == false) ? Agreement.No : runs.Count < wanted || expected < runs.Count ? Agreement.Unknown : Agreement.Yes;
         var isAsserted = IsAsserted(runs.Select(one => one.Run));
         var outcome = isAsserted
-            ? string.Create(CultureInfo.InvariantCulture, $"{expected:N0} of {runs.Count:N0} runs as expected")
+            ? string.Create(CultureInfo.InvariantCulture, $"{expected:N0} of {runs.Count:N0} runs had the expected result")
             : ReportText.NothingAsserted;
         return new ResultRow(title.Length == 0 ? "all assertions" : title, "", "", outcome, "", runs.Count, agrees, Reason(runs))
         {
@@ -35,10 +35,10 @@ internal static class SweepVerdicts
                 : run.Verdicts.FirstOrDefault(verdict => verdict.AsExpected != true);
             if (said is not null)
             {
-                return string.Create(CultureInfo.InvariantCulture, $"Seed {part.Seed}, {said.Id} {said.Kind}: {said.Outcome}. {said.Sentence}");
+                return string.Create(CultureInfo.InvariantCulture, $"Seed {part.Seed}, assertion {said.Id} ({said.Kind}): {said.Outcome}. {said.Sentence}");
             }
         }
 
-        return runs.Count == 0 ? "No run is done." : "Nothing is asserted.";
+        return runs.Count == 0 ? "No runs have finished." : "The scenario has no assertions.";
     }
 }

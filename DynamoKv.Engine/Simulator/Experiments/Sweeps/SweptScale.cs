@@ -12,7 +12,7 @@ internal sealed record SweptScale(string Unit, ImmutableSortedDictionary<string,
     ];
 
     /// <summary>"(ms)" as people read it; empty for plain numbers.</summary>
-    public string Shown => Unit switch { "" => "", "percent" => " (%)", "per_s" => " (a second)", _ => $" ({Unit})" };
+    public string Shown => Unit switch { "" => "", "percent" => " (%)", "per_s" => " (per second)", _ => $" ({Unit})" };
 
     /// <summary>The scale of a word; null: it has values that are no numbers, or numbers of different kinds.</summary>
     public static SweptScale? Of(IEnumerable<string> values)

@@ -31,13 +31,13 @@ public sealed record ClientDifference(HistoryRow Left, HistoryRow Right)
             HistoryKind.Read => $"read {row.Key}",
             HistoryKind.Delete => $"delete {row.Key}",
             HistoryKind.Add => $"add {row.Written} to {row.Key}",
-            _ => $"put {row.Written} as {row.Key}",
+            _ => $"write {row.Written} to {row.Key}",
         };
         var told = row.Outcome switch
         {
-            HistoryOutcome.Ok => row.Kind == HistoryKind.Read ? Phrase.Shown(row) : "done",
-            HistoryOutcome.Fail => "not done",
-            _ => "no answer",
+            HistoryOutcome.Ok => row.Kind == HistoryKind.Read ? Phrase.Shown(row) : "succeeded",
+            HistoryOutcome.Fail => "failed",
+            _ => "outcome unknown",
         };
         return $"{asked}: {told}";
     }

@@ -27,20 +27,22 @@ public static class ComparisonPlots
         var slots = new[] { left, right }.Select(run => (Run: run, Slots: HistorySlots.Before(end, run.History))).ToArray();
         return
         [
-            Make("How long clients waited: get", "latency (ms)", run => [("median", run.Slots.Waits(HistoryKind.Read, 0.5)), ("99th percentile", run.Slots.Waits(HistoryKind.Read, 0.99))]),
-            Make("How long clients waited: put", "latency (ms)", run => [("median", run.Slots.Waits(HistoryKind.Write, 0.5)), ("99th percentile", run.Slots.Waits(HistoryKind.Write, 0.99))]),
-            Make("What became of operations", "operations a second", run => [("done", run.Slots.Rate(HistoryOutcome.Ok)), ("not done", run.Slots.Rate(HistoryOutcome.Fail))]),
-            Make("Reads that missed an acknowledged write", "stale reads a second", run => [("stale", run.Slots.Rate(StaleOf(run.Run.History)))]),
+            Make("Get latency", "Latency (ms)", run => [("median", run.Slots.Waits(HistoryKind.Read, 0.5)), ("99th percentile", run.Slots.Waits(HistoryKind.Read, 0.99))]),
+            Make("Put latency", "Latency (ms)", run => [("median", run.Slots.Waits(HistoryKind.Write, 0.5)), ("99th percentile", run.Slots.Waits(HistoryKind.Write, 0.99))]),
+            Make("Operations by outcome", "Operations per second", run => [("succeeded", run.Slots.Rate(HistoryOutcome.Ok)), ("failed", run.Slots.Rate(HistoryOutcome.Fail))]),
+            Make("Reads that missed an acknowledged write", "Stale reads per second", run => [("stale reads", run.Slots.Rate(StaleOf(run.Run.History)))]),
         ];
 
         Plot Make(string title, string y, Func<(PlottedRun Run, HistorySlots Slots), (string What, ImmutableArray<(double X, double? Y)> Values)[]> lines) => new()
         {
             Title = title,
-            XLabel = "virtual time (s)",
+            XLabel = "Simulated time (s)",
             YLabel = y,
             Lines = [.. slots.SelectMany(run => lines(run).Select(line => PlotLine.Of($"{run.Run.Name}: {line.What}", line.Values)))],
             Bands = [.. slots.SelectMany(run => run.Run.Faults.Where(fault => fault.From.SinceStart < end).Select(fault =>
-                new PlotBand($"{run.Run.Name}: {fault.What}", fault.From.SinceStart.TotalSeconds, Math.Min(fault.Until.SinceStart.TotalSeconds, end.TotalSeconds))))],
+                new PlotBand(
+                    $"{run.Run.Name}: {LoggedText.ForDisplay(fault.What)}",
+                    fault.From.SinceStart.TotalSeconds, Math.Min(fault.Until.SinceStart.TotalSeconds, end.TotalSeconds))))],
             XRange = (0, Math.Max(1e-6, end.TotalSeconds)),
         };
     }

@@ -53,7 +53,7 @@ public static class HistoryText
         HistoryKind.Write => "put",
         HistoryKind.Delete => "delete",
         HistoryKind.Add => "add",
-        _ => throw new InvalidOperationException($"There is no word for '{kind}'."),
+        _ => throw new InvalidOperationException($"Unknown operation kind '{kind}'."),
     };
 
     private static string NameOf(HistoryRow row) => row.Operation == RunCsv.AtRest ? RunCsv.Rest : WordOf(row.Kind);

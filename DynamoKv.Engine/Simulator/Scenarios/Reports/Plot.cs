@@ -38,11 +38,13 @@ public sealed record PlotLine(string Name, ImmutableArray<(double X, double Y)> 
     {
         if (Points.IsEmpty)
         {
-            return $"{Name}: no values.";
+            return $"{Name}: no data.";
         }
 
         var (low, high) = (PlotScale.Label(Points.Min(point => point.Y)), PlotScale.Label(Points.Max(point => point.Y)));
-        return $"{Name}: {Points.Length} values of {unit}, from {low} to {high}{(Unknown.IsEmpty ? "" : $", unknown at {Unknown.Length} places")}.";
+        var count = Points.Length == 1 ? "1 data point" : $"{Points.Length} data points";
+        var missing = Unknown.IsEmpty ? "" : $" ({Unknown.Length} missing)";
+        return $"{Name}: {count}{missing}. {unit} ranges from {low} to {high}.";
     }
 }
 

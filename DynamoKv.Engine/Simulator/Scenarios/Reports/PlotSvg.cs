@@ -59,7 +59,7 @@ internal static class PlotSvg
     {
         var entries = ImmutableArray.CreateBuilder<LegendEntry>();
         var (x, row) = (10.0, 0);
-        foreach (var (name, style) in plot.Lines.Select((line, index) => (line.Name, (PlotStyle?)PlotStyle.Of(index))).Concat(plot.Bands.IsEmpty ? [] : [("something is broken", null)]))
+        foreach (var (name, style) in plot.Lines.Select((line, index) => (line.Name, (PlotStyle?)PlotStyle.Of(index))).Concat(plot.Bands.IsEmpty ? [] : [("Fault active", null)]))
         {
             var text = PrintedText.Cut(name, End - 10 - Sample);
             var width = Sample + PrintedText.Width(text) + Gap;

@@ -16,32 +16,33 @@ public static class RunPlots
 
     private static Plot Latency(RunOutcome outcome, HistorySlots slots) => new()
     {
-        Title = "How long clients waited",
-        XLabel = "virtual time (s)",
-        YLabel = "latency (ms)",
+        Title = "Client latency",
+        XLabel = "Simulated time (s)",
+        YLabel = "Latency (ms)",
         Bands = Bands(outcome),
         XRange = (0, Math.Max(outcome.Ran.TotalSeconds, 1e-6)),
         Lines =
         [
-            PlotLine.Of("get, median", slots.Waits(HistoryKind.Read, 0.5)), PlotLine.Of("get, 99th percentile", slots.Waits(HistoryKind.Read, 0.99)),
-            PlotLine.Of("put, median", slots.Waits(HistoryKind.Write, 0.5)), PlotLine.Of("put, 99th percentile", slots.Waits(HistoryKind.Write, 0.99)),
+            PlotLine.Of("Get, median", slots.Waits(HistoryKind.Read, 0.5)), PlotLine.Of("Get, 99th percentile", slots.Waits(HistoryKind.Read, 0.99)),
+            PlotLine.Of("Put, median", slots.Waits(HistoryKind.Write, 0.5)), PlotLine.Of("Put, 99th percentile", slots.Waits(HistoryKind.Write, 0.99)),
         ],
     };
 
     private static Plot Throughput(RunOutcome outcome, HistorySlots slots) => new()
     {
-        Title = "What became of operations",
-        XLabel = "virtual time (s)",
-        YLabel = "operations a second",
+        Title = "Operations by outcome",
+        XLabel = "Simulated time (s)",
+        YLabel = "Operations per second",
         Bands = Bands(outcome),
         XRange = (0, Math.Max(outcome.Ran.TotalSeconds, 1e-6)),
         Lines =
         [
-            PlotLine.Of("done", slots.Rate(HistoryOutcome.Ok)), PlotLine.Of("not done", slots.Rate(HistoryOutcome.Fail)),
-            PlotLine.Of("unknown", slots.Rate(HistoryOutcome.Info)),
+            PlotLine.Of("Succeeded", slots.Rate(HistoryOutcome.Ok)), PlotLine.Of("Failed", slots.Rate(HistoryOutcome.Fail)),
+            PlotLine.Of("Unknown outcome", slots.Rate(HistoryOutcome.Info)),
         ],
     };
 
     private static ImmutableArray<PlotBand> Bands(RunOutcome outcome) =>
-        [.. outcome.Faults.Select(fault => new PlotBand(fault.What, fault.From.SinceStart.TotalSeconds, fault.Until.SinceStart.TotalSeconds))];
+        [.. outcome.Faults.Select(fault => new PlotBand(
+            LoggedText.ForDisplay(fault.What), fault.From.SinceStart.TotalSeconds, fault.Until.SinceStart.TotalSeconds))];
 }

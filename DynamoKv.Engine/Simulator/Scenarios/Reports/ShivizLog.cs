@@ -56,7 +56,7 @@ public static class ShivizLog
     private static string Sentence(LogEntry entry)
     {
         var text = new StringBuilder();
-        text.Append(CultureInfo.InvariantCulture, $"{entry.At.SinceStart.TotalSeconds:0.000000} s, line {entry.Number}: ").Append(entry.What switch
+        text.Append(CultureInfo.InvariantCulture, $"{entry.At.SinceStart.TotalSeconds:0.000000} s, event {entry.Number}: ").Append(entry.What switch
         {
             WorldEvent.MessageSent sent => $"sends {sent.Message.GetType().Name} to {sent.Receiver}",
             WorldEvent.MessageDelivered delivered => $"receives message {delivered.Number.ToString(CultureInfo.InvariantCulture)} from {delivered.Sender}",
