@@ -1,6 +1,6 @@
 dynamokv: 1
 name: a-bridge-partition
-summary: "Two halves that only one node can reach: both sides go on through it, and what was acknowledged stays."
+summary: "A network partition splits the cluster into two halves that can both reach one bridge node. Both sides keep serving requests, and no acknowledged write is lost."
 theme: networks
 until: 10s
 cluster:

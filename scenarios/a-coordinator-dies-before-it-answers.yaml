@@ -1,7 +1,7 @@
-# The trigger waits until B has counted the first answer to the write, and ends B's process before its client hears anything.
+# The trigger waits until B has counted the first response to the write, then crashes B before it can respond to the client.
 dynamokv: 1
 name: a-coordinator-dies-before-it-answers
-summary: "A coordinator crashes between the write and its answer: the outcome is unknown to the client, who reads the value all the same."
+summary: "A coordinator crashes after sending a write to the replicas but before responding. The client cannot tell whether the write succeeded, yet a later read returns the value."
 theme: nodes
 until: 6s
 cluster:

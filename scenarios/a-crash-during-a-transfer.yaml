@@ -1,7 +1,7 @@
-# The trigger waits for the first batch that the joining node stores, and ends that node's process ten milliseconds later.
+# The trigger waits for the joining node to store its first batch, then crashes that node 10 ms later.
 dynamokv: 1
 name: a-crash-during-a-transfer
-summary: "The joining node crashes in the middle of its transfer, comes back and goes on: no acknowledged write is lost."
+summary: "A joining node crashes while ranges are being transferred to it. The transfer continues after the node restarts, and no acknowledged write is lost."
 theme: membership
 until: 14s
 cluster:

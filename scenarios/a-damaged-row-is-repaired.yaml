@@ -1,7 +1,7 @@
-# The bit flips after everything was written; no client ever reads the key again, so only the scrubber can find it.
+# The bit flips after the write has reached every replica. No client reads the key again, so only the background scrubber can detect the corruption.
 dynamokv: 1
 name: a-damaged-row-is-repaired
-summary: "A row whose checksum is wrong is treated as missing, and anti-entropy brings it back from the other replicas."
+summary: "A bit flip corrupts a row on one replica. The checksum mismatch makes the replica treat the row as missing, and anti-entropy restores it from the other replicas."
 theme: disks
 until: 6s
 cluster:

@@ -1,7 +1,7 @@
-# cart:alice lives on B, A and C. The same two writes and the same fast clock, with versions that say what they replace in place of when they were made.
+# cart:alice is stored on B, A and C. The writes and the fast clock are the same as in a-coordinator-ahead-of-its-time, but versions are ordered by causality instead of by timestamp.
 dynamokv: 1
 name: a-fast-clock-does-no-harm
-summary: "The same fast clock with dotted versions: what a client has read is replaced by what it writes, whatever any clock shows."
+summary: "Dotted versions are unaffected by clock skew. A write supersedes the version that its client read, even if that version came from a coordinator with a fast clock."
 theme: versions
 until: 12s
 cluster:

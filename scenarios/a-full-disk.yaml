@@ -1,6 +1,6 @@
 dynamokv: 1
 name: a-full-disk
-summary: "A node whose disk is full refuses what it would coordinate and keeps answering reads; the others find their quorums, and nothing is lost."
+summary: "A node with a full disk rejects the writes that it coordinates but still serves reads. The other nodes still reach their quorums, and no acknowledged write is lost."
 theme: disks
 until: 9s
 cluster:

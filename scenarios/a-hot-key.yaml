@@ -1,6 +1,6 @@
 dynamokv: 1
 name: a-hot-key
-summary: "Zipf's law: one key takes a third of all operations. Concurrent writers make siblings of it, and nothing is lost."
+summary: "In a Zipf-distributed workload, one hot key receives about a third of all operations. Concurrent writes to that key create siblings, but no acknowledged write is lost."
 theme: versions
 until: 6s
 network:

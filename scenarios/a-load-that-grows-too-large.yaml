@@ -1,7 +1,7 @@
-# Every request takes a node 5 ms, a get or put about 3.4 requests: five nodes serve some 290 operations a second. From 5 s to 15 s the load grows from 50 to 450.
+# A node needs 5 ms per request, and each get or put takes about 3.4 requests, so five nodes can serve about 290 operations per second. Between 5 s and 15 s, the load rises from 50 to 450 operations per second.
 dynamokv: 1
 name: a-load-that-grows-too-large
-summary: "A load that grows evenly is served at once until the nodes are busy all the time; from then on everybody waits in line."
+summary: "As the load rises steadily, latency stays low until the nodes are saturated. Beyond that point, requests queue up and latency climbs sharply."
 theme: load
 until: 25s
 settle: 5s

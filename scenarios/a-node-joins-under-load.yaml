@@ -1,6 +1,6 @@
 dynamokv: 1
 name: a-node-joins-under-load
-summary: "A node joins while clients read and write: it takes its ranges over, and no acknowledged write is lost or missed."
+summary: "A node joins the cluster and takes over its ranges while clients read and write. No acknowledged write is lost, and no read is stale."
 theme: membership
 until: 12s
 cluster:

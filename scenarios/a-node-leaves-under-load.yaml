@@ -1,6 +1,6 @@
 dynamokv: 1
 name: a-node-leaves-under-load
-summary: "A member leaves while clients read and write: it hands its ranges over first, and no acknowledged write is lost."
+summary: "A node is decommissioned while clients read and write. It transfers its ranges to other nodes before it leaves, so no acknowledged write is lost."
 theme: membership
 until: 12s
 cluster:

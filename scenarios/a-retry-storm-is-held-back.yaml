@@ -1,7 +1,7 @@
-# The storm of a-retry-storm again, with clients that ask one operation in ten a second time and hold back before they do.
+# The slowdown is the same as in a-retry-storm, but clients retry at most one operation in ten and back off before each retry.
 dynamokv: 1
 name: a-retry-storm-is-held-back
-summary: "The same overload with a retry budget and back-off: clients are served again seconds after the nodes are fast."
+summary: "A retry budget and backoff prevent a retry storm. After a brief slowdown overloads the nodes, the cluster recovers within seconds."
 theme: load
 until: 22s
 settle: 3s

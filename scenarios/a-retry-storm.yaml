@@ -1,7 +1,7 @@
-# The nodes can serve nearly three times what clients want. For three seconds each request takes four times as long; then all is as before, but for the requests that are asked again.
+# The nodes can serve nearly three times the normal load. For three seconds, each request takes four times as long. The nodes then return to normal speed, but the retries continue.
 dynamokv: 1
 name: a-retry-storm
-summary: "Metastable failure: retries keep an overloaded cluster down long after the nodes are fast again."
+summary: "A brief slowdown triggers a retry storm. In this metastable failure, client retries keep the cluster overloaded long after the nodes return to normal speed."
 theme: famous
 until: 22s
 settle: 3s

@@ -1,6 +1,6 @@
 dynamokv: 1
 name: a-ring-of-majorities
-summary: "Each node reaches a majority, and no two the same one: no view of who is up is right for everybody, and nothing is lost."
+summary: "In this network partition, each node can reach a different majority of the cluster. The nodes disagree about which members are up, but no acknowledged write is lost."
 theme: networks
 until: 10s
 cluster:

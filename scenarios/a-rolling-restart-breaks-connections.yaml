@@ -1,7 +1,7 @@
-# Each node is down for two seconds and up for two before the next one goes.
+# Each node is down for two seconds, then up for two seconds before the next node restarts.
 dynamokv: 1
 name: a-rolling-restart-breaks-connections
-summary: "A rolling restart under load: no acknowledged write is lost, but what is under way at a node that goes down fails."
+summary: "During a rolling restart without client retries, requests in flight at a node fail when that node goes down. No acknowledged write is lost."
 theme: nodes
 until: 22s
 settle: 5s

@@ -1,7 +1,7 @@
-# Each node is down for two seconds and up for two before the next one goes. Clients ask the next node when a connection breaks.
+# Each node is down for two seconds, then up for two seconds before the next node restarts. When a connection breaks, the client retries on the next node.
 dynamokv: 1
 name: a-rolling-restart
-summary: "A rolling restart that nobody notices: clients whose connection breaks ask the next node, and every operation is done."
+summary: "Client retries hide a rolling restart. When a connection breaks, the client retries on the next node, so every operation succeeds."
 theme: nodes
 until: 22s
 settle: 5s

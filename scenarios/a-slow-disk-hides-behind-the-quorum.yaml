@@ -1,7 +1,7 @@
-# B coordinates these keys, and C holds a copy of each.
+# B coordinates these keys, and C is a replica of each one.
 dynamokv: 1
 name: a-slow-disk-hides-behind-the-quorum
-summary: "One slow disk among three replicas: with W = 2 the two others answer, and writes don't wait for it."
+summary: "A quorum masks one slow disk. With N = 3 and W = 2, the two fast replicas acknowledge each write, so clients do not wait for the slow replica."
 theme: disks
 until: 6s
 cluster:

@@ -1,7 +1,7 @@
-# A gray failure: B answers gossip and is slow only for what clients want. Nobody takes it for down, so nobody goes around it.
+# This is a gray failure: B responds to gossip normally but is slow to serve client requests. No node suspects B, so requests are not routed around it.
 dynamokv: 1
 name: a-slow-node
-summary: "Gray failure: one node needs 20 ms more for each request. Its peers take it for healthy, and whoever needs it waits."
+summary: "One node takes an extra 20 ms per request. The failure detector misses this gray failure, so requests that depend on the node are slow."
 theme: nodes
 until: 20s
 settle: 3s

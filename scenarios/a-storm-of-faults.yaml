@@ -1,6 +1,6 @@
 dynamokv: 1
 name: a-storm-of-faults
-summary: "Pauses, crashes, cuts, bad links and clocks that jump, all at random: when it is over, nothing acknowledged is lost."
+summary: "Random pauses, crashes, link failures, message loss and clock jumps hit the cluster. When the faults end, the replicas converge and no acknowledged write is lost."
 theme: nodes
 until: 14s
 settle: 12s

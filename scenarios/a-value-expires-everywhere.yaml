@@ -1,7 +1,7 @@
-# C is down when the time is over: the tombstone with its due time is on every replica from the start.
+# C is down when the value expires. Every replica already has the expiration time, because it is stored with the original write.
 dynamokv: 1
 name: a-value-expires-everywhere
-summary: "A value with a time to live is gone at its time on every replica, a replica that was down at that time included."
+summary: "A value with a time to live (TTL) expires on every replica, including a replica that is down when the TTL runs out."
 theme: repair
 until: 8s
 cluster:

@@ -1,7 +1,7 @@
-# riak_kv issue 679: a coordinator that forgot its counter names new writes by old dots, and replicas that remember those drop them unseen.
+# In riak_kv issue 679, a coordinator that has lost its counter reuses old dots for new writes. Replicas that have already seen those dots silently discard the new writes.
 dynamokv: 1
 name: a-wiped-disk-does-not-count-on
-summary: "Famous failure avoided (riak_kv 679): a coordinator that loses its disk begins a new life, so its writes are never taken for old ones."
+summary: "A coordinator that loses its disk starts a new incarnation, so its new writes are never mistaken for old ones. This avoids a known Riak data loss bug (riak_kv issue 679)."
 theme: famous
 until: 8s
 cluster:

@@ -1,6 +1,6 @@
 dynamokv: 1
 name: all-nodes-lose-power
-summary: "The power fails everywhere at once: what was acknowledged had been committed by W disks, and is there when they start again."
+summary: "All nodes lose power at the same time. Every acknowledged write was already committed to disk on W replicas, so it is still there after the nodes restart."
 theme: disks
 until: 8s
 cluster:

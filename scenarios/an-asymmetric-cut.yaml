@@ -1,6 +1,6 @@
 dynamokv: 1
 name: an-asymmetric-cut
-summary: "Half of the nodes are heard by the others but do not hear them: requests arrive, answers are lost. What was acknowledged stays."
+summary: "An asymmetric network partition blocks messages between two halves of the cluster in one direction only. Requests or their responses are dropped, but no acknowledged write is lost."
 theme: networks
 until: 10s
 cluster:

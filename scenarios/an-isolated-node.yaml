@@ -1,6 +1,6 @@
 dynamokv: 1
 name: an-isolated-node
-summary: "One node alone: the others go on without it, and it catches up when it is back."
+summary: "A network partition isolates one node. The other nodes keep serving requests, and the isolated node catches up after the partition heals."
 theme: networks
 until: 10s
 cluster:

@@ -1,7 +1,7 @@
-# Hints and read repair are off, and nobody reads: C learns of the writes because it compares Merkle trees with the others.
+# Hinted handoff and read repair are off, and no client reads. C receives the missed writes only by comparing Merkle trees with the other replicas.
 dynamokv: 1
 name: anti-entropy-alone
-summary: "Anti-entropy alone: a replica that missed writes finds them by comparing hashes, though nobody reads."
+summary: "Anti-entropy repairs a replica without hinted handoff or read repair. The replica finds the writes that it missed by comparing Merkle trees with the other replicas."
 theme: repair
 until: 6s
 cluster:

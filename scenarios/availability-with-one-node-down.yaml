@@ -1,6 +1,6 @@
 dynamokv: 1
 name: availability-with-one-node-down
-summary: "(3, 2, 2) with one node down: clients that try another node after 300 ms get nearly every answer."
+summary: "With N = 3 and R = W = 2, the cluster stays available while one node is down. Clients retry on another node after 300 ms, and at least 99% of operations succeed."
 theme: quorums
 until: 8s
 cluster:

@@ -1,7 +1,7 @@
-# The model's conditions: the coordinator is no replica, repair, hints and Merkle trees are off, nothing fails.
+# These settings match the assumptions of the PBS model: the coordinator is not a replica, there are no faults, and read repair, hinted handoff and anti-entropy are off.
 dynamokv: 1
 name: bounded-staleness
-summary: "Probabilistically bounded staleness: at R = W = 1 the measured share of fresh reads is what the model predicts from the four legs."
+summary: "With R = W = 1, the measured fraction of fresh reads matches the fraction that the probabilistically bounded staleness (PBS) model predicts from the message delays."
 theme: quorums
 until: 25s
 settle: 1s

@@ -1,7 +1,7 @@
-# cart:alice lives on B, A and C. C was told to write at once; it is cut off before it hears of it, and A and B answer from memory and crash.
+# cart:alice is stored on B, A and C. C is chosen to write to disk immediately, but a network partition keeps the write from reaching it. A and B acknowledge the write from memory and then crash.
 dynamokv: 1
 name: buffered-writes-lose-the-unflushed
-summary: "Buffered writes (6.1): an acknowledged write that stood only in the memory of two replicas is gone when both lose power."
+summary: "Buffered writes (Dynamo paper, section 6.1) trade durability for latency. An acknowledged write held only in memory on two replicas is lost when both lose power."
 theme: disks
 until: 8s
 cluster:

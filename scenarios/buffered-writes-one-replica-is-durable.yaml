@@ -1,6 +1,6 @@
 dynamokv: 1
 name: buffered-writes-one-replica-is-durable
-summary: "Buffered writes (6.1): one of the N replicas writes at once, so the crash of a single node loses no acknowledged write."
+summary: "With buffered writes (Dynamo paper, section 6.1), one of the N replicas still writes to disk immediately, so a single node crash loses no acknowledged write."
 theme: disks
 until: 8s
 cluster:

@@ -1,6 +1,6 @@
 dynamokv: 1
 name: client-driven-coordination
-summary: "Clients that know the ring ask a key's first primary themselves (6.4): a hop less, and lower latencies."
+summary: "With client-driven coordination (Dynamo paper, section 6.4), clients send each request directly to the key's first primary replica. This saves a network hop and lowers latency."
 theme: membership
 until: 5s
 network:

@@ -1,6 +1,6 @@
 dynamokv: 1
 name: clock-drift-does-not-touch-dotted-versions
-summary: "Dotted versions order writes by what they had seen and not by clocks: clocks that are off and drift lose nothing."
+summary: "Dotted versions order writes by causality rather than by timestamp, so clock skew and clock drift do not cause lost writes."
 theme: versions
 until: 8s
 network:

@@ -1,7 +1,7 @@
-# cart:alice lives on B, A and C. Both coordinators ask a quorum, hear that nothing is there, and write.
+# cart:alice is stored on B, A and C. Each coordinator reads from a quorum, finds no value, and performs its write.
 dynamokv: 1
 name: create-if-absent-is-no-lock
-summary: "Famous failure: two clients create one key 'if absent' at once, and both succeed. Quorums of this kind are no consensus, and no lock."
+summary: "Two clients send concurrent create-if-absent requests for the same key, and both succeed. Dynamo-style quorums do not provide consensus, so they cannot implement a lock."
 theme: famous
 until: 5s
 cluster:

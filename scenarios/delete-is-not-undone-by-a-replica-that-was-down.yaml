@@ -1,7 +1,7 @@
-# C sleeps through the delete and comes back with the value. Tombstones may go a second after they are made, but not before C has them.
+# C is down during the delete and restarts with the old value. The grace period is only one second, but the tombstone is not reaped until C has received it.
 dynamokv: 1
 name: delete-is-not-undone-by-a-replica-that-was-down
-summary: "Famous failure avoided: a tombstone waits for a replica that is down, so what was deleted meanwhile does not come back with it."
+summary: "A tombstone is not reaped until every replica has it. A replica that was down during the delete therefore cannot bring the deleted value back."
 theme: famous
 until: 12s
 cluster:

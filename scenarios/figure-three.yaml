@@ -1,7 +1,7 @@
-# The paper's figure 3 with A, B and C for Sx, Sy and Sz: D1 and D2 through A, D3 through B and D4 through C from the same context, D5 through A from both.
+# A, B and C correspond to Sx, Sy and Sz in figure 3 of the Dynamo paper. D1 and D2 are written through A. D3 (through B) and D4 (through C) both use the context of D2. D5 is written through A and supersedes both.
 dynamokv: 1
 name: figure-three
-summary: "Figure 3 of the paper: two writes from one context become siblings, a read returns both, and a reconciling write leaves one."
+summary: "This scenario reproduces figure 3 of the Dynamo paper. Two writes with the same context become siblings, a read returns both, and a final write reconciles them into one version."
 theme: versions
 until: 5s
 cluster:

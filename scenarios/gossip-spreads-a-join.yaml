@@ -1,7 +1,7 @@
-# Twenty nodes, each meets one other a second at random: in a few rounds all of them know the newcomer and its ranges.
+# In each round, each of the 20 nodes gossips with one random peer. After a few rounds, every node knows about the new node and its ranges.
 dynamokv: 1
 name: gossip-spreads-a-join
-summary: "A node joins twenty others: gossip tells everybody in a few rounds, and the key that is now its own comes to it."
+summary: "A node joins a 20-node cluster. Gossip spreads the membership change to every node within a few rounds, and the new node receives the keys in its ranges."
 theme: membership
 until: 12s
 cluster:

@@ -1,7 +1,7 @@
-# Repair and Merkle trees are off: what C missed can come by hints only.
+# Read repair and anti-entropy are off, so C can receive the writes that it missed only through hinted handoff.
 dynamokv: 1
 name: hinted-handoff
-summary: "While a replica is down, fallbacks keep its copies as hints, and hand them over when it is back: it misses nothing."
+summary: "While a replica is down, fallback nodes store its writes as hints. When the replica comes back, hinted handoff delivers all the writes that it missed."
 theme: repair
 until: 8s
 cluster:

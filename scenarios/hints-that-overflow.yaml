@@ -1,7 +1,7 @@
-# Only five hints fit. What is dropped beyond is gone: with Merkle trees off nobody mends it.
+# The limit is five hints, and older hints are dropped beyond that. With anti-entropy off, nothing repairs the missing writes.
 dynamokv: 1
 name: hints-that-overflow
-summary: "Hints are bounded: an overflow drops the oldest and fails no client's write; without anti-entropy the replica stays behind."
+summary: "Hint storage is limited. When it overflows, the oldest hints are dropped without failing any client write. Without anti-entropy, the replica that missed those writes stays out of date."
 theme: repair
 until: 8s
 cluster:

@@ -1,7 +1,7 @@
-# cart:alice lives on B, A and C. Ann's second write, an hour after her first by her own watch, goes through A, whose clock is five seconds behind.
+# cart:alice is stored on B, A and C. Ann's second write comes one second after her first, but it goes through A, whose clock is five seconds behind.
 dynamokv: 1
 name: last-write-wins-and-a-clock-that-lags
-summary: "Famous failure: last-write-wins with a clock that lags loses sequential writes of one client, though every one was acknowledged."
+summary: "Under last-write-wins, a slow clock can lose even sequential writes from one client. The second write is acknowledged but then discarded because its timestamp is earlier."
 theme: famous
 until: 6s
 cluster:

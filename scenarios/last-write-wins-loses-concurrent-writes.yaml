@@ -1,7 +1,7 @@
-# Five clients add elements to one set: read, merge, add, write.
+# Five clients add elements to one set. Each client reads the set, merges any siblings, adds an element and writes the set back.
 dynamokv: 1
 name: last-write-wins-loses-concurrent-writes
-summary: "Last-write-wins: of concurrent acknowledged adds to a set most are lost, with no failure at all (published for Riak: 71 %)."
+summary: "Five clients concurrently add elements to one set. Last-write-wins loses most of the acknowledged additions, even without faults. A published test of Riak lost 71%."
 theme: famous
 until: 1500ms
 cluster:

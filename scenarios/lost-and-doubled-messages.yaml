@@ -1,6 +1,6 @@
 dynamokv: 1
 name: lost-and-doubled-messages
-summary: "Two messages of a hundred are lost and five arrive twice: a doubled acknowledgement counts once, and nothing is lost or stale."
+summary: "The network drops 2% of messages and duplicates 5%. A duplicate acknowledgement counts only once toward a quorum, so no acknowledged write is lost and no read is stale."
 theme: networks
 until: 8s
 cluster:

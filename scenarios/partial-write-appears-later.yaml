@@ -1,7 +1,7 @@
-# The write reaches B, its coordinator, and nobody else: two were needed. Its client hears of no success. After the heal everybody has it.
+# The write needs two acknowledgements but reaches only its coordinator, B, so the client does not get a success response. After the partition heals, the write spreads to every replica.
 dynamokv: 1
 name: partial-write-appears-later
-summary: "A write that timed out is indeterminate, not failed: it is on one disk, and is read by everybody later."
+summary: "A write that times out has an unknown outcome and may still take effect. Here, the write reaches only one replica but becomes visible to readers after the network partition heals."
 theme: quorums
 until: 8s
 cluster:

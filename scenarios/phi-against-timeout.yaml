@@ -1,7 +1,7 @@
-# Short pauses again and again; nodes gossip once a second. A timeout shorter than that takes everybody for dead.
+# Nodes pause briefly and often. They gossip once per second, so a timeout shorter than one second would cause every node to be suspected.
 dynamokv: 1
 name: phi-against-timeout
-summary: "Failure detectors side by side on the same seeds: whichever takes whom for down, nothing is lost and the replicas become equal."
+summary: "This sweep compares the phi accrual failure detector with a fixed timeout while nodes pause at random. With either detector, the replicas converge and no acknowledged write is lost."
 theme: nodes
 until: 10s
 cluster:

@@ -1,7 +1,7 @@
-# cart:alice lives on B, A and C: with B and C down, fallbacks could keep a write, but pw: 2 asks for two primaries.
+# cart:alice is stored on B, A and C. With B and C down, fallback nodes could store the write, but pw: 2 requires two primary replicas.
 dynamokv: 1
 name: primaries-only
-summary: "pw = 2 counts primaries only: with two of three primaries down the write is refused that a sloppy quorum would accept."
+summary: "Setting pw = 2 requires acknowledgements from two primary replicas. With two of the three primary replicas down, the write fails even though a sloppy quorum would accept it."
 theme: quorums
 until: 8s
 cluster:

@@ -1,7 +1,7 @@
-# R + W > N with strict quorums: a read's replicas meet a write's.
+# With strict quorums and R + W > N, every read contacts at least one replica that has the latest acknowledged write.
 dynamokv: 1
 name: quorum-overlap-reads-fresh
-summary: "R + W > N with strict quorums: no read misses an acknowledged write, whatever the partition."
+summary: "With strict quorums and R + W > N, every read quorum overlaps every write quorum. No read misses an acknowledged write, even during a network partition."
 theme: quorums
 seed: 7
 until: 20s

@@ -1,7 +1,7 @@
-# cart:alice lives on B, A and C. Hints and Merkle trees are off: C learns of the write because somebody reads.
+# cart:alice is stored on B, A and C. Hinted handoff and anti-entropy are off, so C receives the missed write only when a client reads the key.
 dynamokv: 1
 name: read-repair-alone
-summary: "Read repair alone: a replica that missed a write gets it when the key is read."
+summary: "Read repair works without hinted handoff or anti-entropy. A replica that missed a write is updated the next time a client reads the key."
 theme: repair
 until: 6s
 cluster:

@@ -1,6 +1,6 @@
 dynamokv: 1
 name: read-your-writes-broken
-summary: "R = W = 1: a client reads right after its own acknowledged write and does not see it, and a later read can be older than one before."
+summary: "With R = W = 1, read-your-writes and monotonic reads are both violated. A client can miss its own acknowledged write, and a read can return an older value than an earlier read did."
 theme: quorums
 until: 6s
 cluster:

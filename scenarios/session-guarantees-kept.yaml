@@ -1,7 +1,7 @@
-# Monotonic writes take more: who writes twice from one read makes siblings of both, as the second write does not say that it knows the first.
+# Monotonic writes need more than overlapping quorums. If a client writes twice with the context from one read, the second write does not descend from the first, so the two become siblings.
 dynamokv: 1
 name: session-guarantees-kept
-summary: "R + W > N with strict quorums: every client reads its own writes and never goes back in time; but two writes from one read are siblings."
+summary: "Strict quorums with R + W > N and synchronous read repair provide read-your-writes and monotonic reads. Monotonic writes do not hold, because two writes based on one read become siblings."
 theme: quorums
 until: 6s
 cluster:

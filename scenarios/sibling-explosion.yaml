@@ -1,7 +1,7 @@
-# Ann and Bob save in turn through A. Each reads right after an own save and saves next with that context: all but the other's newest save was seen.
+# Ann and Bob take turns writing through A. Each client reads right after writing and uses that context for the next write, so the context includes every write except the other client's latest one.
 dynamokv: 1
 name: sibling-explosion
-summary: "Famous failure: plain vector clocks can't tell what a context held from what came between: two clients who each saw all but the other's newest save make a sibling a save."
+summary: "Plain vector clocks cannot tell exactly which siblings a client has already seen. When two clients take turns writing to one key, every write adds a sibling, causing a sibling explosion."
 theme: famous
 until: 4s
 cluster:

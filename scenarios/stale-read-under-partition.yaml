@@ -1,7 +1,7 @@
-# R = 1: a read may ask only the replica that a partition kept from the write.
+# With R = 1, a read can be served entirely by the replica that missed the write because of the network partition.
 dynamokv: 1
 name: stale-read-under-partition
-summary: "With R = 1 and W = 2 a read can miss a write that was acknowledged before it began."
+summary: "With N = 3, R = 1 and W = 2, read and write quorums need not overlap. During a network partition, a read misses a write that was acknowledged before the read began."
 theme: quorums
 seed: 42
 until: 12s

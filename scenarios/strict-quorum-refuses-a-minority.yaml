@@ -1,6 +1,6 @@
 dynamokv: 1
 name: strict-quorum-refuses-a-minority
-summary: "Strict quorums: the side with one replica of a key refuses, so that no read ever misses an acknowledged write."
+summary: "Strict quorums favor consistency over availability. During a network partition, the side with only one replica of a key rejects requests for that key, so no read is stale."
 theme: quorums
 until: 10s
 cluster:

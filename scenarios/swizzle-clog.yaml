@@ -1,6 +1,6 @@
 dynamokv: 1
 name: swizzle-clog
-summary: "Nodes are cut off one by one and let in again in another order: every mixture of who hears whom comes by, and nothing is lost."
+summary: "Nodes are disconnected one at a time and then reconnected in a different order, creating a series of different network partitions. No acknowledged write is lost."
 theme: networks
 until: 10s
 cluster:

@@ -1,7 +1,7 @@
-# The same as new-old-inversion, but for one word: the read through B writes what it saw back to W replicas before it answers.
+# This is new-old-inversion with one setting changed (read_repair: sync). The read through B writes the value that it found back to W replicas before responding.
 dynamokv: 1
 name: sync-repair-removes-inversion
-summary: "With synchronous read repair a value that one read showed is shown by every later one: no new/old inversion."
+summary: "Synchronous read repair prevents new/old inversion. Once a read has returned a new value, no later read returns the old value."
 theme: quorums
 until: 6s
 cluster:

@@ -1,6 +1,6 @@
 dynamokv: 1
 name: three-partition-strategies
-summary: "The three ways to cut the ring (6.2) on the same seeds: where keys live differs, what clients may rely on does not."
+summary: "This sweep compares the three partitioning strategies in the Dynamo paper (section 6.2). Each strategy places keys differently, but clients get the same guarantees."
 theme: membership
 until: 6s
 cluster:

@@ -1,6 +1,6 @@
 dynamokv: 1
 name: tombstones-are-reaped-under-load
-summary: "Tombstones go when all replicas hold them and their time is over, while clients write, delete and crash a node: nothing comes back."
+summary: "Tombstones are reaped once every replica has them and the grace period has passed. No deleted value reappears, even with ongoing writes, deletes and a node crash."
 theme: repair
 until: 10s
 cluster:

@@ -1,7 +1,7 @@
-# Each life of A is an actor of its own, and it starts anew between two writes: with ten pairs the clock is full, and the oldest pair is dropped.
+# A restarts between writes, and each incarnation of A gets its own vector clock entry. Once the clock has ten entries, the oldest entry is dropped to make room.
 dynamokv: 1
 name: truncated-clocks-make-false-siblings
-summary: "A vector clock that is cut to ten pairs (4.4) forgets what it had seen: a write that knew the one before it stands beside it."
+summary: "Truncating a vector clock to ten entries (Dynamo paper, section 4.4) discards causal history. A write then appears concurrent with the version it should supersede, creating a false sibling."
 theme: versions
 until: 7s
 settle: 2s

@@ -1,7 +1,7 @@
-# Clients read a cart, add to it and write it back. Both sites go on: a sloppy quorum needs no node of the other one. When they meet again, the later cart wins.
+# Clients read a cart, add an item and write the cart back. Both sites stay available, because a sloppy quorum does not need any node from the other site. When the partition heals, the cart with the later timestamp wins.
 dynamokv: 1
 name: two-sites-apart-for-43-seconds
-summary: "Two sites lose each other for 43 seconds, and both accept writes. With last-write-wins what one site added to its carts is gone when they meet again."
+summary: "A network partition separates two sites for 43 seconds, and both keep accepting writes. When the partition heals, last-write-wins discards the items that one site added to each cart."
 theme: famous
 until: 60s
 settle: 10s

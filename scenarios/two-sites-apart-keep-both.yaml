@@ -1,7 +1,7 @@
-# The same 43 seconds with versions that know what they have seen: what both sites wrote stands side by side until a client merges it.
+# This is two-sites-apart-for-43-seconds with dotted versions, which track causality. Writes from both sites remain as siblings until a client merges them.
 dynamokv: 1
 name: two-sites-apart-keep-both
-summary: "The same 43 seconds apart with dotted versions: both sites add to their carts, and nothing is lost when they meet again."
+summary: "A network partition separates two sites for 43 seconds, and both keep adding items to carts. Dotted versions keep both sites' writes as siblings, so no item is lost."
 theme: networks
 until: 60s
 settle: 10s

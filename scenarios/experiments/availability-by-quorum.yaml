@@ -1,7 +1,7 @@
-# One node of five is down for half of the time; clients ask once and wait.
+# One of the five nodes is down for half of the run.
 dynamokv: 1
 name: availability-by-quorum
-summary: "What clients are answered while a node is down, for every W, with sloppy quorums and with strict ones: only the strict W = N refuses."
+summary: "Measures availability while one node is down, for each value of W with sloppy and strict quorums. Only the strict quorum with W = N rejects writes."
 until: 20s
 cluster:
   quorum: { n: 3, r: 1, w: 1, sloppy: true }

@@ -1,7 +1,7 @@
-# A replica is cut off and hints are off: what brings the replicas together again is read repair, Merkle trees, or both.
+# A network partition isolates one replica, and hinted handoff is off. Only read repair and anti-entropy can make the replicas converge.
 dynamokv: 1
 name: divergence-by-repair
-summary: "How many replicas differ for how long after a partition, with read repair and with Merkle trees, with both and with neither."
+summary: "Measures how many keys diverge across replicas during a network partition, and for how long, with read repair, anti-entropy, both or neither."
 until: 20s
 cluster:
   hints: off

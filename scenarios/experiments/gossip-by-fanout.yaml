@@ -1,7 +1,7 @@
-# A node joins; nobody is told but by gossip. More partners a round cost more messages, and everybody knows sooner.
+# A node joins, and the other nodes learn about it only through gossip. A higher fanout costs more messages but spreads the change faster.
 dynamokv: 1
 name: gossip-by-fanout
-summary: "How much gossip costs, and that a join reaches everybody, by how many partners a node meets in a round and by the size of the cluster."
+summary: "Measures gossip traffic for different fanouts (peers contacted per round) and cluster sizes, and checks that the cluster converges after a node joins."
 until: 10s
 cluster:
   nodes: { count: 10 }

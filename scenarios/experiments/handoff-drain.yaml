@@ -1,7 +1,7 @@
-# Repair and Merkle trees are off: what the node missed can come by hints only. Nobody writes any more when it is back.
+# Read repair and anti-entropy are off, so the node can receive the writes that it missed only through hinted handoff. Clients stop writing before the node comes back.
 dynamokv: 1
 name: handoff-drain
-summary: "How many hints wait for a node that is down, and how soon they are handed over: by the keys written meanwhile and by the distance of the nodes."
+summary: "Measures how many hints accumulate for a down node and how quickly they are delivered after it recovers, for different key counts and network latencies."
 until: 16s
 cluster:
   hints: { fallback_after: 50ms, replay_every: 500ms }

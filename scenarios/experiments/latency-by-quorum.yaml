@@ -1,7 +1,7 @@
-# Each message takes the time of a disk with a long tail: the quorum waits for the R-th or W-th of three.
+# Read and write requests have long-tailed delays, like those of a disk. The coordinator waits for the fastest R or W of the three replicas.
 dynamokv: 1
 name: latency-by-quorum
-summary: "How long clients wait for every R and W of three replicas: the more answers an operation needs, the more of the tail it sees."
+summary: "Measures client latency for every combination of R and W with N = 3. A larger quorum must wait for slower replicas, which increases tail latency."
 until: 20s
 settle: 1s
 cluster:

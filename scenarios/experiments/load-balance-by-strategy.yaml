@@ -1,7 +1,7 @@
-# Dynamo 6.2: load balance is the mean work of the nodes by that of the busiest. Many keys, all asked for equally often.
+# As in the Dynamo paper (section 6.2), load balance is the mean node load divided by the load of the busiest node. The workload uses many keys, all equally popular.
 dynamokv: 1
 name: load-balance-by-strategy
-summary: "How evenly the three ways to cut the ring (6.2) spread the replicas' work over ten nodes: equal parts that nodes own alike spread it best."
+summary: "Measures how evenly the three partitioning strategies in the Dynamo paper (section 6.2) spread load across ten nodes. Equal-sized partitions shared equally among the nodes work best."
 until: 10s
 settle: 1s
 cluster:

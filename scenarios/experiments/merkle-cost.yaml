@@ -1,7 +1,7 @@
-# Hints and read repair are off, and nobody reads: replicas find what they missed by comparing Merkle trees.
+# Hinted handoff and read repair are off, and no client reads. Replicas find missed writes only by comparing Merkle trees.
 dynamokv: 1
 name: merkle-cost
-summary: "What comparing Merkle trees costs in messages, and how long replicas differ, by how often they compare and by how the ring is cut."
+summary: "Measures how many messages Merkle tree comparisons require and how long replicas stay divergent, for different anti-entropy intervals and partitioning strategies."
 until: 16s
 cluster:
   hints: off

@@ -1,7 +1,7 @@
-# Under last-write-wins the coordinator's clock dates a write: what the fast clock has written wins until the others' clocks have caught up.
+# Under last-write-wins, the coordinator's clock timestamps each write. A write from the node with the fast clock keeps winning until the other clocks pass its timestamp.
 dynamokv: 1
 name: stale-reads-by-clock-offset
-summary: "Last-write-wins with one clock ahead: the further it is ahead, the longer later writes lose against its own."
+summary: "Measures stale reads under last-write-wins when one node's clock is fast. The larger the clock offset, the longer that node's writes win over later writes."
 until: 14s
 cluster:
   versions: { mode: last_write_wins }

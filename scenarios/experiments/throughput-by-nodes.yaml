@@ -1,9 +1,9 @@
-# Every request takes a node 20 ms: 50 a second. A client asks again as soon as it is answered, so that all nodes have work all the time.
+# A node needs 20 ms per request, so it can serve 50 requests per second. Each client sends a new request as soon as it gets a response, which keeps the cluster saturated.
 dynamokv: 1
 name: throughput-by-nodes
-summary: "What a cluster can serve when each node can serve 50 requests a second: it grows with the nodes, less what the busiest of them is ahead of the others."
+summary: "Measures cluster throughput when each node can serve 50 requests per second. Throughput grows with the number of nodes but is limited by the busiest node."
 until: 24s
-settle: 20s # what waits at the end is served, and its messages are counted
+settle: 20s # lets queued requests finish so that their messages are counted
 cluster:
   service: { time: 20ms, queue: 100000 }
   timeout: 60s

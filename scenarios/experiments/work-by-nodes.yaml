@@ -1,7 +1,7 @@
-# 200 operations a second in clusters of any size: what one costs does not grow with the cluster, and neither does what a node says without being asked.
+# Every cluster size gets 200 operations per second. Neither the cost of an operation nor the background traffic per node grows with the size of the cluster.
 dynamokv: 1
 name: work-by-nodes
-summary: "What an operation costs a cluster, and what its nodes say to each other anyway, from 3 nodes to 300."
+summary: "Measures the number of messages per operation and the background traffic per node in clusters of 3 to 300 nodes."
 until: 10s
 settle: 0
 network:
