@@ -1,4 +1,4 @@
-// docs/measures.md explains every figure that is printed.
+// docs/measures.md defines every metric that the program reports.
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Tests.Architecture;
@@ -11,7 +11,7 @@ public sealed class FigureListTests
     private static readonly HashSet<string> Explained =
     [
         .. File.ReadAllLines(Repository.PathOf("docs/measures.md"))
-            .SkipWhile(line => line != "## Figures").TakeWhile(line => line != "## Intervals")
+            .SkipWhile(line => line != "## Metrics").TakeWhile(line => line != "## Confidence intervals")
             .Where(line => line.StartsWith("| ", StringComparison.Ordinal)).Skip(1).Select(line => line.Split('|')[1])
             .SelectMany(names => names.Split(", ").Append(names)).Select(name => name.Trim().Trim('`')),
     ];
