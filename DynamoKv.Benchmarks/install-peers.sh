@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Installs what "serve" compares with: etcd and redis from Debian. The product needs neither.
+# Installs the Debian packages of etcd and Redis, which the "serve" benchmark compares with DynamoKv.
+# DynamoKv itself does not need them.
 set -euo pipefail
 root=()
 if [ "$(id -u)" -ne 0 ]; then root=(sudo); fi

@@ -1,5 +1,5 @@
-# The application as an image: built by the SDK, run by the runtime as a user without rights.
-# From the repository's root: docker build --file deploy/Dockerfile --tag dynamokv .
+# Builds DynamoKv with the .NET SDK image and runs it on the ASP.NET Core runtime image as an unprivileged user.
+# Run from the repository root: docker build --file deploy/Dockerfile --tag dynamokv .
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props .editorconfig appsettings.json ./
@@ -7,14 +7,14 @@ COPY docs/glossary.md docs/
 COPY scenarios/ scenarios/
 COPY DynamoKv.Engine/ DynamoKv.Engine/
 COPY DynamoKv.Web/ DynamoKv.Web/
-# What the image says that it was built from: --build-arg COMMIT=$(git rev-parse HEAD)
+# To record the source commit in the image, pass --build-arg COMMIT=$(git rev-parse HEAD)
 ARG COMMIT=
 RUN dotnet publish DynamoKv.Web --configuration Release -p:SourceRevisionId=$COMMIT --output /app
 
 FROM mcr.microsoft.com/dotnet/aspnet:10.0 AS run
 WORKDIR /app
 COPY --from=build /app ./
-# The root file system may be read-only: data is a volume, and nothing else is written.
+# The root file system can be read-only, because all data is written to the /data volume.
 ENV ASPNETCORE_URLS=http://0.0.0.0:8080 \
     ASPNETCORE_HTTP_PORTS= \
     DOTNET_EnableDiagnostics=0 \

@@ -1,4 +1,4 @@
-# Rules for Prometheus (rule_files). docs/operating.md says what to do for each.
+# Prometheus alerting rules. Add this file to rule_files. See docs/operating.md#alerts for how to respond to each alert.
 groups:
   - name: dynamokv
     rules:
@@ -8,58 +8,58 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ if $labels.peer }}{{ $labels.peer }} counts as down{{ else }}{{ $labels.instance }} does not work{{ end }}"
-          description: "{{ if $labels.peer }}Start it. If its machine is gone, replace it or forget it.{{ else }}It runs: dynamokv health says what it lacks.{{ end }}"
+          summary: "{{ if $labels.peer }}Node {{ $labels.peer }} is down{{ else }}Node {{ $labels.instance }} cannot serve requests{{ end }}"
+          description: "{{ if $labels.peer }}Start the node. If its machine has failed permanently, use 'dynamokv admin replace' or 'dynamokv admin forget'.{{ else }}The process is running. Run 'dynamokv health' against the node to find the cause.{{ end }}"
       - alert: DynamoKvSilent
         expr: absent(dynamokv_node_working)
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: No node gives its metrics, so no other rule can fire
-          description: All nodes are down, or Prometheus is not let in. Its page of targets says which.
+          summary: No DynamoKv node is reporting metrics, so no other DynamoKv alert can fire
+          description: Either all nodes are down or Prometheus is being denied access. Check the Targets page in Prometheus.
       - alert: DynamoKvFewCopies
         expr: max by (instance) (dynamokv_keys_scarce) > 0
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: "About {{ $value }} keys at {{ $labels.instance }} have fewer copies within reach than a read asks for"
-          description: More members are away than the cluster can do without. Start them before anything else.
+          summary: "About {{ $value }} keys on {{ $labels.instance }} have too few reachable replicas for a read quorum"
+          description: Reads are failing because too many nodes are unavailable. Start those nodes immediately.
       - alert: DynamoKvHintsExpire
         expr: max by (target) (dynamokv_hints_age_seconds) > 2400
         labels:
           severity: warning
         annotations:
-          summary: "Copies for {{ $labels.target }} have been waiting for more than 40 minutes"
-          description: Hints are dropped after an hour, and anti-entropy mends the rest. Start the member, or forget it.
+          summary: "Hints for {{ $labels.target }} have been pending for more than 40 minutes"
+          description: Hints expire after one hour, and anti-entropy must then repair the missed writes. Start the node, or remove it with 'dynamokv admin forget' if it has failed permanently.
       - alert: DynamoKvDiskFills
         expr: min by (instance) (dynamokv_storage_free_bytes) < 5e9
         for: 10m
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of disk left"
-          description: A node whose disk is full takes no writes. Make room, or let more members join.
+          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of free disk space left"
+          description: A node with a full disk cannot accept writes. Free up disk space or add nodes to the cluster.
       - alert: DynamoKvBackupOld
         expr: max by (instance) (dynamokv_backup_age_seconds) > 2 * 86400 or max by (instance) (dynamokv_node_working unless dynamokv_backup_age_seconds) == 1
         for: 1h
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} was not backed up for two days, or never"
-          description: Run dynamokv backup --all, and look at what was to run it.
+          summary: "{{ $labels.instance }} has not been backed up in the last two days"
+          description: Run 'dynamokv backup --all', and check your scheduled backup job.
       - alert: DynamoKvCertificateExpires
         expr: min by (instance) (dynamokv_certificate_remaining_seconds) < 14 * 86400
         labels:
           severity: warning
         annotations:
-          summary: "The node certificate of {{ $labels.instance }} has less than two weeks left"
-          description: Renew it. Once it has expired the node can't connect to the others, and does not start.
+          summary: "The node-to-node TLS certificate of {{ $labels.instance }} expires in less than two weeks"
+          description: Renew the certificate. A node with an expired certificate cannot connect to other nodes or restart.
       - alert: DynamoKvHttpsCertificateExpires
         expr: min by (instance) (dynamokv_https_certificate_remaining_seconds) < 14 * 86400
         labels:
           severity: warning
         annotations:
-          summary: "The https certificate of {{ $labels.instance }} has less than two weeks left"
-          description: Renew it. Once it has expired, clients refuse this node.
+          summary: "The HTTPS certificate of {{ $labels.instance }} expires in less than two weeks"
+          description: Renew the certificate. After it expires, clients will refuse to connect to this node.

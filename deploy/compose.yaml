@@ -1,4 +1,5 @@
-# Three nodes of one cluster on one machine. First: deploy/make-secrets.sh. Then, here: docker compose up --build
+# A three-node cluster on one machine.
+# Run deploy/make-secrets.sh first, then run "docker compose up --build" in this folder.
 name: dynamokv
 
 x-node: &node

@@ -1,12 +1,13 @@
-# For prometheus.yml: who collects metrics needs a token of the scope read, as any client does.
+# Example configuration for prometheus.yml. Prometheus needs an access token with the read scope.
 rule_files: [alerts.yaml]
 scrape_configs:
   - job_name: dynamokv
     authorization: { credentials_file: dynamokv.token }
-    # Where the nodes serve https: scheme: https, and tls_config: { ca_file: ca.pem }
+    # If the nodes use HTTPS, add "scheme: https" and "tls_config: { ca_file: ca.pem }".
     static_configs:
       - targets: ["10.0.0.1:8081", "10.0.0.2:8081", "10.0.0.3:8081"]
-  # In Kubernetes its pods are found by their label, and the network policy lets in pods with the label app.kubernetes.io/name: prometheus.
+  # In Kubernetes, this job discovers the DynamoKv pods by label.
+  # The network policy admits Prometheus pods that have the label app.kubernetes.io/name: prometheus.
   - job_name: dynamokv-pods
     authorization: { credentials_file: dynamokv.token }
     kubernetes_sd_configs: [{ role: pod }]

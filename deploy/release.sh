@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Makes the archives of a release and their SHA256SUMS: dynamokv-<version>-<runtime>.tar.gz, with the runtime and a systemd unit inside,
-# and dynamokv-<version>-site.tar.gz, the edition without a server for any web host.
-# Use: deploy/release.sh [--out <folder>] [linux-x64|linux-arm64|site...]     artifacts/release and all of them if nothing is said
+# Builds the release archives and a SHA256SUMS file. dynamokv-<version>-<runtime>.tar.gz includes the .NET runtime
+# and a systemd unit. dynamokv-<version>-site.tar.gz contains the static site, which runs on any web host.
+# Usage: deploy/release.sh [--out <folder>] [linux-x64|linux-arm64|site...]
+# By default, all three archives are written to artifacts/release.
 set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -10,7 +11,7 @@ parts=()
 while [ $# -gt 0 ]; do
   case $1 in
     --out)
-      [ $# -ge 2 ] || { echo "--out needs a folder after it." >&2; exit 2; }
+      [ $# -ge 2 ] || { echo "Option '--out' requires a folder." >&2; exit 2; }
       out=$2
       shift 2
       ;;
@@ -19,7 +20,7 @@ while [ $# -gt 0 ]; do
       shift
       ;;
     *)
-      echo "release.sh does not know '$1': it takes --out <folder>, linux-x64, linux-arm64 and site." >&2
+      echo "Unknown argument '$1'. Usage: deploy/release.sh [--out <folder>] [linux-x64|linux-arm64|site...]" >&2
       exit 2
       ;;
   esac
@@ -28,7 +29,7 @@ done
 mkdir -p "$out"
 out=$(cd "$out" && pwd)
 version=$(dotnet msbuild "$root/DynamoKv.Web" -getProperty:Version)
-# The same commit gives the same times in the archive.
+# Use the commit time for all files, so that archives of the same commit have identical timestamps.
 made=$(git -C "$root" log -1 --format=%ct 2>/dev/null || date +%s)
 stage=$(mktemp -d)
 trap 'rm -rf "$stage"' EXIT

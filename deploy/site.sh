@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Makes the edition without a server: a folder of files for any web host, a subfolder of one, or a frame of a learning platform.
-# Needs the .NET SDK and nothing else. What the folder held before is deleted.
-#   deploy/site.sh [folder]      the folder; artifacts/site without one
-#   DYNAMOKV_COMPRESS=false      leaves out the .br and .gz twins, which few hosts use: it takes half the time
+# Builds the static site, which you can serve from any web host or subfolder, or embed in a learning platform.
+# Requires only the .NET SDK. Any previous build in the output folder is deleted.
+# Usage: deploy/site.sh [folder]    (default: artifacts/site)
+# Set DYNAMOKV_COMPRESS=false to skip the precompressed .br and .gz files, which few hosts use. This halves the build time.
 set -euo pipefail
 
 case ${1:-} in
@@ -11,7 +11,7 @@ case ${1:-} in
     exit 0
     ;;
   -*)
-    echo "site.sh does not know '$1': it takes a folder, or nothing." >&2
+    echo "Unknown option '$1'. Usage: deploy/site.sh [folder]" >&2
     exit 2
     ;;
 esac
@@ -19,7 +19,7 @@ esac
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 folder=$(realpath -m "${1:-$root/artifacts/site}")
 if [ -e "$folder" ] && [ -n "$(ls -A "$folder")" ] && [ ! -e "$folder/sw-files.js" ]; then
-  echo "$folder has files that are no site of DynamoKv: name another folder, or empty it." >&2
+  echo "$folder is not empty and does not contain a DynamoKv site. Empty it or specify another folder." >&2
   exit 2
 fi
 
@@ -28,7 +28,7 @@ trap 'rm -rf "$made"' EXIT
 dotnet publish "$root/DynamoKv.Web/Static" -c Release --nologo -v quiet -o "$made" "-p:HasTwins=${DYNAMOKV_COMPRESS:-true}"
 site=$made/wwwroot
 
-# A host that knows only files finds a page at each address that a first visit may lead to. The service worker answers for all others.
+# A static host needs an index.html at every address that a first visit can open. The service worker handles the rest.
 page() { # page <address>
   mkdir -p "$site/$1"
   sed "s|<base href=\"./\" />|<base href=\"$(sed 's|[^/]*|..|g' <<<"$1")/\" />|" "$site/index.html" >"$site/$1/index.html"
@@ -48,4 +48,5 @@ rm -rf "$folder"
 mkdir -p "$(dirname "$folder")"
 mv "$site" "$folder"
 chmod 755 "$folder"
-echo "$folder: $(du -sh "$folder" | cut -f 1). Copy it to a web host, or look at it here: python3 -m http.server --directory '$folder'"
+echo "Built the static site in $folder ($(du -sh "$folder" | cut -f 1))." \
+  "Copy the folder to a web host, or preview it with: python3 -m http.server --directory '$folder'"

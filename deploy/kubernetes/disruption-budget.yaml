@@ -1,4 +1,4 @@
-# With N=3 and quorums of two, one node may be away at a time.
+# With N = 3 and R = W = 2, only one node can be unavailable at a time.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -1,5 +1,5 @@
-# Nodes talk to each other on 9080, and ask each other's 8080 for that port; clients carry a label. The token and the cluster secret
-# protect without this too.
+# Nodes communicate on port 9080, which they discover through port 8080. Client pods need the label dynamokv-client: "true".
+# Access tokens and the cluster secret protect the cluster even without this policy.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

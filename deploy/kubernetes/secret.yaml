@@ -1,4 +1,5 @@
-# A template: fill it in, or better let your secret store make it. The keys are settings, with __ for the colons.
+# Fill in this template or, preferably, generate the Secret from your secret store.
+# Each key is a setting name with the colons replaced by two underscores (__).
 apiVersion: v1
 kind: Secret
 metadata:
@@ -7,11 +8,11 @@ metadata:
     app.kubernetes.io/name: dynamokv
 type: Opaque
 stringData:
-  # At least 16 characters; the same for all nodes: head -c 32 /dev/urandom | base64
+  # At least 16 characters, shared by all nodes. Generate it with: head -c 32 /dev/urandom | base64
   DynamoKv__Security__ClusterSecret: replace-this-by-a-secret-of-yours
-  # printf %s "$TOKEN" | sha256sum
+  # The SHA-256 hash of the access token. Compute it with: printf %s "$TOKEN" | sha256sum
   DynamoKv__Security__Tokens__0__Sha256: "0000000000000000000000000000000000000000000000000000000000000000"
-  # Encrypts what nodes say to each other: both files in PEM, as deploy/make-secrets.sh makes them.
+  # To encrypt traffic between nodes, add a TLS certificate and key in PEM format. deploy/make-secrets.sh generates both.
   # DynamoKv__Security__NodeCertificate: |
   #   -----BEGIN CERTIFICATE-----
   # DynamoKv__Security__NodeKey: |

@@ -1,4 +1,4 @@
-# How the nodes find each other, and how clients find any of them.
+# Nodes find each other through the headless Service dynamokv-nodes. Clients connect through the Service dynamokv.
 apiVersion: v1
 kind: Service
 metadata:
@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/name: dynamokv
 spec:
   clusterIP: None
-  # A node has to be found by the others before it is ready for clients.
+  # Nodes must be able to reach each other before they are ready for clients.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: dynamokv
@@ -26,7 +26,7 @@ metadata:
   labels:
     app.kubernetes.io/name: dynamokv
 spec:
-  # An open page is known to one node only.
+  # Each browser session keeps its state on a single node.
   sessionAffinity: ClientIP
   selector:
     app.kubernetes.io/name: dynamokv

@@ -1,4 +1,4 @@
-# Three nodes that found one cluster, each with a disk of its own. Never change the founders of a cluster that lives.
+# A three-node cluster with one volume per node. Never change the list of founders after the cluster is created.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -17,7 +17,7 @@ spec:
       labels:
         app.kubernetes.io/name: dynamokv
     spec:
-      # A stop takes 10 s at most.
+      # A node shuts down within 10 seconds.
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
       securityContext:
@@ -52,7 +52,7 @@ spec:
               value: dynamokv
             - name: DynamoKv__Cluster__Founders
               value: dynamokv-0=http://dynamokv-0.dynamokv-nodes:8080,dynamokv-1=http://dynamokv-1.dynamokv-nodes:8080,dynamokv-2=http://dynamokv-2.dynamokv-nodes:8080
-            # Names beside its own under which clients call a node.
+            # Additional host names that clients can use to reach a node.
             - name: DynamoKv__Hosts
               value: dynamokv;*.svc.cluster.local
             - name: DynamoKv__Security__Tokens__0__Name

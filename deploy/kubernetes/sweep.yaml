@@ -1,8 +1,10 @@
-# A sweep that is larger than one machine: each index of the job runs its part of the seeds and cells, and the second job joins them.
+# Runs a sweep across several machines. No DynamoKv cluster is needed.
+# Each pod of the first Job runs one part of the seeds and cells, and the second Job merges the results.
 #   kubectl apply -f deploy/kubernetes/sweep.yaml
 #   kubectl wait --for=condition=complete --timeout=24h job/dynamokv-merge
-# The results are then in the volume, as if one machine had run everything: the merge job's log names the folder. Put your own scenario
-# into the map, and say in both jobs how many parts there are; each version of it has a folder of its own. A cluster is not needed.
+# The merged results are the same as those of a single machine. The merge Job logs their location on the volume.
+# To run your own scenario, put it in the ConfigMap. Each version of the scenario gets its own results folder.
+# To change the number of parts, set PARTS in both Jobs and completions in the first Job to the same value.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -13,7 +15,7 @@ data:
   sweep.yaml: |
     dynamokv: 1
     name: stale-reads-by-quorum
-    summary: "How often a read misses an acknowledged write while a node is away."
+    summary: "Measures how often a read misses an acknowledged write while one node is paused."
     until: 20s
     cluster: { quorum: { n: 3, r: 1, w: 1 } }
     network: { latency: { dist: exponential, mean: 5ms } }
@@ -23,7 +25,7 @@ data:
     repeat: 200
     sweep: { cluster.quorum.r: [1, 2], cluster.quorum.w: [1, 2] }
 ---
-# All parts write to it: a class of storage that several machines can mount.
+# Every pod writes to this volume, so it needs a storage class that several machines can mount.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -49,7 +51,7 @@ spec:
   backoffLimit: 12
   template:
     metadata:
-      # Not the label of the nodes: no service sends clients here.
+      # This label differs from that of the nodes, so that no Service routes client traffic to these pods.
       labels:
         app.kubernetes.io/name: dynamokv-sweep
     spec:
@@ -68,7 +70,8 @@ spec:
           env:
             - name: PARTS
               value: "4"
-          # A verdict that is not as expected is a result, no failure: a part has failed when it has no table. What a lost pod had done counts.
+          # A part fails only if it produces no results.csv. An unexpected verdict is a valid result.
+          # If a pod is lost, its replacement resumes from the runs that were completed.
           command: ["sh", "-c"]
           args:
             - >-
@@ -106,7 +109,7 @@ spec:
           configMap:
             name: dynamokv-sweep
 ---
-# Waits until every part has its table, and joins them.
+# Waits until every part has written its results.csv, then merges the results.
 apiVersion: batch/v1
 kind: Job
 metadata:
