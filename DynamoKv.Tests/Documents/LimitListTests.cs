@@ -1,4 +1,4 @@
-// docs/limits.md names tests and settings that there are.
+// Checks docs/limits.md against the settings and against the tests listed in docs/contributing/test-coverage.md.
 using System.Text.RegularExpressions;
 using DynamoKv.Tests.Architecture;
 using DynamoKv.Web.Hosting;
@@ -8,23 +8,22 @@ namespace DynamoKv.Tests.Documents;
 
 public sealed partial class LimitListTests
 {
-    private static readonly string[][] Rows =
-    [
-        .. File.ReadAllLines(Repository.PathOf("docs/limits.md")).Where(line => line.StartsWith("| ", StringComparison.Ordinal)).Skip(1)
-            .Select(line => line.Trim('|').Split('|').Select(cell => cell.Trim().Trim('`')).ToArray()),
-    ];
+    private static readonly string[][] Rows = TableRows("docs/limits.md", "| Limit | Value | Setting |");
 
     [Fact]
     public void Every_limit_has_a_test_that_exists()
     {
+        var tests = TableRows("docs/contributing/test-coverage.md", "| Limit | Test |");
+
         Assert.True(Rows.Length > 20);
-        Problems.None(Rows.Where(row => !TestNames.All.Contains(row[3])).Select(row => $"{row[0]}: {row[3]}"));
+        Assert.Equal(Rows.Select(row => row[0]), tests.Select(row => row[0]));
+        Problems.None(tests.Where(row => !TestNames.All.Contains(row[1])).Select(row => $"{row[0]}: {row[1]}"));
     }
 
     [Fact]
     public void Every_setting_of_a_limit_exists_and_refuses_what_is_no_number() => Assert.All(
         Rows.Select(row => row[2]).Where(setting => setting.Length > 0),
-        setting => Assert.Contains($"The setting {setting} is 'many'", RefusalOf(setting), StringComparison.Ordinal));
+        setting => Assert.Contains($"'many' for the setting {setting}.", RefusalOf(setting), StringComparison.Ordinal));
 
     [Fact]
     public void Every_setting_that_is_a_limit_stands_in_the_table()
@@ -35,6 +34,14 @@ public sealed partial class LimitListTests
         Assert.NotEmpty(settings);
         Assert.Empty(settings.Except(Rows.Select(row => row[2])));
     }
+
+    /// <summary>Returns the cells of every table row from the first occurrence of the header to the end of the page.</summary>
+    private static string[][] TableRows(string page, string header) =>
+    [
+        .. File.ReadLines(Repository.PathOf(page)).SkipWhile(line => line != header)
+            .Where(line => line != header && line.StartsWith("| ", StringComparison.Ordinal))
+            .Select(line => line.Trim('|').Split('|').Select(cell => cell.Trim().Trim('`')).ToArray()),
+    ];
 
     private static string RefusalOf(string setting) => Assert.Throws<SettingException>(() => OptionsReader.Read(
         new ConfigurationBuilder().AddInMemoryCollection([KeyValuePair.Create<string, string?>(setting, "many")]).Build())).Message;

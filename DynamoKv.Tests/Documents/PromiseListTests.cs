@@ -1,4 +1,4 @@
-// docs/promises.md names tests that there are.
+// Checks that every guarantee in docs/contributing/test-coverage.md names tests that exist.
 using System.Text.RegularExpressions;
 using DynamoKv.Tests.Architecture;
 
@@ -7,19 +7,22 @@ namespace DynamoKv.Tests.Documents;
 public sealed partial class PromiseListTests
 {
     private static readonly string[] Rows =
-        [.. File.ReadAllLines(Repository.PathOf("docs/promises.md")).Where(line => line.StartsWith("| ", StringComparison.Ordinal)).Skip(1)];
+    [
+        .. File.ReadLines(Repository.PathOf("docs/contributing/test-coverage.md"))
+            .SkipWhile(line => line != "| Guarantee | Tests |").Skip(2).TakeWhile(line => line.Length > 0),
+    ];
 
     [Fact]
     public void Every_promise_is_shown_by_tests_that_exist()
     {
         Assert.True(Rows.Length > 30);
-        Problems.None(Rows.Where(row => !Name().IsMatch(row)).Select(row => $"Nothing shows: {row}"));
+        Problems.None(Rows.Where(row => !Name().IsMatch(row)).Select(row => $"No test is listed for: {row}"));
         Problems.None(Rows.SelectMany(row => Name().Matches(row)).Select(match => match.Groups[1].Value).Where(IsUnknown));
     }
 
     private static bool IsUnknown(string name) =>
         name.StartsWith("docs/", StringComparison.Ordinal) ? !File.Exists(Repository.PathOf(name)) : !TestNames.All.Contains(name);
 
-    [GeneratedRegex("`([A-Za-z]+Tests\\.\\w+|docs/[a-z-]+\\.md)`")]
+    [GeneratedRegex("`([A-Za-z]+(?:Tests|Stories)\\.\\w+|docs/[a-z-]+\\.md)`")]
     private static partial Regex Name();
 }

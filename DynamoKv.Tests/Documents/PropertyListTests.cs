@@ -1,11 +1,11 @@
-// docs/properties.md lists the properties as the tests have them. DYNAMOKV_REWRITE=1 writes it anew.
+// Checks that docs/contributing/properties.md lists every property test. DYNAMOKV_REWRITE=1 regenerates the page.
 using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Documents;
 
 public sealed class PropertyListTests
 {
-    private const string Path = "docs/properties.md";
+    private const string Path = "docs/contributing/properties.md";
 
     [Fact]
     public void The_list_of_properties_is_the_one_in_the_tests()
@@ -33,14 +33,16 @@ public sealed class PropertyListTests
         var lines = new List<string>
         {
             "# Properties", "",
-            "Laws that the tests try on generated cases. A failure prints the seed that repeats it and a case made as small as it goes.",
-            "This page is written by a test from the tests themselves: `DYNAMOKV_REWRITE=1 dotnet test --filter PropertyListTests`.", "",
-            "| part | law | cases at each run |", "|---|---|---|",
+            "Property-based tests check these properties on randomly generated inputs. "
+                + "When a test fails, it prints a minimal counterexample and the seed that reproduces it.", "",
+            "This page is generated from the test names. "
+                + "To update it, run `DYNAMOKV_REWRITE=1 dotnet test --filter PropertyListTests`.", "",
+            "| Area | Property | Cases per run |", "|---|---|---|",
         };
         var properties = Repository.Sources.Where(file => file.IsIn("DynamoKv.Tests") && !file.IsIn("DynamoKv.Tests/Documents")).SelectMany(Property.In).ToArray();
         lines.AddRange(properties.Select(property => string.Create(CultureInfo.InvariantCulture, $"| {property.Folder} | {property.Name} | {property.Runs:N0} |")));
         lines.Add("");
-        lines.Add(string.Create(CultureInfo.InvariantCulture, $"{properties.Length} laws, {properties.Sum(property => property.Runs):N0} cases."));
+        lines.Add(string.Create(CultureInfo.InvariantCulture, $"{properties.Length} properties, {properties.Sum(property => property.Runs):N0} cases."));
         return string.Join('\n', lines) + "\n";
     }
 }

@@ -43,7 +43,8 @@ public sealed class MutantTests
     [Fact]
     public void The_document_has_the_mutants_and_their_seeds()
     {
-        var rows = File.ReadLines(Repository.PathOf("docs/testing.md")).SkipWhile(line => line != "| bug | seed |").Skip(2).TakeWhile(line => line.Length > 0);
+        var rows = File.ReadLines(Repository.PathOf("docs/contributing/planted-bugs.md"))
+            .SkipWhile(line => line != "| Bug | Seed |").Skip(2).TakeWhile(line => line.Length > 0);
         Assert.Equal(MutantList.All.Select(mutant => $"| {mutant.Sentence} | {mutant.Seed}{(mutant.IsBulk ? " with `--bulk true`" : "")} |"), rows);
     }
 
