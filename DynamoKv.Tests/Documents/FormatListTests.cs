@@ -13,13 +13,13 @@ public sealed class FormatListTests
 {
     public static TheoryData<string, int> Written => new()
     {
-        { "replica database", SqliteSchema.CurrentVersion },
-        { "archive", ArchiveDatabase.SchemaVersion },
-        { "backup", BackupLines.FormatVersion },
-        { "wire", WireVersions.Ours.Newest },
-        { "scenario", ScenarioFile.Language },
-        { "lesson", Lesson.Format },
-        { "sibling set", SiblingSetFormat.Version },
+        { "Replica database", SqliteSchema.CurrentVersion },
+        { "Archive", ArchiveDatabase.SchemaVersion },
+        { "Backup", BackupLines.FormatVersion },
+        { "Wire protocol", WireVersions.Ours.Newest },
+        { "Scenario", ScenarioFile.Language },
+        { "Lesson", Lesson.Format },
+        { "Sibling set", SiblingSetFormat.Version },
     };
 
     [Theory]
