@@ -6,6 +6,17 @@ namespace DynamoKv.Engine.Texts;
 /// </summary>
 public static class LoggedText
 {
+    // A live cluster appends the expiry time to the description of a fault.
+    private static readonly LoggedTemplate Expiring = new("<fault...>, until <time> UTC", "<fault>, until <time> UTC");
+
     /// <summary>Returns the wording to display. Text that has no translation is returned unchanged.</summary>
-    public static string ForDisplay(string logged) => logged;
+    public static string ForDisplay(string logged) => string.IsNullOrEmpty(logged)
+        ? logged
+        : Expiring.Translate(logged, (name, value) => name == "fault" ? Translate(value) : value) ?? Translate(logged);
+
+    /// <summary>The same as <see cref="ForDisplay"/>, for an error message that is null if there is no error.</summary>
+    internal static string? ForDisplayOrNull(string? logged) => logged is null ? null : ForDisplay(logged);
+
+    private static string Translate(string logged) =>
+        LoggedTemplate.TranslateFirst(LoggedTranslations.All, logged, LoggedTranslations.Convert) ?? logged;
 }

@@ -1,0 +1,77 @@
+namespace DynamoKv.Engine.Texts;
+
+/// <summary>
+/// One translation of logged text. In the logged form, &lt;name&gt; matches one word, and &lt;name...&gt; matches any
+/// text up to the last occurrence of the literal that follows it. There is no backtracking, so matching takes linear
+/// time.
+/// </summary>
+/// <param name="logged">The text as it is logged. It must match the whole input.</param>
+/// <param name="shown">The text to display, with &lt;name&gt; for each captured value.</param>
+internal sealed class LoggedTemplate(string logged, string shown)
+{
+    private const string AnyText = "...";
+
+    // Even elements are literals, and odd elements are placeholder names.
+    private readonly string[] _logged = logged.Split('<', '>');
+    private readonly string[] _shown = shown.Split('<', '>');
+
+    /// <summary>The text as it is logged, with its placeholders.</summary>
+    public string Logged { get; } = logged;
+
+    /// <summary>Returns the translation by the first template that matches, or null if none does.</summary>
+    public static string? TranslateFirst(
+        IEnumerable<LoggedTemplate> templates, string text, Func<string, string, string?>? convert = null) =>
+        templates.Select(template => template.Translate(text, convert)).FirstOrDefault(result => result is not null);
+
+    /// <summary>Returns the translation, or null if the text does not match.</summary>
+    /// <param name="text">The logged text.</param>
+    /// <param name="convert">Maps a placeholder's name and value to the value to display, or to null to reject the match.</param>
+    public string? Translate(string text, Func<string, string, string?>? convert = null)
+    {
+        if (Match(text) is not { } values)
+        {
+            return null;
+        }
+
+        string?[] parts =
+        [
+            .. _shown.Select((part, index) => index % 2 == 0 ? part : convert is null ? values[part] : convert(part, values[part])),
+        ];
+        return parts.Any(part => part is null) ? null : string.Concat(parts);
+    }
+
+    private Dictionary<string, string>? Match(string text)
+    {
+        var (prefix, suffix) = (_logged[0], _logged[^1]);
+        if (_logged.Length == 1)
+        {
+            return text == prefix ? [] : null;
+        }
+
+        if (text.Length < prefix.Length + suffix.Length
+            || !text.StartsWith(prefix, StringComparison.Ordinal) || !text.EndsWith(suffix, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var values = new Dictionary<string, string>(StringComparer.Ordinal);
+        var rest = text.AsSpan()[prefix.Length..^suffix.Length];
+        for (var index = 1; index < _logged.Length; index += 2)
+        {
+            var (name, next) = (_logged[index], _logged[index + 1]);
+            var (isWord, isLast) = (!name.EndsWith(AnyText, StringComparison.Ordinal), index == _logged.Length - 2);
+            var length = isLast ? rest.Length
+                : isWord ? rest.IndexOf(next, StringComparison.Ordinal)
+                : rest.LastIndexOf(next, StringComparison.Ordinal);
+            if (length < 0 || (isWord && rest[..length].Contains(' ')))
+            {
+                return null;
+            }
+
+            values[name.TrimEnd('.')] = rest[..length].ToString();
+            rest = isLast ? [] : rest[(length + next.Length)..];
+        }
+
+        return values;
+    }
+}
