@@ -28,7 +28,7 @@ public sealed class MerkleForest
         {
             if (ends[index] <= ends[index - 1])
             {
-                throw new ArgumentException($"Range {index} ends at {ends[index]}, not after the one before it.", nameof(ranges));
+                throw new ArgumentException($"Range {index} ends at {ends[index]}, which is not after the end of the previous range.", nameof(ranges));
             }
         }
 

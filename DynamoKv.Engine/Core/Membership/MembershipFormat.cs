@@ -30,7 +30,7 @@ public static class MembershipFormat
         var lines = Encoding.UTF8.GetString(bytes).Split('\n');
         if (lines[0] != Version || lines[^1].Length != 0)
         {
-            throw new FormatException($"The kept membership is not of the format {Version}, or was cut off.");
+            throw new FormatException($"The stored cluster membership is truncated or is not in the {Version} format.");
         }
 
         var records = ImmutableArray.CreateBuilder<MemberRecord>(lines.Length);
@@ -64,7 +64,7 @@ public static class MembershipFormat
             || !int.TryParse(fields[5], invariant, out var phase) || !Enum.IsDefined((MemberPhase)phase)
             || !long.TryParse(fields[6], invariant, out var changedAt))
         {
-            throw new FormatException($"The kept membership can't be read in line {line + 1}.");
+            throw new FormatException($"Line {line + 1} of the stored cluster membership is invalid.");
         }
 
         var stays = fields[7].Length == 0 ? [] : fields[7].Split(',').Select(text => ReadStay(text, line)).ToImmutableArray();
@@ -78,7 +78,7 @@ public static class MembershipFormat
         var invariant = System.Globalization.CultureInfo.InvariantCulture;
         if (text.Split(':') is not [var joined, var left] || !long.TryParse(joined, invariant, out var joinedAt))
         {
-            throw new FormatException($"The kept membership has a damaged stay in line {line + 1}.");
+            throw new FormatException($"Line {line + 1} of the stored cluster membership has an invalid join or leave time.");
         }
 
         return new Stay(new Instant(joinedAt), long.TryParse(left, invariant, out var leftAt) ? new Instant(leftAt) : null);

@@ -16,17 +16,18 @@ public static class MembershipRules
         var isShrinking = after.Count < before.Count;
         if (after.Count == 0)
         {
-            return "Nobody would be left: keep at least one member.";
+            return "This change would remove every member. The cluster must keep at least one.";
         }
 
         if (isShrinking && after.Count < replicas)
         {
-            return $"{after.Count} member(s) would be left, and each key has {replicas} replicas: keep at least {replicas}, or let others join first.";
+            return $"This change would leave {CountedNoun.Of(after.Count, "member")}, but the replication factor (N) is {replicas}. "
+                + $"Keep at least {replicas} members, or add other nodes first.";
         }
 
         if (options.Strategy == PartitionStrategy.EqualPartitionsEqualTokens && after.Count > options.Partitions)
         {
-            return $"{after.Count} members need {after.Count} partitions, and the ring has {options.Partitions}: let fewer join.";
+            return $"A cluster of {after.Count} members needs at least {after.Count} partitions, but the ring has only {options.Partitions}. Add fewer nodes.";
         }
 
         return RackProblem(before, after, replicas);
@@ -42,12 +43,12 @@ public static class MembershipRules
 
         if (after.FirstOrDefault(record => record.Rack is null) is { } homeless)
         {
-            return $"{homeless.Id} names no rack, and all others have one: say in which rack it stands.";
+            return $"Node {homeless.Id} has no rack, but all current members do. Specify a rack for it.";
         }
 
         var (had, has) = (Racks(before, replicas), Racks(after, replicas));
         return has < had
-            ? $"The replicas of a key stand in {had} racks now and would stand in {has}: keep a member in each rack that is needed."
+            ? $"This change would reduce the number of racks that hold each key from {had} to {has}. Keep members in at least {had} racks."
             : null;
     }
 

@@ -23,7 +23,7 @@ public static class QuorumFormat
             || !long.TryParse(fields[1], CultureInfo.InvariantCulture, out var changedAt)
             || Read(fields[2]) is not { } current || (Read(fields[3]) is null && fields[3] != "-"))
         {
-            throw new FormatException($"The cluster's N, R and W are not of the format {Version}, or were cut off.");
+            throw new FormatException($"The stored quorum settings (N, R and W) are truncated or are not in the {Version} format.");
         }
 
         return new QuorumRecord(current, Read(fields[3]), step, new Instant(changedAt));

@@ -11,6 +11,7 @@ internal sealed class Coordinator
 {
     private static readonly WriteContent Nothing = new(ReadOnlyMemory<byte>.Empty, "");
 
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     private const string ForeignContext =
         "The context covers writes that this cluster has not made, so it comes from another run or from before a reset: read the key and send the context that comes with it.";
 
@@ -135,7 +136,7 @@ internal sealed class Coordinator
                 Write(operation, new NewVersion(Nothing, delete.Context!.Clock, IsTombstone: true));
                 break;
             default:
-                throw new InvalidOperationException($"{_scope.Self} does not know the request {operation.Request.GetType().Name}.");
+                throw new InvalidOperationException($"Node {_scope.Self} cannot handle the request type {operation.Request.GetType().Name}.");
         }
     }
 

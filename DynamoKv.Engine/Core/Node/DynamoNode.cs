@@ -90,7 +90,7 @@ public sealed class DynamoNode
                 BeginLife(now, outbox);
                 break;
             default:
-                throw new InvalidOperationException($"{_scope.Self} does not know the input {input.What.GetType().Name}.");
+                throw new InvalidOperationException($"Node {_scope.Self} cannot handle the input type {input.What.GetType().Name}.");
         }
     }
 
@@ -178,7 +178,7 @@ public sealed class DynamoNode
             case Message.OfMembership membership: _membership.On(membership, sender); break;
             case Message.OfTransfer transfer: _transfers.On(transfer, sender); break;
             case Message.OfReaping reaping: _reaping.On(reaping, sender); break;
-            default: throw new InvalidOperationException($"{_scope.Self} does not know the message {message.GetType().Name} of {sender}.");
+            default: throw new InvalidOperationException($"Node {_scope.Self} cannot handle the message type {message.GetType().Name} from {sender}.");
         }
     }
 
@@ -197,7 +197,7 @@ public sealed class DynamoNode
             case NodeTimer.OfMembership membership: _membership.On(membership); break;
             case NodeTimer.OfTransfer transfer: _transfers.On(transfer); break;
             case NodeTimer.OfReaping reaping: _reaping.On(reaping); break;
-            default: throw new InvalidOperationException($"{_scope.Self} does not know the timer {timer.GetType().Name}.");
+            default: throw new InvalidOperationException($"Node {_scope.Self} cannot handle the timer type {timer.GetType().Name}.");
         }
     }
 
@@ -210,7 +210,7 @@ public sealed class DynamoNode
             case NodeCommand.OfMembership membership: _membership.On(membership); break;
             case NodeCommand.OfTransfer transfer: _transfers.On(transfer); break;
             case NodeCommand.OfReaping reaping: _reaping.On(reaping); break;
-            default: throw new InvalidOperationException($"{_scope.Self} does not know the command {command.GetType().Name}.");
+            default: throw new InvalidOperationException($"Node {_scope.Self} cannot handle the command type {command.GetType().Name}.");
         }
     }
 }

@@ -55,6 +55,7 @@ internal static class RequestTerms
     /// </summary>
     public static string? ProblemWith(this NodeOptions options, Quorum cluster, RequestOptions request)
     {
+        // These texts are hashed in the event log and must not change. LoggedText rewords them for display.
         var timeout = options.TimeoutFor(request);
         if (request.IsSloppy == true && options.Handoff is null)
         {
@@ -67,7 +68,7 @@ internal static class RequestTerms
         }
 
         return timeout > TimeSpan.Zero && timeout <= options.MaxRequestTimeout
-            ? cluster.AskedBy(request).Problem()
+            ? cluster.AskedBy(request).LoggedProblem()
             : $"The timeout is {timeout.TotalMilliseconds:0} ms: choose one above 0 and up to {options.MaxRequestTimeout.TotalMilliseconds:0} ms.";
     }
 }

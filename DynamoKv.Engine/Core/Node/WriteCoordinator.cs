@@ -6,6 +6,7 @@ namespace DynamoKv.Engine.Node;
 internal sealed class WriteCoordinator(
     NodeScope scope, VersionMaker maker, ReplicaChooser chooser, PeerProber peers, ResponseRouter answers)
 {
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     private const string RingMoved =
         "The key has moved to other nodes since the request came, and this cluster keeps no hints: nothing was written, send it again.";
 

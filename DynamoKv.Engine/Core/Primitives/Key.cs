@@ -67,7 +67,7 @@ public readonly record struct Key : IComparable<Key>
     {
         if (string.IsNullOrEmpty(text))
         {
-            return "The key is empty: name one of 1 to 1,024 bytes.";
+            return "The key is empty. A key must be 1 to 1,024 bytes long.";
         }
 
         try
@@ -75,11 +75,11 @@ public readonly record struct Key : IComparable<Key>
             var bytes = StrictUtf8.GetByteCount(text);
             return bytes <= MaxBytes
                 ? null
-                : $"The key has {bytes:N0} bytes of UTF-8: shorten it to at most {MaxBytes:N0}.";
+                : $"The key is {bytes:N0} bytes long in UTF-8. The maximum is {MaxBytes:N0} bytes.";
         }
         catch (EncoderFallbackException)
         {
-            return "The key is not well-formed text: send valid UTF-8.";
+            return "The key is not valid Unicode text. Send it as valid UTF-8.";
         }
     }
 

@@ -21,7 +21,7 @@ public readonly record struct NodeId : IComparable<NodeId>
         if (!IsValid(value))
         {
             throw new ArgumentException(
-                $"'{value}' is no node id: use 1 to {MaxLength} letters, digits or '-', the first one no '-'.",
+                $"'{value}' is not a valid node ID. Use 1 to {MaxLength} letters, digits or hyphens, and do not start with a hyphen.",
                 nameof(value));
         }
 

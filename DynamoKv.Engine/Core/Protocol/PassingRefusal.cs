@@ -6,6 +6,7 @@ namespace DynamoKv.Engine.Protocol;
 /// </summary>
 public static class PassingRefusal
 {
+    // These texts are hashed in the event log and must not change. LoggedText rewords them for display.
     private const string NoCluster = " belongs to no cluster yet: join it to one first, or ask a member.";
     private const string OtherRing = " for a replica of this key and their rings disagree: try again in a moment.";
 

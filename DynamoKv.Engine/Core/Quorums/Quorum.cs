@@ -27,9 +27,9 @@ public sealed record Quorum(int N, int R, int W, int PrimariesRead = 0, int Prim
     /// <summary>What these numbers do not promise, in one sentence; null: a read meets every write, and a write has two disks.</summary>
     public string? Weakness => (Overlaps, W) switch
     {
-        (false, 1) => "Reads may miss the newest write, and one lost disk may lose an acknowledged one.",
-        (false, _) => "Reads may miss the newest write, because R + W is not more than N.",
-        (true, 1) => "One lost disk may lose an acknowledged write, because W is 1.",
+        (false, 1) => "Reads may miss the latest write, and a single disk failure can lose an acknowledged write.",
+        (false, _) => "Reads may miss the latest write because R + W is not greater than N.",
+        (true, 1) => "A single disk failure can lose an acknowledged write because W is 1.",
         _ => null,
     };
 
@@ -49,15 +49,19 @@ public sealed record Quorum(int N, int R, int W, int PrimariesRead = 0, int Prim
     /// <param name="members">How many there are, at least 1.</param>
     public string? Shortage(int members) => members >= N
         ? null
-        : $"Each key has {members} {(members == 1 ? "copy" : "copies")}; N = {N} needs {N} members.";
+        : $"Each key has only {CountedNoun.Of(members, "replica")}. A replication factor of {N} requires {N} members.";
 
     /// <summary>
     /// Null when all numbers fit; else one sentence that names the first that does not, and its range.
     /// </summary>
-    public string? Problem() =>
+    public string? Problem() => LoggedText.ForDisplayOrNull(LoggedProblem());
+
+    /// <summary>The same error as it appears in the response to a rejected request.</summary>
+    internal string? LoggedProblem() =>
         Problem("n", N, 1, MaxReplicas) ?? Problem("r", R, 1, N) ?? Problem("w", W, 1, N)
         ?? Problem("pr", PrimariesRead, 0, R) ?? Problem("pw", PrimariesWrite, 0, W);
 
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     private static string? Problem(string name, int value, int least, int most) =>
         value >= least && value <= most ? null : $"{name} is {value}: use {least} to {most}.";
 }

@@ -138,14 +138,14 @@ public sealed class Tally
         var asked = replicas.Nodes;
         if (asked.Length > MaxAsked)
         {
-            throw new ArgumentException($"One operation asks {asked.Length} nodes: ask at most {MaxAsked}.");
+            throw new ArgumentException($"An operation can contact at most {MaxAsked} nodes, but {asked.Length} were specified.");
         }
 
         for (var i = 0; i < asked.Length; i++)
         {
             if (NodeBits.Of(asked, asked[i]) != 1UL << i)
             {
-                throw new ArgumentException($"Node {asked[i]} is asked twice: ask each node once.");
+                throw new ArgumentException($"Node {asked[i]} is listed twice. An operation can contact each node only once.");
             }
         }
 

@@ -102,7 +102,7 @@ public sealed class HashRing
         var remaining = Members.RemoveAll(member => member.Id == node);
         if (remaining.Length == Members.Length)
         {
-            throw new ArgumentException($"Node {node} is no member of the ring: name one that is.");
+            throw new ArgumentException($"Node {node} is not a member of the ring.");
         }
 
         var members = RingRules.Ordered(remaining, Options);

@@ -17,14 +17,14 @@ internal static class RingRules
     }
 
     private static string? Problem(ImmutableArray<RingMember> ordered, RingOptions options) =>
-        ordered.IsEmpty ? "A ring needs at least one member: name one."
+        ordered.IsEmpty ? "A ring must have at least one member."
         : ordered.Select(ProblemOf).FirstOrDefault(problem => problem is not null)
             ?? ProblemOfNames(ordered) ?? ProblemOfPartitions(ordered.Length, options);
 
     private static string? ProblemOf(RingMember member) =>
-        member.Id == default ? "A member has no node id: name every member."
+        member.Id == default ? "Every member of the ring must have a node ID."
         : member.Tokens is < 1 or > RingMember.MaxTokens
-            ? $"Member {member.Id} has {member.Tokens} tokens: use 1 to {RingMember.MaxTokens}."
+            ? $"Member {member.Id} must have 1 to {RingMember.MaxTokens} tokens, but it has {member.Tokens}."
         : null;
 
     private static string? ProblemOfNames(ImmutableArray<RingMember> ordered)
@@ -33,7 +33,7 @@ internal static class RingRules
         {
             if (ordered[i].Id == ordered[i - 1].Id)
             {
-                return $"Member {ordered[i].Id} is named twice: name each member once.";
+                return $"Member {ordered[i].Id} is listed more than once.";
             }
         }
 
@@ -44,11 +44,11 @@ internal static class RingRules
     {
         { Strategy: PartitionStrategy.RandomTokens } => null,
         { Strategy: < PartitionStrategy.RandomTokens or > PartitionStrategy.EqualPartitionsEqualTokens } =>
-            $"There is no partition strategy {(int)options.Strategy}: use 1, 2 or 3.",
+            $"Unknown partitioning strategy {(int)options.Strategy}. Use 1, 2 or 3.",
         { Partitions: < 1 or > RingOptions.MaxPartitions } =>
-            $"The ring has {options.Partitions} partitions: use 1 to {RingOptions.MaxPartitions}.",
+            $"The ring must have 1 to {RingOptions.MaxPartitions} partitions, but it has {options.Partitions}.",
         { Strategy: PartitionStrategy.EqualPartitionsEqualTokens } when options.Partitions < members =>
-            $"Strategy 3 needs a partition a member: {options.Partitions} are too few for {members} members.",
+            $"Partitioning strategy 3 needs at least one partition per member, but the ring has only {options.Partitions} for {members} members.",
         _ => null,
     };
 }

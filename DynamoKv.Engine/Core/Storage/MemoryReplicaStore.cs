@@ -64,7 +64,7 @@ internal sealed class MemoryReplicaStore : IReplicaStore
     {
         if (ChecksCallers && _disk.Rows[key].Weight != RowWeight.OfLive(key, valueBytes))
         {
-            throw new InvalidOperationException($"{Node} takes '{key}' for a live row of {valueBytes} bytes, and it is none.");
+            throw new InvalidOperationException($"Node {Node} expected a live row of {valueBytes} bytes for key '{key}', but the store has no such row.");
         }
     }
 
@@ -163,7 +163,7 @@ internal sealed class MemoryReplicaStore : IReplicaStore
         _disk.OpenStore = null;
     }
 
-    private InvalidOperationException Overlooked(Key key) => new($"{Node} takes '{key}' for missing, and has a row of it.");
+    private InvalidOperationException Overlooked(Key key) => new($"Node {Node} expected key '{key}' to be absent, but the store has a row for it.");
 
     private void NoteReplaced(Key key, in MemoryRow before, RowWeight after)
     {

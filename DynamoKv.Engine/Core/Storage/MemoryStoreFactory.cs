@@ -57,7 +57,7 @@ public sealed class MemoryStoreFactory : IStoreFactory
     {
         if (disk.OpenStore is not null)
         {
-            throw new StoreRefusedException($"The store of node '{node}' is already open: close it first.");
+            throw new StoreRefusedException($"The store for node '{node}' is already open. Close it first.");
         }
     }
 }

@@ -10,9 +10,12 @@ public static class NearestWord
     private const int OtherCase = 1;
     private const int LongestWord = 64;
 
-    /// <summary>"did you mean 'partition'?", or which words there are, in their order.</summary>
+    /// <summary>A complete sentence: "Did you mean 'partition'?", or a list of the known words in their order.</summary>
     public static string Advice(string unknown, IReadOnlyCollection<string> known) =>
-        Find(unknown, known) is { } word ? $"did you mean '{word}'?" : $"use {string.Join(", ", known)}.";
+        Find(unknown, known) is { } word ? $"Did you mean '{word}'?"
+        : known.Count == 0 ? "None are available here."
+        : known.Count == 1 ? $"Expected '{known.First()}'."
+        : $"Expected one of: {string.Join(", ", known)}.";
 
     /// <summary>
     /// The nearest word, at equal distance the one that the more common slip leads to; null: none is near.

@@ -44,7 +44,15 @@ public sealed record PastedCharacter(int Index, string Name, string Instead)
     };
 
     /// <summary>A sentence that names it.</summary>
-    public string Advice => $"It has {Name} as its character {(Index + 1).ToString(CultureInfo.InvariantCulture)}: type {Instead} there.";
+    public string Advice => $"Character {(Index + 1).ToString(CultureInfo.InvariantCulture)} is {Name}. {Remedy}";
+
+    private string Remedy => Instead switch
+    {
+        Nothing => "Delete it.",
+        Space => "Replace it with a regular space.",
+        DoubleQuote or SingleQuote => $"Replace it with a straight quote ({Instead}).",
+        _ => $"Replace it with '{Instead}'.",
+    };
 
     /// <summary>
     /// A sentence that names the first one of a line where a text can't be read, or of the line before; empty: there is
@@ -60,7 +68,7 @@ public sealed record PastedCharacter(int Index, string Name, string Instead)
         {
             if (In(lines[number - 1]) is { } pasted)
             {
-                return string.Create(CultureInfo.InvariantCulture, $" Line {number}, column {pasted.Index + 1} has {pasted.Name}: type {pasted.Instead} there.");
+                return string.Create(CultureInfo.InvariantCulture, $" Line {number}, column {pasted.Index + 1} contains {pasted.Name}. {pasted.Remedy}");
             }
         }
 

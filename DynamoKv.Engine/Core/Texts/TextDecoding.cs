@@ -23,7 +23,7 @@ public static class TextDecoding
         if (mark is { IsUtf8: false })
         {
             var text = mark.Encoding.GetString(content);
-            return text.Split(Damaged, 2) is [var whole, _] ? throw new TextEncodingException($"no whole {mark.Name}: half a character", whole) : WithLineFeeds(text);
+            return text.Split(Damaged, 2) is [var whole, _] ? throw new TextEncodingException($"not valid {mark.Name} (incomplete character)", whole) : WithLineFeeds(text);
         }
 
         return ProblemOf(content) is { } problem ? throw problem : WithLineFeeds(Utf8Only.GetString(content));
@@ -61,11 +61,11 @@ public static class TextDecoding
         if (!Utf8.IsValid(bytes))
         {
             var at = FirstInvalid(bytes);
-            return new TextEncodingException(string.Create(CultureInfo.InvariantCulture, $"not UTF-8: byte 0x{bytes[at]:X2}"), Encoding.UTF8.GetString(bytes[..at]));
+            return new TextEncodingException(string.Create(CultureInfo.InvariantCulture, $"not valid UTF-8 (unexpected byte 0x{bytes[at]:X2})"), Encoding.UTF8.GetString(bytes[..at]));
         }
 
         return bytes.IndexOf((byte)Damaged) is >= 0 and var zero
-            ? new TextEncodingException("not UTF-8: a zero byte, as in UTF-16 without a byte order mark,", Encoding.UTF8.GetString(bytes[..zero]))
+            ? new TextEncodingException("not UTF-8 text (a zero byte suggests UTF-16 without a byte order mark)", Encoding.UTF8.GetString(bytes[..zero]))
             : null;
     }
 

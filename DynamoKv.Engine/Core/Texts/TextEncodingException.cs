@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Texts;
 /// </summary>
 public sealed class TextEncodingException : FormatException
 {
-    /// <param name="cause">What it is and what shows it: "not UTF-8: byte 0xE9".</param>
+    /// <param name="cause">What it is and what shows it: "not valid UTF-8 (unexpected byte 0xE9)".</param>
     /// <param name="before">The text before the place that shows it.</param>
     internal TextEncodingException(string cause, string before)
         : this(cause, TextDecoding.WithLineFeeds(before).AsSpan())
@@ -18,10 +18,10 @@ public sealed class TextEncodingException : FormatException
     }
 
     private TextEncodingException(string cause, int line, int column)
-        : base(string.Create(CultureInfo.InvariantCulture, $"This is {cause} in line {line}; save it as UTF-8.")) =>
+        : base(string.Create(CultureInfo.InvariantCulture, $"Line {line} is {cause}. Save the file as UTF-8.")) =>
         (Cause, Line, Column) = (cause, line, column);
 
-    /// <summary>What it is and what shows it, to stand behind "is": "not UTF-8: byte 0xE9".</summary>
+    /// <summary>What it is and what shows it, to stand behind "is": "not valid UTF-8 (unexpected byte 0xE9)".</summary>
     public string Cause { get; }
 
     /// <summary>The line, counted from 1.</summary>

@@ -27,7 +27,7 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
     {
         if (length > Left)
         {
-            throw Bad($"{what} needs {length} bytes and {Left} are left");
+            throw Bad($"{what} needs {length} bytes, but only {Left} remain");
         }
 
         var slice = _bytes.Slice(_position, (int)length);
@@ -50,12 +50,12 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
     public NodeId Node(int length, string what)
     {
         var start = _position;
-        return NodeNames.TryRead(Bytes(length, what), out var node) ? node : throw Bad($"{what} is no node id", start);
+        return NodeNames.TryRead(Bytes(length, what), out var node) ? node : throw Bad($"{what} is not a valid node ID", start);
     }
 
     public VersionActor Actor()
     {
-        var node = Node(Byte("the length of a node id"), "a node id");
+        var node = Node(Byte("the length of a node ID"), "a node name");
         return new VersionActor(node, Number(0, "an incarnation"));
     }
 
@@ -85,14 +85,14 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
             entries[i] = Entry(hasTimes);
             if (i > 0 && entries[i - 1].Actor.CompareTo(entries[i].Actor) >= 0)
             {
-                throw Bad($"the pair {i + 1} of a clock is not in order");
+                throw Bad($"entry {i + 1} of a vector clock is out of order");
             }
         }
 
         var clock = VectorClock.FromSorted(entries);
         return hasTimes == CanonicalWriter.HasTimes(clock)
             ? clock
-            : throw Bad("a clock says it has times and has none", start);
+            : throw Bad("a vector clock is marked as having timestamps but has none", start);
     }
 
     /// <summary>Passes a clock. False: it has times, or is not in order; <see cref="Clock"/> tells.</summary>
@@ -117,26 +117,26 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
     {
         if (Left > 0)
         {
-            throw Bad($"{Left} bytes follow the end");
+            throw Bad($"there are {Left} unexpected bytes after the end of the data");
         }
     }
 
     public readonly FormatException Bad(string what) => Bad(what, _position);
 
     public readonly FormatException Bad(string what, int position) =>
-        new(string.Create(CultureInfo.InvariantCulture, $"The {_subject} is damaged at byte {position}: {what}."));
+        new(string.Create(CultureInfo.InvariantCulture, $"The {_subject} is corrupt at byte {position}: {what}."));
 
     private (long Count, bool HasTimes) ClockSize(int maxEntries)
     {
         var start = _position;
-        var header = Number(0, "the size of a clock");
+        var header = Number(0, "the size of a vector clock");
         return header >> 1 <= Math.Min(maxEntries, Left / MinEntryBytes)
             ? (header >> 1, (header & 1) == 1)
-            : throw Bad($"a clock of {header >> 1} pairs does not fit here", start);
+            : throw Bad($"a vector clock with {header >> 1} entries is too large", start);
     }
 
     private ClockEntry Entry(bool hasTimes) =>
-        new(Actor(), Number(1, "a counter"), hasTimes ? Time("the time of a pair") : Instant.Zero);
+        new(Actor(), Number(1, "a counter"), hasTimes ? Time("the timestamp of a vector clock entry") : Instant.Zero);
 
     private ulong Unsigned(string what) =>
         Left > 0 && _bytes[_position] < 0x80 ? _bytes[_position++] : LongVarint(what); // most have one byte
@@ -159,7 +159,7 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
             if (part < 0x80)
             {
                 var isCanonical = (part != 0 || shift == 0) && (shift < 63 || part == 1);
-                return isCanonical ? value : throw Bad($"{what} is written longer than it needs", start);
+                return isCanonical ? value : throw Bad($"{what} is encoded with more bytes than necessary", start);
             }
         }
 

@@ -29,7 +29,7 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
     private const int MaxBytes = 1 + CanonicalWriter.MaxNodeBytes + CanonicalWriter.MaxVarintBytes
         + (MaxEntries * CanonicalWriter.MaxEntryBytes);
 
-    private const string Remedy = "read the key again and send the context that comes with it.";
+    private const string Remedy = "Read the key again and use the context from that response.";
 
     private int Bound => BoundOf(Clock.Count);
 
@@ -53,13 +53,13 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
         context = null;
         error = text switch
         {
-            null or "" => $"The context is empty: {Remedy}",
-            { Length: > MaxTextLength } => $"The context is longer than {MaxTextLength:N0} characters: {Remedy}",
+            null or "" => $"The context is empty. {Remedy}",
+            { Length: > MaxTextLength } => $"The context is longer than {MaxTextLength:N0} characters. {Remedy}",
             _ => null,
         };
         if (error is null && !TryRead(text!, out context))
         {
-            error = $"The context is damaged: {Remedy}";
+            error = $"The context is malformed. {Remedy}";
         }
 
         return context is not null;
@@ -98,7 +98,7 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
         if (Clock.Count > MaxEntries)
         {
             throw new InvalidOperationException(
-                $"A context carries at most {MaxEntries} pairs, this one has {Clock.Count}.");
+                $"A context can hold at most {MaxEntries} vector clock entries, but this one has {Clock.Count}.");
         }
 
         var writer = Begin(room, FastestReplica);
@@ -126,9 +126,9 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
     private static CausalContext Read(ReadOnlySpan<byte> bytes)
     {
         var reader = new CanonicalReader(bytes, "context");
-        if (reader.Byte("the version") != Version)
+        if (reader.Byte("the format version") != Version)
         {
-            throw reader.Bad("its version is not known", position: 0);
+            throw reader.Bad("the format version is not supported", position: 0);
         }
 
         var length = reader.Byte("the length of the replica's name");

@@ -16,7 +16,7 @@ internal sealed class PlainClockRules(int truncateAt) : VersionRules
     private readonly int _truncateAt = truncateAt >= 2
         ? truncateAt
         : throw new ArgumentOutOfRangeException(
-            nameof(truncateAt), truncateAt, "A clock needs room for its own pair: use 2 or more.");
+            nameof(truncateAt), truncateAt, "The vector clock truncation threshold must be at least 2, so that the writer's own entry is kept.");
 
     public override VersionMode Mode => VersionMode.VectorClock;
 

@@ -88,7 +88,7 @@ internal static partial class SiblingSetFormat
     {
         if (reader.Byte("the format version") is var version && version != Version)
         {
-            throw reader.Bad($"format version {version} is not known, only {Version} is", position: 0);
+            throw reader.Bad($"format version {version} is not supported (expected {Version})", position: 0);
         }
 
         var count = reader.Number(0, "the number of versions");
@@ -103,7 +103,7 @@ internal static partial class SiblingSetFormat
             siblings[i] = ReadSibling(ref reader, own);
             if (i > 0 && Sibling.Compare(siblings[i - 1], siblings[i]) >= 0)
             {
-                throw reader.Bad($"the version {i + 1} is not in order");
+                throw reader.Bad($"version {i + 1} is out of order");
             }
         }
 

@@ -49,7 +49,7 @@ public sealed partial class VectorClock : IEquatable<VectorClock>
             CheckDot(new Dot(sorted[i].Actor, sorted[i].Counter), nameof(entries));
             if (i > 0 && sorted[i].Actor == sorted[i - 1].Actor)
             {
-                throw new ArgumentException($"The actor {sorted[i].Actor} comes twice in one clock.", nameof(entries));
+                throw new ArgumentException($"Actor {sorted[i].Actor} appears more than once in the vector clock.", nameof(entries));
             }
         }
 
@@ -117,7 +117,7 @@ public sealed partial class VectorClock : IEquatable<VectorClock>
         if (dot.Actor.Node.Value is null || dot.Actor.Incarnation < 0 || dot.Counter < 1)
         {
             throw new ArgumentException(
-                $"'{dot}' names no write: it needs a node, an incarnation from 0 and a counter from 1.", parameter);
+                $"'{dot}' is not a valid dot. A dot needs a node ID, an incarnation of at least 0, and a counter of at least 1.", parameter);
         }
     }
 

@@ -26,14 +26,14 @@ internal readonly record struct VersionAttributes(Instant WrittenAt, bool IsTomb
 
     public static VersionAttributes Read(ref CanonicalReader reader)
     {
-        var writtenAt = reader.Time("the time of a version");
-        var flags = reader.Byte("the flags of a version");
+        var writtenAt = reader.Time("the timestamp of a version");
+        var flags = reader.Byte("the flags byte of a version");
         if ((flags & ~(TombstoneFlag | PlainTextFlag | ExpiryFlag | MetadataFlag)) != 0)
         {
-            throw reader.Bad($"flags {flags} are not known");
+            throw reader.Bad($"the flags byte has the unsupported value {flags}");
         }
 
-        Instant? expiresAt = (flags & ExpiryFlag) != 0 ? reader.Time("the end of a value's life") : null;
+        Instant? expiresAt = (flags & ExpiryFlag) != 0 ? reader.Time("the expiration time of a value") : null;
         var contentType = (flags & PlainTextFlag) != 0 ? WriteContent.TextContentType : ReadContentType(ref reader);
         var metadata = (flags & MetadataFlag) != 0 ? ReadMetadata(ref reader) : "";
         return new VersionAttributes(writtenAt, (flags & TombstoneFlag) != 0, expiresAt, contentType, metadata);
@@ -75,7 +75,7 @@ internal readonly record struct VersionAttributes(Instant WrittenAt, bool IsTomb
         }
         catch (DecoderFallbackException)
         {
-            throw reader.Bad("a version's metadata is no well-formed text");
+            throw reader.Bad("a version's metadata is not valid UTF-8");
         }
     }
 
@@ -85,6 +85,6 @@ internal readonly record struct VersionAttributes(Instant WrittenAt, bool IsTomb
         var text = Encoding.Latin1.GetString(bytes);
         return WriteContent.IsContentType(text) && text != WriteContent.TextContentType
             ? text
-            : throw reader.Bad("a content type is not printable, or is plain text without its flag");
+            : throw reader.Bad("a content type has unprintable characters, or is the plain text type but lacks the plain text flag");
     }
 }

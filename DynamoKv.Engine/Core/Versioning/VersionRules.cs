@@ -39,7 +39,7 @@ public abstract class VersionRules
         VersionMode.Dotted => Dotted,
         VersionMode.VectorClock => Plain,
         VersionMode.LastWriteWins => LastWrite,
-        _ => throw new ArgumentOutOfRangeException(nameof(mode), mode, "There is no such version mode."),
+        _ => throw new ArgumentOutOfRangeException(nameof(mode), mode, "Unknown versioning mode."),
     };
 
     /// <summary>Plain clocks that are truncated at another size than the paper's 10 pairs.</summary>

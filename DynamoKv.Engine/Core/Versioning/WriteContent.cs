@@ -34,7 +34,7 @@ public sealed record WriteContent(ReadOnlyMemory<byte> Value, string ContentType
         get;
         init => field = value is null || (value > TimeSpan.Zero && value <= MaxTimeToLive)
             ? value
-            : throw new ArgumentOutOfRangeException(nameof(value), value, "A value lives for more than nothing and at most ten years.");
+            : throw new ArgumentOutOfRangeException(nameof(value), value, "The time to live must be greater than zero and at most 10 years.");
     }
 
     /// <summary>What the bytes are.</summary>
@@ -79,7 +79,7 @@ public sealed record WriteContent(ReadOnlyMemory<byte> Value, string ContentType
         metadata.Length == 0 || IsMetadata(metadata)
             ? metadata
             : throw new ArgumentException(
-                $"The metadata must be well-formed text of at most {MaxMetadataBytes} bytes.", nameof(metadata));
+                $"The metadata must be valid Unicode text of at most {MaxMetadataBytes} bytes.", nameof(metadata));
 
     internal static string Checked(string contentType) =>
         IsContentType(contentType)

@@ -21,7 +21,7 @@ internal static class FileRules
     {
         if (file.Until <= TimeSpan.Zero)
         {
-            return [new("until", "until: it has to be more than zero.")]; // all times are measured against it
+            return [new("until", "until: The value must be greater than zero.")]; // all times are measured against it
         }
 
         ScenarioError[] own = [.. OwnProblems(file)];
@@ -39,7 +39,7 @@ internal static class FileRules
         return
         [
             .. file.Assertions.CountBy(assertion => assertion.Id).Where(id => id.Value > 1)
-                .Select(id => new ScenarioError("assert", $"assert: two assertions are called '{id.Key}'.") { Id = id.Key }),
+                .Select(id => new ScenarioError("assert", $"assert: More than one assertion has the ID '{id.Key}'.") { Id = id.Key }),
             .. (file.Cluster.Node.Gossip?.Seeds ?? []).Where(seed => !nodes.Contains(seed))
                 .Select(seed => new ScenarioError("cluster.gossip.seeds", $"cluster.gossip.seeds: {Unknown(seed, file)}")),
             .. file.Assertions.OfType<Assertion.Eventually>().Where(state => !nodes.Contains(state.State.Node))
@@ -49,10 +49,10 @@ internal static class FileRules
             .. file.Assertions.Select(assertion => ServiceProblem(assertion, file)).OfType<ScenarioError>(),
             .. joins.Where(join => !mayComeBack && file.Cluster.Nodes.Contains(NodeOf(join)))
                 .Select(join => ScenarioError.OfItem(
-                    "faults", join.Id, $"{NodeOf(join)} is a node of this cluster already: give the one that joins a new name.")),
+                    "faults", join.Id, $"Node {NodeOf(join)} is already in the cluster. Give the joining node a different name.")),
             .. file.Faults.Where(fault => fault.Begins >= end)
                 .Select(fault => ScenarioError.OfItem(
-                    "faults", fault.Id, $"it would begin at {fault.Begins} s, and all faults end at {end} s: move it, or 'until'.")),
+                    "faults", fault.Id, $"The fault would start at {fault.Begins} s, but all faults end at {end} s. Start it earlier, or increase 'until'.")),
             .. file.Faults.Select(fault => ClientProblem(fault, file)).OfType<ScenarioError>(),
             .. Listed(ScenarioError.At(ScenarioError.WholeFile, WorkloadProblem(file))),
             .. Listed(BackgroundProblem(file)),
@@ -69,25 +69,27 @@ internal static class FileRules
         }
 
         var (start, stop) = (ScenarioText.Duration(work.Start), ScenarioText.Duration(work.Stop ?? file.Until));
-        return $"workload: its clients begin at {start} and stop at {stop}: let them begin earlier, or stop later.";
+        return $"workload: The clients would start at {start} but stop at {stop}. The start time must be earlier than the stop time.";
     }
 
     // Clients without names are in the log only once a node has taken what they ask: the rest would count nowhere.
     private static ScenarioError? BackgroundProblem(ScenarioFile file) =>
         file.Background is null ? null
         : file.Cluster.Service is not null
-            ? new ScenarioError("background", "background: what busy nodes refuse these clients would count nowhere: use 'workload' with cluster.service.")
+            ? new ScenarioError("background", "background: This section cannot be combined with cluster.service, "
+                + "because requests that overloaded nodes reject would not be counted. Use 'workload' instead.")
         : file.Faults.FirstOrDefault(fault => fault.What.Selectors.Any(one => one is NodeSelector.Clients)) is { } cut
-            ? ScenarioError.OfItem("faults", cut.Id, "what is cut off of clients in 'background' would count nowhere: use 'workload'.")
+            ? ScenarioError.OfItem("faults", cut.Id, "Clients in 'background' cannot be cut off, "
+                + "because their lost requests would not be counted. Use 'workload' instead.")
         : null;
 
     private static ScenarioError? ServiceProblem(Assertion assertion, ScenarioFile file) => assertion switch
     {
         Assertion.Recovered { Fault: { } fault } when file.Faults.All(known => known.Id != fault) => file.Faults.IsEmpty
-            ? ScenarioError.OfItem("assert", assertion.Id, $"there is no fault '{fault}': this scenario has none.")
-            : ScenarioError.OfItem("assert", assertion.Id, $"there is no fault '{fault}': {NearestWord.Advice(fault, [.. file.Faults.Select(known => known.Id)])}"),
+            ? ScenarioError.OfItem("assert", assertion.Id, $"Unknown fault '{fault}'. This scenario has no faults.")
+            : ScenarioError.OfItem("assert", assertion.Id, $"Unknown fault '{fault}'. {NearestWord.Advice(fault, [.. file.Faults.Select(known => known.Id)])}"),
         Assertion.NoWorse { Window: var window, Than: var than } when window.From < than.Until && than.From < window.Until =>
-            ScenarioError.OfItem("assert", assertion.Id, "the two windows overlap: compare two that lie apart."),
+            ScenarioError.OfItem("assert", assertion.Id, "The two time windows must not overlap."),
         _ => null,
     };
 
@@ -95,7 +97,7 @@ internal static class FileRules
     {
         string[] known = [.. Enumerable.Range(1, file.Workload?.Clients ?? 0).Select(ClientLoad.NameOf), .. file.Workload?.Script.Select(step => step.Client) ?? []];
         return fault.What.Selectors.OfType<NodeSelector.Clients>().SelectMany(clients => clients.Names).FirstOrDefault(name => !known.Contains(name)) is { } stranger
-            ? ScenarioError.OfItem("faults", fault.Id, $"there is no client '{stranger}': {NearestWord.Advice(stranger, [.. known.Distinct().Take(MostNames)])}")
+            ? ScenarioError.OfItem("faults", fault.Id, $"Unknown client '{stranger}'. {NearestWord.Advice(stranger, [.. known.Distinct().Take(MostNames)])}")
             : null;
     }
 
@@ -105,5 +107,5 @@ internal static class FileRules
         action switch { JoinAction join => join.Node, StartNodeAction start => start.Node, _ => null };
 
     private static string Unknown(NodeId node, ScenarioFile file) =>
-        $"there is no node '{node}' in this cluster: it has {string.Join(", ", file.Cluster.Nodes)}.";
+        CommonErrors.UnknownNode(node, string.Join(", ", file.Cluster.Nodes));
 }

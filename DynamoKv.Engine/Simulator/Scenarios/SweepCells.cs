@@ -42,7 +42,7 @@ public static class SweepCells
     {
         ArgumentNullException.ThrowIfNull(file);
         return file.Sweep.IsEmpty ? [new SweepCell([], file)]
-            : [.. Tried(file).Select(cell => cell.Value ?? throw new FormatException($"A cell of the sweep can't be run: {cell.Problem}"))];
+            : [.. Tried(file).Select(cell => cell.Value ?? throw new FormatException($"Cannot run one of the sweep's cells: {cell.Problem}"))];
     }
 
     /// <summary>Tries all values, one word at a time, and then all cells.</summary>
@@ -52,7 +52,7 @@ public static class SweepCells
         var count = file.Sweep.Aggregate(BigInteger.One, (product, axis) => product * axis.Values.Length);
         if (count > MaxCells)
         {
-            scope.Fail(place, string.Create(CultureInfo.InvariantCulture, $"the sweep has {count:N0} cells: {MaxCells:N0} are the most."));
+            scope.Fail(place, string.Create(CultureInfo.InvariantCulture, $"The sweep has {count:N0} cells. The maximum is {MaxCells:N0}."));
             return;
         }
 
@@ -72,7 +72,7 @@ public static class SweepCells
     {
         if (NoSettings.Contains(axis.Path, StringComparer.OrdinalIgnoreCase))
         {
-            scope.Fail(axis.Values[0], $"sweep: '{axis.Path}' is no setting: 'repeat' says how many seeds each cell has, and they are the same in all.");
+            scope.Fail(axis.Values[0], $"sweep: '{axis.Path}' cannot be varied in a sweep. All cells use the same seeds, and 'repeat' sets the number of seeds.");
             return;
         }
 
@@ -82,7 +82,7 @@ public static class SweepCells
             var (changed, nowhere) = SweepPath.Set(root, axis.Path, value);
             if (nowhere is not null)
             {
-                scope.Fail(value, $"sweep: '{axis.Path}' leads nowhere: {nowhere}");
+                scope.Fail(value, $"sweep: Invalid path '{axis.Path}': {nowhere}");
                 return;
             }
 
@@ -99,9 +99,9 @@ public static class SweepCells
             {
                 var whole = axis.Path[..Math.Max(0, axis.Path.LastIndexOf('.'))];
                 scope.Fail(value, value == axis.Values[0]
-                    ? $"sweep: '{axis.Path}' says with another word what is said already: vary that one, or all of '{whole}'."
-                    : $"sweep: with {axis.Path} = {TextWriting.Flow(value)} this file says more than without it, and that would be lost: "
-                        + $"vary all of '{whole}', or leave out what means nothing otherwise.");
+                    ? $"sweep: '{axis.Path}' is an alternative to a field that is already set. Vary that field instead, or vary '{whole}' as a whole."
+                    : $"sweep: with {axis.Path} = {TextWriting.Flow(value)}: This value needs fields that have no effect in the base scenario, so the sweep would drop them. "
+                        + $"Vary '{whole}' as a whole, or remove those fields.");
                 return;
             }
         }
@@ -129,7 +129,7 @@ public static class SweepCells
             var (changed, nowhere) = SweepPath.Set(root, axis.Path, value);
             if (nowhere is not null)
             {
-                return Made<SweepCell>.Not($"'{axis.Path}' leads nowhere: {nowhere}");
+                return Made<SweepCell>.Not($"Invalid path '{axis.Path}': {nowhere}");
             }
 
             root = changed!;

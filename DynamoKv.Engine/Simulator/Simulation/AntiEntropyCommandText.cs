@@ -11,6 +11,6 @@ internal static class AntiEntropyCommandText
         NodeCommand.Compare compare => $"compare_with: {ScenarioText.Text(compare.Target.Value)}",
         NodeCommand.PauseAntiEntropy => "anti_entropy: paused",
         NodeCommand.ResumeAntiEntropy => "anti_entropy: resumed",
-        _ => throw new InvalidOperationException($"The scenario language has no words for {command.GetType().Name}."),
+        _ => throw new InvalidOperationException($"The scenario format has no keyword for the command {command.GetType().Name}."),
     };
 }

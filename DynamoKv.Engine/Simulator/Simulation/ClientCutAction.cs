@@ -9,6 +9,7 @@ namespace DynamoKv.Engine.Simulation;
 /// <param name="IsOfAnswers">Whether the answers are lost, not the requests.</param>
 public sealed record ClientCutAction(string Fault, ImmutableArray<string> Clients, ImmutableArray<NodeId> Nodes, bool IsOfAnswers = false) : FaultAction(Fault)
 {
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => IsOfAnswers
         ? $"a cut: {Who} can't hear {string.Join(", ", Nodes)}"

@@ -9,6 +9,7 @@ namespace DynamoKv.Engine.Simulation;
 /// <param name="DriftPpm">By how many microseconds a second it gains on the world's time from now on; negative: loses.</param>
 public sealed record ClockAction(string Fault, NodeId Node, TimeSpan Offset, double DriftPpm = 0) : FaultAction(Fault)
 {
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => DriftPpm == 0
         ? $"a wrong clock at {Node}: {ScenarioText.Duration(Offset)}"

@@ -25,6 +25,6 @@ internal static class CommandText
         NodeCommand.PauseTransfers => "pause_transfers: all",
         NodeCommand.ResumeTransfers => "resume_transfers: all",
         NodeCommand.OfAntiEntropy antiEntropy => AntiEntropyCommandText.Of(antiEntropy),
-        _ => throw new InvalidOperationException($"The scenario language has no words for {command.GetType().Name}."),
+        _ => throw new InvalidOperationException($"The scenario format has no keyword for the command {command.GetType().Name}."),
     };
 }

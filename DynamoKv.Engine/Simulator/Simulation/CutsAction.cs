@@ -5,6 +5,7 @@ namespace DynamoKv.Engine.Simulation;
 /// <param name="Cuts">Who can't be heard by whom.</param>
 public sealed record CutsAction(string Fault, string Name, ImmutableArray<LinkBarrier> Cuts) : FaultAction(Fault)
 {
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description =>
         $"{Name}: {string.Join("; ", Cuts.Select(cut => $"{string.Join(", ", cut.Receivers)} can't hear {string.Join(", ", cut.Senders)}"))}";

@@ -6,6 +6,7 @@ namespace DynamoKv.Engine.Simulation;
 /// <param name="Delay">How much longer.</param>
 public sealed record SlowDiskAction(string Fault, NodeId Node, Latency Delay) : FaultAction(Fault)
 {
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => $"a slow disk at {Node}: {Delay} more a commit";
 
@@ -17,6 +18,7 @@ public sealed record SlowDiskAction(string Fault, NodeId Node, Latency Delay) : 
 /// <param name="Node">Whose disk.</param>
 public sealed record FullDiskAction(string Fault, NodeId Node) : FaultAction(Fault)
 {
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => $"a full disk at {Node}";
 
@@ -43,6 +45,7 @@ public sealed record BitFlipAction(NodeId Node, Key Key) : ScenarioAction
 /// <param name="Node">Whose disk.</param>
 public sealed record FailCommitAction(NodeId Node) : FaultAction($"fail-commit-{Node}")
 {
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => $"a failing disk at {Node}: the next commit fails";
 

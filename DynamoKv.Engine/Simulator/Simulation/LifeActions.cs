@@ -15,7 +15,7 @@ public sealed record CrashAction(NodeId Node, CrashLoss Loss) : ScenarioAction
         CrashLoss.Memory => "memory",
         CrashLoss.Unsynced => "unsynced",
         CrashLoss.Disk => "disk",
-        _ => throw new InvalidOperationException($"A crash of {Node} can't lose '{Loss}'."),
+        _ => throw new InvalidOperationException($"'{Loss}' is not a valid 'lose' value for the crash of node {Node}."),
     };
 }
 

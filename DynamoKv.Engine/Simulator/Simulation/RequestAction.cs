@@ -21,7 +21,7 @@ public sealed record RequestAction(NodeId Via, ClientRequest Request, string? Cl
         OperationKind.Get => "get",
         OperationKind.Put => "put",
         OperationKind.Delete => "delete",
-        _ => throw new InvalidOperationException($"There is no word for the operation '{Request.Kind}'."),
+        _ => throw new InvalidOperationException($"The scenario format has no keyword for the operation '{Request.Kind}'."),
     };
 
     private IEnumerable<string> RequestJson() => Request switch

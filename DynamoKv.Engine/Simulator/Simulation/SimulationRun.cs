@@ -113,10 +113,10 @@ public sealed partial class SimulationRun : IDisposable
     public string? StoppedBecause => !HasStopped ? null : Log.Count >= _options.MaxLogEntries
         ? string.Create(
             CultureInfo.InvariantCulture,
-            $"The log has reached its limit of {_options.MaxLogEntries:N0} entries: go back in time or start a new run.")
+            $"The event log has reached its limit of {_options.MaxLogEntries:N0} events. Rewind the run or start a new one.")
         : string.Create(
             CultureInfo.InvariantCulture,
-            $"More than {_options.MaxWaitingEvents:N0} events wait, the most that a run may have: go back in time or start a new run.");
+            $"The run has exceeded its limit of {_options.MaxWaitingEvents:N0} pending events. Rewind the run or start a new one.");
 
     private bool HasStopped => Entries.Count >= _options.MaxLogEntries || _world.Queue.Count > _options.MaxWaitingEvents;
 
@@ -233,10 +233,9 @@ public sealed partial class SimulationRun : IDisposable
     /// <summary>Why an action would be refused now, in a sentence; null: it would be done.</summary>
     public string? ProblemWith(ScenarioAction action) =>
         StoppedBecause
-        ?? ActionRules.ProblemAnyTime(action, _world.Nodes)
-        ?? ActionRules.ProblemNow(action, _world)
+        ?? LoggedText.ForDisplayOrNull(ActionRules.ProblemAnyTime(action, _world.Nodes) ?? ActionRules.ProblemNow(action, _world))
         ?? (action is RequestAction { Request: var request } && !_world.Clients.IsFresh(request.Operation)
-            ? $"The operation {request.Operation} was there before: take a new one."
+            ? $"Operation ID {request.Operation} has already been used. Use a new ID."
             : null);
 
     /// <summary>
@@ -295,5 +294,5 @@ public sealed partial class SimulationRun : IDisposable
 
     private int PositionOf(NodeId node) => _world.Nodes.Contains(node)
         ? _world.Nodes[node]
-        : throw new ArgumentException($"There is no node '{node.Value}' in this cluster: it has {_world.Nodes}.", nameof(node));
+        : throw new ArgumentException(CommonErrors.UnknownNode(node, _world.Nodes.ToString()), nameof(node));
 }

@@ -9,6 +9,7 @@ namespace DynamoKv.Engine.Simulation;
 /// <param name="By">How much longer a request takes.</param>
 public sealed record SlowNodeAction(string Fault, NodeId Node, Latency By) : FaultAction(Fault)
 {
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => $"a slow node {Node}: {(By is ConstantLatency constant ? ScenarioText.Duration(constant.Value) : By)} more a request";
 

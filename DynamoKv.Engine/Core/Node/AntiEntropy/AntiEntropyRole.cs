@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Node.AntiEntropy;
 /// </summary>
 internal sealed class AntiEntropyRole
 {
-    private const string Off = "Anti-entropy is switched off in this cluster: switch it on in the scenario.";
+    private const string Off = "Anti-entropy is disabled in this cluster. Enable it in the scenario.";
 
     private readonly NodeScope _scope;
     private readonly LocalReplica _local;
@@ -76,7 +76,7 @@ internal sealed class AntiEntropyRole
             case NodeTimer.ExchangeTimeout or NodeTimer.ExchangeRested: break; // of a comparison that is over
             case NodeTimer.BuildTrees build: _trees.On(build); break;
             case NodeTimer.ScrubRows scrub: _trees.On(scrub); break;
-            default: throw new InvalidOperationException($"{_scope.Self} does not know the timer {timer.GetType().Name}.");
+            default: throw new InvalidOperationException($"Node {_scope.Self} cannot handle the timer type {timer.GetType().Name}.");
         }
     }
 
@@ -93,7 +93,7 @@ internal sealed class AntiEntropyRole
                 break;
             case NodeCommand.PauseAntiEntropy: Pause(command.Number); break;
             case NodeCommand.ResumeAntiEntropy: Resume(command.Number); break;
-            default: throw new InvalidOperationException($"{_scope.Self} does not know the command {command.GetType().Name}.");
+            default: throw new InvalidOperationException($"Node {_scope.Self} cannot handle the command type {command.GetType().Name}.");
         }
     }
 
@@ -261,7 +261,7 @@ internal sealed class AntiEntropyRole
             }
         }
 
-        Answer(new CommandAnswer.Done(number, $"{_scope.Self} takes part in anti-entropy only when somebody asks for it."));
+        Answer(new CommandAnswer.Done(number, $"Anti-entropy is paused on node {_scope.Self}. It now runs only on request."));
     }
 
     private void Resume(long number)
@@ -272,7 +272,7 @@ internal sealed class AntiEntropyRole
             _scope.Outbox.Trace(new TraceEvent.AntiEntropyResumed());
         }
 
-        Answer(new CommandAnswer.Done(number, $"{_scope.Self} takes part in anti-entropy."));
+        Answer(new CommandAnswer.Done(number, $"Anti-entropy is active on node {_scope.Self}."));
     }
 
     private void Answer(CommandAnswer answer) => _scope.Outbox.Answer(answer);

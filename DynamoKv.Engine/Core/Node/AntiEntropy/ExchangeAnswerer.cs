@@ -37,7 +37,7 @@ internal sealed class ExchangeAnswerer(NodeScope scope, LocalReplica local, Fore
             compare.Exchange, compare.Step, MerkleDescent.Answer(view, compare.Nodes)),
         Message.ListKeys list => List(list, view),
         Message.SwapVersions swap => Swap(swap),
-        _ => throw new InvalidOperationException($"{scope.Self} does not know the question {question.GetType().Name}."),
+        _ => throw new InvalidOperationException($"Node {scope.Self} cannot handle the request type {question.GetType().Name}."),
     };
 
     private Message.KeysListed List(Message.ListKeys question, MerkleView view)

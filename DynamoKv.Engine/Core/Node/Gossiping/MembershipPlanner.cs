@@ -37,7 +37,7 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
         }
         catch (StoreFullException full)
         {
-            scope.Outbox.Answer(new CommandAnswer.Refused(command.Number, full.Message));
+            scope.Outbox.Answer(new CommandAnswer.Refused(command.Number, LoggedText.ForDisplay(full.Message)));
         }
     }
 
@@ -66,16 +66,16 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
     private CommandAnswer Answer(NodeCommand.OfMembership command) => command switch
     {
         NodeCommand.StageJoin or NodeCommand.StageLeave or NodeCommand.StageQuorum or NodeCommand.CommitPlan or NodeCommand.ForgetMember when IsStranger =>
-            new CommandAnswer.Refused(command.Number, $"{scope.Self} is no member itself: ask a member."),
-        NodeCommand.StageJoin join => Stage(join.Number, JoinProblem(join), Joining(join), $"{join.Node} would join"),
-        NodeCommand.StageLeave leave => Stage(leave.Number, LeaveProblem(leave.Node), Leaving(leave.Node), $"{leave.Node} would leave"),
+            new CommandAnswer.Refused(command.Number, $"Node {scope.Self} is not a member of the cluster. Send the command to a member."),
+        NodeCommand.StageJoin join => Stage(join.Number, JoinProblem(join), Joining(join), $"Node {join.Node} is staged to join"),
+        NodeCommand.StageLeave leave => Stage(leave.Number, LeaveProblem(leave.Node), Leaving(leave.Node), $"Node {leave.Node} is staged to leave"),
         NodeCommand.StageQuorum quorum => Stage(quorum),
         NodeCommand.ShowPlan show => new CommandAnswer.PlanShown(
-            show.Number, IsEmpty ? $"Nothing is planned at {scope.Self}." : Summary(), Plan()),
+            show.Number, IsEmpty ? $"No changes are staged on node {scope.Self}." : Summary(), Plan()),
         NodeCommand.ClearPlan clear => Clear(clear),
         NodeCommand.CommitPlan order => Commit(order.Number, isLost: false),
         NodeCommand.ForgetMember lost => Forget(lost),
-        _ => throw new InvalidOperationException($"{scope.Self} does not know the command {command.GetType().Name}."),
+        _ => throw new InvalidOperationException($"Node {scope.Self} cannot handle the command type {command.GetType().Name}."),
     };
 
     /// <summary>A node that has heard of a cluster without belonging to it changes nothing there.</summary>
@@ -101,14 +101,14 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
 
         Keep();
         scope.Outbox.Trace(new TraceEvent.ChangeStaged(record.Id, record.Phase == MemberPhase.Joining));
-        return new CommandAnswer.PlanShown(number, $"{what}: look at the plan at {scope.Self}, then commit or clear it.", Plan());
+        return new CommandAnswer.PlanShown(number, $"{what}. Review the plan on node {scope.Self}, then commit or clear it.", Plan());
     }
 
     private CommandAnswer Stage(NodeCommand.StageQuorum command)
     {
         var quorum = command.Quorum;
-        var problem = view().Members.IsEmpty ? $"{scope.Self} belongs to no cluster itself: ask a member."
-            : quorum.Problem() ?? (quorum == scope.Quorum ? $"{PlanWords.Of(quorum)} already: there is nothing to change." : null);
+        var problem = view().Members.IsEmpty ? $"Node {scope.Self} does not belong to a cluster. Send the command to a cluster member."
+            : quorum.Problem() ?? (quorum == scope.Quorum ? $"The cluster already uses {PlanWords.Of(quorum)}. There is nothing to change." : null);
         if (problem is not null)
         {
             return new CommandAnswer.Refused(command.Number, problem);
@@ -118,14 +118,14 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
         Keep();
         return new CommandAnswer.PlanShown(
             command.Number,
-            string.Join(' ', [$"{PlanWords.Of(quorum)} would hold: look at the plan at {scope.Self}, then commit or clear it.", .. PlanWords.Risks(quorum, CountNext())]),
+            string.Join(' ', [$"A change to {PlanWords.Of(quorum)} is staged. Review the plan on node {scope.Self}, then commit or clear it.", .. PlanWords.Risks(quorum, CountNext())]),
             Plan());
     }
 
     private CommandAnswer.Done Clear(NodeCommand.ClearPlan command)
     {
         Empty(isCommitted: false);
-        return new CommandAnswer.Done(command.Number, $"The plan at {scope.Self} is empty now: nothing of it was done.");
+        return new CommandAnswer.Done(command.Number, $"The plan on node {scope.Self} was cleared. No changes were applied.");
     }
 
     /// <summary>
@@ -134,7 +134,8 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
     private CommandAnswer Forget(NodeCommand.ForgetMember lost)
     {
         var newcomer = lost.By is { } by && view().Find(by.Node)?.Record is not { Phase: not MemberPhase.Removed } ? by : null;
-        var problem = IsEmpty ? _change.LossProblem(lost) ?? (newcomer is null ? null : JoinProblem(newcomer)) : $"A plan is open at {scope.Self}: commit or clear it first.";
+        var problem = IsEmpty ? _change.LossProblem(lost) ?? (newcomer is null ? null : JoinProblem(newcomer))
+            : $"Node {scope.Self} has staged changes. Commit or clear the plan first.";
         if (problem is not null)
         {
             return new CommandAnswer.Refused(lost.Number, problem);
@@ -148,7 +149,7 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
 
         if (IsEmpty)
         {
-            return new CommandAnswer.Done(lost.Number, $"{lost.Node} is no member any more, and nobody waits for it.");
+            return new CommandAnswer.Done(lost.Number, $"Node {lost.Node} is no longer a member, and the cluster is not waiting for it.");
         }
 
         var answer = Commit(lost.Number, isLost: true);
@@ -159,8 +160,8 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
     private CommandAnswer Commit(long number, bool isLost)
     {
         var isAmending = view().IsChanging && !(_quorum is null && _change.CallsOffJoins(_staged));
-        var problem = IsEmpty ? $"Nothing is planned at {scope.Self}: stage a join, a leave or other numbers first."
-            : isAmending && !(_quorum is null && _change.IsAmendedBy(_staged.Values)) ? _change.Waiting(again: isLost ? "ask" : "commit")
+        var problem = IsEmpty ? $"No changes are staged on node {scope.Self}. Stage a join, a leave, or a change to N, R and W first."
+            : isAmending && !(_quorum is null && _change.IsAmendedBy(_staged.Values)) ? _change.Waiting(again: isLost ? "Try" : "Commit")
             : MembershipRules.Problem(view(), [.. _staged.Values], scope.Rings.Options, isLost ? 1 : Replicas) ?? QuorumProblem();
         if (problem is not null)
         {
@@ -174,7 +175,7 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
             new Instant(Math.Max(scope.Now.Microseconds, (view().Numbers?.ChangedAt.Microseconds ?? 0) + 1)));
         Empty(isCommitted: true);
         commit(planned);
-        return new CommandAnswer.Done(number, $"{summary} Everybody hears of it by gossip, and the keys begin to move.");
+        return new CommandAnswer.Done(number, $"{summary} Gossip will spread the change to all members, and key transfers will begin.");
     }
 
     private void Empty(bool isCommitted)
@@ -219,9 +220,11 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
         var silent = members.Where(member => !scope.IsReachable(member)).ToList();
         var old = members.Where(member => view().Find(member) is { Pulse.KnowsNumbers: false }).ToList();
         return silent.Count > 0
-            ? $"A change of N, R and W needs every member, and {string.Join(", ", silent)} can't be reached: start {PlanWords.Them(silent.Count)} first, or plan the leave."
+            ? $"{PlanWords.Do(silent, "is", "are")} unreachable, and changing N, R and W requires every member. "
+                + $"Start {PlanWords.Them(silent.Count)} first, or stage {PlanWords.Them(silent.Count)} to leave."
             : old.Count == 0 ? null
-            : $"{PlanWords.Do(old, "was", "were")} not heard yet, or can't change N, R and W in that version: try again in a moment, or upgrade first.";
+            : $"{PlanWords.Do(old, "has", "have")} not yet reported support for changing N, R and W. "
+                + $"Try again in a moment, or upgrade {PlanWords.Them(old.Count)} first.";
     }
 
     private string Summary() => PlanWords.Summary(Staged(MemberPhase.Joining), Staged(MemberPhase.Leaving), _quorum, CountNext());
@@ -231,12 +234,14 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
     private ImmutableArray<NodeId> Staged(MemberPhase phase) => [.. _staged.Values.Where(record => record.Phase == phase).Select(record => record.Id)];
 
     private string? JoinProblem(NodeCommand.StageJoin join) =>
-        view().Members.IsEmpty ? $"{scope.Self} belongs to no cluster itself: ask a member."
-        : join.Tokens is < 1 or > RingMember.MaxTokens ? $"{join.Node} would have {join.Tokens} tokens: use 1 to {RingMember.MaxTokens}."
+        view().Members.IsEmpty ? $"Node {scope.Self} does not belong to a cluster. Send the command to a cluster member."
+        : join.Tokens is < 1 or > RingMember.MaxTokens ? $"Node {join.Node} cannot join with {join.Tokens} tokens. Use 1 to {RingMember.MaxTokens}."
         : view().Find(join.Node) is not { Record: var known } ? null
-        : known.Phase != MemberPhase.Removed ? $"{join.Node} is a member already ({PlanWords.Of(known.Phase)}): choose another id, or let it leave first."
+        : known.Phase != MemberPhase.Removed
+            ? $"Node {join.Node} is already a member (state: {PlanWords.Of(known.Phase)}). Choose a different node ID, or remove the existing member first."
         : known.Address != join.Address && known.Address.Length > 0 && !scope.IsSilent(join.Node)
-            ? $"{join.Node} was a member at {known.Address} and still runs there, not at {join.Address}: stop it, or choose another id for another machine."
+            ? $"Node {join.Node} cannot join from {join.Address} because a former member with that ID is still running at {known.Address}. "
+                + "Stop the old node, or choose a different ID for the new one."
         : null;
 
     private MemberRecord Joining(NodeCommand.StageJoin join)
@@ -249,9 +254,10 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
 
     private string? LeaveProblem(NodeId node) => view().Find(node)?.Record.Phase switch
     {
-        null => $"{node} is no member: it can't leave.",
+        null => $"Node {node} cannot leave because it is not a member of the cluster.",
         MemberPhase.Joined or MemberPhase.Joining => null,
-        { } phase => $"{node} is {PlanWords.Of(phase)} already.",
+        MemberPhase.Leaving => $"Node {node} is already leaving the cluster.",
+        _ => $"Node {node} has already been removed from the cluster.",
     };
 
     // Who is still joining leaves as if its join had ended.

@@ -113,7 +113,7 @@ internal sealed class MembershipRole
         if (_scope.Options.Gossip is null)
         {
             _scope.Outbox.Answer(new CommandAnswer.Refused(
-                command.Number, "This cluster runs without gossip, so its members can't change: switch gossip on."));
+                command.Number, "The membership cannot change because gossip is disabled in this cluster. Enable gossip first."));
             return;
         }
 

@@ -10,9 +10,9 @@ internal static class PlanWords
     /// <param name="members">How many members there are now that stay or join.</param>
     public static string Summary(ImmutableArray<NodeId> joining, ImmutableArray<NodeId> leaving, Quorum? quorum, int members) => string.Join(' ', (string[])
     [
-        .. joining.IsEmpty ? [] : new[] { Do(joining, "joins", "join") + "." },
-        .. leaving.IsEmpty ? [] : new[] { Do(leaving, "leaves", "leave") + "." },
-        .. quorum is null ? [] : (string[])[$"{Of(quorum)} will hold.", .. Risks(quorum, members)],
+        .. joining.IsEmpty ? [] : new[] { $"{Nodes(joining)} will join the cluster." },
+        .. leaving.IsEmpty ? [] : new[] { $"{Nodes(leaving)} will leave the cluster." },
+        .. quorum is null ? [] : (string[])[$"The cluster will use {Of(quorum)}.", .. Risks(quorum, members)],
     ]);
 
     /// <summary>What whoever plans such numbers should know, a sentence each.</summary>
@@ -20,8 +20,8 @@ internal static class PlanWords
     {
         if (members > 1 && Math.Max(quorum.R, quorum.W) >= members)
         {
-            var failing = quorum.W < members ? "reads fail" : quorum.R < members ? "writes fail" : "nothing works";
-            yield return $"With {members} members all of them have to answer: {failing} while one is down.";
+            var failing = quorum.W < members ? "reads" : quorum.R < members ? "writes" : "reads and writes";
+            yield return $"All {members} members must respond, so {failing} will fail while any member is down.";
         }
 
         if (quorum.Weakness is { } weakness)
@@ -30,9 +30,12 @@ internal static class PlanWords
         }
     }
 
-    /// <summary>"a joins", "a, b join".</summary>
+    /// <summary>"Node a is", "Nodes a, b are".</summary>
     public static string Do(IReadOnlyCollection<NodeId> nodes, string one, string several) =>
-        $"{string.Join(", ", nodes)} {(nodes.Count == 1 ? one : several)}";
+        $"{Nodes(nodes)} {(nodes.Count == 1 ? one : several)}";
+
+    private static string Nodes(IReadOnlyCollection<NodeId> nodes) =>
+        $"{(nodes.Count == 1 ? "Node" : "Nodes")} {string.Join(", ", nodes)}";
 
     public static string Them(int count) => count == 1 ? "it" : "them";
 

@@ -11,22 +11,29 @@ internal sealed class RunningChange(NodeScope scope, Func<MembershipView> view)
     public string Waiting(string again)
     {
         var waiting = view().NotReady();
-        return $"A change is under way and waits for {string.Join(", ", waiting)}: {again} again when it has ended.{AdviceOn(waiting)}";
+        return $"Another cluster change is in progress and is waiting for {string.Join(", ", waiting)}. "
+            + $"{again} again when it has finished.{AdviceOn(waiting)}";
     }
 
     /// <summary>What to do about those who are silent; empty: nobody is.</summary>
     public string AdviceOn(ImmutableArray<NodeId> nodes)
     {
         var silent = nodes.RemoveAll(node => scope.IsReachable(node) && !scope.Peers.IsSuspect(node) && !scope.IsSilent(node));
-        return silent.IsEmpty ? "" : $" {PlanWords.Do(silent, "is", "are")} silent: start {PlanWords.Them(silent.Length)}, or replace or forget what never returns.";
+        return silent.IsEmpty ? ""
+            : $" {PlanWords.Do(silent, "is", "are")} not responding. Start {PlanWords.Them(silent.Length)}, "
+                + "or use 'replace' or 'forget' for a node that is permanently lost.";
     }
 
     /// <summary>Why a member can't be taken for lost; null: it can.</summary>
     public string? LossProblem(NodeCommand.ForgetMember lost) =>
-        view().Find(lost.Node) is null ? $"{lost.Node} is no member: there is nothing to forget."
-        : lost.Node == scope.Self ? $"{lost.Node} works: it can't forget itself."
-        : lost.By?.Node == lost.Node ? $"{lost.Node} can't take its own place by another name: start it with an empty data folder and a seed, and the others fill it."
-        : !scope.IsSilent(lost.Node) ? $"{lost.Node} answers, or did a moment ago: wait ten seconds if it is dead; else stop it first, or plan that it leaves."
+        view().Find(lost.Node) is null ? $"Cannot remove node {lost.Node} because it is not a member of the cluster."
+        : lost.Node == scope.Self ? $"Node {lost.Node} is running and cannot remove itself as a lost node."
+        : lost.By?.Node == lost.Node
+            ? $"Node {lost.Node} cannot replace itself. To keep the same ID, start it with an empty data folder and a seed node. "
+                + "The other members will then rebuild its data."
+        : !scope.IsSilent(lost.Node)
+            ? $"Node {lost.Node} responded recently. If it has just failed, wait 10 gossip rounds (10 seconds by default) "
+                + "and try again. Otherwise, stop it first or stage it to leave."
         : null;
 
     /// <summary>

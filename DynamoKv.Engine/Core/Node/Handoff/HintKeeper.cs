@@ -92,7 +92,7 @@ internal sealed class HintKeeper(NodeScope scope, LocalReplica local)
         }
     }
 
-    private HandoffOptions Options => scope.Options.Handoff ?? throw new InvalidOperationException($"{scope.Self} keeps no hints.");
+    private HandoffOptions Options => scope.Options.Handoff ?? throw new InvalidOperationException($"Hinted handoff is disabled on node {scope.Self}.");
 
     private void DropWhatIsTooMuch(NodeId target)
     {

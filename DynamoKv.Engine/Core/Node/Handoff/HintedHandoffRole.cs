@@ -37,7 +37,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             case Message.HintDelivery delivery: Receive(delivery, sender); break;
             case Message.HintAcknowledged acknowledged: OnAcknowledged(acknowledged, sender); break;
             case Message.HintRefused: _underWay.Remove(sender); break;
-            default: throw new InvalidOperationException($"{scope.Self} does not know the message {message.GetType().Name}.");
+            default: throw new InvalidOperationException($"Node {scope.Self} cannot handle the message type {message.GetType().Name}.");
         }
     }
 
@@ -56,7 +56,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
                 hints.DropExpired(more.Target);
                 break;
             default:
-                throw new InvalidOperationException($"{scope.Self} does not know the timer {timer.GetType().Name}.");
+                throw new InvalidOperationException($"Node {scope.Self} cannot handle the timer type {timer.GetType().Name}.");
         }
     }
 
@@ -64,7 +64,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     {
         if (command is not NodeCommand.DeliverHints deliver)
         {
-            throw new InvalidOperationException($"{scope.Self} does not know the command {command.GetType().Name}.");
+            throw new InvalidOperationException($"Node {scope.Self} cannot handle the command type {command.GetType().Name}.");
         }
 
         var tried = 0L;
@@ -79,8 +79,8 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         }
 
         scope.Outbox.Answer(new CommandAnswer.Done(command.Number, tried == 0
-            ? $"{scope.Self} keeps no hint{(deliver.Target is { } target ? $" for {target}" : "")}: there is nothing to deliver."
-            : $"{scope.Self} tries to hand over {tried} hint(s)."));
+            ? $"Node {scope.Self} has no hints to deliver{(deliver.Target is { } target ? $" to {target}" : "")}."
+            : $"Node {scope.Self} is trying to deliver {CountedNoun.Of(tried, "hint")}."));
     }
 
     /// <summary>What is kept, for whom.</summary>

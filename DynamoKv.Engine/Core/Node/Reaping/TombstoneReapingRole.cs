@@ -33,7 +33,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local)
             case Message.ReapProposed proposed: _witness.Answer(proposed, sender); break;
             case Message.ReapAnswered answered: Take(answered, sender); break;
             case Message.ReapAgreed agreed: _witness.On(agreed, sender); break;
-            default: throw new InvalidOperationException($"{scope.Self} does not know the message {message.GetType().Name}.");
+            default: throw new InvalidOperationException($"Node {scope.Self} cannot handle the message type {message.GetType().Name}.");
         }
     }
 
@@ -51,7 +51,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local)
     {
         if (scope.Options.Reaping is null)
         {
-            scope.Outbox.Answer(new CommandAnswer.Refused(command.Number, "This cluster keeps tombstones for ever: switch reaping on."));
+            scope.Outbox.Answer(new CommandAnswer.Refused(command.Number, "Tombstone reaping is disabled in this cluster. Enable it first."));
             return;
         }
 
@@ -59,13 +59,18 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local)
         if (_round is not null)
         {
             scope.Outbox.Answer(new CommandAnswer.Done(
-                command.Number, $"{scope.Self} asks everybody about {_round.Keys.Length} key(s) already, and soon a second time."));
+                command.Number,
+                $"Node {scope.Self} is already checking with the other members whether it can reap {CountedNoun.Of(_round.Keys.Length, "deleted key")}. "
+                    + "A second check will follow shortly."));
             return;
         }
 
         var found = Propose(isByHand: true);
         scope.Outbox.Answer(new CommandAnswer.Done(
-            command.Number, found == 0 ? $"{scope.Self} finds no tombstone past its grace period." : $"{scope.Self} asks everybody about {found} key(s)."));
+            command.Number,
+            found == 0
+                ? $"Node {scope.Self} found no tombstones older than the grace period."
+                : $"Node {scope.Self} is checking with the other members whether it can reap {CountedNoun.Of(found, "deleted key")}."));
     }
 
     private void OnDue(NodeTimer timer)

@@ -52,7 +52,7 @@ internal sealed class IncomingRows(NodeId giver, NodeId? insteadOf, TransferProg
     {
         var (keys, bytes) = Meter.PerSecond(scope.Now);
         var problem = Progress.IsDone ? null
-            : Problem ?? (scope.IsReachable(Giver) ? null : $"{Giver} can't be reached");
+            : Problem ?? (scope.IsReachable(Giver) ? null : $"{Giver} is unreachable");
         var state = incoming.IsDone || Progress.IsDone ? TransferState.Done
             : isPausedHere || IsPaused ? TransferState.Paused
             : problem is not null || Silences > 0 ? TransferState.Waiting

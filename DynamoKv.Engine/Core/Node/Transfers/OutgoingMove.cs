@@ -42,7 +42,7 @@ internal sealed class OutgoingMove(RangeMove move, bool isOwn)
     {
         var (keys, bytes) = _meter.PerSecond(scope.Now);
         var isSilent = LastWord is not { } word || scope.Now - word > scope.Options.Transfers.RetryAfter * 2;
-        var problem = IsDone || scope.IsReachable(Move.Target) ? null : $"{Move.Target} can't be reached";
+        var problem = IsDone || scope.IsReachable(Move.Target) ? null : $"{Move.Target} is unreachable";
         var state = IsDone ? TransferState.Done
             : isPaused ? TransferState.Paused
             : problem is not null || (WasAsked && isSilent) ? TransferState.Waiting

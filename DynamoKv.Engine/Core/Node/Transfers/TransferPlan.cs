@@ -52,6 +52,7 @@ internal sealed class TransferPlan
     /// <summary>"F joins", "C leaves"; all of a change's reasons where the two nodes are none of them.</summary>
     public string ReasonOf(RangeMove move)
     {
+        // The reasons are hashed in the event log and must not change. LoggedText rewords them for display.
         var joins = Missing(_next, Placement.Current);
         var leaves = Missing(Placement.Current, _next);
         var reasons = joins.Contains(move.Target) ? [Joins(move.Target)]

@@ -178,7 +178,7 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
         var progress = stream.Progress.After(batch);
         isStored = isStored && notes.Keep(incoming.Move, stream.Giver, progress);
         stream.Progress = isStored ? progress : stream.Progress;
-        stream.Problem = isStored ? null : $"the disk of {scope.Self} is full";
+        stream.Problem = isStored ? null : $"the disk on {scope.Self} is full";
         return isStored;
     }
 

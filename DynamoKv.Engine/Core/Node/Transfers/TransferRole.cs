@@ -77,8 +77,8 @@ internal sealed class TransferRole
             _ => throw Unknown(command),
         };
         _scope.Outbox.Answer(Switch(isPaused)
-            ? new CommandAnswer.Done(command.Number, $"Transfers {(isPaused ? "are paused" : "go on")} at {_scope.Self}.")
-            : new CommandAnswer.Refused(command.Number, $"The disk of {_scope.Self} is full: make room, then ask again."));
+            ? new CommandAnswer.Done(command.Number, $"Transfers {(isPaused ? "are paused" : "have resumed")} on node {_scope.Self}.")
+            : new CommandAnswer.Refused(command.Number, $"The disk on node {_scope.Self} is full. Free up disk space and try again."));
     }
 
     public TransferSnapshot Snapshot() =>
@@ -139,5 +139,5 @@ internal sealed class TransferRole
     }
 
     private InvalidOperationException Unknown(object what) =>
-        new($"{_scope.Self} does not know {what.GetType().Name}.");
+        new($"Node {_scope.Self} cannot handle input of type {what.GetType().Name}.");
 }

@@ -56,7 +56,7 @@ public abstract record ScriptStart
             StepEnd.Ok => "ok",
             StepEnd.Fail => "fail",
             StepEnd.Done => "done",
-            _ => throw new InvalidOperationException($"A step can't end by '{End}'."),
+            _ => throw new InvalidOperationException($"Unknown step outcome '{End}'."),
         };
     }
 }

@@ -10,7 +10,7 @@ internal sealed record MixtureLatency : Latency
     {
         if (parts.IsDefaultOrEmpty || parts.Any(part => !(part.Weight > 0) || double.IsInfinity(part.Weight)))
         {
-            throw new ArgumentException("A mixture needs at least one part, and each part a weight above zero.", nameof(parts));
+            throw new ArgumentException("A mixture distribution needs at least one component, and every weight must be greater than zero.", nameof(parts));
         }
 
         _parts = parts;

@@ -25,5 +25,5 @@ internal static class Rounding
 
     /// <summary>Refuses a negative duration.</summary>
     public static TimeSpan NotNegative(TimeSpan value, string name) =>
-        value >= TimeSpan.Zero ? value : throw new ArgumentOutOfRangeException(name, value, "A delay can't be negative.");
+        value >= TimeSpan.Zero ? value : throw new ArgumentOutOfRangeException(name, value, "A delay cannot be negative.");
 }

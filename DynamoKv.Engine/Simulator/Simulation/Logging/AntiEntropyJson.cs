@@ -48,7 +48,7 @@ internal static class AntiEntropyJson
             case TraceEvent.AntiEntropyPaused or TraceEvent.AntiEntropyResumed:
                 break; // the name says all
             default:
-                throw new InvalidOperationException($"The log has no words for {what.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {what.GetType().Name}.");
         }
     }
 
@@ -92,7 +92,7 @@ internal static class AntiEntropyJson
                 json.WriteString("reason", refused.Reason.ToString());
                 break;
             default:
-                throw new InvalidOperationException($"The log has no words for {message.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {message.GetType().Name}.");
         }
     }
 

@@ -29,7 +29,7 @@ internal static class ClientEventJson
                 json.WriteString("reason", left.Reason.ToString());
                 break;
             default:
-                throw new InvalidOperationException($"The log has no words for {what.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {what.GetType().Name}.");
         }
     }
 }

@@ -33,7 +33,7 @@ internal static class HandoffJson
                 json.WriteNodes("owners", redirected.Owners);
                 break;
             default:
-                throw new InvalidOperationException($"The log has no words for {what.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {what.GetType().Name}.");
         }
     }
 
@@ -52,7 +52,7 @@ internal static class HandoffJson
             case Message.HintRefused:
                 break; // the key says all
             default:
-                throw new InvalidOperationException($"The log has no words for {message.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {message.GetType().Name}.");
         }
     }
 }

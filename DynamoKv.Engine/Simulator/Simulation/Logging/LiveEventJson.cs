@@ -50,7 +50,7 @@ internal static class LiveEventJson
             case WorldEvent.MemberGone:
                 break; // its name says all
             default:
-                throw new InvalidOperationException($"The log has no words for {what.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {what.GetType().Name}.");
         }
     }
 }

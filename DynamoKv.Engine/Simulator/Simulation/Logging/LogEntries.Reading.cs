@@ -17,7 +17,7 @@ internal sealed partial class LogEntries
         EntryKind.AnswerCounted => new TraceEvent.AnswerCounted(reader.Operation(), reader.Node()!.Value, reader.Flag(), (int)reader.Signed(), (int)reader.Signed()),
         EntryKind.OperationSettled => new TraceEvent.OperationSettled((ClientResponse)reader.About()),
         EntryKind.ClientAnswered => new TraceEvent.ClientAnswered((ClientResponse)reader.About()),
-        _ => throw reader.Bad($"there is no entry of kind {head.Kind}"),
+        _ => throw reader.Bad($"unknown entry kind {head.Kind}"),
     };
 
     private static WorldEvent.MessageSent ReadSent(ref LogReader reader, in Head head)
@@ -41,7 +41,7 @@ internal sealed partial class LogEntries
             MessageKind.ForwardedResponse => new Message.ForwardedResponse(reader.Operation(), (ClientResponse)reader.About()),
             MessageKind.Get => new Message.ReplicaGet(reader.Operation(), reader.Key(), reader.Signed()),
             MessageKind.GetAnswered => new Message.ReplicaGetAnswered(reader.Operation(), (SiblingSet)reader.About()),
-            _ => throw reader.Bad($"there is no message of kind {kind}"),
+            _ => throw reader.Bad($"unknown message kind {kind}"),
         };
     }
 

@@ -72,7 +72,7 @@ internal sealed partial class LogEntries(NodeTable nodes) : IReadOnlyList<LogEnt
         if ((known.At, known.Node, known.Cause) != (again.At, again.Node, again.Cause))
         {
             throw new InvalidOperationException(
-                $"Done again, a run takes another course at entry {Count + 1}: {known.At} s, {known.Node} became {again.At} s, {again.Node}.");
+                $"The replay diverged from the original run at event {Count + 1}. Expected {known.At} s on node '{known.Node}', but got {again.At} s on node '{again.Node}'.");
         }
     }
 

@@ -10,7 +10,7 @@ internal ref struct LogReader(InternedValues things, long place)
     private CanonicalReader _bytes = new(things.Bytes.From(place), "log");
 
     /// <summary>Reads what the piece is about.</summary>
-    public object About() => _bytes.Number(0, "a place") is var about && InternedValues.IsHeld(about) ? things.At(about) : things.At((place << 1) - about);
+    public object About() => _bytes.Number(0, "an offset") is var about && InternedValues.IsHeld(about) ? things.At(about) : things.At((place << 1) - about);
 
     public byte Byte() => _bytes.Byte("a byte");
 
@@ -24,7 +24,7 @@ internal ref struct LogReader(InternedValues things, long place)
     public ReadOnlyMemory<byte> Memory(long length)
     {
         var left = _bytes.Left;
-        return things.Bytes.Memory(place, left, _bytes.Bytes(length, "bytes").Length);
+        return things.Bytes.Memory(place, left, _bytes.Bytes(length, "a byte string").Length);
     }
 
     public SiblingSet Versions() => SiblingSetFormat.Read(ref _bytes);

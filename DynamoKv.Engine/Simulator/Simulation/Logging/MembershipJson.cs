@@ -45,7 +45,7 @@ internal static class MembershipJson
                 json.WriteNumber("epoch", completed.Epoch);
                 break;
             default:
-                throw new InvalidOperationException($"The log has no words for {what.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {what.GetType().Name}.");
         }
     }
 

@@ -88,7 +88,7 @@ internal static class MessageJson
                 ReapingJson.Write(json, reaping);
                 break;
             default:
-                throw new InvalidOperationException($"The log has no words for {message.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {message.GetType().Name}.");
         }
     }
 }

@@ -22,7 +22,7 @@ internal static class ReapingJson
                 json.WriteBoolean("second", ended.IsSecond);
                 break;
             default:
-                throw new InvalidOperationException($"The log has no words for {what.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {what.GetType().Name}.");
         }
     }
 
@@ -44,7 +44,7 @@ internal static class ReapingJson
                 WriteKeys(json, agreed.Keys);
                 break;
             default:
-                throw new InvalidOperationException($"The log has no words for {message.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {message.GetType().Name}.");
         }
     }
 

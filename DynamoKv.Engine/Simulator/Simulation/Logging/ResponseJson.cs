@@ -76,7 +76,7 @@ internal static class ResponseJson
                 json.WriteNumber("limit", overloaded.Limit);
                 break;
             default:
-                throw new InvalidOperationException($"The log has no words for {response.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {response.GetType().Name}.");
         }
     }
 }

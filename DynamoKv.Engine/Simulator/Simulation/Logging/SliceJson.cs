@@ -28,7 +28,7 @@ internal static class SliceJson
                 json.WriteString("slicesPerSecond", paced.SlicesPerSecond.ToString("0.###", CultureInfo.InvariantCulture));
                 break;
             default:
-                throw new InvalidOperationException($"The log has no words for {what.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {what.GetType().Name}.");
         }
     }
 }

@@ -104,7 +104,7 @@ internal static class TraceEventJson
                 SliceJson.Write(json, what);
                 break;
             default:
-                throw new InvalidOperationException($"The log has no words for {what.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {what.GetType().Name}.");
         }
     }
 }

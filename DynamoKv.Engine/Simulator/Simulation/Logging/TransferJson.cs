@@ -77,7 +77,7 @@ internal static class TransferJson
                 json.WriteKeys(merged.Keys.Select(key => key.Key));
                 break;
             default:
-                throw new InvalidOperationException($"The log has no words for {message.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {message.GetType().Name}.");
         }
     }
 
@@ -110,7 +110,7 @@ internal static class TransferJson
                 json.WriteNodes("others", replaced.Others);
                 break;
             default:
-                throw new InvalidOperationException($"The log has no words for {what.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {what.GetType().Name}.");
         }
     }
 

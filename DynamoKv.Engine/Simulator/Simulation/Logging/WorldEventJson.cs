@@ -60,7 +60,7 @@ internal static class WorldEventJson
             case WorldEvent.NodeRestarted or WorldEvent.NodePaused or WorldEvent.NodeResumed:
                 break; // the node of the line says all
             default:
-                throw new InvalidOperationException($"The log has no words for {what.GetType().Name}.");
+                throw new InvalidOperationException($"The event log cannot serialize the type {what.GetType().Name}.");
         }
     }
 

@@ -44,6 +44,6 @@ public static class PartitionShapes
         PartitionShape.MajoritiesRing => "majorities_ring",
         PartitionShape.Asymmetric => "asymmetric",
         PartitionShape.SwizzleClog => "swizzle_clog",
-        _ => throw new ArgumentOutOfRangeException(nameof(shape), shape, "There is no such shape."),
+        _ => throw new ArgumentOutOfRangeException(nameof(shape), shape, "Unknown network partition shape."),
     };
 }

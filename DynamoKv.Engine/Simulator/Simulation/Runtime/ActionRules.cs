@@ -5,6 +5,8 @@ namespace DynamoKv.Engine.Simulation.Runtime;
 /// </summary>
 internal static class ActionRules
 {
+    // The messages in this class are hashed in the event log when a planned fault is skipped, so they must not change.
+    // LoggedText rewords them for display.
     private const int MaxFaultLength = 63;
 
     /// <summary>What is wrong with it at any time: unknown nodes, numbers out of range.</summary>
@@ -146,8 +148,7 @@ internal static class ActionRules
         ?? ShareProblem(link.Loss, "loss")
         ?? ShareProblem(link.Duplicate, "duplicate");
 
-    /// <summary>Null when a share lies in 0..1; else a sentence.</summary>
-    public static string? ShareProblem(double share, string name) =>
+    private static string? ShareProblem(double share, string name) =>
         share is >= 0 and <= 1 ? null : $"The {name} is {ScenarioText.Number(share)}: give a share between 0 and 1.";
 
     // A clock that loses a whole second a second stands still, and one that loses more would run backwards.

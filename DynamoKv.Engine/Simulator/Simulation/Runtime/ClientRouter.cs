@@ -56,7 +56,7 @@ internal sealed class ClientRouter
     public string? Uncounted => (_workload?.UnservedMissed ?? 0) + (_named?.Records.UnservedMissed ?? 0) is var count and > 0
         ? string.Create(
             CultureInfo.InvariantCulture,
-            $"The records of clients ended at their limit of {_world.Options.MaxClientRecords:N0}, and no figure counts the {count:N0} later attempts that found no node: lower the rate.")
+            $"The run reached its limit of {_world.Options.MaxClientRecords:N0} client records, so the metrics omit {count:N0} later attempts that did not reach a node. Lower the request rate.")
         : null;
 
     /// <summary>The clients that have names; null: there are none.</summary>

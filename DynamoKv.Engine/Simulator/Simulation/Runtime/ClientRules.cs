@@ -23,53 +23,53 @@ internal static class ClientRules
         new("workload.script", $"clients: {problem}") { Id = step };
 
     private static string? SettingProblem(ClientOptions clients) =>
-        (clients.MaxWaiting < 1 ? "max_waiting is below 1: give at least 1." : null)
+        (clients.MaxWaiting < 1 ? "max_waiting must be at least 1." : null)
         ?? (clients.Retry is { } retry ? RetryProblem(retry) : null)
         ?? (clients.Load is { } load ? LoadProblem(load) : null);
 
     private static string? RetryProblem(ClientRetry retry) =>
-        retry.Max < 0 ? $"retry.max is {retry.Max}: give 0 or more."
-        : retry.Timeout <= TimeSpan.Zero ? "retry.timeout is not above zero: say how long a client waits."
-        : retry.Backoff < TimeSpan.Zero || retry.LongestBackoff < retry.Backoff ? "retry.backoff is negative, or longer than the longest: give 0 or more, and at most 'longest_backoff'."
-        : ActionRules.ShareProblem(retry.Jitter, "jitter of retries") ?? ActionRules.ShareProblem(retry.Budget, "budget of retries");
+        retry.Max < 0 ? $"retry.max must be 0 or greater, but it is {retry.Max}."
+        : retry.Timeout <= TimeSpan.Zero ? "retry.timeout must be greater than zero."
+        : retry.Backoff < TimeSpan.Zero || retry.LongestBackoff < retry.Backoff ? "retry.backoff must be between 0 and retry.longest_backoff."
+        : CommonErrors.Fraction(retry.Jitter, "retry jitter") ?? CommonErrors.Fraction(retry.Budget, "retry budget");
 
     private static string? LoadProblem(ClientLoad load)
     {
         if (load.Clients is < 1 or > ClientLoad.MaxClients)
         {
-            return $"load.clients is {load.Clients}: give 1 to {ClientLoad.MaxClients:N0}.";
+            return $"load.clients must be between 1 and {ClientLoad.MaxClients:N0}, but it is {load.Clients}.";
         }
 
         if (load.Stop is { } stop && stop <= load.Start)
         {
-            return "load.stop does not lie after load.start.";
+            return "load.stop must be later than load.start.";
         }
 
         if (load.ValueBytes is < 0 or > MaxValueBytes)
         {
-            return $"load.value_bytes is {load.ValueBytes}: give 0 to {MaxValueBytes:N0}.";
+            return $"load.value_bytes must be between 0 and {MaxValueBytes:N0}, but it is {load.ValueBytes}.";
         }
 
         if (!Enum.IsDefined(load.Puts))
         {
-            return $"load.put: there is no '{load.Puts}'.";
+            return $"load.put: Unknown value '{load.Puts}'.";
         }
 
         return PaceProblem(load.Pace)
             ?? KeyProblem(load.Keys)
-            ?? ActionRules.ShareProblem(load.GetShare, "share of gets")
-            ?? ActionRules.ShareProblem(load.DeleteShare, "share of deletes")
-            ?? ActionRules.ShareProblem(load.GetShare + load.DeleteShare, "share of gets and deletes together");
+            ?? CommonErrors.Fraction(load.GetShare, "fraction of gets")
+            ?? CommonErrors.Fraction(load.DeleteShare, "fraction of deletes")
+            ?? CommonErrors.Fraction(load.GetShare + load.DeleteShare, "combined fraction of gets and deletes");
     }
 
     private static string? PaceProblem(ClientPace pace) => pace switch
     {
         ClientPace.Open open when open.PerSecond is > 0 and <= ClientPace.MaxRate => ChangeProblem(open),
-        ClientPace.Open open => $"load.rate is {ScenarioText.Number(open.PerSecond)}: "
-            + $"give a number above 0 and at most {ClientPace.MaxRate} operations a second.",
-        ClientPace.Closed { Think: null } => "load.think is missing: name a distribution.",
+        ClientPace.Open open => $"load.rate must be greater than 0 and at most {ClientPace.MaxRate} operations per second, "
+            + $"but it is {ScenarioText.Number(open.PerSecond)}.",
+        ClientPace.Closed { Think: null } => "load.think is missing. Specify a distribution for the think time.",
         ClientPace.Closed => null,
-        _ => "load.rate is missing: say open or closed.",
+        _ => "load.rate is missing. Specify 'open' or 'closed'.",
     };
 
     private static string? ChangeProblem(ClientPace.Open pace)
@@ -79,35 +79,36 @@ internal static class ClientRules
         {
             if (change.At < before || change.Over < TimeSpan.Zero)
             {
-                return $"load.rate.changes: the one at {ScenarioText.Duration(change.At)} begins before the one above it is over.";
+                return $"load.rate.changes: The rate change at {ScenarioText.Duration(change.At)} starts before the previous change ends.";
             }
 
             if (change.To is not (>= 0 and <= ClientPace.MaxRate))
             {
-                return $"load.rate.changes: {ScenarioText.Number(change.To)} is no rate: give 0 to {ClientPace.MaxRate} operations a second.";
+                return $"load.rate.changes: The rate must be between 0 and {ClientPace.MaxRate} operations per second, but it is {ScenarioText.Number(change.To)}.";
             }
 
             before = change.At + change.Over;
         }
 
         return pace.Bursts is not { } bursts ? null
-            : bursts.For <= TimeSpan.Zero || bursts.For >= bursts.Every ? "load.rate.bursts: each lasts more than no time and less than 'every'."
-            : bursts.Every < ShortestPeriod ? $"load.rate.bursts: every {ScenarioText.Duration(bursts.Every)} is too often: give at least {ScenarioText.Duration(ShortestPeriod)}."
+            : bursts.For <= TimeSpan.Zero || bursts.For >= bursts.Every ? "load.rate.bursts: 'for' must be greater than zero and less than 'every'."
+            : bursts.Every < ShortestPeriod
+                ? $"load.rate.bursts: 'every' must be at least {ScenarioText.Duration(ShortestPeriod)}, but it is {ScenarioText.Duration(bursts.Every)}."
             : bursts.To is > 0 and <= ClientPace.MaxRate ? null
-            : $"load.rate.bursts: {ScenarioText.Number(bursts.To)} is no rate: give a number above 0 and at most {ClientPace.MaxRate} operations a second.";
+            : $"load.rate.bursts: The rate must be greater than 0 and at most {ClientPace.MaxRate} operations per second, but it is {ScenarioText.Number(bursts.To)}.";
     }
 
     private static string? KeyProblem(KeyChoice keys) =>
-        keys is null || keys.Keys.IsDefaultOrEmpty ? "load.keys is empty: name at least one key."
-        : keys.Keys.Length > KeyChoice.MaxKeys ? $"load.keys has {keys.Keys.Length:N0} keys: give at most {KeyChoice.MaxKeys:N0}."
+        keys is null || keys.Keys.IsDefaultOrEmpty ? "load.keys must contain at least one key."
+        : keys.Keys.Length > KeyChoice.MaxKeys ? $"load.keys has {keys.Keys.Length:N0} keys. The maximum is {KeyChoice.MaxKeys:N0}."
         : keys.Zipf is >= 0 and <= MaxZipf ? null
-        : $"load.keys: the exponent of Zipf's law is {ScenarioText.Number(keys.Zipf)}: give 0 to {MaxZipf}.";
+        : $"load.keys: The Zipf exponent must be between 0 and {MaxZipf}, but it is {ScenarioText.Number(keys.Zipf)}.";
 
     private static IEnumerable<ScenarioError> ScriptProblems(ImmutableArray<ScriptStep> script, NodeTable nodes)
     {
         if (script.Length > MaxSteps)
         {
-            return [Error($"script has {script.Length:N0} steps: give at most {MaxSteps:N0}.")];
+            return [Error($"The script has {script.Length:N0} steps. The maximum is {MaxSteps:N0}.")];
         }
 
         var known = new HashSet<string>(StringComparer.Ordinal);
@@ -118,26 +119,26 @@ internal static class ClientRules
 
     private static ScenarioError? NameProblem(ScriptStep step, HashSet<string> known) =>
         !IsName(step.Id) || !IsName(step.Client)
-            ? Error($"script: the step '{step.Id}' of the client '{step.Client}' needs an id and a client of 1 to {MaxNameLength} characters.", step.Id)
-        : !known.Add(step.Id) ? Error($"script: two steps are called '{step.Id}': an id stands for one step.", step.Id)
+            ? Error($"script: The step ID ('{step.Id}') and the client name ('{step.Client}') must each be 1 to {MaxNameLength} characters long.", step.Id)
+        : !known.Add(step.Id) ? Error($"script: More than one step has the ID '{step.Id}'. Step IDs must be unique.", step.Id)
         : null;
 
     private static string? StepProblem(ScriptStep step, HashSet<string> known, NodeTable nodes) =>
-        (step.Via is { } via && !nodes.Contains(via) ? $"there is no node '{via.Value}' in this cluster: it has {nodes}." : null)
+        (step.Via is { } via && !nodes.Contains(via) ? CommonErrors.UnknownNode(via, nodes.ToString()) : null)
         ?? StartProblem(step, known)
-        ?? (ContextOf(step.Ask) is ScriptContext.OfStep of && !known.Contains(of.Step) ? $"there is no step '{of.Step}' whose context it could take." : null)
+        ?? (ContextOf(step.Ask) is ScriptContext.OfStep of && !known.Contains(of.Step) ? $"'context' refers to step '{of.Step}', which does not exist." : null)
         ?? (step.Ask is ScriptAsk.Add add && (add.Element.Length == 0 || add.Element.Any(char.IsWhiteSpace))
-            ? "an element of a set is a word without spaces."
+            ? "A set element must not be empty or contain whitespace."
             : null);
 
     private static string? StartProblem(ScriptStep step, HashSet<string> known) => step.Start switch
     {
-        ScriptStart.At at when at.Time.Microseconds < 0 => "it lies before the run begins.",
-        ScriptStart.After after when after.Step == step.Id => "it waits for itself.",
-        ScriptStart.After after when !known.Contains(after.Step) => $"there is no step '{after.Step}' for which it could wait.",
-        ScriptStart.After after when after.Delay < TimeSpan.Zero => "its delay is negative.",
+        ScriptStart.At at when at.Time.Microseconds < 0 => "The step is scheduled before the start of the run.",
+        ScriptStart.After after when after.Step == step.Id => "A step cannot wait for itself.",
+        ScriptStart.After after when !known.Contains(after.Step) => $"'after' refers to step '{after.Step}', which does not exist.",
+        ScriptStart.After after when after.Delay < TimeSpan.Zero => "The delay cannot be negative.",
         ScriptStart.At or ScriptStart.After => null,
-        _ => "nobody says when it is taken.",
+        _ => "The step has no start time. Specify 'at' or 'after'.",
     };
 
     private static ScriptContext? ContextOf(ScriptAsk ask) => ask switch

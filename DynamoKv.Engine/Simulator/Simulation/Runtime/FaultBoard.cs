@@ -67,7 +67,7 @@ internal sealed class FaultBoard(World world)
             case ClockAction clock:
                 return world.ProcessOf(clock.Node).Clock.Begin(clock, world.Now);
             default:
-                throw new InvalidOperationException($"The simulator does not know the fault {action.GetType().Name}.");
+                throw new InvalidOperationException($"The simulator does not support the fault type {action.GetType().Name}.");
         }
     }
 

@@ -60,7 +60,7 @@ internal sealed class FaultCourse(World world, PlannedFault fault, Deterministic
         var draws = chance.Stream("choices"); // the same as when it begins
         var expansion = new FaultExpansion(world, fault.Id, draws, selector => SelectorResolver.Resolve(world, selector, null, draws));
         var problems = expansion.Of(fault.What, fault.For).Select(part => part.After > TimeSpan.Zero ? null : ProblemWith(part.Begin)).ToList();
-        return problems.Count == 0 ? $"{fault.Id}: there is nobody and nothing that it could hit now." : problems.Contains(null) ? null : problems[0];
+        return problems.Count == 0 ? $"{fault.Id}: The fault would have no effect because nothing currently matches its target." : problems.Contains(null) ? null : problems[0];
     }
 
     /// <summary>Nothing more comes of it; what it broke is for others to end.</summary>
@@ -141,6 +141,7 @@ internal sealed class FaultCourse(World world, PlannedFault fault, Deterministic
         }
         else if (nodes.IsEmpty)
         {
+            // This text is hashed in the event log and must not change. LoggedText rewords it for display.
             PassOver(name, fault.What.Words, $"Nobody is '{selector}'.");
         }
 

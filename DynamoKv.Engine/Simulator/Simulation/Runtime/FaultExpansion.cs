@@ -43,7 +43,7 @@ internal sealed class FaultExpansion(
         PlannedAction.Cut cut => Cuts(cut, lasting),
         PlannedAction.Link link => Links(link, lasting),
         PlannedAction.Do plain => [Part(plain.Action, lasting)],
-        _ => throw new InvalidOperationException($"The simulator does not know the planned action {action.GetType().Name}."),
+        _ => throw new InvalidOperationException($"The simulator does not support the planned action type {action.GetType().Name}."),
     };
 
     private IEnumerable<FaultPart> Each(NodeSelector selector, TimeSpan? lasting, Func<string, NodeId, ScenarioAction> make)

@@ -77,13 +77,18 @@ internal sealed class FaultPlan : IScheduledTask
     /// <summary>Why a fault can't be put in now, in a sentence; null: it can, and something comes of it.</summary>
     public string? Problem(PlannedFault fault) =>
         PlanRules.ProblemByHand(fault, _world.Scenario, _world.Nodes)
-        ?? (IsInCourse(fault.Id) || _world.Faults.Contains(fault.Id) ? $"A fault '{fault.Id}' is in force already: heal it first or choose another name." : null)
+        ?? (IsInCourse(fault.Id) || _world.Faults.Contains(fault.Id)
+            ? $"A fault named '{fault.Id}' is already active. Heal it first, or choose a different name."
+            : null)
         ?? fault.Start switch
         {
             FaultStart.Now => CourseOf(fault).ProblemNow(),
-            FaultStart.At at when at.Time < _world.Now => $"{fault.Id}: it would begin at {at.Time} s, and the run stands at {_world.Now} s: give a later time, or none.",
-            FaultStart.Every every when every.To <= _world.Now => $"{fault.Id}: 'between' is over, for the run stands at {_world.Now} s: give a later end.",
-            FaultStart.On when !_world.Log.IsTracing => $"{fault.Id}: nobody notes what happens in this run: give the fault a time.",
+            FaultStart.At at when at.Time < _world.Now =>
+                $"{fault.Id}: The fault would start at {at.Time} s, but the run is already at {_world.Now} s. Specify a later time, or omit 'at' to start now.",
+            FaultStart.Every every when every.To <= _world.Now =>
+                $"{fault.Id}: The 'between' interval has already ended because the run is at {_world.Now} s. Specify a later end time.",
+            FaultStart.On when !_world.Log.IsTracing =>
+                $"{fault.Id}: The fault cannot wait for an event because this run does not record events. Specify a start time instead.",
             _ => null,
         };
 

@@ -8,6 +8,7 @@ namespace DynamoKv.Engine.Simulation.Runtime;
 /// </summary>
 internal sealed class InFlightMessages(World world)
 {
+    // These texts are hashed in the event log and must not change. LoggedText rewords them for display.
     /// <summary>Why it makes no sense now; null: it does.</summary>
     public string? Problem(MessageAction action) => action switch
     {
@@ -37,7 +38,7 @@ internal sealed class InFlightMessages(World world)
             case DeliverMessageAction: world.Deliver(message); break;
             case DropMessageAction: world.LogDrop(message, DropReason.ByHand); break;
             case DelayMessageAction delay: Delay(message, delay.By); break;
-            default: throw new InvalidOperationException($"The simulator does not know the action {action.GetType().Name}.");
+            default: throw new InvalidOperationException($"The simulator does not support the action type {action.GetType().Name}.");
         }
     }
 

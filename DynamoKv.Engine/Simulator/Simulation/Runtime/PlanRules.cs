@@ -14,19 +14,19 @@ internal static class PlanRules
     {
         if (scenario.CalmAt is { } calm && calm < Instant.Zero)
         {
-            return [new(ScenarioError.WholeFile, "The calm lies before the run begins.")];
+            return [new(ScenarioError.WholeFile, "The time at which all faults are healed cannot be before the start of the run.")];
         }
 
         if (scenario.Faults.Length > MaxFaults)
         {
-            return [new("faults", $"faults: there are {scenario.Faults.Length:N0}: give at most {MaxFaults:N0}.")];
+            return [new("faults", $"faults: The scenario has {scenario.Faults.Length:N0} faults. The maximum is {MaxFaults:N0}.")];
         }
 
         var names = new HashSet<string>(StringComparer.Ordinal);
         return scenario.Faults
             .Select(fault => (fault.Id, Problem: NameProblem(fault.Id)
-                ?? (names.Add(fault.Id) ? null : "another fault has this name too.")
-                ?? (fault.Start is FaultStart.Now ? "nobody says when it begins." : null)
+                ?? (names.Add(fault.Id) ? null : "Another fault has the same ID. Fault IDs must be unique.")
+                ?? (fault.Start is FaultStart.Now ? "The fault has no start time. Specify 'at', 'on' or 'every'." : null)
                 ?? Problem(fault, scenario, nodes)))
             .Where(one => one.Problem is not null)
             .Select(one => ScenarioError.OfItem("faults", one.Id, one.Problem!));
@@ -36,7 +36,7 @@ internal static class PlanRules
     public static string? ProblemByHand(PlannedFault fault, Scenario scenario, NodeTable nodes)
     {
         var problem = NameProblem(fault.Id)
-            ?? (scenario.Faults.Any(planned => planned.Id == fault.Id) ? "a fault of the scenario has this name: choose another one." : null)
+            ?? (scenario.Faults.Any(planned => planned.Id == fault.Id) ? "The scenario already has a fault with this ID. Choose a different ID." : null)
             ?? Problem(fault, scenario, nodes);
         return problem is null ? null : $"{fault.Id}: {problem}";
     }
@@ -49,71 +49,71 @@ internal static class PlanRules
 
     private static string? NameProblem(string id) =>
         string.IsNullOrWhiteSpace(id) || id.Length > PlannedFault.MaxIdLength
-            ? $"a planned fault needs a name of 1 to {PlannedFault.MaxIdLength} characters."
+            ? $"A fault ID must be 1 to {PlannedFault.MaxIdLength} characters long."
             : null;
 
     private static string? DurationProblem(PlannedFault fault) => fault switch
     {
-        { For: { } lasting } when lasting <= TimeSpan.Zero => "it lasts no time: give 'for' more than zero, or leave it out.",
-        { InTurn: { } pause } when pause < TimeSpan.Zero => "the pause from one node to the next is negative.",
+        { For: { } lasting } when lasting <= TimeSpan.Zero => "The duration ('for') must be greater than zero. Increase it or omit it.",
+        { InTurn: { } pause } when pause < TimeSpan.Zero => "The pause between nodes ('in_turn') cannot be negative.",
         { InTurn: not null, What: PlannedAction.Partition or PlannedAction.ShapedPartition or PlannedAction.Cut or PlannedAction.Link or PlannedAction.BitFlip or PlannedAction.Do } =>
-            "'in_turn' is for what befalls single nodes: crash, pause, slow, clock, disk and leave.",
-        { For: not null, What.Lasts: false } => "it has no end: leave 'for' out.",
-        { For: null, What: PlannedAction.ShapedPartition { Shape: PartitionShape.SwizzleClog } } => "swizzle_clog needs 'for': say how long it lasts.",
+            "'in_turn' applies only to faults that affect individual nodes: crash, pause, slow, clock, disk and leave.",
+        { For: not null, What.Lasts: false } => "This kind of fault has no duration. Remove 'for'.",
+        { For: null, What: PlannedAction.ShapedPartition { Shape: PartitionShape.SwizzleClog } } => "The swizzle_clog shape requires a duration. Add 'for'.",
         _ => null,
     };
 
     private static string? StartProblem(FaultStart start, NodeTable nodes) => start switch
     {
         FaultStart.Now => null,
-        FaultStart.At at => at.Time < Instant.Zero ? "it lies before the run begins." : null,
-        FaultStart.On on => FilterProblem(on.Event, nodes) ?? (on.Delay < TimeSpan.Zero ? "its delay is negative." : null),
-        FaultStart.Every every => every.Gap is null || every.Gap.IsZero ? "it comes without a pause: give the gap a distribution above zero."
-            : every.From < Instant.Zero || every.To <= every.From ? "'between' needs a beginning and a later end."
+        FaultStart.At at => at.Time < Instant.Zero ? "The fault is scheduled before the start of the run." : null,
+        FaultStart.On on => FilterProblem(on.Event, nodes) ?? (on.Delay < TimeSpan.Zero ? "The delay cannot be negative." : null),
+        FaultStart.Every every => every.Gap is null || every.Gap.IsZero ? "The interval between repetitions ('every') must be greater than zero."
+            : every.From < Instant.Zero || every.To <= every.From ? "'between' requires a start time of 0 or later and an end time after it."
             : null,
-        _ => "nobody says when it begins.",
+        _ => "The fault has no start time. Specify 'at', 'on' or 'every'.",
     };
 
     private static string? FilterProblem(EventFilter filter, NodeTable nodes) =>
-        EventKind.Find(filter.Kind) is null ? $"there is no event '{filter.Kind}'."
-        : filter.Nth < 1 ? $"nth is {filter.Nth}: give 1 or more."
+        EventKind.Find(filter.Kind) is null ? $"Unknown event '{filter.Kind}'."
+        : filter.Nth < 1 ? $"'nth' must be at least 1, but it is {filter.Nth}."
         : (filter.Node is { } node ? UnknownNode(node, nodes) : null) ?? (filter.Owner is { } owner ? UnknownNode(owner, nodes) : null);
 
     private static string? ActionProblem(PlannedAction action, NodeTable nodes) => action switch
     {
-        PlannedAction.Crash crash when !Enum.IsDefined(crash.Loss) => $"a crash can't lose '{crash.Loss}'.",
-        PlannedAction.Partition { Groups: { IsDefault: true } or { Length: < 2 } } => "a partition needs at least two groups of nodes.",
-        PlannedAction.ShapedPartition shaped when !Enum.IsDefined(shaped.Shape) => $"there is no shape '{shaped.Shape}'.",
+        PlannedAction.Crash crash when !Enum.IsDefined(crash.Loss) => $"'{crash.Loss}' is not a valid 'lose' value for a crash. Use memory, unsynced or disk.",
+        PlannedAction.Partition { Groups: { IsDefault: true } or { Length: < 2 } } => "A network partition needs at least two groups of nodes.",
+        PlannedAction.ShapedPartition shaped when !Enum.IsDefined(shaped.Shape) => $"Unknown network partition shape '{shaped.Shape}'.",
         PlannedAction.ShapedPartition { Node: not null, Shape: not (PartitionShape.Isolate or PartitionShape.Bridge) } =>
-            "only isolate and bridge take a node.",
-        PlannedAction.Link link => link.Delay is null ? "the delay is missing: name a distribution."
-            : ActionRules.ShareProblem(link.Loss, "loss") ?? ActionRules.ShareProblem(link.Duplicate, "duplicate"),
-        PlannedAction.SlowNode { By: null } or PlannedAction.SlowDisk { Delay: null } => "the delay is missing: name a distribution.",
-        PlannedAction.BitFlip { Rows: < 1 } => "a bit flips in at least one row.",
-        PlannedAction.Do plain => ActionRules.ProblemAnyTime(plain.Action, nodes),
+            "Only the isolate and bridge shapes accept 'node'.",
+        PlannedAction.Link link => link.Delay is null ? "The delay is missing. Specify a latency distribution."
+            : CommonErrors.Fraction(link.Loss, "loss rate") ?? CommonErrors.Fraction(link.Duplicate, "duplication rate"),
+        PlannedAction.SlowNode { By: null } or PlannedAction.SlowDisk { Delay: null } => "The delay is missing. Specify a latency distribution.",
+        PlannedAction.BitFlip { Rows: < 1 } => "A bit flip must affect at least one row.",
+        PlannedAction.Do plain => LoggedText.ForDisplayOrNull(ActionRules.ProblemAnyTime(plain.Action, nodes)),
         _ => null,
     };
 
     private static string? SelectorProblem(NodeSelector selector, PlannedFault fault, Scenario scenario, NodeTable nodes) => selector switch
     {
         NodeSelector.One one => UnknownNode(one.Node, nodes),
-        NodeSelector.Rack rack => scenario.Members.Any(member => member.Rack == rack.Name) ? null : $"there is no node or rack '{rack.Name}'.",
+        NodeSelector.Rack rack => scenario.Members.Any(member => member.Rack == rack.Name) ? null : $"Unknown node or rack '{rack.Name}'.",
         NodeSelector.Replica replica => replica.Index >= 1 && replica.Index <= scenario.Node.Quorum.N ? null
-            : $"{replica}: a key has the replicas 1 to {scenario.Node.Quorum.N}.",
-        NodeSelector.Fallback { Index: < 1 } fallback => $"{fallback}: fallbacks count from 1.",
+            : $"{replica}: The replica number must be between 1 and {scenario.Node.Quorum.N}.",
+        NodeSelector.Fallback { Index: < 1 } fallback => $"{fallback}: The fallback node number must be at least 1.",
         NodeSelector.Coordinator coordinator => scenario.Clients?.Script.Any(step => step.Id == coordinator.Step) == true ? null
-            : $"{coordinator}: the script has no step '{coordinator.Step}'.",
-        NodeSelector.Random { Count: < 1 } random => $"{random}: draw at least one node.",
+            : $"{coordinator}: The script has no step '{coordinator.Step}'.",
+        NodeSelector.Random { Count: < 1 } random => $"{random}: The number of nodes must be at least 1.",
         NodeSelector.Clients => fault.What is PlannedAction.Cut cut && cut.Selectors.Count(end => end is NodeSelector.Clients) == 1 ? null
-            : "clients stand at one end of a cut, and nodes at the other.",
-        NodeSelector.OfEvent => fault.Start is FaultStart.On ? null : "event.node means something only in a fault that waits for an event ('on').",
+            : "The 'clients' selector can be used only at one end of a cut. The other end must be nodes.",
+        NodeSelector.OfEvent => fault.Start is FaultStart.On ? null : "'event.node' can be used only in a fault that waits for an event ('on').",
         NodeSelector.AllExcept except => except.Others.Select(one => SelectorProblem(one, fault, scenario, nodes)).FirstOrDefault(one => one is not null),
-        NodeSelector.Several several => several.Parts.IsDefaultOrEmpty ? "a list of nodes is empty: name at least one."
+        NodeSelector.Several several => several.Parts.IsDefaultOrEmpty ? "A list of nodes must contain at least one node."
             : several.Parts.Select(one => SelectorProblem(one, fault, scenario, nodes)).FirstOrDefault(one => one is not null),
-        null => "a node is missing: name one.",
+        null => "The fault must specify a node.",
         _ => null,
     };
 
     private static string? UnknownNode(NodeId node, NodeTable nodes) =>
-        nodes.Contains(node) ? null : $"there is no node '{node.Value}' in this cluster: it has {nodes}.";
+        nodes.Contains(node) ? null : CommonErrors.UnknownNode(node, nodes.ToString());
 }

@@ -38,18 +38,18 @@ internal static class ScenarioRules
         ?? HandProblem(scenario);
 
     private static string? CapacityProblem(Scenario scenario) =>
-        scenario.Disk.MaxBatch < 1 ? $"disk.max_batch is {scenario.Disk.MaxBatch}: give at least 1."
-        : scenario.Service is { MaxWaiting: < 1 } ? "service.queue is below 1: at least one request waits."
+        scenario.Disk.MaxBatch < 1 ? $"disk.max_batch must be at least 1, but it is {scenario.Disk.MaxBatch}."
+        : scenario.Service is { MaxWaiting: < 1 } ? "service.queue must be at least 1."
         : null;
 
     private static string? ClientKindProblem(Scenario scenario) =>
-        scenario is { Workload: not null, Clients: not null } ? "clients: a scenario has a workload or named clients, not both." : null;
+        scenario is { Workload: not null, Clients: not null } ? "clients: A scenario can have a background workload or named clients, but not both." : null;
 
     private static string? MemberProblem(Scenario scenario)
     {
         if (scenario.Members.IsDefaultOrEmpty || scenario.Members.Length > MaxMembers)
         {
-            return $"members: a cluster has 1 to {MaxMembers} nodes.";
+            return $"members: A cluster must have 1 to {MaxMembers} nodes.";
         }
 
         var seen = new HashSet<NodeId>();
@@ -57,7 +57,7 @@ internal static class ScenarioRules
         {
             if (!seen.Add(member.Id))
             {
-                return $"members: {member.Id} stands there twice.";
+                return $"members: Node {member.Id} is listed more than once.";
             }
         }
 
@@ -65,13 +65,13 @@ internal static class ScenarioRules
     }
 
     private static string? NetworkProblem(NetworkOptions network) =>
-        Prefixed("network", ActionRules.ShareProblem(network.Loss, "loss") ?? ActionRules.ShareProblem(network.Duplicate, "duplicate"));
+        Prefixed("network", CommonErrors.Fraction(network.Loss, "loss rate") ?? CommonErrors.Fraction(network.Duplicate, "duplication rate"));
 
     private static string? WorkloadProblem(WorkloadOptions workload)
     {
         if (workload.Clients < 1)
         {
-            return $"workload.clients is {workload.Clients}: give at least 1.";
+            return $"workload.clients must be at least 1, but it is {workload.Clients}.";
         }
 
         if (!(workload.OperationsPerSecond > 0) || workload.OperationsPerSecond > WorkloadClients.MaxRate)
@@ -81,16 +81,16 @@ internal static class ScenarioRules
 
         if (workload.Keys.IsDefaultOrEmpty)
         {
-            return "workload.keys is empty: name at least one key.";
+            return "workload.keys must contain at least one key.";
         }
 
-        return Prefixed("workload", ActionRules.ShareProblem(workload.GetShare, "share of gets")
-            ?? ActionRules.ShareProblem(workload.DeleteShare, "share of deletes")
-            ?? ActionRules.ShareProblem(workload.GetShare + workload.DeleteShare, "share of gets and deletes together"));
+        return Prefixed("workload", CommonErrors.Fraction(workload.GetShare, "fraction of gets")
+            ?? CommonErrors.Fraction(workload.DeleteShare, "fraction of deletes")
+            ?? CommonErrors.Fraction(workload.GetShare + workload.DeleteShare, "combined fraction of gets and deletes"));
     }
 
     private static string RateProblem(double rate) =>
-        $"workload.rate is {ScenarioText.Number(rate)}: give a number above 0 and at most {WorkloadClients.MaxRate} operations a second.";
+        $"workload.rate must be greater than 0 and at most {WorkloadClients.MaxRate} operations per second, but it is {ScenarioText.Number(rate)}.";
 
     private static string? LinkProblem(Scenario scenario)
     {
@@ -99,12 +99,12 @@ internal static class ScenarioRules
         {
             if (!nodes.Contains(link.Sender) || !nodes.Contains(link.Receiver))
             {
-                return $"network.links: there is no link from '{link.Sender}' to '{link.Receiver}' in this cluster.";
+                return $"network.links: The link from '{link.Sender}' to '{link.Receiver}' refers to a node that is not in this cluster.";
             }
 
             if (link.Sender == link.Receiver)
             {
-                return $"network.links: {link.Sender} has no link to itself.";
+                return $"network.links: A link must connect two different nodes, but both ends are {link.Sender}.";
             }
         }
 
@@ -117,7 +117,7 @@ internal static class ScenarioRules
         for (var index = 0; index < scenario.Timeline.Length; index++)
         {
             var (at, action) = scenario.Timeline[index];
-            var problem = at < Instant.Zero ? "it lies before the run begins." : ProblemOf(action, scenario, nodes);
+            var problem = at < Instant.Zero ? "The action is scheduled before the start of the run." : ProblemOf(action, scenario, nodes);
             if (problem is not null)
             {
                 return $"timeline[{index}] at {at} s: {problem}";
@@ -134,7 +134,7 @@ internal static class ScenarioRules
         for (var index = 0; index < scenario.ByHand.Length; index++)
         {
             var (at, _, action) = scenario.ByHand[index];
-            var problem = at < before ? "it lies before the line above it: put the lines in the order of their times." : ProblemOf(action, scenario, nodes);
+            var problem = at < before ? "This action is earlier than the previous one. List the actions in chronological order." : ProblemOf(action, scenario, nodes);
             if (problem is not null)
             {
                 return new ScenarioError("by_hand", $"by_hand: line {index + 1}, at {at} s: {problem}") { Index = index };
@@ -147,7 +147,8 @@ internal static class ScenarioRules
     }
 
     private static string? ProblemOf(ScenarioAction action, Scenario scenario, NodeTable nodes) =>
-        action is PlanFaultAction plan ? PlanRules.ProblemByHand(plan.Fault, scenario, nodes) : ActionRules.ProblemAnyTime(action, nodes);
+        action is PlanFaultAction plan ? PlanRules.ProblemByHand(plan.Fault, scenario, nodes)
+        : LoggedText.ForDisplayOrNull(ActionRules.ProblemAnyTime(action, nodes));
 
     private static NodeTable WithThoseThatCome(Scenario scenario)
     {

@@ -23,7 +23,7 @@ internal static class SelectorResolver
             NodeSelector.Clients => [],
             NodeSelector.OfEvent => eventNode is { } node ? [node] : [],
             NodeSelector.Several several => [.. several.Parts.SelectMany(part => Resolve(world, part, eventNode, chance)).Distinct()],
-            _ => throw new InvalidOperationException($"The simulator does not know the selector {selector.GetType().Name}."),
+            _ => throw new InvalidOperationException($"The simulator does not support the selector type {selector.GetType().Name}."),
         };
 
     /// <summary>All nodes, in the order in which they came.</summary>

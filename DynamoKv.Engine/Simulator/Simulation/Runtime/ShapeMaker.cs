@@ -21,9 +21,10 @@ internal sealed class ShapeMaker(string name, ImmutableArray<NodeId> order, Dete
         PartitionShape.Halves => Groups(order[..Half], order[Half..]),
         PartitionShape.Majority => Groups(order[..Math.Min(Half + 1, order.Length)], order[Math.Min(Half + 1, order.Length)..]),
         PartitionShape.Bridge => Groups(order[1..(1 + ((order.Length - 1) / 2))], order[(1 + ((order.Length - 1) / 2))..]),
+        // These two names are hashed in the event log and must not change. LoggedText rewords them for display.
         PartitionShape.MajoritiesRing => new CutsAction(name, "a ring of majorities", MajoritiesRing()),
         PartitionShape.Asymmetric => new CutsAction(name, "a partition in one direction", [new LinkBarrier(order[..Half], order[Half..])]),
-        _ => throw new InvalidOperationException($"The simulator does not know the shape '{shape}'."),
+        _ => throw new InvalidOperationException($"Unknown network partition shape '{shape}'."),
     };
 
     private PartitionAction Groups(ImmutableArray<NodeId> left, ImmutableArray<NodeId> right) => new(name, [left, right]);

@@ -151,6 +151,7 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
     {
         if (faults.CommitFault is not null)
         {
+            // This text is hashed in the event log and must not change. LoggedText rewords it for display.
             throw new CommitFailedException($"The disk of {Node} failed to commit.");
         }
 
@@ -262,6 +263,7 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
     {
         if (faults.IsFull)
         {
+            // This text, including the callers' part, is hashed in the event log. LoggedText rewords it for display.
             throw new StoreFullException($"The disk of {Node} is full: {words(what)} was not written.");
         }
     }

@@ -61,7 +61,7 @@ internal sealed class SimulatedNetwork
     {
         if (sender == receiver)
         {
-            throw new InvalidOperationException($"{_nodes[sender]} sent itself a {message.GetType().Name}: a node handles its own part by itself.");
+            throw new InvalidOperationException($"Node {_nodes[sender]} sent a {message.GetType().Name} message to itself. Local work must not go through the network.");
         }
 
         var number = ++_number;

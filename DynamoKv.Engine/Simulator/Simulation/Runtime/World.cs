@@ -12,7 +12,7 @@ internal sealed class World : IDisposable
     {
         if (ScenarioRules.Problem(scenario) is { } problem)
         {
-            throw new ArgumentException($"The scenario '{scenario.Name}' can't be run: {problem}", nameof(scenario));
+            throw new ArgumentException($"Cannot run scenario '{scenario.Name}': {problem}", nameof(scenario));
         }
 
         (Scenario, Stores, Options) = (scenario, stores, options);
@@ -111,6 +111,7 @@ internal sealed class World : IDisposable
     {
         switch (action)
         {
+            // This text is hashed in the event log and must not change. LoggedText rewords it for display.
             case CrashAction crash: ProcessOf(crash.Node).Crash(crash.Loss, "it was crashed", 0); break;
             case RestartAction restart: Plan.Forget(restart); Restart(ProcessOf(restart.Node)); break;
             case PauseAction pause: ProcessOf(pause.Node).Pause(); break;
@@ -126,7 +127,7 @@ internal sealed class World : IDisposable
             case PlanFaultAction plan: Plan.Begin(plan.Fault); break;
             case MessageAction message: Messages.Do(message); break;
             case FaultAction fault: Faults.Inject(fault); break;
-            default: throw new InvalidOperationException($"The simulator does not know the action {action.GetType().Name}.");
+            default: throw new InvalidOperationException($"The simulator does not support the action type {action.GetType().Name}.");
         }
     }
 

@@ -87,10 +87,11 @@ internal sealed class WorldMembership
     public Placement PlacementAt(long eventNumber) =>
         _placements.FindLast(known => known.Event <= Math.Max(0, eventNumber)).Placement;
 
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <summary>Why nobody can be asked, in a sentence; null: somebody can.</summary>
     public string? Problem(NodeId but) => FirstMember(but) is null ? "No other member is up: restart one first." : null;
 
-    private NodeId MemberBut(NodeId node) => FirstMember(node) ?? throw new InvalidOperationException($"Nobody can be asked about {node}.");
+    private NodeId MemberBut(NodeId node) => FirstMember(node) ?? throw new InvalidOperationException($"No member is up to handle the membership change for node {node}.");
 
     private NodeId? FirstMember(NodeId but)
     {

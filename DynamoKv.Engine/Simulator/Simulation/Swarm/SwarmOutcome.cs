@@ -18,10 +18,10 @@ internal sealed record SwarmOutcome(
     public string? Report => Verdict.Holds
         ? null
         : $"""
-            Seed {Seed}: {Verdict.Violations.Count} violation(s).
+            Seed {Seed}: {CountedNoun.Of(Verdict.Violations.Count, "violation")}.
             {string.Join("\n", Verdict.Violations)}
             {string.Join("\n", Witness())}
-            Repeat it: {Line}
+            To reproduce: {Line}
             """;
 
     private IEnumerable<string> Witness() =>

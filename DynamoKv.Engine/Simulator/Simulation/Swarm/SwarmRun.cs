@@ -107,7 +107,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
         ?? (plan.IsConverging ? ReplicasAreEqual.Problem(_checker.Ledger, FinalState()) ?? TreeUnrest() : null);
 
     private string? BufferUnrest() =>
-        _run.Nodes.Where(node => _run.Inspect(node)?.BufferedRows > 0).Select(node => $"{node} has rows that wait for its disk.").FirstOrDefault();
+        _run.Nodes.Where(node => _run.Inspect(node)?.BufferedRows > 0).Select(node => $"Node {node} still has buffered rows that are not on disk.").FirstOrDefault();
 
     private string? TreeUnrest()
     {
@@ -115,7 +115,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
         {
             if (_run.Inspect(member.Id)?.AntiEntropy is { IsReady: false })
             {
-                return $"{member.Id} is still building its Merkle trees.";
+                return $"Node {member.Id} is still building its Merkle trees.";
             }
         }
 
@@ -130,17 +130,17 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
         {
             if (_run.Inspect(member.Id)?.Placement is not { } placement)
             {
-                return $"{member.Id} is down or knows no cluster.";
+                return $"Node {member.Id} is down or does not belong to a cluster.";
             }
 
             if (placement.Next is not null)
             {
-                return $"{member.Id} waits for the end of a change of the membership.";
+                return $"Node {member.Id} is waiting for a membership change to finish.";
             }
 
             if ((epoch ??= placement.Epoch) != placement.Epoch)
             {
-                return $"{member.Id} does not know the membership of the others.";
+                return $"Node {member.Id} disagrees with the other nodes about the cluster membership.";
             }
         }
 
