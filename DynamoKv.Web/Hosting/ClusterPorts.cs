@@ -10,7 +10,7 @@ namespace DynamoKv.Web.Hosting;
 /// </param>
 internal sealed record ClusterPorts(int Nodes, int First, int FirstBetween)
 {
-    private const string Advice = "(it is that of the first node, and the others follow)";
+    private const string Advice = "(this sets the first node's port, and the other nodes use consecutive ports)";
 
     /// <summary>Where clients reach a node, counted from 1.</summary>
     public int Of(int number) => First + number - 1;
@@ -26,13 +26,14 @@ internal sealed record ClusterPorts(int Nodes, int First, int FirstBetween)
         if (FirstBetween != 0 && Math.Abs(First - FirstBetween) < Nodes)
         {
             throw new SettingException(
-                $"--port {First} and --node-port {FirstBetween} are too near: each is the first of {Nodes} ports, one a node.");
+                $"The port ranges that start at --port {First} and --node-port "
+                + $"{FirstBetween} overlap. Each range needs {Nodes} ports, one per node.");
         }
 
         for (var number = 1; number <= Nodes; number++)
         {
-            Require(Of(number), $"start the cluster at another port with --port {Advice}");
-            Require(BetweenOf(number), $"choose another for the talk between nodes with --node-port {Advice}");
+            Require(Of(number), $"choose a different port with --port {Advice}");
+            Require(BetweenOf(number), $"choose a different node-to-node port with --node-port {Advice}");
         }
     }
 

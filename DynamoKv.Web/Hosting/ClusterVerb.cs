@@ -29,7 +29,7 @@ internal static class ClusterVerb
             for (var number = 1; number <= order.Nodes; number++)
             {
                 nodes.Add(Start(order, number, ports, told));
-                told.Say($"node-{number} at {AddressOf(order, number)}");
+                told.Say($"Starting node-{number} at {AddressOf(order, number)}");
             }
 
             var greeting = SayWhenReadyAsync(order, told, !options.Tokens.AreOff, stop.Token);
@@ -96,7 +96,7 @@ internal static class ClusterVerb
                 number += await IsReadyAsync(client, AddressOf(order, number), stop) ? 1 : 0;
             }
 
-            told.Say($"Open {AddressOf(order, 1)} in a browser, or begin with");
+            told.Say($"The cluster is ready. {FirstCommands.Invitation(AddressOf(order, 1))}");
             told.Say(FirstCommands.PutAt(AddressOf(order, 1), needsToken));
             told.Say(FirstCommands.GetAt(AddressOf(order, order.Nodes), needsToken));
         }

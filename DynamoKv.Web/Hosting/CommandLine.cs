@@ -59,7 +59,7 @@ public static class CommandLine
 
         return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port) && port <= 65_535
             ? port
-            : throw new SettingException($"--port is '{text}': it must be a whole number from 0 to 65535.");
+            : throw new SettingException($"Invalid value '{text}' for --port. Expected an integer from 0 to 65535.");
     }
 
     private static StartArguments ReadVerb(string verb, string[] words) => verb switch
@@ -73,9 +73,11 @@ public static class CommandLine
         "run" or "check" or "merge" or "bench" or "experiment" => new StartArguments(StartKind.Run, [verb, .. words]),
         _ when AdminVerb.Knows(verb) => new StartArguments(StartKind.Admin, [verb, .. words]),
         _ when verb.All(char.IsAsciiDigit) => throw new SettingException(
-            $"There is no command '{verb}': write --port {verb} to start the simulator there, or node --id <name> --port {verb} for a node of a real cluster."),
-        _ => throw new SettingException($"There is no command '{verb}': "
-            + MeantWord.Advice(verb, Verbs, $"use {string.Join(", ", Verbs.SkipLast(2))} or help, or none to start the simulator.")),
+            $"Unknown command '{verb}'. To start the simulator on that port, use '--port "
+            + $"{verb}'. To start a real node, use 'node --id <name> --port {verb}'."),
+        _ => throw new SettingException($"Unknown command '{verb}'. "
+            + MeantWord.Advice(
+                verb, Verbs, $"Available commands: {string.Join(", ", Verbs)}. Omit the command to start the simulator.")),
     };
 
     private static StartArguments Node(string[] words)
@@ -89,7 +91,9 @@ public static class CommandLine
         var address = listen[(ListenKey.Length + 3)..];
         if (!address.Contains("://", StringComparison.Ordinal))
         {
-            throw new SettingException($"--listen is '{address}': it must be an address such as http://10.0.0.1:8081. A port alone is --port.");
+            throw new SettingException(
+                $"Invalid value '{address}' for --listen. Expected a URL such "
+                + "as http://10.0.0.1:8081. To set only the port, use --port.");
         }
 
         // A port in the environment would win against it.
@@ -109,7 +113,7 @@ public static class CommandLine
         var text = settings.LastOrDefault(setting => IsOf(setting, name))?[(name.Length + 3)..];
         return text is null ? standard
             : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) && value >= low && value <= high ? value
-            : throw new SettingException($"--{name} is '{text}': it must be a whole number from {low} to {high}.");
+            : throw new SettingException($"Invalid value '{text}' for --{name}. Expected an integer from {low} to {high}.");
     }
 
     private static bool IsOf(string setting, string name) => setting.StartsWith($"--{name}=", StringComparison.OrdinalIgnoreCase);

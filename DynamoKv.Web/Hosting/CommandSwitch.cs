@@ -8,6 +8,11 @@ namespace DynamoKv.Web.Hosting;
 internal sealed record CommandSwitch(string Name, string Setting, string Help, string? Flag = null)
 {
     private const string Section = ServerOptions.Section + ":";
+    private const string DurabilityHelp =
+        "'full': acknowledged writes survive a power failure. 'normal': they survive only a process crash. Default: full.";
+
+    private const string ChaosHelp =
+        "Allow fault injection by clients that have the 'chaos' scope. Injected faults expire automatically.";
 
     /// <summary>What people call it who come from other systems: refused with the right name.</summary>
     public IReadOnlyList<string> OtherNames { get; init; } = [];
@@ -19,62 +24,78 @@ internal sealed record CommandSwitch(string Name, string Setting, string Help, s
     /// <summary>Those of "node".</summary>
     public static IReadOnlyList<CommandSwitch> OfNode { get; } =
     [
-        new("--id", Section + "Node:Id", "the node's name: lower-case letters, digits and '-' (or NODE_ID in the environment)")
+        new("--id", Section + "Node:Id",
+            "Node name, made of lowercase letters, digits and hyphens. "
+            + "Required unless the NODE_ID environment variable is set.")
         {
             OtherNames = ["--node-id", "--node", "--node-name"],
         },
-        new("--port", CommandLine.PortKey, "where it listens on this machine (or PORT in the environment); 8080 if nothing is said")
+        new("--port", CommandLine.PortKey,
+            "HTTP port to listen on, on localhost only. Default: the PORT environment variable, or 8080.")
         {
             OtherNames = ["--http-port", "--listen-port"],
         },
-        new("--listen", CommandLine.ListenKey, "where it listens, for other nodes on the same address: http://10.0.0.1:8081; instead of --port")
+        new("--listen", CommandLine.ListenKey,
+            "URL to listen on instead of --port, such as http://10.0.0.1:8081. "
+            + "The node-to-node port becomes reachable at the same host.")
         {
             OtherNames = ["--bind", "--bind-address"],
         },
-        new("--node-port", Section + "Node:NodePort", "where it listens for other nodes; 1,000 above --port if nothing is said")
+        new("--node-port", Section + "Node:NodePort", "Port for node-to-node traffic. Default: the HTTP port plus 1000.")
         {
             OtherNames = ["--peer-port", "--gossip-port", "--cluster-port"],
         },
-        new("--seeds", Section + "Cluster:Seeds", "addresses of members, such as http://127.0.0.1:8081,http://127.0.0.1:8082; none: found a cluster")
+        new("--seeds", Section + "Cluster:Seeds",
+            "Comma-separated URLs of existing members to join through, such "
+            + "as http://127.0.0.1:8081. Default: none (create a new cluster).")
         {
             OtherNames = ["--seed-node", "--seed-nodes", "--peers", "--join", "--contact-points"],
         },
-        new("--founders", Section + "Cluster:Founders", "all first members of a new cluster: node-1=http://127.0.0.1:8081,node-2=http://127.0.0.1:8082"),
-        new("--no-join", Section + "Cluster:Join", "found no cluster and ask no seed: an administrator makes this node a member", "false"),
-        new("--address", Section + "Node:Address", "where the others reach this node; the address it listens on if nothing is said")
+        new("--founders", Section + "Cluster:Founders",
+            "All initial members of a new cluster, such as node-1=http://127.0.0.1:8081,node-2=http://127.0.0.1:8082."),
+        new("--no-join", Section + "Cluster:Join",
+            "Do not create a cluster or contact seeds. Wait for an administrator to add this node.", "false"),
+        new("--address", Section + "Node:Address",
+            "URL that other nodes use to reach this node. Default: the address that the node listens on.")
         {
             OtherNames = ["--advertise", "--advertise-address", "--host"],
         },
-        new("--data", Section + "Storage:Folder", "where its database is: <folder>/<id>/replica.db")
+        new("--data", Section + "Storage:Folder",
+            "Data folder. The database is stored in <folder>/<id>/replica.db. "
+            + "Default: DynamoKv/nodes in the user's local application data folder.")
         {
             OtherNames = ["--data-dir", "--data-folder", "--data-path"],
         },
-        new("--durability", Section + "Storage:Durability", "full: survives a power cut; normal: survives a crash of the process"),
-        new("--tokens", Section + "Node:Tokens", "how many places it has on the ring: its share of the keys")
+        new("--durability", Section + "Storage:Durability", DurabilityHelp),
+        new("--tokens", Section + "Node:Tokens",
+            "Number of tokens (virtual nodes) on the ring, which determines this node's share of the keys. Default: 150.")
         {
             OtherNames = ["--vnodes", "--num-tokens"],
         },
-        new("--rack", Section + "Node:Rack", "what fails together with it"),
-        new("--enable-chaos", Section + "Node:EnableChaos", "let those with the scope chaos put faults in; every fault ends by itself", "true"),
-        new("--insecure", Section + "Security:Insecure", "listen or join beyond this machine without secrets", "true"),
+        new("--rack", Section + "Node:Rack", "Name of the rack (failure domain) that this node is in. Default: none."),
+        new("--enable-chaos", Section + "Node:EnableChaos", ChaosHelp, "true"),
+        new("--insecure", Section + "Security:Insecure",
+            "Allow non-loopback addresses without a cluster secret and access tokens.", "true"),
     ];
 
     /// <summary>Those of "cluster"; every other one is handed on to the nodes.</summary>
     public static IReadOnlyList<CommandSwitch> OfCluster { get; } =
     [
-        new("--nodes", "nodes", "how many nodes to start, 1 to 20; 3 if nothing is said")
+        new("--nodes", "nodes", "Number of nodes to start, from 1 to 20. Default: 3.")
         {
             OtherNames = ["--count", "--size"],
         },
-        new("--port", CommandLine.PortKey, "the first node's port, the others follow; 8081 if nothing is said"),
+        new("--port", CommandLine.PortKey, "HTTP port of the first node. The other nodes use consecutive ports. Default: 8081."),
         new(
             "--node-port", Section + "Node:NodePort",
-            "where the first node listens for the others, whose ports follow; 1,000 above --port if nothing is said")
+            "Node-to-node port of the first node. The other nodes use consecutive ports. Default: the HTTP port plus 1000.")
         {
             OtherNames = ["--peer-port", "--gossip-port", "--cluster-port"],
         },
-        new("--data", Section + "Storage:Folder", "where their databases are: <folder>/<id>/replica.db"),
-        new("--durability", Section + "Storage:Durability", "full: survives a power cut; normal: survives a crash of the process"),
-        new("--enable-chaos", Section + "Node:EnableChaos", "let those with the scope chaos put faults in; every fault ends by itself", "true"),
+        new("--data", Section + "Storage:Folder",
+            "Data folder. Each node's database is stored in <folder>/<id>/replica.db. "
+            + "Default: DynamoKv/nodes in the user's local application data folder."),
+        new("--durability", Section + "Storage:Durability", DurabilityHelp),
+        new("--enable-chaos", Section + "Node:EnableChaos", ChaosHelp, "true"),
     ];
 }

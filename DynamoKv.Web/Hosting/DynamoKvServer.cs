@@ -34,6 +34,8 @@ public static class DynamoKvServer
     private static readonly SqliteStoreOptions OfSimulation = SqliteStoreOptions.Default with { Durability = SqliteDurability.Normal };
 
     private const string HostCategory = "Microsoft.Extensions.Hosting.Internal.Host";
+    private const string LifetimeCategory = "Microsoft.Hosting.Lifetime";
+    private const string KeyManagerCategory = "Microsoft.AspNetCore.DataProtection.KeyManagement.XmlKeyManager";
 
     /// <summary>Runs until the process is asked to stop; gives its exit code.</summary>
     public static async Task<int> RunAsync(string[] arguments)
@@ -57,12 +59,13 @@ public static class DynamoKvServer
         }
         catch (InvalidDataException unreadable)
         {
-            await Console.Error.WriteLineAsync($"appsettings.json can't be read: {unreadable.GetBaseException().Message}");
+            await Console.Error.WriteLineAsync($"Cannot read appsettings.json: {unreadable.GetBaseException().Message}");
             return WrongSetting;
         }
         catch (IOException taken) when (taken.InnerException is AddressInUseException)
         {
-            await Console.Error.WriteLineAsync($"{taken.Message} Stop the program that listens there, or choose another port with --port.");
+            await Console.Error.WriteLineAsync(
+                $"{taken.Message} Stop the program that is using the port, or choose a different port with --port.");
             return WrongSetting;
         }
         catch (Exception bare) when (ServerCertificate.Problem(bare) is { } problem)
@@ -84,7 +87,13 @@ public static class DynamoKvServer
 
     /// <summary>The server, not yet started.</summary>
     /// <exception cref="SettingException">When a setting is wrong; names it.</exception>
-    public static WebApplication Build(string[] arguments)
+    public static WebApplication Build(string[] arguments) => Build(arguments, output: null);
+
+    /// <summary>Builds the server without starting it.</summary>
+    /// <param name="arguments">The settings from the command line.</param>
+    /// <param name="output">Receives the startup message as plain text. If null, the message is logged instead.</param>
+    /// <exception cref="SettingException">A setting is invalid.</exception>
+    internal static WebApplication Build(string[] arguments, TextWriter? output)
     {
         var builder = Configured(arguments);
         var options = OptionsReader.Read(builder.Configuration);
@@ -95,6 +104,7 @@ public static class DynamoKvServer
             builder.Logging.AddFilter(HostCategory, LogLevel.None); // why a node did not start is one sentence, and said below
         }
 
+        AddStartupMessage(builder, options, LogsJson(builder.Configuration) ? null : output);
         builder.TellTimes();
         builder.TellSystemd();
         builder.LeaveOutUncollectedTraces(options.Watching);
@@ -117,7 +127,32 @@ public static class DynamoKvServer
         var options = OptionsReader.Read(configuration);
         PortCheck.Require(configuration, options.Node);
         ServerCertificate.Require(configuration);
-        return (options, "json".Equals(configuration["Logging:Console:FormatterName"], StringComparison.OrdinalIgnoreCase));
+        return (options, LogsJson(configuration));
+    }
+
+    private static bool LogsJson(IConfiguration configuration) =>
+        "json".Equals(configuration["Logging:Console:FormatterName"], StringComparison.OrdinalIgnoreCase);
+
+    private static void AddStartupMessage(WebApplicationBuilder builder, ServerOptions options, TextWriter? output)
+    {
+        builder.Services.AddSingleton(new StartupOutput(output, IsSimulator: options.Node is null));
+
+        // In the simulator, the startup message replaces the framework's own. A node keeps them for its operator.
+        if (output is null || options.Node is not null)
+        {
+            return;
+        }
+
+        if (builder.Configuration[$"Logging:LogLevel:{LifetimeCategory}"] is null)
+        {
+            builder.Logging.AddFilter(LifetimeCategory, LogLevel.Warning);
+        }
+
+        // On first start, the framework warns that the key for its antiforgery tokens is not encrypted at rest.
+        if (builder.Configuration[$"Logging:LogLevel:{KeyManagerCategory}"] is null)
+        {
+            builder.Logging.AddFilter(KeyManagerCategory, LogLevel.Error);
+        }
     }
 
     // Behind a proxy a server listens on this machine only, and has a name by which others call it.
@@ -136,7 +171,7 @@ public static class DynamoKvServer
 
     private static async Task<int> ServeAsync(string[] arguments)
     {
-        await using var app = Build(arguments);
+        await using var app = Build(arguments, Console.Out);
         PortCheck.Require(app.Configuration, app.Services.GetRequiredService<ServerOptions>().Node);
         ServerCertificate.Require(app.Configuration);
         WritableFolder.PrepareFor(app.Services.GetRequiredService<ServerOptions>());
@@ -182,7 +217,9 @@ public static class DynamoKvServer
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
         {
-            await Console.Error.WriteLineAsync($"'{words[0]}' could not go on: {failed.Message} What was done is kept: 'run --resume' goes on with it.");
+            await Console.Error.WriteLineAsync(
+                $"The '{words[0]}' command failed: {failed.Message} Completed results "
+                + "were kept. Use 'run --resume' to continue an interrupted run.");
             return RunVerb.Unknown;
         }
     }
@@ -245,6 +282,7 @@ public static class DynamoKvServer
         app.UseWebSockets();
         app.UseAccessGuard();
         app.UseFreshMetrics();
+        app.UseBackupLog();
         app.UseAntiforgery();
         app.MapStaticAssets().OpenToAll();
         app.MapSignIn();

@@ -7,9 +7,13 @@ namespace DynamoKv.Web.Hosting;
 
 /// <summary>Says where the server is and two commands to begin with, as soon as they work.</summary>
 internal sealed partial class FirstCommands(
-    IServer server, IReadiness readiness, AccessTokens tokens, IHostApplicationLifetime lifetime, TimeProvider time, ILogger<FirstCommands> log) : BackgroundService
+    IServer server, IReadiness readiness, AccessTokens tokens, StartupOutput output, IHostApplicationLifetime lifetime,
+    TimeProvider time, ILogger<FirstCommands> log) : BackgroundService
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>The line that introduces the two commands.</summary>
+    public static string Invitation(string address) => $"Open {address} in a browser, or try these commands:";
 
     /// <summary>A put, as it is pasted into a shell.</summary>
     public static string PutAt(string address, bool needsToken) =>
@@ -27,7 +31,8 @@ internal sealed partial class FirstCommands(
     /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (!await HasStartedAsync(stoppingToken) || server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() is not { } listening)
+        if (!await HasStartedAsync(stoppingToken)
+            || server.Features.Get<IServerAddressesFeature>()?.Addresses.ToArray() is not [var listening, ..] all)
         {
             return;
         }
@@ -43,9 +48,30 @@ internal sealed partial class FirstCommands(
             }
         }
 
-        Ready(log, address);
-        Command(log, PutAt(address, !tokens.AreOff));
-        Command(log, GetAt(address, !tokens.AreOff));
+        if (output.Writer is null)
+        {
+            Ready(log, address);
+            Command(log, PutAt(address, !tokens.AreOff));
+            Command(log, GetAt(address, !tokens.AreOff));
+        }
+        else if (log.IsEnabled(LogLevel.Information))
+        {
+            // A single write keeps log records from appearing between the lines.
+            await output.Writer.WriteAsync(PlainMessage(address, all));
+        }
+    }
+
+    private string PlainMessage(string address, string[] listening)
+    {
+        var text = new StringBuilder()
+            .Append(HelpText.Version).Append(output.IsSimulator ? " simulator" : " node")
+            .Append(" is listening on ").AppendLine(string.Join(", ", listening))
+            .AppendLine(Invitation(address))
+            .AppendLine()
+            .AppendLine(PutAt(address, !tokens.AreOff))
+            .AppendLine(GetAt(address, !tokens.AreOff))
+            .AppendLine();
+        return (output.IsSimulator ? text.AppendLine("Press Ctrl+C to stop.") : text).ToString();
     }
 
     /// <summary>False: it stops before it has.</summary>
@@ -60,12 +86,13 @@ internal sealed partial class FirstCommands(
     // The variable that the administrator's commands read, too.
     private static string Header(bool needsToken) => needsToken ? $" -H \"Authorization: Bearer ${AdminClient.TokenVariable}\"" : "";
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Open {Address} in a browser, or begin with these two commands")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Open {Address} in a browser, or try the following two commands")]
     private static partial void Ready(ILogger log, string address);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Command}")]
     private static partial void Command(ILogger log, string command);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Address} listens, and can't serve yet: {Problem}")]
+    [LoggerMessage(Level = LogLevel.Information, Message =
+        "The server is listening on {Address} but is not ready yet: {Problem}")]
     private static partial void Waiting(ILogger log, string address, string problem);
 }

@@ -48,7 +48,8 @@ public static class HostGuard
     private static bool IsAddress(string host) => host.Length == 0 || IPAddress.TryParse(host, out _);
 
     private static string Refusal(string host) =>
-        $"The Host header names '{Shown.Of(host)}', which is not this server: use localhost, or add the name to the setting {ServerOptions.Section}:Hosts.";
+        $"The Host header '{Shown.Of(host)}' is not a known name of this server. "
+        + $"Use localhost, or add the name to the {ServerOptions.Section}:Hosts setting.";
 
     private static string[] Split(string? text) =>
         text?.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];

@@ -14,7 +14,9 @@ internal static class LogLevels
         {
             if (path.Contains(":LogLevel:", StringComparison.OrdinalIgnoreCase) && !string.IsNullOrEmpty(value) && !Enum.TryParse<LogLevel>(value, ignoreCase: true, out _))
             {
-                throw new SettingException($"The setting {path} is '{value}': it must be one of: {string.Join(", ", Enum.GetNames<LogLevel>())}.");
+                throw new SettingException(
+                    $"Invalid value '{value}' for the setting {path}. "
+                    + $"Expected one of: {string.Join(", ", Enum.GetNames<LogLevel>())}.");
             }
         }
     }

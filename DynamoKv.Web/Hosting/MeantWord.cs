@@ -5,13 +5,20 @@ namespace DynamoKv.Web.Hosting;
 /// </summary>
 internal static class MeantWord
 {
-    /// <summary>"did you mean --seeds?", or what else there is to say.</summary>
+    /// <summary>Returns "Did you mean '--seeds'?", or the fallback sentence if no known word is close.</summary>
     public static string Advice(string unknown, IEnumerable<string> known, string otherwise) =>
-        Find(unknown, known) is { Count: > 0 } near ? $"did you mean {string.Join(" or ", near)}?" : otherwise;
+        Find(unknown, known) is { Count: > 0 } near ? $"Did you mean '{string.Join("' or '", near)}'?" : otherwise;
 
     /// <summary>Refuses a word that a command does not know, with what may stand there.</summary>
     public static SettingException Refusal(string verb, string unknown, params IReadOnlyCollection<string> known) =>
-        new($"'{verb}' does not know '{unknown}': {Advice(unknown.Split('=')[0], known, $"see {verb} --help.")}");
+        new($"Unknown option '{unknown}'. {Advice(unknown.Split('=')[0], known, SeeHelp(verb))}");
+
+        /// <summary>The error for an option that is not followed by its value.</summary>
+        public static SettingException MissingValue(string verb, string option) =>
+            new($"Option {option} requires a value. {SeeHelp(verb)}");
+
+        /// <summary>The sentence that refers the user to a command's help.</summary>
+        public static string SeeHelp(string verb) => $"See 'dynamokv {verb} --help'.";
 
     /// <summary>The nearest ones, all that are equally near; none: no word is near.</summary>
     public static IReadOnlyList<string> Find(string unknown, IEnumerable<string> known)

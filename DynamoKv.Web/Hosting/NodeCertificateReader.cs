@@ -22,7 +22,9 @@ internal static class NodeCertificateReader
 
         if (certificate is null || key is null)
         {
-            throw new SettingException($"To encrypt what nodes say to each other takes a certificate and its key, and {reader.Path(certificate is null ? Certificate : Key)} is not set.");
+            throw new SettingException(
+                "TLS between nodes requires both a certificate and its private key, but "
+                + $"{reader.Path(certificate is null ? Certificate : Key)} is not set.");
         }
 
         try
@@ -31,7 +33,8 @@ internal static class NodeCertificateReader
         }
         catch (Exception unusable) when (unusable is CryptographicException or ArgumentException)
         {
-            throw new SettingException($"{reader.Path(Certificate)} can't be used: {unusable.Message.TrimEnd('.')}.");
+            throw new SettingException(
+                $"The certificate in {reader.Path(Certificate)} cannot be used: {unusable.Message.TrimEnd('.')}.");
         }
     }
 
@@ -49,8 +52,9 @@ internal static class NodeCertificateReader
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException or ArgumentException)
         {
             throw new SettingException(name == Key // which may be the key itself: it is not repeated
-                ? $"The setting {reader.Path(name)} is neither a key as PEM, which begins with -----BEGIN, nor a file that can be read."
-                : $"The setting {reader.Path(name)} is '{text}', which can't be read: {unreadable.Message}");
+                ? $"The setting {reader.Path(name)} must be a PEM-encoded key "
+                    + "(starting with -----BEGIN) or the path of a readable file."
+                : $"Cannot read the file '{text}' specified by the setting {reader.Path(name)}: {unreadable.Message}");
         }
     }
 }

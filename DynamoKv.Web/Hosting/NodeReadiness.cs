@@ -12,7 +12,8 @@ internal sealed class NodeReadiness(
 {
     public string? Problem => host.Trouble ?? (members.HasRing ? null
         : settings is { MayJoin: true, Seeds.IsEmpty: false } ? joiner.State
-        : $"{host.Id} belongs to no cluster yet: a member's administrator has to join it.");
+        : $"Node {host.Id} is not a member of a cluster yet. An administrator must add "
+            + "it by running 'admin plan join' and 'admin commit' on an existing member.");
 
     public async ValueTask<string?> ShortageAsync(CancellationToken cancellation) =>
         await samples.RecentAsync(cancellation) is { } said

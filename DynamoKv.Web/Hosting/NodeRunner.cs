@@ -16,7 +16,11 @@ internal sealed partial class NodeRunner(
     private readonly CancellationTokenSource _stopping = new();
     private Task _joining = Task.CompletedTask;
 
-    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StartingAsync(CancellationToken cancellationToken)
+    {
+        Starting(log, settings.Id.Value, BuildInfo.Own.Version, BuildInfo.Own.CommitText);
+        return Task.CompletedTask;
+    }
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -73,7 +77,9 @@ internal sealed partial class NodeRunner(
         await _stopping.CancelAsync();
         await host.StopAsync();
         await _joining;
-        Stopped(log, settings.Id.Value);
+        Stopped(log, settings.Id.Value, settings.DataFolder is null
+            ? "Its data was stored in memory only and has been discarded"
+            : "All acknowledged writes are on disk");
     }
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
@@ -112,20 +118,28 @@ internal sealed partial class NodeRunner(
         server.StopApplication();
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Node} runs insecure: whoever reaches its address can join, read and write")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Starting node {Node}: DynamoKv {Version}, commit {Commit}")]
+    private static partial void Starting(ILogger log, string node, string version, string commit);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} is running in insecure mode. Without a cluster secret "
+        + "and access tokens, anyone who can reach it can join the cluster, read data and write data.")]
     private static partial void Insecure(ILogger log, string node);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Node} works, others reach it at {Address}, its data is in {Folder}")]
+    [LoggerMessage(Level = LogLevel.Information, Message =
+        "Node {Node} started. Advertised address: {Address}. Data location: {Folder}")]
     private static partial void Started(ILogger log, string node, string address, string folder);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Node} listens at {Address} and serves nobody yet, but goes on by itself: {Trouble}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "Node {Node} at {Address} cannot serve requests yet and will retry automatically: {Trouble}")]
     private static partial void Waits(ILogger log, string node, string address, string trouble);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Node} began a cluster of its own when it was first started, and is alone in it: "
-        + "its seeds are not asked. To join theirs, start it with an empty data folder; what it holds now stays in {Folder}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} is ignoring its seeds because it created its own "
+        + "single-node cluster when it first started. To join the seeds' cluster, restart the node with an empty data "
+        + "folder. Its current data will remain in {Folder}")]
     private static partial void Alone(ILogger log, string node, string folder);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Node} is a member beside {Others}, as its data in {Folder} says")]
+    [LoggerMessage(Level = LogLevel.Information, Message =
+        "Node {Node} is in a cluster with {Others}, according to its data in {Folder}")]
     private static partial void NotAlone(ILogger log, string node, string others, string folder);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{State}")]
@@ -134,6 +148,6 @@ internal sealed partial class NodeRunner(
     [LoggerMessage(Level = LogLevel.Information, Message = "{State}")]
     private static partial void Joined(ILogger log, string state);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Node} has stopped, everything it acknowledged is on its disk")]
-    private static partial void Stopped(ILogger log, string node);
+    [LoggerMessage(Level = LogLevel.Information, Message = "Node {Node} stopped. {Outcome}.")]
+    private static partial void Stopped(ILogger log, string node, string outcome);
 }

@@ -20,7 +20,8 @@ internal static class NodeSafety
         var beyond = ServerAddress.NamedIn(configuration).Concat(settings.Seeds).Concat(founders.Select(founder => founder.Address)).Append(settings.Address)
             .FirstOrDefault(address => !IsThisMachine(address));
         return beyond is null ? null
-            : $"{beyond} is not on this machine: set DynamoKv:Security:ClusterSecret and DynamoKv:Security:Tokens, or say --insecure.";
+            : $"{beyond} is not a loopback address, so authentication is required. Set DynamoKv:Security:ClusterSecret "
+                + "and DynamoKv:Security:Tokens, or use --insecure to run without authentication.";
     }
 
     /// <summary>Whether an address is of this machine only.</summary>

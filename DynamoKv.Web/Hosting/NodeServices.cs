@@ -54,12 +54,12 @@ internal static partial class NodeServices
 
     private static IStoreFactory StoresOf(NodeSettings settings, IServiceProvider parts)
     {
-        var stores = StoresOf(settings);
+        var stores = StoresOf(settings, new RecoveryLog(parts.GetRequiredService<ILogger<RecoveryLog>>()));
         return parts.GetService<ChaosDisk>() is { } disk ? new ChaosStores(stores, disk) : stores;
     }
 
-    private static IStoreFactory StoresOf(NodeSettings settings) => settings.DataFolder is { } folder
-        ? new SqliteStoreFactory(folder, settings.Database)
+    private static IStoreFactory StoresOf(NodeSettings settings, RecoveryLog recovery) => settings.DataFolder is { } folder
+        ? new SqliteStoreFactory(folder, settings.Database) { RecoveryObserver = recovery }
         : new MemoryStoreFactory { KeepsBytes = true };
 
     private static NodeHost HostOf(IServiceProvider parts)
@@ -69,16 +69,19 @@ internal static partial class NodeServices
         var time = parts.GetService<ChaosTime>() ?? parts.GetRequiredService<TimeProvider>();
         var members = parts.GetRequiredService<KnownMembers>();
         var (copies, former) = (new CopyNotice(log, settings.Id, settings.Behaviour.Quorum), new FormerMemberNotice(log, settings.Id));
+        var membership = new MembershipLog(parts.GetRequiredService<ILogger<MembershipLog>>());
         NodeHost host = null!;
         return host = new NodeHost(settings.Id, settings.Behaviour, settings.Host, parts.GetRequiredService<IStoreFactory>(), time)
         {
             MembersChanged = known =>
             {
                 members.Update(known);
+                membership.Update(known);
                 copies.Update(host.Options.Quorum, known);
                 former.Update(known);
             },
             Watch = parts.GetRequiredService<IHostWatch>(),
+            CommandCompleted = membership.CommandCompleted,
             Failed = failure => LifeEnded(log, settings.Id.Value, failure.Message, failure is StoreFullException or StoreRefusedException ? null : failure),
             Recovered = () => Recovered(log, settings.Id.Value),
         };
@@ -91,9 +94,11 @@ internal static partial class NodeServices
             parts.GetRequiredService<INodeHost>(), parts.GetRequiredService<ISeedQuestions>(), settings.Seeds, settings.Join, parts.GetRequiredService<TimeProvider>());
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "{Node} does not work, and tries again by itself: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Error, Message =
+        "Node {Node} failed and cannot serve requests. Unless the error "
+        + "prevents startup, the node will retry automatically. Cause: {Reason}")]
     private static partial void LifeEnded(ILogger log, string node, string reason, Exception? failure);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Node} works again")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Node {Node} has recovered and is serving requests again")]
     private static partial void Recovered(ILogger log, string node);
 }

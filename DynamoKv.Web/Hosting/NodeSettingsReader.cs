@@ -44,7 +44,9 @@ internal static partial class NodeSettingsReader
         };
         if (isNode && settings.NodeEndpoint.Port != 0 && settings.NodeEndpoint.Port == new Uri(ServerAddress.OwnIn(configuration)).Port)
         {
-            throw new SettingException($"Port {settings.NodeEndpoint.Port} can't be both --port, for clients, and --node-port, for other nodes: leave --node-port out, or give another.");
+            throw new SettingException(
+                $"Port {settings.NodeEndpoint.Port} cannot be used for both clients (--port) "
+                + "and other nodes (--node-port). Omit --node-port or choose a different port.");
         }
 
         if (isNode && NodeSafety.Problem(settings, hasTokens, founders, configuration) is { } problem)
@@ -59,12 +61,16 @@ internal static partial class NodeSettingsReader
     {
         if (string.IsNullOrEmpty(text))
         {
-            return isNode ? throw new SettingException("A node needs a name: --id node-1, or NODE_ID in the environment.") : new NodeId("node");
+            return isNode ? throw new SettingException(
+                "A node name is required. Use --id (for example, --id "
+                + "node-1) or set the NODE_ID environment variable.") : new NodeId("node");
         }
 
         return IdPattern().IsMatch(text)
             ? new NodeId(text)
-            : throw new SettingException($"The node id is '{text}': it must be 1 to 63 lower-case letters, digits or '-', the first one no '-'.");
+            : throw new SettingException(
+                $"Invalid node ID '{text}'. A node ID must consist of 1 to 63 lowercase "
+                + "letters, digits or hyphens, and cannot start with a hyphen.");
     }
 
     private static ImmutableArray<Founder> ReadFounders(SettingReader reader)
@@ -77,7 +83,7 @@ internal static partial class NodeSettingsReader
                 ? new Founder(new RingMember(new NodeId(text[..at])), address)
                 : throw reader.Wrong("Cluster:Founders", text, "a list such as node-1=http://127.0.0.1:8081,node-2=http://127.0.0.1:8082");
             founders.Add(founders.Any(known => known.Member.Id == founder.Member.Id)
-                ? throw reader.Wrong("Cluster:Founders", text, "a list that names each node once")
+                ? throw reader.Wrong("Cluster:Founders", text, "a list in which each node appears only once")
                 : founder);
         }
 
@@ -92,11 +98,13 @@ internal static partial class NodeSettingsReader
         var mine = founders.FirstOrDefault(founder => founder.Member.Id == id);
         if (!founders.IsEmpty && mine is null)
         {
-            throw new SettingException($"The founders are {string.Join(", ", founders.Select(founder => founder.Member.Id))}: {id} is none of them, give it --seeds instead.");
+            throw new SettingException(
+                $"Node {id} is not one of the founders ({string.Join(", ", founders.Select(founder => founder.Member.Id))}). "
+                + "To join their cluster, use --seeds instead of --founders.");
         }
 
         return reader.Text("Node:Address") is { } text
-            ? Normal(text) ?? throw reader.Wrong("Node:Address", text, "an address such as http://10.0.0.5:8081")
+            ? Normal(text) ?? throw reader.Wrong("Node:Address", text, "a URL such as http://10.0.0.5:8081")
             : mine?.Address ?? ServerAddress.OwnIn(configuration);
     }
 

@@ -17,13 +17,15 @@ internal static class PortCheck
         {
             foreach (var endpoint in EndpointsOf(address))
             {
-                Require(endpoint, "choose another with --port");
+                Require(endpoint, "choose a different port with --port");
             }
         }
 
         if (node is not null)
         {
-            Require(node.NodeEndpoint, $"choose another for the talk between nodes with --node-port (it is {Engine.Networking.NodeAddress.PortDistance:N0} above --port unless said)");
+            Require(node.NodeEndpoint,
+                "choose a different node-to-node port with --node-port (default: "
+                + $"the HTTP port plus {Engine.Networking.NodeAddress.PortDistance})");
         }
     }
 
@@ -40,10 +42,14 @@ internal static class PortCheck
 
         throw new SettingException(problem switch
         {
-            SocketError.AddressAlreadyInUse => $"Port {endpoint.Port} is taken by another program: stop that one, or {instead}.",
-            SocketError.AccessDenied => $"Port {endpoint.Port} is not for this user: {instead}.",
-            SocketError.AddressNotAvailable => $"{endpoint.Address} is no address of this machine: listen on one that is.",
-            _ => $"Nothing can listen on {endpoint} ({problem}): {instead}.",
+            SocketError.AddressAlreadyInUse =>
+                $"Port {endpoint.Port} is already in use. Stop the program that is using it, or {instead}.",
+            SocketError.AccessDenied =>
+                $"The current user is not allowed to listen on port {endpoint.Port}. To fix this, {instead}.",
+            SocketError.AddressNotAvailable =>
+                $"Cannot listen on {endpoint.Address} because it is not an "
+                + "address of this machine. Use one of this machine's addresses.",
+            _ => $"Cannot listen on {endpoint} ({problem}). To fix this, {instead}.",
         });
     }
 

@@ -28,8 +28,9 @@ internal static class SecretFiles
             if (files.Find(file => !IsSetting(file.Name)) is { } stranger)
             {
                 throw new SettingException(
-                    $"{stranger.PhysicalPath} is no setting: in {Variable} a file is named after one, such as DynamoKv__Security__ClusterSecret. "
-                    + $"Rename it, or let its name begin with '{Ignored}'.");
+                    $"The file name {stranger.PhysicalPath} does not match a setting. Each file in the {Variable} "
+                    + "folder must be named after a setting, such as DynamoKv__Security__ClusterSecret. "
+                    + $"Rename the file, or add the prefix '{Ignored}' to skip it.");
             }
 
             configuration.AddInMemoryCollection(files.ToDictionary(
@@ -37,7 +38,7 @@ internal static class SecretFiles
         }
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
         {
-            throw new SettingException($"{Variable} is '{folder}', which can't be read: {unreadable.Message}");
+            throw new SettingException($"Cannot read the folder '{folder}' specified by {Variable}: {unreadable.Message}");
         }
     }
 

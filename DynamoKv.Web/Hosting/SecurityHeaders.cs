@@ -58,7 +58,8 @@ public static class SecurityHeaders
     {
         var time = app.ApplicationServices.GetRequiredService<TimeProvider>();
         return app.Use((context, next) => IsForeignWebSocket(context.Request)
-            ? Problems.Answer(StatusCodes.Status403Forbidden, "A page of another site may not open a WebSocket here.", time).ExecuteAsync(context)
+            ? Problems.Answer(StatusCodes.Status403Forbidden,
+                "Cross-origin WebSocket connections are not allowed.", time).ExecuteAsync(context)
             : next(context));
     }
 

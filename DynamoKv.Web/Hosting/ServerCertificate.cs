@@ -26,12 +26,15 @@ internal static class ServerCertificate
         var file = configuration[PathSetting];
         if (file is { Length: > 0 } && !File.Exists(Path.Combine(AppContext.BaseDirectory, file)))
         {
-            throw new SettingException($"The setting {PathSetting} is '{file}', and there is no such file: write the whole path.");
+            throw new SettingException(
+                $"The file '{file}' specified by the setting {PathSetting} does not exist. Use an absolute path.");
         }
 
         if (file is null && !configuration.GetSection(Section).Exists() && !configuration.GetSection("Kestrel:Endpoints").Exists() && !HasDeveloperCertificate())
         {
-            throw new SettingException($"{secure} needs a certificate: set {PathSetting} (and KeyPath for PEM, or Password for PFX), or listen on http.");
+            throw new SettingException(
+                $"Listening on {secure} requires a TLS certificate. Set {PathSetting} "
+                + "(plus KeyPath for PEM or Password for PFX), or use an http:// address.");
         }
 
         if (file is { Length: > 0 })
@@ -42,7 +45,8 @@ internal static class ServerCertificate
 
     /// <summary>What is wrong with a certificate that was found, in one sentence; null: something else is wrong.</summary>
     public static string? Problem(Exception failure) => failure is CryptographicException
-        ? $"The certificate for https can't be read: {failure.Message.TrimEnd('.')}. Check {PathSetting}, and KeyPath or Password."
+        ? $"Cannot read the HTTPS certificate: {failure.Message.TrimEnd('.')}. "
+            + $"Check the setting {PathSetting} and the related KeyPath or Password setting."
         : null;
 
     private static void RequireKey(string file, string? keyFile, string? password)
@@ -54,7 +58,8 @@ internal static class ServerCertificate
 
         if (string.IsNullOrEmpty(keyFile))
         {
-            throw new SettingException($"The certificate '{file}' needs its private key: name that file in the setting {KeySetting}.");
+            throw new SettingException(
+                $"The certificate '{file}' requires a private key. Set {KeySetting} to the path of the key file.");
         }
 
         using var certificate = X509CertificateLoader.LoadCertificateFromFile(file);
@@ -65,7 +70,9 @@ internal static class ServerCertificate
         }
         catch (Exception wrong) when (wrong is CryptographicException or ArgumentException or FileNotFoundException or DirectoryNotFoundException)
         {
-            throw new SettingException($"The setting {KeySetting} is '{keyFile}', which is not the key of '{file}': write the whole path of that key, and set Password only if it has one.");
+            throw new SettingException(
+                $"Cannot load '{keyFile}' (setting {KeySetting}) as the private key of '{file}'. "
+                + "Use the absolute path of the matching key, and set Password only if the key is encrypted.");
         }
     }
 

@@ -17,54 +17,72 @@ public static class ServerFactList
 
     private static IEnumerable<ServerFact> OfServer(ServerOptions options) =>
     [
-        new(Server, "Mode", "What this server is", options.Node is null ? "simulation" : "node"),
-        new(Server, "Hosts", "Names beside localhost under which it answers", options.Hosts.Count == 0 ? "none" : string.Join(", ", options.Hosts)),
-        new(Server, "Watching:OtlpEndpoint", "Where metrics and traces are sent beside /metrics", options.Watching.Endpoint?.GetLeftPart(UriPartial.Authority) ?? "nowhere"),
+        new(Server, "Mode", "Server mode", options.Node is null ? "simulation" : "node"),
+        new(Server, "Hosts",
+            "Allowed host names in addition to localhost",
+            options.Hosts.Count == 0 ? "none" : string.Join(", ", options.Hosts)),
+        new(
+            Server, "Watching:OtlpEndpoint", "OpenTelemetry collector for metrics and traces",
+            options.Watching.Endpoint?.GetLeftPart(UriPartial.Authority) ?? "none"),
     ];
 
     private static IEnumerable<ServerFact> OfCluster(ServerOptions options) => options.Node is { } node
         ?
         [
-            new(Cluster, "Cluster:Name", "Name of the cluster", node.Cluster), new(Cluster, "Node:Id", "Name of this node", node.Id.Value),
-            new(Cluster, "Node:Address", "Where others reach it", node.Address), new(Cluster, "Node:Tokens", "Virtual nodes", Text(node.Tokens)),
+            new(Cluster, "Cluster:Name", "Cluster name", node.Cluster), new(Cluster, "Node:Id", "Node name", node.Id.Value),
+            new(Cluster, "Node:Address", "Advertised address", node.Address),
+            new(Cluster, "Node:Tokens", "Virtual nodes", Text(node.Tokens)),
             new(Cluster, "Node:Rack", "Rack", node.Rack ?? "none"), Replicas(options),
-            new(Cluster, "Storage:Durability", "What a commit waits for", node.DataFolder is null ? "nothing: memory only" : node.IsFullyDurable ? "the disk" : "the operating system"),
+            new(
+                Cluster, "Storage:Durability", "Write durability",
+                node.DataFolder is null ? "none (in memory only)"
+                : node.IsFullyDurable ? "full (survives a power failure)" : "normal (survives a process crash)"),
         ]
         :
         [
             Replicas(options), new(Cluster, "Simulation:Seed", "Seed of the main run", Text((long)options.Simulation.Seed)),
-            new(Cluster, "Simulation:Speed", "Virtual seconds a second at the start", options.Simulation.Speed.ToString("0.###", CultureInfo.InvariantCulture)),
-            new(Cluster, "Storage:Kind", "Where simulated nodes keep their rows", options.Simulation.StoresInMemory ? "memory" : "sqlite"),
+            new(Cluster, "Simulation:Speed",
+                "Initial speed (simulated seconds per second)",
+                options.Simulation.Speed.ToString("0.###", CultureInfo.InvariantCulture)),
+            new(Cluster, "Storage:Kind",
+                "Storage engine for simulated nodes", options.Simulation.StoresInMemory ? "memory" : "sqlite"),
         ];
 
     private static ServerFact Replicas(ServerOptions options) =>
-        new(Cluster, "Quorum", "N, R and W", string.Create(CultureInfo.InvariantCulture, $"{options.Quorum.N}, {options.Quorum.R}, {options.Quorum.W}"));
+        new(Cluster, "Quorum",
+            "Replication factor and quorums (N, R, W)",
+            string.Create(CultureInfo.InvariantCulture, $"{options.Quorum.N}, {options.Quorum.R}, {options.Quorum.W}"));
 
     private static IEnumerable<ServerFact> OfLimits(ServerOptions options) =>
     [
-        new(Limits, "Limits:MaxConnections", "Connections", Text(options.Limits.MaxConnections)),
-        new(Limits, "Limits:MaxCircuits", "Pages open", Text(options.Limits.MaxCircuits)),
-        new(Limits, "Limits:MaxWebSocketReaders", "Readers of /ws", Text(options.Limits.MaxWebSocketReaders)),
-        new(Limits, "Limits:MaxLogEntries", "Entries of a run's log", Text(options.Simulation.MaxLogEntries)),
-        new(Limits, "Simulation:MaxRuns", "Runs beside the main one", Text(options.Simulation.MaxRuns)),
-        new(Limits, "Simulation:MaxRunsOfPage", "Runs that one page has opened", Text(options.Simulation.MaxRunsOfPage)),
-        new(Limits, "Simulation:MaxNodes", "Nodes of a scenario that is watched", Text(options.Simulation.MaxNodes)),
-        new(Limits, "Simulation:RunIdleMinutes", "Minutes until a run that nobody looks at is closed", Text((long)options.Simulation.RunIdleTime.TotalMinutes)),
-        new(Limits, "Limits:MaxClasses", "Classes at a time", Text(options.Classes.MaxClasses)),
-        new(Limits, "Limits:MaxClassMembers", "Members of a class", Text(options.Classes.MaxMembers)),
-        new(Limits, "Limits:MaxClassRuns", "Runs of all who explore in a class", Text(options.Classes.MaxRuns)),
-        new(Limits, "Limits:ClassIdleMinutes", "Minutes until a class that nobody is in ends", Text((long)options.Classes.IdleTime.TotalMinutes)),
-        new(Limits, "", "Longest request line, in bytes", Text(ServerLimits.MaxRequestLineBytes)),
-        new(Limits, "", "Headers of a request, in bytes", Text(ServerLimits.MaxHeaderBytes)),
+        new(Limits, "Limits:MaxConnections", "Maximum connections", Text(options.Limits.MaxConnections)),
+        new(Limits, "Limits:MaxCircuits", "Maximum open pages", Text(options.Limits.MaxCircuits)),
+        new(Limits, "Limits:MaxWebSocketReaders", "Maximum WebSocket clients on /ws", Text(options.Limits.MaxWebSocketReaders)),
+        new(Limits, "Limits:MaxLogEntries", "Maximum events in a run's event log", Text(options.Simulation.MaxLogEntries)),
+        new(Limits, "Simulation:MaxRuns", "Maximum runs in addition to the main run", Text(options.Simulation.MaxRuns)),
+        new(Limits, "Simulation:MaxRunsOfPage", "Maximum runs opened by one page", Text(options.Simulation.MaxRunsOfPage)),
+        new(Limits, "Simulation:MaxNodes", "Maximum nodes in an interactive scenario", Text(options.Simulation.MaxNodes)),
+        new(Limits, "Simulation:RunIdleMinutes",
+            "Idle timeout for runs (minutes)", Text((long)options.Simulation.RunIdleTime.TotalMinutes)),
+        new(Limits, "Limits:MaxClasses", "Maximum concurrent classes", Text(options.Classes.MaxClasses)),
+        new(Limits, "Limits:MaxClassMembers", "Maximum students per class", Text(options.Classes.MaxMembers)),
+        new(Limits, "Limits:MaxClassRuns", "Maximum student runs per class", Text(options.Classes.MaxRuns)),
+        new(Limits, "Limits:ClassIdleMinutes",
+            "Idle timeout for classes (minutes)", Text((long)options.Classes.IdleTime.TotalMinutes)),
+        new(Limits, "", "Maximum request line length (bytes)", Text(ServerLimits.MaxRequestLineBytes)),
+        new(Limits, "", "Maximum total size of request headers (bytes)", Text(ServerLimits.MaxHeaderBytes)),
     ];
 
     private static IEnumerable<ServerFact> OfSecurity(ServerOptions options)
     {
-        yield return new(Security, "Security:Tokens", "Who may call the API", options.Tokens.AreOff ? "everybody: there are no tokens" : "who has a token");
+        yield return new(
+            Security, "Security:Tokens", "API authentication",
+            options.Tokens.AreOff ? "disabled (no access tokens are configured)" : "access token required");
         if (options.Node is { } node)
         {
-            yield return new(Security, "Security:ClusterSecret", "Secret that members share", node.Security.ClusterSecret is null ? "absent" : "present, never shown");
-            yield return new(Security, "Node:EnableChaos", "Faults on purpose", node.EnablesChaos ? "allowed" : "not allowed");
+            yield return new(
+                Security, "Security:ClusterSecret", "Cluster secret", node.Security.ClusterSecret is null ? "not set" : "set (hidden)");
+            yield return new(Security, "Node:EnableChaos", "Fault injection", node.EnablesChaos ? "enabled" : "disabled");
         }
     }
 

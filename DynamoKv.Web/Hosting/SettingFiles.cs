@@ -31,7 +31,9 @@ internal static class SettingFiles
         }
         catch (TextEncodingException wrong)
         {
-            throw new SettingException($"{path} is {wrong.Cause} in line {wrong.Line}, column {wrong.Column}; save it as UTF-8.");
+            throw new SettingException(
+                $"Cannot read {path} (line {wrong.Line}, column {wrong.Column}). "
+                + $"The text is {wrong.Cause.TrimEnd(',')}. Save the file as UTF-8.");
         }
     }
 }

@@ -22,7 +22,7 @@ public sealed class SettingReader(IConfiguration configuration, string section)
 
         return long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) && value >= low && value <= high
             ? value
-            : throw Wrong(name, text, string.Create(CultureInfo.InvariantCulture, $"a whole number from {low} to {high}"));
+            : throw Wrong(name, text, string.Create(CultureInfo.InvariantCulture, $"an integer from {low} to {high}"));
     }
 
     /// <summary>
@@ -63,7 +63,8 @@ public sealed class SettingReader(IConfiguration configuration, string section)
     /// <exception cref="SettingException">When it is too short; does not show it.</exception>
     public string? Secret(string name) => Text(name) is not { } text ? null
         : text.Length >= ShortestSecret ? text
-        : throw new SettingException($"The setting {Path(name)} is too short: it must have at least {ShortestSecret} characters.");
+        : throw new SettingException(
+            $"The setting {Path(name)} is too short. It must be at least {ShortestSecret} characters long.");
 
     /// <summary>Any text; null when it is absent or empty.</summary>
     public string? Text(string name)
@@ -82,13 +83,14 @@ public sealed class SettingReader(IConfiguration configuration, string section)
         {
             if (value is not null && !_known.Contains(path) && !IsAbove(path, value))
             {
-                throw new SettingException($"The setting {path} does not exist{(Meant(path) is { } meant ? $": did you mean {meant}?" : $"; the settings are: {string.Join(", ", _known)}.")}");
+                var advice = Meant(path) is { } meant ? $"Did you mean {meant}?" : $"Available settings: {string.Join(", ", _known)}.";
+                throw new SettingException($"Unknown setting {path}. {advice}");
             }
         }
 
         if (configuration.GetChildren().FirstOrDefault(one => one.GetChildren().Any() && ServerOptions.IsMisspelt(one.Key)) is { } other)
         {
-            throw new SettingException($"There is no section '{other.Key}' of settings: did you mean {section}?");
+            throw new SettingException($"Unknown configuration section '{other.Key}'. Did you mean '{section}'?");
         }
     }
 
@@ -114,5 +116,5 @@ public sealed class SettingReader(IConfiguration configuration, string section)
 
     /// <summary>What to throw for a wrong value.</summary>
     public SettingException Wrong(string name, string text, string allowed) =>
-        new($"The setting {Path(name)} is '{text}': it must be {allowed}.");
+        new($"Invalid value '{text}' for the setting {Path(name)}. Expected {allowed}.");
 }

@@ -6,6 +6,8 @@ namespace DynamoKv.Web.Hosting;
 /// </summary>
 internal static class SimulatorArguments
 {
+    private const string SeeHelp = "See 'dynamokv --help'.";
+
     private static readonly string[] Own = ["--port", "--data"];
 
     /// <summary>The words, when each is a setting with its value.</summary>
@@ -30,7 +32,7 @@ internal static class SimulatorArguments
 
             if (at < 0 && (++index == words.Length || words[index].StartsWith("--", StringComparison.Ordinal)))
             {
-                throw new SettingException($"{word} needs a value: see --help.");
+                throw new SettingException($"Option {word} requires a value. {SeeHelp}");
             }
         }
 
@@ -47,22 +49,24 @@ internal static class SimulatorArguments
         || (FrameworkSettings.Contain(name) && ServerOptions.MeantBy(name) is null);
 
     private static SettingException Stray(string word) => new(CommandLine.Verbs.Contains(word)
-        ? $"'{word}' has to be the first word: see --help."
-        : $"'{word}' is no setting: see --help.");
+        ? $"The command '{word}' must be the first argument. {SeeHelp}"
+        : $"Unexpected argument '{word}'. {SeeHelp}");
 
     private static SettingException Unknown(string word, string name)
     {
         if (ServerOptions.MeantBy(name) is { } meant)
         {
-            return new SettingException($"There is no setting '{word}': did you mean --{meant}?");
+            return new SettingException($"Unknown setting '{word}'. Did you mean '--{meant}'?");
         }
 
         return new SettingException(CommandSwitch.Find(CommandSwitch.OfNode, word) switch
         {
-            null => $"There is no switch '{word}': {MeantWord.Advice(word, Own, "see --help.")}",
-            { } own when Own.Contains(own.Name) => $"There is no switch '{word}': write {own.Name}.",
-            { } ofNode when ofNode.Name == word => $"'{word}' is for a node of a real cluster: write 'node' before it, or see --help.",
-            { } ofNode => $"There is no switch '{word}': a node of a real cluster is started by 'node {ofNode.Name} ...', see node --help.",
+            null => $"Unknown option '{word}'. {MeantWord.Advice(word, Own, SeeHelp)}",
+            { } own when Own.Contains(own.Name) => $"Unknown option '{word}'. Use '{own.Name}' instead.",
+            { } ofNode when ofNode.Name == word =>
+                $"Option '{word}' applies only to a real node. Use it with the 'node' command. {MeantWord.SeeHelp("node")}",
+            { } ofNode =>
+                $"Unknown option '{word}'. To start a real node, use 'node {ofNode.Name} ...'. {MeantWord.SeeHelp("node")}",
         });
     }
 }

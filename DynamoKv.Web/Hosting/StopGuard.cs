@@ -9,7 +9,7 @@ namespace DynamoKv.Web.Hosting;
 /// </summary>
 internal static class StopGuard
 {
-    private const string Refusal = "The server stops: come back when it was started again.";
+    private const string Refusal = "The server is shutting down. Try again after it restarts.";
 
     /// <summary>How long they have to end by themselves, with the last answers that they carry.</summary>
     private static readonly TimeSpan CloseWithin = TimeSpan.FromSeconds(1.5);

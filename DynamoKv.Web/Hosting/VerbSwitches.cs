@@ -14,12 +14,13 @@ internal static class VerbSwitches
             var known = switches.FirstOrDefault(one => one.Name == name);
             if (known is null && !IsPlainSetting(name))
             {
-                throw new SettingException($"'{verb}' does not know '{words[index]}': {Advice(verb, name, switches)}");
+                var kind = name.StartsWith('-') ? "Unknown option" : "Unexpected argument";
+                throw new SettingException($"{kind} '{words[index]}'. {Advice(verb, name, switches)}");
             }
 
             value ??= known?.Flag ?? (index + 1 < words.Length && !words[index + 1].StartsWith("--", StringComparison.Ordinal)
                 ? words[++index]
-                : throw new SettingException($"'{verb}' needs a value after {name}: see {verb} --help."));
+                : throw MeantWord.MissingValue(verb, name));
             settings.Add($"--{known?.Setting ?? name[2..]}={value}");
         }
 
@@ -28,9 +29,9 @@ internal static class VerbSwitches
 
     /// <summary>The right word for one that a verb does not know, or where to look for it.</summary>
     public static string Advice(string verb, string name, IReadOnlyList<CommandSwitch> switches) => CommandSwitch.Find(switches, name) is { } other
-        ? $"write {other.Name}."
-        : ServerOptions.MeantBy(name.TrimStart('-')) is { } setting ? $"did you mean --{setting}?"
-        : MeantWord.Advice(name, switches.Select(one => one.Name), $"see {verb} --help.");
+        ? $"Use '{other.Name}' instead."
+        : ServerOptions.MeantBy(name.TrimStart('-')) is { } setting ? $"Did you mean '--{setting}'?"
+        : MeantWord.Advice(name, switches.Select(one => one.Name), MeantWord.SeeHelp(verb));
 
     private static (string Name, string? Value) Split(string word) =>
         word.IndexOf('=', StringComparison.Ordinal) is > 0 and var at ? (word[..at], word[(at + 1)..]) : (word, null);

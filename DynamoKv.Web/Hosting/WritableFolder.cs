@@ -54,10 +54,13 @@ internal static class WritableFolder
         {
             throw new SettingException(
                 DiskErrors.IsReadOnly(failed)
-                    ? $"The folder '{Path.GetFullPath(folder)}' is on a read-only volume: name another one with {word}, or mount it for writing."
+                    ? $"The folder '{Path.GetFullPath(folder)}' is on a read-only volume. "
+                        + $"Choose a different folder with {word}, or mount the volume as writable."
                     : failed is DirectoryNotFoundException && Directory.Exists(NearestOf(Path.GetFullPath(folder)))
-                    ? $"The folder '{Path.GetFullPath(folder)}' is not there: make it, or name another one with {word}."
-                    : $"The folder '{Path.GetFullPath(folder)}' can't be written to: name another one with {word}, or let this user write there. ({failed.Message})",
+                    ? $"The folder '{Path.GetFullPath(folder)}' does not exist. "
+                        + $"Create it, or choose a different folder with {word}."
+                    : $"Cannot write to the folder '{Path.GetFullPath(folder)}'. Choose a different "
+                        + $"folder with {word}, or grant the current user write access. ({failed.Message})",
                 failed);
         }
     }

@@ -14,7 +14,8 @@ internal static class AdminArguments
             var isSwitch = words[index].StartsWith("--", StringComparison.Ordinal);
             if (isSwitch && known.All(one => one.Name != words[index].Split('=')[0]))
             {
-                throw new SettingException($"'{command.Name}' does not know '{words[index].Split('=')[0]}': {VerbSwitches.Advice(command.InFull, words[index].Split('=')[0], known)}");
+                var name = words[index].Split('=')[0];
+                throw new SettingException($"Unknown option '{name}'. {VerbSwitches.Advice(command.InFull, name, known)}");
             }
 
             (isSwitch ? rest : alone).Add(words[index]);
@@ -27,7 +28,8 @@ internal static class AdminArguments
         var settings = VerbSwitches.Read(command.InFull, [.. rest], known); // first: a value that is missing leaves a word over
         if (alone.Count < command.MinWords || alone.Count > command.MaxWords)
         {
-            throw new SettingException($"Write {command.Name} {command.Words}".TrimEnd() + $": see {command.InFull} --help.");
+            var usage = $"{command.InFull} {command.Words}".TrimEnd();
+            throw new SettingException($"Wrong number of arguments. Expected '{usage}'. {MeantWord.SeeHelp(command.InFull)}");
         }
 
         var switches = new Dictionary<string, string>(StringComparer.Ordinal);

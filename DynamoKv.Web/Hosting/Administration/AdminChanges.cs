@@ -18,7 +18,9 @@ internal static class AdminChanges
                 await call.Client.PostAsync("/api/v1/cluster/leave", new { node_id = id });
                 break;
             default:
-                throw new SettingException("Write plan, plan join <id> <address>, or plan leave <id>: see admin plan --help.");
+                throw new SettingException(
+                    "Invalid arguments. Expected 'plan', 'plan join <id> <address>' "
+                    + $"or 'plan leave <id>'. {MeantWord.SeeHelp("admin plan")}");
         }
 
         return await call.TellAsync(await call.Client.PostAsync("/api/v1/cluster/plan", null), AdminTables.Plan);
@@ -34,15 +36,18 @@ internal static class AdminChanges
 
         int[] counts = [.. call.Words.Select(word => int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var count)
             ? count
-            : throw new SettingException($"'{word}' is no whole number: write quorum <n> <r> <w>, such as quorum 3 2 2."))];
+            : throw new SettingException(
+                $"'{word}' is not a valid number. Expected 'quorum <n> <r> <w>', for example 'quorum 3 2 2'."))];
         if (counts is not [var n, var r, var w])
         {
-            throw new SettingException("Write quorum, or quorum <n> <r> <w>: see admin quorum --help.");
+            throw new SettingException(
+                "Wrong number of arguments. Expected 'quorum' or 'quorum <n> <r> <w>'. "
+                + MeantWord.SeeHelp("admin quorum"));
         }
 
         if (new Quorum(n, r, w).Problem() is { } problem)
         {
-            throw new SettingException($"quorum {n} {r} {w} can't be: {problem}");
+            throw new SettingException($"Invalid quorum N={n}, R={r}, W={w}: {problem}");
         }
 
         await call.Client.PostAsync("/api/v1/cluster/quorum", new { n, r, w });
@@ -85,7 +90,7 @@ internal static class AdminChanges
         {
             body["tokens"] = int.TryParse(tokens, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
                 ? number
-                : throw new SettingException($"--tokens is '{tokens}': it must be a whole number.");
+                : throw new SettingException($"Invalid value '{tokens}' for --tokens. Expected a positive integer.");
         }
 
         if (call.Text("rack") is { } rack)

@@ -41,7 +41,7 @@ internal sealed class AdminClient : IDisposable
         var text = url ?? StandardUrl;
         if (!Uri.TryCreate(text, UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https") || address.UserInfo.Length > 0)
         {
-            throw new SettingException($"--url is '{text}': it must be an address such as {StandardUrl}.");
+            throw new SettingException($"Invalid value '{text}' for --url. Expected a URL such as {StandardUrl}.");
         }
 
         Url = address.GetLeftPart(UriPartial.Authority);
@@ -54,7 +54,7 @@ internal sealed class AdminClient : IDisposable
         {
             _http.DefaultRequestHeaders.Authorization = AuthenticationHeaderValue.TryParse("Bearer " + token, out var header)
                 ? header
-                : throw new SettingException("The token has characters that no token has.");
+                : throw new SettingException("The access token contains invalid characters.");
         }
     }
 
@@ -109,7 +109,8 @@ internal sealed class AdminClient : IDisposable
         }
         catch (JsonException)
         {
-            throw new ServerRefusedException($"{Url} did not answer in JSON: is it a DynamoKv server?");
+            throw new ServerRefusedException(
+                $"The response from {Url} is not JSON. Check that the URL points to a DynamoKv server.");
         }
     }
 
@@ -121,18 +122,21 @@ internal sealed class AdminClient : IDisposable
         }
         catch (OperationCanceledException)
         {
-            throw new ServerUnreachableException($"{Url} did not answer within {_reach.Patience.TotalSeconds:0.#} s.");
+            throw new ServerUnreachableException($"{Url} did not respond within {_reach.Patience.TotalSeconds:0.#} s.");
         }
         catch (Exception broken) when (broken is HttpRequestException or IOException)
         {
-            throw new ServerUnreachableException($"{Url} can't be reached: {(broken.InnerException ?? broken).Message.TrimEnd('.')}.{AdviceOn(broken)}");
+            throw new ServerUnreachableException(
+                $"Cannot connect to {Url}: {(broken.InnerException ?? broken).Message.TrimEnd('.')}.{AdviceOn(broken)}");
         }
     }
 
     private string AdviceOn(Exception broken) => (broken as HttpRequestException)?.HttpRequestError switch
     {
-        HttpRequestError.SecureConnectionError => " Name the certificate to trust with --ca <file>, or write http:// where the server has no TLS.",
-        HttpRequestError.ResponseEnded when _http.BaseAddress!.Scheme == Uri.UriSchemeHttp => " Write https:// where the server has TLS.",
+        HttpRequestError.SecureConnectionError =>
+            " Specify a trusted certificate with --ca <file>, or use http:// if the server does not use TLS.",
+        HttpRequestError.ResponseEnded when _http.BaseAddress!.Scheme == Uri.UriSchemeHttp =>
+            " Use https:// if the server uses TLS.",
         _ => "",
     };
 
@@ -141,7 +145,9 @@ internal sealed class AdminClient : IDisposable
 
     // The server speaks to clients of every kind; here somebody types a command.
     private static async Task<string> SentenceAsync(HttpResponseMessage response) => await ProblemAsync(response)
-        + (response.StatusCode == HttpStatusCode.Unauthorized ? $" Here it comes from --token-file <file>, or from {TokenVariable} in the environment." : "");
+        + (response.StatusCode == HttpStatusCode.Unauthorized
+            ? $" Provide the access token with --token-file <file> or the {TokenVariable} environment variable."
+            : "");
 
     /// <summary>The sentence of a problem; the status where there is none.</summary>
     private static async Task<string> ProblemAsync(HttpResponseMessage response)
@@ -153,7 +159,9 @@ internal sealed class AdminClient : IDisposable
         }
         catch (Exception other) when (other is JsonException or KeyNotFoundException or InvalidOperationException or HttpRequestException)
         {
-            return $"The server answered {(int)response.StatusCode} {response.ReasonPhrase}. --url takes the address for clients, not the port between nodes.";
+            return
+                $"The server responded with {(int)response.StatusCode} {response.ReasonPhrase}. "
+                + "Check that --url specifies the client port and not the node-to-node port.";
         }
     }
 }

@@ -17,7 +17,9 @@ internal static class AdminLosses
     {
         if (await ConfirmedAsync(call, dead) != dead)
         {
-            throw new SettingException($"Nothing was done: what {dead} holds alone is given up, so write its name once more, as in --confirm {dead}.");
+            throw new SettingException(
+                $"Confirmation is required because any data stored only on {dead} will "
+                + $"be lost. Nothing was changed. To proceed, add '--confirm {dead}'.");
         }
 
         body["node_id"] = dead;
@@ -32,7 +34,7 @@ internal static class AdminLosses
             return call.Text("confirm");
         }
 
-        await call.Errors.WriteAsync($"What {dead} holds alone is given up. Write its name once more: ");
+        await call.Errors.WriteAsync($"Any data stored only on {dead} will be lost. Type the node's name to confirm: ");
         return (await Console.In.ReadLineAsync())?.Trim();
     }
 }

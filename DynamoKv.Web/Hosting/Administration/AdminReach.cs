@@ -43,7 +43,7 @@ internal sealed record AdminReach(TimeSpan Patience, X509Certificate2Collection?
     private static TimeSpan Seconds(string text) =>
         double.TryParse(text.EndsWith('s') ? text[..^1] : text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds) && seconds is >= 0.1 and <= 3_600
             ? TimeSpan.FromSeconds(seconds)
-            : throw new SettingException($"--timeout is '{text}': it must be 0.1 to 3600 seconds.");
+            : throw new SettingException($"Invalid value '{text}' for --timeout. Expected a number of seconds from 0.1 to 3600.");
 
     private static X509Certificate2Collection Certificates(string file)
     {
@@ -51,11 +51,12 @@ internal sealed record AdminReach(TimeSpan Patience, X509Certificate2Collection?
         {
             var found = new X509Certificate2Collection();
             found.ImportFromPemFile(file);
-            return found.Count > 0 ? found : throw new SettingException($"--ca is {file}, which has no certificate in PEM.");
+            return found.Count > 0 ? found : throw new SettingException(
+                $"The --ca file '{file}' does not contain a PEM certificate.");
         }
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException or CryptographicException)
         {
-            throw new SettingException($"--ca can't be read: {unreadable.Message}");
+            throw new SettingException($"Cannot read the --ca file: {unreadable.Message}");
         }
     }
 }

@@ -24,17 +24,18 @@ internal static class AdminTables
         output.WriteLine(answer.GetProperty("message").GetString());
         if (answer.TryGetProperty("waiting", out var waiting) && waiting.GetArrayLength() > 0)
         {
-            var waits = new TextTable("WAITS", "FOR", "SINCE");
+            var waits = new TextTable("TASK", "WAITING FOR", "DURATION");
             foreach (var one in waiting.EnumerateArray())
             {
-                waits.Add(Of(one, "what"), Names(one, "for"), Seconds(one, "seconds"));
+                waits.Add(Watching.WaitNotice.TaskName(Of(one, "what")), Names(one, "for"), Seconds(one, "seconds"));
             }
 
             waits.Write(output);
         }
 
         string Held(string name) => storage.TryGetProperty("stale", out _) ? BuildInfo.Unknown : Of(storage, name);
-        var table = new TextTable("NODE", "STATUS", "UP", "KEYS", "TOMBSTONES", "HINTS", "BYTES", "N/R/W", "ALIVE", "VERSION", "COMMIT");
+        var table = new TextTable("NODE", "STATUS",
+            "UPTIME", "KEYS", "TOMBSTONES", "HINTS", "BYTES", "N/R/W", "ALIVE", "VERSION", "COMMIT");
         table.Add(
             Of(node, "id"), Of(node, "status"), Seconds(node, "uptime_seconds"), Held("key_count"), Held("tombstone_count"), Held("hint_count"),
             Held("bytes"), $"{Of(replication, "replication_factor")}/{Of(replication, "read_quorum")}/{Of(replication, "write_quorum")}",
@@ -80,7 +81,7 @@ internal static class AdminTables
 
     public static void Where(JsonElement answer, TextWriter output)
     {
-        output.WriteLine($"{Of(answer, "key")} lies at {Of(answer, "hash")}.");
+        output.WriteLine($"The key '{Of(answer, "key")}' hashes to ring position {Of(answer, "hash")}.");
         var table = new TextTable("POSITION", "NODE", "ROLE", "STATUS");
         foreach (var node in answer.GetProperty("nodes").EnumerateArray())
         {
@@ -92,8 +93,10 @@ internal static class AdminTables
 
     public static void Hints(JsonElement answer, TextWriter output)
     {
-        output.WriteLine($"{Of(answer, "total_hints")} hints wait; {Of(answer, "overflowed")} were dropped because there were too many, {Of(answer, "expired")} because they were too old.");
-        var table = new TextTable("HOLDER", "INTENDED", "COUNT", "AGE", "REACHABLE", "UNDER WAY");
+        output.WriteLine(
+            $"Pending hints: {Of(answer, "total_hints")}. Dropped because of the hint "
+            + $"limit: {Of(answer, "overflowed")}. Expired: {Of(answer, "expired")}.");
+        var table = new TextTable("HOLDER", "TARGET", "COUNT", "AGE", "REACHABLE", "IN FLIGHT");
         foreach (var kept in answer.GetProperty("hints").EnumerateArray())
         {
             table.Add(Of(kept, "holder"), Of(kept, "intended"), Of(kept, "count"), Seconds(kept, "age_seconds"), Of(kept, "reachable"), Of(kept, "under_way"));
@@ -104,12 +107,12 @@ internal static class AdminTables
 
     public static void Transfers(JsonElement answer, TextWriter output)
     {
-        var table = new TextTable("FROM", "TO", "STATE", "KEYS", "OF", "BYTES/S", "REASON", "IN THE WAY");
+        var table = new TextTable("FROM", "TO", "STATE", "KEYS DONE", "KEYS TOTAL", "BYTES/S", "REASON", "ERROR");
         foreach (var transfer in answer.GetProperty("transfers").EnumerateArray())
         {
             table.Add(
                 Of(transfer, "from"), Of(transfer, "to"), Of(transfer, "state"), Of(transfer, "keys_done"), Of(transfer, "keys_total"), Of(transfer, "bytes_per_second"),
-                Of(transfer, "reason"), Of(transfer, "error"));
+                LoggedText.ForDisplay(Of(transfer, "reason")), LoggedText.ForDisplay(Of(transfer, "error")));
         }
 
         table.Write(output);
@@ -119,10 +122,10 @@ internal static class AdminTables
     {
         output.WriteLine(answer.GetProperty("message").GetString());
         var table = new TextTable("", "N", "R", "W", "PR", "PW");
-        Add("now", answer.GetProperty("quorum"));
+        Add("current", answer.GetProperty("quorum"));
         if (answer.GetProperty("next") is { ValueKind: JsonValueKind.Object } next)
         {
-            Add("when the change has ended", next);
+            Add("after the change", next);
         }
 
         table.Write(output);
@@ -139,7 +142,9 @@ internal static class AdminTables
             return;
         }
 
-        output.WriteLine($"Kept at {Of(plan, "at")}; joining: {Names(plan, "joining")}; leaving: {Names(plan, "leaving")}; about {Of(plan, "keys_to_move")} copies of keys move.");
+        output.WriteLine(
+            $"The plan is stored on {Of(plan, "at")}. Joining: {Names(plan, "joining")}. "
+            + $"Leaving: {Names(plan, "leaving")}. About {Of(plan, "keys_to_move")} key replicas will move.");
         var table = new TextTable("NODE", "BEFORE", "AFTER");
         foreach (var share in plan.GetProperty("shares").EnumerateArray())
         {
@@ -176,7 +181,9 @@ internal static class AdminTables
     private static int Count(JsonElement of, string name) => of.GetProperty(name) is { ValueKind: JsonValueKind.Array } list ? list.GetArrayLength() : 0;
 
     private static string Names(JsonElement of, string name) =>
-        string.Join(", ", of.GetProperty(name).EnumerateArray().Select(node => node.GetString())) is { Length: > 0 } names ? names : "nobody";
+        string.Join(", ", of.GetProperty(name).EnumerateArray().Select(node => node.GetString())) is { Length: > 0 } names
+            ? names
+            : "none";
 
     private static string Percent(double share) => share.ToString("P2", CultureInfo.InvariantCulture);
 

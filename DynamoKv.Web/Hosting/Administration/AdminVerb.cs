@@ -9,6 +9,14 @@ internal static class AdminVerb
     public const int Refused = 1;
     public const int Unreachable = 3;
 
+    private const string ExitCodes = """
+        Exit codes:
+          0   The command succeeded.
+          1   The command failed or was rejected. The reason is printed to standard error.
+          2   An option or argument is invalid.
+          3   The server is unreachable.
+        """;
+
     /// <summary>The verbs that come here.</summary>
     public static bool Knows(string verb) => verb is "admin" or "backup" or "restore" or "health";
 
@@ -60,8 +68,10 @@ internal static class AdminVerb
         }
 
         return (AdminCommands.All.FirstOrDefault(command => command.Name == words[1])
-            ?? throw new SettingException($"There is no command 'admin {words[1]}': "
-                + MeantWord.Advice(words[1], AdminCommands.All.Select(command => command.Name), $"the commands are {string.Join(", ", AdminCommands.All.Select(command => command.Name))}.")),
+            ?? throw new SettingException($"Unknown command 'admin {words[1]}'. "
+                + MeantWord.Advice(
+                    words[1], AdminCommands.All.Select(command => command.Name),
+                    $"Available commands: {string.Join(", ", AdminCommands.All.Select(command => command.Name))}.")),
             [.. words.Skip(2)]);
     }
 
@@ -79,31 +89,23 @@ internal static class AdminVerb
         }
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
         {
-            throw new SettingException($"--token-file can't be read: {unreadable.Message}");
+            throw new SettingException($"Cannot read the access token file (--token-file): {unreadable.Message}");
         }
     }
 
-    private static string Overview()
-    {
-        var text = new StringBuilder("admin: asks a running server, or tells it what to do, through its API. Each has --help.\n");
-        foreach (var command in AdminCommands.All)
-        {
-            text.Append("\n  ").Append($"{command.Name} {command.Words}".PadRight(44)).Append(command.Help);
-        }
+    private static string Overview() => string.Join(
+        "\n\n",
+        "Inspect or change a running cluster through a server's API.",
+        "Usage: dynamokv admin <command> [options]",
+        HelpText.Section("Commands", [.. AdminCommands.All.Select(command => ($"{command.Name} {command.Words}", command.Help))]),
+        HelpText.Options(AdminCommands.OfAll),
+        "For help on a command, run 'dynamokv admin <command> --help'.",
+        ExitCodes);
 
-        return Append(text.Append('\n'), AdminCommands.OfAll).Append("\n\nExit codes: 0 done, 1 refused (the reason is on stderr), 2 wrong words, 3 the server can't be reached.").ToString();
-    }
-
-    private static string HelpOf(AdminCommand command) =>
-        Append(new StringBuilder($"{command.Name} {command.Words}".TrimEnd()).Append(": ").Append(command.Help).Append(".\n"), command.AllSwitches).ToString();
-
-    private static StringBuilder Append(StringBuilder text, IReadOnlyList<CommandSwitch> switches)
-    {
-        foreach (var one in switches)
-        {
-            text.Append("\n  ").Append((one.Name + (one.Flag is null ? " <value>" : "")).PadRight(28)).Append(one.Help);
-        }
-
-        return text;
-    }
+    private static string HelpOf(AdminCommand command) => string.Join(
+        "\n\n",
+        command.Help,
+        $"Usage: dynamokv {command.InFull} {command.Words}".TrimEnd() + " [options]",
+        HelpText.Options(command.AllSwitches),
+        ExitCodes);
 }

@@ -12,8 +12,9 @@ internal static class BackupCheck
         {
             BackupKind.Node => ClusterBackup.SayAsync(call, "whole", [Verify(path)], path),
             BackupKind.Export => ExportAsync(call, path),
-            BackupKind.Empty => throw new ServerRefusedException($"{path} is empty: there is nothing to restore from it."),
-            BackupKind.Other or _ => throw new ServerRefusedException($"{path} begins neither as a backup nor as an export: name another file."),
+            BackupKind.Empty => throw new ServerRefusedException($"The file {path} is empty, so there is nothing to restore."),
+            BackupKind.Other or _ => throw new ServerRefusedException(
+                $"The file {path} is not a backup or an export. Specify a different file."),
         };
 
     private static async Task<int> FolderAsync(AdminCall call, string folder)
@@ -36,20 +37,24 @@ internal static class BackupCheck
         return problems.Count == 0
             ? await ClusterBackup.SayAsync(call, "whole", [.. rows], folder)
             : throw new ServerRefusedException(string.Join(
-                Environment.NewLine, [.. problems, $"Whole files: {rows.Count} of {rows.Count + problems.Count}. Make a new backup, or keep an older one."]));
+                Environment.NewLine, [.. problems,
+                    $"Intact files: {rows.Count} of {rows.Count + problems.Count}. "
+                    + "Make a new backup, or keep an older one."]));
     }
 
     private static async Task<int> ExportAsync(AdminCall call, string file)
     {
         var rows = await ClusterImport.CheckAsync(file, outcome: "");
-        await call.WarnAsync("An export has no checksum and no last line of its own: compare its rows with the number that was written.");
+        await call.WarnAsync(
+            "An export has no checksum or end marker, so truncation cannot be detected. "
+            + "Compare the row count with the count that was reported when the export was written.");
         return await ClusterBackup.SayAsync(call, "readable", [rows], file);
     }
 
     private static long Verify(string file, string sha256) =>
-        !File.Exists(file) ? throw new ServerRefusedException($"{file} is named in the manifest, and is missing.")
+        !File.Exists(file) ? throw new ServerRefusedException($"The file {file} is listed in the manifest but is missing.")
         : ManifestPart.SumOf(file) == sha256 ? Verify(file)
-        : throw new ServerRefusedException($"{file} is not the file that the manifest names: its SHA-256 is another one.");
+        : throw new ServerRefusedException($"The SHA-256 checksum of {file} does not match the manifest.");
 
     private static long Verify(string file)
     {
@@ -59,7 +64,8 @@ internal static class BackupCheck
         }
         catch (BackupRefusedException damage)
         {
-            throw new ServerRefusedException($"Line {damage.Line} of {Path.GetFileName(file)}: {damage.Reason}. It can't be restored.");
+            throw new ServerRefusedException(
+                $"The backup {Path.GetFileName(file)} cannot be restored. Line {damage.Line}: {damage.Reason}.");
         }
     }
 }

@@ -19,36 +19,43 @@ internal static class BackupFiles
         if (call.Text("check") is { } known)
         {
             return call.Has("out")
-                ? throw new SettingException("--check writes nothing, and what --out writes is checked anyway: leave one of them out.")
+                ? throw new SettingException(
+                    "--check and --out cannot be used together. --check only reads an "
+                    + "existing file, and a file written with --out is verified automatically.")
                 : await BackupCheck.RunAsync(call, Path.GetFullPath(known));
         }
 
         var isExport = call.Has("export");
         if (call.Has("partial") && !isExport)
         {
-            throw new SettingException("--partial is for --export: --all leaves out who is silent by itself, and names it.");
+            throw new SettingException(
+                "--partial requires --export. With --all, unreachable members are skipped and reported automatically.");
         }
 
         if (call.Has("prefix") && !isExport)
         {
-            throw new SettingException("--prefix is for --export: the backup of a node has all of its keys.");
+            throw new SettingException("--prefix requires --export. A node backup always contains all of the node's keys.");
         }
 
-        var file = Path.GetFullPath(call.Text("out") ?? throw new SettingException("backup needs --out <file>: see backup --help."));
+        var file = Path.GetFullPath(call.Text("out") ?? throw new SettingException(
+            $"The 'backup' command requires --out <file>. {MeantWord.SeeHelp("backup")}"));
         if (call.Has("all"))
         {
-            return isExport ? throw new SettingException("--export is of the whole cluster already: leave --all out.") : await ClusterBackup.WriteAsync(call, file);
+            return isExport
+                ? throw new SettingException("--export and --all cannot be used together. An export already covers the whole cluster.")
+                : await ClusterBackup.WriteAsync(call, file);
         }
 
         if (Directory.Exists(file))
         {
-            throw new SettingException($"{file} is a folder: name a file, or back every member up into it with --all.");
+            throw new SettingException(
+                $"{file} is a folder. Specify a file, or use --all to back up every member into the folder.");
         }
 
         WritableFolder.Check(Path.GetDirectoryName(file) ?? file, "--out");
         if (File.Exists(file) && BackupSource.KindOf(file) == BackupKind.Other)
         {
-            throw new SettingException($"{file} is there already, and is no backup: name another file.");
+            throw new SettingException($"The file {file} already exists and is not a backup. Specify a different file.");
         }
 
         var rows = isExport ? await ClusterExport.WriteAsync(call, file) : await WriteAsync(call, call.Client, file);
@@ -74,7 +81,7 @@ internal static class BackupFiles
             if (File.Exists(file) && BackupSource.WhyNoSuccessor(file, temporary) is { } why)
             {
                 AtomicFile.Rename(file, $"{file}.previous");
-                await call.WarnAsync($"The file that was there {why}: it is kept as {file}.previous.");
+                await call.WarnAsync($"The existing file {why}. It was kept as {file}.previous.");
             }
 
             AtomicFile.Rename(temporary, file);
@@ -92,40 +99,47 @@ internal static class BackupFiles
     /// </summary>
     public static async Task<int> RestoreAsync(AdminCall call)
     {
-        var file = Path.GetFullPath(call.Text("file") ?? throw new SettingException("restore needs --file <file>: see restore --help."));
+        var file = Path.GetFullPath(call.Text("file") ?? throw new SettingException(
+            $"The 'restore' command requires --file <file>. {MeantWord.SeeHelp("restore")}"));
         if (Directory.Exists(file))
         {
-            throw new SettingException($"{file} is a folder: name the file of one member in it, as {Path.Combine(file, "node-1.backup")}.");
+            throw new SettingException(
+                $"{file} is a folder. Specify one member's backup file, such as {Path.Combine(file, "node-1.backup")}.");
         }
 
         var kind = BackupSource.KindOf(file);
         if (kind is BackupKind.Empty or BackupKind.Other && (call.Has("id") || !call.Has("url")))
         {
-            throw new SettingException($"{file} {(kind == BackupKind.Empty ? "is empty" : "begins neither as a backup nor as an export")}: name another file.");
+            throw new SettingException(
+                $"The file {file} {(kind == BackupKind.Empty ? "is empty" : "is not a backup or an export")}. "
+                + "Specify a different file.");
         }
 
         var isBackup = kind == BackupKind.Node;
         if (call.Has(isBackup ? "overwrite" : "deleted-keys-may-return"))
         {
             throw new SettingException(isBackup
-                ? $"{file} is the backup of a node, which is merged: --overwrite is for exports."
-                : $"{file} is an export of a cluster: {RestoreMessages.Switch} is for backups of nodes.");
+                ? $"--overwrite applies only to exports. {file} is a node backup, which is always merged with the existing data."
+                : $"{RestoreMessages.Switch} applies only to node backups, but {file} is a cluster export.");
         }
 
         if (!isBackup)
         {
             return call.Text("url") is null || call.Has("id")
-                ? throw new SettingException($"{file} is no backup of a node but an export of a cluster: give the cluster with --url, and no --id.")
+                ? throw new SettingException(
+                    $"{file} is a cluster export, not a node backup. Specify the cluster with --url, and omit --id.")
                 : await ClusterImport.RunAsync(call, file);
         }
 
         if (call.Text("id") is not { } id || call.Text("data") is not { } folder || !NodeId.TryParse(id, out var node))
         {
-            throw new SettingException($"{file} is the backup of a node: stop the node and give it with --id and --data.");
+            throw new SettingException($"{file} is a node backup. Stop the node, then specify it with --id and --data.");
         }
 
         return File.Exists(Path.Combine(folder, "replica.db"))
-            ? throw new SettingException($"{folder} is the folder of one node: --data is the one above it, as when the node is started.")
+            ? throw new SettingException(
+                $"{folder} is the folder of a single node. Set --data to "
+                + "its parent folder, as you do when starting the node.")
             : await MergeAsync(call, file, node, folder);
     }
 
@@ -169,7 +183,8 @@ internal static class BackupFiles
         {
             throw ExportBreak.Of(File.ReadLines(temporary).LastOrDefault()) is { } told
                 ? new ServerRefusedException($"{told.Error} Nothing was written.")
-                : new ServerUnreachableException($"{client.Url} broke off in the middle: nothing was written. {broken.Message}");
+                : new ServerUnreachableException(
+                    $"The connection to {client.Url} was lost during the download. Nothing was written. {broken.Message}");
         }
     }
 

@@ -31,22 +31,23 @@ internal sealed record BackupManifest(
     /// <exception cref="ServerRefusedException">When the folder has none, or a damaged one.</exception>
     public static BackupManifest Read(string folder)
     {
-        const string Advice = "The files beside it can be checked one by one.";
+        const string Advice = "You can still check each backup file in the folder individually.";
         var file = Path.Combine(folder, FileName);
         try
         {
             return JsonSerializer.Deserialize<BackupManifest>(File.ReadAllText(file), Json) is { DynamokvBackupSet: Format, Members.Count: > 0, Missing: not null } manifest
                 && manifest.Members.All(part => part?.File is not null)
                 ? manifest
-                : throw new ServerRefusedException($"{file} is no manifest of a backup that this version knows. {Advice}");
+                : throw new ServerRefusedException(
+                    $"{file} is not a backup manifest that this version of DynamoKv can read. {Advice}");
         }
         catch (FileNotFoundException)
         {
-            throw new ServerRefusedException($"{folder} has no {FileName}: the backup was not finished. Its files can be checked one by one.");
+            throw new ServerRefusedException($"The backup in {folder} is incomplete because {FileName} is missing. {Advice}");
         }
         catch (JsonException broken)
         {
-            throw new ServerRefusedException($"{file} is damaged in line {broken.LineNumber + 1}. {Advice}");
+            throw new ServerRefusedException($"The manifest {file} is corrupt at line {broken.LineNumber + 1}. {Advice}");
         }
     }
 
@@ -55,7 +56,8 @@ internal sealed record BackupManifest(
 
     /// <summary>What the backup lacks for those who did not answer; null: all did.</summary>
     public string? Warning() => Missing.Count == 0 ? null
-        : $"The backup has no file of {string.Join(", ", Missing)}" + (Missing.Count < W
-            ? $"; the others have every write that {W} of its replicas acknowledged."
-            : $", and W is {W}: writes that nobody else had yet are missing. Make another when more members answer.");
+        : $"The backup does not include {string.Join(", ", Missing)}. " + (Missing.Count < W
+            ? $"The other members' files contain every write that was acknowledged by {W} of its replicas."
+            : $"Because W is {W}, acknowledged writes that had not reached any other "
+                + "member are missing. Make another backup when more members are reachable.");
 }

@@ -40,9 +40,9 @@ internal static partial class BackupSource
     /// <summary>Why a new file is no successor of an older one, as the end of a sentence about that; null: it is.</summary>
     public static string? WhyNoSuccessor(string older, string newer) =>
         !HasRows(older) ? null
-        : !HasRows(newer) ? "had rows, and the new one has none"
-        : OriginOf(older) is var origin && origin != OriginOf(newer) ? $"was {origin}"
-        : HasTooLongLine(newer) && !HasTooLongLine(older) ? "can be restored, and the new one can't"
+        : !HasRows(newer) ? "contains rows, but the new file is empty"
+        : OriginOf(older) is var origin && origin != OriginOf(newer) ? $"is {origin}, unlike the new file"
+        : HasTooLongLine(newer) && !HasTooLongLine(older) ? "can be restored, but the new file cannot"
         : null;
 
     /// <summary>Whether a line of an export is longer than an import takes.</summary>
@@ -54,7 +54,7 @@ internal static partial class BackupSource
     private static bool HasRows(string file) => LinesOf(file).Skip(KindOf(file) == BackupKind.Node ? 2 : 0).Any();
 
     private static string OriginOf(string file) =>
-        KindOf(file) == BackupKind.Node ? $"the backup of {NodeName().Match(LinesOf(file).First()).Value}" : "an export";
+        KindOf(file) == BackupKind.Node ? $"a backup of {NodeName().Match(LinesOf(file).First()).Value}" : "an export";
 
     [GeneratedRegex("""(?<="node":")[^"]*""")]
     private static partial Regex NodeName();

@@ -8,7 +8,7 @@ internal static class ClusterBackup
     {
         if (File.Exists(Path.Combine(folder, BackupManifest.FileName)))
         {
-            throw new SettingException($"{folder} holds a backup already: name another folder.");
+            throw new SettingException($"The folder {folder} already contains a backup. Specify a different folder.");
         }
 
         WritableFolder.Prepare(folder, "--out");
@@ -28,14 +28,16 @@ internal static class ClusterBackup
             }
             catch (Exception silent) when (silent is ServerUnreachableException or ServerRefusedException { IsUnavailable: true })
             {
-                await call.Errors.WriteLineAsync($"{node} is left out: {silent.Message}");
+                await call.Errors.WriteLineAsync($"Skipped {node}: {silent.Message}");
                 missing.Add(node);
             }
         }
 
         if (missing.Count >= Math.Min(copies, parts.Count + missing.Count))
         {
-            throw new ServerRefusedException($"{string.Join(", ", missing)} did not answer, and keys have {copies} copies: some may be missing, so this is no backup.");
+            throw new ServerRefusedException(
+                $"The backup failed because {string.Join(", ", missing)} did not respond. "
+                + $"With a replication factor of {copies}, some keys may be missing from the files.");
         }
 
         var manifest = new BackupManifest(
@@ -49,9 +51,11 @@ internal static class ClusterBackup
     public static async Task<int> SayAsync(AdminCall call, string done, long[] rowsByFile, string where)
     {
         var (rows, files) = (rowsByFile.Sum(), rowsByFile.Length);
+        var verb = done switch { "whole" => "verified", "readable" => "read", _ => done }; // "done" is also a JSON field name
         await call.Output.WriteLineAsync(call.IsJson
             ? string.Create(CultureInfo.InvariantCulture, $"{{\"{done}\":{rows},\"files\":{files}}}")
-            : string.Create(CultureInfo.InvariantCulture, $"{RowCounts.Were(rows)} {done} in {files} {(files == 1 ? "file" : "files")}: {where}"));
+            : string.Create(CultureInfo.InvariantCulture,
+                $"{RowCounts.Were(rows)} {verb} ({files} {(files == 1 ? "file" : "files")}): {where}"));
         return AdminVerb.Done;
     }
 

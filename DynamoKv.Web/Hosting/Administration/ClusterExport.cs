@@ -35,13 +35,16 @@ internal static class ClusterExport
         var coverage = answer.Headers.TryGetValues(ExportStream.CoverageHeader, out var said) ? said.First().Split(" of ") : [];
         if (coverage is [var asked, var all] && asked != all)
         {
-            await call.Errors.WriteLineAsync($"Only {asked} of {all} members answered: what the others hold alone is missing.");
+            await call.Errors.WriteLineAsync(
+                $"Only {asked} of {all} members responded. "
+                + "Data stored only on the other members is missing from the export.");
         }
 
         foreach (var key in tooLong)
         {
             await call.Errors.WriteLineAsync(
-                $"The line of the key {key} is longer than 16 MiB, so restore will refuse this file: merge the key's siblings, and export again.");
+                $"The exported line for the key {key} is longer than 16 MiB, so 'restore' "
+                + "will reject this file. Merge the key's siblings and export again.");
         }
 
         return rows;
@@ -64,6 +67,8 @@ internal static class ClusterExport
         // A slip in the prefix must not put an empty file in the place of a good one.
         return prefix is null || rows > 0
             ? rows
-            : throw new ServerRefusedException($"No key begins with '{prefix}', so nothing was written: a prefix is plain text, without wildcards.");
+            : throw new ServerRefusedException(
+                $"No key starts with '{prefix}', so nothing was written. "
+                + "The prefix is matched literally and does not support wildcards.");
     }
 }

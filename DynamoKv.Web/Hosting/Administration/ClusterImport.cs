@@ -40,8 +40,8 @@ internal static class ClusterImport
         catch (ServerRefusedException refusal) when (refusal.Message.Contains("'overwrite'", StringComparison.Ordinal))
         {
             throw new ServerRefusedException(
-                $"{call.Client.Url} runs an older version, which can only overwrite: nothing was imported. "
-                + "Give a newer member with --url, or --overwrite.");
+                $"Nothing was imported because {call.Client.Url} runs an older version that always overwrites existing keys. "
+                + "Use --url to select a member that runs a newer version, or add --overwrite.");
         }
     }
 

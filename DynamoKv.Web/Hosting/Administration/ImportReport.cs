@@ -7,16 +7,16 @@ internal static class ImportReport
 {
     private static readonly (string Reason, string Sentence)[] Skips =
     [
-        ("same", "kept: the cluster holds the same"),
-        ("newer", "skipped: the cluster holds something written later"),
-        ("deleted", "skipped: deleted in the cluster since"),
-        ("unknown", "skipped: the cluster holds something, and the file does not say when this was written"),
+        ("same", "skipped because the cluster already has the same data."),
+        ("newer", "skipped because the cluster has a newer value."),
+        ("deleted", "skipped because the key was deleted after the export."),
+        ("unknown", "skipped because the key exists in the cluster and the export has no timestamp to compare."),
     ];
 
     private static readonly (string Reason, string Sentence)[] Replacements =
     [
-        ("newer", "written over something newer, or over a later delete"),
-        ("unknown", "written over something else, and nobody can tell which is newer"),
+        ("newer", "written over a newer value or a later delete."),
+        ("unknown", "written over a different value that may have been newer."),
     ];
 
     /// <summary>Says what the last line of an import's answer says.</summary>
@@ -28,10 +28,10 @@ internal static class ImportReport
             return;
         }
 
-        await call.Output.WriteLineAsync(Line(summary, "imported", $"imported: {call.Client.Url}"));
+        await call.Output.WriteLineAsync(Line(summary, "imported", $"imported into {call.Client.Url}"));
         if (Count(summary, "expired") > 0)
         {
-            await call.Output.WriteLineAsync(Line(summary, "expired", "left out: outlived its time"));
+            await call.Output.WriteLineAsync(Line(summary, "expired", "skipped because the time to live had expired."));
         }
 
         await ListAsync(call, summary, "replaced", Replacements);
@@ -40,8 +40,9 @@ internal static class ImportReport
         {
             await call.Errors.WriteLineAsync(string.Create(
                 CultureInfo.InvariantCulture,
-                $"The cluster knew nothing of {Count(summary, "maybe_deleted")} of the imported keys, and may have forgotten deletes since the export: ")
-                + "if one of them was deleted, it is back.");
+                $"The cluster had no record of {Count(summary, "maybe_deleted")} of the "
+                + $"imported keys, and it may have reaped tombstones since the export. ")
+                + "If any of those keys had been deleted, they have now reappeared.");
         }
     }
 

@@ -13,26 +13,35 @@ internal static class RestoreMessages
 
     /// <summary>Why a backup was not restored, and what to do.</summary>
     public static string Refusal(RestoreReport report, TimeSpan grace) =>
-        $"{Why(report, grace)}: {Returning(report)} "
-        + "Those that were deleted since the backup would come back at all members, so nothing was restored. "
-        + $"Give {Switch} to restore it all the same, or start the node without a backup: the other members fill its disk.";
+        $"{Why(report, grace)}. {Returning(report)} "
+        + "Nothing was restored, because keys deleted since the backup would reappear on all members. "
+        + $"Use {Switch} to restore anyway, or start the node without a "
+        + "backup and let it rebuild its data from the other members.";
 
     /// <summary>What a restored backup may have brought back; null: nothing.</summary>
     public static string? Warning(RestoreReport report, TimeSpan grace) => report switch
     {
         { Returning: 0 } => null,
-        { Age: null } => $"The backup does not say when it was made: {Returning(report)} If it is older than {Span(grace)}, those that were deleted since are back.",
-        _ when report.HasForgotten || report.Age >= grace => $"{Why(report, grace)}: {Returning(report)} Those that were deleted since are back.",
+        { Age: null } =>
+            $"The backup has no timestamp. {Returning(report)} If the backup is "
+            + $"older than {Span(grace)}, keys deleted since then have reappeared.",
+        _ when report.HasForgotten || report.Age >= grace =>
+            $"{Why(report, grace)}. {Returning(report)} Any of these "
+            + "keys that were deleted since the backup have reappeared.",
         _ => null,
     };
 
     private static string Why(RestoreReport report, TimeSpan grace) => report.HasForgotten
-        ? "This node has forgotten deletes that were made after the backup"
-        : $"The backup is {Span(report.Age!.Value)} old, and the cluster forgets deletes after {Span(grace)}";
+        ? "This node has already reaped the tombstones of deletes made after the backup"
+        : $"The backup is {Span(report.Age!.Value)} old, and the cluster reaps tombstones after {Span(grace)}";
 
     private static string Returning(RestoreReport report) => report.WasEmpty
-        ? string.Create(CultureInfo.InvariantCulture, $"the disk was empty, so nothing tells which of the {report.Returning:N0} live keys of the backup were deleted.")
-        : string.Create(CultureInfo.InvariantCulture, $"this disk does not know the values of {report.Returning:N0} of its {report.Rows:N0} keys.");
+        ? string.Create(CultureInfo.InvariantCulture,
+            $"The node's database was empty, so there is no way to tell which of "
+            + $"the backup's {report.Returning:N0} live keys have been deleted.")
+        : string.Create(CultureInfo.InvariantCulture,
+            $"The node's database has no record of the values of "
+            + $"{report.Returning:N0} of the backup's {report.Rows:N0} keys.");
 
     private static string Span(TimeSpan span) => span.TotalDays >= 2 ? Count(span.TotalDays, "days")
         : span.TotalHours >= 2 ? Count(span.TotalHours, "hours")

@@ -25,7 +25,8 @@ internal sealed class ChaosDisk : IDisposable
         {
             if (trouble.Delay is not { } delay)
             {
-                throw new StoreFullException("The disk is full, because a fault that was put in on purpose says so: heal it, or wait until it expires.");
+                throw new StoreFullException(
+                    "The disk is full because of an injected fault. Heal the fault or wait for it to expire.");
             }
 
             _never.Wait(delay);

@@ -19,9 +19,11 @@ internal static class ChaosLinks
             PartitionAction partition => Partition(self, partition),
             CutAction cut => Cut(self, cut),
             LinkAction link => Link(self, link, isShared),
-            _ => throw new InvalidOperationException($"{fault.GetType().Name} is no fault of the network."),
+            _ => throw new InvalidOperationException($"{fault.GetType().Name} is not a network fault."),
         };
-        return faults.Count > 0 ? faults : throw new FaultRefusedException($"{self} has no part in {fault.Description}: send it to a node that has.");
+        return faults.Count > 0 ? faults : throw new FaultRefusedException(
+            $"Node {self} is not involved in this fault ({LoggedText.ForDisplay(fault.Description)}). "
+            + "Send the request to a node that is involved.");
     }
 
     private static List<LinkFault> Partition(NodeId self, PartitionAction partition) => partition.Groups.Any(group => group.Contains(self))

@@ -31,7 +31,9 @@ internal sealed class NodeFaultRegistry(NodeSettings settings, Lazy<GrpcTranspor
         var length = lasts ?? Usual;
         if (length <= TimeSpan.Zero || length > Longest)
         {
-            throw new FaultRefusedException($"'for' must be above 0s and at most {Longest.TotalMinutes:0}m: a fault of a real node ends by itself.");
+            throw new FaultRefusedException(
+                $"'for' must be greater than 0s and at most {Longest.TotalMinutes:0}m, "
+                + "because faults on a real node must expire automatically.");
         }
 
         FaultInForce injected;
@@ -43,7 +45,7 @@ internal sealed class NodeFaultRegistry(NodeSettings settings, Lazy<GrpcTranspor
             _entries.Add(fault.Fault, new Entry(injected, undo, time.CreateTimer(Expire, fault.Fault, length, Timeout.InfiniteTimeSpan)));
         }
 
-        SecurityLogMessages.FaultBegins(_log, injected.Id, injected.Description, length, caller);
+        SecurityLogMessages.FaultBegins(_log, injected.Id, LoggedText.ForDisplay(injected.Description), length, caller);
         return injected;
     }
 
@@ -93,12 +95,14 @@ internal sealed class NodeFaultRegistry(NodeSettings settings, Lazy<GrpcTranspor
     {
         if (_entries.ContainsKey(id))
         {
-            throw new FaultRefusedException($"A fault '{id}' is in force already: heal it first, or choose another id.");
+            throw new FaultRefusedException(
+                $"A fault with the ID '{id}' is already active. Heal it first, or choose a different ID.");
         }
 
         if (_entries.Count >= MaxFaults)
         {
-            throw new FaultRefusedException($"{MaxFaults} faults are in force already: heal some first.");
+            throw new FaultRefusedException(
+                $"The limit of {MaxFaults} active faults has been reached. Heal a fault before injecting another.");
         }
     }
 
@@ -113,7 +117,9 @@ internal sealed class NodeFaultRegistry(NodeSettings settings, Lazy<GrpcTranspor
 
     private bool IsMine(NodeId node, FaultAction fault) => node == settings.Id
         ? true
-        : throw new FaultRefusedException($"{settings.Id} can't do this to another node: send {fault.Description} to {node} itself.");
+        : throw new FaultRefusedException(
+            $"Node {settings.Id} cannot inject this fault ({LoggedText.ForDisplay(fault.Description)}) "
+            + $"into another node. Send the request directly to {node}.");
 
     private Action BeginLinks(FaultAction fault, TimeSpan lasts, bool isShared)
     {

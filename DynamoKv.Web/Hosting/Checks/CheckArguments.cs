@@ -24,32 +24,36 @@ internal sealed record CheckArguments(string File, RecordedHistoryOptions Readin
 
     /// <summary>What --help says.</summary>
     public static string Help => $"""
-        check: judges a history that somebody recorded, of any system.
+        Check a recorded history from any system for consistency violations.
 
-          check <file> [switches]
+        Usage: dynamokv check <file> [options]
 
-        The file is the history.csv of a run, a CSV with a row an operation, or a history.edn of Jepsen or Maelstrom.
+        The file can be the history.csv of a run, a CSV file with one row per operation, or a history.edn file from
+        Jepsen or Maelstrom.
 
-          --only <promises>     judge these alone, with commas between them:
-                                {string.Join(", ", RecordedJudge.Kinds.Take(4))},
-                                {string.Join(", ", RecordedJudge.Kinds.Skip(4).Take(4))},
-                                {string.Join(", ", RecordedJudge.Kinds.Skip(8))}
-          --max-stale <share>   how many reads may be stale, as 0.5%; none if nothing is said
-          --out <folder>        write check.json and check.html there: a page that draws what breaks a promise
-          --open                open that page in the browser; without --out it is written to a folder of its own
-          --json                the verdicts as JSON instead of a table
-          --initial <value>     what each key held before the history; nothing if nothing is said
-          --nil-is-unknown      a read that shows nothing tells nothing
-          --steps <n>           how long the search for an order goes on for each key; 10,000,000 if nothing is said
-          --format <format>     run, csv or jepsen, where the beginning of the file misleads
+        Options:
+          --only <checks>       Run only these checks, separated by commas. Default: all checks.
+                                  {string.Join(", ", RecordedJudge.Kinds.Take(4))},
+                                  {string.Join(", ", RecordedJudge.Kinds.Skip(4).Take(4))},
+                                  {string.Join(", ", RecordedJudge.Kinds.Skip(8))}
+          --max-stale <share>   Percentage of reads that may be stale, such as 0.5%. Default: 0%.
+          --out <folder>        Write check.json and check.html, a report that shows each counterexample.
+          --open                Open the report in a browser. Without --out, it is written to a temporary folder.
+          --json                Print the verdicts as JSON instead of a table.
+          --initial <value>     Value of every key before the history starts. Default: no value.
+          --nil-is-unknown      Treat the result of a read that returns no value as unknown.
+          --steps <n>           Maximum steps per key in the search for a valid order. Default: 10000000.
+          --format <format>     File format: run, csv or jepsen. Default: detected from the start of the file.
+          --unit <unit>         Time unit of a CSV file: s, ms, us or ns. Default: ms.
 
-        Of a CSV the first line names the columns: client, call (read, write, delete, cas, add), key, value, expected (of a
-        cas), start, end and outcome (ok, fail, unknown). Name a column that is called otherwise, as --start begun_at.
+        The first line of a CSV file must name the columns: client, call (read, write, delete, cas or add), key, value,
+        expected (for cas), start, end and outcome (ok, fail or unknown). If a column has a different name, map it with
+        the option of the same name, for example --start begun_at.
 
-          --unit <unit>         of its times: s, ms, us or ns; ms if nothing is said
-
-        Exit code 0: nothing that was judged is broken. 1: a promise is. 2: unknown, as when a promise of --only can't be
-        judged, or the file can't be read.
+        Exit codes:
+          0   No check found a violation.
+          1   At least one check failed.
+          2   The result is unknown. For example, the file cannot be read, or a check listed in --only does not apply.
         """;
 
     /// <summary>Reads the words after the verb.</summary>
@@ -75,20 +79,22 @@ internal sealed record CheckArguments(string File, RecordedHistoryOptions Readin
                 _ when word.StartsWith("--", StringComparison.Ordinal) && Columns.Contains(word[2..]) =>
                     order with { Reading = order.Reading with { Columns = order.Reading.Columns.SetItem(word[2..], Value()) } },
                 _ when word.StartsWith('-') => throw MeantWord.Refusal("check", word, [.. Switches, .. Columns.Select(column => $"--{column}")]),
-                _ when order.File.Length > 0 => throw new SettingException($"'check' takes one file, and '{word}' is a second one: check them one after the other."),
+                _ when order.File.Length > 0 => throw new SettingException(
+                    $"Unexpected argument '{word}'. The 'check' command accepts only one file at a time."),
                 _ => order with { File = word },
             };
 
             string Value() => index + 1 < words.Count ? words[++index]
-                : throw new SettingException($"'check' needs a value after {word}: see check --help.");
+                : throw MeantWord.MissingValue("check", word);
 
             string One(string value, IReadOnlyCollection<string> known) =>
                 known.Contains(value) ? value
-                    : throw new SettingException($"{word} is '{value}': it must be one of {string.Join(", ", known)}.");
+                    : throw new SettingException(
+                        $"Invalid value '{value}' for {word}. Expected one of: {string.Join(", ", known)}.");
         }
 
         return order.File.Length > 0 ? order
-            : throw new SettingException("'check' needs a file with a history; see check --help.");
+            : throw new SettingException($"The 'check' command requires a history file. {MeantWord.SeeHelp("check")}");
     }
 
     private static readonly string[] Switches =
@@ -101,18 +107,20 @@ internal sealed record CheckArguments(string File, RecordedHistoryOptions Readin
     {
         var promises = text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         return promises.FirstOrDefault(promise => !RecordedJudge.Kinds.Contains(promise)) is { } unknown
-            ? throw new SettingException($"There is no promise '{unknown}': {MeantWord.Advice(unknown, RecordedJudge.Kinds, $"{string.Join(", ", RecordedJudge.Kinds)} are.")}")
+            ? throw new SettingException($"Unknown check '{unknown}'. "
+                + MeantWord.Advice(unknown, RecordedJudge.Kinds, $"Available checks: {string.Join(", ", RecordedJudge.Kinds)}."))
             : promises.Length > 0 ? promises
-            : throw new SettingException("--only names no promise: see check --help.");
+            : throw new SettingException($"Option --only requires at least one check name. {MeantWord.SeeHelp("check")}");
     }
 
     private static double Share(string text) =>
         double.TryParse(text.TrimEnd('%'), NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var share) && share <= 100 && text.EndsWith('%')
             ? share / 100
-            : throw new SettingException($"--max-stale is '{text}': it must be a share from 0% to 100%, as 0.5%.");
+            : throw new SettingException(
+                $"Invalid value '{text}' for --max-stale. Expected a percentage from 0% to 100%, such as 0.5%.");
 
     private static long Steps(string text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var steps) && steps is >= 1 and <= 10_000_000_000
             ? steps
-            : throw new SettingException($"--steps is '{text}': it must be a whole number from 1 to 10000000000.");
+            : throw new SettingException($"Invalid value '{text}' for --steps. Expected an integer from 1 to 10000000000.");
 }

@@ -15,7 +15,7 @@ internal static class CheckPage
         var title = Path.GetFileName(report.File);
         var page = new StringBuilder(ReplayTemplate.Head).Replace("{{title}}", Escaped(title));
         page.Append($"<h1>{Escaped(title)}</h1>\n<p>{Escaped(string.Join(' ', report.Notes.Prepend(report.About)))}</p>\n");
-        page.Append(HeadOf("promise", "verdict", "why"));
+        page.Append(HeadOf("Check", "Verdict", "Explanation"));
         foreach (var one in report.Judged)
         {
             page.Append($"<tr><td>{Escaped(one.Kind).Replace("_", "_<wbr>", StringComparison.Ordinal)}<td>{Mark(one)}<td>{Escaped(one.Verdict.Sentence)}\n");
@@ -42,7 +42,7 @@ internal static class CheckPage
         var drawing = new WitnessDrawing(recorded.History.Keys.First(key => key.Key == example[0].Key).Rows, example);
         page.Append($"<h2>{Escaped(string.Join(", ", broken.Select(one => one.Kind)))}</h2>\n<p>{Escaped(broken[0].Verdict.Sentence)}</p>\n")
             .Append($"<div style=\"overflow-x:auto\">{drawing.ToSvg()}</div>\n")
-            .Append(HeadOf("path", "line", "client", "operation", "from, ms", "to, ms"));
+            .Append(HeadOf("Step", "Line in file", "Client", "Operation", "Start (ms)", "End (ms)"));
         foreach (var row in drawing.Rows)
         {
             page.Append(CultureInfo.InvariantCulture, $"<tr><td>{(drawing.NumberOf(row) is > 0 and var number ? number : "")}<td>{(row.BeginLine > 0 ? row.BeginLine : "")}")

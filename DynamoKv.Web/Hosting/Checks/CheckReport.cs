@@ -20,7 +20,8 @@ internal sealed record CheckReport(string File, string About, IReadOnlyList<stri
         HistoryRow[] rows = [.. recorded.Asked.Rows.Where(row => row.BeginLine > 0)]; // without what was there before
         var about = string.Create(
             CultureInfo.InvariantCulture,
-            $"{recorded.FormatName}: {Count(rows.Length, "operation")} of {Count(rows.Select(row => row.Process).OfType<string>().Distinct().Count(), "client")} "
+            $"{recorded.FormatName}: {Count(rows.Length, "operation")} by "
+            + $"{Count(rows.Select(row => row.Process).OfType<string>().Distinct().Count(), "client")} "
             + $"on {Count(recorded.History.Keys.Length, "key")}, {rows.Count(row => row.Outcome == HistoryOutcome.Info):N0} with an unknown outcome.");
         var isStaleAsked = judged.Any(one => one is { Kind: "stale_reads", IsAnswerable: true });
         return new CheckReport(file, about, recorded.Notes, judged, isStaleAsked ? new Staleness().Measure(recorded.Asked) : null);
@@ -28,7 +29,7 @@ internal sealed record CheckReport(string File, string About, IReadOnlyList<stri
 
     /// <summary>"pass", "fail", "unknown", or that the history has not what it takes.</summary>
     public static string WordOf(RecordedVerdict one) =>
-        one.IsAnswerable ? one.Verdict.Outcome.ToString().ToLowerInvariant() : "no answer";
+        one.IsAnswerable ? one.Verdict.Outcome.ToString().ToLowerInvariant() : "not checked";
 
     /// <summary>A table with a sentence a promise.</summary>
     public string ToText()
@@ -43,7 +44,7 @@ internal sealed record CheckReport(string File, string About, IReadOnlyList<stri
         var width = Judged.Max(one => one.Kind.Length) + 2;
         foreach (var one in Judged)
         {
-            text.Append(one.Kind.PadRight(width)).Append(WordOf(one).PadRight(11)).Append(one.Verdict.Sentence).Append('\n');
+            text.Append(one.Kind.PadRight(width)).Append(WordOf(one).PadRight(13)).Append(one.Verdict.Sentence).Append('\n');
         }
 
         return Staleness is { } stale ? text.Append('\n').Append(stale).Append('\n').ToString() : text.ToString();
@@ -52,9 +53,11 @@ internal sealed record CheckReport(string File, string About, IReadOnlyList<stri
     /// <summary>How many writes stale reads missed, and for how long what they showed was out of date; null: none was stale.</summary>
     public string? Staleness => Stale is not { Stale.Length: > 0 } stale ? null : string.Create(
         CultureInfo.InvariantCulture,
-        $"Stale reads by the writes that they missed: {string.Join(", ", stale.ByVersions.Take(8).Select(pair => Text($"{pair.Versions}: {pair.Reads:N0}")))}"
+        $"Stale reads by number of missed writes: "
+        + $"{string.Join(", ", stale.ByVersions.Take(8).Select(pair => Text($"{pair.Versions} missed: {pair.Reads:N0}")))}"
         + $"{(stale.ByVersions.Length > 8 ? Text($", more: {stale.ByVersions.Skip(8).Sum(pair => pair.Reads):N0}") : "")}.\n"
-        + $"By the time for which what they showed was out of date: {string.Join(", ", stale.ByAge.Select(pair => Text($"below {pair.Below.TotalMilliseconds:0.###} ms: {pair.Reads:N0}")))}.");
+        + $"Stale reads by time out of date: "
+        + $"{string.Join(", ", stale.ByAge.Select(pair => Text($"under {pair.Below.TotalMilliseconds:0.###} ms: {pair.Reads:N0}")))}.");
 
     /// <summary>The same as JSON; fields are added, never taken away.</summary>
     public string ToJson()

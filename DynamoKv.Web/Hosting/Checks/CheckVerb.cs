@@ -32,7 +32,9 @@ internal static class CheckVerb
         catch (TextEncodingException unreadable)
         {
             await errors.WriteLineAsync(string.Create(
-                CultureInfo.InvariantCulture, $"{order.File}: line {unreadable.Line}, column {unreadable.Column}: this is {unreadable.Cause}; save it as UTF-8."));
+                CultureInfo.InvariantCulture,
+                $"{order.File}: line {unreadable.Line}, column {unreadable.Column}: "
+                + $"The text is {unreadable.Cause.TrimEnd(',')}. Save the file as UTF-8."));
             return RunVerb.Unknown;
         }
 
@@ -46,7 +48,7 @@ internal static class CheckVerb
             AtomicFile.Write(page, CheckPage.Of(report, recorded));
             if (order.Opens && !PageOpener.TryOpen(page))
             {
-                await errors.WriteLineAsync($"No browser could be started here: open {page} yourself.");
+                await errors.WriteLineAsync($"Could not start a browser. Open {page} manually.");
             }
         }
 
@@ -71,12 +73,14 @@ internal static class CheckVerb
         if (!file.Exists)
         {
             throw new SettingException(Directory.Exists(path)
-                ? $"'{path}' is a folder: name the file in it that holds the history, as {Path.Combine(path, "history.csv")}."
-                : $"There is no file '{path}'. {PastedCharacter.In(path)?.Advice}".TrimEnd());
+                ? $"'{path}' is a folder. Specify the history file, such as {Path.Combine(path, "history.csv")}."
+                : $"The file '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
         }
 
         return file.Length <= RecordedHistory.MostBytes ? File.ReadAllBytes(path)
-            : throw new SettingException($"'{path}' has {file.Length >> 20:N0} MiB, and at most {RecordedHistory.MostBytes >> 20:N0} are read: "
-                + "check it in parts, each with all operations of its keys.");
+            : throw new SettingException(
+                $"The file '{path}' is {file.Length >> 20:N0} MiB, but the "
+                + $"limit is {RecordedHistory.MostBytes >> 20:N0} MiB. "
+                + "Split the history by key, keeping all operations on a key in the same file, and check each file.");
     }
 }

@@ -40,7 +40,8 @@ internal sealed class WitnessDrawing
     /// <summary>"put 'milk'" or "get: 'milk'".</summary>
     public static string WhatOf(HistoryRow row) => row.Kind switch
     {
-        HistoryKind.Read => $"get: {(row.ShowsLiveValue ? string.Join(" and ", row.Seen.Where(value => !value.IsTombstone)) : row.IsOk ? "nothing" : "?")}",
+        HistoryKind.Read =>
+            $"get: {(row.ShowsLiveValue ? string.Join(" and ", row.Seen.Where(value => !value.IsTombstone)) : row.IsOk ? "no value" : "?")}",
         HistoryKind.Delete => "delete",
         HistoryKind.Add => $"add {row.Written}",
         _ => row.Compared is { } compared ? $"cas {compared} to {row.Written}" : $"put {row.Written}",
@@ -54,7 +55,8 @@ internal sealed class WitnessDrawing
         var (width, height) = (Left + ((_places.Count + 1) * Step) + 40, Top + (_clients.Length * Lane) + 8);
         var svg = new StringBuilder();
         svg.Append(CultureInfo.InvariantCulture, $"<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" role=\"img\" ")
-            .Append("aria-label=\"The operations in the order of time; the table below says the same\" font-family=\"system-ui,sans-serif\" font-size=\"12\" fill=\"currentColor\">\n");
+            .Append("aria-label=\"Timeline of the operations. The table below contains the same information.\" ")
+            .Append("font-family=\"system-ui,sans-serif\" font-size=\"12\" fill=\"currentColor\">\n");
         foreach (var (lane, client) in _clients.Index())
         {
             var y = Top + (lane * Lane) + 22;

@@ -22,30 +22,41 @@ internal sealed record ExperimentArguments(IReadOnlyList<string> Names, Experime
 
     /// <summary>What --help says.</summary>
     public static string Help => $"""
-        experiment: measures published results again, through the nodes, and says whether they agree.
+        Reproduce published results on simulated nodes, and report whether the measurements agree with them.
 
-          experiment [name or scenario file]... [switches]
-          experiment pbs <latencies.csv or scenario file> [switches]
+        Usage: dynamokv experiment [<name or scenario file>...] [options]
+               dynamokv experiment pbs <latencies.csv or scenario file> [options]
 
-          --quick               seconds in place of minutes: it finds gross errors
-          --times <n>           n times as many trials of published results, 1 to {PublishedResults.MostTimes}: rare figures become surer
-          --out <folder>        where results are written: Markdown, CSV, JSON, plots; parts that are there already are not done again
-          --figure <names>      what is printed and drawn of a scenario's sweep, separated by commas, in place of the usual four:
-        {FigureChoice.Names}
-          --parallel <n>        how many parts at one time; else one a processor
+        Without a name, all published results are measured. For a scenario file, every cell of its sweep is run with
+        the same seeds.
 
         Published results: {string.Join(", ", PublishedResults.Of(ExperimentSize.Quick).Select(one => one.Name))}.
-        Without a name all of them are measured. A scenario file is run over its sweep, with the same seeds in each cell.
 
-        'pbs' says how fresh reads are with your own latencies: predicted by the model of bounded staleness, and measured
-        through the nodes. The CSV has the columns write, ack, read and reply, in milliseconds; of a scenario the quorum,
-        the legs and the sweep count. With a CSV:
+        Options:
+          --quick               Run fewer trials. Takes seconds instead of minutes, but detects only large errors.
+          --times <n>           Multiply the number of trials for published results by n (1 to {PublishedResults.MostTimes}), which improves
+                                the estimates of rare events. Default: 1.
+          --out <folder>        Write the results as Markdown, CSV, JSON and plots. Parts that are already in the
+                                folder are not run again.
+          --parallel <n>        Number of parts to run in parallel. Default: the number of processors.
+          --figure <names>      Comma-separated metrics to print and plot for a scenario's sweep.
+                                Default: {string.Join(", ", SweepExperiment.UsualFigures)}. Available metrics:
+        {FigureChoice.Names}
 
-          --n <n>               replicas; else 3
-          --r <r,...>           how many replies a read waits for; else each from 1 to N
-          --w <w,...>           how many acknowledgements a write waits for; else each from 1 to N
+        'experiment pbs' estimates how often reads are up to date with your own latencies. It compares the prediction
+        of the probabilistically bounded staleness (PBS) model with measurements on simulated nodes. A CSV file must
+        have the columns write, ack, read and reply, in milliseconds. From a scenario file, only the quorum, the
+        message latencies and the sweep are used.
 
-        Exit code 0: all agree. 1: something does not. 2: unknown, or it could not run.
+        Options for 'pbs' with a CSV file:
+          --n <n>               Replication factor. Default: 3.
+          --r <r,...>           Read quorums to test. Default: every value from 1 to N.
+          --w <w,...>           Write quorums to test. Default: every value from 1 to N.
+
+        Exit codes:
+          0   All measurements agree with the expected results.
+          1   At least one measurement disagrees.
+          2   The result is unknown, or the experiment could not run.
         """;
 
     /// <summary>Reads the words after the verb.</summary>
@@ -73,7 +84,7 @@ internal sealed record ExperimentArguments(IReadOnlyList<string> Names, Experime
 
             string Value() => index + 1 < words.Count
                 ? words[++index]
-                : throw new SettingException($"'experiment' needs a value after {word}: see experiment --help.");
+                : throw MeantWord.MissingValue("experiment", word);
         }
 
         return order with { Names = names };
@@ -84,5 +95,5 @@ internal sealed record ExperimentArguments(IReadOnlyList<string> Names, Experime
     private static int Number(string word, string text, int most) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= 1 && number <= most
             ? number
-            : throw new SettingException($"{word} is '{text}': it must be a whole number from 1 to {most}.");
+            : throw new SettingException($"Invalid value '{text}' for {word}. Expected an integer from 1 to {most}.");
 }

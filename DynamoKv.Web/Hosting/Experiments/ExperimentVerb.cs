@@ -46,17 +46,22 @@ internal static class ExperimentVerb
             reports.Add(report);
             await TellAsync(experiment, report, output);
             TellFigures(report, order.Figures, output);
-            var verdict = report.AssertsNothing ? ReportText.NothingAsserted : $"agrees: {ReportText.Word(report.Agrees)}";
-            await output.WriteLineAsync(Said($"\n{verdict}; seeds {report.Seeds}, {report.Parts:N0} parts, {watch.Elapsed.TotalSeconds:0.0} s\n"));
+            var verdict = report.AssertsNothing
+                ? ReportText.NothingAsserted
+                : $"Agrees with expected results: {ReportText.Word(report.Agrees)}";
+            await output.WriteLineAsync(Said(
+                $"\n{verdict} (seeds {report.Seeds}; {report.Parts:N0} parts; {watch.Elapsed.TotalSeconds:0.0} s)\n"));
         }
 
         manifest?.End();
         if (words.Contains("--figure") && !experiments.Any(one => one is SweepExperiment))
         {
-            await errors.WriteLineAsync("--figure goes with the sweep of a scenario file: it has changed nothing here.");
+            await errors.WriteLineAsync("--figure was ignored because it applies only to the sweep of a scenario file.");
         }
 
-        await errors.WriteLineAsync(order.Out is null ? "'--out results' keeps all figures as CSV, and draws the plots." : $"Tables and plots are in '{order.Out}'.");
+        await errors.WriteLineAsync(order.Out is null
+            ? "Add '--out results' to save all metrics as CSV files and generate plots."
+            : $"Tables and plots were written to '{order.Out}'.");
         return reports.Any(report => report.Agrees == Agreement.No) ? RunVerb.NotAsExpected : reports.All(report => report.Agrees == Agreement.Yes) ? 0 : RunVerb.Unknown;
     }
 
@@ -76,7 +81,9 @@ internal static class ExperimentVerb
 
         if (!File.Exists(name))
         {
-            throw new SettingException($"There is no published result and no file '{name}': see experiment --help.");
+            throw new SettingException(
+                $"'{name}' is neither the name of a published result nor "
+                + $"an existing file. {MeantWord.SeeHelp("experiment")}");
         }
 
         var (file, problems) = ScenarioReader.Read(File.ReadAllBytes(name));
@@ -109,7 +116,8 @@ internal static class ExperimentVerb
 
                 toldAt = watch.Elapsed;
                 var rate = new ProgressRate(lines.Count, experiment.Parts.Length, lines.Count - before, watch.Elapsed);
-                errors.WriteLine(Said($"{experiment.Name}: {rate.Done:N0} of {rate.Parts:N0} parts, {rate.PerSecond:0.0} a second, {rate.Left?.TotalSeconds:0} s left"));
+                errors.WriteLine(Said(
+                    $"{experiment.Name}: {rate.Done:N0} of {rate.Parts:N0} parts, {rate.PerSecond:0.0} per second, {rate.Left?.TotalSeconds:0} s remaining"));
             }
         }
     }
@@ -117,9 +125,9 @@ internal static class ExperimentVerb
     private static async Task TellAsync(IExperiment experiment, ExperimentReport report, TextWriter output)
     {
         await output.WriteLineAsync($"{experiment.Title} ({experiment.Name})\n{experiment.Claim}\n");
-        var table = experiment is OwnStaleness ? new TextTable("figure", "predicted", "measured", "95 % interval", "n", "agrees")
-            : report.Cells.IsEmpty ? new TextTable("figure", "published", "independent", "measured", "95 % interval", "n", "agrees")
-            : new TextTable("cell", "measured", "n", "agrees");
+        var table = experiment is OwnStaleness ? new TextTable("Metric", "Predicted", "Measured", "95% CI", "Samples", "Agrees")
+            : report.Cells.IsEmpty ? new TextTable("Metric", "Published", "Independent estimate", "Measured", "95% CI", "Samples", "Agrees")
+            : new TextTable("Cell", "Measured", "Samples", "Agrees");
         foreach (var row in report.Rows)
         {
             if (experiment is OwnStaleness)
@@ -155,13 +163,13 @@ internal static class ExperimentVerb
             return;
         }
 
-        var table = new TextTable(["cell", .. figures]);
+        var table = new TextTable(["Cell", .. figures]);
         foreach (var (row, cell) in report.Rows.Zip(report.Cells))
         {
             table.Add([row.What, .. figures.Select(word => cell.Figures.FirstOrDefault(one => one.Word == word)?.Text)]);
         }
 
-        output.WriteLine("\nFigures, with 95 % intervals in brackets:");
+        output.WriteLine("\nMetrics, with 95% confidence intervals in brackets:");
         table.Write(output);
     }
 

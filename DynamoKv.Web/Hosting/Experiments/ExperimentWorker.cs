@@ -42,7 +42,7 @@ internal sealed class ExperimentWorker(ExperimentScheduler scheduler, ArchiveDat
         }
         catch (StoreFailedException failed)
         {
-            log.LogWarning("Experiments wait, the archive does not take them: {Reason}", failed.Message);
+            log.LogWarning("Experiments are on hold because the archive database is unavailable: {Reason}", failed.Message);
         }
     }
 

@@ -17,7 +17,7 @@ internal static class OwnLatencies
         var isAskedFor = order.Names is [Verb, ..];
         return isAskedFor || order.Quorums == default
             ? isAskedFor
-            : throw new SettingException("--n, --r and --w go with 'experiment pbs <latencies.csv>'.");
+            : throw new SettingException("Options --n, --r and --w apply only to 'experiment pbs <latencies.csv>'.");
     }
 
     /// <summary>The experiment.</summary>
@@ -26,12 +26,14 @@ internal static class OwnLatencies
     {
         if (order.Names is not [_, var path])
         {
-            throw new SettingException("'experiment pbs' needs one file: latencies as CSV with the columns write, ack, read and reply (ms), or a scenario.");
+            throw new SettingException(
+                "'experiment pbs' requires exactly one file: either a scenario or a CSV file "
+                + "of latencies with the columns write, ack, read and reply (in milliseconds).");
         }
 
         if (!File.Exists(path))
         {
-            throw new SettingException($"There is no file '{path}'.");
+            throw new SettingException($"The file '{path}' does not exist.");
         }
 
         var trials = order.Times * (order.Size == ExperimentSize.Full ? ManyTrials : FewTrials);
@@ -43,7 +45,8 @@ internal static class OwnLatencies
         if (order.Quorums != default)
         {
             throw new SettingException(
-                "A scenario has its own quorum: leave --n, --r and --w out, or sweep cluster.quorum.r in it.");
+                "Options --n, --r and --w cannot be used with a scenario, which defines "
+                + "its own quorum. Omit them, or sweep cluster.quorum.r in the scenario.");
         }
 
         var (file, problems) = ScenarioReader.Read(File.ReadAllBytes(path));
@@ -57,7 +60,7 @@ internal static class OwnLatencies
         var (reads, writes) = (order.Quorums.R ?? all, order.Quorums.W ?? all);
         if (reads.Concat(writes).FirstOrDefault(one => one > n) is > 0 and var more)
         {
-            throw new SettingException($"R and W are at most N, which is {n}: {more} is more; --n says another N.");
+            throw new SettingException($"R and W cannot be greater than N, but {more} is greater than {n}. Use --n to change N.");
         }
 
         var letters = Path.GetFileNameWithoutExtension(path).ToLowerInvariant()

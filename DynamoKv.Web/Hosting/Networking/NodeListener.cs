@@ -42,7 +42,8 @@ public sealed partial class NodeListener : IAsyncDisposable
     {
         if (advertisedHost is null && (endpoint.Address.Equals(IPAddress.Any) || endpoint.Address.Equals(IPAddress.IPv6Any)))
         {
-            throw new ArgumentException("A node that listens on all addresses has to say under which name others reach it.", nameof(advertisedHost));
+            throw new ArgumentException(
+                "An advertised host is required when a node listens on all addresses.", nameof(advertisedHost));
         }
 
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
@@ -120,7 +121,7 @@ public sealed partial class NodeListener : IAsyncDisposable
         await http(connection);
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The port for other nodes, and for no client, is at {Address}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Listening for node-to-node traffic on {Address}")]
     private static partial void Listens(ILogger log, string address);
 
     /// <summary>That the program starts, listens and stops is told once, by the server of the clients.</summary>

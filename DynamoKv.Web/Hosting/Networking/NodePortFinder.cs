@@ -64,13 +64,16 @@ public sealed class NodePortFinder : IDisposable
 
     private static string WhyOf(Uri server, HttpRequestError error) => error switch
     {
-        HttpRequestError.SecureConnectionError => $"{Named(server)} has no TLS, or shows a certificate that is not trusted here: write http:// where it has none.",
+        HttpRequestError.SecureConnectionError =>
+            $"The TLS handshake with {Named(server)} failed. The server does not use TLS, or "
+            + "its certificate is not trusted. Use http:// if the server does not use TLS.",
         HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError or HttpRequestError.Unknown =>
-            $"{Named(server)} can't be reached: see whether a server runs there, and whether host and port are right.",
+            $"Cannot connect to {Named(server)}. Check that the server is running and that the host and port are correct.",
         _ => NoServer(server),
     };
 
-    private static string NoServer(Uri server) => $"What listens at {Named(server)} is no server of a cluster: give the address at which its pages and its API are.";
+    private static string NoServer(Uri server) =>
+        $"The server at {Named(server)} is not a DynamoKv node. Use the address that serves the node's web pages and API.";
 
     private static string Named(Uri server) => server.GetLeftPart(UriPartial.Authority);
 

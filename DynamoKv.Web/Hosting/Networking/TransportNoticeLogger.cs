@@ -8,7 +8,7 @@ namespace DynamoKv.Web.Hosting.Networking;
 /// </summary>
 internal sealed partial class TransportNoticeLogger(ILoggerFactory logs, RateLimitedSecurityLogger refusals)
 {
-    private const string Stranger = "somebody unknown";
+    private const string Stranger = "unknown";
 
     private readonly ILogger _network = logs.CreateLogger("DynamoKv.Network");
 
@@ -28,12 +28,12 @@ internal sealed partial class TransportNoticeLogger(ILoggerFactory logs, RateLim
         }
     }
 
-    [LoggerMessage(EventId = 1, Level = LogLevel.Warning, Message = "{Kind} {Peer}: {Sentence}")]
+    [LoggerMessage(EventId = 1, Level = LogLevel.Warning, Message = "{Kind} (peer {Peer}): {Sentence}")]
     private static partial void SecurityNotice(ILogger log, TransportNoticeKind kind, string peer, string sentence);
 
-    [LoggerMessage(EventId = 3, Level = LogLevel.Debug, Message = "Lost {Peer}: {Sentence}")]
+    [LoggerMessage(EventId = 3, Level = LogLevel.Debug, Message = "Lost the connection to {Peer}: {Sentence}")]
     private static partial void LostNotice(ILogger log, string peer, string sentence);
 
-    [LoggerMessage(EventId = 2, Level = LogLevel.Information, Message = "{Kind} {Peer}: {Sentence}")]
+    [LoggerMessage(EventId = 2, Level = LogLevel.Information, Message = "{Kind} (peer {Peer}): {Sentence}")]
     private static partial void NetworkNotice(ILogger log, TransportNoticeKind kind, string peer, string sentence);
 }

@@ -12,11 +12,17 @@ namespace DynamoKv.Web.Hosting.Running;
 internal static class BenchVerb
 {
     private const string Help = """
-        bench: measures the simulator on this machine and says which machine that is. It takes about a minute.
+        Measure the simulator's performance on this machine, and print a description of the machine. This takes about
+        a minute. To benchmark individual components, use the DynamoKv.Benchmarks project.
 
-          bench [--quick]
+        Usage: dynamokv bench [--quick]
 
-        --quick measures shorter runs: for a look whether it works, not for figures. DynamoKv.Benchmarks measures the parts.
+        Options:
+          --quick   Use shorter runs. Suitable as a smoke test, but not for reliable measurements.
+
+        Exit codes:
+          0   The benchmark completed.
+          2   An option is invalid.
         """;
 
     private const string Writes = """
@@ -48,20 +54,22 @@ internal static class BenchVerb
 
         if (words.FirstOrDefault(word => word != "--quick") is { } stranger)
         {
-            throw new SettingException($"'bench' does not know '{stranger}': see bench --help.");
+            throw MeantWord.Refusal("bench", stranger, "--quick");
         }
 
         var (rounds, slice, until) = words.Count > 0 ? (1, 0.1, 2) : (3, 10, 60);
         await output.WriteLineAsync(Machine.Name);
         var (events, writes) = Measured(TimeSpan.FromSeconds(slice), rounds);
-        await SayAsync(output, "events", $"{events:N0} a second, one core, no log");
-        await SayAsync(output, "quorum writes (3, 2, 2), whole protocol", $"{writes:N0} a second, one core, no log");
+        await SayAsync(output, "Events (one core, no event log)", $"{events:N0} per second");
+        await SayAsync(output, "Full quorum writes (N=3, R=2, W=2, one core, no event log)", $"{writes:N0} per second");
         var minute = ScenarioReader.Require(Minute) with { Until = TimeSpan.FromSeconds(until) };
-        var what = $"{minute.Until.TotalSeconds:0} s of virtual time, 200 operations a second";
-        await SayAsync(output, $"{what}, no log", $"{Median(rounds, () => Play(minute)):0.00} s");
-        await SayAsync(output, $"{what}, with its log, judged", $"{Median(rounds, () => ScenarioRunner.RunToEnd(minute, minute.Seed)):0.00} s");
+        var what = $"{minute.Until.TotalSeconds:0} simulated seconds at 200 ops/s";
+        await SayAsync(output, $"{what} (no event log)", $"{Median(rounds, () => Play(minute)):0.00} s");
+        await SayAsync(
+            output, $"{what} (event log and checks)", $"{Median(rounds, () => ScenarioRunner.RunToEnd(minute, minute.Seed)):0.00} s");
         var (alone, together) = Sweep(minute, 2 * Environment.ProcessorCount, rounds);
-        await SayAsync(output, $"{2 * Environment.ProcessorCount} seeds, all cores against one", $"{alone / together:0.00} times as fast");
+        await SayAsync(
+            output, $"{2 * Environment.ProcessorCount} seeds on all cores compared with one core", $"{alone / together:0.00} times as fast");
         return 0;
     }
 

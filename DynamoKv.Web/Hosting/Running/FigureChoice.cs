@@ -7,7 +7,7 @@ internal static class FigureChoice
 {
     /// <summary>All names, for --help.</summary>
     public static string Names { get; } = string.Join(
-        ",\n", SweepExperiment.KnownFigures.Chunk(5).Select(names => $"{new string(' ', 24)}{string.Join(", ", names)}"));
+        ",\n", SweepExperiment.KnownFigures.Chunk(5).Select(names => $"{new string(' ', 26)}{string.Join(", ", names)}"));
 
     /// <summary>The figures of a list of names.</summary>
     /// <exception cref="SettingException">When there is none of a name.</exception>
@@ -22,6 +22,7 @@ internal static class FigureChoice
 
     private static string One(string name, ImmutableArray<string> known) => known.Contains(name) ? name
         : throw new SettingException(SweepExperiment.KnownFigures.Contains(name)
-            ? $"Only 'experiment' measures '{name}': draw it there, or choose of {string.Join(", ", known)}."
-            : $"There is no figure '{name}': {NearestWord.Advice(name, known)}");
+            ? $"The metric '{name}' is available only with the 'experiment' command. "
+                + $"Use that command, or choose one of: {string.Join(", ", known)}."
+            : $"Unknown metric '{name}'. {MeantWord.Advice(name, known, $"Available metrics: {string.Join(", ", known)}.")}");
 }

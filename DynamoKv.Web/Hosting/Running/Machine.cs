@@ -16,7 +16,7 @@ internal static class Machine
             : RuntimeInformation.ProcessArchitecture.ToString();
 
 #if DEBUG
-    private const string BuildKind = "DEBUG BUILD: the figures mean nothing";
+    private const string BuildKind = "DEBUG BUILD (measurements are not representative)";
 #else
     private const string BuildKind = "Release build";
 #endif

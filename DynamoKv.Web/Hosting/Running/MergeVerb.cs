@@ -9,12 +9,19 @@ namespace DynamoKv.Web.Hosting.Running;
 internal static class MergeVerb
 {
     private const string Help = """
-        merge: joins results folders that were made in parts (run --shard).
+        Combine the results folders produced by 'run --shard'. A run that appears in more than one folder must have
+        identical results in each.
 
-          merge <folder>... --out <folder> [--figure <names>]
+        Usage: dynamokv merge <folder>... --out <folder> [--figure <names>]
 
-        --figure says what is drawn over a sweep, as with 'run'.
-        The same run in two folders has to be the same to the bit. Exit codes as of 'run'; 2, too, where runs are missing.
+        Options:
+          --out <folder>     Folder for the combined results. Required.
+          --figure <names>   Comma-separated metrics to plot for a sweep. 'dynamokv experiment --help' lists them.
+
+        Exit codes:
+          0   Every assertion had the expected result.
+          1   At least one assertion did not have the expected result.
+          2   A result is unknown, runs are missing, or the folders could not be merged.
         """;
 
     /// <summary>Joins; gives the exit code.</summary>
@@ -45,7 +52,7 @@ internal static class MergeVerb
 
         if (records.Count == 0)
         {
-            throw new SettingException("These folders hold no results.");
+            throw new SettingException("The specified folders contain no results.");
         }
 
         var open = ResultsFolder.Open(target, [.. scenarios.Values], resumes: true, new KeptFiles());
@@ -79,23 +86,28 @@ internal static class MergeVerb
         {
             if (words[index] == "--out")
             {
-                target = index + 1 < words.Count ? words[++index] : throw new SettingException("'merge' needs a folder after --out.");
+                target = index + 1 < words.Count ? words[++index] : throw MeantWord.MissingValue("merge", "--out");
             }
             else if (words[index] == "--figure")
             {
-                figures = FigureChoice.ReadOfRuns(index + 1 < words.Count ? words[++index] : throw new SettingException("'merge' needs names after --figure: see experiment --help."));
+                figures = FigureChoice.ReadOfRuns(index + 1 < words.Count ? words[++index] : throw MeantWord.MissingValue("merge",
+                    "--figure"));
             }
             else if (words[index].StartsWith('-'))
             {
-                throw new SettingException($"'merge' does not know '{words[index]}': see merge --help.");
+                throw MeantWord.Refusal("merge", words[index], "--out", "--figure");
             }
             else
             {
-                folders.Add(Directory.Exists(words[index]) ? words[index] : throw new SettingException($"There is no folder '{words[index]}'."));
+                folders.Add(Directory.Exists(words[index]) ? words[index] : throw new SettingException(
+                    $"The folder '{words[index]}' does not exist."));
             }
         }
 
-        return folders.Count == 0 || target is null ? throw new SettingException("'merge' needs folders and --out with another one: see merge --help.") : (folders, target, figures);
+        return folders.Count == 0 || target is null
+            ? throw new SettingException(
+                $"The 'merge' command requires at least one input folder and --out <folder>. {MeantWord.SeeHelp("merge")}")
+            : (folders, target, figures);
     }
 
     // The seeds are those of the runs: each folder may have been made with others.
@@ -110,7 +122,9 @@ internal static class MergeVerb
     {
         if (!scenarios.TryAdd(source.Name, source) && !scenarios[source.Name].IsSameButForSeeds(source))
         {
-            throw new SettingException($"'{source.Name}' of '{folder}' is another version of that scenario: their results can't be joined.");
+            throw new SettingException(
+                $"Cannot merge the results because '{folder}' contains a "
+                + $"different version of the scenario '{source.Name}'.");
         }
     }
 
@@ -118,7 +132,9 @@ internal static class MergeVerb
     {
         if (!records.TryAdd(record.Key, record) && records[record.Key].ToLine() != record.ToLine())
         {
-            throw new SettingException($"'{record.Scenario}' with seed {record.Seed} came out otherwise in '{folder}': the folders were made by different versions.");
+            throw new SettingException(
+                $"The scenario '{record.Scenario}' with seed {record.Seed} has a different result "
+                + $"in '{folder}'. The folders were produced by different versions of DynamoKv.");
         }
     }
 

@@ -34,10 +34,11 @@ internal static class MissingRuns
     }
 
     private static string Sentence(int part, int of, int all, int missing) => of == 1
-        ? Said($"{missing:N0} of {all:N0} runs are missing: go on with them with --resume, and merge again.")
+        ? Said($"{missing:N0} of {all:N0} runs are missing. Complete them with 'run --resume', then merge again.")
         : missing == all
-            ? Said($"Part {part} of {of} is missing, {all:N0} runs: make it with --shard {part}/{of}, and merge again.")
-            : Said($"Part {part} of {of} lacks {missing:N0} of {all:N0} runs: go on with it with --resume, and merge again.");
+            ? Said($"Shard {part} of {of} is missing ({all:N0} runs). Run it with '--shard {part}/{of}', then merge again.")
+            : Said(
+                $"Shard {part} of {of} is missing {missing:N0} of {all:N0} runs. Complete it with 'run --resume', then merge again.");
 
     private static string Said(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -54,7 +54,9 @@ internal sealed class ResultsFolder
         var results = Path.Combine(folder, Results);
         if (File.Exists(results) && !resumes)
         {
-            throw new SettingException($"'{folder}' holds results already: give --resume to go on with them, or another folder.");
+            throw new SettingException(
+                $"The folder '{folder}' already contains results. "
+                + "Add --resume to continue from them, or choose a different folder.");
         }
 
         foreach (var scenario in scenarios)
@@ -80,8 +82,10 @@ internal sealed class ResultsFolder
             if (ResultsManifest.FirstSeedOf(folder, file.Name) is { } first && first != file.Seed)
             {
                 throw new SettingException(
-                    $"The runs of '{file.Name}' in '{folder}' begin with seed {first}, these with {file.Seed}: "
-                    + $"give --seed {first} to go on with them, or another --out; 'merge' joins the two.");
+                    $"The runs of '{file.Name}' in '{folder}' start at seed "
+                    + $"{first}, but this command starts at seed {file.Seed}. "
+                    + $"Use '--seed {first}' to resume them, or choose a different "
+                    + "--out folder and combine the two with 'merge'.");
             }
         }
     }
@@ -92,7 +96,8 @@ internal sealed class ResultsFolder
         if (kept is not null && ScenarioSource.Read(path)?.IsSameButForSeeds(scenario) != true)
         {
             throw new SettingException(
-                $"'{path}' is another version of the scenario '{scenario.File.Name}': results of the two can't stand in one folder.");
+                $"'{path}' is a different version of the scenario '{scenario.File.Name}'. "
+                + "Results from different versions cannot share a folder. Choose a different --out folder.");
         }
 
         // The folder may be the one where somebody keeps the scenario itself, with comments.

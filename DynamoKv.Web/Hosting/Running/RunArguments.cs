@@ -33,23 +33,27 @@ internal sealed record RunArguments(IReadOnlyList<string> Scenarios, string? Out
 
     /// <summary>What --help says.</summary>
     public const string Help = """
-        run: runs scenarios without a browser and judges them.
+        Run scenarios without a browser and check their assertions.
 
-          run <file or folder>... [switches]
+        Usage: dynamokv run <file or folder>... [options]
 
-          --seed <n>            the first seed, in place of the file's
-          --repeat <n>          how many seeds, in place of the file's
-          --cell <name>         only one cell of the sweep, as the table names it: 'r = 1, w = 2'
-          --out <folder>        where results are written: log, history, verdicts, CSV, plots, a replay for the browser
-          --keep all            the history and the verdicts of every run, not only of the first of each cell and of
-                                the first 10 others that did not come as expected
-          --logs <how>          plain, gzip (a tenth of the size) or none; plain if nothing is said
-          --resume              go on with a results folder that is half done
-          --figure <names>      what is drawn over a sweep, separated by commas; 'experiment --help' names them
-          --parallel <n>        how many runs at one time; else one a processor
-          --shard <i>/<n>       only part i of n, by index; 'merge' joins the folders
+        Options:
+          --seed <n>         First seed. Default: the value in the scenario file.
+          --repeat <n>       Number of seeds to run. Default: the value in the scenario file.
+          --cell <name>      Run only one cell of the sweep, named as in the results table, such as 'r = 1, w = 2'.
+          --out <folder>     Write the event log, history, verdicts, CSV files, plots and an HTML replay to this folder.
+          --keep all         Keep the history and verdicts of every run. Default: only the first run of each cell and
+                             the first 10 other runs with unexpected results.
+          --logs <format>    Event log format: plain, gzip (about a tenth of the size) or none. Default: plain.
+          --resume           Skip the runs that are already in the --out folder.
+          --figure <names>   Comma-separated metrics to plot for a sweep. 'dynamokv experiment --help' lists them.
+          --parallel <n>     Number of runs to execute in parallel. Default: the number of processors.
+          --shard <i>/<n>    Run only shard i of n. Use 'dynamokv merge' to combine the results folders.
 
-        Exit code 0: all came as expected. 1: something did not. 2: unknown, or it could not run.
+        Exit codes:
+          0   Every assertion had the expected result.
+          1   At least one assertion did not have the expected result.
+          2   A result is unknown, or the scenarios could not be run.
         """;
 
     /// <summary>Reads the words after the verb.</summary>
@@ -64,11 +68,13 @@ internal sealed record RunArguments(IReadOnlyList<string> Scenarios, string? Out
             order = word switch
             {
                 "--resume" => order with { Resumes = true },
-                "--seed" => order with { Seed = ulong.TryParse(Value(), NumberStyles.None, CultureInfo.InvariantCulture, out var seed) ? seed : throw Wrong("a whole number from 0") },
+                "--seed" => order with { Seed = ulong.TryParse(Value(), NumberStyles.None, CultureInfo.InvariantCulture, out var seed) ? seed : throw Wrong(
+                    "a non-negative integer") },
                 "--repeat" => order with { Repeat = Number(1_000_000) },
                 "--parallel" => order with { Parallel = Number(MostParallel) },
                 "--out" => order with { Out = Value() },
-                "--keep" => order with { Keeps = order.Keeps with { AllHistories = Value() == "all" ? true : throw Wrong("all") } },
+                "--keep" => order with { Keeps = order.Keeps with { AllHistories = Value() == "all" ? true : throw Wrong(
+                    "'all'") } },
                 "--logs" => order with { Keeps = order.Keeps with { Logs = KeptFiles.ReadLogs(Value()) ?? throw Wrong("plain, gzip or none") } },
                 "--figure" => order with { Figures = FigureChoice.ReadOfRuns(Value()) },
                 "--cell" => order with { Cell = Value() },
@@ -83,18 +89,22 @@ internal sealed record RunArguments(IReadOnlyList<string> Scenarios, string? Out
                 return order;
             }
 
-            string Value() => index + 1 < words.Count ? words[++index] : throw new SettingException($"'run' needs a value after {word}: see run --help.");
+            string Value() => index + 1 < words.Count ? words[++index] : throw MeantWord.MissingValue("run", word);
 
             int Number(int most) =>
-                int.TryParse(Value(), NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= 1 && number <= most ? number : throw Wrong($"a whole number from 1 to {most}");
+                int.TryParse(Value(), NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= 1 && number <= most ? number : throw Wrong(
+                    $"an integer from 1 to {most}");
 
-            SettingException Wrong(string wanted) => new($"{word} is '{words[index]}': it must be {wanted}.");
+            SettingException Wrong(string wanted) => new($"Invalid value '{words[index]}' for {word}. Expected {wanted}.");
         }
 
-        return scenarios.Count == 0 ? throw new SettingException("'run' needs a scenario: a file or a folder; see run --help.")
-            : order.Resumes && order.Out is null ? throw new SettingException("--resume goes with --out: it says which results are there already.")
+        return scenarios.Count == 0 ? throw new SettingException(
+            $"The 'run' command requires a scenario file or folder. {MeantWord.SeeHelp("run")}")
+            : order.Resumes && order.Out is null ? throw new SettingException(
+                "Option --resume requires --out, which specifies the results folder to resume.")
             : order.Out is null && words.FirstOrDefault(word => word is "--keep" or "--logs" or "--figure") is { } idle
-                ? throw new SettingException($"{idle} goes with --out: without a folder nothing is written.")
+                ? throw new SettingException(
+                    $"Option {idle} requires --out, because no files are written without a results folder.")
             : order with { Scenarios = scenarios };
     }
 
@@ -106,6 +116,7 @@ internal sealed record RunArguments(IReadOnlyList<string> Scenarios, string? Out
             && int.TryParse(text.AsSpan(slash + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var of)
             && part >= 1 && part <= of
             ? (part, of)
-            : throw new SettingException($"--shard is '{text}': it must be a part and how many there are, like 2/4.");
+            : throw new SettingException(
+                $"Invalid value '{text}' for --shard. Expected a shard number and a shard count, such as 2/4.");
     }
 }

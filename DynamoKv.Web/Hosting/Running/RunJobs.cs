@@ -41,8 +41,9 @@ internal static class RunJobs
 
         string[] titles = [.. all.Select(one => one.Title).Take(MostNamed)];
         throw new SettingException(titles.Length == 0
-            ? $"There is no cell '{cell}': nothing is swept."
-            : $"There is no cell '{cell}': use {string.Join("; ", titles)}{(all.Length > MostNamed ? "; and so on" : "")}.");
+            ? $"Unknown cell '{cell}'. The scenario does not define a sweep."
+            : $"Unknown cell '{cell}'. Available cells: "
+                + $"{string.Join("; ", titles)}{(all.Length > MostNamed ? "; and others" : "")}.");
     }
 
     // "r = 1, w = 2", with or without its blanks.

@@ -47,12 +47,15 @@ internal sealed class RunProgress(TextWriter output, bool isTerminal, int runs, 
         }
     }
 
-    /// <summary>"12 of 61 runs, 24 virtual seconds a second, 13 s left".</summary>
+    /// <summary>"12 of 61 runs, 24 simulated seconds per second, 13 s remaining".</summary>
     internal static string Text(int over, int runs, TimeSpan passed, TimeSpan all, TimeSpan elapsed)
     {
         var rate = passed / elapsed;
-        var left = rate > 0 ? string.Create(CultureInfo.InvariantCulture, $"{Math.Ceiling((all - passed).TotalSeconds / rate):N0} s left") : "no telling how long";
-        return string.Create(CultureInfo.InvariantCulture, $"{over:N0} of {runs:N0} runs, {rate:#,0.0} virtual seconds a second, {left}");
+        var left = rate > 0
+            ? string.Create(CultureInfo.InvariantCulture, $"{Math.Ceiling((all - passed).TotalSeconds / rate):N0} s remaining")
+            : "remaining time unknown";
+        return string.Create(CultureInfo.InvariantCulture,
+            $"{over:N0} of {runs:N0} runs, {rate:#,0.0} simulated seconds per second, {left}");
     }
 
     private void TellIfDue()

@@ -36,7 +36,10 @@ internal static class RunTable
     {
         string[][] rows =
         [
-            ["scenario", "runs", "as expected", "not", "unknown", "done", "stale reads (95 %)", "get p99 ms", "put p99 ms"],
+            [
+                "Scenario", "Runs", "As expected", "Unexpected", "Unknown", "Success rate", "Stale reads (95% CI)",
+                "Get p99 (ms)", "Put p99 (ms)",
+            ],
             .. sweeps.Sorted(records).GroupBy(record => (record.Scenario, record.Cell))
                 .Select(cell => Row(cell.Key.Cell.Length == 0 ? cell.Key.Scenario : $"{cell.Key.Scenario}: {cell.Key.Cell}", [.. cell])),
         ];
@@ -68,7 +71,7 @@ internal static class RunTable
 
     private static string Count(int count) => count.ToString("N0", CultureInfo.InvariantCulture);
 
-    private static string Percent(double share) => string.Create(CultureInfo.InvariantCulture, $"{share * 100:0.##} %");
+    private static string Percent(double share) => string.Create(CultureInfo.InvariantCulture, $"{share * 100:0.##}%");
 
     private static string Word(bool? asExpected) => asExpected switch { true => "yes", false => "no", null => "unknown" };
 }

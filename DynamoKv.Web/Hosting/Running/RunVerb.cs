@@ -71,17 +71,21 @@ internal static class RunVerb
     {
         if (order.Out is not { } results)
         {
-            return "'--out results' keeps the log with the lines that are named, and a page that plays the run.";
+            return
+                "Add '--out results' to save the event log, which contains "
+                + "the events cited above, and an HTML replay of the run.";
         }
 
         var (runs, log) = (Path.Combine(results, "runs"), order.Keeps.Logs == LogFiles.Gzip ? "log.jsonl.gz" : "log.jsonl");
         var where = order.Keeps.Logs == LogFiles.None
-            ? $"replay.html plays a run, one folder a run below {runs}."
-            : $"The lines that are named stand in {log}, one folder a run below {runs}; replay.html plays it.";
+            ? $"Each saved run has a folder in {runs}. Open replay.html in that folder to replay the run."
+            : $"Each saved run has a folder in {runs}. The events cited above are in {log}, and replay.html replays the run.";
         return without == 0 ? where : string.Create(
             CultureInfo.InvariantCulture,
-            $"{where} {without:N0} more that did not come as expected {(without == 1 ? "has" : "have")} no folder: beside the first run "
-            + $"of each cell {WholeRuns.MostUnexpected} get one. --seed and --repeat 1 make any of them again, with another --out.");
+            $"{where} {without:N0} more {(without == 1 ? "run" : "runs")} with "
+            + $"unexpected results {(without == 1 ? "was" : "were")} not saved, "
+            + $"because only the first run of each cell and {WholeRuns.MostUnexpected} other runs get a "
+            + $"folder. To reproduce a run, use --seed and '--repeat 1' with a different --out folder.");
     }
 
     /// <summary>The exit code of runs.</summary>
@@ -96,7 +100,7 @@ internal static class RunVerb
             await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"{record.Scenario}{(record.Cell.Length == 0 ? "" : $" ({record.Cell})")}, seed {record.Seed}:"));
             if (record.StoppedBecause is { } why)
             {
-                await output.WriteLineAsync($"  stopped: {why}");
+                await output.WriteLineAsync($"  Stopped: {why}");
             }
 
             if (record.IdleSteps is { } idle)
@@ -106,7 +110,8 @@ internal static class RunVerb
 
             foreach (var verdict in record.Verdicts.Where(verdict => verdict.AsExpected != true || records.Count == 1))
             {
-                await output.WriteLineAsync($"  {verdict.Id} {verdict.Kind}: {verdict.Outcome}, {(verdict.Expected == "any" ? "nothing" : verdict.Expected)} expected: {verdict.Sentence}");
+                var expected = verdict.Expected == "any" ? "no expected result" : $"expected: {verdict.Expected}";
+                await output.WriteLineAsync($"  {verdict.Id} {verdict.Kind}: {verdict.Outcome} ({expected}). {verdict.Sentence}");
             }
         }
 
@@ -129,7 +134,8 @@ internal static class RunVerb
         {
             if (!File.Exists(path))
             {
-                throw new SettingException($"There is no file or folder '{path}'. {PastedCharacter.In(path)?.Advice}".TrimEnd());
+                throw new SettingException(
+                    $"The file or folder '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
             }
 
             var bytes = await File.ReadAllBytesAsync(path);
@@ -147,7 +153,7 @@ internal static class RunVerb
 
         if (scenarios.GroupBy(source => source.File.Name).FirstOrDefault(group => group.Count() > 1) is { } twice)
         {
-            throw new SettingException($"Two scenarios are called '{twice.Key}': give one of them another name.");
+            throw new SettingException($"Two scenarios are named '{twice.Key}'. Rename one of them.");
         }
 
         return scenarios.Count == files.Length && files.Length > 0 ? scenarios : null;

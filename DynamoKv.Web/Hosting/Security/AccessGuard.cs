@@ -79,7 +79,8 @@ internal sealed class AccessGuard(RequestDelegate next, AccessTokens tokens, Sig
             return Task.CompletedTask;
         }
 
-        return Refuse(context, StatusCodes.Status401Unauthorized, "Sign in first: open / in a browser.");
+        return Refuse(context, StatusCodes.Status401Unauthorized,
+            "You must sign in first. Open this server's home page in a browser.");
     }
 
     private Task Unknown(HttpContext context, bool wasSent, RequiredScope required)
@@ -91,15 +92,17 @@ internal sealed class AccessGuard(RequestDelegate next, AccessTokens tokens, Sig
 
         context.Response.Headers.WWWAuthenticate = wasSent ? $"{Scheme} realm=\"dynamokv\", error=\"invalid_token\"" : $"{Scheme} realm=\"dynamokv\"";
         return Refuse(context, StatusCodes.Status401Unauthorized, wasSent
-            ? "The token is not known here: send one whose SHA-256 is in DynamoKv:Security:Tokens."
-            : $"This needs a token with the scope {required.Scope.Words()}: send it as 'Authorization: Bearer ...'.");
+            ? "The access token is not valid. Send an access token whose SHA-256 hash is listed in DynamoKv:Security:Tokens."
+            : $"This request requires an access token with the scope '{required.Scope.Words()}'. "
+                + "Send it in the header 'Authorization: Bearer <token>'.");
     }
 
     private Task Forbidden(HttpContext context, AccessToken token, AccessScope missing)
     {
         NoteMissing(context, token, missing);
         context.Response.Headers.WWWAuthenticate = $"{Scheme} realm=\"dynamokv\", error=\"insufficient_scope\", scope=\"{missing.Words()}\"";
-        return Refuse(context, StatusCodes.Status403Forbidden, $"The token lacks the scope {missing.Words()}.");
+        return Refuse(context, StatusCodes.Status403Forbidden,
+            $"The access token does not have the required scope '{missing.Words()}'.");
     }
 
     private void NoteMissing(HttpContext context, AccessToken token, AccessScope missing) =>

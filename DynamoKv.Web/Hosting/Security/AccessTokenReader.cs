@@ -28,7 +28,8 @@ internal static class AccessTokenReader
 
     private static byte[] Hash(string root, string? text) => text is { Length: HashDigits } && text.All(char.IsAsciiHexDigit)
         ? Convert.FromHexString(text)
-        : throw Wrong(root, "Sha256", "the SHA-256 of the token as 64 hexadecimal digits (printf %s \"$TOKEN\" | sha256sum)");
+        : throw Wrong(root, "Sha256",
+            "the SHA-256 hash of the access token as 64 hexadecimal digits (printf %s \"$TOKEN\" | sha256sum)");
 
     private static AccessScope Scopes(string root, string? text)
     {
@@ -41,13 +42,14 @@ internal static class AccessTokenReader
                 "write" => AccessScope.Write,
                 "admin" => AccessScope.Admin,
                 "chaos" => AccessScope.Chaos,
-                _ => throw Wrong(root, "Scopes", "words of read, write, admin, chaos with commas between them"),
+                _ => throw Wrong(root, "Scopes", "a comma-separated list of the scopes read, write, admin and chaos"),
             };
         }
 
-        return scopes != AccessScope.None ? scopes : throw Wrong(root, "Scopes", "words of read, write, admin, chaos with commas between them");
+        return scopes != AccessScope.None ? scopes : throw Wrong(root, "Scopes",
+            "a comma-separated list of the scopes read, write, admin and chaos");
     }
 
     private static SettingException Wrong(string root, string name, string allowed) =>
-        new($"The setting {ServerOptions.Section}:{root}{name} is wrong: it must be {allowed}.");
+        new($"Invalid value for the setting {ServerOptions.Section}:{root}{name}. Expected {allowed}.");
 }

@@ -40,7 +40,8 @@ internal sealed class CircuitLimit(ServerOptions options) : CircuitHandler
         }
 
         context.Response.Headers.RetryAfter = "10";
-        var sentence = $"{options.Limits.MaxCircuits} pages are open already: close one, or try again later.";
+        var sentence =
+            $"The server has reached its limit of {options.Limits.MaxCircuits} open pages. Close a page or try again later.";
         return Problems.Answer(StatusCodes.Status503ServiceUnavailable, sentence, context.RequestServices.GetRequiredService<TimeProvider>())
             .ExecuteAsync(context);
     }

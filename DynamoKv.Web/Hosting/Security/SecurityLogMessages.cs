@@ -10,30 +10,33 @@ internal static partial class SecurityLogMessages
     /// <summary>The category.</summary>
     public const string Category = "DynamoKv.Security";
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A token that is not known here was sent from {Address} to {Method} {Route}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Rejected an unknown access token from {Address} for {Method} {Route}")]
     public static partial void UnknownToken(ILogger log, IPAddress? address, string method, string route);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The token '{Name}' lacks the scope {Missing} for {Method} {Route}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "Access token '{Name}' does not have the scope '{Missing}' required for {Method} {Route}")]
     public static partial void ScopeMissing(ILogger log, string name, string missing, string method, string route);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Signing in failed from {Address}: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Sign-in from {Address} failed: {Reason}")]
     public static partial void SignInFailed(ILogger log, IPAddress? address, string reason);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Count} more refusals were not written here: the log takes 60 a minute")]
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "Suppressed {Count} log messages about rejected requests (the limit is 60 per minute)")]
     public static partial void LeftOut(ILogger log, long count);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Faults may be put into {Node} on purpose, because it was started with --enable-chaos")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Fault injection is enabled on node {Node} (--enable-chaos)")]
     public static partial void ChaosEnabled(ILogger log, string node);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The fault {Fault} was put in for {Lasts} by {Caller}: {Description}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "Fault {Fault} was injected by {Caller} for a duration of {Lasts}: {Description}")]
     public static partial void FaultBegins(ILogger log, string fault, string description, TimeSpan lasts, string caller);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The fault {Fault} was healed by {Caller}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Fault {Fault} was healed by {Caller}")]
     public static partial void FaultHealed(ILogger log, string fault, string caller);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The fault {Fault} has expired")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Fault {Fault} expired")]
     public static partial void FaultExpired(ILogger log, string fault);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The token '{Name}' signed a browser in from {Address}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "A browser at {Address} signed in with access token '{Name}'")]
     public static partial void SignedIn(ILogger log, string name, IPAddress? address);
 }

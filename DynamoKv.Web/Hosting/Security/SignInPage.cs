@@ -60,8 +60,9 @@ internal static class SignInPage
         var form = IsOwnForm(context.Request) ? await FormAsync(context) : null;
         var token = services.GetRequiredService<AccessTokens>().Find(form?[Field].ToString().Trim());
         var wanted = ReturnAddress.Checked(form?[ReturnAddress.Name]);
-        var problem = token is null ? "This token is not known here."
-            : (token.Scopes & AccessGuard.PageScope) != AccessGuard.PageScope ? "The pages need a token with the scope read."
+        var problem = token is null ? "The access token is not valid."
+            : (token.Scopes & AccessGuard.PageScope) != AccessGuard.PageScope
+                ? "Signing in requires an access token with the read scope."
             : null;
         if (problem is not null)
         {

@@ -31,7 +31,8 @@ internal sealed class SignedInVisitor(AccessTokens tokens, SignInSessions sessio
         var begun = circuit.GetAuthenticationStateAsync(); // known since the circuit began: nothing is waited for
         var user = begun.IsCompletedSuccessfully ? begun.Result.User : new ClaimsPrincipal();
         var signIn = sessions.FindById(user.FindFirst(ClaimTypes.Sid)?.Value ?? "");
-        var visitor = new Visitor(user.Identity?.Name ?? "nobody", signIn?.Token.Scopes ?? AccessScope.None) { HasSignedIn = true };
+        var visitor = new Visitor(
+            user.Identity?.Name ?? "anonymous", signIn?.Token.Scopes ?? AccessScope.None) { HasSignedIn = true };
         return (visitor, signIn?.Ended ?? new CancellationToken(canceled: true));
     }
 }

@@ -34,6 +34,8 @@ internal partial class CollectorNotice(ILogger<CollectorNotice> log) : EventList
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The collector of metrics and traces does not take them; this is told once: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "Cannot send metrics and traces to the OpenTelemetry collector. "
+        + "Further failures will not be logged. Cause: {Reason}")]
     private static partial void Refused(ILogger log, string reason);
 }

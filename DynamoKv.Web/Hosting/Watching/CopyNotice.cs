@@ -44,12 +44,15 @@ internal sealed partial class CopyNotice(ILogger log, NodeId node, Quorum settin
 
     private static string Text(Quorum quorum) => string.Create(CultureInfo.InvariantCulture, $"N={quorum.N}, R={quorum.R}, W={quorum.W}");
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Node} was started with {Settings}, and its cluster has {Numbers}: those hold, and admin quorum changes them")]
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "Node {Node} is configured with {Settings}, but the cluster uses {Numbers}. "
+        + "The cluster's values take precedence. Use 'admin quorum' to change them.")]
     private static partial void OtherNumbers(ILogger log, string node, string settings, string numbers);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Shortage}")]
     private static partial void Short(ILogger log, string shortage);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "There are enough members: each key has {N} copies")]
+    [LoggerMessage(Level = LogLevel.Information, Message =
+        "The cluster now has enough members to store {N} replicas of each key")]
     private static partial void Enough(ILogger log, int n);
 }

@@ -30,10 +30,11 @@ internal sealed partial class FormerMemberNotice(ILogger log, NodeId node)
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Node} is no member any more, because it has left or was forgotten: it owns no keys and asks no seeds. "
-        + "To let it join again, start it with an empty data folder and --seeds, or plan it at a member (admin plan join)")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} is no longer a member because it left the cluster "
+        + "or was removed. It owns no keys and will not contact its seeds. To rejoin, restart it with an empty data "
+        + "folder and --seeds, or run 'admin plan join' on a member.")]
     private static partial void Former(ILogger log, string node);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Node} is a member again")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Node {Node} is a member of the cluster again")]
     private static partial void Again(ILogger log, string node);
 }

@@ -21,7 +21,8 @@ internal sealed class HttpsCertificateMeter : IConfigureOptions<KestrelServerOpt
     {
         _time = time;
         meters.Create(MeterNames.Meter).CreateObservableGauge(
-            "dynamokv.https.certificate.remaining", Remaining, MeterNames.Seconds, "Time until the certificate for https expires; absent: nobody was shown one.");
+            "dynamokv.https.certificate.remaining", Remaining, MeterNames.Seconds,
+                "Time until the HTTPS certificate expires. Absent until the first TLS handshake.");
     }
 
     public void Configure(KestrelServerOptions options) => options.ConfigureHttpsDefaults(https => https.OnAuthenticate = Note);

@@ -21,7 +21,7 @@ internal sealed class NodeMeter
         (_host, _account, _meter) = (host, account, meters.Create(MeterNames.Meter));
         CountWork();
         CountLoop();
-        Show("batches.waiting", () => batches.Waiting, "{batch}", "Batches, and lines of imports, that wait for room at this node.");
+        Show("batches.waiting", () => batches.Waiting, "{batch}", "Batches and import lines waiting for capacity on this node.");
         ShowStorage();
         ShowPeers();
     }
@@ -32,53 +32,71 @@ internal sealed class NodeMeter
         _meter.CreateObservableCounter(
             "dynamokv.quorum.misses",
             () => new[] { MeterNames.Labelled(done.ReadQuorumsMissed, "kind", "read"), MeterNames.Labelled(done.WriteQuorumsMissed, "kind", "write") },
-            "{operation}", "Operations coordinated here that missed their quorum or their time.");
-        Count("read.repairs", () => done.ReadRepairs, "{copy}", "Copies mended after a read.");
-        Count("hints.kept", () => done.HintsKept, "{hint}", "Hints taken for other nodes.");
-        Count("hints.delivered", () => done.HintsDelivered, "{hint}", "Hints that their targets have acknowledged.");
-        Count("hints.dropped", () => done.HintsDropped, "{hint}", "Hints dropped: too many, too old, damaged, or reaped.");
-        Count("merkle.exchanges", () => done.ExchangesEnded, "{exchange}", "Merkle comparisons begun here that came to their end.");
-        Count("merkle.exchanges.abandoned", () => done.ExchangesAbandoned, "{exchange}", "Merkle comparisons begun here that did not.");
-        Count("merkle.hashes", () => done.HashesCompared, "{hash}", "Hashes that ended comparisons have compared.");
-        Count("merkle.keys.exchanged", () => done.KeysExchanged, "{key}", "Keys that ended comparisons have changed, at either side.");
-        Count("gossip.rounds", () => done.GossipRounds, "{round}", "Rounds of gossip.");
-        Count("transfers.completed", () => done.TransfersCompleted, "{transfer}", "Transfers to this node that are complete.");
-        Count("transfer.keys.received", () => done.KeysTransferred, "{key}", "Rows that came in transfers.");
-        Count("storage.damaged.rows", () => done.DamagedRows, "{row}", "Damaged rows met on the disk.");
+            "{operation}", "Operations coordinated by this node that failed to reach a quorum or timed out.");
+        Count("read.repairs", () => done.ReadRepairs, "{copy}", "Replicas updated by read repair.");
+        Count("hints.kept", () => done.HintsKept, "{hint}", "Hints stored for other nodes.");
+        Count("hints.delivered", () => done.HintsDelivered, "{hint}",
+            "Hints delivered to and acknowledged by their target nodes.");
+        Count("hints.dropped", () => done.HintsDropped, "{hint}",
+            "Hints dropped because they exceeded the limit, expired, were corrupt, or were reaped.");
+        Count("merkle.exchanges", () => done.ExchangesEnded, "{exchange}",
+            "Merkle tree comparisons started by this node that completed.");
+        Count("merkle.exchanges.abandoned", () => done.ExchangesAbandoned, "{exchange}",
+            "Merkle tree comparisons started by this node that were abandoned.");
+        Count("merkle.hashes", () => done.HashesCompared, "{hash}", "Hashes compared in completed Merkle tree comparisons.");
+        Count("merkle.keys.exchanged", () => done.KeysExchanged, "{key}",
+            "Keys updated on either node by completed Merkle tree comparisons.");
+        Count("gossip.rounds", () => done.GossipRounds, "{round}", "Gossip rounds performed by this node.");
+        Count("transfers.completed", () => done.TransfersCompleted, "{transfer}", "Completed range transfers to this node.");
+        Count("transfer.keys.received", () => done.KeysTransferred, "{key}", "Rows received in range transfers.");
+        Count("storage.damaged.rows", () => done.DamagedRows, "{row}", "Corrupt rows found on disk.");
     }
 
     private void CountLoop()
     {
-        Count("host.inputs", () => _host.Figures.Inputs, "{input}", "Inputs stepped: messages, requests, commands and timers.");
-        Count("host.requests.refused", () => _host.Figures.RefusedRequests, "{request}", "Requests that found no room, or a node that does not work.");
-        Count("host.messages.dropped", () => _host.Figures.DroppedMessages, "{message}", "Messages of peers that found no room.");
-        Count("host.lives", () => _host.Figures.Lives, "{life}", "How often the node was started, the first time included.");
-        Show("host.queue.inputs", () => _host.Figures.WaitingInputs, "{input}", "Inputs that wait for the loop.");
-        Show("host.requests.open", () => _host.Figures.OpenRequests, "{request}", "Requests taken and not answered.");
-        Show("host.timers", () => _host.Figures.Timers, "{timer}", "Timers not yet due.");
-        Show("node.working", () => _host.Trouble is null ? 1 : 0, "{node}", "1 while the node works, 0 while it does not.");
+        Count("host.inputs", () => _host.Figures.Inputs, "{input}",
+            "Inputs processed by the node: messages, requests, commands and timers.");
+        Count("host.requests.refused", () => _host.Figures.RefusedRequests, "{request}",
+            "Requests rejected because the node was overloaded or not running.");
+        Count("host.messages.dropped", () => _host.Figures.DroppedMessages, "{message}",
+            "Messages from peers dropped because the input queue was full.");
+        Count("host.lives", () => _host.Figures.Lives, "{life}",
+            "Number of times the node has started in this process, including the first start.");
+        Show("host.queue.inputs", () => _host.Figures.WaitingInputs, "{input}", "Inputs queued for the node's event loop.");
+        Show("host.requests.open", () => _host.Figures.OpenRequests, "{request}",
+            "Requests that have been accepted and are still in progress.");
+        Show("host.timers", () => _host.Figures.Timers, "{timer}", "Pending timers.");
+        Show("node.working", () => _host.Trouble is null ? 1 : 0, "{node}", "1 if the node is running, otherwise 0.");
     }
 
     private void ShowStorage()
     {
-        ShowOf("storage.keys", said => said.Store.Keys, "{key}", "Rows on the disk, tombstones included.");
-        ShowOf("storage.tombstones", said => said.Store.Tombstones, "{key}", "Rows without a live value.");
-        ShowOf("storage.size", said => said.Store.Bytes, MeterNames.Bytes, "Bytes of keys and values.");
-        ShowOf("node.incarnation", said => said.Incarnation, "{life}", "The node's present incarnation.");
-        ShowOf("transfer.strays", said => said.Transfers.StraysLeft, "{row}", "Rows that belong to others and are not handed over yet.");
-        ShowMany("key.copies", said => Copies(said, placed => placed.Quorum.Among(placed.Current.Members.Length).N), "{copy}", "Copies that each key has: N, or as many as there are members.");
-        ShowMany("key.copies.wanted", said => Copies(said, placed => placed.Quorum.N), "{copy}", "Copies that each key is to have (N).");
-        ShowOf("merkle.ready", said => said.AntiEntropy?.IsReady == true ? 1 : 0, "{node}", "1 while the Merkle trees are whole.");
+        ShowOf("storage.keys", said => said.Store.Keys, "{key}", "Rows stored on disk, including tombstones.");
+        ShowOf("storage.tombstones", said => said.Store.Tombstones, "{key}", "Rows that contain only tombstones.");
+        ShowOf("storage.size", said => said.Store.Bytes, MeterNames.Bytes, "Total size of stored keys and values, in bytes.");
+        ShowOf("node.incarnation", said => said.Incarnation, "{life}", "The node's current incarnation number.");
+        ShowOf("transfer.strays", said => said.Transfers.StraysLeft, "{row}",
+            "Rows that belong to other nodes and have not been handed off yet.");
+        ShowMany("key.copies", said => Copies(said, placed => placed.Quorum.Among(placed.Current.Members.Length).N), "{copy}",
+            "Effective number of replicas per key: N, or the number of members if that is smaller.");
+        ShowMany("key.copies.wanted", said => Copies(said, placed => placed.Quorum.N), "{copy}",
+            "Configured replication factor (N).");
+        ShowOf("merkle.ready", said => said.AntiEntropy?.IsReady == true ? 1 : 0, "{node}",
+            "1 if the Merkle trees are fully built, otherwise 0.");
     }
 
     private void ShowPeers()
     {
-        ShowMany("hints.pending", said => said.Handoff.Targets.Select(kept => MeterNames.Labelled(kept.Count, "target", kept.Target.Value)), "{hint}", "Hints that wait for their targets.");
+        ShowMany("hints.pending", said => said.Handoff.Targets.Select(kept => MeterNames.Labelled(kept.Count, "target", kept.Target.Value)), "{hint}",
+            "Hints waiting for delivery, by target node.");
         ShowMany("transfers", said => Enum.GetValues<TransferState>().Select(state => MeterNames.Labelled(
-            said.Transfers.Transfers.Count(transfer => transfer.State == state), "state", Word(state))), "{transfer}", "Transfers to and from this node, by state.");
-        ShowMany("peer.state", PeerStates, "{node}", "1 for what this node thinks of a peer now, else 0.");
+            said.Transfers.Transfers.Count(transfer => transfer.State == state), "state", Word(state))), "{transfer}",
+                "Range transfers to and from this node, by state.");
+        ShowMany("peer.state", PeerStates, "{node}",
+            "State of each peer as seen by this node: 1 for the current state, otherwise 0.");
         ShowMany("members", said => Enum.GetValues<MemberPhase>().Select(phase => MeterNames.Labelled(
-            said.Membership.Members.Count(member => member.Record.Phase == phase), "phase", Word(phase))), "{node}", "Members as this node knows them, by phase.");
+            said.Membership.Members.Count(member => member.Record.Phase == phase), "phase", Word(phase))), "{node}",
+                "Cluster members known to this node, by phase.");
     }
 
     /// <summary>What a node thinks of its peers; who has left is none.</summary>

@@ -24,18 +24,24 @@ internal sealed class OperationMeter : IHostWatch, IOperationWatch
         var meter = meters.Create(MeterNames.Meter);
         meter.CreateObservableCounter(
             "dynamokv.operations", Count, "{operation}",
-            "Requests of clients that were answered here, by kind and outcome; "
-            + "a write with a condition also counts as the get that it begins with.");
+            "Client requests handled by this server, by kind and outcome. "
+            + "A conditional write also counts as one get, because it reads the key first.");
         _latency = meter.CreateHistogram(
-            "dynamokv.operation.duration", MeterNames.Seconds, "From a request's coming to its answer; in a simulation in virtual time.", null, MeterNames.Latencies);
-        _siblings = meter.CreateHistogram("dynamokv.read.siblings", "{sibling}", "Live versions that a successful read found.", null, MeterNames.Counts);
+            "dynamokv.operation.duration", MeterNames.Seconds,
+                "Time from receiving a request to sending its response. The simulator reports simulated time.",
+                null, MeterNames.Latencies);
+        _siblings = meter.CreateHistogram("dynamokv.read.siblings", "{sibling}",
+            "Number of live versions returned by a successful read.", null, MeterNames.Counts);
         _commitTime = meter.CreateHistogram(
-            "dynamokv.commit.duration", MeterNames.Seconds, "How long a commit took.", null, MeterNames.Latencies);
+            "dynamokv.commit.duration", MeterNames.Seconds, "Duration of storage commits.", null, MeterNames.Latencies);
         _waited = meter.CreateHistogram(
-            "dynamokv.host.wait", MeterNames.Seconds, "How long the first input of a batch waited for the node's loop.", null, MeterNames.Latencies);
+            "dynamokv.host.wait", MeterNames.Seconds,
+                "Time that the first input of a batch waited for the node's event loop.", null, MeterNames.Latencies);
         _handedOver = meter.CreateHistogram(
-            "dynamokv.host.handover", MeterNames.Seconds, "How long the answers of a batch waited for a thread of the pool.", null, MeterNames.Latencies);
-        _commitInputs = meter.CreateHistogram("dynamokv.commit.inputs", "{input}", "Inputs that shared a commit.", null, MeterNames.Counts);
+            "dynamokv.host.handover", MeterNames.Seconds,
+                "Time that the responses of a batch waited for a thread pool thread.", null, MeterNames.Latencies);
+        _commitInputs = meter.CreateHistogram("dynamokv.commit.inputs", "{input}",
+            "Number of inputs per storage commit.", null, MeterNames.Counts);
     }
 
     public AnswerCounts Counts => new(

@@ -13,17 +13,23 @@ internal sealed class OperatorMeter
     public OperatorMeter(NodeSamples account, NodeSettings settings, BackupMark backup, TimeProvider time, IMeterFactory meters)
     {
         (_account, _time, _meter) = (account, time, meters.Create(MeterNames.Meter));
-        Show("hints.age", said => said.Handoff.Targets.Select(kept => Age(kept.Oldest, "target", kept.Target)), MeterNames.Seconds, "Age of the oldest hint that waits for a target.");
-        Show("change.wait", said => Waits(said, Waiting.Change), MeterNames.Seconds, "How long a change of the members has been waiting for a member.");
-        Show("reaping.wait", said => Waits(said, Waiting.Reaping), MeterNames.Seconds, "How long no tombstone was removed because a member is silent.");
-        Show("keys.scarce", said => [new Measurement<long>(Scarce(said))], "{key}", "About how many keys of this node have fewer copies within reach than a read asks for.");
+        Show("hints.age", said => said.Handoff.Targets.Select(kept => Age(kept.Oldest, "target", kept.Target)), MeterNames.Seconds,
+            "Age of the oldest undelivered hint, by target node.");
+        Show("change.wait", said => Waits(said, Waiting.Change), MeterNames.Seconds,
+            "Time that a membership change has been waiting for a member.");
+        Show("reaping.wait", said => Waits(said, Waiting.Reaping), MeterNames.Seconds,
+            "Time that tombstone reaping has been blocked by an unresponsive member.");
+        Show("keys.scarce", said => [new Measurement<long>(Scarce(said))], "{key}",
+            "Estimated number of keys on this node that have fewer reachable replicas than the read quorum.");
         Show("peer.even.age", said => said.AntiEntropy?.Peers.Where(peer => peer.EvenAt is not null).Select(peer => Age(peer.EvenAt!.Value, "peer", peer.Peer)) ?? [],
-            MeterNames.Seconds, "Time since this node and a peer were last found or made equal.");
-        _meter.CreateObservableGauge("dynamokv.backup.age", () => Since(backup), MeterNames.Seconds, "Time since this node was last backed up; absent: never.");
-        _meter.CreateObservableGauge("dynamokv.storage.free", () => Free(settings.DataFolder), MeterNames.Bytes, "Room left on the disk of the database.");
+            MeterNames.Seconds, "Time since this node was last confirmed to be in sync with each peer.");
+        _meter.CreateObservableGauge("dynamokv.backup.age", () => Since(backup), MeterNames.Seconds,
+            "Time since this node was last backed up. Absent if it has never been backed up.");
+        _meter.CreateObservableGauge("dynamokv.storage.free", () => Free(settings.DataFolder), MeterNames.Bytes,
+            "Free space on the disk that holds the database.");
         _meter.CreateObservableGauge(
             "dynamokv.certificate.remaining", () => Until(settings.Security.Certificates?.ExpiresAt), MeterNames.Seconds,
-            "Time until other nodes refuse this node's certificate; absent: it has none.");
+            "Time until the node-to-node TLS certificate expires. Absent if the node has no certificate.");
     }
 
     private static long Scarce(NodeSnapshot said)

@@ -11,22 +11,34 @@ internal sealed class ServerMeter
         var meter = meters.Create(MeterNames.Meter);
         var began = UnixTime.Now(time);
         meter.CreateObservableGauge(
-            "dynamokv.build.info", () => MeterNames.Labelled(1, "version", BuildInfo.Own.Version, "commit", BuildInfo.Own.CommitText), description: "Always 1; which build this is.");
-        meter.CreateObservableGauge("dynamokv.process.start", () => began, MeterNames.Seconds, "When the server was made, in unix time.");
-        meter.CreateObservableCounter("dynamokv.process.cpu", () => Environment.CpuUsage.TotalTime.TotalSeconds, MeterNames.Seconds, "Processor time of this process.");
-        meter.CreateObservableGauge("dynamokv.process.memory", () => Environment.WorkingSet, MeterNames.Bytes, "Memory that the system holds for this process.");
-        meter.CreateObservableGauge("dynamokv.process.heap", () => GC.GetTotalMemory(false), MeterNames.Bytes, "Memory that objects of this process take.");
-        meter.CreateObservableCounter("dynamokv.process.gc.pause", () => GC.GetTotalPauseDuration().TotalSeconds, MeterNames.Seconds, "How long collections of garbage have stopped this process.");
-        meter.CreateObservableCounter("dynamokv.process.gc.collections", () => GC.CollectionCount(0), "{collection}", "Collections of garbage, of all generations.");
+            "dynamokv.build.info", () => MeterNames.Labelled(1, "version", BuildInfo.Own.Version, "commit", BuildInfo.Own.CommitText), description:
+                "Always 1. The labels give the version and commit of this build.");
+        meter.CreateObservableGauge("dynamokv.process.start", () => began, MeterNames.Seconds,
+            "Start time of the server, in seconds since the Unix epoch.");
+        meter.CreateObservableCounter("dynamokv.process.cpu", () => Environment.CpuUsage.TotalTime.TotalSeconds, MeterNames.Seconds,
+            "Total CPU time used by this process.");
+        meter.CreateObservableGauge("dynamokv.process.memory", () => Environment.WorkingSet, MeterNames.Bytes,
+            "Resident memory (working set) of this process.");
+        meter.CreateObservableGauge("dynamokv.process.heap", () => GC.GetTotalMemory(false), MeterNames.Bytes,
+            "Memory currently allocated on the managed heap.");
+        meter.CreateObservableCounter("dynamokv.process.gc.pause", () => GC.GetTotalPauseDuration().TotalSeconds, MeterNames.Seconds,
+            "Total time that this process has been paused for garbage collection.");
+        meter.CreateObservableCounter("dynamokv.process.gc.collections", () => GC.CollectionCount(0), "{collection}",
+            "Garbage collections across all generations.");
         meter.CreateObservableGauge(
-            "dynamokv.process.gc.committed", () => GC.GetGCMemoryInfo(GCKind.Any).TotalCommittedBytes, MeterNames.Bytes, "Memory that the heap held after the last collection, used or not.");
+            "dynamokv.process.gc.committed", () => GC.GetGCMemoryInfo(GCKind.Any).TotalCommittedBytes, MeterNames.Bytes,
+                "Memory committed for the managed heap after the last garbage collection, whether used or not.");
         meter.CreateObservableGauge(
-            "dynamokv.process.gc.survived", Survived, MeterNames.Bytes, "What outlived the last collection, by generation; 3 is for large objects.");
-        meter.CreateObservableGauge("dynamokv.process.pool.waiting", () => ThreadPool.PendingWorkItemCount, "{item}", "Work that waits for a thread of the pool.");
-        meter.CreateObservableGauge("dynamokv.websocket.readers", () => readers.Count, "{reader}", "Clients that listen on /ws.");
-        meter.CreateObservableGauge("dynamokv.runs", () => runs.All.Count, "{run}", "Runs of this server; a real cluster is one.");
+            "dynamokv.process.gc.survived", Survived, MeterNames.Bytes,
+                "Heap size after the last garbage collection, by generation. Generation 3 is the large object heap.");
+        meter.CreateObservableGauge("dynamokv.process.pool.waiting", () => ThreadPool.PendingWorkItemCount, "{item}",
+            "Work items queued in the thread pool.");
+        meter.CreateObservableGauge("dynamokv.websocket.readers", () => readers.Count, "{reader}",
+            "WebSocket clients connected to /ws.");
+        meter.CreateObservableGauge("dynamokv.runs", () => runs.All.Count, "{run}",
+            "Runs open on this server. A real cluster counts as one run.");
         meter.CreateObservableGauge(
-            "dynamokv.nodes", () => Nodes(runs.Main), "{node}", "Nodes of the main run as the server shows them, by condition.");
+            "dynamokv.nodes", () => Nodes(runs.Main), "{node}", "Nodes in the main run as seen by this server, by condition.");
     }
 
     private static IEnumerable<Measurement<long>> Survived()

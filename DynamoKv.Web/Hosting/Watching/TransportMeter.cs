@@ -19,26 +19,36 @@ internal sealed class TransportMeter
 
     private void CountTraffic()
     {
-        Count("transport.messages", peer => [Way(peer, "sent", peer.Sent.Messages), Way(peer, "received", peer.Received.Messages)], "{message}", "Messages to and from peers.");
-        Count("transport.io", peer => [Way(peer, "sent", peer.Sent.Bytes), Way(peer, "received", peer.Received.Bytes)], MeterNames.Bytes, "Bytes of frames to and from peers.");
-        Count("transport.frames", peer => [Way(peer, "sent", peer.Sent.Batches), Way(peer, "received", peer.Received.Batches)], "{frame}", "Frames to and from peers.");
-        Count("transport.connections", peer => [MeterNames.Labelled(peer.Connections, "peer", peer.Peer.Value)], "{connection}", "How often a peer was reached.");
-        Count("transport.messages.dropped", Drops, "{message}", "Messages that did not get through, by reason.");
+        Count("transport.messages", peer => [Way(peer, "sent", peer.Sent.Messages), Way(peer, "received", peer.Received.Messages)], "{message}",
+            "Messages sent to and received from peers.");
+        Count("transport.io", peer => [Way(peer, "sent", peer.Sent.Bytes), Way(peer, "received", peer.Received.Bytes)], MeterNames.Bytes,
+            "Bytes sent to and received from peers.");
+        Count("transport.frames", peer => [Way(peer, "sent", peer.Sent.Batches), Way(peer, "received", peer.Received.Batches)], "{frame}",
+            "Frames sent to and received from peers.");
+        Count("transport.connections", peer => [MeterNames.Labelled(peer.Connections, "peer", peer.Peer.Value)], "{connection}",
+            "Connections established to each peer.");
+        Count("transport.messages.dropped", Drops, "{message}", "Messages to or from peers that were dropped, by reason.");
     }
 
     private void CountRefusals()
     {
-        _meter.CreateObservableCounter("dynamokv.transport.refusals", Refusals, "{call}", "Conversations refused: of callers, by callees, and for bytes that no version has.");
-        _meter.CreateObservableCounter("dynamokv.transport.messages.undeliverable", () => _transport.Snapshot().ToNobody, "{message}", "Messages to those who are no members.");
-        _meter.CreateObservableCounter("dynamokv.transport.questions", Questions, "{question}", "Questions between servers, asked and answered.");
+        _meter.CreateObservableCounter("dynamokv.transport.refusals", Refusals, "{call}",
+            "Node-to-node connections rejected, by cause: incoming (caller), outgoing (callee), or malformed data.");
+        _meter.CreateObservableCounter("dynamokv.transport.messages.undeliverable", () => _transport.Snapshot().ToNobody, "{message}",
+            "Messages addressed to nodes that are not cluster members.");
+        _meter.CreateObservableCounter("dynamokv.transport.questions", Questions, "{question}",
+            "Server-to-server requests sent (asked) and handled (answered).");
     }
 
     private void ShowLinks()
     {
         _meter.CreateObservableGauge(
-            "dynamokv.transport.queue.messages", () => OfPeers(peer => [MeterNames.Labelled(peer.Queued, "peer", peer.Peer.Value)]), "{message}", "Messages that wait for their way to a peer.");
-        _meter.CreateObservableGauge("dynamokv.transport.link.state", () => OfPeers(States), "{link}", "1 for how the way to a peer is now, else 0.");
-        _meter.CreateObservableGauge("dynamokv.transport.faults", () => _transport.Snapshot().Faults.Length, "{fault}", "Faults put into the transport that are in force.");
+            "dynamokv.transport.queue.messages", () => OfPeers(peer => [MeterNames.Labelled(peer.Queued, "peer", peer.Peer.Value)]), "{message}",
+                "Messages queued for sending to each peer.");
+        _meter.CreateObservableGauge("dynamokv.transport.link.state", () => OfPeers(States), "{link}",
+            "State of the connection to each peer: 1 for the current state, otherwise 0.");
+        _meter.CreateObservableGauge("dynamokv.transport.faults", () => _transport.Snapshot().Faults.Length, "{fault}",
+            "Active faults injected into the node-to-node transport.");
     }
 
     private IEnumerable<Measurement<long>> Refusals()

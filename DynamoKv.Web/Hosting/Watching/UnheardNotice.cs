@@ -44,13 +44,16 @@ internal sealed partial class UnheardNotice(ILogger<UnheardNotice> log, NodeSett
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Node} has not heard {Members} since it started: see that it runs, and that the ports of both are open to each other")]
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "Node {Node} has not heard from {Members} since it started. "
+        + "Check that all members are running and can reach each other's ports.")]
     private static partial void SomeUnheard(ILogger log, string node, string members);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Node} has heard no other member since it started: see that {Members} run, and that their ports are open to each other. "
-        + "If a new cluster was meant, name another folder with --data: that of this one is {Folder}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} has not heard from any other member ({Members}) "
+        + "since it started. Check that all members are running and can reach each other's ports. If you meant to "
+        + "create a new cluster, use --data to choose a folder other than {Folder}")]
     private static partial void NobodyHeard(ILogger log, string node, string members, string folder);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Node} has heard all members by now")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Node {Node} has now heard from all members")]
     private static partial void AllHeard(ILogger log, string node);
 }

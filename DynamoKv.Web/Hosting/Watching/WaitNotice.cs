@@ -15,6 +15,15 @@ internal sealed partial class WaitNotice(ILogger<WaitNotice> log, TimeProvider t
     private readonly SortedSet<NodeId> _down = [];
     private bool _wasFilling;
 
+    /// <summary>Returns the display name for a <see cref="Waiting.What"/> value.</summary>
+    public static string TaskName(string what) => what switch
+    {
+        Waiting.Change => "Membership change",
+        Waiting.Hints => "Hinted handoff",
+        Waiting.Reaping => "Tombstone reaping",
+        _ => what.Replace("the filling of", "Replica rebuild of", StringComparison.Ordinal),
+    };
+
     /// <summary>The node has told how it stands.</summary>
     public void Update(NodeSnapshot said)
     {
@@ -28,13 +37,13 @@ internal sealed partial class WaitNotice(ILogger<WaitNotice> log, TimeProvider t
         foreach (var (what, nodes) in waits.Where(one => _said.GetValueOrDefault(one.Key) != one.Value))
         {
             _said[what] = nodes;
-            Waits(log, what, nodes);
+            Waits(log, TaskName(what), nodes);
         }
 
         foreach (var what in _said.Keys.Where(what => !waits.ContainsKey(what)).ToList())
         {
             _said.Remove(what);
-            GoesOn(log, what);
+            GoesOn(log, TaskName(what));
         }
     }
 
@@ -46,12 +55,15 @@ internal sealed partial class WaitNotice(ILogger<WaitNotice> log, TimeProvider t
             if (isDown && _down.Add(member.Record.Id))
             {
                 Down(log, member.Record.Id.Value, HasStandIns(said)
-                    ? "others stand in for it, and what is written for it waits as hints"
-                    : "nobody is left to stand in for it, so no hints wait; when it is back, comparing of trees (anti-entropy) brings it up to date");
+                    ? "Fallback nodes will store its writes as hints"
+                    : "No fallback node is available, so no hints will be stored. "
+                        + "Anti-entropy will update the node when it returns");
             }
             else if (!isDown && _down.Remove(member.Record.Id))
             {
-                NoLongerDown(log, member.Record.Id.Value, member.Record.Phase == MemberPhase.Removed ? "is no member any more" : "counts as down no more");
+                NoLongerDown(log, member.Record.Id.Value, member.Record.Phase == MemberPhase.Removed
+                    ? "is no longer monitored because it is no longer a member"
+                    : "is reachable again");
             }
         }
     }
@@ -75,21 +87,24 @@ internal sealed partial class WaitNotice(ILogger<WaitNotice> log, TimeProvider t
     private static bool HasStandIns(NodeSnapshot said) => said.Placement is { } placement
         && said.Membership.Members.Count(member => member.Record.IsInCurrentRing && member.Status != PeerStatus.Down) >= placement.Quorum.N;
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Node} counts as down: {Meanwhile}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} is down. {Meanwhile}.")]
     private static partial void Down(ILogger log, string node, string meanwhile);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Node} {Now}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Node {Node} {Now}")]
     private static partial void NoLongerDown(ILogger log, string node, string now);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Sentence}")]
     private static partial void Filling(ILogger log, string sentence);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Node} is filled: it has compared itself with all who share keys with it")]
+    [LoggerMessage(Level = LogLevel.Information, Message =
+        "Replica rebuild of node {Node} is complete. The node has synchronized with all members that share its keys.")]
     private static partial void Filled(ILogger log, string node);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Waiting: {What} for {Nodes}. Start it; if it never returns: admin forget, or admin replace")]
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "{What} is waiting for {Nodes}. Start each listed node. "
+        + "If a node has failed permanently, use 'admin forget' or 'admin replace'.")]
     private static partial void Waits(ILogger log, string what, string nodes);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Nobody is waited for any more: {What}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "{What} is no longer blocked")]
     private static partial void GoesOn(ILogger log, string what);
 }

@@ -25,6 +25,8 @@ public sealed record WatchOptions(Uri? Endpoint)
 
         return Uri.TryCreate(text, UriKind.Absolute, out var endpoint) && (endpoint.Scheme is "http" or "https")
             ? new WatchOptions(endpoint) { ServiceName = configuration[NameVariable] is { Length: > 0 } name ? name : "dynamokv" }
-            : throw new SettingException($"The setting {ServerOptions.Section}:Watching:OtlpEndpoint (or {StandardVariable}) is '{text}': it must be an address such as http://127.0.0.1:4317.");
+            : throw new SettingException(
+                $"Invalid value '{text}' for the setting {ServerOptions.Section}:Watching:OtlpEndpoint "
+                + $"(or {StandardVariable}). Expected a URL such as http://127.0.0.1:4317.");
     }
 }

@@ -58,6 +58,15 @@ internal static class WatchServices
         }
     }
 
+    /// <summary>Logs the backups of a real node. Must follow the access guard, so rejected requests are not logged as backups.</summary>
+    public static void UseBackupLog(this WebApplication app)
+    {
+        if (app.Services.GetService<NodeSettings>() is not null)
+        {
+            app.UseMiddleware<BackupLog>();
+        }
+    }
+
     /// <summary>Goes behind the guard: whoever may scrape gets what is of now.</summary>
     public static void UseFreshMetrics(this WebApplication app)
     {
