@@ -24,9 +24,6 @@ public sealed class LoggedTextTests
         "a degraded link from A to any node: extra delay { dist: exponential, mean: 5ms }, loss rate 0.3, duplication rate 0")]
     [InlineData("F joins", "F is joining")]
     [InlineData("F joins, C leaves", "F is joining, C is leaving")]
-    [InlineData(
-        "A note of node 'A' was not written: the disk is full. Make room and try again.",
-        "Node 'A' could not write a metadata record because the disk is full. Free up disk space and try again.")]
     public void Translates_logged_text_once(string logged, string shown)
     {
         Assert.Equal(shown, LoggedText.ForDisplay(logged));

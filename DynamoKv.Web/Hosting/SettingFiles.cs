@@ -33,7 +33,7 @@ internal static class SettingFiles
         {
             throw new SettingException(
                 $"Cannot read {path} (line {wrong.Line}, column {wrong.Column}). "
-                + $"The text is {wrong.Cause.TrimEnd(',')}. Save the file as UTF-8.");
+                + $"The text is {wrong.Cause}. Save the file as UTF-8.");
         }
     }
 }

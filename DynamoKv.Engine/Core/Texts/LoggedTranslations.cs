@@ -40,23 +40,6 @@ internal static class LoggedTranslations
             "The disk on node <node> is full, so the metadata record '<name>' was not written."),
     ];
 
-    // SQLite errors as earlier releases word them. They are logged as crash causes and as reasons for rejected writes.
-    private static readonly LoggedTemplate[] Sqlite =
-    [
-        new("<record...> of node '<node>' was not written: the disk is full. Make room and try again.",
-            "Node '<node>' could not <record> because the disk is full. Free up disk space and try again."),
-        new("<record...> of node '<node>' was not written: <error...> Open the store anew.",
-            "Node '<node>' could not <record>. <error> Reopen the store."),
-        new("The commit of node '<node>' failed and its writes since the last commit are not on its disk: the disk is full. Make room and try again.",
-            "Node '<node>' failed to commit because the disk is full. Its uncommitted writes were lost. Free up disk space and try again."),
-        new("The commit of node '<node>' failed and its writes since the last commit are not on its disk: <error...> Open the store anew.",
-            "Node '<node>' failed to commit, and its uncommitted writes were lost. <error> Reopen the store."),
-        new("Node '<node>' failed to <action...> and its writes since the last commit are not on its disk: <error...> Open the store anew.",
-            "Node '<node>' failed to <action>, and its uncommitted writes were lost. <error> Reopen the store."),
-        new("The store of node '<node>' has failed before: open it anew.",
-            "The store on node '<node>' cannot be used after an earlier error. Reopen the store."),
-    ];
-
     // Descriptions of injected faults. Details follow a colon, so that a short label can omit them.
     private static readonly LoggedTemplate[] Faults =
     [
@@ -153,7 +136,7 @@ internal static class LoggedTranslations
         [new("<node> joins", "<node> is joining"), new("<node> leaves", "<node> is leaving")];
 
     /// <summary>All templates, in the order in which they are tried.</summary>
-    public static ImmutableArray<LoggedTemplate> All { get; } = [.. Refusals, .. Disks, .. Sqlite, .. Faults, .. Actions, .. Transfers];
+    public static ImmutableArray<LoggedTemplate> All { get; } = [.. Refusals, .. Disks, .. Faults, .. Actions, .. Transfers];
 
     /// <summary>
     /// Translates the value of a placeholder that contains generated text, or returns null if the value does not have
@@ -165,15 +148,6 @@ internal static class LoggedTranslations
         "changes" => TranslateList(value, ", ", Changes),
         "delay" => ConstantDelay.Translate(value) ?? value,
         "from" or "to" => value == "anyone" ? "any node" : value,
-        "action" => value.Replace("a note", "a metadata record", StringComparison.Ordinal),
-        "record" => value switch
-        {
-            "A row" => "write a row",
-            "A hint" => "write a hint",
-            "A note" => "write a metadata record",
-            "The removal of a hint" => "remove a hint",
-            _ => null,
-        },
         _ => value,
     };
 

@@ -34,7 +34,7 @@ internal static class CheckVerb
             await errors.WriteLineAsync(string.Create(
                 CultureInfo.InvariantCulture,
                 $"{order.File}: line {unreadable.Line}, column {unreadable.Column}: "
-                + $"The text is {unreadable.Cause.TrimEnd(',')}. Save the file as UTF-8."));
+                + $"The text is {unreadable.Cause}. Save the file as UTF-8."));
             return RunVerb.Unknown;
         }
 
