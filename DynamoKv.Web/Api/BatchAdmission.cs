@@ -4,7 +4,7 @@ namespace DynamoKv.Web.Api;
 
 /// <summary>
 /// Lets only so many lines of all batches and imports reach a real node at a time. The others wait here, in
-/// the order in which they came, where no timeout runs and no other client stands behind them (docs/adr/0057).
+/// the order in which they came, where no timeout runs and no other client stands behind them (docs/adr/0036).
 /// </summary>
 /// <param name="room">How many, by <see cref="WeightOf"/>.</param>
 internal sealed class BatchAdmission(int room)

@@ -2,7 +2,7 @@ namespace DynamoKv.Web.Api;
 
 /// <summary>
 /// A body that can be taken from its client ahead of its reader, into a temporary file: many clients read no answer before
-/// they have sent all (docs/adr/0058). One caller at a time.
+/// they have sent all (docs/adr/0036). One caller at a time.
 /// </summary>
 internal sealed partial class SpooledBody(Stream body, SpoolSpace space, ILogger log) : BodyStream
 {

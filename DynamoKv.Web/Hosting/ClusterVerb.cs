@@ -55,8 +55,8 @@ internal static class ClusterVerb
 
     /// <summary>
     /// For a node that is to run for long: the runtime notes changed references in its cheapest way
-    /// (docs/adr/0022); it collects early what requests under way left behind (docs/adr/0046); and its compiler keeps no
-    /// memory between two methods (docs/adr/0053). What the environment says counts more.
+    /// (docs/adr/0036); it collects early what requests under way left behind (docs/adr/0036); and its compiler keeps no
+    /// memory between two methods (docs/adr/0036). What the environment says counts more.
     /// </summary>
     internal static void PrepareForLong(ProcessStartInfo start)
     {

@@ -5,7 +5,7 @@ using DynamoKv.Web.Hosting.Security;
 namespace DynamoKv.Web.Hosting;
 
 /// <summary>
-/// Answers plain puts and gets in front of routing, which costs more than they do (docs/performance.md). Whatever is
+/// Answers plain puts and gets in front of routing, which costs more than they do (docs/adr/0036). Whatever is
 /// not plain, and whatever would be refused, goes the usual way; both ways end in the same handlers and give the same
 /// answers.
 /// </summary>

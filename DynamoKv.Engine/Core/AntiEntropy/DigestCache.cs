@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.AntiEntropy;
 
 /// <summary>
 /// A write-back cache before Merkle leaves: a key that is written again and again changes one number here, and its leaf
-/// when somebody looks at the trees (docs/adr/0060). It takes keys as they come, until it is full.
+/// when somebody looks at the trees (docs/adr/0036). It takes keys as they come, until it is full.
 /// </summary>
 /// <remarks>
 /// A key is known by its position and its hash, which each process seeds anew: 64 bits, as many as tell two rows apart.

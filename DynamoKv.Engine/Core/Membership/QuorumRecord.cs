@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Membership;
 
 /// <summary>
 /// The cluster's N, R and W, as every node keeps them and gossip spreads them. A change has two steps, as a join has:
-/// it begins, and it ends when everybody is ready (docs/adr/0029-n-r-and-w-belong-to-the-cluster.md).
+/// it begins, and it ends when everybody is ready (docs/adr/0029-cluster-wide-quorum-settings.md).
 /// </summary>
 /// <param name="Current">The numbers that hold.</param>
 /// <param name="Next">The numbers after the change that is under way; null: none is.</param>

@@ -22,7 +22,7 @@ internal readonly record struct ScannedRows(IReadOnlyList<KeyValuePair<Key, Sibl
 }
 
 /// <summary>
-/// Clients wait while a node scans (docs/adr/0047). So work that somebody waits for is done in pages of bounded bytes,
+/// Clients wait while a node scans (docs/adr/0036). So work that somebody waits for is done in pages of bounded bytes,
 /// and a routine look for damage, orphaned rows or tombstones in small ones with a rest between them.
 /// </summary>
 /// <param name="PageBytes">The bytes of a page.</param>

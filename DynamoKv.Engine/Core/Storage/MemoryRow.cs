@@ -21,7 +21,7 @@ internal readonly record struct MemoryRow(object? Held, RowWeight Weight, int Ow
 
     /// <summary>
     /// The row that follows this one, as bytes. A short one takes this one's array if it fills half of that or more: a new
-    /// array for each write would be most of what a collection has to move (docs/adr/0053).
+    /// array for each write would be most of what a collection has to move (docs/adr/0036).
     /// </summary>
     public MemoryRow Overwrite(byte[] bytes, RowWeight weight, UndoLog undo)
     {

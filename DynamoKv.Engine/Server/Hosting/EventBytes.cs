@@ -13,7 +13,7 @@ internal readonly record struct KeptStep(Instant At, int Place, int Length, long
 /// <summary>
 /// Writes down the events that every write brings, and makes them again for whoever asks. As objects they live for a
 /// second or two under load, just long enough for the collector to move each with all that it holds
-/// (docs/adr/0039). One owner.
+/// (docs/adr/0036). One owner.
 /// </summary>
 internal sealed class EventBytes
 {

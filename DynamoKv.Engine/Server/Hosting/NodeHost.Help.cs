@@ -1,4 +1,4 @@
-// While the node's own thread sleeps, the thread pool takes a brief batch in its place (docs/adr/0061).
+// While the node's own thread sleeps, the thread pool takes a brief batch in its place (docs/adr/0036).
 using System.Runtime.ExceptionServices;
 
 namespace DynamoKv.Engine.Hosting;

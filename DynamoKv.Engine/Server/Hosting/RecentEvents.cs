@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Hosting;
 /// </summary>
 /// <remarks>
 /// Nothing here points at an object, not even at a key: each collection would look through all that does
-/// (docs/adr/0053). Keys go by their hashes, and two with the same one share their room.
+/// (docs/adr/0036). Keys go by their hashes, and two with the same one share their room.
 /// </remarks>
 /// <param name="ofAKey">The most events of one key; 0: none are kept.</param>
 /// <param name="ofAll">The most events of all keys together.</param>

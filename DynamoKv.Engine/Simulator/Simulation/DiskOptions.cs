@@ -26,6 +26,6 @@ public sealed record DiskOptions
     /// </summary>
     internal bool SendsAhead { get; init; }
 
-    /// <summary>How much a node reads in one step; bounded in random runs only (docs/adr/0047).</summary>
+    /// <summary>How much a node reads in one step; bounded in random runs only (docs/adr/0036).</summary>
     internal ScanPace Scans { get; init; } = ScanPace.Unbounded;
 }

@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Node.Gossiping;
 
 /// <summary>
 /// What may be done to a change that is under way, so that no member which is gone holds it up for ever
-/// (docs/adr/0034-a-member-that-never-returns.md).
+/// (docs/adr/0034-remove-lost-members.md).
 /// </summary>
 internal sealed class RunningChange(NodeScope scope, Func<MembershipView> view)
 {

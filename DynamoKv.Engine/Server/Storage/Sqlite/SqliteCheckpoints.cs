@@ -6,7 +6,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>
 /// Says when SQLite copies its write-ahead log into the database. Pages of tables lie anywhere, and few of them make a
-/// long stop. Those of the commit log are used again and again, so the later the fewer are copied (docs/adr/0062).
+/// long stop. Those of the commit log are used again and again, so the later the fewer are copied (docs/adr/0036).
 /// </summary>
 internal sealed class SqliteCheckpoints
 {

@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>
 /// Writes go to the end of a log, which is cheap, and are read from memory until they are folded into the table
-/// (docs/adr/0020-a-log-before-the-table.md).
+/// (docs/adr/0020-commit-log-and-memtable.md).
 /// </summary>
 internal sealed class SqliteLoggedRows : IDisposable
 {

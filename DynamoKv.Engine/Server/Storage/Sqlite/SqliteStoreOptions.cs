@@ -24,7 +24,7 @@ public sealed record SqliteStoreOptions
 
     /// <summary>
     /// Bytes a page of a newly made database, a power of two from 512 to 65,536. Smaller ones write fewer bytes for a
-    /// row of its own page, larger ones fewer pages for rows that are neighbours (docs/adr/0047).
+    /// row of its own page, larger ones fewer pages for rows that are neighbours (docs/adr/0036).
     /// </summary>
     public int PageBytes { get; init; } = 8192;
 
