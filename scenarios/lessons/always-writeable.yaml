@@ -55,7 +55,7 @@ steps:
     id: one-dies
     title: "C dies, Nina saves"
     text: |
-      In a moment C loses its power. Right after that Nina adds `tea` to her cart. She wants to hear “saved” from two nodes: W = 2.
+      In a moment C loses its power. Right after that Nina adds `tea` to her cart. She wants to hear “acknowledged” from two nodes: W = 2.
     question: "What becomes of the copy that C should have got?"
     options:
       - text: "Nothing is saved: the put is refused"
@@ -103,15 +103,15 @@ steps:
     id: two-die
     title: "Two of three are gone"
     text: |
-      Now it gets worse. B and D, two of the three homes of Nina's cart, die at the same time. Only C is left of them. Nina adds honey, and wants to hear “saved” from two nodes.
+      Now it gets worse. B and D, two of the three homes of Nina's cart, die at the same time. Only C is left of them. Nina adds honey, and wants to hear “acknowledged” from two nodes.
     question: "What does Nina hear?"
     options:
       - text: "“No”: only one of the three homes is left, and W is 2"
         says: "A strict store would say so. This one counts the first three nodes that are *alive*, whoever they are: a *sloppy* quorum."
-      - text: "“Saved”: C has it, and A and E stand in for B and D"
+      - text: "“Acknowledged”: C has it, and A and E stand in for B and D"
         right: true
         says: "The first three living nodes of the list are C, A and E. Two of them say yes, and that is enough: a *sloppy quorum*. Each stand-in keeps a note for whom."
-      - text: "“Saved”, but C has the only copy"
+      - text: "“Acknowledged”, but C has the only copy"
         says: "One yes is not enough for W = 2. The stand-ins count too, so there are three copies."
       - text: "Nothing, until B or D is back"
         says: "She would wait for minutes, and buy elsewhere. After less than half a second the stand-ins are asked."
@@ -132,7 +132,7 @@ steps:
     id: until-no
     title: "How far does it go?"
     text: |
-      Go on breaking. Click a node in the picture and press *Crash* below the ring (or the key K), then put something into `cart:nina` yourself. Repeat until the store does *not* say “saved”.
+      Go on breaking. Click a node in the picture and press *Crash* below the ring (or the key K), then put something into `cart:nina` yourself. Repeat until the store does *not* say “acknowledged”.
 
       Guess first how many nodes have to be alive for W = 2.
     allow: [crash, put, get]
@@ -144,7 +144,7 @@ steps:
     otherwise: "Crash nodes, then put something into `cart:nina`."
     mistakes:
       - when: { see: any, of: [ { see: answered, op: put, outcome: unknown }, { see: answered, op: put, outcome: failed } ] }
-        says: "Nobody answered that put in time, and yet enough nodes are alive: it went to one that did not know yet who is dead. Put once more. When you hear “saved”, crash one more."
+        says: "Nobody answered that put in time, and yet enough nodes are alive: it went to one that did not know yet who is dead. Put once more. When you hear “acknowledged”, crash one more."
         path: [ { put: { key: "cart:nina", value: ham, sloppy: false } } ]
       - when: { see: answered, op: put }
         says: "Still saved: at least two nodes are alive, and any two will do. Crash one more, and put again."
@@ -163,7 +163,7 @@ steps:
     id: all-back
     title: "Everybody comes home"
     text: |
-      The answer to your put did not say “failed”, it said that nobody knows. Whoever is still alive may have what you put on its disk, and will show it later. A write that missed its quorum is
+      The answer to your put did not say “failed”, it said that the outcome is unknown. Whoever is still alive may have what you put on its disk, and will show it later. A write that missed its quorum is
       not undone.
 
       Now restart every node that is dead, and give those that stood in some seconds to hand over what they kept. Stand-ins had notes for B and D on their disks, and some of them died with it. Are the notes still there?

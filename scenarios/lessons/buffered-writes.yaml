@@ -68,7 +68,7 @@ steps:
         says: "The disk is nearly all that one waits for, and most of all in the slowest requests."
       - text: "Some 20 to 70 ms"
         right: true
-        says: "A third, or less. The sentence above the lines of *How long puts and deletes took*, in *Plots*, has it for all puts together. In the paper it was a fifth at the peak of the day, with room for a thousand carts in memory."
+        says: "A third, or less. The sentence above the lines of *Put and delete latency*, in *Plots*, has it for all puts together. In the paper it was a fifth at the peak of the day, with room for a thousand carts in memory."
       - text: "Nothing: memory takes no time"
         says: "Some wait is left: a node that is just writing something safely to its disk makes others wait behind it."
     reveal: [ { wait: 60s } ]
@@ -83,7 +83,7 @@ steps:
     title: "Only a memory"
     views: [ring, state]
     text: |
-      In the form *Ask the cluster* put something into `cart:you`. You hear “saved”. For some seconds now the cart stands in the memory of two nodes, and on one disk only.
+      In the form *Send a request* put something into `cart:you`. You hear “acknowledged”. For some seconds now the cart stands in the memory of two nodes, and on one disk only.
 
       The ring shows its homes, 1 to 3. Click one of them in the view *State*, below the ring, and look at *Disk* there: the line *In memory, not on disk* counts what waits.
       It falls to nothing every fifteen seconds, of the cluster's time.
@@ -138,11 +138,11 @@ steps:
     speed: 0.25
     shows: { key: "cart:you" }
     text: |
-      There is a hole all the same. Lose a put of yours that was confirmed: put into `cart:you`, hear “saved”, and bring it about that nobody has it any more, although *all* nodes are up again.
-      No disk may be lost, only power: *Power off* in the box *Break something*, not *Lose disk*. The buttons appear there when you choose a node, in the ring or in the list *Nodes*.
+      There is a hole all the same. Lose a put of yours that was confirmed: put into `cart:you`, hear “acknowledged”, and bring it about that nobody has it any more, although *all* nodes are up again.
+      No disk may be lost, only power: *Power off* in the box *Inject faults*, not *Lose disk*. The buttons appear there when you choose a node, in the ring or in the list *Nodes*.
       The memories are written down every fifteen seconds of the cluster's time. So that you are quick enough its time goes slowly now: one second in four of yours.
 
-      Who has it on a disk? The last home on the list, number 3 in the ring, if the put has reached it. Who said “saved” to you? The two others. So: what if the last home can't be reached
+      Who has it on a disk? The last home on the list, number 3 in the ring, if the put has reached it. Who said “acknowledged” to you? The two others. So: what if the last home can't be reached
       *just before* you put (*Partition*, in the same box), and then the power of the two others fails? Then restart them.
     allow: [get, put, crash, restart, partition]
     check:

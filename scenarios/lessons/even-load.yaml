@@ -62,7 +62,7 @@ steps:
         says: "Count the keys in the list of nodes. Luck has more spread than one thinks."
       - text: "About half of them"
         right: true
-        says: "Five of ten. The fullest has 151 carts, the emptiest 64: one works more than twice as hard as the other, and both cost the same. *Balance*, below the ring, names the five at *Keys held*."
+        says: "Five of ten. The fullest has 151 carts, the emptiest 64: one works more than twice as hard as the other, and both cost the same. *Balance*, below the ring, names the five at *Keys stored*."
       - text: "All ten"
         says: "Some come close to the mean by chance. Half are outside."
     reveal: [ { wait: 15s } ]
@@ -109,11 +109,11 @@ steps:
     text: |
       The number of places is a weight: who has twice as many gets twice as much. That is meant for machines of different strength. It can also go wrong.
 
-      Scroll down to *Members*, the last panel of the page: write `X` into *New node* and `150` into *Places*, as if it were a giant: the others have eight. Press *Plan join*, and look at the plan *before* you commit: what will X
+      Scroll down to *Members*, the last panel of the page: write `X` into *New node* and `150` into *Tokens*, as if it were a giant: the others have eight. Press *Plan join*, and look at the plan *before* you commit: what will X
       have? Then press *Commit* and see it happen. Compare the keys of X with those of the others in the list *Nodes*.
     allow: [members]
     check: { see: balance, node: X, min_times: 2 }
-    otherwise: "X is not there yet. Write `X` into *New node* and `150` into *Places* in the panel *Members* at the end of the page, and press *Plan join*."
+    otherwise: "X is not there yet. Write `X` into *New node* and `150` into *Tokens* in the panel *Members* at the end of the page, and press *Plan join*."
     mistakes:
       - when: { see: event, that: { event: placement.changed } }
         says: "The change is under way, and X takes over its carts. Give it some seconds of the cluster's time."

@@ -3,7 +3,7 @@ dynamokv_lesson: 1
 id: gossip
 number: 10
 title: "Who is in the club? Gossip, seeds, suspicion"
-summary: "How news spreads without anybody in charge, who is a member, and why “silent” is not “gone”."
+summary: "How news spreads without anybody in charge, who is a member, and why “unreachable” is not “gone”."
 minutes: 25
 paper: ["4.8"]
 speed: 1
@@ -42,7 +42,7 @@ steps:
       Seven nodes, and nobody in charge. No list hangs on a wall, no boss knows everything. Still each node has to know who belongs to the cluster, or it could not say where a cart lives.
 
       They do it as people in a village do. Twice a second each node meets *one* other, drawn by chance, and the two tell each other what they know. That is *gossip*: tick
-      *gossip and pings* below the picture, and you see it travel between the nodes.
+      *Gossip and pings* below the picture, and you see it travel between the nodes.
 
   - kind: bet
     id: newcomer
@@ -76,7 +76,7 @@ steps:
       Guess first: with eight nodes and two meetings a second each, how long until all know? One second, three, or thirty?
 
       The panel *Members*, at the foot of the page, shows the list as *one* node sees it. Let the cluster run, and choose one node after another in *As seen by*. It is done when everybody has X on the list *and* the change is over: X has its carts and
-      counts in full. While you were reading the news has run on: perhaps it is done already. Then look at the lists, and see in *What happens* how long it took. If you want to watch it from the
+      counts in full. While you were reading the news has run on: perhaps it is done already. Then look at the lists, and see in *Activity* how long it took. If you want to watch it from the
       beginning, press *Start this step again*.
     allow: [get, members]
     check:
@@ -126,7 +126,7 @@ steps:
     text: |
       Click C in the picture and press *Resume* below the ring. C was never dead, it only stood still. Nobody has to be told: wait until A and G take C for up again.
 
-      In *Members*, at the foot of the page, the column *phi* says how odd a silence is. It grows while nothing is heard, and falls to nothing with the first word. From 8 on a node counts as down. Someone
+      In *Members*, at the foot of the page, the column *Phi* says how odd a silence is. It grows while nothing is heard, and falls to nothing with the first word. From 8 on a node counts as down. Someone
       who calls twice a second is missed after seconds, someone who calls once a day only after a week: phi learns from each one's own rhythm.
     allow: [pause, members]
     check:
@@ -199,8 +199,8 @@ steps:
     id: free
     title: "Try it yourself"
     text: |
-      Everything is allowed now. Heal what is in force, or make it worse.
+      Everything is allowed now. Heal what is listed under *Active faults*, or make it worse.
     ideas:
       - "Part the nodes in two halves, and plan a join in one of them. When does the other half hear of it? Heal it and watch."
       - "Slow the network by 500 ms. Is anybody taken for down? Why not?"
-      - "Crash D, wait until all take it for down, and put. Who stands in? Look at *Kept for others*."
+      - "Crash D, wait until all take it for down, and put. Who stands in? Look at *Hints*."

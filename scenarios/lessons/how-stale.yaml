@@ -60,20 +60,20 @@ steps:
       Here everything goes a hundred times slower than in a real data center, so that you can see it. A write needs about one second on its way to a replica, sometimes a tenth, sometimes four. An answer
       needs a tenth of a second. Nothing mends a replica that is behind: all that the next lessons tell of is switched off. Twelve customers read and write.
 
-      Some of them hear “saved” in no time at all: the node that they asked keeps a copy itself, and one is enough.
+      Some of them hear “acknowledged” in no time at all: the node that they asked keeps a copy itself, and one is enough.
 
   - kind: bet
     id: at-once
     title: "At once"
     shows: { key: "cart:ann" }
     text: |
-      Ann puts `tea` into `cart:ann` and hears “saved”. In that very moment Bob gets `cart:ann`, at another node. The first of the three replicas to answer him decides what he sees.
+      Ann puts `tea` into `cart:ann` and hears “acknowledged”. In that very moment Bob gets `cart:ann`, at another node. The first of the three replicas to answer him decides what he sees.
     question: "If they did that a hundred times: how often would Bob see the tea?"
     options:
       - text: "A hundred times: it was saved before he asked"
         says: "Saved at *one* of three. The other two have not got it yet, and one of those may well be the first to answer Bob."
       - text: "About two times of three"
-        says: "So it would be if two of the three had it for certain. But “saved” was said when *one* had it."
+        says: "So it would be if two of the three had it for certain. But “acknowledged” was said when *one* had it."
       - text: "Little more than one time of three"
         right: true
         says: "One of the three has it for certain. Now and then a second one gets it just before Bob's question comes: that makes 37 of a hundred. So most of the time he reads nothing, although the tea is saved. The ring shows the three replicas of `cart:ann`, 1 to 3."
@@ -90,7 +90,7 @@ steps:
     speed: 0.25
     shows: { key: "cart:you" }
     text: |
-      Your turn. In the form *Ask the cluster* put something into `cart:you`, and press *Get* as soon as you hear “saved”. If you were fast enough you see nothing, or the value before.
+      Your turn. In the form *Send a request* put something into `cart:you`, and press *Get* as soon as you hear “acknowledged”. If you were fast enough you see nothing, or the value before.
 
       Missed it? Put something else, and be faster. The cluster's time goes at a quarter of yours here; if that is still too fast for you, press the minus beside the speed. The log is
       the judge: a read that began after a confirmed write and did not show it.
@@ -151,7 +151,7 @@ steps:
     text: |
       Freshness has a price, and you can choose where to pay it. Put something into `cart:you` so that *no* read afterwards can be stale, however fast it comes. Then get it with R = 1.
 
-      Look at *W* in the form. And look at how long you wait for “saved”.
+      Look at *W* in the form. And look at how long you wait for “acknowledged”.
     allow: [get, put]
     check:
       see: in_order

@@ -54,15 +54,15 @@ steps:
     views: [versions]
     shows: { key: "cart:party" }
     text: |
-      Ann and Bob both read `cart:party`: it says `tea`. Ann writes `tea, cake`. The store tells her “saved”. A moment later Bob, who has not seen the cake, writes `tea, beer`. The store
-      tells him “saved” too. You see it happen once you have bet.
+      Ann and Bob both read `cart:party`: it says `tea`. Ann writes `tea, cake`. The store tells her “acknowledged”. A moment later Bob, who has not seen the cake, writes `tea, beer`. The store
+      tells him “acknowledged” too. You see it happen once you have answered.
     question: "What does the next get give?"
     options:
       - text: "`tea, cake` and `tea, beer`, side by side"
         says: "So it was in lesson 1. This store keeps one value only, and does not even look at who had seen what."
       - text: "`tea, beer`"
         right: true
-        says: "Bob's time is later. Ann's cake is gone, and nobody will tell her: her answer said “saved”. In the picture click *1 older version*: it is hers, and the sign LWW stands on it."
+        says: "Bob's time is later. Ann's cake is gone, and nobody will tell her: her answer said “acknowledged”. In the picture click *1 older version*: it is hers, and the sign LWW stands on it."
       - text: "`tea, cake`, because Bob's put is refused"
         says: "It is not refused: the store does not know that Bob had not seen the cake. It only knows what time it was."
       - text: "`tea, cake, beer`"
@@ -87,7 +87,7 @@ steps:
     views: [ring]
     shows: { key: "guests" }
     text: |
-      Now you. Put your name into `guests`: write `guests` into *Key*, your name into *Value*, press *Put*. You hear “saved”.
+      Now you. Put your name into `guests`: write `guests` into *Key*, your name into *Value*, press *Put*. You hear “acknowledged”.
 
       Wait a few seconds of the cluster's time. A friend who had read the list before you wrote will write it back, without you. Get `guests`: it has a
       friend's short name. Had that friend read your list? The value can't tell you. Then put your name once more.
@@ -162,7 +162,7 @@ steps:
         says: "Last by *our* clock. But the store compares what stands on the values, and E has stamped the bread with a time before the milk."
       - text: "`milk`"
         right: true
-        says: "By E's clock the bread is eight seconds older than the milk, so it loses against what it was made from. Nobody else wrote, nothing broke, and a confirmed write is gone. In *What happens*, below, stands that `cart:ann` is saved, twice, and last that Ann reads milk."
+        says: "By E's clock the bread is eight seconds older than the milk, so it loses against what it was made from. Nobody else wrote, nothing broke, and a confirmed write is gone. In *Activity*, below, stands that the write to `cart:ann` is acknowledged, twice, and last that Ann reads milk."
       - text: "An error: the times don't fit"
         says: "No node knows what time it is elsewhere. A time from another node can't be checked, only believed."
     reveal:

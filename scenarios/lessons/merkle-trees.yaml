@@ -52,12 +52,12 @@ steps:
     title: "D misses one cart"
     shows: { key: "cart:eva", node: D, with: C }
     text: |
-      D loses its power. Eva puts `tea` into `cart:eva`, whose homes are B, C and D. Two of them say yes, so she hears “saved”. Then D starts again. Nobody reads `cart:eva`. Ten seconds
+      D loses its power. Eva puts `tea` into `cart:eva`, whose homes are B, C and D. Two of them say yes, so she hears “acknowledged”. Then D starts again. Nobody reads `cart:eva`. Ten seconds
       pass.
     question: "What do D and C hold now?"
     options:
       - text: "The same: C gives D what it missed as soon as D is back"
-        says: "That would be a hint, and hints are off. C does not even know that D has missed anything: it heard “saved” and forgot."
+        says: "That would be a hint, and hints are off. C does not even know that D has missed anything: it heard “acknowledged” and forgot."
       - text: "Two copies of `cart:eva` are there, D has none, and nobody knows"
         right: true
         says: "The line above the ring says it: D does not have the cart yet. The picture knows that; the nodes do not, for they have not compared."

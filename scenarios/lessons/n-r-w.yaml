@@ -44,7 +44,7 @@ steps:
     text: |
       Eight customers read and change the prices of a shop, sixty times a second. Each price has N = 3 copies, on three different nodes.
 
-      A change is “saved” as soon as W copies have it. A read is answered as soon as R copies have answered, and shows the newest of what they said.
+      A change is “acknowledged” as soon as W copies have it. A read is answered as soon as R copies have answered, and shows the newest of what they said.
 
       Here R = 2 and W = 2. Copies that are not waited for come a little later. So at any moment some copies are behind. Does that hurt?
 
@@ -105,8 +105,8 @@ steps:
     text: |
       Now break the promise on purpose. The price of milk lives on B, A and C, and all three have `1.00`.
 
-      First part the network: in the panel *Break something*, below *Nodes*, tick C alone and press *Part them*. Then, in *Ask the cluster*, choose B in *Enter at* and put `1.20` under
-      `price:milk` with W = 2: B and A have it. At last choose C in *Enter at*, set R to 1, and get `price:milk`.
+      First part the network: in the panel *Inject faults*, below *Nodes*, tick C alone and press *Partition*. Then, in *Send a request*, choose B in *Send to* and put `1.20` under
+      `price:milk` with W = 2: B and A have it. At last choose C in *Send to*, set R to 1, and get `price:milk`.
     allow: [partition, put, get]
     check:
       see: in_order
@@ -124,7 +124,7 @@ steps:
           - { id: p1, partition: { groups: [[C], [A, B, D, E]] } }
           - { get: { key: "price:milk", via: C, r: 1 } }
       - when: { see: answered, op: get, key: "price:milk", value: "1.20" }
-        says: "That read saw the new price: the node where it entered can reach somebody who has it. Choose C in *Enter at*, and R = 1."
+        says: "That read saw the new price: the node where it entered can reach somebody who has it. Choose C in *Send to*, and R = 1."
         path:
           - { id: p1, partition: { groups: [[C], [A, B, D, E]] } }
           - { put: { key: "price:milk", value: "1.20", via: B } }
@@ -162,7 +162,7 @@ steps:
     text: |
       C is still cut off. “Then always use W = 3”, says somebody, “and reads with R = 1 are right.”
 
-      Try it: enter at B, set W to 3, and put `1.30`. Look closely at what the answer says.
+      Try it: choose B in *Send to*, set W to 3, and put `1.30`. Look closely at what the answer says.
     allow: [partition, put, get]
     check:
       see: any
@@ -170,7 +170,7 @@ steps:
         - { see: answered, op: put, key: "price:milk", quorum: 3, outcome: unknown }
         - { see: answered, op: put, key: "price:milk", quorum: 3, outcome: failed }
     says: "Your put was not confirmed, though B and A were there. With W = 3 a single node that is away stops every write: that is the price of reads that ask one copy only."
-    otherwise: "Put a price under `price:milk` with W = 3, entering at B."
+    otherwise: "Put a price under `price:milk` with W = 3, and B in *Send to*."
     mistakes:
       - when: { see: answered, op: put, key: "price:milk", quorum: 3 }
         says: "Saved, by all three: C is not cut off any more. Part it from the others, and put once more."
@@ -202,6 +202,6 @@ steps:
     text: |
       Everything is allowed now.
     ideas:
-      - "Heal the network: in *Break something*, press the sign beside the partition. Does C learn the new price by itself here? Repair is off: get with R = 3 and look at the copies in *What is chosen*."
+      - "Heal the network: in *Inject faults*, press the sign beside the partition. Does C learn the new price by itself here? Repair is off: get with R = 3 and look at the copies in *Selection*."
       - "Crash two of A, B and C. Which R and W still work?"
       - "Set R = 1 and read at C right after a put at B, without any fault. Can you be fast enough to see the old price?"

@@ -56,7 +56,7 @@ steps:
       `cart:family` holds `milk, eggs`. Ann and Bob both read it. Ann takes the milk out: she writes `eggs`, at B. Bob, who has not seen that, adds ham: he writes `milk, eggs, ham`, at D.
 
       Both versions stand side by side. Then the shop reads both and merges them, as the paper's shop does: everything that is in one of them goes into the cart.
-      You see it happen once you have bet.
+      You see it happen once you have answered.
     question: "What is in the cart after that?"
     options:
       - text: "`eggs, ham`: the milk was taken out"
@@ -145,10 +145,10 @@ steps:
       N = 3, R = 2, W = 2. Two nodes have confirmed a write, two nodes are asked for a read, there are three: at least one node is in both. So *every read sees the last confirmed
       write*. Lesson 6 has said so.
 
-      Show that it is not true here. Put something into `cart:you`, then something newer, hear “saved”, and after that read the *old* one. Leave R and W as they are. You may break at
+      Show that it is not true here. Put something into `cart:you`, then something newer, hear “acknowledged”, and after that read the *old* one. Leave R and W as they are. You may break at
       most four things.
 
-      Three hints. Lesson 8: who says “saved” when the homes can't be reached? Lesson 10: how long until a node believes that another one is down? And: `cart:you` lives on
+      Three hints. Lesson 8: who says “acknowledged” when the homes can't be reached? Lesson 10: how long until a node believes that another one is down? And: `cart:you` lives on
       A, B and C; at which node do you write, at which one do you read?
     allow: [get, put, crash, restart, pause, partition, slow]
     check:
@@ -179,7 +179,7 @@ steps:
           - { wait: 500ms }
           - { get: { key: "cart:you", via: C } }
       - when: { see: any, of: [ { see: answered, op: put, outcome: unknown }, { see: answered, op: put, outcome: failed } ] }
-        says: "The store did not say “saved”, so a read may miss it. Where you write there have to be two living nodes that *know* that the homes are away: give them some seconds."
+        says: "The store did not say “acknowledged”, so a read may miss it. Where you write there have to be two living nodes that *know* that the homes are away: give them some seconds."
         path:
           - { put: { key: "cart:you", value: old } }
           - { id: cut, partition: { groups: [[D], [A, B, C, E]] } }
@@ -197,7 +197,7 @@ steps:
           - { put: { key: "cart:you", value: new, via: C } }
           - { get: { key: "cart:you", via: D } }
       - when: { see: all, of: [ { see: answered, op: put, key: "cart:you" }, { see: event, that: { event: fault.injected } } ] }
-        says: "Something is cut, and something is saved. Now: are the two who said “saved” on one side, and do you read on the other?"
+        says: "Something is cut, and something is saved. Now: are the two who said “acknowledged” on one side, and do you read on the other?"
         path:
           - { put: { key: "cart:you", value: old } }
           - { id: cut, partition: { groups: [[D, E], [A, B, C]] } }
@@ -224,7 +224,7 @@ steps:
     title: "What the paper says"
     paper: ["4.4", "4.6", "6.3"]
     text: |
-      You have parted those who wrote from those who read. On one side stand-ins, D or E, who are no home of your cart, said “saved” in place of homes that they could not reach. On the
+      You have parted those who wrote from those who read. On one side stand-ins, D or E, who are no home of your cart, said “acknowledged” in place of homes that they could not reach. On the
       other side two homes answered a read, and had never heard of it. A *sloppy* quorum is two of whoever is alive, not two of the same three. That is what “always writeable” costs, and the reason why the paper speaks of *eventual* consistency.
 
       How often do versions disagree in earnest? In one day of carts 99.94 % of all requests saw exactly one version. Two were seen by 0.00057 %, three by 0.00047 %, four by 0.00009 %.

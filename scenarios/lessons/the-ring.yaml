@@ -99,7 +99,7 @@ steps:
       A node that keeps a cart does the work of a put itself. One that does not keep it passes the put on to the first node of the list.
 
       Put a cart of which B is the *first* node. You can't choose the place of a name on the ring, but you can try names: write one into *Key*, press Enter, and look which
-      node gets the number 1. As soon as it is B, write something into *Value*, choose in *Enter at* a node without a number, and press *Put*. The answer then
+      node gets the number 1. As soon as it is B, write something into *Value*, choose in *Send to* a node without a number, and press *Put*. The answer then
       says “B coordinated”.
 
       About every fourth name will do: by luck B has more of the ring than its fifth.
@@ -115,10 +115,10 @@ steps:
     otherwise: "No cart whose first node is B was put yet. Try other names in the field *Key*, each with Enter, and press *Put* when B has the number 1."
     mistakes:
       - when: { see: answered, op: put, coordinator: B }
-        says: "B did the work because your put entered at B, and B keeps this cart: that is so for its number 1, 2 or 3. Choose in *Enter at* a node without a number, and put once more."
+        says: "B did the work because your put entered at B, and B keeps this cart: that is so for its number 1, 2 or 3. Choose in *Send to* a node without a number, and put once more."
         path: [ { put: { key: "cart:work", value: milk, via: B } } ]
       - when: { see: answered, op: put }
-        says: "Another node did the work. Has B the number 1? If not, try another name: one letter more or less throws it somewhere else. If it has, choose in *Enter at* a node without a number."
+        says: "Another node did the work. Has B the number 1? If not, try another name: one letter more or less throws it somewhere else. If it has, choose in *Send to* a node without a number."
         path: [ { put: { key: "you", value: milk } } ]
     good: [ { put: { key: "cart:work", value: milk, via: D } } ]
 
@@ -239,8 +239,8 @@ steps:
       chance are uneven, and all nodes count as equally strong. So each node gets many places, *virtual nodes*. Then a failure spreads over all, a newcomer takes
       a little from everybody, and a stronger machine simply gets more places.
 
-      Here each node has only five places, so that you can see them. Push *Virtual nodes each*, below the ring, up to 150: beside it stand the smallest and the largest share of a node, and they come close to each
-      other. *As it is* takes you back.
+      Here each node has only five places, so that you can see them. Push *Virtual nodes*, below the ring, up to 150: beside it stand the smallest and the largest share of a node, and they come close to each
+      other. *Reset* takes you back.
 
       The *preference list* of a key is the row of nodes that you meet clockwise, each counted once. The first N keep the key. Every node can compute it for any key, because all know
       the whole ring. So a request needs no more than one step to the right place.

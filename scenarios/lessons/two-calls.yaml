@@ -61,7 +61,7 @@ steps:
         says: "Two is how many Ann waits for, so it looks like two for a moment. A third copy is on its way all the same: watch the last message."
       - text: "On three"
         right: true
-        says: "Three copies: that is N = 3. Ann does not wait for all of them. She hears “saved” as soon as two have it: that is W = 2. In the picture the numbers 1, 2 and 3 mark the three nodes."
+        says: "Three copies: that is N = 3. Ann does not wait for all of them. She hears “acknowledged” as soon as two have it: that is W = 2. In the picture the numbers 1, 2 and 3 mark the three nodes."
       - text: "On all five"
         says: "That would be safe, but a shop with five hundred nodes could not copy every cart five hundred times. Three copies have to do."
     reveal:
@@ -74,11 +74,11 @@ steps:
     title: "Save a cart of your own"
     shows: { key: "cart:you" }
     text: |
-      Now you. Take the form *Ask the cluster*: write `cart:you` into the field *Key* and `milk` into the field *Value*, then press *Put*.
+      Now you. Take the form *Send a request*: write `cart:you` into the field *Key* and `milk` into the field *Value*, then press *Put*.
 
-      The answer below the form tells you how many nodes have it, and who. Who *had not answered yet* says yes a moment later: you were not kept waiting for it.
+      The answer below the form tells you how many nodes have it, and who. Who *had not responded yet* says yes a moment later: you were not kept waiting for it.
 
-      *W* is how many of them have to say yes before you hear “saved”. With W = 2 one of the three may be slow, or dead,
+      *W* is how many of them have to say yes before you hear “acknowledged”. With W = 2 one of the three may be slow, or dead,
       and you do not notice.
     allow: [get, put]
     check: { see: answered, op: put, key: "cart:you" }
@@ -167,7 +167,7 @@ steps:
       - text: "Bob's cart: the last one wins"
         says: "Then the eggs would be lost without anybody knowing. Many stores do just that. This one sees from the receipts that Bob had not seen Ann's cart, and keeps both."
       - text: "Ann's cart: the first one wins"
-        says: "Then Bob would have been told “saved”, and it would not be true."
+        says: "Then Bob would have been told “acknowledged”, and it would not be true."
       - text: "Both carts, side by side"
         right: true
         says: "Bob's receipt says that he had seen the version before Ann's and nothing newer. So his cart replaces that one, but not Ann's. The store keeps both: in the picture they stand side by side, each with a thick frame. They are called *siblings*."

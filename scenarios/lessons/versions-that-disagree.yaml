@@ -48,8 +48,8 @@ steps:
     id: second
     title: "The second write"
     text: |
-      Ann reads the cart and saves `milk, bread`, again at A. With it she gives back the *receipt* that came with her read: it says which version she has seen. (In the panel *Ask the
-      cluster* it is called *context*.)
+      Ann reads the cart and saves `milk, bread`, again at A. With it she gives back the *receipt* that came with her read: it says which version she has seen. (In the panel *Send a
+      request* it is called *context*.)
 
       Right after that Cem reads the cart on his phone and puts the phone away. Remember Cem.
     question: "What will the clock of the new version say?"
@@ -75,7 +75,7 @@ steps:
     id: at-b
     title: "You write, at B"
     text: |
-      Now you shop for Alice too, and you talk to another node. In the panel *Ask the cluster* write `cart:alice` into *Key* and press *Get*. Then choose B in the field *Enter at*, write
+      Now you shop for Alice too, and you talk to another node. In the panel *Send a request* write `cart:alice` into *Key* and press *Get*. Then choose B in the field *Send to*, write
       `milk, bread, tea` into *Value* and press *Put*.
 
       Look at the new clock. You had seen `[(A,2)]`, and B has counted you: `[(A,2),(B,1)]`. If you save more than once the numbers are higher than
@@ -86,18 +86,18 @@ steps:
       of:
         - { see: put_with_context, key: "cart:alice" }
         - { see: answered, op: put, key: "cart:alice", coordinator: B }
-    otherwise: "Get `cart:alice` first, then choose B in *Enter at* and put `milk, bread, tea`."
+    otherwise: "Get `cart:alice` first, then choose B in *Send to* and put `milk, bread, tea`."
     mistakes:
       - when: { see: blind_put, key: "cart:alice" }
         says: "That put carried no receipt. It went well by luck, because B had the newest version. Press *Get*, and then *Put* once more at B."
         path: [ { put: { key: "cart:alice", value: "milk, bread, tea", context: none, via: B } } ]
       - when: { see: answered, op: put, key: "cart:alice" }
-        says: "Saved, but not at B, so another node has counted you. This step is about B. Press *Get*, choose B in *Enter at*, and put once more."
+        says: "Saved, but not at B, so another node has counted you. This step is about B. Press *Get*, choose B in *Send to*, and put once more."
         path:
           - { get: { key: "cart:alice" } }
           - { put: { key: "cart:alice", value: "milk, bread, tea", via: A } }
       - when: { see: answered, op: get, key: "cart:alice" }
-        says: "You have the receipt. Now choose B in *Enter at*, and put."
+        says: "You have the receipt. Now choose B in *Send to*, and put."
         path: [ { get: { key: "cart:alice" } } ]
     good:
       - { get: { key: "cart:alice", via: B } }
@@ -159,7 +159,7 @@ steps:
     id: settle
     title: "Settle it at A"
     text: |
-      In *Ask the cluster* press *Get* for `cart:alice`: two values. Choose A in *Enter at* and put `milk, bread, tea, ham`.
+      In *Send a request* press *Get* for `cart:alice`: two values. Choose A in *Send to* and put `milk, bread, tea, ham`.
 
       In the picture the two branches run together again. Nobody's shopping was lost.
     allow: [get, put]
@@ -169,7 +169,7 @@ steps:
         - { see: put_with_context, key: "cart:alice" }
         - { see: answered, op: put, key: "cart:alice", coordinator: A }
         - { see: siblings, key: "cart:alice", count: 1 }
-    otherwise: "Press *Get*, choose A in *Enter at*, and put one value that holds all."
+    otherwise: "Press *Get*, choose A in *Send to*, and put one value that holds all."
     mistakes:
       - when:
           see: all
@@ -179,7 +179,7 @@ steps:
         says: "Two versions still stand there: your put carried a receipt from before Cem's. Get first, so that your receipt covers both; then put."
         path: [ { put: { key: "cart:alice", value: "milk, bread, tea, ham", via: A } } ]
       - when: { see: answered, op: put, key: "cart:alice" }
-        says: "One version is left: well settled. Only the paper's picture needs A. Press *Get* and put once more, with A in *Enter at*."
+        says: "One version is left: well settled. Only the paper's picture needs A. Press *Get* and put once more, with A in *Send to*."
         path:
           - { get: { key: "cart:alice", r: 3 } }
           - { put: { key: "cart:alice", value: "milk, bread, tea, ham", via: B } }
@@ -211,5 +211,5 @@ steps:
       Everything is allowed now.
     ideas:
       - "Get `cart:alice`, press *Forget*, then put `soap` at B. How many versions are left, and what does the clock of the new one say that you had seen?"
-      - "In *Break something* part B from the others, then put at B and at A. What do the clocks say?"
-      - "When two siblings stand in the picture, settle them in *Reconcile by hand* below it."
+      - "In *Inject faults* part B from the others, then put at B and at A. What do the clocks say?"
+      - "When two siblings stand in the picture, settle them in *Resolve siblings* below it."
