@@ -1,5 +1,6 @@
 // The first lesson by keys alone, from its first word to its last.
 using System.Text.RegularExpressions;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -43,17 +44,17 @@ public sealed class ByKeysTests(BrowserFixture fixture) : BrowserTest, IAsyncLif
         await Page.Keyboard.TypeAsync("cart:you");
         await _keys.KeyAsync("Tab");
         await _keys.FillAsync("milk");
-        await Expect(Told).ToContainTextAsync("Done.");
-        await Expect(Page.Locator(".lesson-side")).ToMatchAriaSnapshotAsync("""
-            - region "Do Save a cart of your own":
-              - heading "Do Save a cart of your own" [level=2]
+        await Expect(Told).ToContainTextAsync(LessonText.Done);
+        await Expect(Page.Locator(".lesson-side")).ToMatchAriaSnapshotAsync($"""
+            - region "{LessonText.KindDo} Save a cart of your own":
+              - heading "{LessonText.KindDo} Save a cart of your own" [level=2]
               - status:
-                - paragraph: /Done/
-              - button "Is it done?" [disabled]
+                - paragraph: /{LessonText.Done}/
+              - button "{LessonText.Check}" [disabled]
               - button "Back"
               - button "Show me"
               - button "Next"
-              - navigation "Steps of the lesson"
+              - navigation "{LessonText.Steps}"
             """);
 
         await GoOnAsync("Who gets it?");
@@ -77,7 +78,7 @@ public sealed class ByKeysTests(BrowserFixture fixture) : BrowserTest, IAsyncLif
         await GoOnAsync("Try it yourself");
         await _keys.PressAsync(Page.Locator(".lesson-pane").GetByRole(AriaRole.Link, new LocatorGetByRoleOptions { Name = "Finish", Exact = true }));
         await Page.WaitForURLAsync(new Regex("/lessons$"));
-        await Expect(Page.GetByRole(AriaRole.Article, new PageGetByRoleOptions { Name = "Two calls: get, and put with a context" }).Locator(".is-begun")).ToHaveTextAsync("Done");
+        await Expect(Page.GetByRole(AriaRole.Article, new PageGetByRoleOptions { Name = "Two calls: get, and put with a context" }).Locator(".is-begun")).ToHaveTextAsync(LessonText.IsDone);
         _watched.AssertClean();
     }
 
@@ -92,7 +93,7 @@ public sealed class ByKeysTests(BrowserFixture fixture) : BrowserTest, IAsyncLif
     {
         await _keys.PressAsync(Option(option));
         await Expect(Button("Next")).ToBeEnabledAsync(new LocatorAssertionsToBeEnabledOptions { Timeout = 60_000 });
-        await Expect(Told).ToContainTextAsync("Right.");
+        await Expect(Told).ToContainTextAsync(LessonText.Right);
     }
 
     private async Task AnswerAsync()
@@ -102,7 +103,7 @@ public sealed class ByKeysTests(BrowserFixture fixture) : BrowserTest, IAsyncLif
         {
             await _keys.PressAsync(options.Nth(index));
             await Expect(options.Nth(index)).ToHaveAttributeAsync("aria-pressed", "true");
-            await Expect(Told).ToHaveTextAsync(new Regex(@"^\s*(Right|Not quite)\. "));
+            await Expect(Told).ToHaveTextAsync(new Regex(@"^\s*(Correct|Not quite)\. "));
         }
     }
 
@@ -119,7 +120,7 @@ public sealed class ByKeysTests(BrowserFixture fixture) : BrowserTest, IAsyncLif
     {
         await _keys.GoToAsync(Page.Locator("#request-value"));
         await _keys.FillAsync(value);
-        await Expect(Told).ToContainTextAsync("Done.");
+        await Expect(Told).ToContainTextAsync(LessonText.Done);
     }
 
     private ILocator Title(string text) => Page.Locator("#lesson-step-title").Filter(new LocatorFilterOptions { HasText = text });

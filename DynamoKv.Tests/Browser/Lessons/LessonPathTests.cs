@@ -1,6 +1,7 @@
 // Lessons are taken in a real browser from their first step to their last.
 using System.Text.RegularExpressions;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -52,7 +53,7 @@ public sealed class LessonPathTests(BrowserFixture fixture) : BrowserTest
 
         await watched.Page.WaitForURLAsync(new Regex("/lessons$"));
         var card = watched.Page.GetByRole(AriaRole.Article, new PageGetByRoleOptions { Name = lesson.Title });
-        await Expect(card.Locator(".is-begun")).ToHaveTextAsync("Done");
+        await Expect(card.Locator(".is-begun")).ToHaveTextAsync(LessonText.IsDone);
         watched.AssertClean();
     }
 

@@ -4,6 +4,7 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Web.Components.Shared;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -79,7 +80,7 @@ internal sealed partial class Student(IPage page, Lesson lesson)
         _hasLost = true;
         await Pane.Locator(".bet").GetByRole(AriaRole.Button, new LocatorGetByRoleOptions { Name = Shown(option.Text), Exact = true }).ClickAsync();
         await Expect(Button("Next")).ToBeEnabledAsync(new LocatorAssertionsToBeEnabledOptions { Timeout = RevealPatience });
-        await Expect(Told).ToContainTextAsync((option.IsRight ? "Right. " : "Not quite. ") + Shown(option.Says));
+        await Expect(Told).ToContainTextAsync($"{(option.IsRight ? LessonText.Right : LessonText.Wrong)} {Shown(option.Says)}");
         await Expect(Told).ToContainTextAsync(Shown(bet.Options[bet.Right].Says));
     }
 
@@ -91,7 +92,7 @@ internal sealed partial class Student(IPage page, Lesson lesson)
         {
             await options.Nth(index).ClickAsync();
             await Expect(options.Nth(index)).ToHaveAttributeAsync("aria-pressed", "true");
-            await Expect(Told).ToHaveTextAsync(new Regex(@"^\s*(Right|Not quite)\. .{20}"));
+            await Expect(Told).ToHaveTextAsync(new Regex(@"^\s*(Correct|Not quite)\. .{20}"));
             if (await Told.Locator(".is-good").IsVisibleAsync())
             {
                 return;
@@ -118,7 +119,7 @@ internal sealed partial class Student(IPage page, Lesson lesson)
             }
         }
 
-        await Expect(Told).ToContainTextAsync("Done.");
+        await Expect(Told).ToContainTextAsync(LessonText.Done);
     }
 
     private async Task DoAsync(IEnumerable<LessonAct> acts)
@@ -140,7 +141,7 @@ internal sealed partial class Student(IPage page, Lesson lesson)
     {
         for (var times = 1; times < Patience && !(await Told.InnerTextAsync()).Contains(says, StringComparison.Ordinal); times++)
         {
-            await Button("Is it done?").ClickAsync();
+            await Button(LessonText.Check).ClickAsync();
             await _clock.WaitAsync(TimeSpan.FromMilliseconds(100));
         }
 
@@ -151,7 +152,7 @@ internal sealed partial class Student(IPage page, Lesson lesson)
     private async Task<bool> IsDoneAsync()
     {
         await _clock.WaitAsync(TimeSpan.FromSeconds(1));
-        return await Told.GetByText("Done.").IsVisibleAsync();
+        return await Told.GetByText(LessonText.Done).IsVisibleAsync();
     }
 
     private ILocator Button(string name) => PlayPage.ButtonIn(Pane, name);

@@ -1,17 +1,18 @@
 using DynamoKv.Engine.Lessons.Acts;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace DynamoKv.Tests.Browser.Lessons;
 
 /// <summary>
-/// The form "Ask the cluster", as a student fills it in: every field is set, for the form keeps what was chosen before.
+/// The form "Send a request", as a student fills it in: every field is set, for the form keeps what was chosen before.
 /// </summary>
 /// <param name="page">The page of a lesson.</param>
 /// <param name="quorum">The R and W of the cluster, for requests that name none.</param>
 internal sealed class StudentForm(IPage page, Quorum quorum)
 {
-    private ILocator Form => PlayPage.Panel(page, "Ask the cluster");
+    private ILocator Form => PlayPage.Panel(page, RequestText.Title);
 
     /// <summary>
     /// A field of a panel in which one of several is chosen. What can be chosen belongs to the text of its label.
@@ -30,7 +31,7 @@ internal sealed class StudentForm(IPage page, Quorum quorum)
             await FillAsync("Value", ask.Value);
         }
 
-        await ChooseAsync("Enter at", ask.Via?.Value ?? "");
+        await ChooseAsync(RequestText.Via, ask.Via?.Value ?? "");
         await ChooseAsync("R", Number(ask.Options.Read ?? quorum.R));
         await ChooseAsync("W", Number(ask.Options.Write ?? quorum.W));
         if (!ask.HasContext)

@@ -1,3 +1,4 @@
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -11,9 +12,11 @@ internal sealed class StudentTools(IPage page)
 {
     private readonly HashSet<string> _faults = [];
 
-    private ILocator Faults => PlayPage.Panel(page, "Break something");
+    private ILocator Faults => PlayPage.Panel(page, FaultText.FaultsTitle);
 
     private ILocator Members => PlayPage.Panel(page, "Members");
+
+    private ILocator StagedPlan => Members.GetByText(TextTemplate.Fill(ClusterText.PlanTitle, "").TrimEnd());
 
     // The picture of the trees has a part of this name too.
     private ILocator Repair => PlayPage.Panel(page, "Anti-entropy").And(page.Locator(".repair"));
@@ -75,10 +78,10 @@ internal sealed class StudentTools(IPage page)
         var inForce = await Faults.Locator(".fault-list li").CountAsync();
         foreach (var node in part.Groups.MinBy(group => group.Length))
         {
-            await Faults.GetByLabel($"{node} on the other side", new LocatorGetByLabelOptions { Exact = true }).CheckAsync();
+            await Faults.GetByLabel(TextTemplate.Fill(FaultText.PartitionSide, node), new LocatorGetByLabelOptions { Exact = true }).CheckAsync();
         }
 
-        await PlayPage.ButtonIn(Faults, "Part them").ClickAsync();
+        await PlayPage.ButtonIn(Faults, FaultText.PartitionDo).ClickAsync();
         await Expect(Faults.Locator(".fault-list li")).ToHaveCountAsync(inForce + 1);
     }
 
@@ -93,19 +96,19 @@ internal sealed class StudentTools(IPage page)
 
     private async Task PlanAsync(NodeCommand.StageJoin join)
     {
-        if (await Members.GetByText("Planned at").IsHiddenAsync())
+        if (await StagedPlan.IsHiddenAsync())
         {
             await Members.GetByLabel("New node", new LocatorGetByLabelOptions { Exact = true }).FillAsync(join.Node.Value);
-            await Members.GetByLabel("Places", new LocatorGetByLabelOptions { Exact = true }).FillAsync($"{join.Tokens}");
+            await Members.GetByLabel(ClusterText.JoinPlaces, new LocatorGetByLabelOptions { Exact = true }).FillAsync($"{join.Tokens}");
             await PlayPage.ButtonIn(Members, "Plan join").ClickAsync();
-            await Expect(Members.GetByText("Planned at")).ToBeVisibleAsync();
+            await Expect(StagedPlan).ToBeVisibleAsync();
         }
     }
 
     private async Task CommitAsync()
     {
         await PlayPage.ButtonIn(Members, "Commit").ClickAsync();
-        await Expect(Members.GetByText("Planned at")).ToBeHiddenAsync();
+        await Expect(StagedPlan).ToBeHiddenAsync();
     }
 
     private async Task CompareAsync(NodeId source, NodeId target, string button)

@@ -4,6 +4,7 @@ using System.Text.Json;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Processes;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -57,7 +58,7 @@ public sealed class LiveCluster : IAsyncLifetime
     internal static async Task<WatchedPage> WatchAsync(BrowserFixture fixture, RealNode node)
     {
         var watched = await OpenAsync(fixture, node, "/cluster");
-        await Expect(watched.Page.GetByText("as all members tell of them while this page is open"))
+        await Expect(watched.Page.GetByText(ClusterPageText.OperationsLead))
             .ToBeVisibleAsync(new LocatorAssertionsToBeVisibleOptions { Timeout = (float)Eventually.Patience.TotalMilliseconds });
         return watched;
     }

@@ -2,6 +2,7 @@
 using DynamoKv.Tests.Architecture;
 using DynamoKv.Tests.Browser.Workbench;
 using DynamoKv.Tests.Processes;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -34,7 +35,7 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveCluster clust
               ? all('tr[data-dot]', row => row).filter(row => text(row.cells[9]).startsWith('current')).map(row => row.dataset.dot)
               : all('.version.is-current', version => version.dataset.dot),
             Merkle: isTable
-              ? all('tr[data-place]', row => row.dataset.place + ' ' + (text(row.cells[6]) === 'differs'))
+              ? all('tr[data-place]', row => row.dataset.place + ' ' + (text(row.cells[6]) === 'different'))
               : all('.merkle-box', box => box.dataset.place + ' ' + box.classList.contains('is-different')),
             Plots: isTable
               ? all('table.plot-twin', table => table.querySelectorAll('thead th').length - 1 + ' lines')
@@ -96,19 +97,19 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveCluster clust
         var page = watched.Page;
         await Expect(page.Locator("html[data-keys=heard]")).ToHaveCountAsync(1); // what is typed before is nobody's
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "All tools", Exact = true }).ClickAsync();
-        var form = PlayPage.Panel(page, "Ask the cluster");
+        var form = PlayPage.Panel(page, RequestText.Title);
         await Expect(PlayPage.ButtonIn(form, "Put")).ToBeDisabledAsync();
-        await Expect(PlayPage.Panel(page, "Break something")).ToHaveCountAsync(0);
+        await Expect(PlayPage.Panel(page, FaultText.FaultsTitle)).ToHaveCountAsync(0);
         await Expect(PlayPage.ButtonIn(PlayPage.Panel(page, "Members"), "Plan join")).ToBeDisabledAsync();
 
-        await page.GetByLabel("Name of the cluster").FillAsync("dynamo");
-        await Expect(page.GetByLabel("Name of the cluster")).ToHaveValueAsync("dynamo");
+        await page.GetByLabel(LiveText.GateLabel).FillAsync("dynamo");
+        await Expect(page.GetByLabel(LiveText.GateLabel)).ToHaveValueAsync("dynamo");
         await Expect(PlayPage.ButtonIn(form, "Put")).ToBeDisabledAsync();
-        await page.GetByLabel("Name of the cluster").FillAsync("dynamokv");
+        await page.GetByLabel(LiveText.GateLabel).FillAsync("dynamokv");
         await Expect(PlayPage.ButtonIn(PlayPage.Panel(page, "Members"), "Plan join")).ToBeEnabledAsync();
         await cluster.PutAsync(cluster.Nodes[1], "cart-calm", "1"); // the test before may have killed a member
         await PlayPage.PutAsync(page, "cart-typed", "figs");
-        await Expect(form.GetByRole(AriaRole.Status)).ToContainTextAsync("saved");
+        await Expect(form.GetByRole(AriaRole.Status)).ToContainTextAsync("cart-typed was acknowledged");
         Assert.Equal("figs", await cluster.ValueAsync(cluster.Nodes[1], "cart-typed"));
         watched.AssertClean();
     }
@@ -120,17 +121,17 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveCluster clust
         await using var watched = await LiveCluster.OpenAsync(fixture, cluster.Nodes[0], "/lab/main?v=ring");
         var (members, ring) = (PlayPage.Panel(planning.Page, "Members"), LabPage.Pane(watched.Page, "Ring"));
         await Expect(planning.Page.Locator("html[data-keys=heard]")).ToHaveCountAsync(1);
-        await Expect(ring.GetByText("No change is under way")).ToBeVisibleAsync();
-        await planning.Page.GetByLabel("Name of the cluster").FillAsync("dynamokv");
+        await Expect(ring.GetByText(RingText.ChangeNone)).ToBeVisibleAsync();
+        await planning.Page.GetByLabel(LiveText.GateLabel).FillAsync("dynamokv");
         await members.GetByLabel("New node").FillAsync("node-4");
         await members.GetByLabel("Address").FillAsync("http://127.0.0.1:9");
         await PlayPage.ButtonIn(members, "Plan join").ClickAsync();
 
-        await Expect(ring.GetByText("Staged, not committed")).ToBeVisibleAsync();
+        await Expect(ring.GetByText(RingText.ChangeStaged)).ToBeVisibleAsync();
         await Expect(ring.Locator(".band-next")).Not.ToHaveCountAsync(0);
-        await Expect(ring.Locator(".change-shares")).ToContainTextAsync("node-4: 0.0 %");
+        await Expect(ring.Locator(".change-shares")).ToContainTextAsync("node-4: 0.0%");
         await PlayPage.ButtonIn(members, "Clear").ClickAsync();
-        await Expect(ring.GetByText("No change is under way")).ToBeVisibleAsync();
+        await Expect(ring.GetByText(RingText.ChangeNone)).ToBeVisibleAsync();
         await Expect(ring.Locator(".band-next")).ToHaveCountAsync(0);
         planning.AssertClean();
         watched.AssertClean();
@@ -144,7 +145,7 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveCluster clust
         await cluster.PutAsync(cluster.Nodes[2], "cart-both", "nuts");
         foreach (var page in (IPage[])[here.Page, there.Page])
         {
-            await Expect(Operations(page).Filter(new LocatorFilterOptions { HasText = "put cart-both" }).First).ToContainTextAsync("3, 3 needed");
+            await Expect(Operations(page).Filter(new LocatorFilterOptions { HasText = "put cart-both" }).First).ToContainTextAsync(TextTemplate.Fill(ClusterPageText.ReachedOf, 3, 3));
         }
 
         await Eventually.IsSoAsync(
@@ -167,21 +168,21 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveCluster clust
         await using var flow = await LiveCluster.OpenAsync(fixture, cluster.Nodes[0], "/lab/main?v=flow,ring");
         await LabPage.IsReadyAsync(flow.Page);
         var health = watched.Page.Locator(".cluster-health");
-        await Expect(health).ToContainTextAsync("All 3 members answer; every key has all of its 3 homes");
+        await Expect(health).ToContainTextAsync("All 3 members are up. Every key has all 3 replicas available");
         await cluster.PutAsync(cluster.Nodes[0], "cart-kill", "tea");
 
         await killed.KillAsync();
-        await Expect(health).ToContainTextAsync("2 of 3 members answer, node-3 does not; every key has at least 2 of its 3 homes, enough for R = 2 and W = 2");
+        await Expect(health).ToContainTextAsync("2 of 3 members are up (not responding: node-3). Every key has at least 2 of 3 replicas available, enough for R = 2 and W = 2");
         var row = watched.Page.Locator("tr[data-node=node-3]");
-        await Expect(row.Locator(".node-state")).ToContainTextAsync(new System.Text.RegularExpressions.Regex("silent|down"));
+        await Expect(row.Locator(".node-state")).ToContainTextAsync(new System.Text.RegularExpressions.Regex("unreachable|down"));
         await Expect(row.GetByText("unknown")).ToHaveCountAsync(4); // keys, those that it keeps for others, processor, memory
         await Expect(flow.Page.GetByText("no trace from node-3").First).ToBeAttachedAsync();
-        await Expect(flow.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Node node-3: (silent|down)") }).First).ToBeVisibleAsync();
+        await Expect(flow.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Node node-3: (unreachable|down)") }).First).ToBeVisibleAsync();
         await cluster.PutAsync(cluster.Nodes[1], "cart-kill", "coffee", acknowledged: 2);
         await Expect(Operations(watched.Page).Filter(new LocatorFilterOptions { HasText = "put cart-kill" })).Not.ToHaveCountAsync(0);
 
         await killed.StartAsync();
-        await Expect(health).ToContainTextAsync("All 3 members answer; every key has all of its 3 homes");
+        await Expect(health).ToContainTextAsync("All 3 members are up. Every key has all 3 replicas available");
         await Expect(row.Locator(".node-state")).ToContainTextAsync("up");
         await Expect(row.GetByText("unknown")).ToHaveCountAsync(0);
         await Expect(flow.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Node node-3: up") }).First).ToBeVisibleAsync();
@@ -247,7 +248,7 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveCluster clust
                 "Ring" => Expect(pane.Locator(".node.is-up")).ToHaveCountAsync(3),
                 "Flow" => Expect(pane.Locator(".flow-message").First).ToBeAttachedAsync(),
                 "Versions" => Expect(pane.Locator(".version.is-current")).ToHaveCountAsync(1),
-                "Merkle" => Expect(pane.GetByText("hold the same in this range")).ToBeVisibleAsync(),
+                "Merkle" => Expect(pane.GetByText("are in sync in this range")).ToBeVisibleAsync(),
                 "State" => Expect(pane.GetByText("● up, phi").First).ToBeVisibleAsync(),
                 "Log" => Expect(pane.Locator("tr[data-number]").First).ToBeVisibleAsync(),
                 "Topology" => Expect(pane.Locator(".wire.is-open")).ToHaveCountAsync(3),
@@ -267,7 +268,7 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveCluster clust
         }
 
         await page.Keyboard.PressAsync("t");
-        await Expect(PlayPage.ButtonIn(LabPage.Pane(page, views[0]), "Picture")).ToBeVisibleAsync();
+        await Expect(PlayPage.ButtonIn(LabPage.Pane(page, views[0]), ViewText.AsPicture)).ToBeVisibleAsync();
         foreach (var view in drawn)
         {
             Assert.Equal((view, string.Join('\n', pictures[view])), (view, string.Join('\n', await page.EvaluateAsync<string[]>(Portrait, view))));
@@ -294,6 +295,6 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveCluster clust
     {
         await page.GotoAsync(LiveCluster.AddressOf(cluster.Nodes[0]) + path);
         await Expect(page.Locator("main h1")).ToBeVisibleAsync();
-        await Expect(page.GetByText("Asking the nodes")).ToHaveCountAsync(0);
+        await Expect(page.GetByText(KeyText.Loading)).ToHaveCountAsync(0);
     }
 }

@@ -5,6 +5,7 @@ using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Tests.Architecture;
 using DynamoKv.Tests.Browser.Lessons;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Sessions.Library;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -60,7 +61,7 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
     {
         await using var watched = await OpenAsync("/");
         var page = watched.Page;
-        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new Regex("^Save ") }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new Regex("^Write “milk”") }).ClickAsync();
         await Expect(page.Locator("svg.ring")).ToContainTextAsync("milk");
         var moment = await PlayPage.PauseAsync(page);
         await page.WaitForURLAsync(new Regex($"[?&]e={moment}&did="));
@@ -91,7 +92,7 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
         await new Student(watched.Page, LessonFiles.Of("two-calls")).TakeAsync(("merge", 0), watching: 10, acting: 10);
 
         await watched.Page.WaitForURLAsync(new Regex("/lessons$"));
-        await Expect(watched.Page.Locator(".is-begun").First).ToHaveTextAsync("Done");
+        await Expect(watched.Page.Locator(".is-begun").First).ToHaveTextAsync(LessonText.IsDone);
         watched.AssertClean();
     }
 
@@ -122,7 +123,7 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
         var save = page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Save", Exact = true });
         await page.EvaluateAsync(FillStorage);
         await save.ClickAsync();
-        await Expect(page.GetByText("It was not saved: This browser has no room for it")).ToBeVisibleAsync();
+        await Expect(page.GetByText(TextTemplate.Fill(EditorText.NotSaved, "Browser storage is full"))).ToBeVisibleAsync();
         await Expect(page.GetByText("Saved as")).ToHaveCountAsync(0);
 
         await page.EvaluateAsync("() => localStorage.clear()");
@@ -135,7 +136,7 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
         var card = page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "my-scenario" });
         await Expect(card).ToBeVisibleAsync();
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Delete my-scenario" }).ClickAsync();
-        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Delete it" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = LibraryText.DeleteYes, Exact = true }).ClickAsync();
         await Expect(card).ToHaveCountAsync(0);
         Assert.Null(await page.EvaluateAsync<string?>(ReadSaved));
         watched.AssertClean();
@@ -179,7 +180,7 @@ public sealed class SiteTests(SiteFixture fixture) : BrowserTest
     {
         await page.Locator("[aria-controls=lab-more]").ClickAsync();
         var download = await page.RunAndWaitForDownloadAsync(
-            () => page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = $"Save as a file: {what}" }).ClickAsync(new LocatorClickOptions { Timeout = Computing }),
+            () => page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = TextTemplate.Fill(LabText.SaveAs, what) }).ClickAsync(new LocatorClickOptions { Timeout = Computing }),
             new PageRunAndWaitForDownloadOptions { Timeout = Computing });
         await using var content = await download.CreateReadStreamAsync();
         using var bytes = new MemoryStream();

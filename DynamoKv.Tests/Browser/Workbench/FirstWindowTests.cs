@@ -1,4 +1,5 @@
 // What stands in the window together: whoever breaks something, or lets time pass, sees what comes of it.
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -50,7 +51,7 @@ public sealed class FirstWindowTests(BrowserFixture fixture) : BrowserTest
 
         await LabPage.GoAsync(page, fixture, $"{start}&k=cart:mum");
 
-        await Expect(page.Locator(".view-now")).ToContainTextAsync("Nobody has written it yet."); // two lines on a phone
+        await Expect(page.Locator(".view-now")).ToContainTextAsync(RingText.LeadNowhere); // two lines on a phone
         Assert.Equal(before, (await TopOfAsync(page, "svg.ring"), await TopOfAsync(page, ".faults .which")));
         watched.AssertClean();
     }

@@ -1,5 +1,6 @@
 // All that can be done in the workbench is done by keys alone.
 using System.Text.RegularExpressions;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Workbench;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -79,22 +80,22 @@ public sealed class KeysTests(BrowserFixture fixture) : BrowserTest
         await LabPage.IsReadyAsync(page);
 
         await keys.PressAsync("g");
-        var form = PlayPage.Panel(page, "Ask the cluster");
+        var form = PlayPage.Panel(page, RequestText.Title);
         await Expect(form.GetByLabel("Key", new() { Exact = true })).ToBeFocusedAsync();
         await keys.TypeAsync("knight");
         await keys.PressAsync("Enter");
-        await Expect(form.GetByText("Nothing is stored under knight.")).ToBeVisibleAsync();
+        await Expect(form.GetByText(TextTemplate.Fill(RequestText.AnswerNothing, "knight"))).ToBeVisibleAsync();
         await keys.PressAsync("Escape");
         await Expect(form.GetByLabel("Key", new() { Exact = true })).Not.ToBeFocusedAsync();
         await keys.PressAsync("w");
         await Expect(form.GetByLabel("Value", new() { Exact = true })).ToBeFocusedAsync();
         await keys.TypeAsync("sir");
         await keys.PressAsync("Enter");
-        await Expect(page.GetByText(new Regex("knight is saved")).First).ToBeVisibleAsync();
+        await Expect(form.GetByText("knight was acknowledged")).ToBeVisibleAsync();
         await keys.PressAsync("Escape");
 
         await keys.PressAsync("k");
-        await Expect(page.Locator(".mud-snackbar").GetByText("Choose a node first").First).ToBeVisibleAsync();
+        await Expect(page.Locator(".mud-snackbar").GetByText(FaultText.ChooseFirst).First).ToBeVisibleAsync();
         await PlayPage.NodeRow(page, "E").FocusAsync();
         await keys.PressAsync("Enter");
         await keys.PressAsync("k");
@@ -106,13 +107,13 @@ public sealed class KeysTests(BrowserFixture fixture) : BrowserTest
         await keys.PressAsync("z");
         await Expect(PlayPage.NodeRow(page, "E", "up")).ToBeVisibleAsync();
 
-        var faults = PlayPage.Panel(page, "Break something");
+        var faults = PlayPage.Panel(page, FaultText.FaultsTitle);
         await keys.PressAsync("p");
         await Expect(faults.GetByRole(AriaRole.Checkbox).First).ToBeFocusedAsync();
         await keys.PressAsync("Space");
         await Expect(faults.GetByRole(AriaRole.Checkbox).First).ToBeCheckedAsync();
-        await new Keyboard(page).PressAsync(PlayPage.ButtonIn(faults, "Part them")); // a button that can't be pressed yet is no stop on the way
-        await Expect(faults.GetByText("a partition between").First).ToBeVisibleAsync();
+        await new Keyboard(page).PressAsync(PlayPage.ButtonIn(faults, FaultText.PartitionDo)); // a button that can't be pressed yet is no stop on the way
+        await Expect(faults.GetByText("a network partition between").First).ToBeVisibleAsync();
         await keys.PressAsync("l");
         await Expect(faults.GetByRole(AriaRole.Slider)).ToBeFocusedAsync();
         await keys.PressAsync("Tab");
@@ -147,7 +148,7 @@ public sealed class KeysTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.Locator(".verdict-sentence")).ToHaveCountAsync(0);
 
         await keys.PressAsync("x");
-        await Expect(page.Locator(".mud-snackbar").GetByText("Choose a message first").First).ToBeVisibleAsync();
+        await Expect(page.Locator(".mud-snackbar").GetByText(LabText.NoMessage).First).ToBeVisibleAsync();
         await keys.PressAsync("Home");
         await keys.PressAsync("f");
         await Expect(page).ToHaveURLAsync(new Regex("b=run-[0-9]+"));
@@ -158,7 +159,7 @@ public sealed class KeysTests(BrowserFixture fixture) : BrowserTest
             await LabPage.GoAsync(page, fixture, $"/lab/{run.Name}?e={at}&v=flow&sel=msg:{number}");
             await keys.PressAsync(key);
             await Expect(page).ToHaveURLAsync(new Regex("b=run-[0-9]+"));
-            await Expect(PlayPage.Panel(page, "What was done, as a scenario").GetByText(new Regex($"{name}")).First).ToBeVisibleAsync();
+            await Expect(PlayPage.Panel(page, TransportText.ScenarioTitle).GetByText(new Regex($"{name}")).First).ToBeVisibleAsync();
         }
 
         watched.AssertClean();
@@ -206,28 +207,30 @@ public sealed class KeysTests(BrowserFixture fixture) : BrowserTest
         await using var watched = await WatchedPage.OpenAsync(fixture, "/settings");
         var (page, keys) = (watched.Page, watched.Page.Keyboard);
         var said = page.Locator(".key-said");
-        await page.GetByLabel("Key for: Pictures or tables").FillAsync("k");
-        await Expect(said).ToContainTextAsync("K is taken, by “Crash or restart the chosen node”");
-        await Expect(page.GetByLabel("Key for: Pictures or tables")).ToHaveValueAsync("T");
-        await page.GetByLabel("Key for: Pictures or tables").FillAsync("q");
-        await Expect(said).ToContainTextAsync("Q is now the key for “Pictures or tables”.");
-        await page.GetByLabel("Key for: This list").FillAsync("h");
-        await Expect(said).ToContainTextAsync("H is now the key for “This list”.");
-        await page.GetByLabel("Key for: This list").BlurAsync();
+        var tableKey = page.GetByLabel(TextTemplate.Fill(SettingsText.KeyOf, HelpText.Table));
+        var helpKey = page.GetByLabel(TextTemplate.Fill(SettingsText.KeyOf, HelpText.Help));
+        await tableKey.FillAsync("k");
+        await Expect(said).ToContainTextAsync(TextTemplate.Fill(SettingsText.KeyTaken, "K", HelpText.Crash));
+        await Expect(tableKey).ToHaveValueAsync("T");
+        await tableKey.FillAsync("q");
+        await Expect(said).ToContainTextAsync(TextTemplate.Fill(SettingsText.KeyChanged, "Q", HelpText.Table));
+        await helpKey.FillAsync("h");
+        await Expect(said).ToContainTextAsync(TextTemplate.Fill(SettingsText.KeyChanged, "H", HelpText.Help));
+        await helpKey.BlurAsync();
         await keys.PressAsync("?");
         await keys.PressAsync("h");
-        await Expect(page.GetByRole(AriaRole.Dialog).Locator(".key-list div").Filter(new LocatorFilterOptions { HasText = "This list" }).Locator("kbd")).ToHaveTextAsync("H");
+        await Expect(page.GetByRole(AriaRole.Dialog).Locator(".key-list div").Filter(new LocatorFilterOptions { HasText = HelpText.Help }).Locator("kbd")).ToHaveTextAsync("H");
 
         await LabPage.GoAsync(page, fixture, $"/lab/{run.Name}?e=100&v=ring");
         var pane = LabPage.Pane(page, "Ring");
-        await Expect(PlayPage.ButtonIn(pane, "Table")).ToHaveAttributeAsync("title", "Show the same as a table (Q)");
+        await Expect(PlayPage.ButtonIn(pane, "Table")).ToHaveAttributeAsync("title", $"{ViewText.AsTableHint} (Q)");
         await keys.PressAsync("t");
         await keys.PressAsync("q");
-        await Expect(PlayPage.ButtonIn(pane, "Picture")).ToHaveAttributeAsync("title", "Show the picture (Q)");
+        await Expect(PlayPage.ButtonIn(pane, ViewText.AsPicture)).ToHaveAttributeAsync("title", $"{ViewText.AsPictureHint} (Q)");
         await page.ReloadAsync();
         await LabPage.IsReadyAsync(page);
         await keys.PressAsync("q");
-        await Expect(PlayPage.ButtonIn(pane, "Picture")).ToBeVisibleAsync();
+        await Expect(PlayPage.ButtonIn(pane, ViewText.AsPicture)).ToBeVisibleAsync();
         watched.AssertClean();
     }
 

@@ -1,6 +1,7 @@
 // A link to a moment shows the same to whoever opens it, and one to something that is gone explains itself.
 using System.Text.RegularExpressions;
 using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Views;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -68,23 +69,23 @@ public sealed class LinksTests(BrowserFixture fixture) : BrowserTest
         await using var watched = await WatchedPage.OpenAsync(fixture, $"/lab/{run.Name}?e=999999");
         var page = watched.Page;
         await LabPage.IsReadyAsync(page);
-        await Expect(page.Locator(".note-bad").First).ToContainTextAsync($"Event 999999 is not there: the nearest one, {run.LastEvent}, is shown");
+        await Expect(page.Locator(".note-bad").First).ToContainTextAsync(TextTemplate.Fill(LabText.MomentGone, 999999, run.LastEvent));
         await PlayPage.IsAtAsync(page, run.LastEvent);
 
         await LabPage.GoAsync(page, fixture, $"/lab/{run.Name}?e=-3&v=flow");
-        await Expect(page.Locator(".note-bad")).ToContainTextAsync("Event -3 is not there: the nearest one, 0, is shown");
+        await Expect(page.Locator(".note-bad")).ToContainTextAsync(TextTemplate.Fill(LabText.MomentGone, -3, 0));
 
         await LabPage.GoAsync(page, fixture, $"/lab/{run.Name}?e=soon&v=flow,nonsense&sel=node:Z,msg:77777,what");
         await LabPage.ShowsAsync(page, "Flow");
         await Expect(page.Locator(".note-bad").First).ToContainTextAsync("“soon”");
 
         await LabPage.GoAsync(page, fixture, $"/lab/{run.Name}?b=run-9999&e=40");
-        await Expect(page.Locator(".note-bad")).ToContainTextAsync($"The branch “run-9999” is not there any more");
+        await Expect(page.Locator(".note-bad")).ToContainTextAsync("“run-9999” no longer exists");
         await PlayPage.IsAtAsync(page, 40);
 
         await page.GotoAsync(fixture.Address + "/lab/run-9999?e=40");
-        await Expect(page.GetByRole(AriaRole.Heading, new() { Name = "This run does not exist" })).ToBeVisibleAsync();
-        await Expect(page.GetByText("There is no run called “run-9999”")).ToBeVisibleAsync();
+        await Expect(page.GetByRole(AriaRole.Heading, new() { Name = PlayText.UnknownRunTitle })).ToBeVisibleAsync();
+        await Expect(page.GetByText("no run named “run-9999”")).ToBeVisibleAsync();
         await Accessibility.HasNoSeriousFindingAsync(page);
         watched.AssertClean();
     }
@@ -100,17 +101,17 @@ public sealed class LinksTests(BrowserFixture fixture) : BrowserTest
         await using var watched = await WatchedPage.OpenAsync(fixture, $"/lab/{run.Name}?b={branch.Name}&e=30&v=log");
         var page = watched.Page;
         await LabPage.IsReadyAsync(page);
-        await Expect(page.GetByText($"It is kept as it stood at event {last}")).ToBeVisibleAsync();
+        await Expect(page.GetByText($"saved at event {last}")).ToBeVisibleAsync();
 
-        await page.GetByRole(AriaRole.Button, new() { Name = "Open it again" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = LabText.OpenAgain }).ClickAsync();
         await Expect(page.Locator(".branch.is-here .branch-name")).ToHaveTextAsync(branch.Name);
         await PlayPage.IsAtAsync(page, 30);
         await Expect(page.Locator(".note-bad")).ToHaveCountAsync(0);
 
         fixture.Runs.Close(run.Name);
         await page.GotoAsync(fixture.Address + $"/lab/{run.Name}?e=40&v=log");
-        await Expect(page.GetByRole(AriaRole.Heading, new() { Name = "This run is not open any more" })).ToBeVisibleAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Open it again" }).ClickAsync();
+        await Expect(page.GetByRole(AriaRole.Heading, new() { Name = LabText.KeptTitle })).ToBeVisibleAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = LabText.OpenAgain }).ClickAsync();
         await LabPage.IsReadyAsync(page);
         await PlayPage.IsAtAsync(page, 40);
         await Expect(page).ToHaveURLAsync(new Regex($"/lab/{run.Name}\\?e=40&v=log$"));
@@ -140,7 +141,7 @@ public sealed class LinksTests(BrowserFixture fixture) : BrowserTest
     {
         await page.EvaluateAsync("() => navigator.clipboard.writeText('')");
         await page.Keyboard.PressAsync("c");
-        await Expect(page.GetByText("is on the clipboard").First).ToBeVisibleAsync();
+        await Expect(page.GetByText(LabText.Copied).First).ToBeVisibleAsync();
         return await page.EvaluateAsync<string>(
             """
             async () => {

@@ -31,8 +31,9 @@ public sealed class OwnershipTests(BrowserFixture fixture) : BrowserTest
         var said = await watched.Page.WaitForFunctionAsync(PointAtQuarter, null, new PageWaitForFunctionOptions { PollingInterval = 300 });
 
         var words = await said.JsonValueAsync<string>();
-        Assert.Matches("^[0-9A-F]{8}: node [A-E] owns [0-9A-F]{8} to [0-9A-F]{8}, [0-9.]+ %\\.$", words);
-        Assert.InRange(uint.Parse(words[..8], NumberStyles.HexNumber, CultureInfo.InvariantCulture), 0x3F800000U, 0x40800000U);
+        Assert.Matches(@"^Position [0-9A-F]{8}: node [A-E] owns the range [0-9A-F]{8} to [0-9A-F]{8} \([0-9.]+% of the ring\)\.$", words);
+        var position = words["Position ".Length..][..8];
+        Assert.InRange(uint.Parse(position, NumberStyles.HexNumber, CultureInfo.InvariantCulture), 0x3F800000U, 0x40800000U);
         watched.AssertClean();
     }
 }

@@ -1,4 +1,5 @@
 // Several people on one run, and a server that restarts under them.
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -31,7 +32,7 @@ public sealed class TogetherTests(BrowserFixture fixture) : BrowserTest
         await Expect(PlayPage.NodeRow(right.Page, "E", "down")).ToBeVisibleAsync();
 
         await PlayPage.NodeRow(right.Page, "E").ClickAsync();
-        var restarts = new[] { left.Page, right.Page }.Select(page => PlayPage.ButtonIn(PlayPage.Panel(page, "Break something"), "Restart")).ToArray();
+        var restarts = new[] { left.Page, right.Page }.Select(page => PlayPage.ButtonIn(PlayPage.Panel(page, FaultText.FaultsTitle), "Restart")).ToArray();
         await Task.WhenAll(restarts.Select(ClickWhileThereAsync));
         foreach (var watched in new[] { left, right })
         {
@@ -59,9 +60,9 @@ public sealed class TogetherTests(BrowserFixture fixture) : BrowserTest
         await LabPage.ShowsAsync(page, "Ring", "Log");
         var link = page.Url;
 
-        await using var second = await first.RestartAsync(() => Expect(page.GetByText("The server was stopped")).ToBeVisibleAsync());
-        await Expect(page.GetByRole(AriaRole.Heading, new() { Name = "This run is not open any more" })).ToBeVisibleAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Open it again" }).ClickAsync();
+        await using var second = await first.RestartAsync(() => Expect(page.GetByText(ShellText.StoppedTitle)).ToBeVisibleAsync());
+        await Expect(page.GetByRole(AriaRole.Heading, new() { Name = LabText.KeptTitle })).ToBeVisibleAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = LabText.OpenAgain }).ClickAsync();
 
         await LabPage.IsReadyAsync(page);
         await PlayPage.IsAtAsync(page, here);

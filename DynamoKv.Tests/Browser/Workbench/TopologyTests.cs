@@ -1,6 +1,7 @@
 // The topology in a real browser: what a hand on the board costs the server, and what comes of it.
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -31,7 +32,7 @@ public sealed class TopologyTests(BrowserFixture fixture) : BrowserTest
         var (page, sent) = (watched.Page, new ConcurrentQueue<string>());
         page.WebSocket += (_, socket) => socket.FrameSent += (_, frame) => sent.Enqueue(frame.Text ?? Encoding.Latin1.GetString(frame.Binary ?? []));
         await LabPage.GoAsync(page, fixture, $"/lab/{run.Name}?v=topology");
-        await Expect(page.Locator(".topology-now")).ToHaveTextAsync("All 5 nodes reach each other.");
+        await Expect(page.Locator(".topology-now")).ToHaveTextAsync(TextTemplate.Fill(TopologyText.Whole, 5));
         var (board, x, y) = await PointAtAsync(page, "C");
 
         await page.Mouse.MoveAsync(x, y);
@@ -53,7 +54,7 @@ public sealed class TopologyTests(BrowserFixture fixture) : BrowserTest
         var began = Environment.TickCount64;
         await MoveAsync(page, (x, y), (board.X + (board.Width * 0.8f), board.Y + (board.Height / 2)));
         await page.Mouse.UpAsync();
-        await Expect(page.Locator(".topology-now")).ToHaveTextAsync("The network is partitioned: A, B, D, E from C.");
+        await Expect(page.Locator(".topology-now")).ToHaveTextAsync(TextTemplate.Fill(TopologyText.Parted, "A, B, D, E | C"));
         Assert.InRange(sent.Count(frame => frame.Contains("Drag", StringComparison.Ordinal)), 1, 2 + ((Environment.TickCount64 - began) / 100));
         Assert.Contains(run.ReadLog(1, int.MaxValue - 1), entry => entry.What is WorldEvent.FaultInjected { Description: "a partition between A, B, D, E and C" });
         watched.AssertClean();
@@ -80,11 +81,11 @@ public sealed class TopologyTests(BrowserFixture fixture) : BrowserTest
         var before = await page.Locator(".board-pane").GetAttributeAsync("transform");
 
         run.Controls!.Apply(new CutAction("deaf", new NodeId("A"), [new NodeId("B")]));
-        await Expect(page.Locator(".topology-now")).ToHaveTextAsync("Not every link is open: A – B.");
+        await Expect(page.Locator(".topology-now")).ToHaveTextAsync(TextTemplate.Fill(TopologyText.Broken, "A – B"));
         await Expect(page.Locator("[data-link='A:B'] .wire-word")).ToHaveTextAsync("✕ A → B");
 
         Assert.Equal(before, await page.Locator(".board-pane").GetAttributeAsync("transform"));
-        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "More for this run" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = LabText.MoreLabel }).ClickAsync();
         var saved = await page.RunAndWaitForDownloadAsync(() => page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Save Topology as SVG" }).ClickAsync());
         var picture = await File.ReadAllTextAsync(await saved.PathAsync(), TestContext.Current.CancellationToken);
         Assert.Equal(["A", "B", "C", "D", "E"], await page.EvaluateAsync<string[]>(WholeNodes, picture));
@@ -96,7 +97,7 @@ public sealed class TopologyTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await WatchedPage.OpenAsync(fixture, "/scenarios/new/edit");
         var page = watched.Page;
-        await Expect(page.Locator(".topology-now")).ToHaveTextAsync("Down: B. The other 4 reach each other.");
+        await Expect(page.Locator(".topology-now")).ToHaveTextAsync(TextTemplate.Fill(TopologyText.SomeDown, "B", 4));
         var (board, x, y) = await PointAtAsync(page, "E");
 
         await page.Mouse.MoveAsync(x, y);
@@ -104,8 +105,8 @@ public sealed class TopologyTests(BrowserFixture fixture) : BrowserTest
         await MoveAsync(page, (x, y), (board.X + (board.Width * 0.8f), y));
         await page.Mouse.UpAsync();
 
-        await Expect(page.Locator(".topology-now")).ToHaveTextAsync("The network is partitioned: A, B, C, D from E.");
-        await Expect(page.GetByLabel("Text (YAML, or JSON)")).ToHaveValueAsync(new Regex(@"at: 7500ms, partition: \{ groups: \[\[A, B, C, D\], \[E\]\]"));
+        await Expect(page.Locator(".topology-now")).ToHaveTextAsync(TextTemplate.Fill(TopologyText.Parted, "A, B, C, D | E"));
+        await Expect(page.GetByLabel(EditorText.TextLabel)).ToHaveValueAsync(new Regex(@"at: 7500ms, partition: \{ groups: \[\[A, B, C, D\], \[E\]\]"));
         watched.AssertClean();
     }
 

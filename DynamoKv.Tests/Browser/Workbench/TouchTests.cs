@@ -1,5 +1,6 @@
 // The workbench for fingers, for those who want nothing to move, and for those who read at twice the size.
 using System.Text.RegularExpressions;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -38,13 +39,13 @@ public sealed class TouchTests(BrowserFixture fixture) : BrowserTest
         var message = await TapAMessageAsync(page);
         await Expect(page.Locator(".inspector h3")).ToContainTextAsync(new[] { $"Message #{message}" });
         await Expect(flow.GetByRole(AriaRole.Button, new() { NameRegex = new Regex("^Drop") })).ToBeDisabledAsync();
-        await PlayPage.ButtonIn(flow, "Go to when it left").TapAsync();
+        await PlayPage.ButtonIn(flow, FlowText.GoToSent).TapAsync();
         await flow.GetByRole(AriaRole.Button, new() { NameRegex = new Regex("^Drop") }).TapAsync();
         await Expect(page).ToHaveURLAsync(new Regex("b=run-[0-9]+"));
-        await Expect(PlayPage.Panel(page, "What was done, as a scenario").GetByText(new Regex("drop")).First).ToBeVisibleAsync();
+        await Expect(PlayPage.Panel(page, TransportText.ScenarioTitle).GetByText(new Regex("drop")).First).ToBeVisibleAsync();
 
         await PlayPage.TimeButton(page, "Pause").TapAsync();
-        var scrubber = PlayPage.Panel(page, "Time").GetByRole(AriaRole.Slider);
+        var scrubber = PlayPage.Panel(page, TransportText.Title).GetByRole(AriaRole.Slider);
         await scrubber.ScrollIntoViewIfNeededAsync();
         var box = (await scrubber.BoundingBoxAsync())!;
         await page.Touchscreen.TapAsync(box.X + (box.Width / 2), box.Y + (box.Height / 2));
