@@ -1,4 +1,5 @@
 // What a class has in sight: on the wall, and in its teacher's window.
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static DynamoKv.Tests.Browser.TeacherSteps;
 using static Microsoft.Playwright.Assertions;
@@ -18,12 +19,12 @@ public sealed class ClassPictureTests(BrowserFixture fixture) : BrowserTest
         await using var wall = await WatchedPage.OpenAsync(
             fixture, $"/class/{code}/projector", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = width, Height = height } });
         await teacher.Page.GetByLabel("Lesson or scenario").SelectOptionAsync(new SelectOptionValue { Label = "3. Is the load even? Three strategies" });
-        await Button(teacher.Page, "Teach this").ClickAsync();
-        await Expect(teacher.Page.GetByText("You drive")).ToBeVisibleAsync();
+        await Button(teacher.Page, ClassText.Teach).ClickAsync();
+        await Expect(teacher.Page.GetByText(ClassText.Drives)).ToBeVisibleAsync();
 
-        await teacher.Page.GetByText("Another question").ClickAsync();
-        await teacher.Page.GetByLabel("Bets of this lesson").SelectOptionAsync(new SelectOptionValue { Label = "Which one is the best, and which the worst?" });
-        await Button(teacher.Page, "Open the bet").ClickAsync();
+        await teacher.Page.GetByText(ClassText.OtherBet).ClickAsync();
+        await teacher.Page.GetByLabel(ClassText.ReadyBets).SelectOptionAsync(new SelectOptionValue { Label = "Which one is the best, and which the worst?" });
+        await Button(teacher.Page, ClassText.OpenBet).ClickAsync();
 
         await Expect(wall.Page.Locator(".wall-story")).ToContainTextAsync("Strategy 3");
         await Expect(wall.Page.Locator(".wall-place[data-size]")).ToHaveCountAsync(2);
@@ -41,9 +42,9 @@ public sealed class ClassPictureTests(BrowserFixture fixture) : BrowserTest
         await using var wall = await WatchedPage.OpenAsync(
             fixture, $"/class/{code}/projector", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 1280, Height = 720 } });
         await teacher.Page.GetByLabel("Lesson or scenario").SelectOptionAsync(new SelectOptionValue { Label = "4. Versions that disagree" });
-        await Button(teacher.Page, "Teach this").ClickAsync();
-        await Expect(teacher.Page.GetByText("You drive")).ToBeVisibleAsync();
-        foreach (var step in new[] { "Ask this", "Close the bet", "Show it" })
+        await Button(teacher.Page, ClassText.Teach).ClickAsync();
+        await Expect(teacher.Page.GetByText(ClassText.Drives)).ToBeVisibleAsync();
+        foreach (var step in new[] { ClassText.AskNext, ClassText.CloseBet, ClassText.ShowBet })
         {
             await Button(teacher.Page, step).ClickAsync();
         }
@@ -67,7 +68,7 @@ public sealed class ClassPictureTests(BrowserFixture fixture) : BrowserTest
         await StartAsync(teacher.Page);
         await teacher.Page.GetByLabel("Lesson or scenario").SelectOptionAsync(new SelectOptionValue { Label = "2. The ring: who keeps what" });
         await TeachAsync(teacher.Page);
-        foreach (var step in new[] { "Ask this", "Close the bet", "Show it", "Reveal", "Ask this" })
+        foreach (var step in new[] { ClassText.AskNext, ClassText.CloseBet, ClassText.ShowBet, ClassText.RevealBet, ClassText.AskNext })
         {
             var button = Button(teacher.Page, step);
             await Expect(button).ToBeInViewportAsync(new LocatorAssertionsToBeInViewportOptions { Ratio = 1 });

@@ -1,5 +1,6 @@
 // A class in real browsers: a teacher, two students, a projector.
 using System.Text.RegularExpressions;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static DynamoKv.Tests.Browser.TeacherSteps;
 using static Microsoft.Playwright.Assertions;
@@ -27,34 +28,33 @@ public sealed class ClassTests(BrowserFixture fixture) : BrowserTest
         await Expect(wall.Page.Locator(".wall-caption")).Not.ToBeEmptyAsync();
 
         await OpenBetAsync(teacher.Page, "Who answers first?", "A\n* B\nC");
-        await ann.Page.GetByLabel("2 B").CheckAsync();
-        await bob.Page.GetByLabel("1 A").CheckAsync();
-        await Expect(teacher.Page.GetByText("Open: 2 of 2 have answered.")).ToBeVisibleAsync();
-        await bob.Page.GetByLabel("3 C").CheckAsync();
-        await Expect(bob.Page.GetByText("You chose answer 3.")).ToBeVisibleAsync();
-        await Expect(wall.Page.GetByText("Open: 2 of 2 have answered.")).ToBeVisibleAsync();
-        await Button(teacher.Page, "Close the bet").ClickAsync();
-        await Expect(ann.Page.GetByLabel("3 C")).ToBeDisabledAsync();
+        await Answer(ann.Page, "2 B").CheckAsync();
+        await Answer(bob.Page, "1 A").CheckAsync();
+        await Expect(teacher.Page.GetByText(TextTemplate.Fill(ClassText.BetOpen, 2, 2))).ToBeVisibleAsync();
+        await Answer(bob.Page, "3 C").CheckAsync();
+        await Expect(bob.Page.GetByText(TextTemplate.Fill(ClassText.Answered, 3))).ToBeVisibleAsync();
+        await Expect(wall.Page.GetByText(TextTemplate.Fill(ClassText.BetOpen, 2, 2))).ToBeVisibleAsync();
+        await Button(teacher.Page, ClassText.CloseBet).ClickAsync();
+        await Expect(Answer(ann.Page, "3 C")).ToBeDisabledAsync();
         await Expect(wall.Page.Locator(".bet-chart")).ToHaveCountAsync(0);
-        await Button(teacher.Page, "Reveal").ClickAsync();
-        await Expect(ann.Page.GetByText("You were right.")).ToBeVisibleAsync();
-        await Expect(bob.Page.GetByText("Not this time: answer 2 is right.")).ToBeVisibleAsync();
+        await Button(teacher.Page, ClassText.RevealBet).ClickAsync();
+        await Expect(ann.Page.GetByText(ClassText.RevealedRight)).ToBeVisibleAsync();
+        await Expect(bob.Page.GetByText(TextTemplate.Fill(ClassText.RevealedWrong, 2))).ToBeVisibleAsync();
         await Expect(wall.Page.Locator(".bet-count")).ToHaveTextAsync(["0 of 2", "1 of 2", "1 of 2"]);
         await NobodyIsNamedAsync(wall.Page);
 
         await Expect(Button(ann.Page, "Explore from here")).ToHaveCountAsync(0);
-        await Button(teacher.Page, "Release to explore").ClickAsync();
+        await Button(teacher.Page, ClassText.Release).ClickAsync();
         await Button(ann.Page, "Explore from here").ClickAsync();
-        await Expect(ann.Page.GetByText("a run of your own: do what you like")).ToBeVisibleAsync();
-        await Expect(teacher.Page.GetByText("1 of at most 40 runs of those who explore are open.")).ToBeVisibleAsync();
-        await Button(teacher.Page, "Call back").ClickAsync();
+        await Expect(ann.Page.GetByText("is your own run")).ToBeVisibleAsync();
+        await Expect(teacher.Page.GetByText(TextTemplate.Fill(ClassText.ExploredCount, 1, 40))).ToBeVisibleAsync();
+        await Button(teacher.Page, ClassText.CallBack).ClickAsync();
         await Expect(ann.Page).ToHaveURLAsync(new Regex($"/class/{code}$"));
         await ShowsAsync(ann.Page, moved);
 
-        await Button(teacher.Page, "End the class").ClickAsync();
-        await Button(teacher.Page, "End it").ClickAsync();
-        await Expect(ann.Page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "The class is over" })).ToBeVisibleAsync();
-        await Expect(wall.Page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "The class is over" })).ToBeVisibleAsync();
+        await EndAsync(teacher.Page);
+        await Expect(ann.Page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = ClassText.OverTitle })).ToBeVisibleAsync();
+        await Expect(wall.Page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = ClassText.OverTitle })).ToBeVisibleAsync();
         Assert.All([teacher, ann, bob, wall], watched => watched.AssertClean());
     }
 
@@ -71,16 +71,16 @@ public sealed class ClassTests(BrowserFixture fixture) : BrowserTest
         await using var cem = await JoinAsync(code, "Cem");
         await TeachAsync(teacher.Page);
         await StopAtAsync(teacher.Page, ann.Page, bob.Page, cem.Page);
-        await Button(teacher.Page, "Release to explore").ClickAsync();
+        await Button(teacher.Page, ClassText.Release).ClickAsync();
         await Button(ann.Page, "Explore from here").ClickAsync();
-        await Expect(ann.Page.GetByText("a run of your own: do what you like")).ToBeVisibleAsync();
+        await Expect(ann.Page.GetByText("is your own run")).ToBeVisibleAsync();
         await bob.Page.GotoAsync(fixture.Address + elsewhere);
         await Expect(bob.Page.Locator($"a[href='class/{code}']").First).ToBeVisibleAsync(); // it says which class one is in
         var second = await bob.Page.Context.NewPageAsync();
         await second.GotoAsync(fixture.Address + "/scenarios");
         await Expect(second.Locator($"a[href='class/{code}']").First).ToBeVisibleAsync();
 
-        await Button(teacher.Page, "Call back").ClickAsync();
+        await Button(teacher.Page, ClassText.CallBack).ClickAsync();
         foreach (var page in (IPage[])[ann.Page, bob.Page, cem.Page, second])
         {
             await Expect(page).ToHaveURLAsync(new Regex($"/class/{code}$"));
@@ -96,22 +96,22 @@ public sealed class ClassTests(BrowserFixture fixture) : BrowserTest
         await TeachAsync(teacher.Page);
         var at = await StopAtAsync(teacher.Page, ann.Page);
         await OpenBetAsync(teacher.Page, "Is it saved?", "yes\nno");
-        await ann.Page.GetByLabel("1 yes").CheckAsync();
-        await Expect(ann.Page.GetByText("You chose answer 1.")).ToBeVisibleAsync();
+        await Answer(ann.Page, "1 yes").CheckAsync();
+        await Expect(ann.Page.GetByText(TextTemplate.Fill(ClassText.Answered, 1))).ToBeVisibleAsync();
 
         await ann.Page.ReloadAsync();
-        await Expect(ann.Page.GetByText("You are Ann.")).ToBeVisibleAsync();
-        await Expect(ann.Page.GetByLabel("1 yes")).ToBeCheckedAsync();
+        await Expect(ann.Page.GetByText(TextTemplate.Fill(ClassText.YouAre, "Ann"))).ToBeVisibleAsync();
+        await Expect(Answer(ann.Page, "1 yes")).ToBeCheckedAsync();
         await ShowsAsync(ann.Page, at);
 
         var page = await teacher.Page.Context.NewPageAsync();
         await teacher.Page.CloseAsync();
-        await ann.Page.GetByLabel("2 no").CheckAsync();
+        await Answer(ann.Page, "2 no").CheckAsync();
         await page.GotoAsync(fixture.Address + "/class");
-        await Expect(page.GetByText("Open: 1 of 1 have answered.")).ToBeVisibleAsync();
-        await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "Go on in the workbench" }).ClickAsync();
+        await Expect(page.GetByText(TextTemplate.Fill(ClassText.BetOpen, 1, 1))).ToBeVisibleAsync();
+        await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = ClassText.Drive }).ClickAsync();
         await PlayPage.IsAtAsync(page, at);
-        await Expect(page.GetByText("You drive: all see your moment, views and key.")).ToBeVisibleAsync();
+        await Expect(page.GetByText(ClassText.Drives)).ToBeVisibleAsync();
         await PlayPage.TimeButton(page, "Step back").ClickAsync();
         await ShowsAsync(ann.Page, at - 1);
         ann.AssertClean();
@@ -122,24 +122,24 @@ public sealed class ClassTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await WatchedPage.OpenAsync(fixture, "/class/BBBBBB");
         var page = watched.Page;
-        await Expect(page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "There is no such class" })).ToBeVisibleAsync();
-        await page.GetByLabel("Code of the class").FillAsync("AEIOU");
-        await page.GetByLabel("Code of the class").PressAsync("Enter");
-        await Expect(page.GetByText("A code has 6 letters")).ToBeVisibleAsync();
+        await Expect(page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = ClassText.WrongTitle })).ToBeVisibleAsync();
+        await page.GetByLabel(ClassText.CodeField).FillAsync("AEIOU");
+        await page.GetByLabel(ClassText.CodeField).PressAsync("Enter");
+        await Expect(page.GetByText(TextTemplate.Fill(ClassText.NoCode, 6))).ToBeVisibleAsync();
 
         await using var teacher = await WatchedPage.OpenAsync(fixture, "/class");
         var code = await StartAsync(teacher.Page);
-        await page.GetByLabel("Code of the class").FillAsync(code[..3].ToLowerInvariant() + " " + code[3..]);
-        await page.GetByLabel("Code of the class").PressAsync("Enter");
+        await page.GetByLabel(ClassText.CodeField).FillAsync(code[..3].ToLowerInvariant() + " " + code[3..]);
+        await page.GetByLabel(ClassText.CodeField).PressAsync("Enter");
         await Expect(page.GetByLabel("Nickname")).ToBeVisibleAsync();
         await page.GetByLabel("Nickname").FillAsync("=cmd");
         await page.GetByLabel("Nickname").PressAsync("Enter");
-        await Expect(page.GetByText("A nickname begins with a letter or a digit")).ToBeVisibleAsync();
+        await Expect(page.GetByText(ClassText.RefusedOddNickname)).ToBeVisibleAsync();
 
         await EndAsync(teacher.Page);
-        await Expect(page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "The class is over" })).ToBeVisibleAsync();
+        await Expect(page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = ClassText.OverTitle })).ToBeVisibleAsync();
         await page.ReloadAsync();
-        await Expect(page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "The class is over" })).ToBeVisibleAsync();
+        await Expect(page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = ClassText.OverTitle })).ToBeVisibleAsync();
         Assert.All([watched, teacher], each => each.AssertClean());
     }
 
@@ -154,7 +154,7 @@ public sealed class ClassTests(BrowserFixture fixture) : BrowserTest
         await using var bob = await JoinAsync(two, "Ann");
         await TeachAsync(first.Page);
         var at = await StopAtAsync(first.Page, ann.Page);
-        await Expect(bob.Page.GetByText("Nothing is shown yet")).ToBeVisibleAsync();
+        await Expect(bob.Page.GetByText(ClassText.NothingShown)).ToBeVisibleAsync();
         await TeachAsync(second.Page);
         await StopAtAsync(second.Page, bob.Page);
         await OpenBetAsync(second.Page, "Only here?", "yes\nno");
@@ -162,10 +162,10 @@ public sealed class ClassTests(BrowserFixture fixture) : BrowserTest
         await ShowsAsync(ann.Page, at);
 
         await EndAsync(second.Page);
-        await Expect(bob.Page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "The class is over" })).ToBeVisibleAsync();
+        await Expect(bob.Page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = ClassText.OverTitle })).ToBeVisibleAsync();
         await PlayPage.TimeButton(first.Page, "Step back").ClickAsync();
         await ShowsAsync(ann.Page, at - 1);
-        await Expect(ann.Page.GetByText("No bet yet.")).ToBeVisibleAsync();
+        await Expect(ann.Page.GetByText(ClassText.NoBet)).ToBeVisibleAsync();
     }
 
     [Fact]
@@ -181,20 +181,20 @@ public sealed class ClassTests(BrowserFixture fixture) : BrowserTest
         await ann.Page.GetByLabel("Nickname").FocusAsync();
         await ann.Page.Keyboard.TypeAsync("Ann");
         await ann.Page.Keyboard.PressAsync("Enter");
-        await Expect(ann.Page.GetByText("You are Ann.")).ToBeVisibleAsync();
-        await Button(teacher.Page, "Teach this").PressAsync("Enter");
-        await Expect(teacher.Page.GetByText("You drive")).ToBeVisibleAsync();
+        await Expect(ann.Page.GetByText(TextTemplate.Fill(ClassText.YouAre, "Ann"))).ToBeVisibleAsync();
+        await Button(teacher.Page, ClassText.Teach).PressAsync("Enter");
+        await Expect(teacher.Page.GetByText(ClassText.Drives)).ToBeVisibleAsync();
         await StopAtAsync(teacher.Page, ann.Page);
         await OpenBetAsync(teacher.Page, "Which?", "this\nthat");
-        await ann.Page.GetByLabel("1 this").FocusAsync();
+        await Answer(ann.Page, "1 this").FocusAsync();
         await ann.Page.Keyboard.PressAsync("Space");
-        await Expect(ann.Page.GetByText("You chose answer 1.")).ToBeVisibleAsync();
+        await Expect(ann.Page.GetByText(TextTemplate.Fill(ClassText.Answered, 1))).ToBeVisibleAsync();
         await IsForEverybodyAsync(ann.Page);
         await IsForEverybodyAsync(teacher.Page);
-        await Button(teacher.Page, "Close the bet").PressAsync("Enter");
-        await Expect(ann.Page.GetByLabel("2 that")).ToBeHiddenAsync(); // it makes room for the picture
-        await Expect(ann.Page.GetByLabel("1 this")).ToBeVisibleAsync();
-        await Expect(Button(teacher.Page, "Reveal")).ToBeFocusedAsync();
+        await Button(teacher.Page, ClassText.CloseBet).PressAsync("Enter");
+        await Expect(Answer(ann.Page, "2 that")).ToBeHiddenAsync(); // it makes room for the picture
+        await Expect(Answer(ann.Page, "1 this")).ToBeVisibleAsync();
+        await Expect(Button(teacher.Page, ClassText.RevealBet)).ToBeFocusedAsync();
         await teacher.Page.Keyboard.PressAsync("Enter");
         await Expect(ann.Page.Locator(".bet-chart")).ToBeVisibleAsync();
         await IsForEverybodyAsync(ann.Page);
@@ -212,7 +212,7 @@ public sealed class ClassTests(BrowserFixture fixture) : BrowserTest
         var watched = await WatchedPage.OpenAsync(fixture, $"/class/{code}");
         await watched.Page.GetByLabel("Nickname").FillAsync(name);
         await Button(watched.Page, "Join").ClickAsync();
-        await Expect(watched.Page.GetByText($"You are {name}.")).ToBeVisibleAsync();
+        await Expect(watched.Page.GetByText(TextTemplate.Fill(ClassText.YouAre, name))).ToBeVisibleAsync();
         return watched;
     }
 
@@ -228,22 +228,25 @@ public sealed class ClassTests(BrowserFixture fixture) : BrowserTest
         return at;
     }
 
+    private static ILocator Answer(IPage page, string label) => page.Locator(".bet-options").GetByLabel(label);
+
     private static Task ShowsAsync(IPage follower, long number) =>
         Expect(follower.Locator(".student-place")).ToContainTextAsync($"event {number} of");
 
     private static async Task OpenBetAsync(IPage page, string question, string options)
     {
         await page.EvaluateAsync("() => document.querySelectorAll('.desk-other').forEach(form => { form.open = true; })"); // closed where the lesson has bets of its own
-        await page.GetByLabel("Question").FillAsync(question);
-        await page.GetByLabel("Answers, one a line").FillAsync(options);
-        await Button(page, "Open the bet").PressAsync("Enter");
-        await Expect(page.GetByText("have answered.")).ToBeVisibleAsync();
+        await page.GetByLabel(ClassText.Question, new PageGetByLabelOptions { Exact = true }).FillAsync(question);
+        await page.GetByLabel(ClassText.Options).FillAsync(options);
+        await Button(page, ClassText.OpenBet).PressAsync("Enter");
+        await Expect(page.GetByText("Voting is open.")).ToBeVisibleAsync();
     }
 
     private static async Task EndAsync(IPage page)
     {
-        await Button(page, "End the class").ClickAsync();
-        await Button(page, "End it").ClickAsync();
+        await Button(page, ClassText.End).ClickAsync();
+        await Expect(page.GetByText(ClassText.EndQuestion)).ToBeVisibleAsync(); // the confirmation button has the same label
+        await Button(page, ClassText.EndNow).ClickAsync();
     }
 
     private static async Task NobodyIsNamedAsync(IPage wall)

@@ -1,5 +1,6 @@
 // The cluster changes under a person's hands, in a real browser.
 using System.Text.RegularExpressions;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -15,11 +16,11 @@ public sealed class ClusterTests(BrowserFixture fixture) : BrowserTest
         var members = PlayPage.Panel(watched.Page, "Members");
 
         await PlayPage.ButtonIn(members, "Plan join").ClickAsync();
-        await Expect(members.GetByText("Planned at A").First).ToBeVisibleAsync();
+        await Expect(members.GetByText(TextTemplate.Fill(ClusterText.PlanTitle, "A")).First).ToBeVisibleAsync();
         await PlayPage.ButtonIn(members, "Commit").ClickAsync();
 
         await Expect(watched.Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new Regex("^Node F: up") }).First).ToBeVisibleAsync();
-        await Expect(PlayPage.Panel(watched.Page, "Keys that change owner").GetByText(new Regex("→ F$")).First).ToBeVisibleAsync();
+        await Expect(PlayPage.Panel(watched.Page, ClusterText.TransfersTitle).GetByText(new Regex("→ F$")).First).ToBeVisibleAsync();
         watched.AssertClean();
     }
 
@@ -27,7 +28,7 @@ public sealed class ClusterTests(BrowserFixture fixture) : BrowserTest
     public async Task Background_messages_can_be_shown_by_keyboard()
     {
         await using var watched = await OwnRunAsync();
-        var box = watched.Page.GetByRole(AriaRole.Checkbox, new PageGetByRoleOptions { Name = "gossip and pings" });
+        var box = watched.Page.GetByRole(AriaRole.Checkbox, new PageGetByRoleOptions { Name = ClusterText.LegendBackground });
 
         await Expect(box).Not.ToBeCheckedAsync();
         await box.FocusAsync();

@@ -27,11 +27,11 @@ public sealed class CompareTests(BrowserFixture fixture) : BrowserTest
         await using var watched = await WatchedPage.OpenOnPhoneAsync(fixture, $"/compare?a={one}&b={other}", scheme);
         var page = watched.Page;
 
-        await Expect(page.GetByText("part at line").First).ToBeVisibleAsync();
+        await Expect(page.GetByText("diverge at event").First).ToBeVisibleAsync();
         await Expect(page.GetByRole(AriaRole.Img, new() { NameRegex = new($"{other}: median") }).First).ToBeVisibleAsync();
         await Expect(page.Locator(".flow-side svg.flow-svg")).ToHaveCountAsync(2);
         var before = await page.Locator(".flow-side h3").First.InnerTextAsync();
-        await page.GetByLabel("Both up to").FocusAsync();
+        await page.GetByLabel("Show both runs up to").FocusAsync();
         await page.Keyboard.PressAsync("End");
         await Expect(page.Locator(".flow-side h3").First).Not.ToHaveTextAsync(before);
         await Accessibility.HasNoSeriousFindingAsync(page);

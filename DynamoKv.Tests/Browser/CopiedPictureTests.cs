@@ -1,4 +1,5 @@
 // A picture with its sentence, for a slide or a message.
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -19,9 +20,15 @@ public sealed class CopiedPictureTests(BrowserFixture fixture) : BrowserTest
         }
         """;
 
+    /// <summary>Each page, and the button that makes its copy button appear.</summary>
+    public static TheoryData<string, string> Pages => new()
+    {
+        { "/?run=", TextTemplate.Fill(StoryText.DoSave, "milk", "cart:you") },
+        { "/lab/", LabText.MoreLabel },
+    };
+
     [Theory]
-    [InlineData("/?run=", "Save “milk” as cart:you")]
-    [InlineData("/lab/", "More for this run")]
+    [MemberData(nameof(Pages))]
     public async Task It_is_put_on_the_clipboard_with_the_ring_on_it(string path, string before)
     {
         await using var watched = await WatchedPage.OpenAsync(
@@ -30,9 +37,9 @@ public sealed class CopiedPictureTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.Locator(".node")).ToHaveCountAsync(5);
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = before }).ClickAsync();
 
-        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new("^Copy (this|the) picture") }).First.ClickAsync();
+        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new("^Copy (image|the .+ view as an image)") }).First.ClickAsync();
 
-        await Expect(page.GetByText("The picture is on the clipboard, with its sentence.")).ToBeVisibleAsync();
+        await Expect(page.GetByText(PlayText.PictureCopied)).ToBeVisibleAsync();
         var copied = await page.EvaluateAsync<int[]>(Read);
         Assert.Equal([1200, 630], copied[..2]);
         Assert.True(copied[2] > 5, $"{copied[2]} colours: no ring is on it.");

@@ -1,5 +1,6 @@
 // The Play page for everyone: themes, narrow screens, keyboard, assistive technology.
 using System.Text.RegularExpressions;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -40,7 +41,7 @@ public sealed class EveryoneTests(BrowserFixture fixture) : BrowserTest
         await PlayPage.IsAtWorkAsync(watched.Page);
 
         Assert.Equal(375, await watched.Page.EvaluateAsync<int>("() => Math.max(document.documentElement.scrollWidth, 375)"));
-        await Expect(PlayPage.ButtonIn(PlayPage.Panel(watched.Page, "Ask the cluster"), "Put")).ToBeVisibleAsync();
+        await Expect(PlayPage.ButtonIn(PlayPage.Panel(watched.Page, RequestText.Title), "Put")).ToBeVisibleAsync();
         watched.AssertClean();
     }
 
@@ -66,9 +67,9 @@ public sealed class EveryoneTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await OpenAsync(ColorScheme.Light);
 
-        await watched.Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Show as a table" }).ClickAsync();
+        await watched.Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = PlayText.ShowTable }).ClickAsync();
 
-        await Expect(watched.Page.GetByRole(AriaRole.Table).Filter(new LocatorFilterOptions { HasTextRegex = new Regex("Share") })).ToBeVisibleAsync();
+        await Expect(watched.Page.GetByRole(AriaRole.Table).Filter(new LocatorFilterOptions { HasTextRegex = new Regex(PlayText.ShareColumn) })).ToBeVisibleAsync();
         watched.AssertClean();
     }
 

@@ -1,6 +1,8 @@
 // The pages of experiments in a real browser: started by keys, followed, left alone, cancelled, read.
 using System.Text.RegularExpressions;
+using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Tests.Browser.Workbench;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -30,15 +32,15 @@ public sealed partial class ExperimentTests(BrowserFixture fixture) : BrowserTes
         await Expect(found).ToContainTextAsync(RateText());
         Assert.True(await DoneAsync(found) >= before);
         await Act(found, "Cancel").PressAsync("Enter");
-        await Expect(found).ToContainTextAsync("■ cancelled");
+        await Expect(found).ToContainTextAsync($"■ {ExperimentText.Cancelled}");
         var kept = await DoneOfResultsAsync(watched.Page);
         Assert.True(kept > 0, "What was done is gone.");
 
-        await Act(NewestRow(watched.Page), "Go on").PressAsync("Enter");
+        await Act(NewestRow(watched.Page), ExperimentText.Resume).PressAsync("Enter");
         await Expect(NewestRow(watched.Page)).ToContainTextAsync(RateText());
         Assert.True(await DoneAsync(NewestRow(watched.Page)) > kept);
         await Act(NewestRow(watched.Page), "Cancel").PressAsync("Enter");
-        await Expect(NewestRow(watched.Page)).ToContainTextAsync("■ cancelled");
+        await Expect(NewestRow(watched.Page)).ToContainTextAsync($"■ {ExperimentText.Cancelled}");
         watched.AssertClean();
     }
 
@@ -50,11 +52,11 @@ public sealed partial class ExperimentTests(BrowserFixture fixture) : BrowserTes
         await using var watched = await OpenAsync("/experiments", onPhone: scheme);
         var page = watched.Page;
         await StartByKeysAsync(page, "p:figure-3", isFull: false);
-        await Expect(NewestRow(page)).ToContainTextAsync("✓ done");
+        await Expect(NewestRow(page)).ToContainTextAsync($"✓ {ExperimentText.Done}");
         await IsForEveryoneAsync(page);
 
         await GoAsync(page, NewestRow(page).GetByRole(AriaRole.Link));
-        await Expect(page.GetByText("Agrees: ✓ yes")).ToBeVisibleAsync();
+        await Expect(page.GetByText(TextTemplate.Fill(ExperimentText.Verdict, "✓ yes"))).ToBeVisibleAsync();
         await PlayPage.ButtonIn(page.Locator("main"), "Prepare downloads").PressAsync("Enter");
         var download = await page.RunAndWaitForDownloadAsync(() => page.GetByRole(AriaRole.Link, new() { Name = "figure-3.json" }).PressAsync("Enter"));
         Assert.Contains("\"agrees\": \"yes\"", await File.ReadAllTextAsync(await download.PathAsync(), TestContext.Current.CancellationToken), StringComparison.Ordinal);
@@ -70,14 +72,14 @@ public sealed partial class ExperimentTests(BrowserFixture fixture) : BrowserTes
         await using var watched = await OpenAsync("/experiments", onPhone: scheme);
         var page = watched.Page;
         await StartByKeysAsync(page, "s:three-partition-strategies", isFull: false);
-        await Expect(NewestRow(page)).ToContainTextAsync("✓ done");
+        await Expect(NewestRow(page)).ToContainTextAsync($"✓ {ExperimentText.Done}");
         await GoAsync(page, NewestRow(page).GetByRole(AriaRole.Link));
         await Expect(page.GetByRole(AriaRole.Img).First).ToBeVisibleAsync();
         await IsForEveryoneAsync(page);
 
         await GoAsync(page, page.GetByRole(AriaRole.Link, new() { Name = "Matrix and comparison" }));
-        await Choice(page, "Figure").SelectOptionAsync("get p50, ms");
-        await Expect(page.Locator(".matrix caption")).ToHaveTextAsync("get p50, ms");
+        await Choice(page, ExperimentText.FigureChoice).SelectOptionAsync("get p50, ms");
+        await Expect(page.Locator(".matrix caption")).ToHaveTextAsync(CellFigure.LabelOf("get p50, ms"));
         await IsForEveryoneAsync(page);
         watched.AssertClean();
     }
@@ -99,8 +101,8 @@ public sealed partial class ExperimentTests(BrowserFixture fixture) : BrowserTes
     private static async Task StartByKeysAsync(IPage page, string what, bool isFull)
     {
         var before = await page.Locator("tbody tr").CountAsync();
-        await Choice(page, "What").FocusAsync();
-        await Choice(page, "What").SelectOptionAsync(what);
+        await Choice(page, ExperimentText.What).FocusAsync();
+        await Choice(page, ExperimentText.What).SelectOptionAsync(what);
         if (isFull)
         {
             await page.Keyboard.PressAsync("Tab");
@@ -139,7 +141,7 @@ public sealed partial class ExperimentTests(BrowserFixture fixture) : BrowserTes
         return watched;
     }
 
-    [GeneratedRegex("[1-9][0-9,]* of [0-9,]+ parts, [0-9.]+ a second, [0-9]+ (s|min) left")]
+    [GeneratedRegex("[1-9][0-9,]* of [0-9,]+ parts, [0-9.]+ per second, [0-9]+ (s|min) remaining")]
     private static partial Regex RateText();
 
     [GeneratedRegex("([0-9,]+) of [0-9,]+ parts")]

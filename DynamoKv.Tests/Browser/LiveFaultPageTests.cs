@@ -1,6 +1,7 @@
 // The page of a real node that was started to be broken: who may do it, how it is shown, and that it ends.
 using System.Security.Cryptography;
 using DynamoKv.Tests.Hosting.Chaos;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -17,25 +18,25 @@ public sealed class LiveFaultPageTests(BrowserFixture fixture) : BrowserTest
 
         await using (var ruler = await SignInAsync(browser, node, "ruler"))
         {
-            var tools = PlayPage.Panel(ruler.Page, "Break something");
-            await ruler.Page.GetByLabel("Name of the cluster").FillAsync("dynamokv");
-            await Expect(PlayPage.ButtonIn(PlayPage.Panel(ruler.Page, "Ask the cluster"), "Put")).ToBeEnabledAsync();
-            await Expect(PlayPage.ButtonIn(tools, "Slow disk of node-1")).ToBeDisabledAsync();
-            await Expect(tools.GetByTitle("lacks the scope chaos").First).ToBeAttachedAsync();
+            var tools = PlayPage.Panel(ruler.Page, FaultText.FaultsTitle);
+            await ruler.Page.GetByLabel(LiveText.GateLabel).FillAsync("dynamokv");
+            await Expect(PlayPage.ButtonIn(PlayPage.Panel(ruler.Page, RequestText.Title), "Put")).ToBeEnabledAsync();
+            await Expect(PlayPage.ButtonIn(tools, TextTemplate.Fill(FaultText.DiskDo, "node-1"))).ToBeDisabledAsync();
+            await Expect(tools.GetByTitle("required scope: chaos").First).ToBeAttachedAsync();
         }
 
         await using var breaker = await SignInAsync(browser, node, "breaker");
-        var panel = PlayPage.Panel(breaker.Page, "Break something");
-        await Expect(PlayPage.ButtonIn(panel, "Slow disk of node-1")).ToBeDisabledAsync();
-        await breaker.Page.GetByLabel("Name of the cluster").FillAsync("dynamokv");
-        await panel.GetByLabel("Each fault ends by itself after").SelectOptionAsync("300"); // it is not to end while it is looked at
-        await PlayPage.ButtonIn(panel, "Slow disk of node-1").ClickAsync();
-        await Expect(panel.GetByText("a slow disk at node-1").First).ToBeVisibleAsync();
+        var panel = PlayPage.Panel(breaker.Page, FaultText.FaultsTitle);
+        await Expect(PlayPage.ButtonIn(panel, TextTemplate.Fill(FaultText.DiskDo, "node-1"))).ToBeDisabledAsync();
+        await breaker.Page.GetByLabel(LiveText.GateLabel).FillAsync("dynamokv");
+        await panel.GetByLabel(FaultText.Lasts).SelectOptionAsync("300"); // it is not to end while it is looked at
+        await PlayPage.ButtonIn(panel, TextTemplate.Fill(FaultText.DiskDo, "node-1")).ClickAsync();
+        await Expect(panel.GetByText("a slow disk on node-1").First).ToBeVisibleAsync();
         await Accessibility.HasNoSeriousFindingAsync(breaker.Page);
         await panel.GetByRole(AriaRole.Listitem).GetByRole(AriaRole.Button).ClickAsync();
-        await Expect(panel.GetByText("No fault is in force.")).ToBeVisibleAsync();
+        await Expect(panel.GetByText(FaultText.HealNone)).ToBeVisibleAsync();
 
-        Assert.Contains(node.Audit, line => line.Contains("by the-breaker from 127.0.0.1, on the page of node-1", StringComparison.Ordinal));
+        Assert.Contains(node.Audit, line => line.Contains("by the-breaker from 127.0.0.1, using the web interface of node-1", StringComparison.Ordinal));
         breaker.AssertClean();
     }
 
@@ -45,7 +46,7 @@ public sealed class LiveFaultPageTests(BrowserFixture fixture) : BrowserTest
         await watched.Page.GetByLabel("Access token").FillAsync(token);
         await watched.Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Sign in" }).ClickAsync();
         await watched.Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "All tools", Exact = true }).ClickAsync();
-        await Expect(PlayPage.Panel(watched.Page, "Break something")).ToBeVisibleAsync();
+        await Expect(PlayPage.Panel(watched.Page, FaultText.FaultsTitle)).ToBeVisibleAsync();
         return watched;
     }
 

@@ -1,6 +1,7 @@
 // Texts that are pasted and too long, and keys that no path can hold, in a real browser.
 using System.Text.RegularExpressions;
 using DynamoKv.Web.Components.Scenarios;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -16,7 +17,7 @@ public sealed class LongTextTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await OpenAsync("/scenarios/new/edit");
         var page = watched.Page;
-        var text = page.GetByLabel("Text (YAML, or JSON)");
+        var text = page.GetByLabel(EditorText.TextLabel);
         await Expect(text).ToHaveValueAsync(new Regex("name: my-scenario"));
         var notes = string.Concat(Enumerable.Repeat("# a line of notes, long enough\n", 5_000));
         var pasted = FreshScenario.Text + notes + "# the end";
@@ -24,7 +25,7 @@ public sealed class LongTextTests(BrowserFixture fixture) : BrowserTest
         await PasteAsync(page, text, pasted);
 
         await Expect(text).ToHaveValueAsync(pasted);
-        await Expect(page.Locator(".problems")).ToContainTextAsync($"{pasted.Length:N0} characters, and 32,000 are the most.");
+        await Expect(page.Locator(".problems")).ToContainTextAsync($"{pasted.Length:N0} characters, but the limit is 32,000.");
         await Expect(PlayPage.ButtonIn(page.Locator("main"), "Save")).ToBeDisabledAsync();
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "More", Exact = true }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "Help", Exact = true }).ClickAsync();
@@ -34,7 +35,7 @@ public sealed class LongTextTests(BrowserFixture fixture) : BrowserTest
         await Expect(PlayPage.ButtonIn(page.Locator("main"), "Save")).ToBeDisabledAsync();
 
         await PasteAsync(page, text, FreshScenario.Text);
-        await Expect(page.GetByText("Nothing is wrong:")).ToBeVisibleAsync();
+        await Expect(page.Locator(".problems").GetByText("The scenario is valid")).ToBeVisibleAsync();
         watched.AssertClean();
     }
 
@@ -46,12 +47,11 @@ public sealed class LongTextTests(BrowserFixture fixture) : BrowserTest
         var (value, note) = (page.Locator("#request-value"), page.Locator("#paste-note"));
 
         await PasteAsync(page, value, new string('x', 200_000));
-        await Expect(note).ToContainTextAsync("Nothing was pasted");
-        await Expect(note).ToContainTextAsync("200,000 characters, and 32,000 are the most.");
+        await Expect(note).ToContainTextAsync(TextTemplate.Fill(ShellText.PasteTooLong, "200,000", "32,000"));
         await Expect(value).ToHaveValueAsync("");
 
         await PasteAsync(page, value, "milk\nbread\n");
-        await Expect(note).ToContainTextAsync("the line breaks of what you pasted became blanks");
+        await Expect(note).ToContainTextAsync(ShellText.PasteLines);
         await PasteAsync(page, value, new string('y', 5_000));
         await value.PressAsync("Enter");
         await Expect(page.Locator(Versions)).ToContainTextAsync(new string('y', 5_000));
@@ -72,8 +72,8 @@ public sealed class LongTextTests(BrowserFixture fixture) : BrowserTest
         await using var watched = await OpenAsync("/keys");
         var page = watched.Page;
 
-        await page.GetByLabel("Begins with").FillAsync(key.TrimEnd());
-        await page.GetByLabel("Begins with").PressAsync("Enter");
+        await page.GetByLabel(KeyText.Prefix).FillAsync(key.TrimEnd());
+        await page.GetByLabel(KeyText.Prefix).PressAsync("Enter");
         var link = new PageGetByRoleOptions { Name = title["Key ".Length..], Exact = true };
         await page.GetByRole(AriaRole.Link, link).ClickAsync();
 

@@ -1,5 +1,6 @@
 // The pages around a run, for everyone: themes, narrow screens, keyboard; and the way from a written scenario to the lab.
 using System.Text.RegularExpressions;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -44,28 +45,28 @@ public sealed class PagesTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await WatchedPage.OpenAsync(fixture, "/scenarios/new/edit");
         var page = watched.Page;
-        var text = page.GetByLabel("Text (YAML, or JSON)");
+        var text = page.GetByLabel(EditorText.TextLabel);
         await Expect(text).ToHaveValueAsync(new Regex("name: my-scenario"));
 
         await text.FocusAsync();
         await page.Keyboard.PressAsync("Control+A");
         await page.Keyboard.InsertTextAsync("dynamokv: 1\nname: by-keyboard\nuntil: 5s\nfautls:\n");
         await Expect(page.GetByText("Line 4").First).ToBeVisibleAsync();
-        await Expect(PlayPage.ButtonIn(page.Locator("main"), "Run it")).ToBeDisabledAsync();
+        await Expect(PlayPage.ButtonIn(page.Locator("main"), EditorText.Run)).ToBeDisabledAsync();
 
         await page.Keyboard.PressAsync("Control+A");
         await page.Keyboard.InsertTextAsync("dynamokv: 1\nname: by-keyboard\nuntil: 5s\nworkload:\n");
         await page.Keyboard.PressAsync("Tab");
         await page.Keyboard.InsertTextAsync("clients: 2\n");
         await Expect(page.GetByLabel("Name", new PageGetByLabelOptions { Exact = true })).ToHaveValueAsync("by-keyboard");
-        await Expect(page.GetByText("Nothing is wrong:")).ToBeVisibleAsync();
+        await Expect(page.Locator(".problems").GetByText("The scenario is valid")).ToBeVisibleAsync();
         await page.Keyboard.PressAsync("Escape");
         await page.Keyboard.PressAsync("Tab");
         await Expect(text).Not.ToBeFocusedAsync();
 
         await PlayPage.ButtonIn(page.Locator("main"), "Save").PressAsync("Enter");
         await Expect(page).ToHaveURLAsync(new Regex("/scenarios/my\\.by-keyboard/edit$"));
-        await PlayPage.ButtonIn(page.Locator("main"), "Run it").PressAsync("Enter");
+        await PlayPage.ButtonIn(page.Locator("main"), EditorText.Run).PressAsync("Enter");
         await Expect(page).ToHaveURLAsync(new Regex("/lab/run-[0-9]+"));
         await Expect(page.GetByText("by-keyboard").First).ToBeVisibleAsync();
         watched.AssertClean();
@@ -77,14 +78,14 @@ public sealed class PagesTests(BrowserFixture fixture) : BrowserTest
         await using var watched = await WatchedPage.OpenAsync(fixture, "/settings", new BrowserNewContextOptions { ColorScheme = ColorScheme.Light });
         var page = watched.Page;
         await page.GetByLabel("Dark", new PageGetByLabelOptions { Exact = true }).CheckAsync();
-        await page.GetByLabel("Letters act on the page").UncheckAsync();
-        await page.GetByLabel("Nothing moves").CheckAsync();
+        await page.GetByLabel(SettingsText.LettersOn).UncheckAsync();
+        await page.GetByLabel(SettingsText.MotionOff).CheckAsync();
         await Expect(page.Locator("html[data-letters=off][data-motion=off] .shell.is-dark")).ToBeVisibleAsync(); // all three have arrived
 
         await page.ReloadAsync();
         await Expect(page.Locator(".shell.is-dark")).ToBeVisibleAsync();
         await Expect(page.Locator("html[data-letters=off][data-motion=off]")).ToHaveCountAsync(1);
-        await page.GetByLabel("Large type on a light ground").CheckAsync();
+        await page.GetByLabel(SettingsText.ProjectorOn).CheckAsync();
         await Expect(page.Locator("html[data-type=projector] .shell.is-light")).ToBeVisibleAsync();
         watched.AssertClean();
     }
@@ -94,7 +95,7 @@ public sealed class PagesTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await WatchedPage.OpenAsync(
             fixture, "/help", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 375, Height = 700 } });
-        var menu = watched.Page.GetByRole(AriaRole.Navigation, new PageGetByRoleOptions { Name = "Pages", Exact = true });
+        var menu = watched.Page.GetByRole(AriaRole.Navigation, new PageGetByRoleOptions { Name = NavText.Label, Exact = true });
         await menu.GetByRole(AriaRole.Button).PressAsync("Enter");
         await menu.GetByRole(AriaRole.Link, new LocatorGetByRoleOptions { Name = "Lessons" }).PressAsync("Enter");
 
@@ -112,6 +113,6 @@ public sealed class PagesTests(BrowserFixture fixture) : BrowserTest
     {
         await page.GotoAsync(fixture.Address + path);
         await Expect(page.Locator("main h1")).ToBeVisibleAsync();
-        await Expect(page.GetByText("Asking the nodes")).ToHaveCountAsync(0);
+        await Expect(page.GetByText(KeyText.Loading)).ToHaveCountAsync(0);
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Architecture;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Views;
 using Microsoft.Playwright;
 
@@ -146,7 +147,7 @@ public sealed class Pictures(BrowserFixture fixture) : BrowserTest
                 ViewportSize = new ViewportSize { Width = 1280, Height = 720 },
             });
             await PlayPage.IsOpenAsync(watched.Page);
-            await watched.Page.GetByText(new Regex("^Save “milk”")).ClickAsync();
+            await watched.Page.GetByText(TextTemplate.Fill(StoryText.DoSave, "milk", "cart:you")).ClickAsync();
             await watched.Page.GetByText(new Regex("^Crash [A-E]$")).ClickAsync();
             await Assertions.Expect(watched.Page.Locator(".headline")).ToContainTextAsync("is down");
             await watched.Page.ScreenshotAsync(new PageScreenshotOptions { Path = path });

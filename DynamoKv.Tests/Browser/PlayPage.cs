@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -25,7 +26,7 @@ internal static partial class PlayPage
         Panel(page, "Nodes").GetByRole(AriaRole.Button, new LocatorGetByRoleOptions { NameRegex = new Regex($"^Node {node}: {state}") });
 
     /// <summary>A button of the panel that moves time.</summary>
-    public static ILocator TimeButton(IPage page, string name) => ButtonIn(Panel(page, "Time"), name);
+    public static ILocator TimeButton(IPage page, string name) => ButtonIn(Panel(page, TransportText.Title), name);
 
     /// <summary>A button by the whole of its name.</summary>
     public static ILocator ButtonIn(ILocator panel, string name) =>
@@ -56,7 +57,7 @@ internal static partial class PlayPage
     public static async Task OpenOwnRunAsync(IPage page)
     {
         await IsAtWorkAsync(page);
-        await page.GetByText("Open a run of my own").First.PressAsync("Enter"); // a click could miss: the side column is still unfolding
+        await page.GetByText(PlayText.OpenOwn).First.PressAsync("Enter"); // a click could miss: the side column is still unfolding
         await page.WaitForURLAsync(new Regex("/lab/"));
         await Expect(page.GetByRole(AriaRole.Status).GetByText(new Regex("^run-"))).ToBeVisibleAsync(); // the address changes before the page does
         await IsAtWorkAsync(page);
@@ -73,22 +74,22 @@ internal static partial class PlayPage
     /// <summary>The event that the page shows.</summary>
     public static async Task<long> PositionAsync(IPage page)
     {
-        var text = await Panel(page, "Time").GetByText(PositionText()).InnerTextAsync();
+        var text = await Panel(page, TransportText.Title).GetByText(PositionText()).InnerTextAsync();
         return long.Parse(PositionText().Match(text).Groups[1].Value, CultureInfo.InvariantCulture);
     }
 
     /// <summary>Waits until the page shows an event.</summary>
     public static Task IsAtAsync(IPage page, long number) =>
-        Expect(Panel(page, "Time").GetByText(PositionText())).ToContainTextAsync($"event {number} of");
+        Expect(Panel(page, TransportText.Title).GetByText(PositionText())).ToContainTextAsync($"event {number} of");
 
     /// <summary>Waits until the page shows another event.</summary>
     public static Task HasLeftAsync(IPage page, long number) =>
-        Expect(Panel(page, "Time").GetByText(PositionText())).Not.ToContainTextAsync($"event {number} of");
+        Expect(Panel(page, TransportText.Title).GetByText(PositionText())).Not.ToContainTextAsync($"event {number} of");
 
     /// <summary>Puts a value through the form.</summary>
     public static async Task PutAsync(IPage page, string key, string value)
     {
-        var form = Panel(page, "Ask the cluster");
+        var form = Panel(page, RequestText.Title);
         await form.GetByLabel("Key", new LocatorGetByLabelOptions { Exact = true }).FillAsync(key);
         await form.GetByLabel("Value", new LocatorGetByLabelOptions { Exact = true }).FillAsync(value);
         await ButtonIn(form, "Put").ClickAsync();

@@ -1,5 +1,6 @@
 // The Play page in a real browser: what one person sees and does.
 using System.Text.RegularExpressions;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -36,16 +37,16 @@ public sealed class PlayTests(BrowserFixture fixture) : BrowserTest
               .map(control => control.ariaLabel ?? control.textContent)
             """);
         Assert.True(controls.Length <= 15, string.Join('\n', controls));
-        foreach (var part in new[] { page.Locator(".headline"), PlayPage.Ring(page), PlayPage.Panel(page, "Time") })
+        foreach (var part in new[] { page.Locator(".headline"), PlayPage.Ring(page), PlayPage.Panel(page, TransportText.Title) })
         {
             await Expect(part).ToBeInViewportAsync(new LocatorAssertionsToBeInViewportOptions { Ratio = 1 });
         }
 
-        await page.GetByText("Save “milk” as cart:you").ClickAsync();
-        await Expect(page.GetByText(new Regex("^Saved: [23] of 3 said yes"))).ToBeVisibleAsync();
+        await page.GetByText(TextTemplate.Fill(StoryText.DoSave, "milk", "cart:you")).ClickAsync();
+        await Expect(page.GetByText(new Regex("^Write acknowledged by [23] of 3"))).ToBeVisibleAsync();
         await page.GetByText(new Regex("^Crash [A-E]$")).ClickAsync();
         await page.GetByText("Read cart:you").ClickAsync();
-        await Expect(page.GetByText("cart:you is not lost")).ToBeVisibleAsync();
+        await Expect(page.GetByText("cart:you survived")).ToBeVisibleAsync();
         watched.AssertClean();
     }
 
@@ -73,7 +74,7 @@ public sealed class PlayTests(BrowserFixture fixture) : BrowserTest
 
         await PlayPage.PutAsync(watched.Page, "tea-form", "green");
 
-        await Expect(watched.Page.GetByText(new Regex("tea-form is saved: [23] of 3 had it by then"))).ToBeVisibleAsync();
+        await Expect(watched.Page.GetByText(new Regex("tea-form was acknowledged by [23] of 3"))).ToBeVisibleAsync();
         await Expect(PlayPage.CaptionsAbout(watched.Page, "tea-form").First).ToBeVisibleAsync();
         watched.AssertClean();
     }
@@ -98,7 +99,7 @@ public sealed class PlayTests(BrowserFixture fixture) : BrowserTest
         await PlayPage.IsAtWorkAsync(page);
         await PlayPage.OpenOwnRunAsync(page);
 
-        var faults = PlayPage.Panel(page, "Break something");
+        var faults = PlayPage.Panel(page, FaultText.FaultsTitle);
         await PlayPage.NodeRow(page, "E").ClickAsync();
         await PlayPage.ButtonIn(faults, "Crash").ClickAsync();
         await Expect(PlayPage.NodeRow(page, "E", "down")).ToBeVisibleAsync();
@@ -130,7 +131,7 @@ public sealed class PlayTests(BrowserFixture fixture) : BrowserTest
         await PlayPage.IsAtWorkAsync(page);
 
         await PlayPage.PauseAsync(page);
-        await PlayPage.Panel(page, "Time").GetByRole(AriaRole.Slider).FillAsync("3");
+        await PlayPage.Panel(page, TransportText.Title).GetByRole(AriaRole.Slider).FillAsync("3");
         await PlayPage.IsAtAsync(page, 3);
 
         await PlayPage.TimeButton(page, "Now").ClickAsync();
@@ -168,7 +169,7 @@ public sealed class PlayTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await WatchedPage.OpenAsync(fixture, "/lab/nowhere");
 
-        await Expect(watched.Page.GetByText("This run does not exist")).ToBeVisibleAsync();
+        await Expect(watched.Page.GetByText(PlayText.UnknownRunTitle)).ToBeVisibleAsync();
         await watched.Page.GetByText("Open the shared run").ClickAsync();
         await PlayPage.IsAtWorkAsync(watched.Page);
     }

@@ -64,18 +64,18 @@ public sealed class ReplayTests(BrowserFixture fixture) : BrowserTest
         await page.GotoAsync($"file://{folder.PathOf("out/runs/stale-read-under-partition-seed-42/replay.html")}");
 
         await Expect(page.Locator("#captions li")).Not.ToHaveCountAsync(0);
-        await Expect(page.Locator(".summary")).ToContainTextAsync("With R = 1 and W = 2");
+        await Expect(page.Locator(".summary")).ToContainTextAsync("R = 1 and W = 2");
         var link = page.Locator("[data-line]").First;
         await link.ClickAsync();
         await Expect(page.Locator("#captions [aria-current]")).ToBeVisibleAsync();
         var line = await link.TextContentAsync();
-        await Expect(page.Locator("#time")).ToContainTextAsync($"line {line}");
+        await Expect(page.Locator("#time")).ToContainTextAsync($"event {line}");
         await Expect(page.Locator("#ring .slip")).Not.ToHaveCountAsync(0); // the nodes wear the value that the caption speaks of
-        await page.GetByRole(AriaRole.Button, new() { Name = "One on" }).ClickAsync();
-        await Expect(page.Locator("#time")).Not.ToContainTextAsync($"line {line}");
+        await page.GetByRole(AriaRole.Button, new() { Name = "Next event" }).ClickAsync();
+        await Expect(page.Locator("#time")).Not.ToContainTextAsync($"event {line}");
         await page.GetByRole(AriaRole.Button, new() { Name = "Play" }).ClickAsync();
         await Expect(page.Locator("#play")).ToHaveTextAsync("Pause");
-        await Expect(page.Locator("#faults")).ToContainTextAsync("a partition between");
+        await Expect(page.Locator("#faults")).ToContainTextAsync("a network partition between");
         Assert.True(await page.EvaluateAsync<bool>("document.documentElement.scrollWidth <= innerWidth"), "The page is wider than a phone.");
         await Accessibility.HasNoSeriousFindingAsync(page);
         Assert.Empty(problems);
@@ -102,14 +102,14 @@ public sealed class ReplayTests(BrowserFixture fixture) : BrowserTest
         using var folder = new RunFolder();
         await using var context = await fixture.Browser.NewContextAsync(new BrowserNewContextOptions { Offline = true, ReducedMotion = ReducedMotion.Reduce });
         var page = await OpenAsync(context, folder);
-        await Expect(page.Locator("#faults")).ToHaveTextAsync("Nothing is broken.");
+        await Expect(page.Locator("#faults")).ToHaveTextAsync("No active faults.");
 
         await page.Locator("#captions li").Filter(new LocatorFilterOptions { HasTextRegex = new Regex("B crashes") }).First.ClickAsync();
 
         await Expect(page.Locator("#faults")).ToContainTextAsync("B is down");
         await Expect(page.Locator("#ring").GetByText("down", new LocatorGetByTextOptions { Exact = true })).ToHaveCountAsync(1);
         await page.Locator("#captions li").Last.ClickAsync();
-        await Expect(page.Locator("#faults")).ToHaveTextAsync("Nothing is broken.");
+        await Expect(page.Locator("#faults")).ToHaveTextAsync("No active faults.");
     }
 
     private static async Task<IPage> OpenAsync(IBrowserContext context, RunFolder folder)

@@ -1,4 +1,5 @@
 // What a teacher does in every class.
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -19,8 +20,8 @@ internal static class TeacherSteps
 
     public static async Task TeachAsync(IPage page)
     {
-        await Button(page, "Teach this").ClickAsync();
-        await Expect(page.GetByText("You drive: all see your moment, views and key.")).ToBeVisibleAsync();
+        await Button(page, ClassText.Teach).ClickAsync();
+        await Expect(page.GetByText(ClassText.Drives)).ToBeVisibleAsync();
         await PlayPage.IsAtWorkAsync(page);
     }
 }

@@ -1,5 +1,6 @@
 // A server that others reach: each visitor's run is his own.
 using System.Text.RegularExpressions;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -18,18 +19,18 @@ public sealed class VisitorTests(BrowserFixture fixture) : BrowserTest
         var run = new Uri(one.Page.Url).Query[5..];
 
         await using var other = await WatchedPage.OpenAsync(fixture.Browser, server.Address, $"/lab/{run}");
-        await Expect(other.Page.GetByText("Somebody else's run: acts open a new one")).ToBeVisibleAsync();
+        await Expect(other.Page.GetByText(LabText.Others)).ToBeVisibleAsync();
         await PlayPage.NodeRow(other.Page, "C").ClickAsync();
-        await PlayPage.ButtonIn(PlayPage.Panel(other.Page, "Break something"), "Crash").ClickAsync();
+        await PlayPage.ButtonIn(PlayPage.Panel(other.Page, FaultText.FaultsTitle), "Crash").ClickAsync();
         await Expect(other.Page).ToHaveURLAsync(new Regex($@"/lab/{run}\?b=run-\d+")); // beside it, a run of his own
-        await Expect(other.Page.GetByText("Somebody else's run")).ToHaveCountAsync(0);
+        await Expect(other.Page.GetByText(LabText.Others)).ToHaveCountAsync(0);
         await Expect(PlayPage.NodeRow(other.Page, "C", "down")).ToBeVisibleAsync();
 
         await one.Page.ReloadAsync(); // and is known again
         await PlayPage.IsAtWorkAsync(one.Page);
         await Expect(PlayPage.NodeRow(one.Page, "C", "up")).ToBeVisibleAsync();
         await PlayPage.PutAsync(one.Page, "tea", "green");
-        await Expect(one.Page.GetByText(new Regex("tea is saved: [23] of 3"))).ToBeVisibleAsync();
+        await Expect(one.Page.GetByText(new Regex("tea was acknowledged by [23] of 3"))).ToBeVisibleAsync();
         await one.Page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "Lab", Exact = true }).ClickAsync();
         await Expect(one.Page).ToHaveURLAsync(new Regex($"/lab/{run}$"));
         one.AssertClean();
