@@ -96,7 +96,7 @@ public sealed class LessonPlayer : IDisposable
                     Run.RunUntil(Run.Now + wait.Time);
                     break;
                 default:
-                    throw new InvalidOperationException($"'{act}' can't be played.");
+                    throw new InvalidOperationException($"The action '{act}' cannot be played.");
             }
         }
     }
@@ -135,5 +135,5 @@ public sealed class LessonPlayer : IDisposable
 
     private NodeId FirstUp() => Run.Nodes.FirstOrDefault(node => Run.IsUp(node) && !Run.IsPaused(node)) is { Value: not null } up
         ? up
-        : throw new ArgumentException("No node is up that could be asked.");
+        : throw new ArgumentException("The request cannot be sent because no node is up.");
 }

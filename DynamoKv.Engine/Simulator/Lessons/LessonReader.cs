@@ -58,7 +58,7 @@ public static class LessonReader
             }
             else
             {
-                scope.Fail((root as TextNode.Mapping)?.Find("scenario") ?? root, $"there is no scenario '{name}' in the library, or it has problems of its own.");
+                scope.Fail((root as TextNode.Mapping)?.Find("scenario") ?? root, $"The scenario '{name}' is not in the library, or it contains errors.");
             }
         }
 

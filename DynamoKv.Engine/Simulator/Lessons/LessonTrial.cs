@@ -33,7 +33,7 @@ public static class LessonTrial
         {
             return lesson.Steps[index] switch
             {
-                var step when !step.Needs.Look(player.Look(player.Head)).Holds => $"'needs' is not so when it begins: {step.Needs.Words}.",
+                var step when !step.Needs.Look(player.Look(player.Head)).Holds => $"The 'needs' check fails at the start of the step. Expected: {step.Needs.Words}.",
                 LessonStep.Bet bet => TryBet(player, bet),
                 LessonStep.Quiz question => Ask(player, question),
                 LessonStep.Do task => Mistakes(lesson, index, task) ?? TryDo(player, task),
@@ -42,7 +42,7 @@ public static class LessonTrial
         }
         catch (ArgumentException refused)
         {
-            return $"what is done there is refused: {refused.Message}";
+            return $"An action in this step was rejected. {refused.Message}";
         }
     }
 
@@ -52,10 +52,11 @@ public static class LessonTrial
         var (key, node, with) = step.Shows;
         var nodes = player.Look(player.Head).Snapshot.Nodes;
         var told = $"{step.Text} {(step as LessonStep.Bet)?.Question} {(step as LessonStep.Bet)?.Options.First(option => option.IsRight).Says}";
-        return key is { } wanted && !nodes.Values.Any(one => one.Rows.ContainsKey(wanted)) ? $"'shows' names the key {key}, which nobody holds then."
-            : new[] { node, with }.OfType<NodeId>().FirstOrDefault(one => !nodes.ContainsKey(one)) is { Value: not null } stranger ? $"'shows' names {stranger}, which is no node."
+        return key is { } wanted && !nodes.Values.Any(one => one.Rows.ContainsKey(wanted)) ? $"'shows' refers to the key {key}, but no node holds that key at this step."
+            : new[] { node, with }.OfType<NodeId>().FirstOrDefault(one => !nodes.ContainsKey(one)) is { Value: not null } stranger
+                ? $"'shows' refers to {stranger}, which is not a node in the cluster."
             : new[] { node?.Value, with?.Value, key?.Text, step.Shows.Asks?.Text }.OfType<string>().FirstOrDefault(name => !Speaks(told, name)) is { } unsaid
-                ? $"'shows' names {unsaid}, of which the text says nothing."
+                ? $"'shows' refers to {unsaid}, but the step's text does not mention it."
             : null;
     }
 
@@ -68,9 +69,9 @@ public static class LessonTrial
     }
 
     private static string? Ask(LessonPlayer player, LessonStep.Quiz question) =>
-        question.Ask.Ask(player.Look(player.Head)) is not { } asked ? "there is nothing that could be asked about then."
+        question.Ask.Ask(player.Look(player.Head)) is not { } asked ? "The question cannot be generated from the state of the run at this step."
         : asked.Options.Count(option => option.IsRight) != 1
-            ? $"the question has not exactly one right answer: {asked.Text}"
+            ? $"The generated question does not have exactly one correct answer: {asked.Text}"
         : null;
 
     private static string? TryBet(LessonPlayer player, LessonStep.Bet bet)
@@ -78,11 +79,11 @@ public static class LessonTrial
         var since = player.Head;
         if (bet.Holds.Look(player.Look(since)).Holds)
         {
-            return "'holds' is so before the bet is placed: the answer can be seen.";
+            return "The 'holds' check already passes before the prediction is made, so students can see the answer.";
         }
 
         player.Play(bet);
-        return bet.Holds.Look(player.Look(since)).Holds ? null : $"after 'reveal' it does not hold: {bet.Holds.Words}.";
+        return bet.Holds.Look(player.Look(since)).Holds ? null : $"The 'holds' check fails after the 'reveal' actions. Expected: {bet.Holds.Words}.";
     }
 
     private static string? TryDo(LessonPlayer player, LessonStep.Do task)
@@ -90,11 +91,11 @@ public static class LessonTrial
         var since = player.Head;
         if (task.Check.Look(player.Look(since)).Holds)
         {
-            return "'check' is so before anything is done.";
+            return "The task's 'check' already passes before the student does anything.";
         }
 
         player.Play(task);
-        return task.Check.Look(player.Look(since)).Holds ? null : $"after 'good' it does not hold: {task.Check.Words}.";
+        return task.Check.Look(player.Look(since)).Holds ? null : $"The task's 'check' fails after the 'good' actions. Expected: {task.Check.Words}.";
     }
 
     private static string? Mistakes(Lesson lesson, int index, LessonStep.Do task) =>
@@ -107,9 +108,9 @@ public static class LessonTrial
         player.Play(mistake.Path);
         var moment = player.Look(since);
         var path = string.Join(", ", mistake.Path.Select(act => act.Words));
-        return task.Check.Look(moment).Holds ? $"the mistake '{path}' passes the check."
+        return task.Check.Look(moment).Holds ? $"The mistake '{path}' passes the task's 'check', but it should fail."
             : task.Explain(moment) is var told && told != mistake.Says
-                ? $"the mistake '{path}' is explained by another one: {told}"
+                ? $"The mistake '{path}' triggers the wrong feedback: {told}"
             : null;
     }
 }

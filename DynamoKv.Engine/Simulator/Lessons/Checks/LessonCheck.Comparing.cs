@@ -14,7 +14,8 @@ public abstract partial record LessonCheck
     public sealed record Trees(NodeId Left, NodeId Right, int? Keys) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => $"the trees of {Left} and {Right} " + (Keys is not { } count ? "differ" : count == 0 ? "have equal roots" : $"differ in {count} key(s)");
+        public override string Words => $"the Merkle trees of {Left} and {Right} " + (Keys is not { } count ? "differ" : count == 0
+            ? "have equal roots" : $"differ in {Counted(count, "key")}");
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)
@@ -40,7 +41,8 @@ public abstract partial record LessonCheck
     {
         /// <inheritdoc/>
         public override string Words =>
-            $"{Left} and {Right} are compared{(IsDryRun ? " without changing anything" : "")}, differ in {AtLeast} key(s) or more, and that costs fewer bytes than a copy";
+            $"{Left} and {Right} are compared{(IsDryRun ? " in a dry run" : "")} using fewer bytes than a full copy"
+            + (AtLeast > 0 ? $" and differ in at least {Counted(AtLeast, "key")}" : "");
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment) =>
@@ -58,7 +60,7 @@ public abstract partial record LessonCheck
     public sealed record Waiting(Key Key) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => $"a version of {Key} stands in a memory only";
+        public override string Words => $"a version of {Key} is in a node's memory but not yet on its disk";
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment) =>
@@ -73,7 +75,7 @@ public abstract partial record LessonCheck
     public sealed record Views(bool AreEqual, NodeId? Member) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => (AreEqual ? "all nodes know the same members" : "the nodes do not all know the same members") + (Member is { } one ? $", {one} among them" : "");
+        public override string Words => (AreEqual ? "all nodes agree on the membership" : "the nodes disagree on the membership") + (Member is { } one ? $", including {one}" : "");
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)
@@ -90,7 +92,7 @@ public abstract partial record LessonCheck
     public sealed record Opinion(NodeId Node, NodeId Peer, PeerStatus Status) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => $"{Node} takes {Peer} for {Status.ToString().ToLowerInvariant()}";
+        public override string Words => $"{Node} reports the status of {Peer} as {Status.ToString().ToLowerInvariant()}";
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)

@@ -20,8 +20,12 @@ public abstract partial record LessonCheck
     {
         /// <inheritdoc/>
         public override string Words => string.Create(CultureInfo.InvariantCulture,
-            $"of at least {AtLeast} {(Kind is { } kind ? $"{kind.ToString().ToLowerInvariant()}s" : "requests")}, {Percentile:0.##} % take at most {(Max ?? Min).TotalMilliseconds:0.###} ms")
-            + (Min > TimeSpan.Zero ? string.Create(CultureInfo.InvariantCulture, $" and not less than {Min.TotalMilliseconds:0.###} ms") : "");
+            $"the p{Percentile:0.##} latency over at least {Counted(AtLeast, Kind?.ToString().ToLowerInvariant() ?? "request")} is {Bounds}");
+
+        private string Bounds =>
+            Max is not { } max ? string.Create(CultureInfo.InvariantCulture, $"at least {Min.TotalMilliseconds:0.###} ms")
+            : Min > TimeSpan.Zero ? string.Create(CultureInfo.InvariantCulture, $"between {Min.TotalMilliseconds:0.###} and {max.TotalMilliseconds:0.###} ms")
+            : string.Create(CultureInfo.InvariantCulture, $"at most {max.TotalMilliseconds:0.###} ms");
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)
@@ -44,7 +48,7 @@ public abstract partial record LessonCheck
         private const double StandardErrors = 2.576; // covers the true share 99 times of 100
 
         /// <inheritdoc/>
-        public override string Words => $"of at least {AtLeast} reads as many are fresh as the model predicts: the interval of the measurement (99 %) covers it";
+        public override string Words => $"over at least {Counted(AtLeast, "read")}, the 99% confidence interval for the percentage of fresh reads contains the model's prediction";
 
         /// <inheritdoc/>
         public override bool RunsAgain => true;
@@ -72,7 +76,8 @@ public abstract partial record LessonCheck
     public sealed record SameSeed(ImmutableArray<SweepAxis> With, LessonCheck That) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => $"with the same seed, but {string.Join(" and ", With.Select(axis => $"{axis.Path} = {TextWriting.Flow(axis.Values[0])}"))}: {That.Words}";
+        public override string Words =>
+            $"in a replay with the same seed and {string.Join(" and ", With.Select(axis => $"{axis.Path} = {TextWriting.Flow(axis.Values[0])}"))}, {That.Words}";
 
         /// <inheritdoc/>
         public override bool RunsAgain => true;

@@ -11,7 +11,7 @@ public abstract partial record LessonCheck
     public sealed record CameTo(NodeId Node, ImmutableArray<Key> Keys) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => $"{Node} holds {string.Join(", ", Keys)}, as the ring says, and nothing else";
+        public override string Words => $"{Node} holds exactly the keys that the ring assigns to it: {string.Join(", ", Keys)}";
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)
@@ -66,11 +66,17 @@ public abstract partial record LessonCheck
         {
             get
             {
-                var most = MaxOutside is { } count ? string.Create(CultureInfo.InvariantCulture, $" to {count}") : " or more";
-                var bears = Node is { } node ? string.Create(CultureInfo.InvariantCulture, $", and {node} bears at least {MinTimes:0.##} times the mean") : "";
-                return string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{MinOutside}{most} nodes are more than {Within:P0} from the mean load, the efficiency is {MinEfficiency:0.##} to {MaxEfficiency:0.##}{bears}");
+                var invariant = CultureInfo.InvariantCulture;
+                var outside = MaxOutside is { } most ? $"{MinOutside} to {most}" : $"{MinOutside} or more";
+                string?[] conditions =
+                [
+                    MinOutside == 0 && MaxOutside is null ? null
+                        : string.Create(invariant, $"{outside} nodes deviate from the mean load by more than {Within * 100:0}%"),
+                    MinEfficiency == 0 && MaxEfficiency == 1 ? null
+                        : string.Create(invariant, $"the ratio of mean to highest load is between {MinEfficiency:0.##} and {MaxEfficiency:0.##}"),
+                    Node is null ? null : string.Create(invariant, $"{Node} has at least {MinTimes:0.##} times the mean load"),
+                ];
+                return string.Join(" and ", conditions.OfType<string>().DefaultIfEmpty("the cluster holds at least one key"));
             }
         }
 

@@ -12,7 +12,7 @@ public abstract partial record LessonCheck
     public sealed record PutWithContext(Key? Key) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => $"a put{About(Key)} with the context of the last get is saved";
+        public override string Words => $"a put{About(Key)} with the context of the last get is acknowledged";
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)
@@ -40,7 +40,7 @@ public abstract partial record LessonCheck
     public sealed record BlindPut(Key? Key) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => $"a put{About(Key)} without a context is saved";
+        public override string Words => $"a put{About(Key)} without a context is acknowledged";
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment) => First(
@@ -76,9 +76,9 @@ public abstract partial record LessonCheck
             get
             {
                 var what = Kind is { } kind ? $"a {kind.ToString().ToLowerInvariant()}" : "a request";
-                var end = Outcome switch { OperationState.Succeeded => "succeeds", OperationState.Failed => "fails", _ => "ends with nobody knowing" };
-                return what + About(Key) + Said(" at {0}", Via) + Said(" with {0} answer(s) needed", Quorum) + $" {end}"
-                    + Said(", and shows {0} version(s)", Versions) + Said(", and shows '{0}'", Value);
+                var end = Outcome switch { OperationState.Succeeded => "succeeds", OperationState.Failed => "fails", _ => "has an unknown outcome" };
+                return what + About(Key) + Said(" sent to {0}", Via) + Said(" with a quorum of {0}", Quorum) + $" {end}"
+                    + (Versions is { } count ? $" and returns {Counted(count, "version")}" : "") + Said(" and returns '{0}'", Value);
             }
         }
 
@@ -107,7 +107,8 @@ public abstract partial record LessonCheck
     public sealed record Reads(int AtLeast, int MinStale, int? MaxStale) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => $"{AtLeast} reads, " + (Said("at most {0}", MaxStale) is { Length: > 0 } most ? most : $"at least {MinStale}") + " of them stale";
+        public override string Words => $"the run completes at least {Counted(AtLeast, "read")}, including "
+            + (MaxStale is { } most ? $"at most {Counted(most, "stale read")}" : $"at least {Counted(MinStale, "stale read")}");
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)
@@ -130,5 +131,8 @@ public abstract partial record LessonCheck
     private static string Said(string template, object? value) =>
         value is null ? "" : string.Format(CultureInfo.InvariantCulture, template, value);
 
-    private static string About(Key? key) => Said(" of {0}", key);
+    private static string About(Key? key) => Said(" for {0}", key);
+
+    private static string Counted(int count, string noun) =>
+        string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count == 1 ? "" : "s")}");
 }

@@ -14,8 +14,9 @@ public abstract partial record LessonCheck
     {
         /// <inheritdoc/>
         public override string Words =>
-            (EventKind.Find(Event.Kind)?.Summary ?? Event.Kind) + Said(", at {0}", Event.Node) + Said(", about {0}", Event.Owner) + About(Event.Key)
-            + (Event.Nth > 1 ? $", {Event.Nth} times" : "") + (IsEver ? ", now or before" : "");
+            (EventKind.Find(Event.Kind)?.Summary ?? Event.Kind) + Said(" on node {0}", Event.Node) + Said(", involving node {0}", Event.Owner)
+            + Said(" for key {0}", Event.Key)
+            + (Event.Nth > 1 ? $" ({Event.Nth} times)" : "") + (IsEver ? " during or before this step" : "");
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment) =>
@@ -29,7 +30,7 @@ public abstract partial record LessonCheck
         public override string Words => (Node?.Value ?? "a node") + Loss switch
         {
             CrashLoss.Memory => " crashed and lost its memory",
-            CrashLoss.Unsynced => " lost its power, and with it what was not on its disk",
+            CrashLoss.Unsynced => " lost power and the data that was not yet on disk",
             _ => " lost its disk",
         };
 
@@ -59,7 +60,7 @@ public abstract partial record LessonCheck
     public sealed record HeldBy(Key Key, ImmutableArray<NodeId> Nodes) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => $"{string.Join(", ", Nodes)} hold {Key}, and nobody else does";
+        public override string Words => $"{Key} is stored on {string.Join(", ", Nodes)} and on no other node";
 
         /// <inheritdoc/>
         public override bool IsOfPicture => true;
@@ -80,7 +81,7 @@ public abstract partial record LessonCheck
     public sealed record Siblings(Key Key, int Count) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => $"{Count} version(s) of {Key} stand side by side";
+        public override string Words => $"{Key} has {Counted(Count, "live version")}";
 
         /// <inheritdoc/>
         public override bool IsOfPicture => true;
@@ -99,7 +100,7 @@ public abstract partial record LessonCheck
     public sealed record Clock(Key Key, string Text) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => $"a version of {Key} has the clock {Text}";
+        public override string Words => $"a version of {Key} has the vector clock {Text}";
 
         /// <inheritdoc/>
         public override bool IsOfPicture => true;
@@ -136,7 +137,7 @@ public abstract partial record LessonCheck
     {
         /// <inheritdoc/>
         public override string Words => Key is { } key
-            ? $"all replicas of {key} hold the same" : "all replicas of every key hold the same";
+            ? $"all replicas of {key} are identical" : "the replicas of every key are identical";
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)
@@ -155,7 +156,7 @@ public abstract partial record LessonCheck
     public sealed record HintKept(NodeId? Target, NodeId? Holder) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => (Holder?.Value ?? "a node") + " keeps a hint" + Said(" for {0}", Target);
+        public override string Words => (Holder?.Value ?? "a node") + " holds a hint" + Said(" for {0}", Target);
 
         /// <inheritdoc/>
         public override bool IsOfPicture => true;
@@ -184,8 +185,9 @@ public abstract partial record LessonCheck
         public bool IsMine { get; init; }
 
         /// <inheritdoc/>
-        public override string Words => $"the verdict on {Assertion}" + Said(", of {0},", Key) + $" is {Outcome.ToString().ToLowerInvariant()}"
-            + (IsMine ? " for a request of this step" : "") + Said(" because of '{0}'", Because) + Said(", with at most {0} faults", MaxFaults);
+        public override string Words => $"the verdict of assertion {Assertion}" + Said(" for key {0}", Key) + $" is '{Outcome.ToString().ToLowerInvariant()}'"
+            + (IsMine ? " for a request made in this step" : "") + Said(", with '{0}' in its explanation", Because) + (MaxFaults is { } most
+                ? $", after at most {Counted(most, "fault")}" : "");
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)

@@ -35,6 +35,9 @@ public abstract partial record LessonCheck
     /// <summary>What has to be so, in words for an answer sheet.</summary>
     public abstract string Words { get; }
 
+    /// <summary>The description inside another check's, in parentheses if it combines several checks.</summary>
+    private string Nested => this is All or Any or InOrder ? $"({Words})" : Words;
+
     /// <summary>
     /// Whether to look means to simulate the run once more: then it is looked at only when somebody asks for it.
     /// </summary>
@@ -64,7 +67,7 @@ public abstract partial record LessonCheck
     public sealed record All(ImmutableArray<LessonCheck> Of) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => string.Join("; and ", Of.Select(check => check.Words));
+        public override string Words => string.Join("; and ", Of.Select(check => check.Nested));
 
         /// <inheritdoc/>
         public override bool RunsAgain => Of.Any(check => check.RunsAgain);
@@ -94,7 +97,7 @@ public abstract partial record LessonCheck
     public sealed record Any(ImmutableArray<LessonCheck> Of) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => string.Join("; or ", Of.Select(check => check.Words));
+        public override string Words => string.Join(" or ", Of.Select(check => check.Nested));
 
         /// <inheritdoc/>
         public override bool RunsAgain => Of.Any(check => check.RunsAgain);
@@ -108,7 +111,7 @@ public abstract partial record LessonCheck
     public sealed record Not(LessonCheck Of) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => $"not: {Of.Words}";
+        public override string Words => $"it is not the case that {Of.Nested}";
 
         /// <inheritdoc/>
         public override bool RunsAgain => Of.RunsAgain;
@@ -121,7 +124,7 @@ public abstract partial record LessonCheck
     public sealed record InOrder(ImmutableArray<LessonCheck> Of) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => string.Join("; then ", Of.Select(check => check.Words));
+        public override string Words => string.Join(", then ", Of.Select(check => check.Nested));
 
         /// <inheritdoc/>
         public override bool RunsAgain => Of.Any(check => check.RunsAgain);

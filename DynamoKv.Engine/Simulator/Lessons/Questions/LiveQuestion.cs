@@ -51,14 +51,14 @@ public abstract record LiveQuestion
             var walk = moment.Placement.Current.PreferenceList(Ring.RingPosition.OfKey(Key), MaxOptions);
             var primaries = moment.PrimariesOf(Key);
             return walk.Length < 2 ? null : new AskedQuestion(
-                $"Somebody puts a value under the key '{Key}' now. Which node comes first for it?",
+                $"A client writes the key '{Key}' now. Which node is first in the key's preference list?",
                 [.. walk.Order().Select(node => new BetOption(node.Value, node == walk[0], Why(node, walk, primaries)))], Key);
         }
 
         private string Why(NodeId node, ImmutableArray<NodeId> walk, ImmutableArray<NodeId> primaries) =>
-            node == walk[0] ? $"Clockwise from '{Key}' the first place on the ring belongs to {node}. After it come {string.Join(" and ", primaries.Skip(1))}."
-            : primaries.Contains(node) ? $"{node} keeps the key too, but the walk clockwise meets {walk[0]} before it: the list is {string.Join(", ", primaries)}."
-            : $"{node} does not keep this key at all: the walk clockwise meets {string.Join(", ", primaries)} before it.";
+            node == walk[0] ? $"The first token clockwise from '{Key}' belongs to {node}. The key's replicas are {string.Join(", ", primaries)}, in that order."
+            : primaries.Contains(node) ? $"{node} also stores the key, but {walk[0]} comes first clockwise from the key. The preference list is {string.Join(", ", primaries)}."
+            : $"{node} does not store this key. The key's replicas are the first nodes clockwise from it: {string.Join(", ", primaries)}.";
     }
 
     /// <summary>Which of two versions of a key stays? (Dynamo 4.4)</summary>
@@ -89,14 +89,14 @@ public abstract record LiveQuestion
                 ? (right.WrittenAt >= left.WrittenAt, right.WrittenAt < left.WrittenAt)
                 : (right.Past.Covers(left.Dot), left.Past.Covers(right.Dot));
             var why = mode == VersionMode.LastWriteWins
-                ? $"This cluster keeps what has the later time: {(isNewer ? right : left).WrittenAt} s."
-                : isNewer ? $"{right.Clock} covers {left.Clock}: whoever wrote '{second}' had seen '{first}'."
-                : isOlder ? $"{left.Clock} covers {right.Clock}: whoever wrote '{first}' had seen '{second}'."
-                : $"{left.Clock} and {right.Clock} each have something that the other lacks: neither writer had seen the other's version.";
+                ? $"This cluster uses last-write-wins, so it keeps the version with the later timestamp ({(isNewer ? right : left).WrittenAt} s)."
+                : isNewer ? $"{right.Clock} descends from {left.Clock}. The client that wrote '{second}' had already seen '{first}'."
+                : isOlder ? $"{left.Clock} descends from {right.Clock}. The client that wrote '{first}' had already seen '{second}'."
+                : $"{left.Clock} and {right.Clock} are concurrent. Neither client had seen the other's version.";
             return new AskedQuestion(
-                $"Two versions of '{key}': '{first}' with the clock {left.Clock}, and '{second}' with the clock {right.Clock}. Which one does the store keep?",
+                $"The key '{key}' has two versions: '{first}' with vector clock {left.Clock} and '{second}' with vector clock {right.Clock}. Which one does the store keep?",
                 [
-                    new BetOption($"'{first}'", isOlder, why), new BetOption($"'{second}'", isNewer, why), new BetOption("Both, side by side", !isNewer && !isOlder, why),
+                    new BetOption($"'{first}'", isOlder, why), new BetOption($"'{second}'", isNewer, why), new BetOption("Both, as siblings", !isNewer && !isOlder, why),
                 ],
                 key)
             {
@@ -122,14 +122,14 @@ public abstract record LiveQuestion
             var found = ReplicaComparison.Of(moment.Snapshot, moment.Placement, Source, Target, moment.Options.Quorum.N, trees.Leaves);
             (long Count, string Says)[] guesses =
             [
-                (found.Leaves, $"So many leaves the trees have together. They need not all be looked at: a subtree whose hashes are equal is passed over."),
-                (found.FullCopyKeys, $"So many keys would travel if everything was copied. Trees are there so that this need not be."),
-                (found.Hashes * 2, "That is too many: below a pair of equal hashes nobody looks."),
-                (1, $"One would do if there was one tree. There is one for each of the {found.Ranges.Length} ranges that the two share, so each has its root compared."),
+                (found.Leaves, "That is the total number of leaves. The nodes do not compare every leaf, because they skip any subtree whose hashes match."),
+                (found.FullCopyKeys, "That is the number of keys that a full copy would send. Merkle trees make a full copy unnecessary."),
+                (found.Hashes * 2, "That is too many. When two hashes match, the nodes skip everything below them."),
+                (1, $"One hash would be enough for a single tree. However, the nodes share {found.Ranges.Length} ranges, each with its own tree, and every root is compared."),
             ];
             var right = new BetOption(Number(found.Hashes), true, found.DifferingKeys == 0
-                ? $"Nothing differs, so only the {found.Ranges.Length} pairs of roots are compared, and that is all."
-                : $"The roots of {found.Ranges.Length} ranges, and then only what lies above the {found.DifferingLeaves} leaves that differ.");
+                ? $"The replicas are identical, so only the {found.Ranges.Length} pairs of roots are compared."
+                : $"The nodes compare the roots of {found.Ranges.Length} ranges and then descend only toward the leaves that differ ({found.DifferingLeaves} in total).");
             var wrong = guesses.Where(guess => guess.Count != found.Hashes
                 && guess.Count > 0).DistinctBy(guess => guess.Count).Take(3);
             if (found.Ranges.IsEmpty || found.Hashes == 0 || !wrong.Any())
@@ -138,7 +138,7 @@ public abstract record LiveQuestion
             }
 
             return new AskedQuestion(
-                $"{Source} and {Target} compare what they hold, now. How many hashes are compared until they know what differs?",
+                $"{Source} and {Target} compare their Merkle trees now. How many hashes do they compare to find all differences?",
                 [
                     .. wrong.Select(guess => new BetOption(Number(guess.Count), false, guess.Says)).Append(right)
                         .OrderBy(option => option.Text.Length).ThenBy(option => option.Text, StringComparer.Ordinal),
