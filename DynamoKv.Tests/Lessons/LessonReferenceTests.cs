@@ -28,11 +28,14 @@ public sealed class LessonReferenceTests
     }
 
     [Theory]
-    [InlineData("| `put_with_context` |")]
-    [InlineData("## steps: bet")]
-    [InlineData("## acts: put")]
-    [InlineData("| `first_node` |")]
-    [InlineData("| `mistakes` |")]
+    [InlineData("- `put_with_context`:")]
+    [InlineData("- `bet`:")]
+    [InlineData("- `put`:")]
+    [InlineData("- `first_node`:")]
+    [InlineData("- `mistakes` (")]
+    [InlineData("| `captions[].says` |")]
+    [InlineData("(scenario-language.md#by_hand)")]
+    [InlineData("(scenario-language.md#workloadrequest)")]
     public void Every_part_of_the_format_stands_in_it(string expected) =>
         Assert.Contains(expected, LessonReference.ToMarkdown(), StringComparison.Ordinal);
 }

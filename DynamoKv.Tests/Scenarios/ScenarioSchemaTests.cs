@@ -1,5 +1,6 @@
 // The shipped schema and reference are those of the table of words.
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Architecture;
 
@@ -25,6 +26,29 @@ public sealed class ScenarioSchemaTests
         Assert.False(schema["additionalProperties"]!.GetValue<bool>());
         Assert.Contains("pareto", schema["$defs"]!["distribution"]!.ToJsonString(), StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void The_reference_mentions_every_keyword_of_the_schema()
+    {
+        var documented = Regex.Matches(ScenarioSchema.ToMarkdown(), "`[^`]+`")
+            .SelectMany(span => Regex.Split(span.Value, @"[^\w.]+"))
+            .SelectMany(name => name.Split('.').Append(name));
+
+        Assert.Empty(Keywords(JsonNode.Parse(ScenarioSchema.ToJson())).Except(documented));
+    }
+
+    private static IEnumerable<string> Keywords(JsonNode? node) => node switch
+    {
+        JsonArray items => items.SelectMany(Keywords),
+        JsonObject schema => schema.SelectMany(entry => entry switch
+        {
+            ("properties", JsonObject fields) => fields.SelectMany(field => Keywords(field.Value).Append(field.Key)),
+            ("enum", JsonArray values) => values.Select(value => value!.ToString()),
+            ("const", { } value) => [value.ToString()],
+            _ => Keywords(entry.Value),
+        }),
+        _ => [],
+    };
 
     // DYNAMOKV_REWRITE=1 writes it anew.
     private static void Shipped(string file, string expected)

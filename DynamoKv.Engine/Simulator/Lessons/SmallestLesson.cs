@@ -9,7 +9,7 @@ public static class SmallestLesson
         id: my-first
         number: 20
         title: "Where does the bread go?"
-        summary: "How many nodes keep a value."
+        summary: "Learn how many nodes store each value."
         scenario:
           dynamokv: 1
           name: my-first
@@ -20,38 +20,38 @@ public static class SmallestLesson
         steps:
           - kind: hook
             id: begin
-            title: "A shop that is open"
-            text: "Somebody reads and writes. Watch for a moment: nothing is broken."
+            title: "A running shop"
+            text: "A client is reading and writing shopping carts. Watch the healthy cluster for a moment."
           - kind: bet
             id: copies
             title: "Bread"
-            text: "Zoe saves `bread` as `cart:zoe`."
-            question: "How many nodes have it then?"
+            text: "Zoe writes `bread` to the key `cart:zoe`."
+            question: "How many nodes will store the value?"
             options:
-              - { text: "One", says: "Then one broken machine would lose it." }
-              - { text: "Three", right: true, says: "N is 3: each value has three homes." }
+              - { text: "One", says: "With only one copy, a single disk failure would lose the value." }
+              - { text: "Three", right: true, says: "The replication factor N is 3, so each value is stored on three nodes." }
             reveal: [ { put: { key: "cart:zoe", value: bread } }, { wait: 1s } ]
             holds: { see: answered, op: put, key: "cart:zoe" }
           - kind: do
             id: butter
             title: "Your turn"
-            text: "Save `butter` as `cart:me`."
+            text: "Write `butter` to the key `cart:me`."
             allow: [get, put]
             check: { see: answered, op: put, key: "cart:me" }
             good: [ { put: { key: "cart:me", value: butter } } ]
-            otherwise: "Nothing is saved as `cart:me` yet."
+            otherwise: "Nothing has been written to `cart:me` yet."
             mistakes:
               - when: { see: answered, op: get }
-                says: "That was a read. Write a value, and press *Put*."
+                says: "That was a read. Enter a value and press *Put*."
                 path: [ { get: { key: "cart:me" } } ]
           - kind: point
             id: paper
-            title: "What the paper says"
+            title: "What the Dynamo paper says"
             paper: ["4.3"]
-            text: "Dynamo keeps each value on N nodes, so that one of them may break."
+            text: "Dynamo stores each value on N nodes, so the value survives a node failure."
           - kind: sandbox
             id: free
             title: "Try it"
-            text: "Everything is allowed now."
+            text: "All controls are now available."
         """;
 }

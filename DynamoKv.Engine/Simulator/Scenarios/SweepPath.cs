@@ -16,7 +16,7 @@ internal static class SweepPath
     {
         if (path.Split('.').Any(string.IsNullOrWhiteSpace))
         {
-            return Made<TextNode.Mapping>.Not("give the names from the top, like cluster.quorum.r.");
+            return Made<TextNode.Mapping>.Not("Specify the full path of the field, such as cluster.quorum.r.");
         }
 
         var (changed, problem) = SetIn(root, "", path, value);
@@ -28,7 +28,7 @@ internal static class SweepPath
         null or TextNode.Scalar { Value: "on" or "" } => SetIn(new TextNode.Mapping(value.At, []), before, path, value),
         TextNode.Mapping map => SetIn(map, before, path, value),
         TextNode.Sequence list => SetIn(list, before, path, value),
-        _ => Made<TextNode>.Not($"{before} is {node.Kind} here, and there is no '{path}' in it: vary {before} as a whole."),
+        _ => Made<TextNode>.Not($"'{before}' is set to {node.Kind}, so it has no field '{path}'. Sweep over '{before}' itself instead."),
     };
 
     private static Made<TextNode> SetIn(TextNode.Mapping map, string before, string path, TextNode value)
@@ -45,7 +45,8 @@ internal static class SweepPath
         var place = Array.IndexOf(names, name);
         if (place < 0)
         {
-            return Made<TextNode>.Not(names.Length == 0 ? $"{before} is empty here." : $"there is no '{name}' in {before}: {NearestWord.Advice(name, names)}");
+            return Made<TextNode>.Not(names.Length == 0
+                ? $"The list '{before}' is empty, so it has no item to sweep over." : $"The list '{before}' has no item '{name}'. {Suggestion.For(name, names)}");
         }
 
         var inner = rest.Length == 0 ? value : Set(list.Items[place], Join(before, name), rest, value);

@@ -19,26 +19,28 @@ internal sealed class ActShape : Shape<LessonAct>
 
     private static readonly MadeShape<Draft, LessonAct> Own = new(
         new MapShape<Draft>(
-            "acts", "One thing that is done.", Of.Empty,
-            Asking("get", "Reads a key, and waits for the answer.", OperationKind.Get),
-            Asking("put", "Writes a key, and waits for the answer.", OperationKind.Put,
-                Asked.Of("value", "The value.", Scalars.Text, x => x.Value, (x, v) => x with { Value = v }, isRequired: true), Context),
-            Asking("delete", "Deletes a key, and waits for the answer.", OperationKind.Delete, Context),
-            Of.Maybe("wait", "Time passes.", Scalars.Duration, x => x.Wait, (x, v) => x with { Wait = v })),
+            "acts", "Each action is a request, a wait or an action on the cluster. A request waits for its response.", Of.Empty,
+            Asking("get", "Reads a key.", OperationKind.Get),
+            Asking("put", "Writes a key.", OperationKind.Put,
+                Asked.Of("value", "Value to write.", Scalars.Text, x => x.Value, (x, v) => x with { Value = v }, isRequired: true), Context),
+            Asking("delete", "Deletes a key.", OperationKind.Delete, Context),
+            Of.Maybe("wait", "Lets simulated time pass.", Scalars.Duration, x => x.Wait, (x, v) => x with { Wait = v })),
         draft => draft switch
         {
-            { Wait: { } time } when time > MaxWait => Made<LessonAct>.Not($"a wait is at most {MaxWait.TotalMinutes} minutes of virtual time."),
+            { Wait: { } time } when time > MaxWait => Made<LessonAct>.Not($"'wait' cannot exceed {MaxWait.TotalMinutes} minutes of simulated time."),
             { Ask: { } ask, Wait: null } => ask,
             { Ask: null, Wait: { } time } => new LessonAct.Wait(time),
             _ => Made<LessonAct>.Not(OneThing),
         },
         act => act.Words);
 
-    private const string OneThing = "an act is one thing: give each its own line.";
+    private const string OneThing = "Each list item must contain exactly one action. Put each action in its own item.";
 
     public static ActShape Instance { get; } = new();
 
-    public override string Hint => "something that is done ({ get: { key: cart } }, { crash: { node: C } }, { wait: 2s })";
+    public override string Hint => "an action (such as { get: { key: cart } }, { crash: { node: C } } or { wait: 2s })";
+
+    public override string TypeName => "action";
 
     public override IEnumerable<MapShape> Maps => [.. Own.Maps, .. ByHandGrammar.Timeless.Maps];
 
@@ -55,7 +57,7 @@ internal sealed class ActShape : Shape<LessonAct>
         string[] known = [.. own, .. WordsOf(ByHandGrammar.Timeless)];
         if (map.Entries.FirstOrDefault(entry => !known.Any(entry.IsCalled)) is { } stranger)
         {
-            scope.Fail(stranger.Name, $"there is no word '{stranger.Name.Value}' here: {NearestWord.Advice(stranger.Name.Value, known)}");
+            scope.Fail(stranger.Name, $"Unknown field '{stranger.Name.Value}'. {Suggestion.For(stranger.Name.Value, known)}");
             return new LessonAct.Wait(TimeSpan.Zero);
         }
 
@@ -72,7 +74,7 @@ internal sealed class ActShape : Shape<LessonAct>
     public override string Write(LessonAct value) => value.Words;
 
     private static Word<LessonAct.Ask> Context => Asked.Of(
-        "context", "Whether it carries the context of the client's last answer about the key.", Scalars.Choice(("last", true), ("none", false)), x => x.HasContext,
+        "context", "Whether to send the client's latest context for the key.", Scalars.Choice(("last", true), ("none", false)), x => x.HasContext,
         (x, v) => x with { HasContext = v });
 
     private static IEnumerable<string> WordsOf(Shape shape) => shape.Maps.First().Words.Select(word => word.Name);
@@ -84,9 +86,9 @@ internal sealed class ActShape : Shape<LessonAct>
 
     private static ImmutableArray<Word<LessonAct.Ask>> Common =>
     [
-        Asked.Of("key", "Which key.", Names.Key, x => x.Key, (x, v) => x with { Key = v }, isRequired: true),
-        Asked.Of("as", "Who asks, when it is not the person in front of the page.", Scalars.Text, x => x.Client, (x, v) => x with { Client = v }),
-        Asked.Maybe("via", "The node at which it enters; else the first that is up.", Names.Node, x => x.Via, (x, v) => x with { Via = v }),
+        Asked.Of("key", "Key to access.", Names.Key, x => x.Key, (x, v) => x with { Key = v }, isRequired: true),
+        Asked.Of("as", "Client name. Defaults to the student.", Scalars.Text, x => x.Client, (x, v) => x with { Client = v }),
+        Asked.Maybe("via", "Node to contact. Defaults to the first node that is up.", Names.Node, x => x.Via, (x, v) => x with { Via = v }),
     ];
 
     private static Word<LessonAct.Ask>[] Options => ScriptGrammar.OptionWords(Asked, x => x.Options, (x, v) => x with { Options = v });

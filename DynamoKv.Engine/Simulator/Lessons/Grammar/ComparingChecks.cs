@@ -14,45 +14,45 @@ internal static class ComparingChecks
 
     public static ImmutableArray<TaggedKind<LessonCheck>> All { get; } =
     [
-        CheckGrammar.Kind("trees", "What the Merkle trees of two nodes say over the ranges that both replicate.",
+        CheckGrammar.Kind("trees", "Compares two nodes' Merkle trees over their shared ranges.",
             new LessonCheck.Trees(default, default, null),
             of =>
             [
-                Node(of, "left", "The one.", x => x.Left, (x, v) => x with { Left = v }),
-                Node(of, "right", "The other.", x => x.Right, (x, v) => x with { Right = v }),
-                of.Maybe("keys", "In how many keys they differ; 0: all roots are equal; else in some.", Scalars.Whole(0, MaxKeys),
+                Node(of, "left", "First node.", x => x.Left, (x, v) => x with { Left = v }),
+                Node(of, "right", "Second node.", x => x.Right, (x, v) => x with { Right = v }),
+                of.Maybe("keys", "Exact number of differing keys. Defaults to at least one.", Scalars.Whole(0, MaxKeys),
                     x => x.Keys, (x, v) => x with { Keys = v }),
             ]),
-        CheckGrammar.Kind("compared", "Two nodes were compared, and that cost fewer bytes than a copy of all that they share.",
+        CheckGrammar.Kind("compared", "Two nodes were compared using fewer bytes than a full copy.",
             new LessonCheck.Compared(default, default, 1, false),
             of =>
             [
-                Node(of, "left", "The one.", x => x.Left, (x, v) => x with { Left = v }),
-                Node(of, "right", "The other.", x => x.Right, (x, v) => x with { Right = v }),
-                of.Of("at_least", "In how many keys they differed at least.", Scalars.Whole(0, MaxKeys),
+                Node(of, "left", "First node.", x => x.Left, (x, v) => x with { Left = v }),
+                Node(of, "right", "Second node.", x => x.Right, (x, v) => x with { Right = v }),
+                of.Of("at_least", "Minimum number of differing keys.", Scalars.Whole(0, MaxKeys),
                     x => x.AtLeast, (x, v) => x with { AtLeast = v }),
-                of.Of("dry_run", "Whether it was a look only, which changes nothing.", Scalars.Flag,
+                of.Of("dry_run", "Whether the comparison was a dry run.", Scalars.Flag,
                     x => x.IsDryRun, (x, v) => x with { IsDryRun = v }),
             ]),
-        CheckGrammar.Kind("waiting", "A node's memory holds a version of a key that its disk does not have yet.",
+        CheckGrammar.Kind("waiting", "A version is in a node's memory but not yet on disk.",
             new LessonCheck.Waiting(default),
-            of => [of.Of("key", "Which key.", Names.Key, x => x.Key, (x, v) => x with { Key = v }, isRequired: true)]),
-        CheckGrammar.Kind("views", "Whether all nodes that are up know the same members.",
+            of => [of.Of("key", "Key to check.", Names.Key, x => x.Key, (x, v) => x with { Key = v }, isRequired: true)]),
+        CheckGrammar.Kind("views", "Compares the membership views of all running nodes.",
             new LessonCheck.Views(true, null),
             of =>
             [
-                of.Of("agree", "Whether they do.", Scalars.Flag,
+                of.Of("agree", "Whether the views must agree.", Scalars.Flag,
                     x => x.AreEqual, (x, v) => x with { AreEqual = v }, isRequired: true),
-                of.Maybe("member", "Whom all of them have to know as well.", Names.Node,
+                of.Maybe("member", "Member that every view must include.", Names.Node,
                     x => x.Member, (x, v) => x with { Member = v }),
             ]),
-        CheckGrammar.Kind("opinion", "What a node thinks of another one.",
+        CheckGrammar.Kind("opinion", "A node reports a given status for a peer.",
             new LessonCheck.Opinion(default, default, PeerStatus.Up),
             of =>
             [
-                Node(of, "node", "Who thinks.", x => x.Node, (x, v) => x with { Node = v }),
-                Node(of, "peer", "Of whom.", x => x.Peer, (x, v) => x with { Peer = v }),
-                of.Of("is", "What.", Statuses, x => x.Status, (x, v) => x with { Status = v }, isRequired: true),
+                Node(of, "node", "Node to check.", x => x.Node, (x, v) => x with { Node = v }),
+                Node(of, "peer", "Peer being observed.", x => x.Peer, (x, v) => x with { Peer = v }),
+                of.Of("is", "Expected status.", Statuses, x => x.Status, (x, v) => x with { Status = v }, isRequired: true),
             ]),
     ];
 

@@ -11,6 +11,8 @@ internal sealed class LaterShape<T>(string hint, Func<Shape<T>> shape) : Shape<T
 {
     public override string Hint => hint;
 
+    public override string TypeName => "check";
+
     public override JsonObject Schema() => Scalars.Typed("object");
 
     public override T Read(TextNode node, ReadScope scope) => shape().Read(node, scope);

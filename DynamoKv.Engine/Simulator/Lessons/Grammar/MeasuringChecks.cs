@@ -14,31 +14,29 @@ internal static class MeasuringChecks
 
     public static ImmutableArray<TaggedKind<LessonCheck>> All { get; } =
     [
-        CheckGrammar.Kind("waited", "How long those have waited who asked since the step began, at a percentile.",
+        CheckGrammar.Kind("waited", "Request latency during this step is within a range.",
             new LessonCheck.Waited(null, 99.9, TimeSpan.Zero, null, 1),
             of =>
             [
-                of.Of("op", "Get, put or delete; else any.", CheckGrammar.Operations,
+                of.Of("op", "Operation type.", CheckGrammar.Operations,
                     x => x.Kind, (x, v) => x with { Kind = v }),
-                of.Of("p", "The percentile.", Scalars.Number, x => x.Percentile, (x, v) => x with { Percentile = v }),
-                of.Of("min", "The shortest.", Scalars.Duration, x => x.Min, (x, v) => x with { Min = v }),
-                of.Maybe("max", "The longest.", Scalars.Duration, x => x.Max, (x, v) => x with { Max = v }),
-                of.Of("at_least", "How many requests.", Scalars.Whole(1, MaxRequests),
+                of.Of("p", "Latency percentile.", Scalars.Number, x => x.Percentile, (x, v) => x with { Percentile = v }),
+                of.Of("min", "Minimum latency.", Scalars.Duration, x => x.Min, (x, v) => x with { Min = v }),
+                of.Maybe("max", "Maximum latency.", Scalars.Duration, x => x.Max, (x, v) => x with { Max = v }),
+                of.Of("at_least", "Minimum number of successful requests.", Scalars.Whole(1, MaxRequests),
                     x => x.AtLeast, (x, v) => x with { AtLeast = v }),
             ]),
-        CheckGrammar.Kind("as_predicted", "As many reads are fresh as the model of bounded staleness predicts: the interval of the measurement (99 %) covers it."
-            + " In a task it is looked at only when somebody says that it is done.",
+        CheckGrammar.Kind("as_predicted", "The 99% confidence interval for fresh reads contains the PBS prediction. In a task, this check runs only when the student requests it.",
             new LessonCheck.AsPredicted(100),
-            of => [of.Of("reads", "How many reads have to be judged.", Scalars.Whole(1, MaxRequests),
+            of => [of.Of("reads", "Minimum number of reads.", Scalars.Whole(1, MaxRequests),
                 x => x.AtLeast, (x, v) => x with { AtLeast = v })]),
-        CheckGrammar.Kind("same_seed", "The same run once more, with the same seed and all that was done, but with a few settings changed."
-            + " In a task it is looked at only when somebody says that it is done.",
+        CheckGrammar.Kind("same_seed", "Replays the run with different settings. In a task, this check runs only when the student requests it.",
             new LessonCheck.SameSeed([], LessonCheck.Never),
             of =>
             [
-                of.Of("with", "The settings: paths from the top of the scenario, each with its value.", new SettingsShape(),
+                of.Of("with", "Scenario field paths and their new values.", new SettingsShape(),
                     x => x.With, (x, v) => x with { With = v }, isRequired: true),
-                of.Of("that", "What is so there.", CheckGrammar.Later,
+                of.Of("that", "Check that must pass in the replay.", CheckGrammar.Later,
                     x => x.That, (x, v) => x with { That = v }, isRequired: true),
             ]),
     ];
@@ -46,7 +44,7 @@ internal static class MeasuringChecks
     // Whether a path leads somewhere is seen when the lesson is tried: the scenario may stand in a file of its own.
     private sealed class SettingsShape : Shape<ImmutableArray<SweepAxis>>
     {
-        public override string Hint => "a mapping from a path to a value ({ cluster.versions.mode: dotted })";
+        public override string Hint => "a mapping from field paths to values (such as { cluster.versions.mode: dotted })";
 
         public override JsonObject Schema() => Scalars.Typed("object");
 

@@ -11,31 +11,31 @@ internal static class PlacingChecks
 
     public static ImmutableArray<TaggedKind<LessonCheck>> All { get; } =
     [
-        CheckGrammar.Kind("came_to", "Exactly these keys have come to a node, and they are those that the ring gives it.",
+        CheckGrammar.Kind("came_to", "A node holds exactly these keys, as assigned by the ring.",
             new LessonCheck.CameTo(default, []),
             of =>
             [
-                of.Of("node", "Which node.", Names.Node, x => x.Node, (x, v) => x with { Node = v }, isRequired: true),
-                of.Of("keys", "Which keys.", new ListShape<Key>(Names.Key),
+                of.Of("node", "Node to check.", Names.Node, x => x.Node, (x, v) => x with { Node = v }, isRequired: true),
+                of.Of("keys", "Expected keys.", new ListShape<Key>(Names.Key),
                     x => x.Keys, (x, v) => x with { Keys = v }, isRequired: true),
             ]),
-        CheckGrammar.Kind("balance", "How evenly keys lie on the nodes: the load of a node is how many its disk holds.",
+        CheckGrammar.Kind("balance", "Measures load balance, where load is keys per node.",
             new LessonCheck.Balance(LessonCheck.Balance.PaperShare),
             of =>
             [
-                of.Of("within", "How far from the mean a load may be, as a share of the mean.", Scalars.Share,
+                of.Of("within", "Allowed deviation from the mean load.", Scalars.Share,
                     x => x.Within, (x, v) => x with { Within = v }),
-                of.Of("min_outside", "The least number of nodes that are further from it.", Scalars.Whole(0, MaxNodes),
+                of.Of("min_outside", "Minimum nodes outside that range.", Scalars.Whole(0, MaxNodes),
                     x => x.MinOutside, (x, v) => x with { MinOutside = v }),
-                of.Maybe("max_outside", "The greatest number of them.", Scalars.Whole(0, MaxNodes),
+                of.Maybe("max_outside", "Maximum nodes outside that range.", Scalars.Whole(0, MaxNodes),
                     x => x.MaxOutside, (x, v) => x with { MaxOutside = v }),
-                of.Of("min_efficiency", "The least efficiency: mean load by highest load.", Scalars.Share,
+                of.Of("min_efficiency", "Minimum ratio of mean to highest load.", Scalars.Share,
                     x => x.MinEfficiency, (x, v) => x with { MinEfficiency = v }),
-                of.Of("max_efficiency", "The greatest efficiency.", Scalars.Share,
+                of.Of("max_efficiency", "Maximum ratio of mean to highest load.", Scalars.Share,
                     x => x.MaxEfficiency, (x, v) => x with { MaxEfficiency = v }),
-                of.Maybe("node", "One node more that is looked at.", Names.Node,
+                of.Maybe("node", "Node that `min_times` applies to.", Names.Node,
                     x => x.Node, (x, v) => x with { Node = v }),
-                of.Of("min_times", "How many times the mean it bears at least.", Scalars.Number,
+                of.Of("min_times", "Minimum ratio of the node's load to the mean.", Scalars.Number,
                     x => x.MinTimes, (x, v) => x with { MinTimes = v }),
             ]),
     ];

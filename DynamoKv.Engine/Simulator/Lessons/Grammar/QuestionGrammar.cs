@@ -12,19 +12,19 @@ internal static class QuestionGrammar
     private static readonly MapGrammar<LiveQuestion.HashesCompared> Hashes = new(new LiveQuestion.HashesCompared(default, default));
 
     public static Shape<LiveQuestion> Question { get; } = new TaggedShape<LiveQuestion>(
-        "a question ({ about: first_node, key: cart })", "about",
+        "a question (such as { about: first_node, key: cart })", "about",
         TaggedKind<LiveQuestion>.Of("first_node", new MapShape<LiveQuestion.FirstNode>(
-            "questions: first_node", "To which node will this key go?", First.Empty,
-            First.Of("key", "Which key; it need not be stored.", Names.Key,
+            "questions: first_node", "Which node is first in a key's preference list?", First.Empty,
+            First.Of("key", "Key to ask about. It need not exist.", Names.Key,
                 x => x.Key, (x, v) => x with { Key = v }, isRequired: true))),
         TaggedKind<LiveQuestion>.Of("winner", new MapShape<LiveQuestion.Winner>(
-            "questions: winner", "Which of the last two versions of a key stays?", Winner.Empty,
-            Winner.Maybe("key", "Which key; else the one that was written last.", Names.Key,
+            "questions: winner", "Which of a key's last two versions is kept?", Winner.Empty,
+            Winner.Maybe("key", "Key to ask about. Defaults to the last key written.", Names.Key,
                 x => x.Key, (x, v) => x with { Key = v }))),
         TaggedKind<LiveQuestion>.Of("hashes_compared", new MapShape<LiveQuestion.HashesCompared>(
             "questions: hashes_compared", "How many hashes will two replicas compare?", Hashes.Empty,
-            Hashes.Of("node", "Who begins.", Names.Node,
+            Hashes.Of("node", "Node that starts the comparison.", Names.Node,
                 x => x.Source, (x, v) => x with { Source = v }, isRequired: true),
-            Hashes.Of("with", "With whom.", Names.Node,
+            Hashes.Of("with", "Node to compare with.", Names.Node,
                 x => x.Target, (x, v) => x with { Target = v }, isRequired: true))));
 }

@@ -17,7 +17,9 @@ internal sealed record LessonSource(string? Name, ScenarioFile File);
 /// </summary>
 internal sealed class ScenarioOrName : Shape<LessonSource>
 {
-    public override string Hint => "a scenario, or the name of one of the library";
+    public override string Hint => "an inline scenario or the name of a scenario in the library";
+
+    public override string TypeName => "mapping or name";
 
     public override JsonObject Schema() => Scalars.OneOf(Scalars.Typed("string"), Scalars.Typed("object"));
 
@@ -25,7 +27,7 @@ internal sealed class ScenarioOrName : Shape<LessonSource>
     {
         if (node is TextNode.Scalar)
         {
-            return new LessonSource(LessonGrammar.Name.Read(node, scope), new ScenarioFile());
+            return new LessonSource(LessonTypes.Name.Read(node, scope), new ScenarioFile());
         }
 
         if (node is not TextNode.Mapping)

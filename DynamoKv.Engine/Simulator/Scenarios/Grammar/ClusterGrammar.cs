@@ -12,42 +12,48 @@ internal static class ClusterGrammar
     private static readonly MapGrammar<DiskOptions> Disks = new(new DiskOptions());
 
     public static MapShape<ClusterPart> Cluster { get; } = new(
-        "cluster", "The nodes and how they behave.", Of.Empty,
-        Of.Of("nodes", "Who they are; without it A to E.", Names.Nodes, part => part.Nodes, (part, nodes) => part with { Nodes = nodes }),
-        Of.Of("racks", "What fails together.", new NamedShape<System.Collections.Immutable.ImmutableArray<Primitives.NodeId>>("a rack's name", Names.NodeList),
+        "cluster", "Nodes and their settings.", Of.Empty,
+        Of.Of("nodes", "Node names. `count` generates A to Z, or n001 and so on for larger clusters.",
+            Names.Nodes, part => part.Nodes, (part, nodes) => part with { Nodes = nodes }),
+        Of.Of("racks", "Groups of nodes that can fail together.", new NamedShape<System.Collections.Immutable.ImmutableArray<Primitives.NodeId>>("rack name", Names.NodeList),
             part => part.Racks, (part, racks) => part with { Racks = racks }),
-        Of.Of("ring", "How the ring is cut.", RingMap(), part => new RingPart(part.Tokens, part.Ring), (part, ring) => part with { Tokens = ring.Tokens, Ring = ring.Options }),
-        Of.Of("weights", "Virtual nodes of single nodes.", new NamedShape<int>("a node", Scalars.Whole(1, RingMember.MaxTokens)),
+        Of.Of("ring", "Ring layout (Dynamo paper, section 6.2).",
+            RingMap(), part => new RingPart(part.Tokens, part.Ring), (part, ring) => part with { Tokens = ring.Tokens, Ring = ring.Options }),
+        Of.Of("weights", "Token counts for individual nodes.", new NamedShape<int>("node name", Scalars.Whole(1, RingMember.MaxTokens)),
             part => part.Weights, (part, weights) => part with { Weights = weights }),
-        Of.Of("quorum", "N, R and W.", QuorumMap(), part => new QuorumPart(part.Node.Quorum, part.Node.Handoff?.IsSloppy ?? true), WithQuorum),
-        Node("versions", "How versions supersede each other.", VersionsMap(), node => new VersionsPart(node.VersionMode, node.MaxClockPairs),
+        Of.Of("quorum", "Quorum settings (Dynamo paper, section 4.5).", QuorumMap(), part => new QuorumPart(part.Node.Quorum, part.Node.Handoff?.IsSloppy ?? true), WithQuorum),
+        Node("versions", "Versioning (Dynamo paper, section 4.4).", VersionsMap(), node => new VersionsPart(node.VersionMode, node.MaxClockPairs),
             (node, versions) => node with { VersionMode = versions.Mode, MaxClockPairs = versions.MaxPairs }),
-        Node("read_repair", "When a read mends replicas that lag behind: after its answer, before it, or never.",
+        Node("read_repair", "Whether a read repairs stale replicas after responding (`async`) or before (`sync`).",
             Scalars.Choice(("async", ReadRepairMode.Async), ("sync", ReadRepairMode.Sync), ("off", ReadRepairMode.Off)), node => node.ReadRepair,
             (node, mode) => node with { ReadRepair = mode }),
-        Node("hints", "Sloppy quorum and hinted handoff (Dynamo 4.6).", new SwitchShape<HandoffOptions>(RoleGrammar.Hints), node => node.Handoff,
+        Node("hints", "Hinted handoff (Dynamo paper, section 4.6).", new SwitchShape<HandoffOptions>(RoleGrammar.Hints), node => node.Handoff,
             (node, hints) => node with { Handoff = hints is null ? null : hints with { IsSloppy = node.Handoff?.IsSloppy ?? true } }),
-        Node("anti_entropy", "Merkle trees (Dynamo 4.7).", new SwitchShape<AntiEntropyOptions>(RoleGrammar.AntiEntropy), node => node.AntiEntropy,
+        Node("anti_entropy", "Anti-entropy with Merkle trees (Dynamo paper, section 4.7).", new SwitchShape<AntiEntropyOptions>(RoleGrammar.AntiEntropy), node => node.AntiEntropy,
             (node, trees) => node with { AntiEntropy = trees }),
-        Node("gossip", "Membership and failure detection by gossip (Dynamo 4.8).", new SwitchShape<GossipOptions>(RoleGrammar.Gossip), node => node.Gossip,
+        Node("gossip", "Gossip-based membership and failure detection (Dynamo paper, section 4.8).", new SwitchShape<GossipOptions>(RoleGrammar.Gossip), node => node.Gossip,
             (node, gossip) => node with { Gossip = gossip }),
-        Node("failure_detector", "What takes a peer for down.", RoleGrammar.Detector, node => node.Gossip ?? RoleGrammar.Gossip.Empty,
+        Node("failure_detector", "Detects failed peers.", RoleGrammar.Detector, node => node.Gossip ?? RoleGrammar.Gossip.Empty,
             (node, detector) => node with { Gossip = node.Gossip is { } gossip ? gossip with { PhiThreshold = detector.PhiThreshold, DownAfter = detector.DownAfter } : null }),
-        Node("transfers", "Key ranges that move (Dynamo 4.9).", RoleGrammar.Transfers, node => node.Transfers, (node, transfers) => node with { Transfers = transfers }),
-        Node("reaping", "Removing tombstones for good.", new SwitchShape<ReapingOptions>(RoleGrammar.Reaping), node => node.Reaping, (node, reaping) => node with { Reaping = reaping }),
-        Node("buffered_writes", "Buffered writes with one durable replica (Dynamo 6.1).", new SwitchShape<BufferedWriteOptions>(RoleGrammar.Buffered), node => node.BufferedWrites,
+        Node("transfers", "Range transfers (Dynamo paper, section 4.9).", RoleGrammar.Transfers, node => node.Transfers, (node, transfers) => node with { Transfers = transfers }),
+        Node("reaping", "Permanent removal of tombstones.",
+            new SwitchShape<ReapingOptions>(RoleGrammar.Reaping), node => node.Reaping, (node, reaping) => node with { Reaping = reaping }),
+        Node("buffered_writes", "Buffered writes with one durable replica (Dynamo paper, section 6.1).",
+            new SwitchShape<BufferedWriteOptions>(RoleGrammar.Buffered), node => node.BufferedWrites,
             (node, buffered) => node with { BufferedWrites = buffered }),
-        Node("admission", "Admission control of background work (Dynamo 6.5).", new SwitchShape<AdmissionOptions>(RoleGrammar.Admission), node => node.Admission,
+        Node("admission", "Admission control for background work (Dynamo paper, section 6.5).", new SwitchShape<AdmissionOptions>(RoleGrammar.Admission), node => node.Admission,
             (node, admission) => node with { Admission = admission }),
-        Node("coordinator", "Who coordinates a request (Dynamo 5, 6.4).", CoordinatorChoiceShape(), node => node.Coordinator, (node, choice) => node with { Coordinator = choice }),
+        Node("coordinator", "How the coordinator is chosen (Dynamo paper, sections 5 and 6.4).",
+            CoordinatorChoiceShape(), node => node.Coordinator, (node, choice) => node with { Coordinator = choice }),
         Node("timeout", "How long a coordinator waits for a quorum.", Scalars.Duration, node => node.RequestTimeout, (node, timeout) => node with { RequestTimeout = timeout }),
-        Node("suspicion", "How long a silent peer counts as unreachable before it is tried again.", Scalars.Duration, node => node.SuspicionPeriod,
+        Node("suspicion", "Time before an unresponsive peer is tried again.", Scalars.Duration, node => node.SuspicionPeriod,
             (node, period) => node with { SuspicionPeriod = period }),
-        Node("max_siblings", "The most siblings of a key.", Scalars.Whole(1, 100_000), node => node.MaxSiblings, (node, most) => node with { MaxSiblings = most }),
-        Of.Of("storage", "Where nodes keep their rows. What happens is the same.", Scalars.Choice(("memory", StorageKind.Memory), ("sqlite", StorageKind.Sqlite)),
+        Node("max_siblings", "Maximum siblings per key.", Scalars.Whole(1, 100_000), node => node.MaxSiblings, (node, most) => node with { MaxSiblings = most }),
+        Of.Of("storage", "Storage engine. Does not affect the results.", Scalars.Choice(("memory", StorageKind.Memory), ("sqlite", StorageKind.Sqlite)),
             part => part.Storage, (part, storage) => part with { Storage = storage }),
-        Of.Of("disk", "What lies below the nodes.", DiskMap(), part => part.Disk, (part, disk) => part with { Disk = disk }),
-        Of.Of<ServiceOptions>("service", "How many requests a node can serve; else as many as come.", ServiceMap(), part => part.Service!, (part, service) => part with { Service = service }))
+        Of.Of("disk", "Disk behavior when no fault is active.", DiskMap(), part => part.Disk, (part, disk) => part with { Disk = disk }),
+        Of.Of<ServiceOptions>("service", "Serves requests one at a time on each node. Unlimited if omitted.",
+            ServiceMap(), part => part.Service!, (part, service) => part with { Service = service }))
     {
         IsBlock = true,
         Check = Problem,
@@ -57,25 +63,25 @@ internal static class ClusterGrammar
         Of.Of(name, summary, shape, part => get(part.Node), (part, value) => part with { Node = set(part.Node, value) });
 
     private static MapShape<RingPart> RingMap() => new(
-        "cluster.ring", "How the ring is cut and the pieces are placed (Dynamo 6.2).", Ring.Empty,
-        Ring.Of("tokens", "Virtual nodes of each node; strategy 3 ignores them.", Scalars.Whole(1, RingMember.MaxTokens), part => part.Tokens, (part, tokens) => part with { Tokens = tokens }),
-        Ring.Of("strategy", "1: random tokens. 2: random tokens, equal partitions. 3: equal partitions, equal tokens.",
+        "cluster.ring", "Ring layout (Dynamo paper, section 6.2).", Ring.Empty,
+        Ring.Of("tokens", "Tokens per node. Ignored by strategy 3.", Scalars.Whole(1, RingMember.MaxTokens), part => part.Tokens, (part, tokens) => part with { Tokens = tokens }),
+        Ring.Of("strategy", "1: random tokens. 2: random tokens and equal-sized partitions. 3: equal-sized partitions, shared equally among nodes.",
             Scalars.Choice(
                 ("1", PartitionStrategy.RandomTokens), ("2", PartitionStrategy.RandomTokensEqualPartitions), ("3", PartitionStrategy.EqualPartitionsEqualTokens)),
             part => part.Options.Strategy, (part, strategy) => part with { Options = part.Options with { Strategy = strategy } }),
-        Ring.Of("partitions", "Q, for strategies 2 and 3.", Scalars.Whole(1, RingOptions.MaxPartitions), part => part.Options.Partitions,
+        Ring.Of("partitions", "Number of partitions (Q) for strategies 2 and 3.", Scalars.Whole(1, RingOptions.MaxPartitions), part => part.Options.Partitions,
             (part, partitions) => part with { Options = part.Options with { Partitions = partitions } }));
 
     private static MapShape<QuorumPart> QuorumMap() => new(
-        "cluster.quorum", "Replicas a key, and how many of them an answer takes (Dynamo 4.5).", Quorums.Empty,
-        Quorums.Of("n", "Replicas a key.", Scalars.Whole(1, Quorum.MaxReplicas), part => part.Quorum.N, (part, n) => part with { Quorum = part.Quorum with { N = n } }),
-        Quorums.Of("r", "Answers that make a read.", Scalars.Whole(1, Quorum.MaxReplicas), part => part.Quorum.R, (part, r) => part with { Quorum = part.Quorum with { R = r } }),
-        Quorums.Of("w", "Acknowledgements that make a write.", Scalars.Whole(1, Quorum.MaxReplicas), part => part.Quorum.W, (part, w) => part with { Quorum = part.Quorum with { W = w } }),
-        Quorums.Of("pr", "How many of the R must be primaries.", Scalars.Whole(0, Quorum.MaxReplicas), part => part.Quorum.PrimariesRead,
+        "cluster.quorum", "Quorum settings (Dynamo paper, section 4.5).", Quorums.Empty,
+        Quorums.Of("n", "Replication factor (N).", Scalars.Whole(1, Quorum.MaxReplicas), part => part.Quorum.N, (part, n) => part with { Quorum = part.Quorum with { N = n } }),
+        Quorums.Of("r", "Read quorum (R).", Scalars.Whole(1, Quorum.MaxReplicas), part => part.Quorum.R, (part, r) => part with { Quorum = part.Quorum with { R = r } }),
+        Quorums.Of("w", "Write quorum (W).", Scalars.Whole(1, Quorum.MaxReplicas), part => part.Quorum.W, (part, w) => part with { Quorum = part.Quorum with { W = w } }),
+        Quorums.Of("pr", "Minimum primary replicas in the read quorum.", Scalars.Whole(0, Quorum.MaxReplicas), part => part.Quorum.PrimariesRead,
             (part, pr) => part with { Quorum = part.Quorum with { PrimariesRead = pr } }),
-        Quorums.Of("pw", "How many of the W must be primaries.", Scalars.Whole(0, Quorum.MaxReplicas), part => part.Quorum.PrimariesWrite,
+        Quorums.Of("pw", "Minimum primary replicas in the write quorum.", Scalars.Whole(0, Quorum.MaxReplicas), part => part.Quorum.PrimariesWrite,
             (part, pw) => part with { Quorum = part.Quorum with { PrimariesWrite = pw } }),
-        Quorums.Of("sloppy", "Whether fallbacks take the place of primaries that can't be reached.", Scalars.Flag, part => part.IsSloppy,
+        Quorums.Of("sloppy", "Whether fallback nodes replace unreachable primary replicas.", Scalars.Flag, part => part.IsSloppy,
             (part, sloppy) => part with { IsSloppy = sloppy }))
     {
         Check = part => part.Quorum.Problem(),
@@ -85,28 +91,32 @@ internal static class ClusterGrammar
     {
         var words = new MapGrammar<VersionsPart>(new VersionsPart(VersionMode.Dotted, VersionRules.PaperTruncation));
         return new MapShape<VersionsPart>(
-            "cluster.versions", "How versions supersede each other (Dynamo 4.4).", words.Empty,
-            words.Of("mode", "dotted keeps exactly the concurrent writes; vector_clock is the paper's; last_write_wins loses concurrent writes.",
+            "cluster.versions", "Versioning (Dynamo paper, section 4.4).", words.Empty,
+            words.Of("mode", "`dotted` keeps exactly the concurrent writes, `vector_clock` follows the Dynamo paper, and `last_write_wins` loses concurrent writes.",
                 Scalars.Choice(("dotted", VersionMode.Dotted), ("vector_clock", VersionMode.VectorClock), ("last_write_wins", VersionMode.LastWriteWins)),
                 part => part.Mode, (part, mode) => part with { Mode = mode }),
-            words.Of("max_entries", "Of a vector_clock: at so many pairs it loses the oldest.", Scalars.Whole(2, 256), part => part.MaxPairs, (part, most) => part with { MaxPairs = most }))
+            words.Of("max_entries", "In `vector_clock` mode, the clock size at which the oldest entry is dropped.",
+                Scalars.Whole(2, 256), part => part.MaxPairs, (part, most) => part with { MaxPairs = most }))
         {
-            Check = part => part.MaxPairs != VersionRules.PaperTruncation && part.Mode != VersionMode.VectorClock ? "max_entries goes with mode: vector_clock." : null,
+            Check = part => part.MaxPairs != VersionRules.PaperTruncation && part.Mode != VersionMode.VectorClock
+                ? "'max_entries' can be used only with 'mode: vector_clock'." : null,
         };
     }
 
     private static MapShape<DiskOptions> DiskMap() => new(
-        "cluster.disk", "What lies below the nodes when nothing is broken.", Disks.Empty,
-        Disks.Of("latency", "How long it takes until what was written is durable.", LatencyGrammar.Latency, disk => disk.CommitLatency, (disk, latency) => disk with { CommitLatency = latency }),
-        Disks.Of("max_batch", "The most inputs that one commit covers.", Scalars.Whole(1, 100_000), disk => disk.MaxBatch, (disk, most) => disk with { MaxBatch = most }));
+        "cluster.disk", "Disk behavior when no fault is active.", Disks.Empty,
+        Disks.Of("latency", "Time for a write to become durable.", LatencyGrammar.Latency, disk => disk.CommitLatency, (disk, latency) => disk with { CommitLatency = latency }),
+        Disks.Of("max_batch", "Maximum node inputs per commit.", Scalars.Whole(1, 100_000), disk => disk.MaxBatch, (disk, most) => disk with { MaxBatch = most }));
 
     private static MapShape<ServiceOptions> ServiceMap()
     {
         var words = new MapGrammar<ServiceOptions>(new ServiceOptions(Latency.Constant(TimeSpan.Zero)));
         return new MapShape<ServiceOptions>(
-            "cluster.service", "What a node can serve, one request after another: a client's, and each read or write of a replica.", words.Empty,
-            words.Of("time", "How long one takes: 5ms are 200 a second.", LatencyGrammar.Latency, service => service.Time, (service, time) => service with { Time = time }, isRequired: true),
-            words.Of("queue", "The most that wait; a client whose request finds no place tries the next node at once if it may.", Scalars.Whole(1, 100_000), service => service.MaxWaiting,
+            "cluster.service", "Serves requests one at a time on each node. Unlimited if omitted.", words.Empty,
+            words.Of("time", "Time per client request or replica operation.",
+                LatencyGrammar.Latency, service => service.Time, (service, time) => service with { Time = time }, isRequired: true),
+            words.Of("queue", "Maximum queued requests. A rejected client can immediately retry on the next node.",
+                Scalars.Whole(1, 100_000), service => service.MaxWaiting,
                 (service, most) => service with { MaxWaiting = most }));
     }
 
@@ -124,10 +134,12 @@ internal static class ClusterGrammar
         var strangers = part.Racks.SelectMany(rack => rack.Value).Concat(part.Weights.Where(weight => Primitives.NodeId.IsValid(weight.Name))
             .Select(weight => new Primitives.NodeId(weight.Name))).Except(part.Nodes).ToArray();
         var twice = part.Racks.SelectMany(rack => rack.Value).GroupBy(node => node).FirstOrDefault(group => group.Count() > 1);
-        return strangers.Length > 0 ? $"{strangers[0]} is no node of this cluster."
-            : twice is not null ? $"{twice.Key} stands in two racks."
-            : part.Racks.FirstOrDefault(rack => part.Nodes.Any(node => node.Value == rack.Name)).Name is { } name ? $"'{name}' names a rack and a node: give the rack another name."
-            : part.Node.Quorum.N > part.Nodes.Length ? $"n is {part.Node.Quorum.N}, and there are {part.Nodes.Length} nodes: a key has at most one replica a node."
+        return strangers.Length > 0 ? $"Node {strangers[0]} is not in this cluster. Add it to 'nodes' or correct the name."
+            : twice is not null ? $"Node {twice.Key} is listed more than once in 'racks'. A node can belong to only one rack."
+            : part.Racks.FirstOrDefault(rack => part.Nodes.Any(node => node.Value == rack.Name)).Name is { } name
+                ? $"'{name}' is the name of both a rack and a node. Rename the rack."
+            : part.Node.Quorum.N > part.Nodes.Length
+                ? $"The replication factor (n = {part.Node.Quorum.N}) exceeds the number of nodes ({part.Nodes.Length}). Lower 'n' or add nodes."
             : null;
     }
 

@@ -14,34 +14,35 @@ internal static class FaultActions
     private static readonly MapGrammar<Draft> Of = new(new Draft());
     private static readonly FaultDetailGrammar<Draft> Details = new(Of);
 
-    private static Word<Draft> Node(bool isRequired = true) =>
-        Of.Of<NodeSelector>("node", "Whom.", SelectorShape.Instance, draft => draft.Node!, (draft, node) => draft with { Node = node }, isRequired);
+    private static Word<Draft> Node(bool isRequired = true, string summary = "Target nodes.") =>
+        Of.Of<NodeSelector>("node", summary, SelectorShape.Instance, draft => draft.Node!, (draft, node) => draft with { Node = node }, isRequired);
 
     public static ImmutableArray<FaultActionWord> All { get; } =
     [
-        Action("partition", "Groups that can't reach each other, or a partition of a known shape.", PartitionMap(), PartitionOf),
-        Action("cut", "One way: what the ones send to the others is lost.",
-            EndsMap("faults.cut", "One-way cuts, between nodes or between clients and nodes: { from: clients, to: B }, { from: B, to: 'clients(ann)' }.", isRequired: true),
+        Action("partition", "Partitions the network. Specify `groups` or `shape`.", PartitionMap(), PartitionOf),
+        Action("cut", "Drops messages in one direction, between nodes or between clients and nodes.",
+            EndsMap("faults.cut", "Drops messages in one direction, between nodes or between clients and nodes.", isRequired: true),
             draft => new PlannedAction.Cut(draft.From!, draft.To!)),
-        Action("link", "Bad links: delay, loss and duplicates. Without 'from' or 'to': anyone.",
-            EndsMap("faults.link", "Bad links.", isRequired: false, Details.Link),
+        Action("link", "Degrades links. An omitted `from` or `to` matches every node.",
+            EndsMap("faults.link", "Degrades links. An omitted `from` or `to` matches every node.", isRequired: false, Details.Link),
             draft => new PlannedAction.Link(draft.From, draft.To, draft.Delay, draft.Loss, draft.Duplicate)),
-        Action("crash", "Ends processes; at its end they are started again.",
-            Map("faults.crash", "Ends processes.", Node(), Details.Lose), draft => new PlannedAction.Crash(draft.Node!, draft.Loses)),
-        Action("pause", "Freezes processes; what arrives waits.", Map("faults.pause", "Freezes processes.", Node()), draft => new PlannedAction.Pause(draft.Node!)),
-        Action("slow", "Each request takes a node longer, one after another; its peers hear from it as before.",
-            Map("faults.slow", "A slow node.", Node(),
-                Of.Of<Latency>("by", "How much longer a request takes.", LatencyGrammar.Latency, draft => draft.Slow!, (draft, by) => draft with { Slow = by }, isRequired: true)),
+        Action("crash", "Crashes nodes. They restart when the fault ends.",
+            Map("faults.crash", "Crashes nodes. They restart when the fault ends.", Node(), Details.Lose), draft => new PlannedAction.Crash(draft.Node!, draft.Loses)),
+        Action("pause", "Pauses nodes. Incoming messages are queued.", Map("faults.pause", "Pauses nodes. Incoming messages are queued.",
+            Node()), draft => new PlannedAction.Pause(draft.Node!)),
+        Action("slow", "Slows request processing. The node still responds to gossip normally.",
+            Map("faults.slow", "Slows request processing.", Node(),
+                Of.Of<Latency>("by", "Extra time per request.", LatencyGrammar.Latency, draft => draft.Slow!, (draft, by) => draft with { Slow = by }, isRequired: true)),
             draft => new PlannedAction.SlowNode(draft.Node!, draft.Slow!)),
-        Action("clock", "Clocks are off.",
-            Map("faults.clock", "Clocks of nodes are off. Clients send no times, so they have no clocks: who coordinates a write dates it.", [Node(), .. Details.Clock]),
+        Action("clock", "Skews node clocks. Clients have no clocks, because coordinators timestamp writes.",
+            Map("faults.clock", "Skews node clocks.", [Node(), .. Details.Clock]),
             draft => new PlannedAction.Clock(draft.Node!, draft.Offset, draft.Drift)),
-        Action("disk", "A disk is full, slow, fails its next commit, or flips bits.", DiskMap(), DiskOf),
-        Action("join", "A node joins.",
-            Map("faults.join", "A node joins.",
-                [Of.Of("node", "Its name, which is new.", Scalars.Text, draft => draft.Name, (draft, name) => draft with { Name = name }, isRequired: true), .. Details.Newcomer]),
+        Action("disk", "Injects one kind of disk fault.", DiskMap(), DiskOf),
+        Action("join", "Adds a node to the cluster.",
+            Map("faults.join", "Adds a node to the cluster.",
+                [Of.Of("node", "Name of the new node.", Scalars.Text, draft => draft.Name, (draft, name) => draft with { Name = name }, isRequired: true), .. Details.Newcomer]),
             draft => new PlannedAction.Do(new JoinAction(new NodeId(draft.Name), draft.Tokens, draft.Rack))),
-        Action("leave", "Members leave.", Map("faults.leave", "Members leave.", Node()), draft => new PlannedAction.Leave(draft.Node!)),
+        Action("leave", "Decommissions nodes.", Map("faults.leave", "Decommissions nodes.", Node()), draft => new PlannedAction.Leave(draft.Node!)),
     ];
 
     private static FaultActionWord Action(string name, string summary, MapShape<Draft> map, Func<Draft, Made<PlannedAction>> make) =>
@@ -56,38 +57,40 @@ internal static class FaultActions
     private static MapShape<Draft> EndsMap(string title, string summary, bool isRequired, params Word<Draft>[] more) => Map(
         title, summary,
         [
-            Of.Of<NodeSelector>("from", "Who sends.", SelectorShape.Instance, draft => draft.From!, (draft, from) => draft with { From = from }, isRequired),
-            Of.Of<NodeSelector>("to", "Who receives.", SelectorShape.Instance, draft => draft.To!, (draft, to) => draft with { To = to }, isRequired),
+            Of.Of<NodeSelector>("from", "Senders of the affected messages.", SelectorShape.Instance, draft => draft.From!, (draft, from) => draft with { From = from }, isRequired),
+            Of.Of<NodeSelector>("to", "Receivers of the affected messages.", SelectorShape.Instance, draft => draft.To!, (draft, to) => draft with { To = to }, isRequired),
             .. more,
         ]);
 
     private static MapShape<Draft> PartitionMap() => Map(
-        "faults.partition", "Groups that can't reach each other, or a shape.",
-        Of.Of("groups", "The groups: [[A, B], [C]]. A node in none reaches everyone.", new ListShape<NodeSelector>(SelectorShape.Instance), draft => draft.Groups,
+        "faults.partition", "Partitions the network. Specify `groups` or `shape`.",
+        Of.Of("groups", "Groups that cannot reach each other, such as `[[A, B], [C]]`. Unlisted nodes reach every node.",
+            new ListShape<NodeSelector>(SelectorShape.Instance), draft => draft.Groups,
             (draft, groups) => draft with { Groups = groups }),
-        Of.Maybe("shape", "A known shape; who is where is drawn.", Scalars.Choice([.. Enum.GetValues<PartitionShape>().Select(shape => (PartitionShapes.NameOf(shape), shape))]),
+        Of.Maybe("shape", "Predefined partition layout. Nodes are assigned at random.",
+            Scalars.Choice([.. Enum.GetValues<PartitionShape>().Select(shape => (PartitionShapes.NameOf(shape), shape))]),
             draft => draft.Shape, (draft, shape) => draft with { Shape = shape }),
-        Node(isRequired: false));
+        Node(isRequired: false, "Node to isolate (`isolate`) or to connect both halves (`bridge`)."));
 
     private static Made<PlannedAction> PartitionOf(Draft draft) => draft switch
     {
         { Shape: { } shape, Groups.IsEmpty: true } => new PlannedAction.ShapedPartition(shape, draft.Node),
         { Shape: null, Node: null, Groups.IsEmpty: false } => new PlannedAction.Partition(draft.Groups),
-        _ => Made<PlannedAction>.Not("a partition has either 'groups' or a 'shape'; a 'node' goes with the shapes isolate and bridge."),
+        _ => Made<PlannedAction>.Not("A partition must have either 'groups' or 'shape'. 'node' applies only to the shapes isolate and bridge."),
     };
 
     private static MapShape<Draft> DiskMap()
     {
         var flips = new MapGrammar<Flips>(new Flips(1, null));
         return Map(
-            "faults.disk", "What is wrong with a disk.",
+            "faults.disk", "Injects one kind of disk fault.",
             [
                 Node(), .. Details.Disk,
-                Of.Of<Flips>("bitflip", "Bits flip in stored rows.",
+                Of.Of<Flips>("bitflip", "Corrupts stored rows.",
                     new MapShape<Flips>(
-                        "faults.disk.bitflip", "Bits flip in stored rows.", flips.Empty,
-                        flips.Of("keys", "In how many rows, drawn by chance.", Scalars.Whole(1, 1_000_000), x => x.Rows, (x, rows) => x with { Rows = rows }),
-                        flips.Maybe("key", "In this row.", Names.Key, x => x.Key, (x, key) => x with { Key = key })),
+                        "faults.disk.bitflip", "Corrupts stored rows.", flips.Empty,
+                        flips.Of("keys", "Number of random rows to corrupt.", Scalars.Whole(1, 1_000_000), x => x.Rows, (x, rows) => x with { Rows = rows }),
+                        flips.Maybe("key", "Specific key to corrupt.", Names.Key, x => x.Key, (x, key) => x with { Key = key })),
                     draft => draft.Flips!, (draft, flip) => draft with { Flips = flip }),
             ]);
     }

@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Scenarios.Grammar;
 internal abstract record FaultDetails
 {
     /// <summary>What is wrong with a sentence about a disk that says nothing, or several things.</summary>
-    public const string DiskProblem = "say one thing that is wrong with the disk: full, slow, fail_commit or bitflip.";
+    public const string DiskProblem = "A disk fault must have exactly one of 'full', 'slow', 'fail_commit' or 'bitflip'.";
 
     public Latency Delay { get; init; } = Latency.Constant(TimeSpan.Zero);
 
@@ -40,33 +40,33 @@ internal sealed class FaultDetailGrammar<TDraft>(MapGrammar<TDraft> of)
 {
     public Word<TDraft>[] Link =>
     [
-        of.Of("delay", "Comes on top.", LatencyGrammar.Latency, draft => draft.Delay, (draft, delay) => draft with { Delay = delay }),
-        of.Of("loss", "Share of messages lost.", Scalars.Share, draft => draft.Loss, (draft, loss) => draft with { Loss = loss }),
-        of.Of("duplicate", "Share of messages that arrive twice.", Scalars.Share, draft => draft.Duplicate, (draft, share) => draft with { Duplicate = share }),
+        of.Of("delay", "Additional latency.", LatencyGrammar.Latency, draft => draft.Delay, (draft, delay) => draft with { Delay = delay }),
+        of.Of("loss", "Percentage of messages lost.", Scalars.Share, draft => draft.Loss, (draft, loss) => draft with { Loss = loss }),
+        of.Of("duplicate", "Percentage of messages delivered twice.", Scalars.Share, draft => draft.Duplicate, (draft, share) => draft with { Duplicate = share }),
     ];
 
     public Word<TDraft> Lose => of.Of(
-        "lose", "memory: nothing that was written. unsynced: the batch that was being written. disk: everything.",
+        "lose", "What the crash loses: no written data (`memory`), the batch being written (`unsynced`) or everything (`disk`).",
         FaultGrammar.Losses,
         draft => draft.Loses, (draft, loses) => draft with { Loses = loses });
 
     public Word<TDraft>[] Clock =>
     [
-        of.Of("offset", "How far ahead; negative: behind. A node that is set ahead by half a minute at once takes its peers for silent until it hears of them again.",
+        of.Of("offset", "Clock offset, which may be negative. A 30s jump forward makes the node temporarily suspect its peers.",
             Scalars.Offset, draft => draft.Offset, (draft, offset) => draft with { Offset = offset }),
-        of.Of("drift_ppm", "How many microseconds a second it gains.", Scalars.Number, draft => draft.Drift, (draft, drift) => draft with { Drift = drift }),
+        of.Of("drift_ppm", "Microseconds that the clock gains per second.", Scalars.Number, draft => draft.Drift, (draft, drift) => draft with { Drift = drift }),
     ];
 
     public Word<TDraft>[] Disk =>
     [
-        of.Of("full", "Writes are refused.", Scalars.Flag, draft => draft.IsFull, (draft, full) => draft with { IsFull = full }),
-        of.Of<Latency>("slow", "Commits take this much longer.", LatencyGrammar.Latency, draft => draft.Slow!, (draft, slow) => draft with { Slow = slow }),
-        of.Of("fail_commit", "The next commit fails.", Scalars.Flag, draft => draft.Fails, (draft, fails) => draft with { Fails = fails }),
+        of.Of("full", "Whether the disk rejects writes.", Scalars.Flag, draft => draft.IsFull, (draft, full) => draft with { IsFull = full }),
+        of.Of<Latency>("slow", "Extra time per commit.", LatencyGrammar.Latency, draft => draft.Slow!, (draft, slow) => draft with { Slow = slow }),
+        of.Of("fail_commit", "Whether the next commit fails.", Scalars.Flag, draft => draft.Fails, (draft, fails) => draft with { Fails = fails }),
     ];
 
     public Word<TDraft>[] Newcomer =>
     [
-        of.Of("tokens", "Its virtual nodes.", Scalars.Whole(1, RingMember.MaxTokens), draft => draft.Tokens, (draft, tokens) => draft with { Tokens = tokens }),
-        of.Of<string>("rack", "What fails together with it.", Scalars.Text, draft => draft.Rack!, (draft, rack) => draft with { Rack = rack }),
+        of.Of("tokens", "Number of tokens for the new node.", Scalars.Whole(1, RingMember.MaxTokens), draft => draft.Tokens, (draft, tokens) => draft with { Tokens = tokens }),
+        of.Of<string>("rack", "Rack of the new node.", Scalars.Text, draft => draft.Rack!, (draft, rack) => draft with { Rack = rack }),
     ];
 }

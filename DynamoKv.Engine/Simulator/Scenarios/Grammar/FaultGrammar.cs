@@ -19,11 +19,11 @@ internal static class FaultGrammar
 
     /// <summary>A fault of the section.</summary>
     public static Shape<PlannedFault> Fault { get; } = Whole(
-        "faults", "What breaks, when, and for how long: [start, start + for). Without 'for' it lasts until the scenario ends.", isNamed: true, Make);
+        "faults", "Each fault has one trigger (`at`, `on` or `every`) and one action.", isNamed: true, Make);
 
     /// <summary>The same as people put it in, for whom now is a time too.</summary>
     public static Shape<PlannedFault> ByHand { get; } = Whole(
-        "by_hand.fault", "A fault as in 'faults', with the same words. Without a time it begins at once; without 'for' it lasts until it is healed.", isNamed: true, MakeByHand);
+        "by_hand.fault", "Injects a fault. By default, it starts immediately and lasts until it is healed.", isNamed: true, MakeByHand);
 
     /// <summary>The same for those who leave it to others to find a name.</summary>
     public static Shape<PlannedFault> Nameless { get; } = Whole("fault", "A fault.", isNamed: false, MakeByHand);
@@ -32,14 +32,17 @@ internal static class FaultGrammar
         new MapShape<FaultDraft>(
             title, summary, Of.Empty,
             [
-                Of.Of("id", "Its name.", Scalars.Text, draft => draft.Id, (draft, id) => draft with { Id = id }, isRequired: isNamed),
-                Of.Maybe("at", "When it begins.", Scalars.Duration, draft => draft.At, (draft, at) => draft with { At = at }),
-                Of.Of<EventFilter>("on", "It begins when this happens.", Event, draft => draft.On!, (draft, on) => draft with { On = on }),
-                Of.Of("delay", "How long after that.", Scalars.Duration, draft => draft.Delay, (draft, delay) => draft with { Delay = delay }),
-                Of.Of<Latency>("every", "It comes again and again, with these gaps.", LatencyGrammar.Latency, draft => draft.Every!, (draft, every) => draft with { Every = every }),
-                Of.Of("between", "From when to when: [15s, 40s].", new ListShape<TimeSpan>(Scalars.Duration), draft => draft.Between, (draft, between) => draft with { Between = between }),
-                Of.Maybe("for", "How long it lasts.", Scalars.Duration, draft => draft.For, (draft, lasting) => draft with { For = lasting }),
-                Of.Maybe("in_turn", "One node after another, with this pause from the end at one to the beginning at the next: a rolling restart in one line.", Scalars.Duration,
+                Of.Of("id", "Name of the fault.", Scalars.Text, draft => draft.Id, (draft, id) => draft with { Id = id }, isRequired: isNamed),
+                Of.Maybe("at", "When the fault starts.", Scalars.Duration, draft => draft.At, (draft, at) => draft with { At = at }),
+                Of.Of<EventFilter>("on", "Event that starts the fault.", Event, draft => draft.On!, (draft, on) => draft with { On = on }),
+                Of.Of("delay", "Delay after the trigger.", Scalars.Duration, draft => draft.Delay, (draft, delay) => draft with { Delay = delay }),
+                Of.Of<Latency>("every", "Repeats the fault at these intervals. Requires `between`.",
+                    LatencyGrammar.Latency, draft => draft.Every!, (draft, every) => draft with { Every = every }),
+                Of.Of("between", "Period in which the fault repeats, such as `[15s, 40s]`.",
+                    new ListShape<TimeSpan>(Scalars.Duration), draft => draft.Between, (draft, between) => draft with { Between = between }),
+                Of.Maybe("for", "How long the fault lasts. Defaults to the rest of the scenario.",
+                    Scalars.Duration, draft => draft.For, (draft, lasting) => draft with { For = lasting }),
+                Of.Maybe("in_turn", "Pause between nodes, to affect one at a time (a rolling restart).", Scalars.Duration,
                     draft => draft.InTurn, (draft, pause) => draft with { InTurn = pause }),
                 .. FaultActions.All.Select(Acting),
             ]),
@@ -50,13 +53,14 @@ internal static class FaultGrammar
         action.Name, action.Summary, action.Shape, _ => null!, (draft, what) => draft with { Actions = draft.Actions + 1, What = what });
 
     private static MapShape<EventFilter> FilterMap() => new(
-        "faults.on", "Which event a fault waits for.", Filter.Empty,
-        Filter.Of("event", "What happens.", Scalars.Choice([.. EventKind.Names.Select(name => (name, name))]), filter => filter.Kind, (filter, kind) => filter with { Kind = kind }, isRequired: true),
-        Filter.Maybe("node", "Only at this node.", Names.Node, filter => filter.Node, (filter, node) => filter with { Node = node }),
-        Filter.Maybe("owner", "Only about this other node: a hint's owner, a suspected peer, a message's receiver.", Names.Node, filter => filter.Owner,
+        "faults.on", "Selects the event that starts a fault.", Filter.Empty,
+        Filter.Of("event", "Event type.", Scalars.NamedChoice("[event](#events)",
+            [.. EventKind.Names.Select(name => (name, name))]), filter => filter.Kind, (filter, kind) => filter with { Kind = kind }, isRequired: true),
+        Filter.Maybe("node", "Node on which the event occurs.", Names.Node, filter => filter.Node, (filter, node) => filter with { Node = node }),
+        Filter.Maybe("owner", "Other node involved: a hint's owner, a suspected peer or a message's receiver.", Names.Node, filter => filter.Owner,
             (filter, owner) => filter with { Owner = owner }),
-        Filter.Maybe("key", "Only about this key.", Names.Key, filter => filter.Key, (filter, key) => filter with { Key = key }),
-        Filter.Of("nth", "Which of them.", Scalars.Whole(1), filter => filter.Nth, (filter, nth) => filter with { Nth = nth }));
+        Filter.Maybe("key", "Key involved in the event.", Names.Key, filter => filter.Key, (filter, key) => filter with { Key = key }),
+        Filter.Of("nth", "Which occurrence to wait for.", Scalars.Whole(1), filter => filter.Nth, (filter, nth) => filter with { Nth = nth }));
 
     private static Made<PlannedFault> MakeByHand(FaultDraft draft) => Make(draft, FaultStart.Now.Instance);
 
@@ -66,12 +70,12 @@ internal static class FaultGrammar
     {
         if (draft.Actions != 1)
         {
-            return Made<PlannedFault>.Not($"a fault does one thing: give one of {string.Join(", ", FaultActions.All.Select(action => action.Name))}.");
+            return Made<PlannedFault>.Not($"A fault must have exactly one of these actions: {string.Join(", ", FaultActions.All.Select(action => action.Name))}.");
         }
 
         if ((StartOf(draft) ?? (draft.HasStart ? null : usual)) is not { } start)
         {
-            return Made<PlannedFault>.Not("a fault begins at a time ('at: 12s'), when something happens ('on: { event: hint.stored }') or again and again ('every' with 'between: [15s, 40s]').");
+            return Made<PlannedFault>.Not("A fault needs exactly one trigger: a time ('at: 12s'), an event ('on: { event: hint.stored }') or a repetition ('every' with 'between: [15s, 40s]').");
         }
 
         return new PlannedFault(draft.Id, start, draft.What!, draft.For) { InTurn = draft.InTurn };

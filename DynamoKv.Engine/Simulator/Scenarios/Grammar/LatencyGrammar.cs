@@ -46,35 +46,36 @@ internal static class LatencyGrammar
 
     private static (string Name, MapShape<Draft> Map, Func<Draft, Latency> Make)[] Kinds { get; } =
     [
-        ("constant", Map("constant", "Always the same.", Value("value", "How long.")), draft => Simulation.Latency.Constant(draft.Value!.Value)),
+        ("constant", Map("constant", "A fixed delay.", Value("value", "Length of the delay.")), draft => Simulation.Latency.Constant(draft.Value!.Value)),
         ("uniform", Map(
-            "uniform", "Evenly between two values.",
-            Words.Of("low", "The shortest.", new MaybeShape<TimeSpan>(Scalars.Duration), draft => draft.Low, (draft, value) => draft with { Low = value }, isRequired: true),
-            Words.Of("high", "The longest.", new MaybeShape<TimeSpan>(Scalars.Duration), draft => draft.High, (draft, value) => draft with { High = value }, isRequired: true)),
+            "uniform", "Uniform distribution.",
+            Words.Of("low", "Minimum delay.", new MaybeShape<TimeSpan>(Scalars.Duration), draft => draft.Low, (draft, value) => draft with { Low = value }, isRequired: true),
+            Words.Of("high", "Maximum delay.", new MaybeShape<TimeSpan>(Scalars.Duration), draft => draft.High, (draft, value) => draft with { High = value }, isRequired: true)),
             draft => Simulation.Latency.Uniform(draft.Low!.Value, draft.High!.Value)),
         ("normal", Map(
-            "normal", "A bell around the mean; what falls below zero counts as zero.", Value("mean", "Its middle."),
+            "normal", "Normal distribution. Negative samples become zero.", Value("mean", "Mean delay."),
             Words.Of(
-                "deviation", "Its standard deviation.", new MaybeShape<TimeSpan>(Scalars.Duration),
+                "deviation", "Standard deviation.", new MaybeShape<TimeSpan>(Scalars.Duration),
                 draft => draft.Low, (draft, value) => draft with { Low = value }, isRequired: true)),
             draft => Simulation.Latency.Normal(draft.Value!.Value, draft.Low!.Value)),
-        ("lognormal", Map("lognormal", "A bell on a logarithmic axis.", Value("median", "Half lie below."), Shaped("sigma", "Its width on that axis.")),
+        ("lognormal", Map("lognormal", "Log-normal distribution.", Value("median", "Median delay."), Shaped("sigma", "Standard deviation of the logarithm.")),
             draft => Simulation.Latency.Lognormal(draft.Value!.Value, draft.Shape!.Value)),
         ("exponential", Map(
-            "exponential", "Without memory. Give the mean, or the rate.", Value("mean", "The mean.", isRequired: false),
-            Words.Maybe("rate", "One over the mean, per millisecond.", Scalars.Number, draft => draft.Rate, (draft, value) => draft with { Rate = value })),
+            "exponential", "Exponential distribution. Specify `mean` or `rate`.", Value("mean", "Mean delay.", isRequired: false),
+            Words.Maybe("rate", "Reciprocal of the mean, per millisecond.", Scalars.Number, draft => draft.Rate, (draft, value) => draft with { Rate = value })),
             draft => Simulation.Latency.Exponential(MeanOf(draft))),
         ("pareto", Map(
-            "pareto", "Never below the scale, with a tail that falls as a power.", Value("scale", "The shortest."), Shaped("shape", "How fast the tail falls."),
-            Words.Maybe("cap", "What lies above counts as this.", Scalars.Duration, draft => draft.Cap, (draft, value) => draft with { Cap = value })),
+            "pareto", "Pareto distribution, which has a power-law tail.", Value("scale", "Minimum delay."), Shaped("shape", "Tail exponent. Smaller values give heavier tails."),
+            Words.Maybe("cap", "Maximum delay. Larger samples are capped.", Scalars.Duration, draft => draft.Cap, (draft, value) => draft with { Cap = value })),
             draft => Simulation.Latency.Pareto(draft.Value!.Value, draft.Shape!.Value, draft.Cap)),
         ("empirical", Map(
-            "empirical", "One of a sample, each as likely as the others.",
-            Words.Of("sample", "The values.", new ListShape<TimeSpan>(Scalars.Duration), draft => draft.Sample, (draft, value) => draft with { Sample = value }, isRequired: true)),
+            "empirical", "Picks uniformly from a list of delays.",
+            Words.Of("sample", "Delays to pick from.",
+                new ListShape<TimeSpan>(Scalars.Duration), draft => draft.Sample, (draft, value) => draft with { Sample = value }, isRequired: true)),
             draft => Simulation.Latency.Empirical(draft.Sample)),
         ("mixture", Map(
-            "mixture", "One of several distributions, each with its weight.",
-            Words.Of("of", "The parts: each a distribution with a weight.", new ListShape<(double Weight, Latency Part)>(new PartShape()), draft => draft.Parts,
+            "mixture", "Weighted mixture of distributions.",
+            Words.Of("of", "Component distributions, each with an additional `weight` field.", new ListShape<(double Weight, Latency Part)>(new PartShape()), draft => draft.Parts,
                 (draft, value) => draft with { Parts = value }, isRequired: true)),
             draft => Simulation.Latency.Mixture(draft.Parts)),
     ];
@@ -86,16 +87,20 @@ internal static class LatencyGrammar
     {
         ({ } mean, null) => mean,
         (null, > 0) => TimeSpan.FromMilliseconds(1 / draft.Rate.Value),
-        _ => throw new ArgumentException("Give either the mean or a rate above zero."),
+        _ => throw new ArgumentException("Specify either 'mean' or a 'rate' greater than zero."),
     };
 
     private static Shape<Latency> Tagged { get; } = new TaggedShape<Latency>(
-        "a distribution ({ dist: exponential, mean: 5ms }) or a duration", "dist",
+        "a duration or a distribution (such as { dist: exponential, mean: 5ms })", "dist",
         [.. Kinds.Select(kind => TaggedKind<Latency>.Of(kind.Name, new MadeShape<Draft, Latency>(kind.Map, draft => kind.Make(draft), latency => latency.ToScenarioText())))]);
 
     private sealed class LatencyShape : Shape<Latency>
     {
         public override string Hint => Tagged.Hint;
+
+        public override string TypeName => "distribution";
+
+        public override string? Tag => Tagged.Tag;
 
         public override IEnumerable<MapShape> Maps => Tagged.Maps;
 
@@ -115,7 +120,7 @@ internal static class LatencyGrammar
     {
         private const string Weight = "weight";
 
-        public override string Hint => "a distribution with a weight";
+        public override string Hint => "a distribution with a 'weight' field";
 
         public override JsonObject Schema() => new()
         {

@@ -9,12 +9,14 @@ namespace DynamoKv.Engine.Scenarios.Grammar;
 internal static class Names
 {
     public static Shape<NodeId> Node { get; } = Scalars.Parsed(
-        "a node's name (1 to 63 letters, digits or '-')", text => NodeId.IsValid(text) ? (true, new NodeId(text)) : (false, default), node => ScenarioText.Text(node.Value));
+        "node", "a node name (1 to 63 letters, digits or hyphens)",
+            text => NodeId.IsValid(text) ? (true, new NodeId(text)) : (false, default), node => ScenarioText.Text(node.Value));
 
     public static Shape<ImmutableArray<NodeId>> NodeList { get; } = new ListShape<NodeId>(Node);
 
     public static Shape<Key> Key { get; } = Scalars.Parsed(
-        "a key (1 to 1,024 bytes)", text => Primitives.Key.TryCreate(text, out var key, out _) ? (true, key) : (false, default), key => ScenarioText.Text(key.Text), isName: true);
+        "key", "a key (1 to 1,024 bytes)",
+            text => Primitives.Key.TryCreate(text, out var key, out _) ? (true, key) : (false, default), key => ScenarioText.Text(key.Text), isName: true);
 
     public static Shape<ImmutableArray<NodeId>> Nodes { get; } = new NodesShape();
 
@@ -24,10 +26,12 @@ internal static class Names
     private sealed class NodesShape : Shape<ImmutableArray<NodeId>>
     {
         private static readonly MapShape<int> Counted = new(
-            "cluster.nodes", "Nodes without names of your own: A to Z, or n001 and so on.", 5,
-            new MapGrammar<int>(5).Of("count", "How many.", Scalars.Whole(1, ClusterPart.MaxNodes), count => count, (_, count) => count, isRequired: true));
+            "cluster.nodes", "Nodes with generated names: A to Z, or n001 and so on.", 5,
+            new MapGrammar<int>(5).Of("count", "Number of nodes.", Scalars.Whole(1, ClusterPart.MaxNodes), count => count, (_, count) => count, isRequired: true));
 
-        public override string Hint => "a list of names ([A, B, C]) or { count: 5 }";
+        public override string Hint => "a list of node names (such as [A, B, C]) or a node count (such as { count: 5 })";
+
+        public override string TypeName => "node list or `{ count: 5 }`";
 
         public override JsonObject Schema() => Scalars.OneOf(NodeList.Schema(), Counted.Schema());
 
@@ -41,11 +45,11 @@ internal static class Names
             var names = NodeList.Read(node, scope);
             if (names.IsEmpty || names.Length > ClusterPart.MaxNodes)
             {
-                scope.Fail(node, $"a cluster has 1 to {ClusterPart.MaxNodes.ToString("N0", CultureInfo.InvariantCulture)} nodes.");
+                scope.Fail(node, $"A cluster must have 1 to {ClusterPart.MaxNodes.ToString("N0", CultureInfo.InvariantCulture)} nodes.");
             }
             else if (names.Distinct().Count() < names.Length)
             {
-                scope.Fail(node, $"{names.GroupBy(name => name).First(group => group.Count() > 1).Key} stands here twice.");
+                scope.Fail(node, $"Node {names.GroupBy(name => name).First(group => group.Count() > 1).Key} is listed more than once.");
             }
 
             return names;
@@ -59,7 +63,9 @@ internal static class Names
     {
         private static readonly ListShape<string> List = new(Scalars.Text);
 
-        public override string Hint => "a node, a rack, or a list of them";
+        public override string Hint => "a node name, a rack name, or a list of these";
+
+        public override string TypeName => "string or list";
 
         public override JsonObject Schema() => Scalars.OneOf(Scalars.Typed("string"), List.Schema());
 

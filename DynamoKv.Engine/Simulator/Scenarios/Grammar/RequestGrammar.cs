@@ -20,29 +20,31 @@ internal static class RequestGrammar
 
     private static Word<Draft>[] Content =>
     [
-        Of.Of<string>("value", "The value.", Scalars.Text, draft => draft.Value!, (draft, value) => draft with { Value = value }),
-        Of.Of<string>("value_base64", "The value's bytes in base64, in place of 'value'.", Scalars.Text, draft => draft.Base64!, (draft, value) => draft with { Base64 = value }),
-        Of.Of("content_type", "What the bytes are.", Scalars.Text, draft => draft.ContentType, (draft, type) => draft with { ContentType = type }),
-        Of.Of("metadata", "What a protocol keeps beside the value.", Scalars.Text, draft => draft.Metadata, (draft, metadata) => draft with { Metadata = metadata }),
-        Of.Maybe("ttl", "How long the value lives.", Scalars.Duration, draft => draft.Ttl, (draft, ttl) => draft with { Ttl = ttl }),
-        Of.Of("only_if_absent", "Write only where a read quorum knows nothing live.", Scalars.Flag, draft => draft.OnlyIfAbsent,
+        Of.Of<string>("value", "Value to write.", Scalars.Text, draft => draft.Value!, (draft, value) => draft with { Value = value }),
+        Of.Of<string>("value_base64", "Base64-encoded value, instead of `value`.", Scalars.Text, draft => draft.Base64!, (draft, value) => draft with { Base64 = value }),
+        Of.Of("content_type", "Media type of the value.", Scalars.Text, draft => draft.ContentType, (draft, type) => draft with { ContentType = type }),
+        Of.Of("metadata", "Protocol metadata stored with the value.", Scalars.Text, draft => draft.Metadata, (draft, metadata) => draft with { Metadata = metadata }),
+        Of.Maybe("ttl", "Time to live of the value.", Scalars.Duration, draft => draft.Ttl, (draft, ttl) => draft with { Ttl = ttl }),
+        Of.Of("only_if_absent", "Write only if a read quorum finds no live value.", Scalars.Flag, draft => draft.OnlyIfAbsent,
             (draft, only) => draft with { OnlyIfAbsent = only }),
     ];
 
     private static Word<Draft> Context => Of.Of<string>(
-        "context", "The opaque text that came with a read; none: a blind write.", Scalars.Text, draft => draft.Context!, (draft, context) => draft with { Context = context });
+        "context", "Context returned by a read. Omit it for a blind write.", Scalars.Text, draft => draft.Context!, (draft, context) => draft with { Context = context });
 
     private static (string Name, string Summary, Shape<ScenarioAction> Shape) Verb(string name, string summary, Word<Draft>[] more, Func<Draft, ClientRequest> make)
     {
         var map = new MapShape<Draft>(
             $"by_hand.{name}", summary, Of.Empty,
             [
-                Of.Of("key", "Which key.", Names.Key, draft => draft.Key, (draft, key) => draft with { Key = key }, isRequired: true), .. more,
-                new Word<Draft, NodeId?>("via", "The node at which it enters.", new MaybeShape<NodeId>(Names.Node), draft => draft.Via, (draft, via) => draft with { Via = via }, Of.Empty)
+                Of.Of("key", "Key to access.", Names.Key, draft => draft.Key, (draft, key) => draft with { Key = key }, isRequired: true), .. more,
+                new Word<Draft, NodeId?>("via", "Node that receives the request.",
+                    new MaybeShape<NodeId>(Names.Node), draft => draft.Via, (draft, via) => draft with { Via = via }, Of.Empty)
                 {
                     IsRequired = true,
                 },
-                Of.Of<string>("client", "Who asks; then the log says when the answer came.", Scalars.Text, draft => draft.Client!, (draft, client) => draft with { Client = client }),
+                Of.Of<string>("client", "Client name. If set, the event log records when the response arrives.",
+                    Scalars.Text, draft => draft.Client!, (draft, client) => draft with { Client = client }),
                 .. ScriptGrammar.OptionWords(Of, draft => draft.Options, (draft, options) => draft with { Options = options }),
             ]);
         return (name, summary, new MadeShape<Draft, ScenarioAction>(map, draft => new RequestAction(draft.Via!.Value, Entering(make(draft), draft.Via.Value), draft.Client), _ => ""));

@@ -15,31 +15,34 @@ internal static class ScenarioGrammar
     private static readonly MapGrammar<ScenarioFile> Of = new(new ScenarioFile());
 
     private static readonly Shape<string> Name = Scalars.Parsed(
-        "a name (lower-case letters, digits and hyphens)",
+        "name", "a name (up to 80 lowercase letters, digits and hyphens)",
         text => (text.Length is > 0 and <= MaxNameLength && text.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-'), text), name => name);
 
     public static MapShape<ScenarioFile> File { get; } = new(
-        "scenario", "What is run, for how long, how often, and what is to come of it.", Of.Empty,
-        Of.Of("dynamokv", "The version of the language.", Scalars.Whole(ScenarioFile.Language, ScenarioFile.Language),
+        "scenario", "Top-level fields of the file.", Of.Empty,
+        Of.Of("dynamokv", "Version of the scenario language.", Scalars.Whole(ScenarioFile.Language, ScenarioFile.Language),
             file => file.Version, (file, version) => file with { Version = version }, isRequired: true),
-        Of.Of("name", "What the scenario is called.", Name, file => file.Name, (file, name) => file with { Name = name }, isRequired: true),
-        Of.Of("summary", "What it shows, in a sentence.", Scalars.Text, file => file.Summary, (file, summary) => file with { Summary = summary }),
-        Of.Of("theme", "What it is about, in a word ('quorums', 'disks'): under it the page of scenarios lists it.", Name, file => file.Theme, (file, theme) => file with { Theme = theme }),
-        Of.Of("seed", "Where all chance comes from.", Scalars.Seed, file => file.Seed, (file, seed) => file with { Seed = seed }),
-        Of.Of("until", "When all faults end, and clients stop that name no later time of their own.", Scalars.Duration, file => file.Until, (file, until) => file with { Until = until }),
-        Of.Of("settle", "How long the cluster then has to come to rest before it is judged.", Scalars.Duration, file => file.Settle, (file, settle) => file with { Settle = settle }),
-        Of.Of("cluster", "The nodes and how they behave.", ClusterGrammar.Cluster, file => file.Cluster, (file, cluster) => file with { Cluster = cluster }),
-        Of.Of("network", "What lies between them.", NetworkGrammar.Network, file => file.Network, (file, network) => file with { Network = network }),
-        Of.Of<WorkloadPart>("workload", "Who asks what.", WorkloadGrammar.Workload, file => file.Workload!, (file, workload) => file with { Workload = workload }),
-        Of.Of<WorkloadOptions>("background", "Clients without names, in place of 'workload': the log says nothing of them but what they ask.", BackgroundGrammar.Background,
+        Of.Of("name", "Name of the scenario.", Name, file => file.Name, (file, name) => file with { Name = name }, isRequired: true),
+        Of.Of("summary", "One-sentence description.", Scalars.Text, file => file.Summary, (file, summary) => file with { Summary = summary }),
+        Of.Of("theme", "Category on the scenarios page, such as `quorums` or `disks`.", Name, file => file.Theme, (file, theme) => file with { Theme = theme }),
+        Of.Of("seed", "Seed for all random choices.", Scalars.Seed, file => file.Seed, (file, seed) => file with { Seed = seed }),
+        Of.Of("until", "When all faults end. Clients also stop, unless they have a later stop time.",
+            Scalars.Duration, file => file.Until, (file, until) => file with { Until = until }),
+        Of.Of("settle", "Settling time between `until` and the assertion checks.",
+            Scalars.Duration, file => file.Settle, (file, settle) => file with { Settle = settle }),
+        Of.Of("cluster", "Nodes and their settings.", ClusterGrammar.Cluster, file => file.Cluster, (file, cluster) => file with { Cluster = cluster }),
+        Of.Of("network", "Network behavior when no fault is active.", NetworkGrammar.Network, file => file.Network, (file, network) => file with { Network = network }),
+        Of.Of<WorkloadPart>("workload", "Clients and their requests.", WorkloadGrammar.Workload, file => file.Workload!, (file, workload) => file with { Workload = workload }),
+        Of.Of<WorkloadOptions>("background", "Anonymous clients, as an alternative to `workload`.", BackgroundGrammar.Background,
             file => file.Background!, (file, clients) => file with { Background = clients }),
-        Of.Of("faults", "What breaks, and who comes and goes.", new ListShape<PlannedFault>(FaultGrammar.Fault, isBlock: true), file => file.Faults, (file, faults) => file with { Faults = faults }),
-        Of.Of("by_hand", "What people did once, in the order of the times: a run that is saved as a scenario has its interventions here.",
+        Of.Of("faults", "Faults and membership changes.",
+            new ListShape<PlannedFault>(FaultGrammar.Fault, isBlock: true), file => file.Faults, (file, faults) => file with { Faults = faults }),
+        Of.Of("by_hand", "Manual actions in time order, as recorded when a run is saved.",
             new ListShape<HandAction>(ByHandGrammar.Action, isBlock: true), file => file.ByHand, (file, lines) => file with { ByHand = lines }),
-        Of.Of("assert", "What has to hold.", new ListShape<Assertion>(AssertionGrammar.Assertion, isBlock: true), file => file.Assertions,
+        Of.Of("assert", "Assertions to check.", new ListShape<Assertion>(AssertionGrammar.Assertion, isBlock: true), file => file.Assertions,
             (file, assertions) => file with { Assertions = assertions }),
-        Of.Of("repeat", "How many seeds, one after another.", Scalars.Whole(1, ScenarioFile.MaxRepeat), file => file.Repeat, (file, repeat) => file with { Repeat = repeat }),
-        Of.Of("sweep", "What is varied, named from the top, in a list by its id or place: faults.ahead.clock.offset. The same seeds in every cell, so that cells can be compared seed by seed.",
+        Of.Of("repeat", "Number of runs, with consecutive seeds.", Scalars.Whole(1, ScenarioFile.MaxRepeat), file => file.Repeat, (file, repeat) => file with { Repeat = repeat }),
+        Of.Of("sweep", "Field paths and the values to try, such as `faults.ahead.clock.offset: [1s, 5s]`. Address list items by id or position. All cells use the same seeds.",
             new SweepShape(), file => file.Sweep, (file, sweep) => file with { Sweep = sweep }))
     {
         IsBlock = true,
@@ -47,12 +50,12 @@ internal static class ScenarioGrammar
     };
 
     private static string? Problem(ScenarioFile file) =>
-        file is { Workload: not null, Background: not null } ? "a scenario has a 'workload' or a 'background', not both." : null;
+        file is { Workload: not null, Background: not null } ? "A scenario cannot have both 'workload' and 'background'. Remove one of them." : null;
 
     // The words are free: whether they lead somewhere is seen when the cells are made.
     private sealed class SweepShape : Shape<ImmutableArray<SweepAxis>>
     {
-        public override string Hint => "a mapping from a path to a list of values (cluster.quorum.r: [1, 2])";
+        public override string Hint => "a mapping from field paths to lists of values (such as cluster.quorum.r: [1, 2])";
 
         public override JsonObject Schema() => new()
         {
@@ -73,7 +76,7 @@ internal static class ScenarioGrammar
             {
                 if (axes.Any(axis => Scalars.IsWord(name.Value, axis.Path)))
                 {
-                    scope.Fail(name, $"'{name.Value}' stands here twice.");
+                    scope.Fail(name, $"The path '{name.Value}' appears more than once in the sweep.");
                 }
                 else if (value is TextNode.Sequence { Items.Length: > 0 } list)
                 {

@@ -11,17 +11,19 @@ internal static class ScriptGrammar
     private static readonly MapGrammar<RequestOptions> Request = new(RequestOptions.None);
 
     /// <summary>R, W and the like.</summary>
-    public static MapShape<RequestOptions> Options { get; } = new("workload.request", "R, W and the like of every operation.", Request.Empty, OptionWords(Request, x => x, (_, v) => v));
+    public static MapShape<RequestOptions> Options { get; } = new("workload.request", "Options for every request. Omitted quorum and timeout options use the cluster's settings.",
+        Request.Empty, OptionWords(Request, x => x, (_, v) => v));
 
     public static Shape<ScriptStep> Step { get; } = new MadeShape<StepDraft, ScriptStep>(
         new MapShape<StepDraft>(
-            "workload.script", "One operation of one client, at a certain time or after another step.", Of.Empty,
-            Of.Maybe("at", "When.", Scalars.Duration, draft => draft.At, (draft, at) => draft with { At = at }),
-            Of.Of<string>("after", "After which step, and how that has to end: w1.ok, w1.fail, w1.done.", Scalars.Text, draft => draft.After!, (draft, after) => draft with { After = after }),
-            Of.Of("delay", "How long after that.", Scalars.Duration, draft => draft.Delay, (draft, delay) => draft with { Delay = delay }),
-            Of.Of("id", "Its name.", Scalars.Text, draft => draft.Id, (draft, id) => draft with { Id = id }, isRequired: true),
-            Of.Of("client", "Who asks.", Scalars.Text, draft => draft.Client, (draft, client) => draft with { Client = client }, isRequired: true),
-            Of.Maybe("via", "The node that is asked first; else one is drawn.", Names.Node, draft => draft.Via, (draft, via) => draft with { Via = via }),
+            "workload.script", "Each step has one action and starts either `at` a time or `after` another step.", Of.Empty,
+            Of.Maybe("at", "When the step starts.", Scalars.Duration, draft => draft.At, (draft, at) => draft with { At = at }),
+            Of.Of<string>("after", "Step and outcome to wait for: `w1.ok`, `w1.fail` or `w1.done` (any outcome).",
+                Scalars.Text, draft => draft.After!, (draft, after) => draft with { After = after }),
+            Of.Of("delay", "Delay after the step named in `after`.", Scalars.Duration, draft => draft.Delay, (draft, delay) => draft with { Delay = delay }),
+            Of.Of("id", "Name of the step.", Scalars.Text, draft => draft.Id, (draft, id) => draft with { Id = id }, isRequired: true),
+            Of.Of("client", "Name of the client.", Scalars.Text, draft => draft.Client, (draft, client) => draft with { Client = client }, isRequired: true),
+            Of.Maybe("via", "Node to contact first. Random by default.", Names.Node, draft => draft.Via, (draft, via) => draft with { Via = via }),
             Asking("get", "Reads a key.", AskMap("workload.script.get", "Reads a key.")),
             Asking("put", "Writes a key.", AskMap("workload.script.put", "Writes a key.", Content())),
             Asking("delete", "Deletes a key.", AskMap("workload.script.delete", "Deletes a key.", Context()))),
@@ -34,40 +36,41 @@ internal static class ScriptGrammar
     private static MapShape<AskDraft> AskMap(string title, string summary, params Word<AskDraft>[] more) => new(
         title, summary, Ask.Empty,
         [
-            Ask.Of("key", "Which key.", Names.Key, ask => ask.Key, (ask, key) => ask with { Key = key }, isRequired: true), .. more,
+            Ask.Of("key", "Key to access.", Names.Key, ask => ask.Key, (ask, key) => ask with { Key = key }, isRequired: true), .. more,
             .. OptionWords(Ask, ask => ask.Options, (ask, options) => ask with { Options = options }),
         ]);
 
     private static Word<AskDraft>[] Content() =>
     [
-        Ask.Of<string>("value", "The value.", Scalars.Text, ask => ask.Value!, (ask, value) => ask with { Value = value }),
-        Ask.Of<string>("value_base64", "The value's bytes in base64, in place of 'value'.", Scalars.Text, ask => ask.Base64!, (ask, value) => ask with { Base64 = value }),
-        Ask.Of("content_type", "What the bytes are.", Scalars.Text, ask => ask.ContentType, (ask, type) => ask with { ContentType = type }),
-        Ask.Of("metadata", "What a protocol keeps beside the value.", Scalars.Text, ask => ask.Metadata, (ask, metadata) => ask with { Metadata = metadata }),
-        Ask.Maybe("ttl", "How long the value lives.", Scalars.Duration, ask => ask.Ttl, (ask, ttl) => ask with { Ttl = ttl }),
-        Ask.Of("only_if_absent", "Write only where a read quorum knows nothing live.", Scalars.Flag, ask => ask.OnlyIfAbsent, (ask, only) => ask with { OnlyIfAbsent = only }),
-        Ask.Of("modify", "add_to_set: read, merge, add the value as an element, write.", Scalars.Choice(("none", false), ("add_to_set", true)), ask => ask.IsAdd,
+        Ask.Of<string>("value", "Value to write.", Scalars.Text, ask => ask.Value!, (ask, value) => ask with { Value = value }),
+        Ask.Of<string>("value_base64", "Base64-encoded value, instead of `value`.", Scalars.Text, ask => ask.Base64!, (ask, value) => ask with { Base64 = value }),
+        Ask.Of("content_type", "Media type of the value.", Scalars.Text, ask => ask.ContentType, (ask, type) => ask with { ContentType = type }),
+        Ask.Of("metadata", "Protocol metadata stored with the value.", Scalars.Text, ask => ask.Metadata, (ask, metadata) => ask with { Metadata = metadata }),
+        Ask.Maybe("ttl", "Time to live of the value.", Scalars.Duration, ask => ask.Ttl, (ask, ttl) => ask with { Ttl = ttl }),
+        Ask.Of("only_if_absent", "Write only if a read quorum finds no live value.", Scalars.Flag, ask => ask.OnlyIfAbsent, (ask, only) => ask with { OnlyIfAbsent = only }),
+        Ask.Of("modify", "`add_to_set` reads the key, merges its siblings as a set and adds `value`.", Scalars.Choice(("none", false), ("add_to_set", true)), ask => ask.IsAdd,
             (ask, adds) => ask with { IsAdd = adds }),
         Context(),
     ];
 
     private static Word<AskDraft> Context() => Ask.Of(
-        "context", "none, last_read, or that of a step's answer (w1.context).", Scalars.Text, ask => ask.Context, (ask, context) => ask with { Context = context });
+        "context", "`none`, `last_read` or another step's context, such as `w1.context`.",
+            Scalars.Text, ask => ask.Context, (ask, context) => ask with { Context = context });
 
     internal static Word<T>[] OptionWords<T>(MapGrammar<T> words, Func<T, RequestOptions> get, Func<T, RequestOptions, T> set) =>
     [
-        words.Maybe("n", "How many of the key's replicas are asked, the first of its preference list.", Scalars.Whole(1, 100), x => get(x).Replicas,
+        words.Maybe("n", "Number of replicas to contact, in preference list order.", Scalars.Whole(1, 100), x => get(x).Replicas,
             (x, v) => set(x, get(x) with { Replicas = v })),
-        words.Maybe("r", "Answers that make this read.", Scalars.Whole(1, 100), x => get(x).Read, (x, v) => set(x, get(x) with { Read = v })),
-        words.Maybe("w", "Acknowledgements that make this write.", Scalars.Whole(1, 100), x => get(x).Write, (x, v) => set(x, get(x) with { Write = v })),
-        words.Maybe("pr", "How many of the R must be primaries.", Scalars.Whole(0, 100), x => get(x).PrimariesRead, (x, v) => set(x, get(x) with { PrimariesRead = v })),
-        words.Maybe("pw", "How many of the W must be primaries.", Scalars.Whole(0, 100), x => get(x).PrimariesWrite, (x, v) => set(x, get(x) with { PrimariesWrite = v })),
-        words.Maybe("timeout", "How long its coordinator waits.", Scalars.Duration, x => get(x).Timeout, (x, v) => set(x, get(x) with { Timeout = v })),
-        words.Maybe("sloppy", "Whether fallbacks take part.", Scalars.Flag, x => get(x).IsSloppy, (x, v) => set(x, get(x) with { IsSloppy = v })),
-        words.Of("notfound_ok", "Whether a replica that holds nothing counts towards R.", Scalars.Flag, x => get(x).NotFoundCounts, (x, v) => set(x, get(x) with { NotFoundCounts = v })),
-        words.Of("basic_quorum", "Whether a read is over as soon as more than half of N can't count.", Scalars.Flag, x => get(x).IsBasicQuorum,
+        words.Maybe("r", "Read quorum (R).", Scalars.Whole(1, 100), x => get(x).Read, (x, v) => set(x, get(x) with { Read = v })),
+        words.Maybe("w", "Write quorum (W).", Scalars.Whole(1, 100), x => get(x).Write, (x, v) => set(x, get(x) with { Write = v })),
+        words.Maybe("pr", "Minimum primary replicas in the read quorum.", Scalars.Whole(0, 100), x => get(x).PrimariesRead, (x, v) => set(x, get(x) with { PrimariesRead = v })),
+        words.Maybe("pw", "Minimum primary replicas in the write quorum.", Scalars.Whole(0, 100), x => get(x).PrimariesWrite, (x, v) => set(x, get(x) with { PrimariesWrite = v })),
+        words.Maybe("timeout", "How long the coordinator waits for a quorum.", Scalars.Duration, x => get(x).Timeout, (x, v) => set(x, get(x) with { Timeout = v })),
+        words.Maybe("sloppy", "Whether fallback nodes may be used.", Scalars.Flag, x => get(x).IsSloppy, (x, v) => set(x, get(x) with { IsSloppy = v })),
+        words.Of("notfound_ok", "Whether a not-found response counts toward R.", Scalars.Flag, x => get(x).NotFoundCounts, (x, v) => set(x, get(x) with { NotFoundCounts = v })),
+        words.Of("basic_quorum", "Whether a read ends once a majority of replicas cannot count toward R.", Scalars.Flag, x => get(x).IsBasicQuorum,
             (x, v) => set(x, get(x) with { IsBasicQuorum = v })),
-        words.Of("only_if_unchanged", "Whether a write is refused where its coordinator holds what its context does not cover.", Scalars.Flag, x => get(x).OnlyIfUnchanged,
+        words.Of("only_if_unchanged", "Reject a write if the coordinator has a version missing from the write's context.", Scalars.Flag, x => get(x).OnlyIfUnchanged,
             (x, v) => set(x, get(x) with { OnlyIfUnchanged = v })),
     ];
 
@@ -75,12 +78,12 @@ internal static class ScriptGrammar
     {
         if (draft.Verbs != 1)
         {
-            return Made<ScriptStep>.Not("a step asks one thing: give 'get', 'put' or 'delete'.");
+            return Made<ScriptStep>.Not("A script step must have exactly one of 'get', 'put' or 'delete'.");
         }
 
         if (StartOf(draft) is not { } start)
         {
-            return Made<ScriptStep>.Not("a step needs either 'at' with a time or 'after' with a step and its end (w1.ok, w1.fail or w1.done).");
+            return Made<ScriptStep>.Not("A script step needs either 'at' with a time or 'after' with a step and its outcome (such as w1.ok, w1.fail or w1.done).");
         }
 
         var ask = draft.Ask!;
@@ -108,7 +111,7 @@ internal static class ScriptGrammar
     {
         "get" => new ScriptAsk.Get(ask.Key),
         "delete" => new ScriptAsk.Delete(ask.Key, ContextOf(ask.Context)),
-        _ when ask.IsAdd => new ScriptAsk.Add(ask.Key, ask.Value ?? throw new ArgumentException("an add needs 'value': the element.")),
+        _ when ask.IsAdd => new ScriptAsk.Add(ask.Key, ask.Value ?? throw new ArgumentException("'modify: add_to_set' requires 'value', which is the element to add.")),
         _ => new ScriptAsk.Put(ask.Key, ContentOf(ask), ask.OnlyIfAbsent ? new ScriptContext.None() : ContextOf(ask.Context), ask.OnlyIfAbsent),
     };
 
@@ -117,7 +120,7 @@ internal static class ScriptGrammar
         "none" => new ScriptContext.None(),
         "last_read" => new ScriptContext.LastRead(),
         _ when text.EndsWith(".context", StringComparison.Ordinal) => new ScriptContext.OfStep(text[..^".context".Length]),
-        _ => throw new ArgumentException(string.Create(CultureInfo.InvariantCulture, $"there is no context '{text}': use none, last_read or a step's (w1.context).")),
+        _ => throw new ArgumentException(string.Create(CultureInfo.InvariantCulture, $"Invalid context '{text}'. Use none, last_read or the context of another step (such as w1.context).")),
     };
 
     private static WriteContent ContentOf(AskDraft ask)
@@ -130,13 +133,13 @@ internal static class ScriptGrammar
     {
         ({ } text, null) => new WriteContent(WriteContent.Text(text).Value, contentType),
         (null, { } base64) => new WriteContent(BytesOf(base64), contentType),
-        _ => throw new ArgumentException("a put needs 'value' or 'value_base64'."),
+        _ => throw new ArgumentException("A put must have exactly one of 'value' or 'value_base64'."),
     };
 
     private static byte[] BytesOf(string base64)
     {
         var bytes = new byte[base64.Length];
-        return Convert.TryFromBase64String(base64, bytes, out var length) ? bytes[..length] : throw new ArgumentException("'value_base64' is no base64.");
+        return Convert.TryFromBase64String(base64, bytes, out var length) ? bytes[..length] : throw new ArgumentException("'value_base64' is not valid Base64.");
     }
 
     private sealed record StepDraft

@@ -15,12 +15,16 @@ internal sealed class SelectorShape : Shape<NodeSelector>
 
     public static SelectorShape Instance { get; } = new();
 
-    public override string Hint => "a node, a rack, primary(key), replica(key, 1), fallback(key, 1), coordinator(step), random(1), all, all_except(A, B), event.node, or a list";
+    public override string Hint =>
+        "a node name, a rack name, primary(key), replica(key, 1), fallback(key, 1), coordinator(step), random(1), all, all_except(A, B), event.node, or a list of these";
+
+    public override string TypeName => "selector";
 
     public override JsonObject Schema() => new() { ["$ref"] = "#/$defs/selector" };
 
     public static JsonObject Definition() => Scalars.OneOf(
-        new JsonObject { ["type"] = "string", ["description"] = Instance.Hint }, new JsonObject { ["type"] = "array", ["items"] = Scalars.Typed("string") });
+        new JsonObject { ["type"] = "string", ["description"] = $"Selects nodes. Use {Instance.Hint}." }, new JsonObject { ["type"] = "array",
+            ["items"] = Scalars.Typed("string") });
 
     public override NodeSelector Read(TextNode node, ReadScope scope)
     {
@@ -60,13 +64,13 @@ internal sealed class SelectorShape : Shape<NodeSelector>
                 "event.node" => new NodeSelector.OfEvent(),
                 _ when racks.Contains(text) => new NodeSelector.Rack(text),
                 _ when NodeId.IsValid(text) => new NodeSelector.One(new NodeId(text)),
-                _ => throw new FormatException($"'{text}' names no node: give {Instance.Hint}."),
+                _ => throw new FormatException($"'{text}' is not a valid node selector. Use {Instance.Hint}."),
             };
         }
 
         if (!text.EndsWith(')'))
         {
-            throw new FormatException($"'{text}' lacks its closing bracket.");
+            throw new FormatException($"The selector '{text}' is missing its closing parenthesis.");
         }
 
         var (name, inside) = (text[..open], text[(open + 1)..^1]);
@@ -79,7 +83,7 @@ internal sealed class SelectorShape : Shape<NodeSelector>
             "fallback" => IndexedOf(inside, (key, index) => new NodeSelector.Fallback(key, index)),
             "clients" => new NodeSelector.Clients([.. Parts(inside).Select(part => part.Trim())]),
             "all_except" => new NodeSelector.AllExcept([.. Parts(inside).Select(part => Parse(part, racks))]),
-            _ => throw new FormatException($"there is no selector '{name}': {NearestWord.Advice(name, Functions)}"),
+            _ => throw new FormatException($"Unknown selector '{name}'. {Suggestion.For(name, Functions)}"),
         };
     }
 
@@ -88,7 +92,7 @@ internal sealed class SelectorShape : Shape<NodeSelector>
     {
         var comma = inside.LastIndexOf(',');
         return comma < 0
-            ? throw new FormatException($"'{inside}' should be a key and a number: cart, 1.")
+            ? throw new FormatException($"Expected a key and a number (such as 'cart, 1'), but found '{inside}'.")
             : make(KeyOf(inside[..comma]), Number(inside[(comma + 1)..]));
     }
 
@@ -114,7 +118,7 @@ internal sealed class SelectorShape : Shape<NodeSelector>
         var name = text.Trim();
         if (name is not ['\'' or '"', ..] && PastedCharacter.Disguising(name) is { } pasted)
         {
-            throw new FormatException($"'{name}' is not the key that it looks like: {pasted.Instead} belongs where {pasted.Name} stands.");
+            throw new FormatException($"The key '{name}' contains a character that is easy to overlook. {pasted.Advice}");
         }
 
         return Key.TryCreate(name.Trim('\'', '"'), out var key, out var problem) ? key : throw new FormatException(problem);
@@ -123,5 +127,5 @@ internal sealed class SelectorShape : Shape<NodeSelector>
     private static int Number(string text) =>
         int.TryParse(text, NumberStyles.AllowLeadingWhite | NumberStyles.AllowTrailingWhite, CultureInfo.InvariantCulture, out var number)
             ? number
-            : throw new FormatException($"'{text.Trim()}' should be a whole number.");
+            : throw new FormatException($"Expected an integer, but found '{text.Trim()}'.");
 }

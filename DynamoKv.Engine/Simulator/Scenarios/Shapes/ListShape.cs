@@ -8,7 +8,15 @@ namespace DynamoKv.Engine.Scenarios.Shapes;
 /// <param name="isBlock">Whether each gets a line of its own.</param>
 internal sealed class ListShape<T>(Shape<T> item, bool isBlock = false) : Shape<ImmutableArray<T>>
 {
-    public override string Hint => $"a list, each {item.Hint}";
+    public override string Hint => $"a list in which each item is {item.Hint}";
+
+    public override string TypeName => item.TypeName switch
+    {
+        "mapping" => "list",
+        var choices when choices.StartsWith('`') => $"list of {choices}",
+        var list when list.EndsWith(" list", StringComparison.Ordinal) => $"list of {list}s",
+        var name => $"{name} list",
+    };
 
     public override IEnumerable<MapShape> Maps => item.Maps;
 

@@ -24,7 +24,12 @@ internal sealed class MadeShape<TDraft, T>(Shape<TDraft> draft, Func<TDraft, Mad
     /// <summary>The result as lines; null: it stands behind its name.</summary>
     public Func<T, IEnumerable<string>?>? Lines { get; init; }
 
+    /// <summary>Replaces the type name of the draft in the reference.</summary>
+    public string? CustomTypeName { get; init; }
+
     public override string Hint => draft.Hint;
+
+    public override string TypeName => CustomTypeName ?? draft.TypeName;
 
     public override IEnumerable<MapShape> Maps => draft.Maps;
 

@@ -15,11 +15,11 @@ internal static class MapReading
             var name = entry.Name;
             if (!words.Any(word => entry.IsCalled(word.Name)))
             {
-                scope.Fail(name, $"there is no word '{name.Value}' here: {NearestWord.Advice(name.Value, [.. words.Select(word => word.Name)])}");
+                scope.Fail(name, $"Unknown field '{name.Value}'. {Suggestion.For(name.Value, [.. words.Select(word => word.Name)])}");
             }
             else if (!seen.Add(name.Value))
             {
-                scope.Fail(name, $"'{name.Value}' stands here twice.");
+                scope.Fail(name, $"The field '{name.Value}' appears more than once.");
             }
         }
 
@@ -27,7 +27,7 @@ internal static class MapReading
         {
             if (word.IsRequired && !seen.Contains(word.Name))
             {
-                scope.Fail(mapping, $"'{word.Name}' is missing: {word.Shape.Hint}.");
+                scope.Fail(mapping, $"The required field '{word.Name}' is missing. Expected {word.Shape.Hint}.");
             }
         }
     }

@@ -80,7 +80,7 @@ internal sealed class MapShape<T>(string title, string summary, T empty, params 
 
     public T Empty => empty;
 
-    public override string Hint => $"a mapping ({string.Join(", ", words.Select(word => word.Name))})";
+    public override string Hint => $"a mapping (fields: {string.Join(", ", words.Select(word => word.Name))})";
 
     public override IEnumerable<MapShape> Maps => [_described];
 

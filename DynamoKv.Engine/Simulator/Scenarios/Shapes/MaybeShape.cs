@@ -9,6 +9,8 @@ internal sealed class MaybeShape<T>(Shape<T> inner) : Shape<T?>
 {
     public override string Hint => inner.Hint;
 
+    public override string TypeName => inner.TypeName;
+
     public override IEnumerable<MapShape> Maps => inner.Maps;
 
     public override JsonObject Schema() => inner.Schema();

@@ -9,7 +9,9 @@ namespace DynamoKv.Engine.Scenarios.Shapes;
 /// <param name="value">What stands under each.</param>
 internal sealed class NamedShape<T>(string names, Shape<T> value) : Shape<ImmutableArray<(string Name, T Value)>>
 {
-    public override string Hint => $"a mapping from {names} to {value.Hint}";
+    public override string Hint => $"a mapping from each {names} to {value.Hint}";
+
+    public override string TypeName => $"mapping from {names} to {value.TypeName}";
 
     public override IEnumerable<MapShape> Maps => value.Maps;
 
@@ -29,7 +31,7 @@ internal sealed class NamedShape<T>(string names, Shape<T> value) : Shape<Immuta
         {
             if (!seen.Add(name.Value))
             {
-                scope.Fail(name, $"'{name.Value}' stands here twice.");
+                scope.Fail(name, $"'{name.Value}' appears more than once.");
             }
 
             entries.Add((name.Value, scope.Under(name.Value, () => value.Read(under, scope))));

@@ -13,7 +13,7 @@ public sealed record ScenarioProblem(Place At, string Path, string Reason)
     public static ScenarioProblem Of(TextEncodingException wrong)
     {
         ArgumentNullException.ThrowIfNull(wrong);
-        return new ScenarioProblem(new Place(wrong.Line, wrong.Column), "", $"this is {wrong.Cause}; save it as UTF-8.");
+        return new ScenarioProblem(new Place(wrong.Line, wrong.Column), "", $"The file is {wrong.Cause}. Save it as UTF-8.");
     }
 
     /// <summary>"line 12, column 5: cluster.quorum.r: ...".</summary>

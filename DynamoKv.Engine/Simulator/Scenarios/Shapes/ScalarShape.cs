@@ -6,11 +6,13 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Scenarios.Shapes;
 
 /// <summary>A scalar.</summary>
+/// <param name="typeName">The name of the type in the reference.</param>
 /// <param name="hint">What it is, for people.</param>
 /// <param name="read">Null: it is none of these.</param>
 /// <param name="write">The text that reads back as the same.</param>
 /// <param name="schema">It as a JSON Schema.</param>
-internal sealed class ScalarShape<T>(string hint, Func<string, (bool IsOk, T Value)> read, Func<T, string> write, Func<JsonObject> schema) : Shape<T>
+internal sealed class ScalarShape<T>(
+    string typeName, string hint, Func<string, (bool IsOk, T Value)> read, Func<T, string> write, Func<JsonObject> schema) : Shape<T>
 {
     /// <summary>The words that it may be; empty: it is no word.</summary>
     public IReadOnlyList<string> Words { get; init; } = [];
@@ -21,6 +23,8 @@ internal sealed class ScalarShape<T>(string hint, Func<string, (bool IsOk, T Val
     public bool IsName { get; init; }
 
     public override string Hint => hint;
+
+    public override string TypeName => typeName;
 
     public override JsonObject Schema() => schema();
 
@@ -33,7 +37,7 @@ internal sealed class ScalarShape<T>(string hint, Func<string, (bool IsOk, T Val
 
         if (IsName && !scalar.IsQuoted && PastedCharacter.Disguising(scalar.Value) is { } pasted)
         {
-            scope.Refuse(node, $"'{scalar.Value}' is not the name that it looks like. {pasted.Advice} If it is meant, put the name in quotes.");
+            scope.Refuse(node, $"The name '{scalar.Value}' contains a character that is easy to overlook. {pasted.Advice} If the character is intentional, put the name in quotes.");
             return default!;
         }
 
@@ -47,7 +51,7 @@ internal sealed class ScalarShape<T>(string hint, Func<string, (bool IsOk, T Val
             return Wrong(node, scope);
         }
 
-        scope.Fail(node, $"there is no '{scalar.Value}' here: did you mean '{meant}'?");
+        scope.Fail(node, $"Unknown value '{scalar.Value}'. Did you mean '{meant}'?");
         return default!;
     }
 
@@ -64,64 +68,70 @@ internal static class Scalars
     private static readonly (string Unit, decimal Microseconds)[] Units =
         [("us", 1), ("µs", 1), ("ms", 1_000), ("s", 1_000_000), ("m", 60_000_000), ("h", 3_600_000_000), ("d", 86_400_000_000)];
 
-    public static Shape<string> Text { get; } = new ScalarShape<string>("a text", text => (true, text), ScenarioText.Text, () => Typed("string"));
+    public static Shape<string> Text { get; } = new ScalarShape<string>("string", "a string", text => (true, text), ScenarioText.Text, () => Typed("string"));
 
     public static Shape<bool> Flag { get; } = new ScalarShape<bool>(
-        "true or false", text => (IsWord(text, "true") || IsWord(text, "false"), IsWord(text, "true")), flag => flag ? "true" : "false", () => Typed("boolean"));
+        "boolean", "true or false", text => (IsWord(text, "true") || IsWord(text, "false"), IsWord(text, "true")), flag => flag ? "true" : "false", () => Typed("boolean"));
 
-    public static Shape<TimeSpan> Duration { get; } = Time("a duration (250us, 5ms, 1.5s, 2m, 1h, 7d)", isSigned: false);
+    public static Shape<TimeSpan> Duration { get; } = Time("a duration (such as 250us, 5ms, 1.5s, 2m, 1h or 7d)", isSigned: false);
 
-    public static Shape<TimeSpan> Offset { get; } = Time("a duration, negative for the past (-5s, 20ms)", isSigned: true);
+    public static Shape<TimeSpan> Offset { get; } = Time("a positive or negative duration (such as 20ms or -5s)", isSigned: true);
 
     /// <summary>0 to 1, or in percent.</summary>
     public static Shape<double> Share { get; } = new ScalarShape<double>(
-        "a share (0.05 or 5%)", ReadShare, ScenarioText.Number, () => OneOf(Bounded("number", 0, 1), Pattern(@"^[0-9]+(\.[0-9]+)?%$")));
+        "percentage", "a percentage or a fraction from 0 to 1 (such as 5% or 0.05)",
+        ReadShare, ScenarioText.Number, () => OneOf(Bounded("number", 0, 1), Pattern(@"^[0-9]+(\.[0-9]+)?%$")));
 
     /// <summary>Operations a second.</summary>
     public static Shape<double> Rate { get; } = new ScalarShape<double>(
-        "a rate (200/s)", ReadRate, rate => $"{ScenarioText.Number(rate)}/s", () => OneOf(Typed("number"), Pattern(@"^[0-9]+(\.[0-9]+)?/s$")));
+        "rate", "a rate (such as 200/s)", ReadRate, rate => $"{ScenarioText.Number(rate)}/s", () => OneOf(Typed("number"), Pattern(@"^[0-9]+(\.[0-9]+)?/s$")));
 
-    public static Shape<double> Number { get; } = new ScalarShape<double>("a number", ReadNumber, ScenarioText.Number, () => Typed("number"));
+    public static Shape<double> Number { get; } = new ScalarShape<double>("number", "a number", ReadNumber, ScenarioText.Number, () => Typed("number"));
 
     public static Shape<double> Percentile { get; } = new ScalarShape<double>(
-        "a number from 0 to 100", text => ReadNumber(text) is (true, var value) ? (value is >= 0 and <= 100, value) : default, ScenarioText.Number, () => Bounded("number", 0, 100));
+        "number 0–100", "a number from 0 to 100",
+        text => ReadNumber(text) is (true, var value) ? (value is >= 0 and <= 100, value) : default, ScenarioText.Number, () => Bounded("number", 0, 100));
 
     /// <summary>Steps of a search, or a time that stands for them.</summary>
     public static Shape<long> Budget { get; } = new ScalarShape<long>(
-        $"a whole number from 1 to {MostSteps.ToString("N0", CultureInfo.InvariantCulture)}, or a time (30s)",
+        $"{IntegerType(1, MostSteps)} or duration", $"{IntegerHint(1, MostSteps)}, or a duration (such as 30s)",
         text => (StepsOf(text) is var steps && steps is >= 1 and <= MostSteps, steps),
         steps => steps.ToString(CultureInfo.InvariantCulture),
         () => OneOf(new JsonObject { ["type"] = "integer", ["minimum"] = 1, ["maximum"] = MostSteps }, Pattern(DurationPattern)));
 
     public static Shape<ulong> Seed { get; } = new ScalarShape<ulong>(
-        "a whole number from 0", text => (ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed), seed),
+        IntegerType(0, null), IntegerHint(0, null), text => (ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed), seed),
         seed => seed.ToString(CultureInfo.InvariantCulture), () => new JsonObject { ["type"] = "integer", ["minimum"] = 0 });
 
     public static Shape<long> Long(long least, long most) => new ScalarShape<long>(
-        $"a whole number from {least.ToString("N0", CultureInfo.InvariantCulture)} to {most.ToString("N0", CultureInfo.InvariantCulture)}",
+        IntegerType(least, most == long.MaxValue ? null : most), IntegerHint(least, most == long.MaxValue ? null : most),
         text => (long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) && value >= least && value <= most, value),
         value => value.ToString(CultureInfo.InvariantCulture),
         () => new JsonObject { ["type"] = "integer", ["minimum"] = least, ["maximum"] = most });
 
     public static Shape<int> Whole(int least, int most = int.MaxValue) => new ScalarShape<int>(
-        most == int.MaxValue ? $"a whole number from {least} on" : $"a whole number from {least} to {most.ToString("N0", CultureInfo.InvariantCulture)}",
+        IntegerType(least, most == int.MaxValue ? null : most), IntegerHint(least, most == int.MaxValue ? null : most),
         text => (int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) && value >= least && value <= most, value),
         ScenarioText.Number,
         () => most == int.MaxValue ? new JsonObject { ["type"] = "integer", ["minimum"] = least } : Bounded("integer", least, most));
 
     /// <summary>One of some words.</summary>
-    public static Shape<T> Choice<T>(params (string Word, T Value)[] words) => new ScalarShape<T>(
-        $"one of {string.Join(", ", words.Select(word => word.Word))}",
+    public static Shape<T> Choice<T>(params (string Word, T Value)[] words) =>
+        NamedChoice(string.Join(", ", words.Select(word => $"`{word.Word}`")), words);
+
+    /// <summary>A choice whose values the reference lists once, under a type name.</summary>
+    public static Shape<T> NamedChoice<T>(string typeName, (string Word, T Value)[] words) => new ScalarShape<T>(
+        typeName, Alternatives([.. words.Select(word => $"'{word.Word}'")]),
         text => Array.Find(words, word => IsWord(text, word.Word)) is { Word: not null } found ? (true, found.Value) : (false, default!),
-        value => Array.Find(words, word => Equals(word.Value, value)).Word ?? throw new InvalidOperationException($"There is no word for '{value}'."),
+        value => Array.Find(words, word => Equals(word.Value, value)).Word ?? throw new InvalidOperationException($"The value '{value}' has no keyword in the scenario language."),
         () => new JsonObject { ["enum"] = new JsonArray([.. words.Select(word => JsonValue.Create(word.Word))]) })
     {
         Words = [.. words.Select(word => word.Word)],
     };
 
     /// <summary>A text that becomes something, or says why it can't.</summary>
-    public static Shape<T> Parsed<T>(string hint, Func<string, (bool IsOk, T Value)> read, Func<T, string> write, bool isName = false) =>
-        new ScalarShape<T>(hint, read, write, () => Typed("string")) { IsName = isName };
+    public static Shape<T> Parsed<T>(string typeName, string hint, Func<string, (bool IsOk, T Value)> read, Func<T, string> write, bool isName = false) =>
+        new ScalarShape<T>(typeName, hint, read, write, () => Typed("string")) { IsName = isName };
 
     /// <summary>Whether a text is a word of the language, which may be written in capitals: True is true.</summary>
     public static bool IsWord(string text, string word) => string.Equals(text, word, StringComparison.OrdinalIgnoreCase);
@@ -130,13 +140,26 @@ internal static class Scalars
 
     public static JsonObject OneOf(params JsonObject[] shapes) => new() { ["anyOf"] = new JsonArray([.. shapes]) };
 
+    private static string Alternatives(string[] values) =>
+        values.Length == 1 ? values[0] : $"{string.Join(", ", values[..^1])} or {values[^1]}";
+
+    private static string IntegerType(long least, long? most) =>
+        least == most ? $"`{least}`"
+        : most is null ? $"integer ≥{least}"
+        : string.Create(CultureInfo.InvariantCulture, $"integer {least:N0}–{most:N0}");
+
+    private static string IntegerHint(long least, long? most) =>
+        least == most ? $"the number {least}"
+        : most is null ? $"an integer of at least {least}"
+        : string.Create(CultureInfo.InvariantCulture, $"an integer from {least:N0} to {most:N0}");
+
     private static JsonObject Pattern(string pattern) => new() { ["type"] = "string", ["pattern"] = pattern };
 
     private static JsonObject Bounded(string type, int least, int most) =>
         new() { ["type"] = type, ["minimum"] = least, ["maximum"] = most };
 
     private static ScalarShape<TimeSpan> Time(string hint, bool isSigned) => new(
-        hint, text => ReadDuration(text, isSigned), ScenarioText.Duration, () => OneOf(Pattern(DurationPattern), new JsonObject { ["const"] = 0 }));
+        "duration", hint, text => ReadDuration(text, isSigned), ScenarioText.Duration, () => OneOf(Pattern(DurationPattern), new JsonObject { ["const"] = 0 }));
 
     private static (bool, TimeSpan) ReadDuration(string text, bool isSigned)
     {

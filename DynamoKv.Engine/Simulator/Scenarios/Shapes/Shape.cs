@@ -10,6 +10,12 @@ internal abstract class Shape
     /// <summary>What it is, for people: "a duration (5ms, 1.5s, 2h)".</summary>
     public abstract string Hint { get; }
 
+    /// <summary>The name of the type in the reference tables, as Markdown.</summary>
+    public virtual string TypeName => "mapping";
+
+    /// <summary>The field that selects one of <see cref="Maps"/>, or null if there is no such field.</summary>
+    public virtual string? Tag => null;
+
     /// <summary>It as a JSON Schema.</summary>
     public abstract JsonObject Schema();
 
@@ -38,7 +44,7 @@ internal abstract class Shape<T> : Shape
 
     protected T Wrong(TextNode node, ReadScope scope)
     {
-        scope.Fail(node, $"{node.Kind} is not {Hint}.");
+        scope.Fail(node, $"Expected {Hint}, but found {node.Kind}.");
         return default!;
     }
 }

@@ -11,7 +11,9 @@ internal sealed class SwitchShape<T>(MapShape<T> inner) : Shape<T?>
 {
     private const string Enabled = "enabled";
 
-    public override string Hint => $"off, on, or {inner.Hint}";
+    public override string Hint => $"'on', 'off' or {inner.Hint}";
+
+    public override string TypeName => "switch";
 
     public override bool WritesNull => true;
 

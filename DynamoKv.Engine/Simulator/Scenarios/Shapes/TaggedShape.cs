@@ -21,6 +21,8 @@ internal sealed class TaggedShape<T>(string hint, string tag, params TaggedKind<
 {
     public override string Hint => hint;
 
+    public override string Tag => tag;
+
     public override IEnumerable<MapShape> Maps => kinds.SelectMany(kind => kind.Shape.Maps);
 
     public override JsonObject Schema() => Scalars.OneOf([.. kinds.Select(SchemaOf)]);
@@ -34,7 +36,7 @@ internal sealed class TaggedShape<T>(string hint, string tag, params TaggedKind<
 
         if (mapping.Find(tag) is not TextNode.Scalar named)
         {
-            scope.Fail(node, $"'{tag}' is missing: {Names}.");
+            scope.Fail(node, $"The required field '{tag}' is missing. Expected {Names}.");
             return default!;
         }
 
@@ -45,7 +47,7 @@ internal sealed class TaggedShape<T>(string hint, string tag, params TaggedKind<
 
         scope.Under(tag, () =>
         {
-            scope.Fail(named, $"there is no '{named.Value}': {NearestWord.Advice(named.Value, [.. kinds.Select(kind => kind.Name)])}");
+            scope.Fail(named, $"Unknown value '{named.Value}'. {Suggestion.For(named.Value, [.. kinds.Select(kind => kind.Name)])}");
             return 0;
         });
         return default!;
@@ -64,7 +66,7 @@ internal sealed class TaggedShape<T>(string hint, string tag, params TaggedKind<
             }
         }
 
-        throw new InvalidOperationException($"There is no word for '{value}'.");
+        throw new InvalidOperationException($"The value '{value}' has no keyword in the scenario language.");
     }
 
     private string Names => $"one of {string.Join(", ", kinds.Select(kind => kind.Name))}";

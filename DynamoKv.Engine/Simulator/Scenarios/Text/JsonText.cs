@@ -16,7 +16,7 @@ internal static class JsonText
             var node = Read(ref reader, bytes);
             if (reader.Read())
             {
-                throw new TextException(PlaceAt(bytes, reader.TokenStartIndex), "something follows the end of the scenario.");
+                throw new TextException(PlaceAt(bytes, reader.TokenStartIndex), "Unexpected text after the end of the JSON document.");
             }
 
             return node;
@@ -24,11 +24,11 @@ internal static class JsonText
         catch (JsonException broken)
         {
             var at = PlaceOf(bytes, (int)(broken.LineNumber ?? 0), (int)(broken.BytePositionInLine ?? 0));
-            throw new TextException(at, $"this is no JSON: {Cut(broken.Message)}{PastedCharacter.Near(text, at.Line)}");
+            throw new TextException(at, $"Invalid JSON. {Cut(broken.Message)}{PastedCharacter.Near(text, at.Line)}");
         }
         catch (InvalidOperationException)
         {
-            throw new TextException(PlaceAt(bytes, reader.TokenStartIndex), "this text holds half a character (a lone surrogate): write whole characters.");
+            throw new TextException(PlaceAt(bytes, reader.TokenStartIndex), "This string contains an unpaired UTF-16 surrogate. Use only complete Unicode characters.");
         }
     }
 

@@ -23,7 +23,7 @@ public abstract record TextNode(Place At)
     public sealed record Scalar(Place At, string Value, bool IsQuoted = false) : TextNode(At)
     {
         /// <inheritdoc/>
-        public override string Kind => Value.Length == 0 && !IsQuoted ? "nothing" : $"'{Value}'";
+        public override string Kind => Value.Length == 0 && !IsQuoted ? "an empty value" : $"'{Value}'";
     }
 
     /// <summary>Several, in order.</summary>

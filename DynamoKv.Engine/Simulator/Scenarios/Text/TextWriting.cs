@@ -12,7 +12,7 @@ internal static class TextWriting
         TextNode.Scalar plain => IsSafe(plain.Value) ? plain.Value : ScenarioText.Text(plain.Value),
         TextNode.Sequence list => $"[{string.Join(", ", list.Items.Select(Flow))}]",
         TextNode.Mapping map => $"{{ {string.Join(", ", map.Entries.Select(entry => $"{Flow(entry.Name)}: {Flow(entry.Value)}"))} }}",
-        _ => throw new InvalidOperationException($"There is no text for {node}."),
+        _ => throw new InvalidOperationException($"{node} cannot be written as YAML."),
     };
 
     private static bool IsSafe(string text) => text.Length > 0 && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.' or '/' or '%');

@@ -62,7 +62,7 @@ internal sealed class YamlBrackets
                 index = EndOfQuote(line, index);
                 if (index < 0)
                 {
-                    return new YamlMistake(at, $"the text in quotation marks that begins here has no end in this line: close it with {letter}.");
+                    return new YamlMistake(at, $"The quoted string that starts here is not closed on this line. Add the closing {letter}.");
                 }
             }
             else if (letter is '{' or '[' && (IsBeginning || _open.Count > 0))
@@ -94,11 +94,11 @@ internal sealed class YamlBrackets
     {
         if (!_open.TryPop(out var partner))
         {
-            return new YamlMistake(at, $"'{letter}' closes nothing: take it out, or put the '{OpeningOf(letter)}' that is missing before it.");
+            return new YamlMistake(at, $"'{letter}' has no matching '{OpeningOf(letter)}'. Remove it, or add the missing '{OpeningOf(letter)}'.");
         }
 
         return partner.Opening == OpeningOf(letter) ? null : new YamlMistake(
-            at, $"'{letter}' can't close the '{partner.Opening}' of {partner.At}: a '{ClosingOf(partner.Opening)}' is missing before it, or it is one too many.");
+            at, $"'{letter}' does not match the '{partner.Opening}' at {partner.At}. Add the missing '{ClosingOf(partner.Opening)}' before it, or remove it.");
     }
 
     // A value begins here: elsewhere an apostrophe or a brace is a letter like any other.
@@ -112,7 +112,7 @@ internal sealed class YamlBrackets
         }
 
         var (opening, at, _) = _open.Last();
-        return new YamlMistake(at, $"the '{opening}' here is not closed: a '{ClosingOf(opening)}' is missing.");
+        return new YamlMistake(at, $"This '{opening}' is never closed. Add the missing '{ClosingOf(opening)}'.");
     }
 
     private static int EndOfQuote(string line, int start)

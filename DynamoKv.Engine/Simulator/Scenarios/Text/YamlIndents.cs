@@ -24,7 +24,7 @@ internal static partial class YamlIndents
             {
                 return new YamlMistake(new Place(number, column + 1), string.Create(
                     CultureInfo.InvariantCulture,
-                    $"this line is indented deeper than line {above}, which is complete: let both begin in the same column, or take the value of line {above} away."));
+                    $"This line is indented under line {above}, which already has a value. Align the two lines, or remove the value from line {above}."));
             }
 
             while (levels.Peek() > column)
@@ -34,7 +34,7 @@ internal static partial class YamlIndents
 
             if (levels.Peek() < column && !isOpen)
             {
-                return new YamlMistake(new Place(number, column + 1), "no line above begins in this column: indent it like its neighbours.");
+                return new YamlMistake(new Place(number, column + 1), "The indentation of this line does not match any enclosing level. Align it with the lines around it.");
             }
 
             foreach (Capture dash in entry.Groups["dash"].Captures)

@@ -28,7 +28,7 @@ internal sealed partial record YamlMistake(Place At, string Advice)
             if (NoSpace().Match(lines[number - 1]) is { Success: true } joined)
             {
                 var name = joined.Groups["name"];
-                return new YamlMistake(new Place(number, name.Index + 1), $"a space is missing after '{name.Value}:'.");
+                return new YamlMistake(new Place(number, name.Index + 1), $"Add a space after '{name.Value}:'.");
             }
         }
 
@@ -38,16 +38,16 @@ internal sealed partial record YamlMistake(Place At, string Advice)
     /// <summary>What the parser says, in words that tell what to do.</summary>
     public static string Plain(string message) =>
         Advices.FirstOrDefault(known => known.Said.Any(said => message.Contains(said, StringComparison.Ordinal))).Advice
-        ?? "look here for a bracket, a comma or a quotation mark too many or too few.";
+        ?? "Check for a missing or extra bracket, comma or quotation mark.";
 
     private static readonly (string Advice, string[] Said)[] Advices =
     [
-        ("a tab stands here: YAML wants spaces.", [" tab "]),
-        ("this line, or one above it, is indented by more or less than its neighbours.", ["expected key", "expected '-' indicator"]),
-        ("a ',' is missing here, or a bracket.", ["expected ',' or"]),
-        ("a second ':' stands in this value: put the value in quotation marks, or begin a new line before the second name.", ["found invalid mapping", "Mapping values"]),
-        ("a value can't begin with this character: put the value in quotation marks.", ["cannot start any token", "anchor", " tag", "directive", "block scalar"]),
-        ("a value is missing here.", ["expected node content"]),
+        ("Tabs are not allowed here. Use spaces.", [" tab "]),
+        ("This line or an earlier one is not indented consistently with the lines around it.", ["expected key", "expected '-' indicator"]),
+        ("A comma or a bracket is missing here.", ["expected ',' or"]),
+        ("This value contains a colon. Put the value in quotes, or start the second field on a new line.", ["found invalid mapping", "Mapping values"]),
+        ("An unquoted value cannot start with this character. Put the value in quotes.", ["cannot start any token", "anchor", " tag", "directive", "block scalar"]),
+        ("A value is missing here.", ["expected node content"]),
     ];
 
     [GeneratedRegex(@"^\s*(?:- )?(?<name>[A-Za-z_][\w.]*):[^\s:/]")]

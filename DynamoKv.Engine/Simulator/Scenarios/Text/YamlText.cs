@@ -23,7 +23,7 @@ public static class YamlText
         text = TextDecoding.WithLineFeeds(text).TrimStart('\uFEFF');
         if (text.Length > MaxLength)
         {
-            throw new TextException(new Place(1, 1), $"the text is {text.Length:N0} characters long: {MaxLength:N0} are the most.");
+            throw new TextException(new Place(1, 1), $"The file has {text.Length:N0} characters, which exceeds the limit of {MaxLength:N0}.");
         }
 
         if (text.AsSpan().TrimStart().StartsWith("{"))
@@ -38,22 +38,22 @@ public static class YamlText
             parser.Consume<StreamStart>();
             if (parser.Accept<StreamEnd>(out _))
             {
-                throw new TextException(new Place(1, 1), "the text is empty.");
+                throw new TextException(new Place(1, 1), "The file is empty.");
             }
 
             parser.Consume<DocumentStart>();
             var node = Read(parser, 1);
             parser.Consume<DocumentEnd>();
             return parser.Accept<DocumentStart>(out var second)
-                ? throw new TextException(PlaceOf(second.Start), "a second document begins here: a file holds one scenario.")
+                ? throw new TextException(PlaceOf(second.Start), "A second YAML document starts here. A file can contain only one document.")
                 : node;
         }
         catch (Exception broken) when (broken is YamlException or InvalidOperationException) // the parser's own ends some texts with the latter
         {
             var at = TabIn(text, broken) ?? PlaceOf((broken as YamlException)?.Start ?? parser.Current?.End ?? Mark.Empty);
             throw YamlMistake.Of(text, at.Line) is { } mistake
-                ? new TextException(mistake.At, $"this is no YAML: {mistake.Advice}")
-                : new TextException(at, $"this is no YAML: {YamlMistake.Plain(broken.Message)}{PastedCharacter.Near(text, at.Line)}");
+                ? new TextException(mistake.At, $"Invalid YAML. {mistake.Advice}")
+                : new TextException(at, $"Invalid YAML. {YamlMistake.Plain(broken.Message)}{PastedCharacter.Near(text, at.Line)}");
         }
     }
 
@@ -62,17 +62,17 @@ public static class YamlText
         var at = PlaceOf(parser.Current!.Start);
         if (depth > MaxDepth)
         {
-            throw new TextException(at, $"this is nested deeper than {MaxDepth} levels.");
+            throw new TextException(at, $"The YAML is nested more than {MaxDepth} levels deep.");
         }
 
         if (parser.TryConsume<AnchorAlias>(out _) || parser.Current is NodeEvent { Anchor.IsEmpty: false })
         {
-            throw new TextException(at, "anchors and aliases are not read: write it out.");
+            throw new TextException(at, "YAML anchors and aliases are not supported. Write out the value in full.");
         }
 
         if (parser.Current is NodeEvent { Tag.IsEmpty: false } tagged)
         {
-            throw new TextException(at, $"the tag '{tagged.Tag}' is not read: leave it out.");
+            throw new TextException(at, $"YAML tags are not supported. Remove the tag '{tagged.Tag}'.");
         }
 
         if (parser.TryConsume<Scalar>(out var scalar))
@@ -95,7 +95,7 @@ public static class YamlText
         var entries = ImmutableArray.CreateBuilder<TextEntry>();
         while (!parser.TryConsume<MappingEnd>(out _))
         {
-            var name = Read(parser, depth + 1) as TextNode.Scalar ?? throw new TextException(at, "a name in this mapping is no word.");
+            var name = Read(parser, depth + 1) as TextNode.Scalar ?? throw new TextException(at, "A field name in this mapping is a list or a mapping. Field names must be strings.");
             entries.Add(new TextEntry(name, Trimmed(Read(parser, depth + 1))));
         }
 

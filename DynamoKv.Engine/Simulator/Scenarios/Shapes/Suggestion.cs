@@ -1,0 +1,11 @@
+namespace DynamoKv.Engine.Scenarios.Shapes;
+
+/// <summary>The sentence that follows an "Unknown ..." error.</summary>
+internal static class Suggestion
+{
+    /// <summary>Suggests the closest known keyword, or lists all of them if none is close.</summary>
+    public static string For(string unknown, IReadOnlyCollection<string> known) =>
+        NearestWord.Find(unknown, known) is { } nearest ? $"Did you mean '{nearest}'?"
+        : known.Count == 0 ? "Remove it."
+        : $"Expected one of {string.Join(", ", known)}.";
+}
