@@ -14,9 +14,9 @@ internal sealed record ScenarioError(string Section, string Message)
     /// <summary>The zero-based index of the item in the section's list, for items that have no id.</summary>
     public int? Index { get; init; }
 
-    /// <summary>Creates an error about one item of a section. The message is "section: id: reason".</summary>
+    /// <summary>Creates an error about one item of a section. The message is "section: id: reason"; an empty id is omitted.</summary>
     public static ScenarioError OfItem(string section, string id, string reason) =>
-        new(section, $"{section}: {id}: {reason}") { Id = id };
+        new(section, string.IsNullOrEmpty(id) ? $"{section}: {reason}" : $"{section}: {id}: {reason}") { Id = id };
 
     /// <summary>Creates an error, or returns null if there is no message.</summary>
     public static ScenarioError? At(string section, string? message) => message is null ? null : new(section, message);
