@@ -10,18 +10,21 @@ public sealed class FaultWordsTests
     [Fact]
     public void A_link_tells_only_what_is_worse()
     {
-        Assert.Equal("a bad link from A to anyone: 100 ms slower", Words(Latency.Constant(TimeSpan.FromMilliseconds(100)), 0, 0));
-        Assert.Equal("a bad link from A to anyone: 1500 ms slower, loses 12.5 %, delivers twice 1 %", Words(Latency.Constant(TimeSpan.FromSeconds(1.5)), 0.125, 0.01));
-        Assert.Equal("a bad link from A to anyone: loses 10 %", Words(Latency.Constant(TimeSpan.Zero), 0.1, 0));
-        Assert.Equal("a bad link from A to anyone: no worse than others", Words(Latency.Constant(TimeSpan.Zero), 0, 0));
+        Assert.Equal("a degraded link from A to any node (100 ms extra delay)", Words(Latency.Constant(TimeSpan.FromMilliseconds(100)), 0, 0));
+        Assert.Equal(
+            "a degraded link from A to any node (1500 ms extra delay, 12.5% message loss, 1% duplicate messages)",
+            Words(Latency.Constant(TimeSpan.FromSeconds(1.5)), 0.125, 0.01));
+        Assert.Equal("a degraded link from A to any node (10% message loss)", Words(Latency.Constant(TimeSpan.Zero), 0.1, 0));
+        Assert.Equal("a degraded link from A to any node (no effect)", Words(Latency.Constant(TimeSpan.Zero), 0, 0));
     }
 
     [Fact]
     public void Other_faults_and_other_delays_keep_their_words()
     {
-        const string Partition = "a partition between A and B, C";
-        Assert.Equal(Partition, FaultWords.Of(Partition));
-        Assert.Matches("^a bad link from A to anyone: delay .*20ms.*, loses 5 %$", Words(Latency.Exponential(TimeSpan.FromMilliseconds(20)), 0.05, 0));
+        Assert.Equal("a network partition between A and B, C", FaultWords.Of("a partition between A and B, C"));
+        Assert.Matches(
+            @"^a degraded link from A to any node \(extra delay .*20ms.*, 5% message loss\)$",
+            Words(Latency.Exponential(TimeSpan.FromMilliseconds(20)), 0.05, 0));
     }
 
     private static string Words(Latency delay, double loss, double twice) => FaultWords.Of(new LinkAction("x", A, null, delay, loss, twice).Description);

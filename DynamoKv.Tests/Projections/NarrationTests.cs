@@ -10,15 +10,15 @@ public sealed class NarrationTests
 
     [Fact]
     public void A_put_is_told_in_the_words_of_the_interface() => Assert.Equal(
-        "put(cart) enters at A: milk.", new Story().Line(A, new TraceEvent.RequestEntered(Put)).Told);
+        "A receives a request to write milk to cart.", new Story().Line(A, new TraceEvent.RequestEntered(Put)).Told);
 
     [Fact]
     public void The_acknowledgement_that_decides_says_saved() => Assert.Equal(
-        "C has it too: 2 of 2 needed: saved.", Running.Line(B, new TraceEvent.AnswerCounted(First, C, true, 2, 2)).Told);
+        "C acknowledges the write (2 of 2 required). Quorum reached.", Running.Line(B, new TraceEvent.AnswerCounted(First, C, true, 2, 2)).Told);
 
     [Fact]
     public void A_late_acknowledgement_says_how_late() => Assert.Equal(
-        "D has it too, and says so 38 ms later.",
+        "D acknowledges the write 38 ms after the request ended.",
         Running.Line(B, new TraceEvent.OperationSettled(Written))
             .Line(B, new TraceEvent.AnswerCounted(First, D, true, 3, 2), 38).Told);
 
@@ -28,7 +28,7 @@ public sealed class NarrationTests
         var both = SiblingSet.Of([.. Milk.Siblings, .. Versions("tea", 2).Siblings]);
         var read = new ClientResponse.Read(First, B, TwoOfThree, both, new CausalContext(both.Context, null), []);
         Assert.Equal(
-            "The client reads cart and gets 2 siblings: milk and tea. They do not know of each other.",
+            "The client reads cart and gets 2 concurrent versions (siblings): milk and tea.",
             new Story().Line(A, new TraceEvent.RequestEntered(Get)).Line(A, new TraceEvent.ClientAnswered(read)).Told);
     }
 
@@ -40,7 +40,7 @@ public sealed class NarrationTests
     {
         var put = new ClientRequest.Put(First, Cart, RequestOptions.None, WriteContent.Text(value), null, false);
         var caption = new Story().Line(A, new TraceEvent.RequestEntered(put)).Newest!;
-        Assert.Equal($"put(cart) enters at A: {told}.", caption.Text);
+        Assert.Equal($"A receives a request to write {told} to cart.", caption.Text);
         Assert.Equal(caption.Text, string.Concat(caption.Parts.Select(part => part.Text)));
         Assert.Equal(told, Assert.Single(caption.Parts, part => part.IsValue).Text);
     }
@@ -51,13 +51,13 @@ public sealed class NarrationTests
         var missed = new ClientResponse.QuorumMissed(
             First, B, new Participation([B, C, D], [B], [C, D], [], 2), OperationKind.Put, true);
         Assert.Equal(
-            "Quorum missed for cart: 1 of 2 answered. The write may still be read later.",
+            "The write to cart fails to reach a quorum (1 of 2 required). Later reads may still return it.",
             Running.Line(A, new TraceEvent.ClientAnswered(missed)).Told);
     }
 
     [Fact]
     public void A_healed_fault_is_named_by_what_it_did() => Assert.Equal(
-        "Healed: A is cut off.",
+        "Fault healed: A is cut off.",
         new Story().Line(null, new WorldEvent.FaultInjected("cut-1", "A is cut off"))
             .Line(null, new WorldEvent.FaultHealed("cut-1")).Told);
 

@@ -41,7 +41,7 @@ public sealed class NodeFoldTests
 
         story.Line(C, new TraceEvent.VersionsStored(First, Cart, Versions("tea", 2), StoreReason.Replicated, IsBuffered: true));
         var crashed = story.Line(null, new WorldEvent.NodeCrashed(C, CrashLoss.Memory, "test")).Snapshot.Nodes[C];
-        Assert.Equal("C crashes. Its disk is safe. 1 row that waited in its memory is lost.", story.Told);
+        Assert.Equal("C crashes. Its disk is intact. 1 row buffered in memory is lost.", story.Told);
         Assert.Equal(Milk, crashed.Rows[Cart]);
         Assert.Empty(crashed.Buffered);
     }

@@ -12,18 +12,18 @@ public sealed class TransferNarrationTests
 
     public static TheoryData<TraceEvent.OfTransfer, string> Captions => new()
     {
-        { new TraceEvent.TransferOffered(A, 3, 40, "A joins"), "A joins: F offers A 3 ranges, about 40 keys." },
-        { new TraceEvent.TransferStarted(A, 1, "F joins"), "F joins: F begins to take 1 range over from A." },
-        { new TraceEvent.TransferResumed(A, 7), "F is back and goes on taking keys over from A where it stood, after 7 keys." },
-        { new TraceEvent.TransferBatchStored(A, 10, 30, 40), "F has 10 keys more from A: 30 of about 40." },
-        { new TraceEvent.TransferCompleted(A, 40, "F joins"), "F joins: F has all that it takes over from A, 40 keys." },
+        { new TraceEvent.TransferOffered(A, 3, 40, "A joins"), "F offers 3 ranges (about 40 keys) to A. Reason: A is joining." },
+        { new TraceEvent.TransferStarted(A, 1, "F joins"), "F starts fetching 1 range from A. Reason: F is joining." },
+        { new TraceEvent.TransferResumed(A, 7), "F resumes its transfer from A after a restart, with 7 keys already received." },
+        { new TraceEvent.TransferBatchStored(A, 10, 30, 40), "F receives 10 keys from A (30 of about 40)." },
+        { new TraceEvent.TransferCompleted(A, 40, "F joins"), "F completes its transfer from A (40 keys received). Reason: F is joining." },
         {
             new TraceEvent.TransferSourceReplaced(A, [new NodeId("B"), new NodeId("C")]),
-            "F hears nothing from A and takes its ranges from B and C instead, from all of them."
+            "F gets no response from A and fetches the ranges from B and C instead."
         },
-        { new TraceEvent.StraysHandedOver(1, 0), "F removes 1 key of which it is no replica any more: all replicas have confirmed." },
+        { new TraceEvent.StraysHandedOver(1, 0), "F removes 1 key that it no longer replicates, after confirmation from all current replicas." },
         { new TraceEvent.TransfersSwitched(IsPaused: true), "F pauses its transfers." },
-        { new TraceEvent.TransfersSwitched(IsPaused: false), "F goes on with its transfers." },
+        { new TraceEvent.TransfersSwitched(IsPaused: false), "F resumes its transfers." },
     };
 
     public static TheoryData<Message.OfTransfer, string> Messages => new()

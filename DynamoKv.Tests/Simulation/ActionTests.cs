@@ -43,21 +43,21 @@ public sealed class ActionTests
 
     public static TheoryData<ScenarioAction, string> Nonsense => new()
     {
-        { new CrashAction(Nobody, CrashLoss.Memory), "There is no node 'Z' in this cluster" },
-        { new RestartAction(A), "A is up already" },
-        { new ResumeAction(A), "A is not paused" },
-        { new HealAction("p9"), "No fault 'p9' is in force" },
-        { new CrashAction(C, CrashLoss.Memory), "C is down" },
-        { new PauseAction(C), "C is down" },
+        { new CrashAction(Nobody, CrashLoss.Memory), "node 'Z'" },
+        { new RestartAction(A), "restart node A" },
+        { new ResumeAction(A), "resume node A" },
+        { new HealAction("p9"), "heal fault 'p9'" },
+        { new CrashAction(C, CrashLoss.Memory), "crash node C" },
+        { new PauseAction(C), "pause node C" },
         { new RequestAction(C, new ClientRequest.Get(new OperationId(C, 1), Cart, RequestOptions.None)), "C is down" },
-        { new RequestAction(A, new ClientRequest.Get(new OperationId(C, 1), Cart, RequestOptions.None)), "not named after A" },
-        { new RequestAction(A, new ClientRequest.Get(new OperationId(A, 0), Cart, RequestOptions.None)), "was there before" },
-        { new PartitionAction("p1", [[A], [C]]), "'p1' is in force already" },
+        { new RequestAction(A, new ClientRequest.Get(new OperationId(C, 1), Cart, RequestOptions.None)), "C#1 must start with A" },
+        { new RequestAction(A, new ClientRequest.Get(new OperationId(A, 0), Cart, RequestOptions.None)), "A#0 has already been used" },
+        { new PartitionAction("p1", [[A], [C]]), "'p1' is already active" },
         { new PartitionAction("p2", [[A]]), "at least two groups" },
-        { new PartitionAction("p2", [[A], [A]]), "stands twice" },
-        { new PartitionAction("", [[A], [C]]), "needs a name" },
-        { new CutAction("c1", A, [A]), "can't be cut off from itself" },
-        { new LinkAction("l1", A, C, Latency.Constant(Ms(1)), 1.5, 0), "The loss is 1.5" },
+        { new PartitionAction("p2", [[A], [A]]), "A is listed twice" },
+        { new PartitionAction("", [[A], [C]]), "1 to 63 characters" },
+        { new CutAction("c1", A, [A]), "from itself" },
+        { new LinkAction("l1", A, C, Latency.Constant(Ms(1)), 1.5, 0), "'loss' must be between 0 and 1, but it is 1.5" },
     };
 
     [Theory]
@@ -81,7 +81,7 @@ public sealed class ActionTests
         var wrong = Five with { Timeline = [new TimedAction(AtMs(1), new RestartAction(A)), new TimedAction(AtMs(2), new PauseAction(Nobody))] };
 
         AssertRefused(wrong, "timeline[1] at 0.002000 s");
-        AssertRefused(Five with { Network = new NetworkOptions { Loss = 2 } }, "network: The loss is 2");
+        AssertRefused(Five with { Network = new NetworkOptions { Loss = 2 } }, "network: The loss rate must be between 0 and 1, but it is 2");
         AssertRefused(Five with { Disk = new DiskOptions { MaxBatch = 0 } }, "disk.max_batch");
     }
 
@@ -104,7 +104,7 @@ public sealed class ActionTests
 
         Assert.False(run.Step());
         Assert.Null(run.NextAt);
-        Assert.Contains("limit of 30 entries", run.StoppedBecause, StringComparison.Ordinal);
+        Assert.Contains("limit of 30 events", run.StoppedBecause, StringComparison.Ordinal);
         Assert.Throws<ArgumentException>(() => run.Put(A));
     }
 

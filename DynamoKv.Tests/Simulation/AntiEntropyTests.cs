@@ -119,7 +119,7 @@ public sealed class AntiEntropyTests
         run.Apply(new CrashAction(A, CrashLoss.Memory));
         run.RunFor(1000);
 
-        Assert.Contains("A did not answer", Assert.IsType<CommandAnswer.Refused>(Assert.Single(run.TakeCommandAnswers())).Reason, StringComparison.Ordinal);
+        Assert.Contains("A did not respond", Assert.IsType<CommandAnswer.Refused>(Assert.Single(run.TakeCommandAnswers())).Reason, StringComparison.Ordinal);
         Assert.Contains(run.Logged<TraceEvent.ExchangeAbandoned>(), abandoned => abandoned.Reason == ExchangeRefusal.Silent);
         Assert.InRange(run.Rows(C).Count, 1, 59);
         run.Apply(new RestartAction(A));
@@ -165,7 +165,7 @@ public sealed class AntiEntropyTests
         run.Apply(new RestartAction(A));
         run.RunFor(10);
 
-        Assert.Contains("A is still building its trees", run.Refusal(C, A), StringComparison.Ordinal);
+        Assert.Contains("A is still building", run.Refusal(C, A), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -174,12 +174,12 @@ public sealed class AntiEntropyTests
         using var run = Start(ByHand);
         run.RunFor(10);
 
-        Assert.Contains("can't be compared with itself", run.Refusal(A, A), StringComparison.Ordinal);
-        Assert.Contains("A knows no node 'Z'", run.Refusal(A, new NodeId("Z")), StringComparison.Ordinal);
+        Assert.Contains("A with itself", run.Refusal(A, A), StringComparison.Ordinal);
+        Assert.Contains("member named 'Z'", run.Refusal(A, new NodeId("Z")), StringComparison.Ordinal);
         run.Apply(new CrashAction(C, CrashLoss.Memory));
         run.PutKey(A, "cart");
         run.RunFor(1500);
-        Assert.Contains("A can't reach C", run.Refusal(A, C), StringComparison.Ordinal);
+        Assert.Contains("A cannot reach C", run.Refusal(A, C), StringComparison.Ordinal);
         Assert.Empty(run.Logged<TraceEvent.ExchangeStarted>());
     }
 
@@ -189,7 +189,7 @@ public sealed class AntiEntropyTests
         using var run = Start(Five);
         run.RunFor(60_000);
 
-        Assert.Contains("switched off", run.Refusal(A, B), StringComparison.Ordinal);
+        Assert.Contains("disabled", run.Refusal(A, B), StringComparison.Ordinal);
         Assert.Null(run.Inspect(A)!.AntiEntropy);
         Assert.Empty(run.Logged<TraceEvent.OfAntiEntropy>());
     }

@@ -72,8 +72,8 @@ public sealed class BitFlipTests : IDisposable
         using var run = Start(Five);
         run.RunFor(10);
 
-        Assert.Contains("no whole row of 'cart:alice'", run.ProblemWith(new BitFlipAction(run.Replicas()[0], Cart)), StringComparison.Ordinal);
-        Assert.Contains("no node 'Z'", run.ProblemWith(new BitFlipAction(new NodeId("Z"), Cart)), StringComparison.Ordinal);
+        Assert.Contains("row for key 'cart:alice'", run.ProblemWith(new BitFlipAction(run.Replicas()[0], Cart)), StringComparison.Ordinal);
+        Assert.Contains("node 'Z'", run.ProblemWith(new BitFlipAction(new NodeId("Z"), Cart)), StringComparison.Ordinal);
         Assert.Equal("disk: { node: B, bitflip: \"cart:alice\" }", new BitFlipAction(new NodeId("B"), Cart).ToScenarioLine());
     }
 

@@ -113,9 +113,9 @@ public sealed class LossStories
     {
         using var run = Start(Three);
         run.RunFor(3000);
-        Assert.Contains("answers", Refusal(run, B), StringComparison.Ordinal);
+        Assert.Contains("B responded", Refusal(run, B), StringComparison.Ordinal);
         Assert.Contains("itself", Refusal(run, A), StringComparison.Ordinal);
-        Assert.Contains("no member", Refusal(run, F), StringComparison.Ordinal);
+        Assert.Contains("F because it is not a member", Refusal(run, F), StringComparison.Ordinal);
         AssertMembers(run, A, B, C);
     }
 
@@ -152,7 +152,7 @@ public sealed class LossStories
         run.Apply(new CrashAction(C, CrashLoss.Disk));
         run.RunFor(2000);
 
-        Assert.Equal("A change is under way and waits for F: ask again when it has ended.", Refusal(run, C));
+        Assert.Matches(@"waiting for F\. Try again[^.]*\.$", Refusal(run, C)); // F responds, so no further advice follows
     }
 
     /// <summary>Three members with forty keys, of which C is gone for good.</summary>

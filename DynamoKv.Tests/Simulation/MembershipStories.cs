@@ -205,10 +205,10 @@ public sealed class MembershipStories
         using var run = Start(Gossiping with { Node = Gossiping.Node with { Quorum = new(5, 2, 2) } });
         run.RunFor(1000);
         var a = new NodeId("A");
-        Assert.Contains("keep at least 5", Refusal(run, new NodeCommand.StageLeave(run.NextCommand, new NodeId("C"))), StringComparison.Ordinal);
+        Assert.Contains("at least 5", Refusal(run, new NodeCommand.StageLeave(run.NextCommand, new NodeId("C"))), StringComparison.Ordinal);
         Assert.Contains("already", Refusal(run, new NodeCommand.StageJoin(run.NextCommand, new NodeId("B"), "", 8, null)), StringComparison.Ordinal);
-        Assert.Contains("no member", Refusal(run, new NodeCommand.StageLeave(run.NextCommand, F)), StringComparison.Ordinal);
-        Assert.Contains("Nothing is planned", Refusal(run, new NodeCommand.CommitPlan(run.NextCommand)), StringComparison.Ordinal);
+        Assert.Contains("not a member", Refusal(run, new NodeCommand.StageLeave(run.NextCommand, F)), StringComparison.Ordinal);
+        Assert.Contains("No changes are staged", Refusal(run, new NodeCommand.CommitPlan(run.NextCommand)), StringComparison.Ordinal);
         Assert.Contains("tokens", Refusal(run, new NodeCommand.StageJoin(run.NextCommand, F, "", 0, null)), StringComparison.Ordinal);
         Assert.Null(run.Inspect(a)!.Membership.Plan);
         Assert.Null(PlacementOf(run, a).Next);

@@ -79,10 +79,10 @@ public sealed class MessageActionTests
     {
         using var run = Start(Five);
         var copy = FirstCopy(run);
-        Assert.Contains("not under way", run.ProblemWith(new DropMessageAction(9_999)), StringComparison.Ordinal);
-        Assert.Contains("The delay is nothing", run.ProblemWith(new DelayMessageAction(copy.Number, TimeSpan.Zero)), StringComparison.Ordinal);
+        Assert.Contains("not in flight", run.ProblemWith(new DropMessageAction(9_999)), StringComparison.Ordinal);
+        Assert.Contains("greater than zero", run.ProblemWith(new DelayMessageAction(copy.Number, TimeSpan.Zero)), StringComparison.Ordinal);
         run.RunFor(20);
-        Assert.Contains("not under way", Assert.Throws<ArgumentException>(() => run.Apply(new DeliverMessageAction(copy.Number))).Message, StringComparison.Ordinal);
+        Assert.Contains("not in flight", Assert.Throws<ArgumentException>(() => run.Apply(new DeliverMessageAction(copy.Number))).Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -85,7 +85,7 @@ public sealed class NetworkLegTests
     [Fact]
     public void A_link_that_leads_nowhere_is_refused() =>
         Assert.Contains(
-            "no link to itself",
+            "both ends are A",
             Assert.Throws<ArgumentException>(() => Start(Five with { Network = Five.Network with { Links = [new LinkLatency(A, A, null)] } })).Message,
             StringComparison.Ordinal);
 

@@ -64,8 +64,8 @@ public sealed class CorpusTests
         var history = HistoryScript.Parse("c1 0-10 put cart milk", "c2 26-30 get cart -> nothing");
 
         Assert.Equal(
-            "linearizable: fail: Read c2-1 showed nothing of 'cart', "
-            + "although put c1-1 ('milk') was acknowledged 16.0 ms before it began (lines 10, 15, 20, 25).",
+            "linearizable: fail: Read c2-1 returned no value for 'cart', "
+            + "although put c1-1 ('milk') was acknowledged 16.0 ms before the read began (events 10, 15, 20, 25).",
             Checkers.All[0].Check(history).ToString());
     }
 

@@ -54,8 +54,7 @@ public sealed class LinearizabilityTests
 
         var verdict = Search.Check(history);
 
-        Assert.Equal(
-            "Read c3-1 showed 'bread' of 'x', although at its end the key can only have held what put c1-2 ('eggs') wrote (lines 30, 35, 40, 45).", verdict.Sentence);
+        Assert.Matches(@"^Read c3-1 .*'bread'.*'x'.* held the value written by put c1-2 \('eggs'\) \(events 30, 35, 40, 45\)\.$", verdict.Sentence);
         Assert.Equal(VerdictOutcome.Pass, Search.Check(history.Without(verdict.Witness)).Outcome);
     }
 

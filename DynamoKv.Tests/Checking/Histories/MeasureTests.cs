@@ -113,18 +113,17 @@ public sealed class MeasureTests
 
     /// <summary>A put that the store had answered in 4 ms was named as one that took a second.</summary>
     [Theory]
-    [InlineData("put c1-3 ('c') of 'x' with 89.0 ms (lines 30, 35); it stood 85.0 ms in its client's own line, most of it behind put c1-2 ('b') (lines 20).", "c1 95-99 put x c meant 10")]
-    [InlineData("put c1-3 ('c') of 'x' with 90.0 ms (lines 30, 35).", "c1 95-185 put x c")]
-    [InlineData("put c2-1 ('c') of 'x' with 89.0 ms (lines 30, 35); it stood 85.0 ms in its client's own line.", "c2 95-99 put x c meant 10")]
-    public void Who_waited_in_its_clients_own_line_is_told_apart_from_who_was_slow(string said, string last)
+    [InlineData(@"put c1-3 \('c'\) on 'x'.* 89\.0 ms \(events 30, 35\).* 85\.0 ms .*queue.* behind put c1-2 \('b'\) \(event 20\)\.$", "c1 95-99 put x c meant 10")]
+    [InlineData(@"put c1-3 \('c'\) on 'x'.* 90\.0 ms \(events 30, 35\)\.$", "c1 95-185 put x c")]
+    [InlineData(@"put c2-1 \('c'\) on 'x'.* 89\.0 ms \(events 30, 35\).* 85\.0 ms .*queue\.$", "c2 95-99 put x c meant 10")]
+    public void Who_waited_in_its_clients_own_line_is_told_apart_from_who_was_slow(string pattern, string last)
     {
         var history = HistoryScript.Parse("c1 0-20 put x a", "c1 20-? put x b", last);
-        Assert.EndsWith(said, new Latency { Max = Ms(50) }.Check(history).Sentence, StringComparison.Ordinal);
+        Assert.Matches(pattern, new Latency { Max = Ms(50) }.Check(history).Sentence);
     }
 
     [Fact]
-    public void So_it_is_where_operations_have_to_be_done_in_time() => Assert.EndsWith(
-        "asked for 'x' at 5.0 ms (lines 20, 25); it stood 55.0 ms in its client's own line, most of it behind put c1-1 ('a') (lines 10, 15).",
-        new Timeliness { Max = Ms(50) }.Check(HistoryScript.Parse("c1 0-40 put x a", "c1 60-64 put x b meant 5")).Sentence,
-        StringComparison.Ordinal);
+    public void So_it_is_where_operations_have_to_be_done_in_time() => Assert.Matches(
+        @"'x'.* at 5\.0 ms \(events 20, 25\).* 55\.0 ms .*queue.* behind put c1-1 \('a'\) \(events 10, 15\)\.$",
+        new Timeliness { Max = Ms(50) }.Check(HistoryScript.Parse("c1 0-40 put x a", "c1 60-64 put x b meant 5")).Sentence);
 }

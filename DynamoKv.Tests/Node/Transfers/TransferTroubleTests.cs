@@ -238,7 +238,7 @@ public sealed class TransferTroubleTests
         world.SetFull(E, isFull: true);
         world.Change(ring => ring.Join(TransferWorld.Member('E'))).RunFor(10);
         Assert.False(world.HoldsItsShare(E));
-        Assert.Contains(world.SnapshotOf(E).Transfers, view => view is { State: TransferState.Waiting, Problem: "the disk of E is full" });
+        Assert.Contains(world.SnapshotOf(E).Transfers, view => view is { State: TransferState.Waiting, Problem: "the disk on E is full" });
         world.SetFull(E, isFull: false);
         Assert.True(world.RunUntil(world.AllHoldTheirShare, seconds: 10));
     }

@@ -57,12 +57,12 @@ public sealed class RateCurveTests
     }
 
     [Theory]
-    [InlineData("changes: [ { at: 5s, to: 9/s, over: 2s }, { at: 6s, to: 1/s } ]", "the one at 6s begins before the one above it is over.")]
-    [InlineData("changes: [ { at: 5s, to: -1 } ]", "-1 is no rate: give 0 to 1000000 operations a second.")]
-    [InlineData("bursts: { every: 1s, for: 1s, to: 9/s }", "each lasts more than no time and less than 'every'.")]
-    [InlineData("bursts: { every: 1us, for: 0.5us, to: 9/s }", "is too often: give at least 1ms.")]
-    [InlineData("bursts: { every: 5s, for: 1s, to: 0 }", "0 is no rate: give a number above 0")]
-    [InlineData("closed: true", "give either 'open' with a rate, and 'changes' and 'bursts' of it, or 'closed: true' with 'think'.")]
+    [InlineData("changes: [ { at: 5s, to: 9/s, over: 2s }, { at: 6s, to: 1/s } ]", "change at 6s starts before")]
+    [InlineData("changes: [ { at: 5s, to: -1 } ]", "0 and 1000000 operations per second, but it is -1")]
+    [InlineData("bursts: { every: 1s, for: 1s, to: 9/s }", "less than 'every'")]
+    [InlineData("bursts: { every: 1us, for: 0.5us, to: 9/s }", "'every' must be at least 1ms")]
+    [InlineData("bursts: { every: 5s, for: 1s, to: 0 }", "bursts: The rate must be greater than 0")]
+    [InlineData("closed: true", "workload.rate: Specify either 'open'")]
     public void What_is_no_load_is_refused(string words, string problem) => Assert.Contains(
         problem, Scenarios.Texts.ProblemsOf($"dynamokv: 1\nname: x\nworkload: {{ clients: 1, rate: {{ open: 5/s, {words} }} }}"), StringComparison.Ordinal);
 

@@ -116,19 +116,19 @@ public sealed class ScriptTests
 
     public static TheoryData<ClientOptions, string> Nonsense => new()
     {
-        { new ClientOptions { Script = [Put("w1", At(1)), Put("w1", At(2))] }, "two steps are called 'w1'" },
-        { new ClientOptions { Script = [Get("r1", After("w9"))] }, "there is no step 'w9'" },
-        { new ClientOptions { Script = [Get("r1", After("r1"))] }, "it waits for itself" },
-        { new ClientOptions { Script = [Put("w1", At(1), context: new ScriptContext.OfStep("x"))] }, "no step 'x' whose context" },
-        { new ClientOptions { Script = [Get("r1", At(1)) with { Via = new NodeId("Z") }] }, "there is no node 'Z'" },
-        { new ClientOptions { Script = [new ScriptStep("a", "c", At(1), new ScriptAsk.Add(Cart, "a b"))] }, "a word without spaces" },
-        { new ClientOptions { Retry = new ClientRetry(-1, Ms(1)) }, "retry.max is -1" },
+        { new ClientOptions { Script = [Put("w1", At(1)), Put("w1", At(2))] }, "step has the ID 'w1'" },
+        { new ClientOptions { Script = [Get("r1", After("w9"))] }, "'after' refers to step 'w9'" },
+        { new ClientOptions { Script = [Get("r1", After("r1"))] }, "wait for itself" },
+        { new ClientOptions { Script = [Put("w1", At(1), context: new ScriptContext.OfStep("x"))] }, "'context' refers to step 'x'" },
+        { new ClientOptions { Script = [Get("r1", At(1)) with { Via = new NodeId("Z") }] }, "node 'Z'" },
+        { new ClientOptions { Script = [new ScriptStep("a", "c", At(1), new ScriptAsk.Add(Cart, "a b"))] }, "whitespace" },
+        { new ClientOptions { Retry = new ClientRetry(-1, Ms(1)) }, "retry.max" },
         { new ClientOptions { Retry = new ClientRetry(1, Ms(0)) }, "retry.timeout" },
-        { new ClientOptions { Load = Steady with { Clients = 0 } }, "load.clients is 0" },
-        { new ClientOptions { Load = Steady with { Pace = new ClientPace.Open(0) } }, "load.rate is 0" },
-        { new ClientOptions { Load = Steady with { Keys = new KeyChoice([]) } }, "load.keys is empty" },
-        { new ClientOptions { Load = Steady with { Keys = KeyChoice.Numbered(3, -1) } }, "exponent of Zipf" },
-        { new ClientOptions { Load = Steady with { GetShare = 0.7, DeleteShare = 0.7 } }, "gets and deletes together is 1.4" },
+        { new ClientOptions { Load = Steady with { Clients = 0 } }, "load.clients" },
+        { new ClientOptions { Load = Steady with { Pace = new ClientPace.Open(0) } }, "load.rate must be greater than 0" },
+        { new ClientOptions { Load = Steady with { Keys = new KeyChoice([]) } }, "at least one key" },
+        { new ClientOptions { Load = Steady with { Keys = KeyChoice.Numbered(3, -1) } }, "Zipf exponent" },
+        { new ClientOptions { Load = Steady with { GetShare = 0.7, DeleteShare = 0.7 } }, "gets and deletes must be between 0 and 1, but it is 1.4" },
     };
 
     [Theory]

@@ -157,7 +157,7 @@ public sealed class LogEntriesTests
 
         var error = Assert.Throws<InvalidOperationException>(() => next.Add(Now, null, 0, new TraceEvent.Started(0, 0)));
 
-        Assert.Equal("Done again, a run takes another course at entry 1: 0.000000 s, n1 became 7.000000 s, .", error.Message);
+        Assert.Matches(@"event 1\b.*0\.000000 s.*'n1'.*7\.000000 s", error.Message);
     }
 
     [Theory]

@@ -17,7 +17,7 @@ public sealed class FaultByHandTests
         run.Apply(Now(CrashOfB, 500));
 
         Assert.Equal(AtMs(600), Assert.Single(run.FaultsInCourse).EndsAt);
-        Assert.Contains("in force already", run.ProblemWith(Now(new PlannedAction.Pause(new NodeSelector.All()))), StringComparison.Ordinal);
+        Assert.Contains("'x' is already active", run.ProblemWith(Now(new PlannedAction.Pause(new NodeSelector.All()))), StringComparison.Ordinal);
         run.RunFor(499);
         Assert.False(run.IsUp(B));
         run.RunFor(2);
@@ -55,7 +55,7 @@ public sealed class FaultByHandTests
         run.RunFor(1_000);
 
         Assert.DoesNotContain(run.Nodes, run.IsPaused);
-        Assert.Contains("No fault 'x'", run.ProblemWith(new HealAction("x")), StringComparison.Ordinal);
+        Assert.Contains("heal fault 'x'", run.ProblemWith(new HealAction("x")), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -65,9 +65,9 @@ public sealed class FaultByHandTests
         run.RunFor(100);
         run.Apply(new CrashAction(B, CrashLoss.Memory));
 
-        Assert.Contains("B is down", run.ProblemWith(Now(CrashOfB)), StringComparison.Ordinal);
-        Assert.Contains("nothing that it could hit", run.ProblemWith(Now(new PlannedAction.BitFlip(new NodeSelector.All()))), StringComparison.Ordinal);
-        Assert.Contains("give a later time", run.ProblemWith(new PlanFaultAction(new PlannedFault("x", new FaultStart.At(AtMs(99)), CrashOfB))), StringComparison.Ordinal);
+        Assert.Contains("crash node B", run.ProblemWith(Now(CrashOfB)), StringComparison.Ordinal);
+        Assert.Contains("no effect", run.ProblemWith(Now(new PlannedAction.BitFlip(new NodeSelector.All()))), StringComparison.Ordinal);
+        Assert.Contains("a later time", run.ProblemWith(new PlanFaultAction(new PlannedFault("x", new FaultStart.At(AtMs(99)), CrashOfB))), StringComparison.Ordinal);
         Assert.Null(run.ProblemWith(Now(new PlannedAction.Crash(new NodeSelector.All(), CrashLoss.Memory)))); // the others
     }
 

@@ -168,20 +168,20 @@ public sealed class SelectorTests
 
     public static TheoryData<PlannedFault, string> Nonsense => new()
     {
-        { Pausing(new NodeSelector.One(new NodeId("Z"))), "there is no node 'Z'" },
-        { Pausing(new NodeSelector.Rack("north")), "there is no node or rack 'north'" },
-        { Pausing(new NodeSelector.Replica(Cart, 4)), "the replicas 1 to 3" },
-        { Pausing(new NodeSelector.Coordinator("w1")), "the script has no step 'w1'" },
-        { Pausing(new NodeSelector.OfEvent()), "event.node means something only" },
-        { Pausing(new NodeSelector.AllExcept([new NodeSelector.Random(0)])), "draw at least one node" },
-        { Pausing(NodeSelector.Named(A)) with { For = TimeSpan.Zero }, "it lasts no time" },
-        { Pausing(NodeSelector.Named(A)) with { Start = new FaultStart.On(new EventFilter("hint.lost")) }, "there is no event 'hint.lost'" },
-        { Pausing(NodeSelector.Named(A)) with { Start = new FaultStart.Every(Latency.Constant(TimeSpan.Zero), AtMs(1), AtMs(2)) }, "without a pause" },
-        { new PlannedFault("f", At(1), new PlannedAction.BitFlip(NodeSelector.Named(A)), Ms(1)), "it has no end" },
-        { new PlannedFault("f", At(1), new PlannedAction.ShapedPartition(PartitionShape.SwizzleClog)), "swizzle_clog needs 'for'" },
-        { new PlannedFault("f", At(1), new PlannedAction.ShapedPartition(PartitionShape.Halves, NodeSelector.Named(A))), "only isolate and bridge" },
+        { Pausing(new NodeSelector.One(new NodeId("Z"))), "node 'Z'" },
+        { Pausing(new NodeSelector.Rack("north")), "rack 'north'" },
+        { Pausing(new NodeSelector.Replica(Cart, 4)), "between 1 and 3" },
+        { Pausing(new NodeSelector.Coordinator("w1")), "no step 'w1'" },
+        { Pausing(new NodeSelector.OfEvent()), "'event.node'" },
+        { Pausing(new NodeSelector.AllExcept([new NodeSelector.Random(0)])), "random(0)" },
+        { Pausing(NodeSelector.Named(A)) with { For = TimeSpan.Zero }, "('for') must be greater than zero" },
+        { Pausing(NodeSelector.Named(A)) with { Start = new FaultStart.On(new EventFilter("hint.lost")) }, "event 'hint.lost'" },
+        { Pausing(NodeSelector.Named(A)) with { Start = new FaultStart.Every(Latency.Constant(TimeSpan.Zero), AtMs(1), AtMs(2)) }, "('every') must be greater than zero" },
+        { new PlannedFault("f", At(1), new PlannedAction.BitFlip(NodeSelector.Named(A)), Ms(1)), "Remove 'for'" },
+        { new PlannedFault("f", At(1), new PlannedAction.ShapedPartition(PartitionShape.SwizzleClog)), "Add 'for'" },
+        { new PlannedFault("f", At(1), new PlannedAction.ShapedPartition(PartitionShape.Halves, NodeSelector.Named(A))), "isolate and bridge" },
         { new PlannedFault("f", At(1), new PlannedAction.Partition([NodeSelector.Named(A)])), "at least two groups" },
-        { new PlannedFault("", At(1), new PlannedAction.Pause(NodeSelector.Named(A))), "needs a name" },
+        { new PlannedFault("", At(1), new PlannedAction.Pause(NodeSelector.Named(A))), "faults: A fault ID" },
     };
 
     [Theory]

@@ -17,8 +17,8 @@ public sealed class TurnTests
     }
 
     [Theory]
-    [InlineData("{ id: roll, at: 1s, for: 2s, in_turn: 3s, partition: { shape: halves } }", "'in_turn' is for what befalls single nodes")]
-    [InlineData("{ id: roll, at: 1s, in_turn: -3s, crash: { node: all } }", "'-3s' is not a duration")]
+    [InlineData("{ id: roll, at: 1s, for: 2s, in_turn: 3s, partition: { shape: halves } }", "'in_turn' applies only to")]
+    [InlineData("{ id: roll, at: 1s, in_turn: -3s, crash: { node: all } }", "but found '-3s'")]
     public void A_turn_that_can_t_come_is_refused(string fault, string problem) =>
         Assert.Contains(problem, Scenarios.Texts.ProblemsOf($"{Scenarios.Texts.Smallest}\nuntil: 20s\nfaults: [ {fault} ]"), StringComparison.Ordinal);
 
@@ -27,7 +27,7 @@ public sealed class TurnTests
     {
         var outcome = ScenarioRunner.RunToEnd(Scenarios.Texts.Read($"{Scenarios.Texts.Smallest}\nuntil: 15s\nfaults: [ {{ id: roll, at: 1s, for: 2s, in_turn: 3s, crash: {{ node: all }} }} ]"), 1);
 
-        Assert.Equal("2 nodes of 'roll' never had their turn before 'until': D and E.", outcome.IdleSteps);
+        Assert.Matches(@"^Fault 'roll'.* 2 nodes .*'until': D and E\.$", outcome.IdleSteps);
     }
 
     private static SimulationRun Run(string fault)

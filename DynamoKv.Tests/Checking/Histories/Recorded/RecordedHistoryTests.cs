@@ -8,7 +8,7 @@ namespace DynamoKv.Tests.Checking.Histories.Recorded;
 
 public sealed class RecordedHistoryTests
 {
-    /// <summary>refused.txt: texts, each before a line that says what is wrong with it.</summary>
+    /// <summary>The invalid histories in refused.txt, each with its expected error.</summary>
     public static TheoryData<string, string> Refused { get; } = ReadRefused();
 
     [Fact]
@@ -32,7 +32,7 @@ public sealed class RecordedHistoryTests
 
         var refused = Assert.Throws<RecordedHistoryException>(() => RecordedFiles.Read(Edn, new RecordedHistoryOptions { Unit = "ns" }));
 
-        Assert.EndsWith("The unit of times is said here by the file itself: leave it out.", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("--unit does not apply", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -74,7 +74,7 @@ public sealed class RecordedHistoryTests
             """);
 
         Assert.Equal("p0-2 Read register '1'+'2' 2-3 Ok", RecordedFiles.Text(recorded.History.Rows[1]));
-        Assert.Contains("counts as 1 ms", Assert.Single(recorded.Notes), StringComparison.Ordinal);
+        Assert.Contains("1 ms apart", Assert.Single(recorded.Notes), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -89,8 +89,17 @@ public sealed class RecordedHistoryTests
 
     [Theory]
     [MemberData(nameof(Refused))]
-    public void What_cannot_be_read_names_its_place_and_what_to_do(string text, string sentence) =>
-        Assert.Equal(sentence, Assert.Throws<RecordedHistoryException>(() => RecordedFiles.Read(text)).Message);
+    public void What_cannot_be_read_names_its_place_and_what_to_do(string text, string expected)
+    {
+        var parts = expected.Split(" | ");
+
+        var refused = Assert.Throws<RecordedHistoryException>(() => RecordedFiles.Read(text));
+
+        Assert.Equal(parts[0], $"{refused.Format} {refused.Line}:{refused.Column}");
+        Assert.StartsWith($"line {refused.Line}, column {refused.Column} ", refused.Message, StringComparison.Ordinal);
+        Assert.Contains(refused.Format == RecordedFormat.Csv ? "as CSV" : "as Jepsen EDN", refused.Message, StringComparison.Ordinal);
+        Assert.All(parts.Skip(1), part => Assert.Contains(part, refused.Message, StringComparison.Ordinal));
+    }
 
     [Theory]
     [InlineData("[")]
@@ -101,7 +110,7 @@ public sealed class RecordedHistoryTests
     {
         var refused = Assert.Throws<RecordedHistoryException>(() => RecordedFiles.Read("{:process " + string.Concat(Enumerable.Repeat(opening, 100_000))));
 
-        Assert.Contains("this is no history", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("nested more than", refused.Message, StringComparison.Ordinal);
     }
 
     /// <summary>Two clients at most, who begin and end operations in turns.</summary>
@@ -136,7 +145,7 @@ public sealed class RecordedHistoryTests
     }
 
     private static string Verdicts(RecordedHistory recorded) => string.Join(
-        '\n', new RecordedJudge().Judge(recorded).Select(one => $"{one.Kind} {one.IsAnswerable} {one.Verdict.Outcome} {one.Verdict.Breaches} {one.Verdict.Sentence.Split(" (lines")[0]}"));
+        '\n', new RecordedJudge().Judge(recorded).Select(one => $"{one.Kind} {one.IsAnswerable} {one.Verdict.Outcome} {one.Verdict.Breaches} {one.Verdict.Sentence.Split(" (line")[0]}"));
 
     /// <summary>One history in three formats: each step begins an operation of a client, or ends the one under way.</summary>
     private sealed class WrittenHistory

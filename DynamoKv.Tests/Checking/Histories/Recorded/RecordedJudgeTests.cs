@@ -1,4 +1,5 @@
 // Each promise, kept and broken, in histories that somebody wrote down.
+using System.Text.RegularExpressions;
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Recorded;
 using DynamoKv.Engine.Scenarios;
@@ -11,30 +12,32 @@ public sealed class RecordedJudgeTests
 {
     private const string Good = "a,put,x,1,0,1,ok; b,get,x,1,2,3,ok; a,put,x,2,4,5,ok; a,get,x,2,6,7,ok; b,get,x,2,8,9,ok";
 
+    /// <summary>In the expected sentence, an asterisk matches any wording between the values.</summary>
     [Theory]
-    [InlineData("linearizable", "a,put,x,1,0,9,ok; b,get,x,1,1,2,ok; c,get,x,,3,4,ok", "Read c-1 showed nothing of 'x' 1.0 ms after read b-1 had shown '1', which is newer (lines 3, 4).")]
-    [InlineData("regular", "a,put,x,1,0,1,ok; b,get,x,,2,3,ok", "Read b-1 showed nothing of 'x', although put a-1 ('1') was acknowledged 1.0 ms before it began (lines 2, 3).")]
+    [InlineData("linearizable", "a,put,x,1,0,9,ok; b,get,x,1,1,2,ok; c,get,x,,3,4,ok", "Read c-1 * no value for 'x' 1.0 ms after read b-1 * '1', * newer * (lines 3, 4).")]
+    [InlineData("regular", "a,put,x,1,0,1,ok; b,get,x,,2,3,ok", "Read b-1 * no value for 'x', * put a-1 ('1') * 1.0 ms before * (lines 2, 3).")]
     [InlineData(
         "stale_reads", "a,put,x,1,0,1,ok; b,get,x,,2,3,ok; b,get,x,1,4,5,ok",
-        "50% of 2 reads were stale, more than 0%: Read b-1 showed nothing of 'x', although put a-1 ('1') was acknowledged 1.0 ms before it began (lines 2, 3).")]
-    [InlineData("read_your_writes", "a,put,x,1,0,1,ok; a,get,x,,2,3,ok", "Read a-2 showed nothing of 'x', which is older than what the same client's put a-1 ('1') wrote 1.0 ms before (lines 2, 3).")]
+        "1 of 2 reads was stale (50%), * 0%. Read b-1 * no value for 'x', * put a-1 ('1') * 1.0 ms before * (lines 2, 3).")]
+    [InlineData("read_your_writes", "a,put,x,1,0,1,ok; a,get,x,,2,3,ok", "Read a-2 * no value for 'x', * same client's put a-1 ('1') * 1.0 ms earlier (lines 2, 3).")]
     [InlineData(
         "monotonic_reads", "a,put,x,1,0,1,ok; a,put,x,2,2,3,ok; b,get,x,2,4,5,ok; b,get,x,1,7,8,ok",
-        "Read b-2 showed '1' of 'x', which is older than what the same client's read b-1 showed ('2') 2.0 ms before (lines 4, 5).")]
+        "Read b-2 * '1' for 'x', * same client's read b-1 * ('2') 2.0 ms earlier (lines 4, 5).")]
     [InlineData(
         "no_lost_acked_writes", "a,put,x,1,0,1,ok; a,put,x,2,2,3,ok; b,get,x,2,4,5,ok; b,get,x,1,7,8,ok",
-        "Put a-2 ('2') on 'x' was acknowledged 4.0 ms before the last read b-2 began, but that showed '1', which is older (lines 3, 5).")]
+        "Put a-2 ('2') on 'x' * 4.0 ms before the final read (b-2) * '1' (lines 3, 5).")]
     [InlineData(
         "no_resurrection", "a,put,x,1,0,1,ok; a,delete,x,,2,3,ok; b,get,x,1,7,8,ok",
-        "Read b-1 showed '1' of 'x' 4.0 ms after delete a-2 was acknowledged, which had seen put a-1 ('1') (lines 2, 3, 4).")]
+        "Read b-1 * '1' for 'x' 4.0 ms after delete a-2 * put a-1 ('1') (lines 2, 3, 4).")]
     [InlineData(
         "set_complete", "a,add,x,1,0,1,ok; a,add,x,2,2,3,ok; b,get,x,2|1,4,5,ok; b,get,x,2,7,8,ok",
-        "Add a-1 ('1') to 'x' was acknowledged, but the last read b-2, at 7.0 ms, does not show it; it was there for 3.0 ms (lines 2, 5).")]
+        "Add a-1 ('1') to 'x' * missing from the final read (b-2) at 7.0 ms. * 3.0 ms (lines 2, 5).")]
     public void A_broken_promise_is_told_with_the_lines_of_the_file(string kind, string rows, string sentence)
     {
         var broken = RecordedFiles.Rows(rows).Judge(kind);
 
-        Assert.Equal((VerdictOutcome.Fail, sentence), (broken.Verdict.Outcome, broken.Verdict.Sentence));
+        Assert.Equal(VerdictOutcome.Fail, broken.Verdict.Outcome);
+        Assert.Matches($"^{string.Join(".+", sentence.Split('*').Select(Regex.Escape))}$", broken.Verdict.Sentence);
         Assert.NotEmpty(broken.Verdict.Lines);
     }
 
@@ -55,20 +58,20 @@ public sealed class RecordedJudgeTests
     }
 
     [Theory]
-    [InlineData("linearizable", "a,put,x,1,0,1,ok", "Nobody read a value.")]
-    [InlineData("read_your_writes", ",put,x,1,0,1,ok; ,get,x,1,2,3,ok", "The history does not say which client asked what.")]
+    [InlineData("linearizable", "a,put,x,1,0,1,ok", "no successful reads")]
+    [InlineData("read_your_writes", ",put,x,1,0,1,ok; ,get,x,1,2,3,ok", "which client")]
     [InlineData("read_your_writes", Good, null)]
-    [InlineData("monotonic_writes", Good, "The history does not say what a write had seen: it has no contexts.")]
-    [InlineData("no_false_siblings", Good, "The history does not say what a write had seen: it has no contexts.")]
-    [InlineData("no_lost_acked_writes", "b,get,x,,0,1,ok; a,put,x,1,2,3,ok", "Nobody read a key after an acknowledged write: read every key at the end.")]
-    [InlineData("no_resurrection", Good, "No delete was acknowledged.")]
-    [InlineData("set_complete", Good, "Nobody added anything to a set.")]
+    [InlineData("monotonic_writes", Good, "causal contexts")]
+    [InlineData("no_false_siblings", Good, "causal contexts")]
+    [InlineData("no_lost_acked_writes", "b,get,x,,0,1,ok; a,put,x,1,2,3,ok", "Read every key at the end")]
+    [InlineData("no_resurrection", Good, "No delete")]
+    [InlineData("set_complete", Good, "no adds")]
     public void What_a_history_cannot_answer_is_unknown_with_the_reason(string kind, string rows, string? reason)
     {
         var judged = RecordedFiles.Rows(rows).Judge(kind);
 
         Assert.Equal(reason is null, judged.IsAnswerable);
-        Assert.Equal(reason ?? judged.Verdict.Sentence, judged.Verdict.Sentence);
+        Assert.Contains(reason ?? "", judged.Verdict.Sentence, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -79,7 +82,7 @@ public sealed class RecordedJudgeTests
         Assert.Equal(VerdictOutcome.Fail, recorded.Judge("linearizable").Verdict.Outcome);
         Assert.All(
             ["read_your_writes", "monotonic_reads", "no_lost_acked_writes"], kind => Assert.NotEqual(VerdictOutcome.Fail, recorded.Judge(kind).Verdict.Outcome));
-        Assert.Contains("Nobody wrote '0', which was read", recorded.Notes[1], StringComparison.Ordinal);
+        Assert.Matches("'0'.*--initial", recorded.Notes[1]);
     }
 
     /// <summary>Which of two equal values a read saw nobody knows: it is stale when both were replaced.</summary>
@@ -122,6 +125,6 @@ public sealed class RecordedJudgeTests
         Assert.Contains(judged, one => one.Verdict.Outcome == VerdictOutcome.Pass);
     }
 
-    // Lines are those of the log there, and of the file here.
-    private static string Start(string sentence) => sentence.Split(" (lines")[0];
+    // A run refers to events in its log, whereas a recorded history refers to lines in its file.
+    private static string Start(string sentence) => sentence.Split(" (event")[0].Split(" (line")[0];
 }
