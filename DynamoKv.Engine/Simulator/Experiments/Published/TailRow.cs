@@ -62,10 +62,12 @@ internal static class TailRow
         var near = known.Count(row => IsNear(row.Measured, row.Published));
         var exact = known.Count(row => IsNear(row.Independent, row.Published));
         var within = known.Count(row => row.Interval.Split(" to ") is [var low, var high] && Number(low) <= Number(row.Independent) && Number(row.Independent) <= Number(high));
-        return Said($"Of the {known.Length} measured latencies, {near} are within 2% of the published value. ")
-            + Said($"For comparison, {exact} of the exactly computed values are that close, since each published value is an estimate from {PrintedTrials:N0} trials. ")
+        return Said($"Of the {known.Length} measured latencies, {near} {Verb(near)} within 2% of the published value. ")
+            + Said($"For comparison, {exact} of the exactly computed values {Verb(exact)} that close, since each published value is an estimate from {PrintedTrials:N0} trials. ")
             + Said($"The 95% confidence interval contains the exact value in {within} of {known.Length} cases.");
     }
+
+    private static string Verb(int count) => count == 1 ? "is" : "are";
 
     private static bool IsNear(string one, string printed) =>
         Math.Abs(Number(one) - Number(printed)) / Number(printed) <= Near;

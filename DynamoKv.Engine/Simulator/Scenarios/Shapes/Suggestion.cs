@@ -7,5 +7,6 @@ internal static class Suggestion
     public static string For(string unknown, IReadOnlyCollection<string> known) =>
         NearestWord.Find(unknown, known) is { } nearest ? $"Did you mean '{nearest}'?"
         : known.Count == 0 ? "Remove it."
+        : known.Count == 1 ? $"Expected '{known.First()}'."
         : $"Expected one of {string.Join(", ", known)}.";
 }

@@ -137,7 +137,7 @@ internal static class ScenarioRules
             var problem = at < before ? "This action is earlier than the previous one. List the actions in chronological order." : ProblemOf(action, scenario, nodes);
             if (problem is not null)
             {
-                return new ScenarioError("by_hand", $"by_hand: line {index + 1}, at {at} s: {problem}") { Index = index };
+                return new ScenarioError("by_hand", $"by_hand: entry {index + 1}, at {at} s: {problem}") { Index = index };
             }
 
             before = at;
