@@ -36,13 +36,13 @@ public sealed partial class LessonPictureTests
     }
 
     [Theory]
-    [InlineData("the-ring", "joins", "A removes 4 keys of which it is no replica any more")]
-    [InlineData("always-writeable", "all-back", "E has handed cart:nina over to B and forgets the hint")]
-    [InlineData("gossip", "wronged", "for it, B is down")]
-    [InlineData("gossip", "newcomer", "hears that X is joining")]
-    [InlineData("merkle-trees", "price", "D and C differ in 1 key")]
-    [InlineData("merkle-trees", "all-gone", "A and C are even")]
-    [InlineData("versions-that-disagree", "receipt", "gets 2 siblings")]
+    [InlineData("the-ring", "joins", "A removes 4 keys that it no longer replicates")]
+    [InlineData("always-writeable", "all-back", "E delivers the hinted write of cart:nina to B and deletes the hint")]
+    [InlineData("gossip", "wronged", "marks B as down")]
+    [InlineData("gossip", "newcomer", "learns that X is joining")]
+    [InlineData("merkle-trees", "price", "D and C differ on 1 key")]
+    [InlineData("merkle-trees", "all-gone", "A and C synchronize")]
+    [InlineData("versions-that-disagree", "receipt", "gets 2 concurrent")]
     public void Show_me_stops_at_a_line_that_tells_of_the_question(string name, string id, string told)
     {
         var lesson = LessonFiles.Of(name);

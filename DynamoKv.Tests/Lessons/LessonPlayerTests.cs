@@ -46,7 +46,7 @@ public sealed class LessonPlayerTests
         var then = player.Run.Log.Take((int)heard - 1).Aggregate(ClusterSnapshot.Before(player.Run.Nodes), (snapshot, entry) => snapshot.Apply(entry));
         var told = Narration.Of(player.Run.Log[(int)heard - 1], then)!;
         Assert.InRange(heard, stored + 1, player.Head - 1);
-        Assert.StartsWith("The client hears that cart:alice is saved", told.Text, StringComparison.Ordinal);
+        Assert.StartsWith("The write to cart:alice is acknowledged to the client", told.Text, StringComparison.Ordinal);
         Assert.Equal(heard, LessonEvidence.OnceHeard(heard, key, moment, before)); // there is nothing left to wait for
     }
 
@@ -58,6 +58,6 @@ public sealed class LessonPlayerTests
         var refused = Assert.Throws<ArgumentException>(() => player.Play(
             [new Engine.Lessons.Acts.LessonAct.Act(new Engine.Simulation.RestartAction(new Engine.Primitives.NodeId("C")))]));
 
-        Assert.Contains("C", refused.Message, StringComparison.Ordinal);
+        Assert.Matches(@"\bC\b", refused.Message);
     }
 }

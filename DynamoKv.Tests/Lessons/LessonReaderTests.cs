@@ -1,4 +1,6 @@
 // What is wrong with a lesson is said with its line, its word and the word that was perhaps meant.
+using DynamoKv.Tests.Scenarios;
+
 namespace DynamoKv.Tests.Lessons;
 
 public sealed class LessonReaderTests
@@ -6,24 +8,24 @@ public sealed class LessonReaderTests
     private static string Good => LessonFiles.TextOf("two-calls");
 
     [Theory]
-    [InlineData("kind: bet\n", "kind: bett\n", "steps[1].kind: there is no 'bett': did you mean 'bet'?")]
-    [InlineData("see: held_by", "see: held_bye", "steps[1].holds.see: there is no 'held_bye': did you mean 'held_by'?")]
-    [InlineData("minutes: 20", "minutes: 2000", "minutes: '2000' is not a whole number from 1 to 60.")]
-    [InlineData("{ wait: 1s }", "{ wate: 1s }", "there is no word 'wate' here: did you mean 'wait'?")]
-    [InlineData("allow: [get, put]", "allow: [get, putt]", "there is no 'putt' here: did you mean 'put'?")]
+    [InlineData("kind: bet\n", "kind: bett\n", "steps[1].kind:", "'bett'", "Did you mean 'bet'?")]
+    [InlineData("see: held_by", "see: held_bye", "steps[1].holds.see:", "'held_bye'", "Did you mean 'held_by'?")]
+    [InlineData("minutes: 20", "minutes: 2000", "minutes:", "1 to 60", "'2000'")]
+    [InlineData("{ wait: 1s }", "{ wate: 1s }", "field 'wate'", "Did you mean 'wait'?")]
+    [InlineData("allow: [get, put]", "allow: [get, putt]", "'putt'", "Did you mean 'put'?")]
     [InlineData("number: 1\n", "", "'number' is missing")]
-    [InlineData("    id: save\n", "    id: save\n    speed: 0\n", "'speed' is more than 0 and at most 100.")]
-    [InlineData("        right: true\n        says: \"Three copies", "        says: \"Three copies", "exactly one option of a bet is right.")]
-    [InlineData("    id: save", "    id: copies", "two steps are called 'copies'.")]
-    [InlineData("steps:\n", "steps:\n  - { kind: sandbox, id: zero, title: x, text: x }\n", "the first step is a hook, the last one a sandbox.")]
-    public void A_broken_lesson_is_refused_with_its_place_and_its_reason(string was, string written, string expected)
+    [InlineData("    id: save\n", "    id: save\n    speed: 0\n", "'speed'", "greater than 0", "100")]
+    [InlineData("        right: true\n        says: \"Three copies", "        says: \"Three copies", "Exactly one option", "'right: true'")]
+    [InlineData("    id: save", "    id: copies", "More than one step", "'copies'")]
+    [InlineData("steps:\n", "steps:\n  - { kind: sandbox, id: zero, title: x, text: x }\n", "first step", "hook", "last step", "sandbox")]
+    public void A_broken_lesson_is_refused_with_its_place_and_its_reason(string was, string written, params string[] parts)
     {
         Assert.Contains(was, Good, StringComparison.Ordinal);
 
         var (lesson, problems) = LessonFiles.Read(Replace(Good, was, written));
 
         Assert.Null(lesson);
-        Assert.Contains(expected, string.Join('\n', problems), StringComparison.Ordinal);
+        Mentions.InOrder(string.Join('\n', problems), parts);
         Assert.All(problems, problem => Assert.True(problem.At.Line >= 1));
     }
 
@@ -59,17 +61,16 @@ public sealed class LessonReaderTests
 
         Assert.Equal("figure-three", LessonFiles.Read(Good[..start] + "scenario: figure-three\n" + Good[end..]).Lesson!.Scenario.Name);
         var problem = Assert.Single(LessonFiles.Read(Good[..start] + "scenario: figure-nine\n" + Good[end..]).Problems);
-        Assert.Contains("there is no scenario 'figure-nine' in the library", problem.Reason, StringComparison.Ordinal);
+        Assert.Contains("'figure-nine' is not in the library", problem.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_wait_of_more_than_ten_minutes_is_refused() => Assert.Contains(
-        "a wait is at most 10 minutes of virtual time.",
-        Assert.Single(LessonFiles.Read(Replace(Good, "{ wait: 1s }", "{ wait: 11m }")).Problems).Reason, StringComparison.Ordinal);
+    public void A_wait_of_more_than_ten_minutes_is_refused() => Mentions.InOrder(
+        Assert.Single(LessonFiles.Read(Replace(Good, "{ wait: 1s }", "{ wait: 11m }")).Problems).Reason, "'wait'", "10 minutes");
 
     [Fact]
     public void What_is_no_yaml_at_all_is_refused_with_a_sentence() =>
-        Assert.Contains("this is no YAML", Assert.Single(LessonFiles.Read("steps: [").Problems).Reason, StringComparison.Ordinal);
+        Assert.Contains("Invalid YAML", Assert.Single(LessonFiles.Read("steps: [").Problems).Reason, StringComparison.Ordinal);
 
     private static string Replace(string text, string was, string written)
     {

@@ -3,6 +3,7 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Architecture;
+using DynamoKv.Tests.Scenarios;
 
 namespace DynamoKv.Tests.Lessons;
 
@@ -44,15 +45,15 @@ public sealed class LessonTrialTests
     }
 
     [Theory]
-    [InlineData("key: \"cart:eva\", node: D, with: C", "key: \"cart:evi\", node: D, with: C", "missed: 'shows' names the key cart:evi, which nobody holds then.")]
-    [InlineData("\"cart:eva\", node: D, with: C", "\"cart:eva\", node: D, with: X", "missed: 'shows' names X, which is no node.")]
-    [InlineData("\"cart:eva\", node: D, with: C", "\"cart:eva\", node: D, with: E", "missed: 'shows' names E, of which the text says nothing.")]
-    [InlineData("key: \"cart:eva\", node: D, with: C", "asks: \"cart:evi\"", "missed: 'shows' names cart:evi, of which the text says nothing.")]
-    public void A_view_shows_what_the_text_speaks_of(string right, string wrong, string expected)
+    [InlineData("key: \"cart:eva\", node: D, with: C", "key: \"cart:evi\", node: D, with: C", "missed: 'shows'", "key cart:evi,", "no node holds")]
+    [InlineData("\"cart:eva\", node: D, with: C", "\"cart:eva\", node: D, with: X", "missed: 'shows'", " X,", "not a node")]
+    [InlineData("\"cart:eva\", node: D, with: C", "\"cart:eva\", node: D, with: E", "missed: 'shows'", " E,", "does not mention")]
+    [InlineData("key: \"cart:eva\", node: D, with: C", "asks: \"cart:evi\"", "missed: 'shows'", " cart:evi,", "does not mention")]
+    public void A_view_shows_what_the_text_speaks_of(string right, string wrong, params string[] parts)
     {
         var text = LessonFiles.TextOf("merkle-trees").Replace(right, wrong, StringComparison.Ordinal);
 
-        Assert.Equal([expected], LessonTrial.Problems(LessonFiles.Read(text).Lesson!));
+        Mentions.InOrder(Assert.Single(LessonTrial.Problems(LessonFiles.Read(text).Lesson!)), parts);
     }
 
     [Fact]
@@ -80,7 +81,7 @@ public sealed class LessonTrialTests
     {
         var text = LessonFiles.TextOf("merkle-trees").Replace("needs: { see: trees, left: D, right: C, keys: 1 }", "needs: { see: trees, left: D, right: C, keys: 2 }", StringComparison.Ordinal);
 
-        Assert.Equal(["even-out: 'needs' is not so when it begins: the trees of D and C differ in 2 key(s)."], LessonTrial.Problems(LessonFiles.Read(text).Lesson!));
+        Mentions.InOrder(Assert.Single(LessonTrial.Problems(LessonFiles.Read(text).Lesson!)), "even-out:", "'needs'", "D and C", "2 keys");
     }
 
     private static (NodeId?, NodeId?)? PairOf(LessonStep step) => step.Path.OfType<LessonAct.Act>().Select(act => act.Action).OfType<CommandAction>()

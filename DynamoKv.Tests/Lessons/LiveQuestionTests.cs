@@ -16,7 +16,7 @@ public sealed class LiveQuestionTests
 
         Assert.Equal("C", Assert.Single(asked.Options, option => option.IsRight).Text);
         Assert.All(asked.Options, option => Assert.NotEmpty(option.Says));
-        Assert.Contains("does not keep this key at all", asked.Options.Single(option => option.Text == "E").Says, StringComparison.Ordinal);
+        Assert.Contains("E does not store", asked.Options.Single(option => option.Text == "E").Says, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -28,7 +28,7 @@ public sealed class LiveQuestionTests
         using var unseen = LessonPlayer.At(lesson, After("cem"));
 
         Assert.Equal("'milk, bread, tea'", RightOf(new LiveQuestion.Winner(null), seen));
-        Assert.Equal("Both, side by side", RightOf(new LiveQuestion.Winner(Key.Of("cart:alice")), unseen));
+        Assert.StartsWith("Both", RightOf(new LiveQuestion.Winner(Key.Of("cart:alice")), unseen), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class LiveQuestionTests
 
         string[] asked = [.. Enumerable.Range(0, 4).Select(turn => LiveQuestion.Any(moment, turn)!.Text)];
 
-        Assert.StartsWith("Somebody puts a value", asked[0], StringComparison.Ordinal);
+        Assert.Contains("Which node is first", asked[0], StringComparison.Ordinal);
         Assert.Contains("How many hashes", asked[1], StringComparison.Ordinal);
         Assert.Equal(asked[..2], asked[2..]); // nothing there has two versions
     }

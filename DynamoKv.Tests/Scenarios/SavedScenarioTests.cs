@@ -178,19 +178,19 @@ public sealed class SavedScenarioTests
     }
 
     [Theory]
-    [InlineData("- { at: 2s, crash: { node: A } }\n  - { at: 1s, restart: { node: A } }", 6, "put the lines in the order of their times")]
-    [InlineData("- { at: 1s, crash: { node: Z } }", 5, "There is no node 'Z'")]
+    [InlineData("- { at: 2s, crash: { node: A } }\n  - { at: 1s, restart: { node: A } }", 6, "entry 2", "chronological order")]
+    [InlineData("- { at: 1s, crash: { node: Z } }", 5, "entry 1", "node 'Z'")]
     [InlineData("- { at: 1s, crahs: { node: A } }", 5, "crash")]
-    [InlineData("- { at: 1s, cut: { from: A, to: [B] } }", 5, "needs an 'id'")]
-    [InlineData("- { at: 1s, put: { key: a, value: b, via: A, context: nonsense } }", 5, "The context is damaged")]
-    [InlineData("- { at: 1s, restart: { node: A }, pause: { node: A } }", 5, "does one thing")]
-    public void What_is_wrong_with_a_line_is_said_at_its_place(string lines, int line, string reason)
+    [InlineData("- { at: 1s, cut: { from: A, to: [B] } }", 5, "'id' field")]
+    [InlineData("- { at: 1s, put: { key: a, value: b, via: A, context: nonsense } }", 5, "context is malformed")]
+    [InlineData("- { at: 1s, restart: { node: A }, pause: { node: A } }", 5, "exactly one action")]
+    public void What_is_wrong_with_a_line_is_said_at_its_place(string lines, int line, params string[] parts)
     {
         var reading = ScenarioReader.Read($"dynamokv: 1\nname: wrong\nuntil: 9s\nby_hand:\n  {lines}\n");
 
         var problem = Assert.Single(reading.Problems);
         Assert.Equal(line, problem.At.Line);
-        Assert.Contains(reason, problem.Reason, StringComparison.Ordinal);
+        Mentions.InOrder(problem.Reason, parts);
     }
 
     private static IEnumerable<Type> Concrete<T>() => Assembly.GetAssembly(typeof(T))!.GetTypes().Where(type => type.IsSubclassOf(typeof(T)) && !type.IsAbstract);

@@ -112,60 +112,60 @@ public sealed class ScenarioReaderTests
     }
 
     [Theory]
-    [InlineData("dynamokv: 1\nname: x\nclustr: {}", "line 3, column 1: there is no word 'clustr' here: did you mean 'cluster'?")]
-    [InlineData("dynamokv: 1", "line 1, column 1: 'name' is missing: a name (lower-case letters, digits and hyphens).")]
-    [InlineData("dynamokv: 2\nname: x", "line 1, column 11: dynamokv: '2' is not a whole number from 1 to 1.")]
-    [InlineData("dynamokv: 1\nname: x\nseed: -1", "line 3, column 7: seed: '-1' is not a whole number from 0.")]
-    [InlineData("dynamokv: 1\nname: x\nuntil: 5", "line 3, column 8: until: '5' is not a duration (250us, 5ms, 1.5s, 2m, 1h, 7d).")]
-    [InlineData("dynamokv: 1\nname: x\nname: y", "line 3, column 1: 'name' stands here twice.")]
-    [InlineData("dynamokv: 1\nname: x\ncluster: { quorum: { n: 9 } }", "line 3, column 10: cluster: n is 9, and there are 5 nodes")]
-    [InlineData("dynamokv: 1\nname: x\ncluster: { quorum: { r: 4 } }", "line 3, column 20: cluster.quorum: r is 4: use 1 to 3.")]
-    [InlineData("dynamokv: 1\nname: x\ncluster: { read_repair: aync }", "line 3, column 25: cluster.read_repair: there is no 'aync' here: did you mean 'async'?")]
-    [InlineData("dynamokv: 1\nname: x\ncluster: { read_repair: later }", "line 3, column 25: cluster.read_repair: 'later' is not one of async, sync, off.")]
-    [InlineData("dynamokv: 1\nname: x\nuntil: 5s\nfaults:\n  - { id: late, at: 5s, crash: { node: random(1) } }", "line 5, column 5: faults: late: it would begin at 5.000000 s")]
-    [InlineData("dynamokv: 1\nname: x\nuntil: 0s", "line 3, column 8: until: it has to be more than zero.")]
-    [InlineData("dynamokv: 1\nname: x\ncluster:\n  gossip: { seeds: [A, Q] }", "line 4, column 20: cluster.gossip.seeds: there is no node 'Q' in this cluster: it has A, B, C, D, E.")]
-    [InlineData("dynamokv: 1\nname: x\nassert:\n  - { id: a, kind: eventually, state: \"Z.has('k')\" }", "line 4, column 5: assert: a: there is no node 'Z' in this cluster")]
-    [InlineData("dynamokv: 1\nname: x\nassert:\n  - { id: a, kind: latency, p: 999 }", "line 4, column 32: assert[0].p: '999' is not a number from 0 to 100.")]
-    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: j, at: 1s, join: { node: B } }", "line 4, column 5: faults: j: B is a node of this cluster already")]
-    [InlineData("dynamokv: 1\nname: x\nsweep:\n  seed: [1, 2]", "line 4, column 10: sweep: 'seed' is no setting: 'repeat' says how many seeds each cell has")]
-    [InlineData("dynamokv: 1\nname: x\ncluster:\n\thints: off", "line 4, column 1: this is no YAML")]
-    [InlineData("dynamokv: 1\nname: x\nuntil:40s\ncluster:\n  hints: off", "line 3, column 1: this is no YAML: a space is missing after 'until:'.")]
-    [InlineData("dynamokv: 1\nname: x\nworkload:\n  clients: 2\n  stop: 3s\n mix: { get: 1 }", "line 6, column 2: this is no YAML: no line above begins in this column")]
-    [InlineData("dynamokv: 1\nname: x\nworkload: { clients: 2, start: 36s, stop: 35s }", "workload: its clients begin at 36s and stop at 35s: let them begin earlier, or stop later.")]
+    [InlineData("dynamokv: 1\nname: x\nclustr: {}", "line 3, column 1:", "'clustr'", "Did you mean 'cluster'?")]
+    [InlineData("dynamokv: 1", "line 1, column 1:", "'name' is missing", "lowercase letters, digits and hyphens")]
+    [InlineData("dynamokv: 2\nname: x", "line 1, column 11: dynamokv:", "number 1", "'2'")]
+    [InlineData("dynamokv: 1\nname: x\nseed: -1", "line 3, column 7: seed:", "at least 0", "'-1'")]
+    [InlineData("dynamokv: 1\nname: x\nuntil: 5", "line 3, column 8: until:", "duration", "250us", "'5'")]
+    [InlineData("dynamokv: 1\nname: x\nname: y", "line 3, column 1:", "'name'", "more than once")]
+    [InlineData("dynamokv: 1\nname: x\ncluster: { quorum: { n: 9 } }", "line 3, column 10: cluster:", "n = 9", "nodes (5)")]
+    [InlineData("dynamokv: 1\nname: x\ncluster: { quorum: { r: 4 } }", "line 3, column 20: cluster.quorum:", "'r'", "1 and 3", "4")]
+    [InlineData("dynamokv: 1\nname: x\ncluster: { read_repair: aync }", "line 3, column 25: cluster.read_repair:", "'aync'", "Did you mean 'async'?")]
+    [InlineData("dynamokv: 1\nname: x\ncluster: { read_repair: later }", "line 3, column 25: cluster.read_repair:", "'async'", "'sync'", "'off'", "'later'")]
+    [InlineData("dynamokv: 1\nname: x\nuntil: 5s\nfaults:\n  - { id: late, at: 5s, crash: { node: random(1) } }", "line 5, column 5: faults: late:", "start at 5.000000 s")]
+    [InlineData("dynamokv: 1\nname: x\nuntil: 0s", "line 3, column 8: until:", "greater than zero")]
+    [InlineData("dynamokv: 1\nname: x\ncluster:\n  gossip: { seeds: [A, Q] }", "line 4, column 20: cluster.gossip.seeds:", "node 'Q'", "A, B, C, D, E.")]
+    [InlineData("dynamokv: 1\nname: x\nassert:\n  - { id: a, kind: eventually, state: \"Z.has('k')\" }", "line 4, column 5: assert: a:", "node 'Z'")]
+    [InlineData("dynamokv: 1\nname: x\nassert:\n  - { id: a, kind: latency, p: 999 }", "line 4, column 32: assert[0].p:", "0 to 100", "'999'")]
+    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: j, at: 1s, join: { node: B } }", "line 4, column 5: faults: j:", "B is already")]
+    [InlineData("dynamokv: 1\nname: x\nsweep:\n  seed: [1, 2]", "line 4, column 10: sweep:", "'seed'", "'repeat'")]
+    [InlineData("dynamokv: 1\nname: x\ncluster:\n\thints: off", "line 4, column 1: Invalid YAML", "Tabs")]
+    [InlineData("dynamokv: 1\nname: x\nuntil:40s\ncluster:\n  hints: off", "line 3, column 1: Invalid YAML", "space after 'until:'")]
+    [InlineData("dynamokv: 1\nname: x\nworkload:\n  clients: 2\n  stop: 3s\n mix: { get: 1 }", "line 6, column 2: Invalid YAML", "indentation", "enclosing level")]
+    [InlineData("dynamokv: 1\nname: x\nworkload: { clients: 2, start: 36s, stop: 35s }", "workload:", "start at 36s", "stop at 35s")]
     [InlineData("{\"dynamokv\": 1,}", "which is not supported in this mode.")]
-    [InlineData("dynamokv: 1\nname: x\nnetwork: { latency: { dist: expnential, mean: 5ms } }", "there is no 'expnential': did you mean 'exponential'?")]
+    [InlineData("dynamokv: 1\nname: x\nnetwork: { latency: { dist: expnential, mean: 5ms } }", "'expnential'", "Did you mean 'exponential'?")]
     [InlineData("dynamokv: 1\nname: x\nnetwork: { latency: { dist: uniform, low: 5ms, high: 1ms } }", "line 3, column 21: network.latency:")]
-    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: p, at: 1s, pause: { node: Z } }", "line 4, column 5: faults: p: there is no node 'Z' in this cluster: it has A, B, C, D, E.")]
-    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: p, at: 1s, pause: { node: primry(k) } }", "faults[0].pause.node: there is no selector 'primry': did you mean 'primary'?")]
-    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: p, at: 1s }", "faults[0]: a fault does one thing")]
-    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: p, on: { event: hint.kept }, pause: { node: A } }", "'hint.kept' is not one of")]
-    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: p, on: { event: hint.store }, pause: { node: A } }", "there is no 'hint.store' here: did you mean 'hint.stored'?")]
-    [InlineData("dynamokv: 1\nname: x\nworkload: { clients: 1, mix: { get: 0.5, put: 0.4 } }", "the shares come to 0.9: they have to come to 1.")]
-    [InlineData("dynamokv: 1\nname: x\nworkload: {}", "line 3, column 11: workload: nobody asks anything: give 'clients' or a 'script'.")]
-    [InlineData("dynamokv: 1\nname: x\nassert: [ { id: a, kind: convergd } ]", "assert[0].kind: there is no 'convergd': did you mean 'converged'?")]
-    [InlineData("dynamokv: 1\nname: x\nassert: [ { id: a, kind: siblings, max: 1 }, { id: a, kind: siblings, max: 2 } ]", "line 3, column 11: assert: two assertions are called 'a'.")]
-    [InlineData("dynamokv: 1\nname: x\nsweep: { cluster.quorum.q: [1] }", "there is no word 'q' here")]
+    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: p, at: 1s, pause: { node: Z } }", "line 4, column 5: faults: p:", "node 'Z'", "A, B, C, D, E.")]
+    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: p, at: 1s, pause: { node: primry(k) } }", "faults[0].pause.node:", "selector 'primry'", "Did you mean 'primary'?")]
+    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: p, at: 1s }", "faults[0]:", "exactly one")]
+    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: p, on: { event: hint.kept }, pause: { node: A } }", "Expected", "'hint.stored'", "'hint.kept'")]
+    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: p, on: { event: hint.store }, pause: { node: A } }", "'hint.store'", "Did you mean 'hint.stored'?")]
+    [InlineData("dynamokv: 1\nname: x\nworkload: { clients: 1, mix: { get: 0.5, put: 0.4 } }", "add up to 1", "0.9")]
+    [InlineData("dynamokv: 1\nname: x\nworkload: {}", "line 3, column 11: workload:", "'clients'", "'script'")]
+    [InlineData("dynamokv: 1\nname: x\nassert: [ { id: a, kind: convergd } ]", "assert[0].kind:", "'convergd'", "Did you mean 'converged'?")]
+    [InlineData("dynamokv: 1\nname: x\nassert: [ { id: a, kind: siblings, max: 1 }, { id: a, kind: siblings, max: 2 } ]", "line 3, column 11: assert:", "More than one", "'a'")]
+    [InlineData("dynamokv: 1\nname: x\nsweep: { cluster.quorum.q: [1] }", "Unknown field 'q'")]
     [InlineData("dynamokv: 1\nname: x\nsweep: { cluster.quorum.r: [1, 7] }", "sweep: with cluster.quorum.r = 7: ")]
-    [InlineData("dynamokv: 1\nname: x\nsweep: { cluster.quorum.r: 1 }", "sweep.cluster.quorum.r: '1' is not a mapping from a path to a list of values")]
-    [InlineData("name: &a x\nother: *a", "anchors and aliases are not read: write it out.")]
-    [InlineData("a: [1, 2", "this is no YAML")]
-    [InlineData("{\"a\": }", "line 1, column 7: this is no JSON")]
-    [InlineData("dynamokv: 1\nname: x\ncluster: { nodes: { count: 1001 } }", "line 3, column 28: cluster.nodes.count: '1001' is not a whole number from 1 to 1,000.")]
-    [InlineData("dynamokv: 1\nname: x\ncluster: { versions: { mode: dotted, max_entries: 5 } }", "line 3, column 22: cluster.versions: max_entries goes with mode: vector_clock.")]
-    [InlineData("dynamokv: 1\nname: x\nrepeat: 0", "line 3, column 9: repeat: '0' is not a whole number from 1 to 1,000,000.")]
-    [InlineData("dynamokv: 1\nname: x\ncluster: { quorum: { n: 3, N: 2 } }", "line 3, column 28: cluster.quorum: 'N' stands here twice.")]
-    [InlineData("dynamokv: 1\nname: x\ncluster: { quorum: { q: 3 } }", "there is no word 'q' here: use n, r, w, ")]
-    [InlineData("dynamokv: 1\nname: x\nuntil: 5\u00A0s", "It has a no-break space (U+00A0) as its character 2: type a space there.")]
-    [InlineData("dynamokv: 1\nname: x\ncluster:\n\u00A0\u00A0hints: off", "It has a no-break space (U+00A0) as its character 1: type a space there.")]
-    [InlineData("{\"dynamokv\": 1, \u201Cname\u201D: \"x\"}", "Line 1, column 17 has a typographic quote (U+201C): type \" there.")]
-    [InlineData("dynamokv: 1\nname: x\nworkload: { script: [ { at: 1s, id: w, client: a, get: { key: \u201Ccart\u201D } } ] }", "'\u201Ccart\u201D' is not the name that it looks like.")]
-    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: p, at: 1s, pause: { node: primary(\u2018cart\u2019) } }", "'\u2018cart\u2019' is not the key that it looks like")]
-    [InlineData("dynamokv: 1\nname: x\nsweep: { cluster.quorum.r: [1], cluster.quorum.R: [2] }", "'cluster.quorum.R' stands here twice.")]
-    [InlineData("", "the text is empty.")]
-    [InlineData("- 1", "a list is not a mapping")]
-    public void What_is_wrong_is_said_with_its_place_and_what_to_do(string text, string problem) =>
-        Assert.Contains(problem, Texts.ProblemsOf(text), StringComparison.Ordinal);
+    [InlineData("dynamokv: 1\nname: x\nsweep: { cluster.quorum.r: 1 }", "sweep.cluster.quorum.r:", "lists of values", "'1'")]
+    [InlineData("name: &a x\nother: *a", "anchors and aliases")]
+    [InlineData("a: [1, 2", "Invalid YAML")]
+    [InlineData("{\"a\": }", "line 1, column 7: Invalid JSON")]
+    [InlineData("dynamokv: 1\nname: x\ncluster: { nodes: { count: 1001 } }", "line 3, column 28: cluster.nodes.count:", "1 to 1,000", "'1001'")]
+    [InlineData("dynamokv: 1\nname: x\ncluster: { versions: { mode: dotted, max_entries: 5 } }", "line 3, column 22: cluster.versions:", "'max_entries'", "mode: vector_clock")]
+    [InlineData("dynamokv: 1\nname: x\nrepeat: 0", "line 3, column 9: repeat:", "1 to 1,000,000", "'0'")]
+    [InlineData("dynamokv: 1\nname: x\ncluster: { quorum: { n: 3, N: 2 } }", "line 3, column 28: cluster.quorum:", "'N'", "more than once")]
+    [InlineData("dynamokv: 1\nname: x\ncluster: { quorum: { q: 3 } }", "field 'q'", "n, r, w, ")]
+    [InlineData("dynamokv: 1\nname: x\nuntil: 5\u00A0s", "Character 2", "(U+00A0)", "regular space")]
+    [InlineData("dynamokv: 1\nname: x\ncluster:\n\u00A0\u00A0hints: off", "Character 1", "(U+00A0)", "regular space")]
+    [InlineData("{\"dynamokv\": 1, \u201Cname\u201D: \"x\"}", "Line 1, column 17", "(U+201C)", "straight quote (\")")]
+    [InlineData("dynamokv: 1\nname: x\nworkload: { script: [ { at: 1s, id: w, client: a, get: { key: \u201Ccart\u201D } } ] }", "name '\u201Ccart\u201D'", "(U+201C)")]
+    [InlineData("dynamokv: 1\nname: x\nfaults:\n  - { id: p, at: 1s, pause: { node: primary(\u2018cart\u2019) } }", "key '\u2018cart\u2019'", "(U+2018)")]
+    [InlineData("dynamokv: 1\nname: x\nsweep: { cluster.quorum.r: [1], cluster.quorum.R: [2] }", "'cluster.quorum.R'", "more than once")]
+    [InlineData("", "is empty")]
+    [InlineData("- 1", "Expected a mapping", "found a list")]
+    public void What_is_wrong_is_said_with_its_place_and_what_to_do(string text, params string[] parts) =>
+        Mentions.InOrder(Texts.ProblemsOf(text), parts);
 
     [Fact]
     public void Everything_that_is_wrong_with_faults_steps_and_assertions_is_said_at_once()
@@ -188,16 +188,14 @@ public sealed class ScenarioReaderTests
               - { id: a1, kind: nobody_suspects, node: X }
             """).Problems.Select(problem => problem.Reason).ToArray();
 
-        Assert.Equal(
-            [
-                "clients: script: step w1: there is no node 'Q' in this cluster: it has A, B, C, D, E.",
-                "clients: script: two steps are called 'w2': an id stands for one step.",
-                "faults: p1: there is no node 'Y' in this cluster: it has A, B, C, D, E.",
-                "faults: p2: another fault has this name too.",
-                "faults: p3: it would begin at 12.000000 s, and all faults end at 10.000000 s: move it, or 'until'.",
-                "assert: a1: there is no node 'X' in this cluster: it has A, B, C, D, E.",
-            ],
-            problems.Order(StringComparer.Ordinal).OrderBy(problem => problem[0] switch { 'c' => 0, 'f' => 1, _ => 2 }));
+        Assert.Collection(
+            problems.Order(StringComparer.Ordinal),
+            problem => Mentions.InOrder(problem, "assert: a1:", "node 'X'", "A, B, C, D, E."),
+            problem => Mentions.InOrder(problem, "clients: script:", "More than one step", "'w2'"),
+            problem => Mentions.InOrder(problem, "clients: script: step w1:", "node 'Q'", "A, B, C, D, E."),
+            problem => Mentions.InOrder(problem, "faults: p1:", "node 'Y'", "A, B, C, D, E."),
+            problem => Mentions.InOrder(problem, "faults: p2:", "same ID"),
+            problem => Mentions.InOrder(problem, "faults: p3:", "12.000000 s", "10.000000 s", "'until'"));
     }
 
     /// <summary>As the paper writes them, and as Python writes a flag.</summary>

@@ -39,25 +39,23 @@ public sealed class SweepCellsTests
         Assert.Equal("ahead.for = 1s, 2.for = 2s", SweepCells.Of(Read("faults.ahead.for: [1s], faults.v1.2.for: [2s]")).Single().Title);
 
     [Theory]
-    [InlineData("faults.ahed.clock.offset: [1s]", "'faults.ahed.clock.offset' leads nowhere: there is no 'ahed' in faults: did you mean 'ahead'?")]
-    [InlineData("faults.ahead.clock.ofset: [1s, 2s]", "there is no word 'ofset' here: did you mean 'offset'?")]
-    [InlineData("fults.ahead.for: [1s]", "with fults.ahead.for = 1s: there is no word 'fults' here: did you mean 'faults'?")]
-    [InlineData("assert.good.min: [1]", "there is no 'good' in assert: use ok.")]
-    [InlineData("network.links.2.add: [1ms]", "there is no '2' in network.links: use 1.")]
-    [InlineData("by_hand.x.at: [1s]", "by_hand")]
-    [InlineData("until.x: [1s]", "until is '9s' here, and there is no 'x' in it: vary until as a whole.")]
-    [InlineData("cluster..r: [1]", "leads nowhere: give the names from the top, like cluster.quorum.r.")]
-    [InlineData("faults.ahead.delay: [2s]", "'faults.ahead.delay' says with another word what is said already")]
-    [InlineData("network.latency.rate: [2]", "'network.latency.rate' says with another word what is said already")]
-    [InlineData(
-        "cluster.hints: [off, on]", "with cluster.hints = on this file says more than without it, and that would be lost: vary all of 'cluster'",
-        "until: 9s\ncluster: { quorum: { sloppy: false }, hints: off }")]
-    [InlineData("cluster.quorum.n: [2, 3], cluster.quorum.r: [2, 3]", "sweep: with cluster.quorum.n = 2, cluster.quorum.r = 3: r is 3: use 1 to 2.")]
-    public void What_leads_nowhere_is_refused_with_what_may_be_meant(string sweep, string problem, string until = "until: 9s")
+    [InlineData("faults.ahed.clock.offset: [1s]", "", "'faults.ahed.clock.offset'", "'faults'", "'ahed'", "Did you mean 'ahead'?")]
+    [InlineData("faults.ahead.clock.ofset: [1s, 2s]", "", "field 'ofset'", "Did you mean 'offset'?")]
+    [InlineData("fults.ahead.for: [1s]", "", "fults.ahead.for = 1s:", "field 'fults'", "Did you mean 'faults'?")]
+    [InlineData("assert.good.min: [1]", "", "'assert'", "'good'", "Expected 'ok'.")]
+    [InlineData("network.links.2.add: [1ms]", "", "'network.links'", "'2'", "Expected '1'.")]
+    [InlineData("by_hand.x.at: [1s]", "", "by_hand")]
+    [InlineData("until.x: [1s]", "", "'until'", "'9s'", "'x'", "'until' itself")]
+    [InlineData("cluster..r: [1]", "", "'cluster..r'", "full path", "cluster.quorum.r")]
+    [InlineData("faults.ahead.delay: [2s]", "", "'faults.ahead.delay'", "already set")]
+    [InlineData("network.latency.rate: [2]", "", "'network.latency.rate'", "already set")]
+    [InlineData("cluster.hints: [off, on]", "\ncluster: { quorum: { sloppy: false }, hints: off }", "cluster.hints = on", "would drop", "'cluster' as a whole")]
+    [InlineData("cluster.quorum.n: [2, 3], cluster.quorum.r: [2, 3]", "", "sweep: with cluster.quorum.n = 2, cluster.quorum.r = 3:", "'r'", "1 and 2", "3")]
+    public void What_leads_nowhere_is_refused_with_what_may_be_meant(string sweep, string extraLines, params string[] parts)
     {
-        var problems = Texts.ProblemsOf(Text.Replace("SWEEP", sweep, StringComparison.Ordinal).Replace("until: 9s", until, StringComparison.Ordinal));
+        var problems = Texts.ProblemsOf(Text.Replace("SWEEP", sweep, StringComparison.Ordinal).Replace("until: 9s", $"until: 9s{extraLines}", StringComparison.Ordinal));
 
-        Assert.Contains(problem, problems, StringComparison.Ordinal);
+        Mentions.InOrder(problems, parts);
         Assert.Single(problems.Split('\n'));
     }
 
@@ -69,7 +67,7 @@ public sealed class SweepCellsTests
         var sweep = $"workload.clients: {many}, cluster.max_siblings: {many}, cluster.weights.A: {many}, cluster.weights.B: {many}";
         var problems = Texts.ProblemsOf(Text.Replace("SWEEP", sweep, StringComparison.Ordinal));
 
-        Assert.EndsWith("the sweep has 16,000,000,000,000 cells: 10,000 are the most.", problems, StringComparison.Ordinal);
+        Mentions.InOrder(problems, " 16,000,000,000,000 cells", " 10,000.");
     }
 
     private static ScenarioFile Read(string sweep) => Texts.Read(Text.Replace("SWEEP", sweep, StringComparison.Ordinal));

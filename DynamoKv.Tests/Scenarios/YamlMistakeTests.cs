@@ -31,25 +31,25 @@ public sealed class YamlMistakeTests
     public void The_text_of_these_tests_is_good() => Assert.Empty(ScenarioReader.Read(Good).Problems);
 
     [Theory]
-    [InlineData("w: 2 } }", "w: 2 }", "line 6, column 10: this is no YAML: the '{' here is not closed: a '}' is missing.")]
-    [InlineData("w: 2 } }", "w: 2 } } }", "line 6, column 43: this is no YAML: '}' closes nothing")]
-    [InlineData("w: 2 } }", "w: 2 ] }", "line 6, column 39: this is no YAML: ']' can't close the '{' of line 6, column 20")]
-    [InlineData("lose: memory } }", "lose: memory }", "line 11, column 3: this is no YAML: the '{' here is not closed: a '}' is missing.")]
-    [InlineData("acked_writes }", "acked_writes", "line 18, column 5: this is no YAML: the '{' here is not closed: a '}' is missing.")]
-    [InlineData("\"A\"", "\"A", "line 16, column 18: this is no YAML: the text in quotation marks that begins here has no end in this line: close it with \".")]
-    [InlineData("  clients: 3", "clients: 3", "line 9, column 3: this is no YAML: this line is indented deeper than line 8, which is complete")]
-    [InlineData("  at: 8s", " at: 8s", "line 14, column 2: this is no YAML: no line above begins in this column")]
-    [InlineData("  at: 8s", "    at: 8s", "line 14, column 5: this is no YAML: this line is indented deeper than line 13")]
-    [InlineData("clients: 3", "clients:3", "line 8, column 3: this is no YAML: a space is missing after 'clients:'.")]
+    [InlineData("w: 2 } }", "w: 2 }", "line 6, column 10: Invalid YAML", "'{' is never closed", "'}'")]
+    [InlineData("w: 2 } }", "w: 2 } } }", "line 6, column 43: Invalid YAML", "'}' has no matching '{'")]
+    [InlineData("w: 2 } }", "w: 2 ] }", "line 6, column 39: Invalid YAML", "']'", "'{' at line 6, column 20")]
+    [InlineData("lose: memory } }", "lose: memory }", "line 11, column 3: Invalid YAML", "'{' is never closed", "'}'")]
+    [InlineData("acked_writes }", "acked_writes", "line 18, column 5: Invalid YAML", "'{' is never closed", "'}'")]
+    [InlineData("\"A\"", "\"A", "line 16, column 18: Invalid YAML", "quoted string", "closing \"")]
+    [InlineData("  clients: 3", "clients: 3", "line 9, column 3: Invalid YAML", "indented under line 8")]
+    [InlineData("  at: 8s", " at: 8s", "line 14, column 2: Invalid YAML", "indentation", "enclosing level")]
+    [InlineData("  at: 8s", "    at: 8s", "line 14, column 5: Invalid YAML", "indented under line 13")]
+    [InlineData("clients: 3", "clients:3", "line 8, column 3: Invalid YAML", "space after 'clients:'")]
     [InlineData("n: 3, r: 2", "n: 3 r: 2", "line 6, column ")]
-    [InlineData("until: 20s", "until: @20s", "line 5, column 8: this is no YAML: a value can't begin with this character: put the value in quotation marks.")]
-    [InlineData("until: 20s", "until: 20s seed: 3", "a second ':' stands in this value")]
-    public void A_mistake_is_told_where_it_is(string from, string to, string expected)
+    [InlineData("until: 20s", "until: @20s", "line 5, column 8: Invalid YAML", "cannot start with", "in quotes")]
+    [InlineData("until: 20s", "until: 20s seed: 3", "contains a colon")]
+    public void A_mistake_is_told_where_it_is(string from, string to, params string[] parts)
     {
         var (file, problems) = ScenarioReader.Read(Good.Replace(from, to, StringComparison.Ordinal));
 
         Assert.Null(file);
-        Assert.Contains(expected, problems[0].ToString(), StringComparison.Ordinal);
+        Mentions.InOrder(problems[0].ToString(), parts);
     }
 
     [Fact]

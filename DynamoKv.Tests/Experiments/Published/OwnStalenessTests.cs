@@ -2,6 +2,7 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Published;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Tests.Scenarios;
 
 namespace DynamoKv.Tests.Experiments.Published;
 
@@ -43,12 +44,12 @@ public sealed class OwnStalenessTests
     }
 
     [Theory]
-    [InlineData("write,ack,read\n1,1,1", "There is no column 'reply' in the first line ('write,ack,read'): name the columns write, ack, read and reply, each with milliseconds.")]
-    [InlineData("write,ack,read,reply\n1,1,1,1\n1,fast,1,1", "Line 3, column 'ack' is 'fast': it must be milliseconds from 0 on, like 1.25.")]
-    [InlineData("write,ack,read,reply\n1,-1,1,1", "Line 2, column 'ack' is '-1': it must be milliseconds from 0 on, like 1.25.")]
-    [InlineData("write,ack,read,reply\n1,1,,1", "The column 'read' is empty: it needs at least one latency.")]
-    public void What_is_no_table_of_latencies_is_refused_with_its_place(string csv, string sentence) =>
-        Assert.Equal(sentence, Assert.Throws<FormatException>(() => MeasuredLegs.ToScenario("mine", csv, 3, [1], [1])).Message);
+    [InlineData("write,ack,read\n1,1,1", "'write,ack,read'", "no 'reply' column", "write, ack, read and reply", "milliseconds")]
+    [InlineData("write,ack,read,reply\n1,1,1,1\n1,fast,1,1", "'fast'", "line 3, column 'ack'", "milliseconds")]
+    [InlineData("write,ack,read,reply\n1,-1,1,1", "'-1'", "line 2, column 'ack'", "non-negative")]
+    [InlineData("write,ack,read,reply\n1,1,,1", "'read'", "empty")]
+    public void What_is_no_table_of_latencies_is_refused_with_its_place(string csv, params string[] parts) =>
+        Mentions.InOrder(Assert.Throws<FormatException>(() => MeasuredLegs.ToScenario("mine", csv, 3, [1], [1])).Message, parts);
 
     private static ImmutableArray<ResultRow> RowsOf(ScenarioFile file, int trials)
     {

@@ -15,7 +15,9 @@ public sealed class PublishedResultsTests
 
         Assert.Equal(24 * 6, report.Rows.Length);
         AssertNoneDisagrees(report);
-        Assert.All(report.Rows.Where(row => row.What.Contains("fresh after", StringComparison.Ordinal)), row => Assert.Equal(Agreement.Yes, row.Agrees));
+        var fresh = report.Rows.Where(row => row.What.Contains("fresh reads after", StringComparison.Ordinal)).ToArray();
+        Assert.Equal(24 * 4, fresh.Length);
+        Assert.All(fresh, row => Assert.Equal(Agreement.Yes, row.Agrees));
         Assert.Contains(report.Rows, row => row.What.StartsWith("WAN R=1 W=1", StringComparison.Ordinal) && row.Trials == 120);
         Assert.Equal(4, report.Plots.Length);
     }

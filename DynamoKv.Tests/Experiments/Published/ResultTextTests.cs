@@ -2,6 +2,7 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Published;
 using DynamoKv.Engine.Experiments.Statistics;
+using DynamoKv.Tests.Scenarios;
 
 namespace DynamoKv.Tests.Experiments.Published;
 
@@ -85,7 +86,7 @@ public sealed class ResultTextTests
         var row = TailRow.Of("p", exact / 1.03, exact, Exponential(100_000, 1.001));
 
         Assert.Equal(Agreement.Yes, row.Agrees);
-        Assert.Contains("which is 2.9 % from the exact one", row.Reason, StringComparison.Ordinal);
+        Assert.Contains("from the exact value by 2.9%", row.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -95,7 +96,7 @@ public sealed class ResultTextTests
         var row = TailRow.Of("p", exact * 1.2, exact, Exponential(100_000, 1.2));
 
         Assert.Equal(Agreement.No, row.Agrees);
-        Assert.Contains("Beside the exact value: ", row.Reason, StringComparison.Ordinal);
+        Assert.StartsWith("Comparison with the exact value", row.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -106,9 +107,7 @@ public sealed class ResultTextTests
             Row("1", "1.03", "1.01", "0.9 to 1.1"), Row("1", "1", "1.05", "0.9 to 1.1"), Row("1", "1", "1.5", "1.4 to 1.6"), Row("1", "1", "", ""),
         ];
 
-        Assert.Equal(
-            "Of 3 latencies 1 are within 2 % of the printed value, as 2 of the exact ones are: what is printed is a sample of 50,000. The 95 % interval holds the exact value in 2.",
-            TailRow.Summary(rows));
+        Mentions.InOrder(TailRow.Summary(rows), " 3 measured", " 1 is within 2%", " 2 of the exact", "50,000", "95%", " 2 of 3");
 
         static ResultRow Row(string printed, string exact, string measured, string interval) => new("x", printed, exact, measured, interval, 1, Agreement.Yes, "");
     }

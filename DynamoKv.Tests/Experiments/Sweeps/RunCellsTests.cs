@@ -16,7 +16,7 @@ public sealed class RunCellsTests
 
         Assert.Equal(1, cell.Find("get p50, ms")!.Value);
         Assert.Equal(1000.25, cell.Find("get p99, ms")!.Value);
-        Assert.Equal((null, "too few"), (cell.Find("put p99, ms")!.Value, cell.Find("put p99, ms")!.Text));
+        Assert.Equal((null, SweepFigures.TooFew), (cell.Find("put p99, ms")!.Value, cell.Find("put p99, ms")!.Text));
         Assert.Equal(1, cell.Find("put p50, ms")!.Value);
     }
 

@@ -42,8 +42,8 @@ public sealed class SweepExperimentTests
         Assert.Equal(["r = 1", "r = 3"], report.Cells.Select(cell => cell.Title));
         Assert.All(report.Cells, cell => Assert.Equal((4, 4), (cell.Runs, cell.AsExpected)));
         Assert.All(report.Cells, cell => Assert.Equal(4, cell.Find("stale reads")!.PerSeed.Length));
-        Assert.Contains(" % (", report.Cells[0].Find("stale reads")!.Text, StringComparison.Ordinal);
-        Assert.Equal("4 of 4 runs as expected", report.Rows[0].Measured);
+        Assert.Contains("% (", report.Cells[0].Find("stale reads")!.Text, StringComparison.Ordinal);
+        Assert.StartsWith("4 of 4 runs", report.Rows[0].Measured, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -56,8 +56,8 @@ public sealed class SweepExperimentTests
         Assert.Equal(4, stale.Seeds);
         Assert.True(stale.IsApart == true && stale.Difference < 0, stale.Text);
         Assert.True(wait.IsApart == true && wait.Difference > 0, wait.Text);
-        Assert.Matches(@"^-[1-9][0-9.]* \(-[0-9.]+ to -[0-9.]+\) percentage points, 4 seeds$", stale.Text);
-        Assert.Matches(@"^[0-9.]+ \([0-9.]+ to [0-9.]+\), 4 seeds$", wait.Text);
+        Assert.Matches(@"^-[1-9][0-9.]* \(-[0-9.]+ to -[0-9.]+\) percentage points, based on 4 seeds$", stale.Text);
+        Assert.Matches(@"^[0-9.]+ \([0-9.]+ to [0-9.]+\), based on 4 seeds$", wait.Text);
         Assert.Null(PairedComparison.Of(cells[0], cells[1], "no such figure"));
     }
 
@@ -78,9 +78,9 @@ public sealed class SweepExperimentTests
     {
         var text = ReportText.ToMarkdown(Experiment, Experiment.Conclude(Lines.Value));
 
-        Assert.StartsWith("## fresh or fast\n\n`fresh-or-fast`: R + W against N.\n\nSeeds 5 to 8, 8 of 8 parts. ", text, StringComparison.Ordinal);
-        Assert.Contains("|  | r = 1 | r = 3 |\n| --- | --- | --- |\n| runs as expected | 4 of 4 | 4 of 4 |\n", text, StringComparison.Ordinal);
-        Assert.Matches(@"\n\| stale reads \| [0-9.]+ % \([^|]+\) \| 0 % ", text);
+        Assert.StartsWith("## fresh or fast\n\n`fresh-or-fast`: R + W against N.\n\nSeeds: 5 to 8. Parts completed: 8 of 8. ", text, StringComparison.Ordinal);
+        Assert.Contains("|  | r = 1 | r = 3 |\n| --- | --- | --- |\n| Runs with the expected result | 4 of 4 | 4 of 4 |\n", text, StringComparison.Ordinal);
+        Assert.Matches(@"\n\| Stale reads \| [0-9.]+% \([^|]+\) \| 0% ", text);
         Assert.DoesNotContain("ublished", text, StringComparison.Ordinal);
     }
 

@@ -13,7 +13,7 @@ public sealed class SweepFigurePlotTests
         var plot = SweepFigurePlot.Of(
             Cells("network.latency", ["20ms", "1ms", "5ms"], "cluster.quorum.r", ["1", "2"]), "stale_reads")!;
 
-        Assert.Equal(("network.latency (ms)", "stale reads (%)", "Stale reads, by latency and r (3 seeds, 95 % intervals)"), (plot.XLabel, plot.YLabel, plot.Title));
+        Assert.Equal(("network.latency (ms)", "Stale reads (%)", "Stale reads by latency and r (3 seeds, 95% confidence intervals)"), (plot.XLabel, plot.YLabel, plot.Title));
         Assert.Equal([(1.0, "1"), (5, "5"), (20, "20")], plot.XPlaces);
         Assert.Equal(["r = 1", "r = 2"], plot.Lines.Select(line => line.Name));
         Assert.Equal([1.0, 5, 20], plot.Lines[0].Points.Select(point => point.X));

@@ -48,6 +48,6 @@ public sealed class LibraryTests(LibraryRuns library) : IClassFixture<LibraryRun
         var failed = LibraryRuns.Names.SelectMany(name => library.Of(name)).SelectMany(run => run.Outcome.Verdicts).Where(verdict => verdict.Outcome == VerdictOutcome.Fail).ToArray();
 
         Assert.True(failed.Length > 20, $"{failed.Length} verdicts fail.");
-        Assert.All(failed, verdict => Assert.True(verdict.Lines.Length > 0 || verdict.Sentence.Contains("found nobody", StringComparison.Ordinal), verdict.ToString()));
+        Assert.All(failed, verdict => Assert.True(verdict.Lines.Length > 0 || verdict.Sentence.Contains("no node was up", StringComparison.Ordinal), verdict.ToString()));
     }
 }

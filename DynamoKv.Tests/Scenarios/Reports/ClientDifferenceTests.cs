@@ -17,7 +17,7 @@ public sealed class ClientDifferenceTests
         var difference = ClientDifference.Of(stale, fresh)!;
 
         Assert.Equal("read cart:alice: 'milk'", ClientDifference.Tell(difference.Left));
-        Assert.Equal("read cart:alice: not done", ClientDifference.Tell(difference.Right));
+        Assert.Equal("read cart:alice: failed", ClientDifference.Tell(difference.Right));
         Assert.Equal(difference.Left.Process, difference.Right.Process);
     }
 

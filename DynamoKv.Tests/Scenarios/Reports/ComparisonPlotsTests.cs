@@ -18,7 +18,7 @@ public sealed class ComparisonPlotsTests
         Assert.All(plots, plot => Assert.Equal((0, 4), plot.XRange));
         Assert.All(plots.SelectMany(plot => plot.Lines.SelectMany(line => line.Points)), point => Assert.InRange(point.X, 0, 4));
         Assert.Equal([(3.0, 4.0)], plots[0].Bands.Select(band => (band.From, band.Until)));
-        var done = plots[2].Lines.Where(line => line.Name.EndsWith(": done", StringComparison.Ordinal)).Select(line => line.Points.Sum(point => point.Y)).ToArray();
+        var done = plots[2].Lines.Where(line => line.Name.EndsWith(": succeeded", StringComparison.Ordinal)).Select(line => line.Points.Sum(point => point.Y)).ToArray();
         Assert.Equal(done[0], done[1]); // one read a second in both, and none of later is squeezed into the last slot
     }
 

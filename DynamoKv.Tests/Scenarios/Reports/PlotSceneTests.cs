@@ -77,7 +77,7 @@ public sealed class PlotSceneTests
         var plot = Sample with { XRange = (0, 10), Lines = [PlotLine.Of("get", values)] };
 
         Assert.Equal("M68,270 131.2,16 M257.6,16 M447.2,16 510.4,270", PlotScene.Of(plot).Traces[0].Outline);
-        Assert.Equal("get: 5 values of share, from 0 to 1, unknown at 3 places.", plot.Description());
+        Mentions.InOrder(plot.Description(), "get: 5 ", "3 missing", "share", "0 to 1.");
         Assert.Equal(5, PlotTable.Of(plot).Rows.Length);
         var many = PlotLine.Of("get", [.. Enumerable.Range(0, 500).Select(x => ((double)x, x % 100 is 40 or 42 ? null : (double?)1))]);
         var alone = PlotScene.Of(plot with { XRange = (0, 500), Lines = [many] });

@@ -41,9 +41,9 @@ public sealed class PlotSvgTests
         var svg = XDocument.Parse(Sample.ToSvg()).Root!;
 
         Assert.Equal("Fresh <reads>", svg.Element(Svg + "title")!.Value);
-        Assert.Contains("predicted: 3 values of share, from 0.5 to 1.", svg.Element(Svg + "desc")!.Value, StringComparison.Ordinal);
+        Mentions.InOrder(svg.Element(Svg + "desc")!.Value, "predicted: 3 ", "share", "0.5 to 1.");
         Assert.Contains(svg.Descendants(Svg + "title"), title => title.Value == "p1 & p2");
-        Assert.Contains(svg.Elements(Svg + "text"), text => text.Value == "something is broken");
+        Assert.Contains(svg.Elements(Svg + "text"), text => text.Value == "Fault active");
     }
 
     [Theory]

@@ -34,7 +34,7 @@ public sealed class ShivizLogTests
         var events = Parse(ShivizLog.ToText(log));
 
         Assert.Equal(["A1", "B1", "A2", "A3", "B2 A2", "B3 A2"], events.Select(one => string.Join(' ', one.Clock.Select(entry => $"{entry.Key}{entry.Value}"))));
-        Assert.Equal("0.000000 s, line 3: sends Ping to B", events[2].Text);
+        Assert.Equal("0.000000 s, event 3: sends Ping to B", events[2].Text);
         AssertRules(events);
     }
 

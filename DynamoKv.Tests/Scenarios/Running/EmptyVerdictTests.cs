@@ -8,24 +8,24 @@ namespace DynamoKv.Tests.Scenarios.Running;
 public sealed class EmptyVerdictTests
 {
     [Theory]
-    [InlineData("stale_reads, max: 0, key: \"cart:alcie\"", "Nobody asked for 'cart:alcie': did you mean 'cart:alice'?")]
-    [InlineData("stale_reads, max: 0, window: [3s, 4s]", "No read in that window was answered.")]
-    [InlineData("linearizable, key: \"cart:alcie\"", "Nobody asked for 'cart:alcie': did you mean 'cart:alice'?")]
-    [InlineData("linearizable, key: \"cart:alice\"", "No read of 'cart:alice' was answered.")]
-    [InlineData("regular, key: \"cart:alcie\"", "Nobody asked for 'cart:alcie': did you mean 'cart:alice'?")]
-    [InlineData("session, guarantee: read_your_writes", "No client has read a key that it had written before.")]
-    [InlineData("session, guarantee: monotonic_reads", "No client has read a key that it had read before.")]
-    [InlineData("session, guarantee: monotonic_writes", "No client has written a key that it had written before.")]
-    [InlineData("session, guarantee: writes_follow_reads", "No client has written a key that it had read before.")]
-    [InlineData("siblings, max: 1", "Nobody read anything.")]
-    [InlineData("no_false_siblings", "No read was answered.")]
-    [InlineData("no_resurrection", "No delete was acknowledged.")]
-    [InlineData("set_complete", "No add was acknowledged.")]
-    [InlineData("availability, window: [3s, 4s]", "Nothing was asked in that window.")]
-    [InlineData("latency, max: 1ms, window: [3s, 4s]", "Nothing was done in that window: nobody waited for an answer.")]
-    [InlineData("eventually, state: \"D.lacks('cart:alcie')\"", "Nobody wrote 'cart:alcie': did you mean 'cart:alice'?")]
-    [InlineData("eventually, state: \"D.has('cart:alcie')\"", "Nobody wrote 'cart:alcie': did you mean 'cart:alice'?")]
-    public void What_nothing_in_the_run_speaks_of_is_unknown_whatever_is_expected(string kind, string sentence)
+    [InlineData("stale_reads, max: 0, key: \"cart:alcie\"", "requested 'cart:alcie'", "Did you mean 'cart:alice'?")]
+    [InlineData("stale_reads, max: 0, window: [3s, 4s]", "No read", "window")]
+    [InlineData("linearizable, key: \"cart:alcie\"", "requested 'cart:alcie'", "Did you mean 'cart:alice'?")]
+    [InlineData("linearizable, key: \"cart:alice\"", "No read of 'cart:alice'")]
+    [InlineData("regular, key: \"cart:alcie\"", "requested 'cart:alcie'", "Did you mean 'cart:alice'?")]
+    [InlineData("session, guarantee: read_your_writes", "No client read", "previously written")]
+    [InlineData("session, guarantee: monotonic_reads", "No client read", "previously read")]
+    [InlineData("session, guarantee: monotonic_writes", "No client wrote", "previously written")]
+    [InlineData("session, guarantee: writes_follow_reads", "No client wrote", "previously read")]
+    [InlineData("siblings, max: 1", "No read succeeded")]
+    [InlineData("no_false_siblings", "No read succeeded")]
+    [InlineData("no_resurrection", "No delete")]
+    [InlineData("set_complete", "No add")]
+    [InlineData("availability, window: [3s, 4s]", "No operations", "window")]
+    [InlineData("latency, max: 1ms, window: [3s, 4s]", "window", "no latency")]
+    [InlineData("eventually, state: \"D.lacks('cart:alcie')\"", "wrote to 'cart:alcie'", "Did you mean 'cart:alice'?")]
+    [InlineData("eventually, state: \"D.has('cart:alcie')\"", "wrote to 'cart:alcie'", "Did you mean 'cart:alice'?")]
+    public void What_nothing_in_the_run_speaks_of_is_unknown_whatever_is_expected(string kind, params string[] parts)
     {
         var outcome = ScenarioRunner.RunToEnd(Texts.Read($$"""
             dynamokv: 1
@@ -38,7 +38,8 @@ public sealed class EmptyVerdictTests
               - { id: broken, kind: {{kind}}, expect: fail }
             """), 1);
 
-        Assert.All(outcome.Verdicts, verdict => Assert.Equal((VerdictOutcome.Unknown, sentence), (verdict.Outcome, verdict.Sentence)));
+        Assert.All(outcome.Verdicts, verdict => Assert.Equal(VerdictOutcome.Unknown, verdict.Outcome));
+        Assert.All(outcome.Verdicts, verdict => Mentions.InOrder(verdict.Sentence, parts));
         Assert.Null(outcome.IsAsExpected);
     }
 
@@ -61,9 +62,9 @@ public sealed class EmptyVerdictTests
     }
 
     [Theory]
-    [InlineData("[[A, B], [B, C]]", "'p1' has B in two groups, and only the first counted: leave a node out of all groups if it is to reach both sides.")]
-    [InlineData("[[A], [C]]", null)]
-    public void A_node_in_two_groups_of_a_partition_is_told_with_how_to_write_a_bridge(string groups, string? sentence)
+    [InlineData("[[A, B], [B, C]]", true)]
+    [InlineData("[[A], [C]]", false)]
+    public void A_node_in_two_groups_of_a_partition_is_told_with_how_to_write_a_bridge(string groups, bool isReported)
     {
         var outcome = ScenarioRunner.RunToEnd(Texts.Read($$"""
             {{Texts.Smallest}}
@@ -72,15 +73,22 @@ public sealed class EmptyVerdictTests
             faults: [ { id: p1, at: 1s, for: 1s, partition: { groups: {{groups}} } } ]
             """), 1);
 
-        Assert.Equal(sentence, outcome.IdleSteps);
+        if (isReported)
+        {
+            Mentions.InOrder(outcome.IdleSteps, "'p1'", " B in more than one group", "omit it from all groups");
+        }
+        else
+        {
+            Assert.Null(outcome.IdleSteps);
+        }
     }
 
     [Theory]
-    [InlineData("faults: [ { id: x, on: { event: hint.stored }, crash: { node: C } } ]", "'x' never began: the event or the time for that did not come before 'until'.")]
-    [InlineData("by_hand: [ { at: 100s, crash: { node: C } } ]", "What 'by_hand' has after 4s was not done: the run ended then.")]
-    [InlineData("workload: { clients: 1, request: { r: 5 } }", "Nodes refuse 'workload.request': r is 5: use 1 to 3.")]
-    public void What_a_file_asks_for_in_vain_is_told(string line, string sentence) =>
-        Assert.Equal(sentence, ScenarioRunner.RunToEnd(Texts.Read($"{Texts.Smallest}\nuntil: 3s\nsettle: 1s\n{line}"), 1).IdleSteps);
+    [InlineData("faults: [ { id: x, on: { event: hint.stored }, crash: { node: C } } ]", "'x' never started", "'until'")]
+    [InlineData("by_hand: [ { at: 100s, crash: { node: C } } ]", "4s", "'by_hand'", "not performed")]
+    [InlineData("workload: { clients: 1, request: { r: 5 } }", "'workload.request'", "'r'", "1 and 3", "5")]
+    public void What_a_file_asks_for_in_vain_is_told(string line, params string[] parts) =>
+        Mentions.InOrder(ScenarioRunner.RunToEnd(Texts.Read($"{Texts.Smallest}\nuntil: 3s\nsettle: 1s\n{line}"), 1).IdleSteps, parts);
 
     [Theory]
     [InlineData("background: { rate: 50/s, keys: [a, b], stop: 10s }")]
@@ -104,7 +112,7 @@ public sealed class EmptyVerdictTests
         var (cut, whole) = (runner.Judge(), ScenarioRunner.RunToEnd(Outage(clients), 1));
 
         var missing = whole.History.Rows.Length - cut.History.Rows.Length;
-        Assert.Contains($"limit of 200, and no figure counts the {missing} later attempts", cut.StoppedBecause, StringComparison.Ordinal);
+        Mentions.InOrder(cut.StoppedBecause, "limit of 200 ", $" {missing} later attempts");
         Assert.NotEqual(true, cut.IsAsExpected);
     }
 

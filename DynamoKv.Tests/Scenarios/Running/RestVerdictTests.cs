@@ -1,4 +1,5 @@
 // From when it counts until the replicas are equal.
+using System.Text.RegularExpressions;
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios.Running;
 
@@ -6,6 +7,8 @@ namespace DynamoKv.Tests.Scenarios.Running;
 
 public sealed class RestVerdictTests
 {
+    private const string ConvergedAfterLastWrite = @"identical\D+[0-9.]+ ms after the last write";
+
     [Fact]
     public void A_script_whose_steps_wait_for_each_other_does_not_move_the_time_from_which_it_counts()
     {
@@ -48,7 +51,7 @@ public sealed class RestVerdictTests
 
         Assert.Equal(isKept ? VerdictOutcome.Pass : VerdictOutcome.Fail, verdict.Outcome);
         Assert.Contains("after the last fault", verdict.Sentence, StringComparison.Ordinal);
-        Assert.Equal(isKept, verdict.Sentence.Contains("after the last write all replicas were equal", StringComparison.Ordinal));
+        Assert.Equal(isKept, Regex.IsMatch(verdict.Sentence, ConvergedAfterLastWrite));
     }
 
     [Fact]
@@ -63,6 +66,6 @@ public sealed class RestVerdictTests
             """), 1).Verdicts);
 
         Assert.Equal(VerdictOutcome.Pass, verdict.Outcome);
-        Assert.Contains("after the last write all replicas were equal", verdict.Sentence, StringComparison.Ordinal);
+        Assert.Matches(ConvergedAfterLastWrite, verdict.Sentence);
     }
 }

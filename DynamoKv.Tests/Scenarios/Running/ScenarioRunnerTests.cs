@@ -25,7 +25,7 @@ public sealed class ScenarioRunnerTests
         var outcome = runner.Judge();
 
         Assert.True(runner.IsOver);
-        Assert.Contains("limit of 4,000 entries", outcome.StoppedBecause, StringComparison.Ordinal);
+        Assert.Contains("limit of 4,000 events", outcome.StoppedBecause, StringComparison.Ordinal);
         Assert.True(outcome.History.Rows.Length > 50, $"{outcome.History.Rows.Length} rows.");
         Assert.Equal(12, outcome.Verdicts.Length);
         Assert.NotEqual(true, outcome.IsAsExpected);
@@ -84,8 +84,9 @@ public sealed class ScenarioRunnerTests
 
         var verdict = Assert.Single(outcome.Verdicts);
         Assert.Equal(isKept, verdict.Outcome == VerdictOutcome.Pass);
-        Assert.Contains("after the last fault all replicas were equal", verdict.Sentence, StringComparison.Ordinal);
-        var took = double.Parse(Regex.Match(verdict.Sentence, "^([0-9.]+) (ms|s)").Groups[1].Value, CultureInfo.InvariantCulture);
+        var converged = Regex.Match(verdict.Sentence, @"identical\D+([0-9.]+) ms after the last fault");
+        Assert.True(converged.Success, verdict.Sentence);
+        var took = double.Parse(converged.Groups[1].Value, CultureInfo.InvariantCulture);
         Assert.True(took > 0, verdict.Sentence); // at 'until', 53 s later, they would have been equal at once
     }
 

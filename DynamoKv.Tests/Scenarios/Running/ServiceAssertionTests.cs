@@ -96,22 +96,26 @@ public sealed class ServiceAssertionTests
     }
 
     [Theory]
-    [InlineData("kind: recovered, within: 60s", "Later than 60000.0 ms after the end of the last fault: nothing was asked in that time.")]
-    [InlineData("kind: no_worse, window: [1s, 2s], than: [90s, 99s]", "Nothing that counts happened in the window with which it is compared.")]
-    [InlineData("kind: no_worse, figure: stale_reads, window: [90s, 99s], than: [0s, 3s]", "No read in that window was answered.")]
-    [InlineData("kind: nobody_suspects, node: B, window: [90s, 99s]", "Nobody sent B anything in that window: nobody could have noticed.")]
-    public void What_nothing_speaks_of_is_unknown(string assertion, string sentence)
+    [InlineData("kind: recovered, within: 60s", "No operations", "60000.0 ms after the last fault")]
+    [InlineData("kind: no_worse, window: [1s, 2s], than: [90s, 99s]", "baseline window", "no matching operations")]
+    [InlineData("kind: no_worse, figure: stale_reads, window: [90s, 99s], than: [0s, 3s]", "No read", "window")]
+    [InlineData("kind: nobody_suspects, node: B, window: [90s, 99s]", "No messages", "to B ", "window")]
+    public void What_nothing_speaks_of_is_unknown(string assertion, params string[] parts)
     {
         using var runner = Play([assertion, $"{assertion}, expect: fail"]);
 
-        Assert.All(runner.Judge().Verdicts, verdict => Assert.Equal((VerdictOutcome.Unknown, sentence), (verdict.Outcome, verdict.Sentence)));
+        var verdicts = runner.Judge().Verdicts;
+
+        Assert.All(verdicts, verdict => Assert.Equal(VerdictOutcome.Unknown, verdict.Outcome));
+        Assert.All(verdicts, verdict => Mentions.InOrder(verdict.Sentence, parts));
     }
 
     [Theory]
-    [InlineData("kind: recovered, after: slwo", "assert: a0: there is no fault 'slwo': did you mean 'slow'?")]
-    [InlineData("kind: nobody_suspects, node: Z", "assert: a0: there is no node 'Z' in this cluster")]
-    [InlineData("kind: no_worse, window: [1s, 5s], than: [4s, 9s]", "assert: a0: the two windows overlap")]
-    public void What_is_not_there_is_refused(string assertion, string problem) => Assert.Contains(problem, Texts.ProblemsOf(TextOf([assertion])), StringComparison.Ordinal);
+    [InlineData("kind: recovered, after: slwo", "assert: a0:", "fault 'slwo'", "Did you mean 'slow'?")]
+    [InlineData("kind: nobody_suspects, node: Z", "assert: a0:", "node 'Z'")]
+    [InlineData("kind: no_worse, window: [1s, 5s], than: [4s, 9s]", "assert: a0:", "overlap")]
+    public void What_is_not_there_is_refused(string assertion, params string[] parts) =>
+        Mentions.InOrder(Texts.ProblemsOf(TextOf([assertion])), parts);
 
     private static string TextOf(string[] assertions) =>
         Rough.Replace("ASSERT", string.Join(", ", assertions.Select((one, index) => $"{{ id: a{index}, {one} }}")), StringComparison.Ordinal);

@@ -27,8 +27,8 @@ public sealed class ServiceVerdictTests
         Assert.True(outcome.IsAsExpected, string.Join('\n', outcome.Verdicts));
         Assert.Equal((0, 0), (figures.Failed, figures.Unknown));
         Assert.True(figures.Attempts > figures.Done, $"{figures.Attempts} attempts at {figures.Done}");
-        Assert.Contains(string.Create(CultureInfo.InvariantCulture, $"in {figures.Attempts} attempts"), outcome.Verdicts[0].Sentence, StringComparison.Ordinal);
-        Assert.Contains(string.Create(CultureInfo.InvariantCulture, $"of {figures.Done} operations that were done"), outcome.Verdicts[1].Sentence, StringComparison.Ordinal);
+        Assert.Contains(string.Create(CultureInfo.InvariantCulture, $" {figures.Attempts} attempts"), outcome.Verdicts[0].Sentence, StringComparison.Ordinal);
+        Assert.Contains(string.Create(CultureInfo.InvariantCulture, $"of {figures.Done} successful operations"), outcome.Verdicts[1].Sentence, StringComparison.Ordinal);
     }
 
     // The simulator's clients count by themselves what became of what they wanted; the history is read from the log.
@@ -79,6 +79,6 @@ public sealed class ServiceVerdictTests
             assert: [ { id: a1, kind: availability } ]
             """), 1);
 
-        Assert.Equal("1 of 1 operation were done (100%).", Assert.Single(outcome.Verdicts).Sentence);
+        Mentions.InOrder(Assert.Single(outcome.Verdicts).Sentence, "1 of 1 operation ", "(100%)");
     }
 }

@@ -1,0 +1,14 @@
+using System.Text.RegularExpressions;
+
+namespace DynamoKv.Tests.Scenarios;
+
+/// <summary>Checks the values that a message names without pinning the wording between them.</summary>
+internal static class Mentions
+{
+    /// <summary>Fails unless a single line of the text contains all the parts in the given order.</summary>
+    public static void InOrder(string? text, params string[] parts)
+    {
+        Assert.NotEmpty(parts);
+        Assert.Matches(string.Join(".*", parts.Select(Regex.Escape)), text);
+    }
+}
