@@ -106,7 +106,7 @@ internal static class DataAnswers
     private static JsonAnswer TimedOut(ApiCall call, ClientResponse.TimedOut late)
     {
         var what = late.Kind == OperationKind.Get
-            ? "Retry the read."
+            ? "The read failed, and nothing was changed. Retry the request."
             : "The outcome of the write is unknown, and a later read may or may not return it. Read the key before "
                 + "writing again.";
         var problem = Problems.Shape(504,
