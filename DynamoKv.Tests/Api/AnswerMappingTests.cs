@@ -8,6 +8,8 @@ namespace DynamoKv.Tests.Api;
 
 public sealed class AnswerMappingTests(ScriptedServer server) : IClassFixture<ScriptedServer>
 {
+    private const string MayBeSeenWarning = "a later read may return it";
+
     private static readonly NodeId A = new("A");
     private static readonly NodeId B = new("B");
     private static readonly NodeId C = new("C");
@@ -21,14 +23,14 @@ public sealed class AnswerMappingTests(ScriptedServer server) : IClassFixture<Sc
         var hopeless = new Participation(OneOfThree.Asked, [], [], [new("C")], 3);
 
         (await Put(new ClientResponse.QuorumMissed(Operation, A, hopeless, OperationKind.Put, MayBeSeen: false)))
-            .IsProblem(503, "3 have to answer and C can't be reached, so nobody was asked: try again later, or with a smaller r or w.");
+            .IsProblem(503, "not sent to any replica", "quorum is 3 and C cannot be reached", "smaller r or w");
     }
 
     [Fact]
     public async Task A_missed_write_quorum_that_may_be_seen_is_503_and_says_so()
     {
         var reply = (await Put(new ClientResponse.QuorumMissed(Operation, A, OneOfThree, OperationKind.Put, MayBeSeen: true)))
-            .IsProblem(503, "1 of 2 needed answered, silent: C, failed: B. Some replica holds the write");
+            .IsProblem(503, "write quorum", "1 of 2", "No response from C", "failed on B", MayBeSeenWarning);
 
         var result = reply["replication_result"];
         Assert.Equal(["A"], result.GetProperty("successful_nodes").Texts());
@@ -41,46 +43,46 @@ public sealed class AnswerMappingTests(ScriptedServer server) : IClassFixture<Sc
     [Fact]
     public async Task Where_a_cluster_has_fewer_nodes_than_have_to_answer_it_says_what_to_do() =>
         (await Put(new ClientResponse.QuorumMissed(Operation, A, new Participation([A], [], [], [], 2), OperationKind.Put, MayBeSeen: false)))
-            .IsProblem(503, "2 have to answer, and only A can hold the key: start more nodes, or ask with a smaller r or w");
+            .IsProblem(503, "quorum is 2", "only A", "Start more nodes", "smaller r or w");
 
     [Fact]
     public async Task A_missed_read_quorum_is_503_with_the_read_result()
     {
-        var reply = (await Get(new ClientResponse.QuorumMissed(Operation, A, OneOfThree, OperationKind.Get, MayBeSeen: false))).IsProblem(503, "read quorum was missed");
+        var reply = (await Get(new ClientResponse.QuorumMissed(Operation, A, OneOfThree, OperationKind.Get, MayBeSeen: false))).IsProblem(503, "read quorum");
 
         Assert.Equal(1, reply["read_result"].GetProperty("nodes_responded").GetInt32());
-        Assert.DoesNotContain("may be read later", reply.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(MayBeSeenWarning, reply.Text, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_write_that_timed_out_is_504_with_an_unknown_outcome() =>
-        (await Put(new ClientResponse.TimedOut(Operation, A, OneOfThree, OperationKind.Put, TimeSpan.FromSeconds(1)))).IsProblem(504, "outcome unknown");
+        (await Put(new ClientResponse.TimedOut(Operation, A, OneOfThree, OperationKind.Put, TimeSpan.FromSeconds(1)))).IsProblem(504, "outcome of the write is unknown");
 
     [Fact]
     public async Task Where_no_coordinator_answered_no_number_is_told_that_nobody_knows() =>
         (await Put(new ClientResponse.TimedOut(Operation, A, new Participation([A], [], [], [A], 0), OperationKind.Put, TimeSpan.FromSeconds(1))))
-            .IsProblem(504, "No quorum within 1,000 ms (silent: A): outcome unknown");
+            .IsProblem(504, "1,000 ms. No response from A.", "unknown");
 
     [Fact]
     public async Task Where_no_node_is_known_to_have_been_asked_the_answer_says_that_nobody_answered() =>
         (await Put(new ClientResponse.TimedOut(Operation, A, Participation.None, OperationKind.Put, TimeSpan.FromSeconds(1))))
-            .IsProblem(504, "No quorum within 1,000 ms (nobody answered): outcome unknown");
+            .IsProblem(504, "1,000 ms. No replica responded.", "unknown");
 
     [Fact]
     public async Task A_read_that_timed_out_is_504_and_may_be_tried_again() =>
-        (await Get(new ClientResponse.TimedOut(Operation, A, OneOfThree, OperationKind.Get, TimeSpan.FromSeconds(1)))).IsProblem(504, "nothing was read");
+        (await Get(new ClientResponse.TimedOut(Operation, A, OneOfThree, OperationKind.Get, TimeSpan.FromSeconds(1)))).IsProblem(504, "read failed", "Retry");
 
     [Fact]
     public async Task Too_many_siblings_are_409_with_the_context_to_merge_with()
     {
-        var reply = (await Put(new ClientResponse.TooManySiblings(Operation, A, OneOfThree, 100, 100, Nothing))).IsProblem(409, "100 siblings, the limit is 100");
+        var reply = (await Put(new ClientResponse.TooManySiblings(Operation, A, OneOfThree, 100, 100, Nothing))).IsProblem(409, "100 siblings", "limit is 100");
 
         Assert.Equal(Nothing.Encode(), reply["context"].GetString());
     }
 
     [Fact]
     public async Task A_value_that_exists_is_412() =>
-        (await Put(new ClientResponse.AlreadyExists(Operation, A, OneOfThree, Nothing))).IsProblem(412, "wrote nothing");
+        (await Put(new ClientResponse.AlreadyExists(Operation, A, OneOfThree, Nothing))).IsProblem(412, "Nothing was written", "already exists");
 
     [Fact]
     public async Task A_refused_request_is_400_with_the_engines_reason() =>
@@ -89,17 +91,17 @@ public sealed class AnswerMappingTests(ScriptedServer server) : IClassFixture<Sc
     [Fact]
     public async Task A_refusal_that_is_no_fault_of_the_request_is_503()
     {
-        (await Put(new ClientResponse.Refused(Operation, A, OneOfThree, PassingRefusal.OfStranger(A)))).IsProblem(503, "belongs to no cluster yet");
-        (await Put(new ClientResponse.Refused(Operation, A, OneOfThree, PassingRefusal.OfOtherRing(A, B)))).IsProblem(503, "rings disagree");
+        (await Put(new ClientResponse.Refused(Operation, A, OneOfThree, PassingRefusal.OfStranger(A)))).IsProblem(503, "Node A", "not a member");
+        (await Put(new ClientResponse.Refused(Operation, A, OneOfThree, PassingRefusal.OfOtherRing(A, B)))).IsProblem(503, "Node A", "to B", "disagree");
     }
 
     [Fact]
     public async Task Enough_answers_that_were_not_the_right_ones_are_not_told_as_two_of_two() =>
         (await Put(new ClientResponse.TimedOut(Operation, A, new Participation([A, B, C], [A, B], [], [C], 2), OperationKind.Put, TimeSpan.FromSeconds(1))))
-        .IsProblem(504, "2 answered, but not enough of those that are needed");
+        .IsProblem(504, "old and the new replicas", "received: 2.", "No response from C");
 
     [Fact]
-    public async Task A_loaded_node_is_503() => (await Get(new ClientResponse.Overloaded(Operation, A, OneOfThree, 10))).IsProblem(503, "try again");
+    public async Task A_loaded_node_is_503() => (await Get(new ClientResponse.Overloaded(Operation, A, OneOfThree, 10))).IsProblem(503, "overloaded", "10 operations", "Retry");
 
     [Fact]
     public async Task Nothing_to_delete_is_404() =>
@@ -108,7 +110,7 @@ public sealed class AnswerMappingTests(ScriptedServer server) : IClassFixture<Sc
     [Fact]
     public async Task An_error_of_the_server_itself_is_500_without_its_details()
     {
-        var reply = (await Send(HttpMethod.Get, null)).IsProblem(500, "an error of its own");
+        var reply = (await Send(HttpMethod.Get, null)).IsProblem(500, "internal server error");
 
         Assert.DoesNotContain("secret", reply.Text, StringComparison.Ordinal);
     }

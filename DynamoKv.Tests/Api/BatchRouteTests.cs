@@ -72,22 +72,22 @@ public sealed class BatchRouteTests(SharedServer server)
     }
 
     [Theory]
-    [InlineData("not json", "no JSON object")]
-    [InlineData("null", "no JSON object")]
-    [InlineData("[]", "no JSON object")]
-    [InlineData("""{"op":"put","key":"k","value":"1","op":"get"}""", "the property 'op' stands there twice")]
-    [InlineData("""{"op":"get","key":"k","nonsense":1}""", "no JSON object")]
-    [InlineData("""{"op":"get","key":7}""", "no JSON object")]
-    [InlineData("""{"op":"put","key":"k","value":"\ud800"}""", "no JSON object")]
+    [InlineData("not json", "must be a JSON object")]
+    [InlineData("null", "must be a JSON object")]
+    [InlineData("[]", "must be a JSON object")]
+    [InlineData("""{"op":"put","key":"k","value":"1","op":"get"}""", "'op' appears more than once")]
+    [InlineData("""{"op":"get","key":"k","nonsense":1}""", "must be a JSON object")]
+    [InlineData("""{"op":"get","key":7}""", "must be a JSON object")]
+    [InlineData("""{"op":"put","key":"k","value":"\ud800"}""", "must be a JSON object")]
     [InlineData("""{"op":"move","key":"k"}""", "'op' must be")]
     [InlineData("""{"key":"k"}""", "'op' must be")]
     [InlineData("""{"op":"get"}""", "key is empty")]
     [InlineData("""{"op":"get","key":""}""", "key is empty")]
-    [InlineData("""{"op":"put","key":"k"}""", "needs 'value'")]
-    [InlineData("""{"op":"get","key":"k","value":"v"}""", "belong to a put only")]
-    [InlineData("""{"op":"get","key":"k","context":"c"}""", "put or a delete only")]
-    [InlineData("""{"op":"put","key":"k","value":"v","context":"c"}""", "context is damaged")]
-    [InlineData("""{"op":"put","key":"k","value":"!","encoding":"base64"}""", "no base64")]
+    [InlineData("""{"op":"put","key":"k"}""", "requires the field 'value'")]
+    [InlineData("""{"op":"get","key":"k","value":"v"}""", "only for a put.")]
+    [InlineData("""{"op":"get","key":"k","context":"c"}""", "only for a put or a delete")]
+    [InlineData("""{"op":"put","key":"k","value":"v","context":"c"}""", "context is malformed")]
+    [InlineData("""{"op":"put","key":"k","value":"!","encoding":"base64"}""", "not valid base64")]
     [InlineData("""{"op":"put","key":"k","value":"!","encoding":"gzip"}""", "utf8 or base64")]
     [InlineData("""{"op":"put","key":"k","value":"v","ttl_seconds":0}""", "ttl_seconds")]
     [InlineData("""{"op":"put","key":"k","value":"v","content_type":"é"}""", "printable ASCII")]
@@ -148,8 +148,8 @@ public sealed class BatchRouteTests(SharedServer server)
     public async Task What_is_wrong_with_a_batch_as_a_whole_is_a_problem()
     {
         (await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch", ServerFixture.Text("{}", "text/plain"))).IsProblem(415, "application/x-ndjson");
-        (await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch?w=2", Lines("{}"))).IsProblem(400, "use via");
-        (await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch?via=Z", Lines("{}"))).IsProblem(400, "the nodes are");
+        (await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch?w=2", Lines("{}"))).IsProblem(400, "'w'", "parameters: via");
+        (await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch?via=Z", Lines("{}"))).IsProblem(400, "'Z'", "A, B, C, D, E");
         Assert.Empty((await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch", Lines("\n\r\n"))).Body);
     }
 

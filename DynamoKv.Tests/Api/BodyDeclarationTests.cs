@@ -43,7 +43,7 @@ public sealed class BodyDeclarationTests(ServerFixture server) : IClassFixture<S
             ("POST", "/api/v1/import", "application/x-ndjson"), ("POST", "/api/v1/runs", "application/json"), ("POST", "/api/v1/cluster/join", "application/json"),
         })
         {
-            var reply = (await SendAsync(method, path, "{}", type, "zstd", isCoded: false)).IsProblem(415, "'zstd' is not understood");
+            var reply = (await SendAsync(method, path, "{}", type, "zstd", isCoded: false)).IsProblem(415, "Content-Encoding 'zstd'");
             Assert.Equal("gzip, deflate, br", reply.Headers["Accept-Encoding"]);
         }
 
@@ -85,7 +85,7 @@ public sealed class BodyDeclarationTests(ServerFixture server) : IClassFixture<S
         var answers = reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonDocument.Parse(line).RootElement).ToList();
         Assert.InRange(answers.Count, 500, 3_999);
         Assert.All(answers[..^1], answer => Assert.Equal(404, answer.GetProperty("status").GetInt32()));
-        Assert.Contains("not whole", answers[^1].GetProperty("error").GetString(), StringComparison.Ordinal);
+        Assert.Contains("truncated", answers[^1].GetProperty("error").GetString(), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -139,9 +139,9 @@ public sealed class BodyDeclarationTests(ServerFixture server) : IClassFixture<S
         var context = (await server.PutAsync(path + "?w=3", new { value = "one" }))["context"].GetString();
         await server.PutAsync(path + "?w=3", new { value = "two", context });
 
-        (await DeleteAsync("""{"context":"c"}""", "application/json")).IsProblem(400, "context is damaged");
+        (await DeleteAsync("""{"context":"c"}""", "application/json")).IsProblem(400, "context is malformed");
         (await DeleteAsync("""{"value":"v"}""", "application/json")).IsProblem(400, "'value'");
-        (await DeleteAsync("two", "text/plain")).IsProblem(400, "takes no body");
+        (await DeleteAsync("two", "text/plain")).IsProblem(400, "application/json", "omit the body");
         Assert.Equal(200, (await DeleteAsync(JsonSerializer.Serialize(new { context }), "application/json")).Status);
 
         Assert.Contains("two", (await server.GetAsync(path)).Text, StringComparison.Ordinal); // the delete had not seen it

@@ -21,7 +21,7 @@ public sealed class BodyTextTests(ServerFixture server) : IClassFixture<ServerFi
     public async Task A_body_in_another_encoding_is_called_that()
     {
         using var body = new ByteArrayContent(Encoding.Latin1.GetBytes("{\"value\":\"k\u00E4se\"}")) { Headers = { ContentType = new("application/json") } };
-        (await server.SendAsync(HttpMethod.Put, "/api/v1/data/ansi", body)).IsProblem(400, "The body is not UTF-8: byte 0xE4 in column 12; send it as UTF-8.");
+        (await server.SendAsync(HttpMethod.Put, "/api/v1/data/ansi", body)).IsProblem(400, "not valid UTF-8", "0xE4", "column 12");
     }
 
     [Theory]

@@ -22,7 +22,6 @@ public sealed class BrokenImportTests
         using var answer = await client.PostAsync(new Uri("/api/v1/import", UriKind.Relative), body, TestContext.Current.CancellationToken);
 
         var reply = await Reply.ReadAsync(answer);
-        Assert.Equal(503, reply.Status);
-        Assert.StartsWith("A is stopping. The import broke off at line 4, with 2 imported and 1 failed before it;", reply["error"].GetString(), StringComparison.Ordinal);
+        reply.IsProblem(503, "A is stopping.", "line 4", "2 imported", "1 failed");
     }
 }

@@ -166,9 +166,9 @@ public sealed class CarefulImportTests(ServerFixture server) : IClassFixture<Ser
     }
 
     [Theory]
-    [InlineData("""{"key":"a","value":"1","dot":"A/1"}""", "must be node/incarnation:counter")]
-    [InlineData("""{"key":"a","value":"1","dot":"A/1:0"}""", "must be node/incarnation:counter")]
-    [InlineData("""{"key":"a","value":"1","context":"?"}""", "'context' is damaged")]
+    [InlineData("""{"key":"a","value":"1","dot":"A/1"}""", "node/incarnation:counter")]
+    [InlineData("""{"key":"a","value":"1","dot":"A/1:0"}""", "node/incarnation:counter")]
+    [InlineData("""{"key":"a","value":"1","context":"?"}""", "'context' is invalid")]
     [InlineData("""{"key":"a","value":"1","exported_at":"now"}""", "'exported_at' must be a number")]
     public async Task A_line_whose_history_is_damaged_is_named(string line, string words)
     {

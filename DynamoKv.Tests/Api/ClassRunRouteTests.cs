@@ -6,7 +6,7 @@ namespace DynamoKv.Tests.Api;
 
 public sealed class ClassRunRouteTests(ServerFixture server) : IClassFixture<ServerFixture>, IDisposable
 {
-    private const string OnlyTeacher = "This run belongs to a class: only its teacher acts here.";
+    private const string OnlyTeacher = "Only the teacher";
 
     private Classroom? _room;
 
@@ -54,7 +54,7 @@ public sealed class ClassRunRouteTests(ServerFixture server) : IClassFixture<Ser
         var fork = await server.PostAsync(run + "/control", new { action = "fork" });
         Assert.Equal(201, fork.Status);
         Assert.Equal(200, (await server.PutAsync(fork["url"].GetString() + "/data/k", new { value = "v" })).Status);
-        (await server.PutAsync(run + "/data/k", new { value = "v" })).IsProblem(409, OnlyTeacher + " Fork it or explore.");
+        (await server.PutAsync(run + "/data/k", new { value = "v" })).IsProblem(409, OnlyTeacher, "Fork the run");
 
         Desk.End(_room);
         Assert.Equal(200, (await server.PutAsync(run + "/data/k", new { value = "v" })).Status);

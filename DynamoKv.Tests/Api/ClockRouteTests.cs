@@ -34,9 +34,9 @@ public sealed class ClockRouteTests(SharedServer server)
     }
 
     [Theory]
-    [InlineData("/vector-clock/compare/Z", 404, "no node 'Z'")]
+    [InlineData("/vector-clock/compare/Z", 404, "Node 'Z'")]
     [InlineData("/vector-clock/compare/A?via=A", 400, "itself")]
-    [InlineData("/vector-clock?node=A", 400, "use via")]
+    [InlineData("/vector-clock?node=A", 400, "parameters: via")]
     public async Task Bad_questions_are_refused(string path, int status, string words) =>
         (await server.GetAsync("/api/v1" + path)).IsProblem(status, words);
 
@@ -47,7 +47,7 @@ public sealed class ClockRouteTests(SharedServer server)
         await server.PutAsync(run + "/data/k", new { value = "v" });
         server.Runs.Find(run.Split('/')[^1])!.Controls!.Apply(new PartitionAction("p", [[new NodeId("A")], [new NodeId("B"), new NodeId("C")]]));
 
-        (await server.GetAsync(run + "/vector-clock/compare/B?via=A")).IsProblem(503, "can't reach B");
+        (await server.GetAsync(run + "/vector-clock/compare/B?via=A")).IsProblem(503, "cannot reach node B");
         Assert.Equal(200, (await server.GetAsync(run + "/vector-clock/compare/D?via=A")).Status);
     }
 
@@ -58,6 +58,6 @@ public sealed class ClockRouteTests(SharedServer server)
         await server.PutAsync(run + "/data/k", new { value = "v" });
         server.Runs.Find(run.Split('/')[^1])!.Controls!.Apply(new CrashAction(new NodeId("B"), CrashLoss.Memory));
 
-        (await server.GetAsync(run + "/vector-clock/compare/B?via=A")).IsProblem(503, "can't reach B");
+        (await server.GetAsync(run + "/vector-clock/compare/B?via=A")).IsProblem(503, "cannot reach node B");
     }
 }

@@ -226,24 +226,24 @@ public sealed class ClusterRouteTests(SharedServer server)
 
     [Theory]
     [InlineData("/api/v1/status?via=Z", 400, "A, B, C, D, E")]
-    [InlineData("/api/v1/ring?x=1", 400, "takes none")]
+    [InlineData("/api/v1/ring?x=1", 400, "does not accept query parameters")]
     [InlineData("/api/v1/keys?limit=0", 400, "from 1 to 1000")]
     [InlineData("/api/v1/keys?limit=1001", 400, "from 1 to 1000")]
     [InlineData("/api/v1/keys?cursor=***", 400, "next_cursor")]
     [InlineData("/api/v1/events?cursor=YWJj", 400, "next_cursor")]
     [InlineData("/api/v1/events?key=", 400, "The key is empty")]
-    [InlineData("/api/v1/storage?node=A", 400, "use via")]
-    [InlineData("/api/v1/runs/run-99/status", 404, "no run 'run-99'")]
-    [InlineData("/api/v1/nothing", 404, "no route /api/v1/nothing")]
-    [InlineData("/api", 404, "no route /api")]
-    [InlineData("/health/other", 404, "no route")]
-    [InlineData("/ws", 400, "WebSocket only")]
+    [InlineData("/api/v1/storage?node=A", 400, "parameters: via")]
+    [InlineData("/api/v1/runs/run-99/status", 404, "Run 'run-99'")]
+    [InlineData("/api/v1/nothing", 404, "No route matches /api/v1/nothing")]
+    [InlineData("/api", 404, "No route matches /api")]
+    [InlineData("/health/other", 404, "No route matches /health/other")]
+    [InlineData("/ws", 400, "only WebSocket")]
     public async Task A_bad_question_is_answered_with_a_problem(string path, int status, string words) =>
         (await server.GetAsync(path)).IsProblem(status, words);
 
     [Fact]
     public async Task A_wrong_method_is_405_and_names_the_right_ones() =>
-        (await server.PostAsync("/api/v1/ring", new { })).IsProblem(405, "POST is not possible here: use GET");
+        (await server.PostAsync("/api/v1/ring", new { })).IsProblem(405, "POST", "methods: GET");
 
     [Theory]
     [InlineData("/health/live", "live")]
@@ -253,5 +253,5 @@ public sealed class ClusterRouteTests(SharedServer server)
 
     [Fact]
     public async Task What_is_wrong_at_the_front_door_is_a_problem_too() =>
-        (await server.GetAsync("/?x=1", ("Accept", "application/json"))).IsProblem(400, "'x' is not known");
+        (await server.GetAsync("/?x=1", ("Accept", "application/json"))).IsProblem(400, "parameter 'x'");
 }

@@ -15,8 +15,8 @@ public sealed class ConditionTests(ServerFixture server) : IClassFixture<ServerF
         var (path, old) = await StoredAsync();
         await PutAsync(path, "of somebody else");
 
-        var put = (await PutAsync(path, "late", ("If-Match", old))).IsProblem(412, "nothing was done");
-        var delete = (await DeleteAsync(path, ("If-Match", old))).IsProblem(412, "nothing was done");
+        var put = (await PutAsync(path, "late", ("If-Match", old))).IsProblem(412, "nothing was changed");
+        var delete = (await DeleteAsync(path, ("If-Match", old))).IsProblem(412, "nothing was changed");
 
         Assert.Equal("of somebody else", (await server.GetAsync(path + "?raw=true")).Text);
         Assert.Equal(put["context"].GetString(), put.Headers["X-Dynamo-Context"]);
@@ -60,7 +60,7 @@ public sealed class ConditionTests(ServerFixture server) : IClassFixture<ServerF
 
         var late = await server.SendAsync(HttpMethod.Put, path, ServerFixture.Text("""{"value":"three"}""", "application/json"), ("If-Match", old));
 
-        late.IsProblem(412, "nothing was done");
+        late.IsProblem(412, "nothing was changed");
         Assert.Equal("two", (await server.GetAsync(path))["value"].GetString());
     }
 
@@ -171,7 +171,7 @@ public sealed class ConditionTests(ServerFixture server) : IClassFixture<ServerF
 
         var late = await PutAsync(path + "?w=1&sloppy=false", "new", ("If-Match", tag));
 
-        Assert.True(late.Status == 504 ? late.Text.Contains("nothing was read", StringComparison.Ordinal) : late.Status == 503, late.Text); // whether it knows already who is down
+        Assert.True(late.Status == 504 ? late.Text.Contains("nothing was changed", StringComparison.Ordinal) : late.Status == 503, late.Text); // whether it knows already who is down
         Assert.DoesNotContain("\"new\"", (await server.GetAsync(run + "/keys/alone/replicas")).Text, StringComparison.Ordinal);
     }
 
@@ -210,7 +210,7 @@ public sealed class ConditionTests(ServerFixture server) : IClassFixture<ServerF
     [InlineData("POST", "/api/v1/cluster/join", "If-Unmodified-Since")]
     [InlineData("DELETE", "/api/v1/faults/x", "If-Match")]
     public async Task Where_nothing_has_a_tag_a_condition_is_refused_and_not_passed_over(string method, string path, string header) =>
-        (await server.SendAsync(new HttpMethod(method), path, null, (header, "*"))).IsProblem(400, "Only values have entity tags");
+        (await server.SendAsync(new HttpMethod(method), path, null, (header, "*"))).IsProblem(400, "does not support conditional requests");
 
     private static string Path() => $"/api/v1/data/condition-{Interlocked.Increment(ref _keys)}";
 

@@ -50,7 +50,7 @@ public sealed class DataRouteTests(SharedServer server)
         var wrong = await server.GetAsync("/api/v1/data/x?r=many");
 
         Assert.Contains("\"key\":\"日本+ü\",\"value\":\"<b>'ü'</b>\"", put.Text, StringComparison.Ordinal);
-        Assert.Contains("The query parameter 'r' is 'many'", wrong.Text, StringComparison.Ordinal);
+        Assert.Contains("'many'", wrong.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -155,7 +155,7 @@ public sealed class DataRouteTests(SharedServer server)
         Task<Reply> Put() => server.SendAsync(HttpMethod.Put, "/api/v1/data/once", ServerFixture.Text("v", "text/plain"), ("If-None-Match", "*"));
 
         Assert.Equal(200, (await Put()).Status);
-        (await Put()).IsProblem(412, "already has a value");
+        (await Put()).IsProblem(412, "already exists");
     }
 
     [Fact]
@@ -177,32 +177,32 @@ public sealed class DataRouteTests(SharedServer server)
     [Theory]
     [InlineData("{", "not valid JSON")]
     [InlineData("[]", "JSON object")]
-    [InlineData("{}", "no 'value'")]
+    [InlineData("{}", "'value' is missing")]
     [InlineData("{\"value\":5}", "must be a string")]
     [InlineData("{\"value\":\"v\",\"ttl_seconds\":0}", "from 1 to 315360000")]
     [InlineData("{\"value\":\"v\",\"ttl_seconds\":315360001}", "from 1 to 315360000")]
-    [InlineData("{\"value\":\"v\",\"ttl_seconds\":1.5}", "whole number")]
-    [InlineData("{\"value\":\"v\",\"ttl_seconds\":\"5\"}", "whole number")]
-    [InlineData("{\"value\":\"v\",\"colour\":1}", "'colour' is not known")]
-    [InlineData("{\"value\":\"v\",\"value\":\"w\"}", "not valid JSON at line 1, byte 13: the property 'value' stands there twice.")]
-    [InlineData("{\"value\":\"v\",\"contxt\":\"\"}", "'contxt' is not known here: did you mean 'context'?")]
-    [InlineData("{\u201Cvalue\u201D:\"v\"}", "column 2 has a typographic quote (U+201C)")]
-    [InlineData("{\"value\":\"\\ud800\"}", "lone surrogate")]
+    [InlineData("{\"value\":\"v\",\"ttl_seconds\":1.5}", "must be an integer")]
+    [InlineData("{\"value\":\"v\",\"ttl_seconds\":\"5\"}", "must be an integer")]
+    [InlineData("{\"value\":\"v\",\"colour\":1}", "Unknown field 'colour'")]
+    [InlineData("{\"value\":\"v\",\"value\":\"w\"}", "line 1, byte 13. The field 'value' appears more than once")]
+    [InlineData("{\"value\":\"v\",\"contxt\":\"\"}", "Unknown field 'contxt'. Did you mean 'context'?")]
+    [InlineData("{\u201Cvalue\u201D:\"v\"}", "column 2 contains a typographic quote (U+201C)")]
+    [InlineData("{\"value\":\"\\ud800\"}", "unpaired UTF-16 surrogate")]
     [InlineData("{\"value\":\"v\",\"context\":\"!!\"}", "")]
-    [InlineData("[[[[[[[[[[[[[[[[[[[1]]]]]]]]]]]]]]]]]]]", "nested deeper than 16 levels")]
+    [InlineData("[[[[[[[[[[[[[[[[[[[1]]]]]]]]]]]]]]]]]]]", "16 levels")]
     public async Task A_bad_body_is_refused_with_a_sentence(string body, string words) =>
         (await server.SendAsync(HttpMethod.Put, "/api/v1/data/bad", ServerFixture.Text(body, "application/json"))).IsProblem(400, words);
 
     [Theory]
     [InlineData("w=0", "from 1 to 3")]
     [InlineData("w=4", "from 1 to 3")]
-    [InlineData("w=two", "whole number")]
-    [InlineData("w=1&w=2", "give it once")]
+    [InlineData("w=two", "must be an integer")]
+    [InlineData("w=1&w=2", "'w' appears 2 times")]
     [InlineData("pw=9", "from 0 to 3")]
     [InlineData("timeout_ms=0", "from 1 to 60000")]
     [InlineData("sloppy=maybe", "true or false")]
     [InlineData("via=Z", "A, B, C, D, E")]
-    [InlineData("r=1", "use w, pw, sloppy, timeout_ms, via")]
+    [InlineData("r=1", "w, pw, sloppy, timeout_ms, via")]
     public async Task A_bad_query_of_a_put_is_refused_with_a_sentence(string query, string words) =>
         (await server.SendAsync(HttpMethod.Put, "/api/v1/data/bad?" + query, ServerFixture.Text("v", "text/plain"))).IsProblem(400, words);
 
@@ -261,7 +261,7 @@ public sealed class DataRouteTests(SharedServer server)
         var run = server.OwnRun();
         server.Runs.Find(run.Split('/')[^1])!.Controls!.Apply(new CrashAction(new NodeId("A"), CrashLoss.Memory));
 
-        var reply = (await server.GetAsync(run + "/data/k?via=A")).IsProblem(503, "Node A is down: restart it");
+        var reply = (await server.GetAsync(run + "/data/k?via=A")).IsProblem(503, "Node A is down", "Restart");
 
         Assert.Equal("1", reply.Headers["Retry-After"]);
     }

@@ -29,7 +29,7 @@ public sealed class ExperimentRouteTests(ServerFixture server) : IClassFixture<S
         var csv = await server.GetAsync(started["url"].GetString() + "/export/csv");
         Assert.Equal(("text/csv", true), (csv.MediaType, csv.Text.StartsWith("figure,published,", StringComparison.Ordinal)));
         Assert.Contains("filename=\"figure-3.csv\"", csv.Headers["Content-Disposition"], StringComparison.Ordinal);
-        (await server.GetAsync(started["url"].GetString() + "/export/means")).IsProblem(404, "use csv or json.");
+        (await server.GetAsync(started["url"].GetString() + "/export/means")).IsProblem(404, "'means'", "csv or json.");
     }
 
     [Fact]
@@ -56,9 +56,9 @@ public sealed class ExperimentRouteTests(ServerFixture server) : IClassFixture<S
         }
 
         Assert.Contains((await server.GetAsync(Root))["experiments"].EnumerateArray(), one => one.GetProperty("url").GetString() == url);
-        (await server.PostAsync(url + "/control", new { action = "resume" })).IsProblem(409, "done already");
+        (await server.PostAsync(url + "/control", new { action = "resume" })).IsProblem(409, "already finished");
         Assert.Equal(200, (await server.SendAsync(HttpMethod.Delete, url)).Status);
-        (await server.GetAsync(url)).IsProblem(404, "There is no experiment");
+        (await server.GetAsync(url)).IsProblem(404, "Experiment '", "not found");
     }
 
     [Fact]
@@ -86,7 +86,7 @@ public sealed class ExperimentRouteTests(ServerFixture server) : IClassFixture<S
     [InlineData("{}", 400, "GET /api/v1/experiments")]
     [InlineData("{\"nme\":\"figure-3\"}", 400, "'nme'")]
     [InlineData("{\"scenario\":\"dynamokv: 1\\nname: x\\nuntill: 4s\\n\"}", 400, "untill")]
-    [InlineData("{\"name\":\"y\",\"scenario\":\"dynamokv: 1\\nname: x\\nuntil: 4s\\n\"}", 400, "leave 'name'")]
+    [InlineData("{\"name\":\"y\",\"scenario\":\"dynamokv: 1\\nname: x\\nuntil: 4s\\n\"}", 400, "cannot be combined with a scenario")]
     public async Task What_is_no_experiment_is_refused_with_a_sentence(string body, int status, string words) =>
         (await server.SendAsync(HttpMethod.Post, Root, ServerFixture.Text(body, "application/json"))).IsProblem(status, words);
 
@@ -118,8 +118,8 @@ public sealed class ExperimentRouteTests(ServerFixture server) : IClassFixture<S
 
         var same = await server.GetAsync($"/api/v1/compare?a={one}&b={one}");
         Assert.Equal(System.Text.Json.JsonValueKind.Null, same["part_at"].ValueKind);
-        (await server.GetAsync($"/api/v1/compare?a={one}&b=run-7777")).IsProblem(404, "There is no run 'run-7777'");
-        (await server.GetAsync($"/api/v1/compare?a={one}")).IsProblem(400, "'b' is missing");
+        (await server.GetAsync($"/api/v1/compare?a={one}&b=run-7777")).IsProblem(404, "Run 'run-7777'");
+        (await server.GetAsync($"/api/v1/compare?a={one}")).IsProblem(400, "'b' is required");
     }
 
     private static StringContent Yaml(string text) => new(text, MediaTypeHeaderValue.Parse("application/yaml"));

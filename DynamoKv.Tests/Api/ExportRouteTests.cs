@@ -114,7 +114,7 @@ public sealed class ExportRouteTests(SharedServer server)
         await server.PutAsync(run + "/data/e?w=3", new { value = "v" });
         server.Session(run).Controls!.Apply(new CrashAction(new NodeId("A"), CrashLoss.Memory));
 
-        (await server.GetAsync(run + "/export")).IsProblem(503, "A does not answer, so keys could be missing");
+        (await server.GetAsync(run + "/export")).IsProblem(503, "A is not responding", "partial=true");
         Assert.Equal(200, (await server.GetAsync(run + "/export?partial=true")).Status);
     }
 
@@ -130,7 +130,7 @@ public sealed class ExportRouteTests(SharedServer server)
         var lines = Lines(import);
         Assert.Equal([3, 4, 5, 6, 7, 8, 9], lines[..^1].Select(line => line.GetProperty("line").GetInt64()));
         Assert.All(lines[..^1], line => Assert.Equal(400, line.GetProperty("status").GetInt32()));
-        Assert.Contains("send an object such as {\"key\":", lines[0].GetProperty("error").GetString(), StringComparison.Ordinal);
+        Assert.Contains("such as {\"key\":", lines[0].GetProperty("error").GetString(), StringComparison.Ordinal);
         Assert.Equal((9, 2, 7), (Count(lines[^1], "lines"), Count(lines[^1], "imported"), Count(lines[^1], "failed")));
         Assert.False(lines[^1].GetProperty("done").GetBoolean());
     }
@@ -166,7 +166,7 @@ public sealed class ExportRouteTests(SharedServer server)
     {
         var run = server.OwnRun();
         (await server.SendAsync(HttpMethod.Post, run + "/import", ServerFixture.Text("{}", "text/plain"))).IsProblem(415, "application/x-ndjson");
-        (await server.GetAsync(run + "/export?limit=3")).IsProblem(400, "use prefix");
+        (await server.GetAsync(run + "/export?limit=3")).IsProblem(400, "'limit'", "prefix");
 
         server.Runs.Find(run.Split('/')[^1])!.Controls!.Pause();
         (await ImportAsync(run, "{\"key\":\"a\",\"value\":\"1\"}")).IsProblem(409, "paused");

@@ -61,15 +61,15 @@ public sealed class GossipRouteTests(SharedServer server)
     }
 
     [Theory]
-    [InlineData("/gossip/members?via=Z", 400, "nodes are A")]
-    [InlineData("/gossip/rumors?via=A", 400, "takes none")]
-    [InlineData("/gossip/nothing", 404, "no route")]
+    [InlineData("/gossip/members?via=Z", 400, "A, B, C, D, E")]
+    [InlineData("/gossip/rumors?via=A", 400, "does not accept query parameters")]
+    [InlineData("/gossip/nothing", 404, "No route matches /gossip/nothing")]
     public async Task Bad_questions_are_refused(string path, int status, string words) =>
         (await server.GetAsync(path)).IsProblem(status, words);
 
     [Fact]
     public async Task A_stranger_can_not_leave() =>
-        (await server.PostAsync("/gossip/leave", new { node_id = "Z" })).IsProblem(404, "no node 'Z'");
+        (await server.PostAsync("/gossip/leave", new { node_id = "Z" })).IsProblem(404, "Node 'Z'");
 
     /// <summary>A run whose nodes have begun and met.</summary>
     private async Task<string> StartedAsync()

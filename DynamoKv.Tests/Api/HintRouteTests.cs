@@ -52,8 +52,8 @@ public sealed class HintRouteTests(SharedServer server)
     }
 
     [Theory]
-    [InlineData("/hints?via=Z", 400, "nodes are A")]
-    [InlineData("/hints?limit=1", 400, "use via")]
+    [InlineData("/hints?via=Z", 400, "A, B, C, D, E")]
+    [InlineData("/hints?limit=1", 400, "parameters: via")]
     public async Task Bad_questions_are_refused(string path, int status, string words) =>
         (await server.GetAsync("/api/v1" + path)).IsProblem(status, words);
 
@@ -61,10 +61,10 @@ public sealed class HintRouteTests(SharedServer server)
     public async Task Delivery_names_what_is_wrong()
     {
         var run = server.OwnRun();
-        (await server.PostAsync(run + "/hints/deliver", new { node_id = "Z" })).IsProblem(404, "no node 'Z'");
-        (await server.PostAsync(run + "/hints/deliver", new { holder = "A" })).IsProblem(400, "use node_id, target_node_id");
+        (await server.PostAsync(run + "/hints/deliver", new { node_id = "Z" })).IsProblem(404, "Node 'Z'");
+        (await server.PostAsync(run + "/hints/deliver", new { holder = "A" })).IsProblem(400, "'holder'", "node_id, target_node_id");
         (await server.SendAsync(HttpMethod.Post, run + "/hints/deliver", ServerFixture.Text("x", "text/plain"))).IsProblem(415, "application/json");
-        Assert.Contains("nothing to deliver", (await server.PostAsync(run + "/hints/deliver", null))["message"].GetString(), StringComparison.Ordinal);
+        Assert.Contains("No running node has any hints", (await server.PostAsync(run + "/hints/deliver", null))["message"].GetString(), StringComparison.Ordinal);
 
         server.Session(run).Controls!.Apply(new CrashAction(new NodeId("A"), CrashLoss.Memory));
         (await server.PostAsync(run + "/hints/deliver", new { node_id = "A" })).IsProblem(503, "A is down");

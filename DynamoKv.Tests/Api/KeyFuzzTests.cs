@@ -38,7 +38,7 @@ public sealed class KeyFuzzTests(ListeningServer server) : IClassFixture<Listeni
     [InlineData("/API/v1/data/x")]
     [InlineData("/api/v1/d%61ta/x")]
     public async Task Another_spelling_of_a_route_is_not_found(string target) =>
-        (await _http.SendAsync("GET", target)).IsProblem(404, "lower case");
+        (await _http.SendAsync("GET", target)).IsProblem(404, "lowercase");
 
     [Fact]
     public async Task A_key_is_decoded_exactly_once()

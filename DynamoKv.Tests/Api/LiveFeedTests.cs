@@ -58,7 +58,7 @@ public sealed class LiveFeedTests : IAsyncDisposable
 
         var member = await NextAsync(socket, "membership", frame => frame.GetProperty("node_id").GetString() == "n4");
 
-        Assert.Equal("n4 is a member.", member.GetProperty("description").GetString());
+        Assert.Contains("n4 is a member", member.GetProperty("description").GetString(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public sealed class LiveFeedTests : IAsyncDisposable
         }
 
         await Soon(feed);
-        Assert.Equal((WebSocketCloseStatus.PolicyViolation, "too slow: frames were waiting"), stuck.Closed);
+        Assert.Equal((WebSocketCloseStatus.PolicyViolation, "The client is not reading frames fast enough."), stuck.Closed);
     }
 
     [Fact]

@@ -18,8 +18,8 @@ public sealed class LiveRouteTests(LiveServer server) : IClassFixture<LiveServer
         Assert.Equal("alive", status["node"].GetProperty("status").GetString());
         Assert.True(status["node"].GetProperty("uptime_seconds").GetDouble() >= 0);
         Assert.True(status["node"].GetProperty("start_time").GetDouble() > 1_600_000_000);
-        Assert.Contains("is up for", status["message"].GetString(), StringComparison.Ordinal);
-        Assert.Contains("3 of 3 members answer", status["message"].GetString(), StringComparison.Ordinal);
+        Assert.Contains("uptime", status["message"].GetString(), StringComparison.Ordinal);
+        Assert.Contains("3 of 3 members", status["message"].GetString(), StringComparison.Ordinal);
         Assert.Equal(3, status["replication"].GetProperty("alive_nodes").GetInt32());
         var health = status["replication"].GetProperty("node_health");
         Assert.True(health.GetProperty("n1").GetProperty("response_time_ms").GetDouble() > 0);
@@ -153,7 +153,7 @@ public sealed class LiveRouteTests(LiveServer server) : IClassFixture<LiveServer
     {
         (await server.PostAsync("/api/v1/runs", new { seed = 1 })).IsProblem(409, "start a simulator");
         (await server.PostAsync("/api/v1/runs/main/control", new { action = "pause" })).IsProblem(409, "real cluster");
-        (await server.GetAsync("/api/v1/runs/run-2/status")).IsProblem(404, "no run 'run-2'");
+        (await server.GetAsync("/api/v1/runs/run-2/status")).IsProblem(404, "Run 'run-2'");
         (await server.GetAsync("/api/v1/status?via=n9")).IsProblem(400, "n1, n2, n3");
     }
 

@@ -31,7 +31,7 @@ public sealed class MembershipRouteTests(SharedServer server)
         await server.PostAsync(run + "/cluster/join", F);
         var commit = await server.PostAsync(run + "/cluster/commit", null);
         Assert.Equal(200, commit.Status);
-        Assert.Contains("F joins", commit["message"].GetString(), StringComparison.Ordinal);
+        Assert.Contains("F will join", commit["message"].GetString(), StringComparison.Ordinal);
         var session = server.Session(run);
         await session.UntilAsync(_ => session.Ring.Members.Length == 6);
         var ring = await server.GetAsync(run + "/ring");
@@ -56,7 +56,7 @@ public sealed class MembershipRouteTests(SharedServer server)
         var plan = (await server.PostAsync(run + "/cluster/plan", null))["plan"];
         Assert.Equal(["A", "B"], plan.GetProperty("leaving").Texts());
         await server.PostAsync(run + "/cluster/clear", null);
-        (await server.PostAsync(run + "/cluster/commit", null)).IsProblem(409, "Nothing is planned");
+        (await server.PostAsync(run + "/cluster/commit", null)).IsProblem(409, "No changes are staged");
     }
 
     [Fact]
@@ -66,9 +66,9 @@ public sealed class MembershipRouteTests(SharedServer server)
         await server.PostAsync(run + "/cluster/leave?via=C", new { node_id = "A" });
         await server.PostAsync(run + "/cluster/leave?via=D", new { node_id = "B" });
 
-        (await server.PostAsync(run + "/cluster/commit", null)).IsProblem(409, "There are plans at C and D");
-        Assert.Contains("The plan at D is empty", (await server.PostAsync(run + "/cluster/clear", null))["message"].GetString(), StringComparison.Ordinal);
-        (await server.PostAsync(run + "/cluster/commit?via=C", null)).IsProblem(409, "Nothing is planned");
+        (await server.PostAsync(run + "/cluster/commit", null)).IsProblem(409, "C, D", "?via=");
+        Assert.Contains("node D was cleared", (await server.PostAsync(run + "/cluster/clear", null))["message"].GetString(), StringComparison.Ordinal);
+        (await server.PostAsync(run + "/cluster/commit?via=C", null)).IsProblem(409, "No changes are staged");
     }
 
     [Fact]
@@ -76,8 +76,8 @@ public sealed class MembershipRouteTests(SharedServer server)
     {
         var run = await StartedAsync();
 
-        (await server.PostAsync(run + "/cluster/join", new { node_id = "G", address = "sim:A" })).IsProblem(409, "is the address of A");
-        (await server.PostAsync(run + "/cluster/join", new { node_id = "G", address = "sim:G", rack = new string('r', 64) })).IsProblem(400, "at most 63");
+        (await server.PostAsync(run + "/cluster/join", new { node_id = "G", address = "sim:A" })).IsProblem(409, "sim:A", "belongs to node A");
+        (await server.PostAsync(run + "/cluster/join", new { node_id = "G", address = "sim:G", rack = new string('r', 64) })).IsProblem(400, "rack", "limit is 63");
     }
 
     [Fact]
@@ -101,7 +101,7 @@ public sealed class MembershipRouteTests(SharedServer server)
         var clear = await server.PostAsync(run + "/cluster/clear", null);
 
         Assert.Equal(System.Text.Json.JsonValueKind.Null, clear["plan"].ValueKind);
-        (await server.PostAsync(run + "/cluster/commit", null)).IsProblem(409, "Nothing is planned");
+        (await server.PostAsync(run + "/cluster/commit", null)).IsProblem(409, "No changes are staged");
     }
 
     [Fact]
@@ -111,20 +111,20 @@ public sealed class MembershipRouteTests(SharedServer server)
         await server.PostAsync(run + "/cluster/leave", new { node_id = "E" });
         await server.PostAsync(run + "/cluster/leave", new { node_id = "D" });
 
-        (await server.PostAsync(run + "/cluster/leave", new { node_id = "C" })).IsProblem(409, "keep at least 3");
-        (await server.PostAsync(run + "/cluster/join", new { node_id = "B", address = "elsewhere:1" })).IsProblem(409, "member already");
-        Assert.Contains("nothing to do", (await server.PostAsync(run + "/cluster/join", new { node_id = "B", address = "sim:B" }))["message"].GetString(), StringComparison.Ordinal);
+        (await server.PostAsync(run + "/cluster/leave", new { node_id = "C" })).IsProblem(409, "at least 3");
+        (await server.PostAsync(run + "/cluster/join", new { node_id = "B", address = "elsewhere:1" })).IsProblem(409, "B is already a member");
+        Assert.Contains("Nothing was changed", (await server.PostAsync(run + "/cluster/join", new { node_id = "B", address = "sim:B" }))["message"].GetString(), StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("join", "{\"node_id\":\"F\"}", 400, "'address'")]
     [InlineData("join", "{\"address\":\"x\"}", 400, "'node_id'")]
-    [InlineData("join", "{\"node_id\":\"no good\",\"address\":\"x\"}", 400, "no name of a node")]
+    [InlineData("join", "{\"node_id\":\"no good\",\"address\":\"x\"}", 400, "node name 'no good'")]
     [InlineData("join", "{\"node_id\":\"F\",\"address\":\"x\",\"tokens\":0}", 400, "1 to 65536")]
-    [InlineData("join", "{\"node_id\":\"F\",\"address\":\"x\",\"weight\":1}", 400, "use node_id, address")]
-    [InlineData("leave", "{\"node_id\":\"Z\"}", 404, "no node 'Z'")]
+    [InlineData("join", "{\"node_id\":\"F\",\"address\":\"x\",\"weight\":1}", 400, "node_id, address")]
+    [InlineData("leave", "{\"node_id\":\"Z\"}", 404, "Node 'Z'")]
     [InlineData("leave", "{}", 400, "'node_id'")]
-    [InlineData("leave?via=Q", "{\"node_id\":\"A\"}", 400, "nodes are A")]
+    [InlineData("leave?via=Q", "{\"node_id\":\"A\"}", 400, "A, B, C, D, E")]
     public async Task A_bad_order_names_what_is_wrong(string path, string body, int status, string words) =>
         (await server.SendAsync(HttpMethod.Post, await StartedAsync() + "/cluster/" + path, ServerFixture.Text(body, "application/json"))).IsProblem(status, words);
 

@@ -61,9 +61,9 @@ public sealed class MerkleRouteTests(SharedServer server)
 
     [Theory]
     [InlineData("/merkle-tree?depth=11", 400, "from 0 to 10")]
-    [InlineData("/merkle-tree?range=x", 400, "position of the ring")]
-    [InlineData("/merkle-tree?level=1", 400, "use range, depth, via")]
-    [InlineData("/merkle-tree/compare/Z", 404, "no node 'Z'")]
+    [InlineData("/merkle-tree?range=x", 400, "'range' must be a ring position")]
+    [InlineData("/merkle-tree?level=1", 400, "range, depth, via")]
+    [InlineData("/merkle-tree/compare/Z", 404, "Node 'Z'")]
     [InlineData("/merkle-tree/compare/A?via=A", 400, "itself")]
     public async Task Bad_questions_are_refused(string path, int status, string words) =>
         (await server.GetAsync("/api/v1" + path)).IsProblem(status, words);
@@ -74,10 +74,10 @@ public sealed class MerkleRouteTests(SharedServer server)
         var (run, session) = await ReadyAsync();
         (await server.PostAsync(run + "/merkle-tree/sync", new { dry_run = true })).IsProblem(400, "'target_node_id'");
         (await server.PostAsync(run + "/merkle-tree/sync?via=A", new { target_node_id = "B", sync_mode = "steal" })).IsProblem(400, "pull, push or bidirectional");
-        (await server.PostAsync(run + "/merkle-tree/sync?via=A", new { target_node_id = "Z" })).IsProblem(404, "no node 'Z'");
+        (await server.PostAsync(run + "/merkle-tree/sync?via=A", new { target_node_id = "Z" })).IsProblem(404, "Node 'Z'");
         session.Controls!.Apply(new CrashAction(new NodeId("B"), CrashLoss.Memory));
-        (await server.PostAsync(run + "/merkle-tree/sync?via=A", new { target_node_id = "B" })).IsProblem(503, "can't reach B");
-        (await server.GetAsync(run + "/merkle-tree/compare/B?via=A")).IsProblem(503, "can't reach B");
+        (await server.PostAsync(run + "/merkle-tree/sync?via=A", new { target_node_id = "B" })).IsProblem(503, "cannot reach node B");
+        (await server.GetAsync(run + "/merkle-tree/compare/B?via=A")).IsProblem(503, "cannot reach node B");
         (await server.GetAsync(run + "/merkle-tree?via=B")).IsProblem(503, "B is down");
     }
 

@@ -58,7 +58,7 @@ public sealed class RestartTests
 
         var early = gate.InvokeAsync(To("/api/v1/data/k"));
         time.Advance(TimeSpan.FromSeconds(6));
-        Assert.Contains("brought back", (await Assert.ThrowsAsync<RunReturningException>(() => early)).Message, StringComparison.Ordinal);
+        Assert.Contains("Restoring", (await Assert.ThrowsAsync<RunReturningException>(() => early)).Message, StringComparison.Ordinal);
 
         var late = gate.InvokeAsync(To("/api/v1/runs/main/data/k"));
         Assert.Equal(3, served);

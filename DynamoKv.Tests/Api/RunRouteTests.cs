@@ -54,8 +54,8 @@ public sealed class RunRouteTests(ServerFixture server) : IClassFixture<ServerFi
     [Fact]
     public async Task What_can_not_be_played_to_an_end_is_refused_with_what_to_do()
     {
-        (await server.PostAsync("/api/v1/runs", new { play = "to_end" })).IsProblem(400, "needs a scenario");
-        (await server.PostAsync("/api/v1/runs", new { scenario = Short, play = "end" })).IsProblem(400, "it can be to_end");
+        (await server.PostAsync("/api/v1/runs", new { play = "to_end" })).IsProblem(400, "'play'", "requires a scenario");
+        (await server.PostAsync("/api/v1/runs", new { scenario = Short, play = "end" })).IsProblem(400, "'end'", "to_end");
     }
 
     [Fact]
@@ -95,16 +95,16 @@ public sealed class RunRouteTests(ServerFixture server) : IClassFixture<ServerFi
     [Theory]
     [InlineData("{\"action\":\"jump\"}", "play, pause, step, speed, seek or fork")]
     [InlineData("{}", "play, pause, step, speed, seek or fork")]
-    [InlineData("{\"action\":\"seek\"}", "must be a number of virtual seconds")]
-    [InlineData("{\"action\":\"seek\",\"to\":-1}", "must be a number of virtual seconds")]
-    [InlineData("{\"action\":\"step\",\"to\":1}", "belongs to the action 'seek'")]
+    [InlineData("{\"action\":\"seek\"}", "'to' must be a number")]
+    [InlineData("{\"action\":\"seek\",\"to\":-1}", "'to' must be a number")]
+    [InlineData("{\"action\":\"step\",\"to\":1}", "only with the action 'seek'")]
     [InlineData("{\"action\":\"speed\"}", "must be a number")]
     [InlineData("{\"action\":\"speed\",\"speed\":0}", "must be a number from")]
     [InlineData("{\"action\":\"speed\",\"speed\":\"fast\"}", "must be a number")]
-    [InlineData("{\"action\":\"play\",\"speed\":1}", "belongs to the action 'speed'")]
+    [InlineData("{\"action\":\"play\",\"speed\":1}", "only with the action 'speed'")]
     [InlineData("{\"action\":\"fork\",\"event\":-1}", "from 0 to")]
     [InlineData("{\"action\":\"fork\",\"event\":99999999}", "from 0 to")]
-    [InlineData("{\"act\":\"play\"}", "'act' is not known")]
+    [InlineData("{\"act\":\"play\"}", "Unknown field 'act'")]
     [InlineData("play", "not valid JSON")]
     public async Task A_control_that_makes_no_sense_is_refused(string body, string words) =>
         (await server.SendAsync(HttpMethod.Post, "/api/v1/runs/main/control", ServerFixture.Text(body, "application/json"))).IsProblem(400, words);
@@ -123,7 +123,7 @@ public sealed class RunRouteTests(ServerFixture server) : IClassFixture<ServerFi
 
     [Fact]
     public async Task Steering_a_run_that_does_not_exist_is_404() =>
-        (await server.PostAsync("/api/v1/runs/run-99/control", new { action = "play" })).IsProblem(404, "no run 'run-99'");
+        (await server.PostAsync("/api/v1/runs/run-99/control", new { action = "play" })).IsProblem(404, "Run 'run-99'");
 
     [Fact]
     public async Task A_server_that_holds_its_most_runs_answers_503()
@@ -134,7 +134,7 @@ public sealed class RunRouteTests(ServerFixture server) : IClassFixture<ServerFi
             small.OwnRun();
         }
 
-        (await small.PostAsync("/api/v1/runs", null)).IsProblem(503, "40 beside main");
+        (await small.PostAsync("/api/v1/runs", null)).IsProblem(503, "40 open runs");
     }
 
     [Fact]

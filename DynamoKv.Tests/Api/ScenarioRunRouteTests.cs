@@ -24,7 +24,7 @@ public sealed class ScenarioRunRouteTests(ServerFixture server) : IClassFixture<
         var over = server.Runs.Create(ScenarioReader.Require("dynamokv: 1\nname: short\nuntil: 1s\n"), seed: null);
         over.Controls!.MoveTo(over.End!.Value, TestContext.Current.CancellationToken);
 
-        var reply = (await server.GetAsync($"/api/v1/runs/{over.Name}/data/k")).IsProblem(503, "The scenario is over");
+        var reply = (await server.GetAsync($"/api/v1/runs/{over.Name}/data/k")).IsProblem(503, "scenario ended");
 
         Assert.False(reply.Headers.ContainsKey("Retry-After"));
     }
@@ -39,7 +39,7 @@ public sealed class ScenarioRunRouteTests(ServerFixture server) : IClassFixture<
         var there = await ControlAsync(run, new { action = "seek", to = 100 });
 
         Assert.Equal(6, there["now"].GetDouble());
-        Assert.Contains("is over", there["stopped_because"].GetString(), StringComparison.Ordinal);
+        Assert.Contains("scenario ended", there["stopped_because"].GetString(), StringComparison.Ordinal);
         var verdicts = await server.GetAsync(run + "/verdicts");
         Assert.Equal(["run", "over", "as_expected", "verdicts", "figures"], verdicts.Names);
         Assert.True(verdicts["over"].GetBoolean());
@@ -75,7 +75,7 @@ public sealed class ScenarioRunRouteTests(ServerFixture server) : IClassFixture<
         Assert.True(problems.Length >= 2);
         Assert.Equal(3, problems[0].GetProperty("line").GetInt32());
         Assert.Contains("'until'", problems[0].GetProperty("reason").GetString(), StringComparison.Ordinal);
-        Assert.Contains("line 5, column 3: cluster: n is 9", problems[1].GetProperty("sentence").GetString(), StringComparison.Ordinal);
+        Assert.Matches("line 5, column 3: cluster: .*n = 9", problems[1].GetProperty("sentence").GetString());
         Assert.Equal(before, server.Runs.All.Count);
     }
 
@@ -101,7 +101,7 @@ public sealed class ScenarioRunRouteTests(ServerFixture server) : IClassFixture<
         Assert.Equal(count, Lines(whole).Length);
         Assert.Equal(Lines(whole)[4..7], Lines(part));
         Assert.Equal(["n", "at"], JsonDocument.Parse(Lines(part)[0]).RootElement.Names()[..2]);
-        (await server.GetAsync(run + "/log?from=7&to=5")).IsProblem(400, "before 'from'");
+        (await server.GetAsync(run + "/log?from=7&to=5")).IsProblem(400, "'to' (5)", "'from' (7)");
         (await server.GetAsync(run + "/log?from=0")).IsProblem(400, "from");
     }
 
@@ -161,7 +161,7 @@ public sealed class ScenarioRunRouteTests(ServerFixture server) : IClassFixture<
         Assert.Equal(log, (await server.GetAsync(url + "/log")).Text);
         Assert.Contains("name: small", (await server.GetAsync(url + "/export/scenario")).Text, StringComparison.Ordinal);
         Assert.False((await server.GetAsync(url + "/verdicts"))["over"].GetBoolean());
-        (await server.GetAsync(url + "/keys")).IsProblem(409, "is kept, but not open");
+        (await server.GetAsync(url + "/keys")).IsProblem(409, "not open", "/control");
 
         var fork = await server.PostAsync(url + "/control", new { action = "fork", @event = 30 });
         Assert.Equal(201, fork.Status);
@@ -180,10 +180,10 @@ public sealed class ScenarioRunRouteTests(ServerFixture server) : IClassFixture<
         var gone = await server.SendAsync(HttpMethod.Delete, run);
 
         Assert.Equal(200, gone.Status);
-        Assert.Contains("gone from the archive", gone["message"].GetString(), StringComparison.Ordinal);
-        (await server.GetAsync(run)).IsProblem(404, "There is no run");
-        (await server.SendAsync(HttpMethod.Delete, "/api/v1/runs/main")).IsProblem(409, "shared by everybody");
-        (await server.GetAsync("/api/v1/runs/stored-999999")).IsProblem(404, "There is no run");
+        Assert.Contains("deleted from the archive", gone["message"].GetString(), StringComparison.Ordinal);
+        (await server.GetAsync(run)).IsProblem(404, "Run '", "not found");
+        (await server.SendAsync(HttpMethod.Delete, "/api/v1/runs/main")).IsProblem(409, "'main' is shared");
+        (await server.GetAsync("/api/v1/runs/stored-999999")).IsProblem(404, "stored-999999", "not found");
     }
 
     [Fact]
@@ -192,7 +192,7 @@ public sealed class ScenarioRunRouteTests(ServerFixture server) : IClassFixture<
         var run = await StartAsync(Small, "application/yaml");
         await ControlAsync(run, new { action = "seek", to = 2 });
 
-        (await server.PostAsync(run + "/control", new { action = "seek", to = 1 })).IsProblem(409, "fork it");
+        (await server.PostAsync(run + "/control", new { action = "seek", to = 1 })).IsProblem(409, "backward", "fork");
     }
 
     private async Task<string> StartAsync(string body, string type, string query = "")

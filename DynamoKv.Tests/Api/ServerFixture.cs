@@ -86,15 +86,15 @@ public sealed record Reply(int Status, string? MediaType, byte[] Body, IReadOnly
         response.Headers.Concat(response.Content.Headers).ToDictionary(header => header.Key, header => string.Join(",", header.Value), StringComparer.OrdinalIgnoreCase));
 
     /// <summary>
-    /// Asserts a problem of this status whose sentence holds these words, in the shape that every error has.
+    /// Asserts a problem of this status whose message contains each of these fragments, in the shape that every error has.
     /// </summary>
-    public Reply IsProblem(int status, string words)
+    public Reply IsProblem(int status, params string[] fragments)
     {
         Assert.Equal(status, Status);
         Assert.Equal("application/problem+json", MediaType);
         Assert.Superset(new HashSet<string> { "type", "title", "status", "detail", "error", "timestamp" }, Names.ToHashSet());
         Assert.Equal(status, this["status"].GetInt32());
-        Assert.Contains(words, this["error"].GetString(), StringComparison.Ordinal);
+        Assert.All(fragments, fragment => Assert.Contains(fragment, this["error"].GetString(), StringComparison.Ordinal));
         Assert.DoesNotContain("   at ", Text, StringComparison.Ordinal);
         return this;
     }

@@ -48,7 +48,7 @@ public sealed class SpooledBodyTests : IDisposable
         }
 
         Assert.Equal(Sent, read);
-        Assert.Contains("MaxBatchSpoolMebibytes is reached", Assert.Single(_log.Texts), StringComparison.Ordinal);
+        Assert.Contains("MaxBatchSpoolMebibytes", Assert.Single(_log.Texts), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -22,7 +22,7 @@ public sealed class StandInTests(SharedServer server)
             get = await server.GetAsync(path); // it learns one by one that nobody answers
         }
 
-        get.IsProblem(503, "only stood in for the key's own replicas");
-        (await server.SendAsync(HttpMethod.Put, path, ServerFixture.Text("mine", "text/plain"), ("If-None-Match", "*"))).IsProblem(503, "only stood in for the key's own replicas");
+        get.IsProblem(503, "Too few primary replicas");
+        (await server.SendAsync(HttpMethod.Put, path, ServerFixture.Text("mine", "text/plain"), ("If-None-Match", "*"))).IsProblem(503, "Too few primary replicas");
     }
 }

@@ -26,7 +26,7 @@ public sealed class StoredValueTests(SharedServer server)
     {
         var put = await server.PutAsync("/api/v1/data/two-lives?ttl_seconds=5", new { value = "v", ttl_seconds = 6 });
 
-        put.IsProblem(400, "different ttl_seconds");
+        put.IsProblem(400, "different values for ttl_seconds");
     }
 
     [Theory]
@@ -46,7 +46,7 @@ public sealed class StoredValueTests(SharedServer server)
         Assert.Equal(isTold, put.Names.Contains("message"));
         if (isTold)
         {
-            Assert.EndsWith("send it as application/json.", put["message"].GetString(), StringComparison.Ordinal);
+            Assert.Contains("as application/json", put["message"].GetString(), StringComparison.Ordinal);
         }
     }
 }

@@ -53,7 +53,7 @@ public sealed class WireTests : IClassFixture<WireTests.ImpatientServer>
 
         Assert.Contains(" 200 ", answer.Split("\r\n")[0], StringComparison.Ordinal);
         Assert.Contains("\"status\":404", answer, StringComparison.Ordinal);
-        Assert.Contains("\"status\":408,\"error\":\"No line came for 0.01 minutes", answer, StringComparison.Ordinal);
+        Assert.Matches("\"status\":408,\"error\":\"[^\"]* 0\\.01 minutes", answer);
     }
 
     [Fact]

@@ -41,9 +41,9 @@ public sealed class RiakBadInputTests(RiakServer server)
     }
 
     [Theory]
-    [InlineData("X-Riak-Vclock", "not base64!", "X-Riak-Vclock header is damaged")]
-    [InlineData("X-Riak-Vclock", "YWJj", "X-Riak-Vclock header is damaged")]
-    [InlineData("X-Riak-Vclock", "", "X-Riak-Vclock header is damaged")]
+    [InlineData("X-Riak-Vclock", "not base64!", "X-Riak-Vclock header is invalid")]
+    [InlineData("X-Riak-Vclock", "YWJj", "X-Riak-Vclock header is invalid")]
+    [InlineData("X-Riak-Vclock", "", "X-Riak-Vclock header is invalid")]
     [InlineData("Link", "nonsense", "Invalid Link header. Links must be of the form")]
     [InlineData("Link", "</buckets/other>; rel=\"up\"", "Invalid Link header")]
     public async Task A_bad_header_of_a_store_is_told(string name, string value, string text) =>
@@ -75,7 +75,7 @@ public sealed class RiakBadInputTests(RiakServer server)
     public async Task What_is_too_large_is_refused()
     {
         (await server.StoreAsync("/buckets/b/keys/k", new string('x', (1024 * 1024) + 1))).Says(413, "1 MiB");
-        (await server.StoreAsync("/buckets/b/keys/" + new string('k', 1_100), "v")).Says(400, "bytes together");
+        (await server.StoreAsync("/buckets/b/keys/" + new string('k', 1_100), "v")).Says(400, "total 1110 bytes");
         Assert.Equal(431, (await server.StoreAsync("/buckets/b/keys/k", "v", ("X-Riak-Meta-Long", new string('m', 17_000)))).Status);
     }
 
@@ -87,7 +87,7 @@ public sealed class RiakBadInputTests(RiakServer server)
         (await server.SetAsync("/buckets/b/props", body)).Says(400, text);
 
     [Theory]
-    [InlineData("n_val", "5", "this cluster keeps 3 copies of a key: use 1 to 3")]
+    [InlineData("n_val", "5", "between 1 and 3")]
     [InlineData("n_val", "\"3\"", "not_integer")]
     [InlineData("n_val", "0", "not_integer")]
     [InlineData("allow_mult", "1", "not_boolean")]
@@ -98,9 +98,9 @@ public sealed class RiakBadInputTests(RiakServer server)
     [InlineData("notfound_ok", "\"no\"", "not_boolean")]
     [InlineData("basic_quorum", "1", "not_boolean")]
     [InlineData("name", "\"other\"", "cannot be changed")]
-    [InlineData("datatype", "\"map\"", "not supported here")]
-    [InlineData("consistent", "true", "not supported here")]
-    [InlineData("precommit", "[{\"mod\":\"m\",\"fun\":\"f\"}]", "not supported here")]
+    [InlineData("datatype", "\"map\"", "not supported")]
+    [InlineData("consistent", "true", "not supported")]
+    [InlineData("precommit", "[{\"mod\":\"m\",\"fun\":\"f\"}]", "not supported")]
     public async Task A_property_that_can_not_be_so_is_refused_by_name(string name, string value, string words)
     {
         var path = $"/buckets/{server.Bucket()}/props";
@@ -123,14 +123,14 @@ public sealed class RiakBadInputTests(RiakServer server)
     }
 
     [Theory]
-    [InlineData("POST", "/mapred", "MapReduce is not supported here")]
-    [InlineData("GET", "/riak/b/k/_,_,1", "Link walking is not supported here")]
-    [InlineData("GET", "/buckets/b/keys/k/_,_,1/_,_,1", "Link walking is not supported here")]
-    [InlineData("GET", "/types/t/buckets/b/index/age_int/7", "Secondary index queries are not supported here")]
-    [InlineData("POST", "/buckets/b/counters/k", "Counters are not supported here")]
-    [InlineData("GET", "/types/t/buckets/b/datatypes/k", "Riak data types are not supported here")]
-    [InlineData("GET", "/search/query/index?q=x", "Search is not supported here")]
-    [InlineData("GET", "/solr/index/select", "Search is not supported here")]
+    [InlineData("POST", "/mapred", "MapReduce is not supported")]
+    [InlineData("GET", "/riak/b/k/_,_,1", "Link walking is not supported")]
+    [InlineData("GET", "/buckets/b/keys/k/_,_,1/_,_,1", "Link walking is not supported")]
+    [InlineData("GET", "/types/t/buckets/b/index/age_int/7", "Secondary index queries are not supported")]
+    [InlineData("POST", "/buckets/b/counters/k", "Counters are not supported")]
+    [InlineData("GET", "/types/t/buckets/b/datatypes/k", "Riak data types are not supported")]
+    [InlineData("GET", "/search/query/index?q=x", "Search is not supported")]
+    [InlineData("GET", "/solr/index/select", "Search is not supported")]
     public async Task What_is_not_part_of_the_subset_answers_501_with_a_sentence(string method, string path, string text) =>
         (await server.SendAsync(new HttpMethod(method), path, method == "POST" ? RiakServer.JsonBody("{}") : null)).Says(501, text);
 
