@@ -27,7 +27,7 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
     {
         if (length > Left)
         {
-            throw Bad($"{what} needs {length} bytes, but only {Left} remain");
+            throw Bad($"{what} needs {CountedNoun.Of(length, "byte")}, but only {Left} {(Left == 1 ? "remains" : "remain")}");
         }
 
         var slice = _bytes.Slice(_position, (int)length);
@@ -117,7 +117,7 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
     {
         if (Left > 0)
         {
-            throw Bad($"there are {Left} unexpected bytes after the end of the data");
+            throw Bad($"the data is followed by {CountedNoun.Of(Left, "unexpected byte")}");
         }
     }
 

@@ -215,7 +215,8 @@ public sealed partial class RunRegistry : IRunRegistry, IRunFactory, IDisposable
             if (_own.Count + _reserved.Count >= _options.MaxRuns)
             {
                 throw new RunLimitException(
-                    $"The server has reached its limit of {_options.MaxRuns} open runs in addition to 'main'. Use an existing run, or try again later. A run closes after "
+                    $"The server has reached its limit of {_options.MaxRuns} open {(_options.MaxRuns == 1 ? "run" : "runs")} in addition to 'main'. "
+                    + "Use an existing run, or try again later. A run closes after "
                     + $"{_options.RunIdleTime.TotalMinutes.ToString("0.#", CultureInfo.InvariantCulture)} minutes without a viewer.");
             }
 
