@@ -34,7 +34,7 @@ public sealed class ArchiveDatabaseTests
 
         var refused = Assert.Throws<StoreRefusedException>(() => ArchiveDatabase.Open(folder.Path));
 
-        Assert.Contains("schema 999", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("schema version 999", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -70,7 +70,7 @@ public sealed class ClassroomRunsTests : IDisposable
         Explore("Ann");
         Explore("Bob");
         var refused = Assert.Throws<RunLimitException>(() => Explore("Cem"));
-        Assert.Contains("have 2 runs already: follow the teacher", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("2 student runs", refused.Message, StringComparison.Ordinal);
         _bench.Time.Advance(TimeSpan.FromMinutes(13)); // nobody looks: the runs of those who explore are closed
         Assert.Equal(ClassRefusal.None, Explore("Cem").Refusal);
     }
@@ -86,7 +86,7 @@ public sealed class ClassroomRunsTests : IDisposable
         }
 
         var refused = Assert.Throws<RunLimitException>(() => runs.OpenFor("Ann", () => _bench.Runs.Create(null)));
-        Assert.Contains("You have 3 runs in this class already (run-2, run-3, run-4)", refused.Message, StringComparison.Ordinal);
+        Assert.Matches("3 runs.*run-2, run-3, run-4", refused.Message);
         Assert.NotNull(runs.OpenFor("Bob", () => _bench.Runs.Create(null)));
     }
 
@@ -99,8 +99,8 @@ public sealed class ClassroomRunsTests : IDisposable
             _room.Runs.OpenForTeacher(() => _bench.Runs.Create(null));
         }
 
-        Assert.Contains(
-            "choose anew what is taught", Assert.Throws<RunLimitException>(() => _room.Runs.OpenForTeacher(() => _bench.Runs.Create(null))).Message, StringComparison.Ordinal);
+        var refused = Assert.Throws<RunLimitException>(() => _room.Runs.OpenForTeacher(() => _bench.Runs.Create(null)));
+        Assert.Matches("6 runs.*select a topic", refused.Message);
         Teach();
         Assert.Equal(2, _bench.Runs.All.Count); // main, and what is taught now
         Assert.NotNull(_room.Runs.OpenForTeacher(() => _bench.Runs.Create(null)));
@@ -141,10 +141,10 @@ public sealed class ClassroomRunsTests : IDisposable
         await Assert.ThrowsAsync<RunReservedException>(() => looked.SubmitAsync(null, SessionBench.Get("tea"), CancellationToken.None));
         Assert.Throws<RunReservedException>(() => _bench.Runs.Close(taught.Name));
         Assert.Throws<RunReservedException>(() => looked.Fork(0));
-        Assert.Equal("This run belongs to a class: only its teacher acts here. When the teacher releases the class, fork it or explore.", looked.Limits.Faults);
+        Assert.Matches("Only the teacher.*once the teacher lets", looked.Limits.Faults);
 
         _room.Change(now => now.Release(true));
-        Assert.Equal("This run belongs to a class: only its teacher acts here. Fork it or explore.", looked.Limits.Writes);
+        Assert.Matches("Only the teacher.*Fork the run", looked.Limits.Writes);
         Assert.NotNull(looked.Fork(5).Controls);
         Assert.Equal(ClassRefusal.None, Explore("Ann").Refusal);
 
@@ -210,9 +210,7 @@ public sealed class ClassroomRunsTests : IDisposable
         }
 
         var mine = Explored();
-        Assert.Equal(
-            "This run belongs to somebody who explores in a class: only he and the teacher end it.",
-            Assert.Throws<RunReservedException>(() => bench.Runs.Close(mine.Name)).Message);
+        Assert.Contains("student or the teacher", Assert.Throws<RunReservedException>(() => bench.Runs.Close(mine.Name)).Message, StringComparison.Ordinal);
         Assert.Throws<RunReservedException>(() => bench.Runs.DeleteStored(mine.Keeping.StoredAs!.Value));
         Assert.False(runs.Close(mine.Name, "Bob"));
         Assert.Same(mine, bench.Runs.Find(mine.Name)); // others still act in it

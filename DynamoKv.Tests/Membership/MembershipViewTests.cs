@@ -56,7 +56,7 @@ public sealed class MembershipViewTests
         Assert.Throws<FormatException>(() => MembershipFormat.Decode("members/2\n"u8));
         Assert.Throws<FormatException>(() => MembershipFormat.Decode("members/1\nA\t"u8));
         var refusal = Assert.Throws<FormatException>(() => MembershipFormat.Decode("members/1\nA\t\tx\t-\t0\t1\t0\t\n"u8));
-        Assert.Contains("line 2", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("Line 2 ", refusal.Message, StringComparison.Ordinal);
     }
 
     [Theory]

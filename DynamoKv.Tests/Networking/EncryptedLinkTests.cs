@@ -48,7 +48,7 @@ public sealed class EncryptedLinkTests : IDisposable
         await Member.UntilAsync(() => stranger.Of(member.Id).Trouble is not null && member.Of(stranger.Id).Trouble is not null, "both have tried");
 
         Assert.Equal((0, 0), (member.Inbox.Count, stranger.Inbox.Count));
-        Assert.All([stranger.Of(member.Id), member.Of(stranger.Id)], figures => Assert.Contains("have no certificates of one authority", figures.Trouble, StringComparison.Ordinal));
+        Assert.All([stranger.Of(member.Id), member.Of(stranger.Id)], figures => Assert.Contains("same certificate authority", figures.Trouble, StringComparison.Ordinal));
         Assert.All([stranger, member], node =>
             Assert.Contains(node.Notices, notice => notice.Kind == TransportNoticeKind.CalleeRefused)); // a line in the log of both
     }
@@ -64,7 +64,7 @@ public sealed class EncryptedLinkTests : IDisposable
                 () => member.Transport.AskAsync(stranger.Address, "account", default, TestContext.Current.CancellationToken));
         }
 
-        Assert.Contains("have no certificates of one authority", Assert.Single(member.Notices).Sentence, StringComparison.Ordinal);
+        Assert.Contains("same certificate authority", Assert.Single(member.Notices).Sentence, StringComparison.Ordinal);
         Assert.Equal(3, member.Transport.Snapshot().CalleesRefused);
     }
 

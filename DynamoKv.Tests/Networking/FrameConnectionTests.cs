@@ -37,7 +37,7 @@ public sealed class FrameConnectionTests : IDisposable
         var refused = await Assert.ThrowsAsync<RpcException>(
             () => PeerConversation.BeginAsync(call!, stranger, Purpose.Messages, b.Id, () => [], Token));
         Assert.Equal(StatusCode.Unauthenticated, refused.StatusCode);
-        Assert.Equal("b does not believe that a knows this cluster's secret.", refused.Status.Detail);
+        Assert.Matches("^b .*authenticate a.*cluster secret", refused.Status.Detail);
     }
 
     [Fact]

@@ -128,7 +128,7 @@ public sealed class GrpcTransportTests
 
         a.Send(new NodeId("b"), 1);
 
-        await Member.UntilAsync(() => a.Of(new NodeId("b")).Trouble?.Contains("may not be called", StringComparison.Ordinal) == true, "the call is refused");
+        await Member.UntilAsync(() => a.Of(new NodeId("b")).Trouble?.Contains("cluster secret", StringComparison.Ordinal) == true, "the call is refused");
     }
 
     [Fact]

@@ -84,7 +84,9 @@ public sealed class HandshakeTests
 
         await caller.SendAsync(FrameField.Hello, RawCaller.Node("caller").Hello(Purpose.Messages, new NodeId("another")).Encode());
 
-        Assert.Equal((StatusCode.FailedPrecondition, "caller calls another, and this is callee."), Parts(await caller.RefusalAsync()));
+        var refusal = await caller.RefusalAsync();
+        Assert.Equal(StatusCode.FailedPrecondition, refusal.StatusCode);
+        Assert.Matches("caller .* another .*reached callee", refusal.Detail);
     }
 
     [Fact]
@@ -95,7 +97,9 @@ public sealed class HandshakeTests
 
         await caller.SendAsync(FrameField.Hello, RawCaller.Node("caller", cluster: "another").Hello(Purpose.Messages, Callee).Encode());
 
-        Assert.Equal((StatusCode.FailedPrecondition, "callee belongs to another cluster than caller."), Parts(await caller.RefusalAsync()));
+        var refusal = await caller.RefusalAsync();
+        Assert.Equal(StatusCode.FailedPrecondition, refusal.StatusCode);
+        Assert.Matches("callee .*caller .*different clusters", refusal.Detail);
     }
 
     [Fact]
@@ -208,8 +212,6 @@ public sealed class HandshakeTests
         var frame = MessageWireTests.Frame(message);
         return new WireReader(frame, new WireTally()).BytesOnce(FrameField.Envelopes);
     }
-
-    private static (StatusCode, string) Parts(Status status) => (status.StatusCode, status.Detail);
 
     private sealed record Connection(PipeReader Input, PipeWriter Output) : IDuplexPipe;
 }

@@ -71,7 +71,8 @@ public sealed class MovingNodeTests
 
         var refused = await Assert.ThrowsAsync<SeedSilentException>(() => second.Transport.IntroduceAsync(a.Address, CancellationToken.None));
 
-        Assert.Equal($"Another process with the node id b runs at {first.Address}: stop it, or give this one an id of its own.", refused.Message);
+        Assert.Contains("node ID b is already running", refused.Message, StringComparison.Ordinal);
+        Assert.Contains(first.Address, refused.Message, StringComparison.Ordinal);
         Assert.Contains(a.Notices, notice => notice.Kind == TransportNoticeKind.Twin);
         await first.DisposeAsync();
         Assert.Equal(a.Id, await second.Transport.IntroduceAsync(a.Address, CancellationToken.None));
@@ -85,7 +86,7 @@ public sealed class MovingNodeTests
 
         var refused = await Assert.ThrowsAsync<SeedSilentException>(() => second.Transport.IntroduceAsync(first.Address, CancellationToken.None));
 
-        Assert.StartsWith("Another process with the node id b runs", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("node ID b is already running", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]

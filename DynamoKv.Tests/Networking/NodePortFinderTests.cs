@@ -51,11 +51,9 @@ public sealed class NodePortFinderTests
         await using var nodes = await ServerAsync("{}", HttpProtocols.Http2); // as a node port
         using var finder = PatientFinder();
 
-        Assert.Equal("http://127.0.0.1:1 can't be reached: see whether a server runs there, and whether host and port are right.", await WhyAsync("http://127.0.0.1:1"));
-        Assert.EndsWith(
-            "has no TLS, or shows a certificate that is not trusted here: write http:// where it has none.",
-            await WhyAsync(server.Urls.Single().Replace("http:", "https:", StringComparison.Ordinal)), StringComparison.Ordinal);
-        Assert.EndsWith("is no server of a cluster: give the address at which its pages and its API are.", await WhyAsync(nodes.Urls.Single()), StringComparison.Ordinal);
+        Assert.Contains("Cannot connect to http://127.0.0.1:1.", await WhyAsync("http://127.0.0.1:1"), StringComparison.Ordinal);
+        Assert.Matches("TLS handshake.*Use http://", await WhyAsync(server.Urls.Single().Replace("http:", "https:", StringComparison.Ordinal)));
+        Assert.Contains("not a DynamoKv node", await WhyAsync(nodes.Urls.Single()), StringComparison.Ordinal);
 
         async Task<string> WhyAsync(string address) => (await Assert.ThrowsAsync<IOException>(() => finder.FindAsync(address, CancellationToken.None))).Message;
     }

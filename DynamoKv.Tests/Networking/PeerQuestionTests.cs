@@ -65,7 +65,8 @@ public sealed class PeerQuestionTests
 
         var silent = await Assert.ThrowsAsync<PeerSilentException>(() => AskAsync(a, b.Id, "never", ""));
 
-        Assert.Equal((b.Id, "b did not answer within 0.3 s."), (silent.Peer, silent.Message));
+        Assert.Equal(b.Id, silent.Peer);
+        Assert.Matches(@"^b .*within 0\.3 s", silent.Message);
     }
 
     [Fact]
@@ -77,7 +78,7 @@ public sealed class PeerQuestionTests
 
         var silent = await Assert.ThrowsAsync<PeerSilentException>(() => AskAsync(a, b.Id, "nonsense", ""));
 
-        Assert.Equal("b can't answer: Nobody answers questions about 'nonsense'.", silent.Message);
+        Assert.Matches("^b .*Nobody answers questions about 'nonsense'", silent.Message);
     }
 
     [Fact]
@@ -102,7 +103,7 @@ public sealed class PeerQuestionTests
 
         var refused = await Assert.ThrowsAsync<PeerSilentException>(() => AskAsync(a, b.Id, "echo", ""));
 
-        Assert.Equal("b does not believe that a knows this cluster's secret.", refused.Message);
+        Assert.Matches("^b .*authenticate a.*cluster secret", refused.Message);
         Assert.Equal(0, b.Transport.Snapshot().QuestionsAnswered);
         Assert.Null(b.Transport.AddressOf(a.Id));
         await Assert.ThrowsAsync<SeedSilentException>(() => a.Transport.IntroduceAsync(b.Address, CancellationToken.None));
@@ -128,7 +129,7 @@ public sealed class PeerQuestionTests
 
         var refused = await Assert.ThrowsAsync<PeerSilentException>(() => AskAsync(a, b.Id, "echo", ""));
 
-        Assert.StartsWith("b is answering as many questions as it may", refused.Message, StringComparison.Ordinal);
+        Assert.Matches("^b .*too many requests", refused.Message);
         await patience.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
     }

@@ -68,7 +68,7 @@ public sealed class TroubledPeerTests
         a.Send(Mute, 1);
 
         await Member.UntilAsync(() => a.Of(Mute).Dropped.Unreachable == 1, "the message to the mute one is dropped");
-        Assert.Contains("within 0.3 s", a.Of(Mute).Trouble, StringComparison.Ordinal);
+        Assert.Contains("timed out after 0.3 s", a.Of(Mute).Trouble, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -135,7 +135,7 @@ public sealed class TroubledPeerTests
         Assert.Equal(0, b.Transport.Snapshot().Malformed);
         await b.Inbox.ReadAsync();
 
-        Assert.Contains("does not understand", (await broken.RefusalAsync()).Detail, StringComparison.Ordinal);
+        Assert.Contains("could not parse", (await broken.RefusalAsync()).Detail, StringComparison.Ordinal);
         Assert.Equal((1, 1), (b.Transport.Snapshot().Malformed, b.Inbox.Count));
     }
 

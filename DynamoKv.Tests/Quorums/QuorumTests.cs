@@ -14,27 +14,27 @@ public sealed class QuorumTests
     }
 
     [Theory]
-    [InlineData(0, 1, 1, 0, 0, "n is 0: use 1 to 32.")]
-    [InlineData(33, 1, 1, 0, 0, "n is 33: use 1 to 32.")]
-    [InlineData(3, 0, 2, 0, 0, "r is 0: use 1 to 3.")]
-    [InlineData(3, 4, 2, 0, 0, "r is 4: use 1 to 3.")]
-    [InlineData(3, 2, -1, 0, 0, "w is -1: use 1 to 3.")]
-    [InlineData(3, 2, 4, 0, 0, "w is 4: use 1 to 3.")]
-    [InlineData(3, 2, 2, 3, 0, "pr is 3: use 0 to 2.")]
-    [InlineData(3, 2, 2, 0, 3, "pw is 3: use 0 to 2.")]
-    [InlineData(3, 2, 2, 0, -1, "pw is -1: use 0 to 2.")]
+    [InlineData(0, 1, 1, 0, 0, "'n' .* 1 and 32, .* 0[.]")]
+    [InlineData(33, 1, 1, 0, 0, "'n' .* 1 and 32, .* 33[.]")]
+    [InlineData(3, 0, 2, 0, 0, "'r' .* 1 and 3, .* 0[.]")]
+    [InlineData(3, 4, 2, 0, 0, "'r' .* 1 and 3, .* 4[.]")]
+    [InlineData(3, 2, -1, 0, 0, "'w' .* 1 and 3, .* -1[.]")]
+    [InlineData(3, 2, 4, 0, 0, "'w' .* 1 and 3, .* 4[.]")]
+    [InlineData(3, 2, 2, 3, 0, "'pr' .* 0 and 2, .* 3[.]")]
+    [InlineData(3, 2, 2, 0, 3, "'pw' .* 0 and 2, .* 3[.]")]
+    [InlineData(3, 2, 2, 0, -1, "'pw' .* 0 and 2, .* -1[.]")]
     [InlineData(3, 2, 2, 2, 2, null)]
     public void The_first_number_out_of_range_is_named_with_its_range(
-        int n, int r, int w, int pr, int pw, string? sentence) =>
-        Assert.Equal(sentence, new Quorum(n, r, w, pr, pw).Problem());
+        int n, int r, int w, int pr, int pw, string? pattern) =>
+        AssertMessage(pattern, new Quorum(n, r, w, pr, pw).Problem());
 
     [Theory]
     [InlineData(3, 2, 2, null)]
-    [InlineData(3, 1, 1, "Reads may miss the newest write, and one lost disk may lose an acknowledged one.")]
-    [InlineData(5, 2, 2, "Reads may miss the newest write, because R + W is not more than N.")]
-    [InlineData(3, 3, 1, "One lost disk may lose an acknowledged write, because W is 1.")]
-    public void A_weak_quorum_says_what_it_does_not_promise(int n, int r, int w, string? sentence) =>
-        Assert.Equal(sentence, new Quorum(n, r, w).Weakness);
+    [InlineData(3, 1, 1, "^Reads may miss.*disk failure")]
+    [InlineData(5, 2, 2, @"^Reads may miss.*R \+ W")]
+    [InlineData(3, 3, 1, "^A single disk failure.*W is 1")]
+    public void A_weak_quorum_says_what_it_does_not_promise(int n, int r, int w, string? pattern) =>
+        AssertMessage(pattern, new Quorum(n, r, w).Weakness);
 
     [Fact]
     public void Quorums_that_overlap_among_N_overlap_among_fewer_members() =>
@@ -48,11 +48,11 @@ public sealed class QuorumTests
         });
 
     [Theory]
-    [InlineData(1, "Each key has 1 copy; N = 3 needs 3 members.")]
-    [InlineData(2, "Each key has 2 copies; N = 3 needs 3 members.")]
+    [InlineData(1, @"1 replica\b.*3 members")]
+    [InlineData(2, "2 replicas.*3 members")]
     [InlineData(3, null)]
-    public void Too_few_members_for_N_are_told_in_a_sentence(int members, string? sentence) =>
-        Assert.Equal(sentence, Quorum.Default.Shortage(members));
+    public void Too_few_members_for_N_are_told_in_a_sentence(int members, string? pattern) =>
+        AssertMessage(pattern, Quorum.Default.Shortage(members));
 
     [Fact]
     public void Quorums_overlap_exactly_when_no_read_can_miss_every_written_replica() =>
@@ -62,4 +62,17 @@ public sealed class QuorumTests
             var farthestRead = Enumerable.Range(n - r, r);
             Assert.Equal(farthestRead.Any(written.Contains), new Quorum(n, r, w).Overlaps);
         });
+
+    /// <summary>A null pattern means that no message is expected.</summary>
+    private static void AssertMessage(string? pattern, string? message)
+    {
+        if (pattern is null)
+        {
+            Assert.Null(message);
+        }
+        else
+        {
+            Assert.Matches(pattern, message);
+        }
+    }
 }

@@ -52,7 +52,7 @@ public sealed class FirstRunTests : IDisposable
         var late = Visitor();
 
         Assert.Same(_bench.Main, late.Choose(null, isMoment: false));
-        Assert.Contains("The server holds its most runs already (2 beside main)", late.WhyShared, StringComparison.Ordinal);
+        Assert.Contains("server has reached its limit of 2 ", late.WhyShared, StringComparison.Ordinal);
     }
 
     private FirstRun Visitor(bool hasOthers = true) => new(_bench.Runs, new PageRuns(_bench.Runs, 4), new ServerReach(hasOthers));

@@ -10,8 +10,8 @@ namespace DynamoKv.Tests.Sessions;
 public sealed class FormerMemberTests
 {
     [Theory]
-    [InlineData(MemberPhase.Joined, "hears nothing of b", 1)]
-    [InlineData(MemberPhase.Removed, "has no trouble", 0)]
+    [InlineData(MemberPhase.Joined, "cannot reach b", 1)]
+    [InlineData(MemberPhase.Removed, "is healthy", 0)]
     public void Silence_is_told_only_of_members(MemberPhase phase, string sentence, int peers)
     {
         var said = Of((B, PeerStatus.Down, phase));

@@ -6,23 +6,23 @@ namespace DynamoKv.Tests.Sessions;
 
 public sealed class HealthSentenceTests
 {
-    private const string TooFew = "Default reads and writes do not work now: too few members for R = 2 and W = 2.";
+    private const string TooFew = "Too few members are reachable for reads and writes with the default quorums (R = 2, W = 2).";
 
     private static readonly NodeView Up =
         new(A, NodeCondition.Up, 1, null, ImmutableSortedDictionary<Key, SiblingSet>.Empty, []);
 
     [Theory]
-    [InlineData(PeerStatus.Up, "a is up with 0 keys and has no trouble.")]
-    [InlineData(PeerStatus.Suspect, "a is up with 0 keys; it hears nothing of b.")]
-    [InlineData(PeerStatus.Down, "a is up with 0 keys; it hears nothing of b.")]
-    [InlineData(PeerStatus.Unknown, "a is up with 0 keys; it has not heard of b yet.")]
+    [InlineData(PeerStatus.Up, "a is healthy (0 keys).")]
+    [InlineData(PeerStatus.Suspect, "a is up (0 keys). It cannot reach b.")]
+    [InlineData(PeerStatus.Down, "a is up (0 keys). It cannot reach b.")]
+    [InlineData(PeerStatus.Unknown, "a is up (0 keys). It has had no contact with b yet.")]
     public void What_the_failure_detector_says_is_a_trouble(PeerStatus status, string sentence) =>
         Assert.Equal(sentence, HealthSentence.Of(Up, Of((B, status, MemberPhase.Joined)), Instant.Zero));
 
     [Fact]
     public void Who_did_not_answer_just_now_is_named_before_the_failure_detector_knows_it() =>
         Assert.Equal(
-            "a is up with 0 keys; it has no answer from b yet.",
+            "a is up (0 keys). It is waiting for a response from b.",
             HealthSentence.Of(Up, Of((B, PeerStatus.Up, MemberPhase.Joined)), Instant.Zero, B));
 
     [Fact]
@@ -32,12 +32,12 @@ public sealed class HealthSentenceTests
         var picture = ClusterSnapshot.Before([A, B]);
         picture = picture with { Nodes = picture.Nodes.SetItem(A, Up).SetItem(B, Up with { Id = B, Suspects = [A] }) };
 
-        Assert.Equal("a is up with 0 keys; it is not heard by b.", HealthSentence.Of(bench.Main, picture, A, null, Instant.Zero));
+        Assert.Equal("a is up (0 keys). It is suspected by b.", HealthSentence.Of(bench.Main, picture, A, null, Instant.Zero));
     }
 
     [Fact]
     public void A_node_that_has_left_says_so() => Assert.Contains(
-        "it is no member any more, because it has left or was forgotten",
+        "has left the cluster",
         HealthSentence.Of(Up, Of((A, PeerStatus.Up, MemberPhase.Removed), (B, PeerStatus.Up, MemberPhase.Joined)), Instant.Zero),
         StringComparison.Ordinal);
 
@@ -53,14 +53,14 @@ public sealed class HealthSentenceTests
     [Theory]
     [InlineData(PeerStatus.Up, null)]
     [InlineData(PeerStatus.Suspect, null)]
-    [InlineData(PeerStatus.Down, "a hears 1 of 3 members, itself among them. " + TooFew)]
-    [InlineData(PeerStatus.Unknown, "a hears 1 of 3 members, itself among them. " + TooFew)]
+    [InlineData(PeerStatus.Down, "a can reach 1 of 3 members, including itself. " + TooFew)]
+    [InlineData(PeerStatus.Unknown, "a can reach 1 of 3 members, including itself. " + TooFew)]
     public void A_node_that_is_ready_says_what_fails_for_want_of_members(PeerStatus others, string? sentence) =>
         Assert.Equal(sentence, DefaultRequests.Problem(Of((B, others, MemberPhase.Joined), (C, others, MemberPhase.Joined))));
 
     [Fact]
     public void Who_has_missed_its_answers_is_not_asked_and_so_not_counted() => Assert.Equal(
-        "a hears 1 of 3 members, itself among them. " + TooFew,
+        "a can reach 1 of 3 members, including itself. " + TooFew,
         DefaultRequests.Problem(Of((B, PeerStatus.Suspect, MemberPhase.Joined), (C, PeerStatus.Suspect, MemberPhase.Joined)) with { Suspects = [B, C] }));
 
     [Theory]
@@ -79,11 +79,11 @@ public sealed class HealthSentenceTests
     [Fact]
     public void Reads_and_writes_fail_each_for_themselves()
     {
-        Assert.StartsWith("Default reads do", DefaultRequests.Problem(new Quorum(3, 3, 1), 2, 3), StringComparison.Ordinal);
-        Assert.StartsWith("Default writes do", DefaultRequests.Problem(new Quorum(3, 1, 3), 2, 3), StringComparison.Ordinal);
+        Assert.Matches(@"for reads with .*\(R = 3\)", DefaultRequests.Problem(new Quorum(3, 3, 1), 2, 3));
+        Assert.Matches(@"for writes with .*\(W = 3\)", DefaultRequests.Problem(new Quorum(3, 1, 3), 2, 3));
     }
 
     [Fact]
-    public void Members_that_are_being_filled_share_one_warning() => Assert.Equal(
-        "a, b may not have all of their keys yet: take no disk away until they are filled.", HealthSentence.Filling([A, B]));
+    public void Members_that_are_being_filled_share_one_warning() => Assert.Matches(
+        "^a, b are rebuilding.*Do not wipe", HealthSentence.Filling([A, B]));
 }

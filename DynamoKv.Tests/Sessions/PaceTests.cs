@@ -74,7 +74,7 @@ public sealed class PaceTests
 
         var refused = await Assert.ThrowsAsync<RunStoppedException>(() => own.SubmitAsync(null, SessionBench.Get("k"), CancellationToken.None));
 
-        Assert.Contains("limit of 1,000 log entries", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("limit of 1,000 events", refused.Message, StringComparison.Ordinal);
         Assert.False(refused.IsFollowed);
         Assert.NotNull(own.Fork(100).Controls); // its past is open to everybody
     }

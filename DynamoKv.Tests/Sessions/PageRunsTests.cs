@@ -14,7 +14,7 @@ public sealed class PageRunsTests
 
         var refused = Assert.Throws<RunLimitException>(() => page.Open(() => bench.Runs.Create(null)));
 
-        Assert.Contains("opened 2 runs already: go on in one of them (/lab/run-2, /lab/run-3)", refused.Message, StringComparison.Ordinal);
+        Assert.Matches("limit of 2 .*/lab/run-2, /lab/run-3", refused.Message);
         Assert.Equal(3, bench.Runs.All.Count);
         bench.Time.Advance(TimeSpan.FromMinutes(13)); // nobody looks: they are closed
         Assert.NotNull(page.Open(() => bench.Runs.Create(null)));

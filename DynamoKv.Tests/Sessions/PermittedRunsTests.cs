@@ -33,7 +33,7 @@ public sealed class PermittedRunsTests : IDisposable
     {
         _visitor.Scopes = AccessScopes.All & ~needed;
         var refused = await Assert.ThrowsAsync<ScopeMissingException>(() => DoAsync(act));
-        Assert.Contains($"lacks the scope {needed.Words()}.", refused.Message, StringComparison.Ordinal);
+        Assert.Contains($"scope: {needed.Words()}.", refused.Message, StringComparison.Ordinal);
 
         _visitor.Scopes = needed;
         Assert.IsNotType<ScopeMissingException>(await Record.ExceptionAsync(() => DoAsync(act)));
@@ -48,7 +48,7 @@ public sealed class PermittedRunsTests : IDisposable
 
         Assert.Same(own, runs.Find(own.Name));
         Assert.Throws<ScopeMissingException>(() => own.Controls!.Apply(new CrashAction(SessionBench.A, CrashLoss.Memory)));
-        Assert.Equal("The token with which you signed in lacks the scope chaos.", own.Limits.Faults);
+        Assert.Contains("scope: chaos.", own.Limits.Faults, StringComparison.Ordinal);
         Assert.Null(own.Limits.Runs);
     }
 

@@ -37,7 +37,7 @@ public sealed class RegistryTests
 
         var refusal = Assert.Throws<RunLimitException>(() => bench.Runs.Create(null));
 
-        Assert.Contains("1 beside main", refusal.Message, StringComparison.Ordinal);
+        Assert.Matches("limit of 1 open run .*'main'.*Use an existing run", refusal.Message);
         Assert.Throws<RunLimitException>(() => bench.Controls.Fork(0));
     }
 

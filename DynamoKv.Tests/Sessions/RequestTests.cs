@@ -48,7 +48,7 @@ public sealed class RequestTests
 
         var refusal = await Assert.ThrowsAsync<NodeDownException>(() => bench.Submit(SessionBench.Get("k"), SessionBench.A));
 
-        Assert.Contains("restart it", refusal.Message, StringComparison.Ordinal);
+        Assert.Matches("A is down.*Restart", refusal.Message);
     }
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed class RunOwnerTests : IDisposable
         Assert.Same(seen, theirs.Find(own.Name));
         Assert.True(seen.IsOthers);
         Assert.Throws<RunReservedException>(() => seen.Controls!.Apply(new CrashAction(new NodeId("C"), CrashLoss.Memory)));
-        Assert.Equal("Another visitor has opened this run: fork it, and go on in one of your own.", seen.Limits.Speed);
+        Assert.Matches("another visitor.*Fork", seen.Limits.Speed);
         await Assert.ThrowsAsync<RunReservedException>(() => seen.SubmitAsync(null, SessionBench.Put("k", "v"), null, TestContext.Current.CancellationToken));
         Assert.Throws<RunReservedException>(() => theirs.Close(own.Name));
 

@@ -34,7 +34,7 @@ public sealed class ScenarioSessionTests
 
         var plain = ScenarioRunner.RunToEnd(Small, 11);
         Assert.Equal(Instant.After(TimeSpan.FromSeconds(9)), session.Current.Playback.Now);
-        Assert.Contains("is over, after 9 s", session.Current.Playback.StoppedBecause, StringComparison.Ordinal);
+        Assert.Contains("ended after 9 s", session.Current.Playback.StoppedBecause, StringComparison.Ordinal);
         Assert.True(session.Current.Playback.IsOver); // nothing is wrong
         Assert.Equal(plain.Lines, session.LastEvent);
         Assert.Equal(plain.Verdicts.Select(verdict => verdict.ToString()), session.Verdicts.Select(verdict => verdict.ToString()));
@@ -98,7 +98,7 @@ public sealed class ScenarioSessionTests
 
         var windows = session.FaultWindows;
         Assert.Equal(2, windows.Length);
-        Assert.StartsWith("p1: a partition between", windows[0].What, StringComparison.Ordinal);
+        Assert.Matches("^p1: .*partition between A, B and C, D, E", windows[0].What);
         Assert.Equal((Instant.After(TimeSpan.FromSeconds(2)), true), (windows[0].From, windows[0].IsOpen));
         Assert.Equal("E is down", windows[1].What);
         Assert.Equal(session.ReadLog(windows[1].Line, 1)[0].At, windows[1].From);

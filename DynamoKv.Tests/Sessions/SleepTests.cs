@@ -89,7 +89,7 @@ public sealed class SleepTests
 
         bench.Time.Advance(TimeSpan.FromSeconds(10));
 
-        Assert.Contains("1,000 log entries", own.Current.Playback.StoppedBecause, StringComparison.Ordinal);
+        Assert.Contains("1,000 events", own.Current.Playback.StoppedBecause, StringComparison.Ordinal);
         Assert.False(own.Current.Playback.IsMoving);
         Assert.Throws<RunStoppedException>(() => own.Controls!.StepForward());
     }

@@ -20,7 +20,7 @@ public sealed class NearestWordTests
         Assert.Equal(meant, NearestWord.Find(unknown, known.Split(' ')));
 
     [Fact]
-    public void Without_a_near_one_all_are_named() => Assert.Equal("use n, r, w.", NearestWord.Advice("quorum", ["n", "r", "w"]));
+    public void Without_a_near_one_all_are_named() => Assert.Equal("Expected one of: n, r, w.", NearestWord.Advice("quorum", ["n", "r", "w"]));
 
     /// <summary>The table of distances grows with the length of both.</summary>
     [Fact]

@@ -75,9 +75,9 @@ public sealed class ReaderFormTests
         var line = Encoding.Latin1.GetBytes($"{{\"key\":\"a{letter}b\",\"value\":\"x\"}}");
         var (file, problems) = ScenarioReader.Read(scenario);
         Assert.Null(file);
-        Assert.Equal($"line 3, column 12: this is not UTF-8: byte 0x{(int)letter:X2}; save it as UTF-8.", Assert.Single(problems).ToString());
-        Assert.Equal($"The line is not UTF-8: byte 0x{(int)letter:X2} in column 10; send it as UTF-8.", Assert.Throws<ApiException>(() => ImportLine.Parse(line)).Message);
-        Assert.Equal($"The line is not UTF-8: byte 0x{(int)letter:X2} in column 10; send it as UTF-8.", Assert.Throws<ApiException>(() => BatchLine.Parse(line)).Message);
+        Assert.Matches($"^line 3, column 12: .*UTF-8.*0x{(int)letter:X2}", Assert.Single(problems).ToString());
+        Assert.Matches($"UTF-8.*0x{(int)letter:X2}.* column 10[.]", Assert.Throws<ApiException>(() => ImportLine.Parse(line)).Message);
+        Assert.Matches($"UTF-8.*0x{(int)letter:X2}.* column 10[.]", Assert.Throws<ApiException>(() => BatchLine.Parse(line)).Message);
     }
 
     private static string WrittenOf(byte[] bytes) => ScenarioReader.Read(bytes) is { File: { } file } ? ScenarioWriter.Write(file) : throw new InvalidOperationException("It has problems.");

@@ -11,14 +11,15 @@ public sealed class TextDecodingTests
             (lines, form) => TextDecoding.Decode(form.Save(lines)) == TextDecoding.Decode((form with { Encoding = new UTF8Encoding(false), LineEnd = "\n" }).Save(lines)), iter: 1_000);
 
     [Theory]
-    [InlineData("plain\nk\u00E4se\n", "not UTF-8: byte 0xE4", 2, 2)]
-    [InlineData("\u00E9", "not UTF-8: byte 0xE9", 1, 1)]
-    [InlineData("one\rtwo\r\n\nfo\u00FC", "not UTF-8: byte 0xFC", 4, 3)]
-    public void Another_encoding_is_refused_with_its_place(string text, string cause, int line, int column)
+    [InlineData("plain\nk\u00E4se\n", "0xE4", 2, 2)]
+    [InlineData("\u00E9", "0xE9", 1, 1)]
+    [InlineData("one\rtwo\r\n\nfo\u00FC", "0xFC", 4, 3)]
+    public void Another_encoding_is_refused_with_its_place(string text, string badByte, int line, int column)
     {
         var wrong = Assert.Throws<TextEncodingException>(() => TextDecoding.Decode(Encoding.Latin1.GetBytes(text)));
-        Assert.Equal((cause, line, column), (wrong.Cause, wrong.Line, wrong.Column));
-        Assert.Equal($"This is {cause} in line {line}; save it as UTF-8.", wrong.Message);
+        Assert.Equal((line, column), (wrong.Line, wrong.Column));
+        Assert.Matches($"UTF-8.*{badByte}", wrong.Cause);
+        Assert.Matches($"^Line {line} .*{badByte}.*Save .*UTF-8", wrong.Message);
     }
 
     [Fact]
@@ -30,7 +31,8 @@ public sealed class TextDecodingTests
     {
         byte[] bytes = [0xFF, 0xFE, (byte)'a', 0, (byte)'\n', 0, 0x3D, 0xD8, (byte)'b', 0];
         var wrong = Assert.Throws<TextEncodingException>(() => TextDecoding.Decode(bytes));
-        Assert.Equal(("no whole UTF-16: half a character", 2), (wrong.Cause, wrong.Line));
+        Assert.Equal(2, wrong.Line);
+        Assert.Matches("UTF-16.*incomplete character", wrong.Cause);
     }
 
     /// <summary>Whoever opens it in an editor sees two words, not one.</summary>

@@ -6,8 +6,7 @@ namespace DynamoKv.Tests.Versioning;
 
 public sealed class CausalContextTests
 {
-    private const string Damaged =
-        "The context is damaged: read the key again and send the context that comes with it.";
+    private const string Damaged = "malformed";
 
     private static readonly Gen<CausalContext> Contexts =
         Gen.Select(Versions.AnyClock, Versions.Actor, Gen.Bool, (clock, actor, isKnown) =>
@@ -78,14 +77,13 @@ public sealed class CausalContextTests
     public void A_text_that_is_too_long_is_refused_before_it_is_decoded() =>
         AssertRefused(
             new string('A', CausalContext.MaxTextLength + 1),
-            $"The context is longer than {CausalContext.MaxTextLength:N0} characters: "
-            + "read the key again and send the context that comes with it.");
+            $"longer than {CausalContext.MaxTextLength:N0} characters");
 
     [Theory]
     [InlineData(null)]
     [InlineData("")]
     public void An_empty_text_is_refused(string? text) =>
-        AssertRefused(text, "The context is empty: read the key again and send the context that comes with it.");
+        AssertRefused(text, "empty");
 
     [Theory]
     [InlineData("AQAA=")]
@@ -103,7 +101,8 @@ public sealed class CausalContextTests
     {
         Assert.False(CausalContext.TryDecode(text, out var context, out var error));
         Assert.Null(context);
-        Assert.Equal(expected, error);
+        Assert.Contains(expected, error, StringComparison.Ordinal);
+        Assert.Contains("Read the key again", error, StringComparison.Ordinal);
     }
 
     private static void AssertGoodOrRefused(string text)

@@ -62,7 +62,7 @@ public sealed class SessionComparisonTests : IDisposable
 
         Assert.Equal(4, plots.Length);
         Assert.All(plots, plot => Assert.Equal(Halves(plot, one.Name), Halves(plot, other.Name)));
-        var done = plots[2].Lines.Where(line => line.Name.EndsWith(": done", StringComparison.Ordinal)).ToArray();
+        var done = plots[2].Lines.Where(line => line.Name.EndsWith(": succeeded", StringComparison.Ordinal)).ToArray();
         Assert.All(done, line => Assert.Contains(line.Points, point => point.Y > 0));
         Assert.NotEqual(done[0].Points, done[1].Points);
     }

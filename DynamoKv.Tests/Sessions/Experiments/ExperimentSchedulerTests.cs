@@ -95,7 +95,7 @@ public sealed class ExperimentSchedulerTests : IDisposable
     public async Task What_is_more_than_the_desk_may_hold_is_refused_or_the_oldest_goes()
     {
         using var small = new ExperimentScheduler(_store, TimeProvider.System, new ExperimentLimits { MaxWaiting = 2, MaxKept = 1, MaxParts = 3 });
-        Assert.Contains("3 are the most", Assert.Throws<ExperimentRefusedException>(() => small.Start("availability-tails", ExperimentKind.Published, "Quick")).Message, StringComparison.Ordinal);
+        Assert.Contains("limit is 3.", Assert.Throws<ExperimentRefusedException>(() => small.Start("availability-tails", ExperimentKind.Published, "Quick")).Message, StringComparison.Ordinal);
         var first = small.Start("figure-3", ExperimentKind.Published, "Quick");
         small.Start("figure-3", ExperimentKind.Published, "Quick");
         Assert.True(Assert.Throws<ExperimentRefusedException>(() => small.Start("figure-3", ExperimentKind.Published, "Quick")).IsForNow);

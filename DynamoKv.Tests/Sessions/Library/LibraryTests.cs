@@ -84,14 +84,14 @@ public sealed class LibraryTests : IDisposable
     [Fact]
     public void A_text_that_is_too_long_and_a_scenario_too_many_are_refused()
     {
-        Assert.Contains("at most", Assert.Throws<NotSavedException>(() => Saved.Save(Text("long") + new string('#', SavedScenarios.MaxTextLength), false)).Message, StringComparison.Ordinal);
+        Assert.Contains("limit is 32,000", Assert.Throws<NotSavedException>(() => Saved.Save(Text("long") + new string('#', SavedScenarios.MaxTextLength), false)).Message, StringComparison.Ordinal);
         Directory.CreateDirectory(Path.Combine(_folder, "scenarios"));
         foreach (var number in Enumerable.Range(0, SavedScenarios.MaxCount))
         {
             File.WriteAllText(Path.Combine(_folder, "scenarios", $"s{number}.yaml"), "dynamokv: 1");
         }
 
-        Assert.Contains("no more", Assert.Throws<NotSavedException>(() => Saved.Save(Text("one-more"), mayReplace: false)).Message, StringComparison.Ordinal);
+        Assert.Contains($"limit of {SavedScenarios.MaxCount} saved", Assert.Throws<NotSavedException>(() => Saved.Save(Text("one-more"), mayReplace: false)).Message, StringComparison.Ordinal);
     }
 
     [Fact]

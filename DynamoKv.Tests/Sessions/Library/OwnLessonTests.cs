@@ -50,9 +50,9 @@ public sealed class OwnLessonTests : IDisposable
     public void What_is_wrong_too_long_or_one_too_many_is_refused_and_nothing_is_lost()
     {
         var library = Library;
-        Assert.Contains("not right yet: line 1", Refused(() => library.Save("dynamokv_lesson: 1\nid: torn\nnumbre: 3\n", replaced: null)), StringComparison.Ordinal);
-        Assert.Contains("at most", Refused(() => library.Save(Text("long") + new string('#', SavedScenarios.MaxTextLength), replaced: null)), StringComparison.Ordinal);
-        Assert.Contains("download", Refused(() => LessonLibrary.Standard.Save(Text("nowhere"), replaced: null)), StringComparison.Ordinal);
+        Assert.Contains("invalid: line 1,", Refused(() => library.Save("dynamokv_lesson: 1\nid: torn\nnumbre: 3\n", replaced: null)), StringComparison.Ordinal);
+        Assert.Contains("limit is 32,000", Refused(() => library.Save(Text("long") + new string('#', SavedScenarios.MaxTextLength), replaced: null)), StringComparison.Ordinal);
+        Assert.Contains("Download", Refused(() => LessonLibrary.Standard.Save(Text("nowhere"), replaced: null)), StringComparison.Ordinal);
 
         Directory.CreateDirectory(Path.Combine(_folder, "lessons"));
         foreach (var number in Enumerable.Range(0, LessonLibrary.MaxOwn))
@@ -60,7 +60,7 @@ public sealed class OwnLessonTests : IDisposable
             File.WriteAllText(Path.Combine(_folder, "lessons", $"l{number}.yaml"), "dynamokv_lesson: 1");
         }
 
-        Assert.Contains("no more", Refused(() => Library.Save(Text("one-more"), replaced: null)), StringComparison.Ordinal);
+        Assert.Contains($"limit of {LessonLibrary.MaxOwn} saved", Refused(() => Library.Save(Text("one-more"), replaced: null)), StringComparison.Ordinal);
         Assert.Equal(LessonLibrary.MaxOwn, Library.All.Count(entry => entry.IsOwn));
     }
 

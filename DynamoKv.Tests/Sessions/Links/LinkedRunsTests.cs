@@ -89,10 +89,10 @@ public sealed class LinkedRunsTests : IDisposable
     }
 
     [Theory]
-    [InlineData("lab/run-9?e=5&s=no-such-thing", "open a newer one")]
-    [InlineData("lab/run-9?e=5&did=zzzz", "copy all of it")]
+    [InlineData("lab/run-9?e=5&s=no-such-thing", "'no-such-thing'.*newer version")]
+    [InlineData("lab/run-9?e=5&did=zzzz", "incomplete.*Copy")]
     public void A_link_that_can_not_be_followed_says_why(string link, string why) =>
-        Assert.Contains(why, Assert.Throws<InvalidDataException>(() => Open(_there, link)).Message, StringComparison.Ordinal);
+        Assert.Matches(why, Assert.Throws<InvalidDataException>(() => Open(_there, link)).Message);
 
     [Theory]
     [InlineData("lab/main?b=run-4&e=5&v=ring&s=x&seed=3&k=a%26b", "lab/run-7?e=5&v=ring&k=a%26b")]

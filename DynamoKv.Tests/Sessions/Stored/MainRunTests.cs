@@ -85,8 +85,8 @@ public sealed class MainRunTests
         using var next = new SessionBench(Patient, new RunArchive(database));
 
         var old = Assert.Single(next.Runs.StoredRuns!.All);
-        Assert.Contains($"{StoredRuns.NameOf(old.Id)} among the runs, and a new one has begun", next.Main.BegunBecause, StringComparison.Ordinal);
-        Assert.Contains("engine 0.9.0", next.Main.BegunBecause, StringComparison.Ordinal);
+        Assert.Matches($"new cluster.*{StoredRuns.NameOf(old.Id)} .*could not be restored", next.Main.BegunBecause);
+        Assert.Contains("version 0.9.0", next.Main.BegunBecause, StringComparison.Ordinal);
         Assert.IsType<ClientResponse.Written>(await next.Time.AdvanceUntil(next.Submit(SessionBench.Put("k", "new"))));
         Assert.Equal(lines, Lines(next.Runs.Open(old.Id)));
     }
@@ -103,7 +103,7 @@ public sealed class MainRunTests
         using var next = new SessionBench(Patient with { Seed = 7 }, new RunArchive(database));
 
         Assert.Equal(7UL, next.Main.Seed);
-        Assert.Contains("started with seed 7", next.Main.BegunBecause, StringComparison.Ordinal);
+        Assert.Matches("seed 7,.*stored-1 ", next.Main.BegunBecause);
     }
 
     [Slow]
@@ -120,7 +120,7 @@ public sealed class MainRunTests
         using var next = new SessionBench(Patient with { ReturnPatience = TimeSpan.Zero }, new RunArchive(database));
         var back = Assert.IsType<ReturningRun>(next.Main);
         var refused = await Assert.ThrowsAsync<RunReturningException>(() => next.Submit(SessionBench.Get("k")));
-        Assert.Contains("brought back with all its keys", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("Restoring the cluster", refused.Message, StringComparison.Ordinal);
         Assert.True(refused.Rest >= TimeSpan.FromSeconds(1));
         Assert.Throws<RunReturningException>(() => next.Main.Rows);
 
@@ -143,7 +143,7 @@ public sealed class MainRunTests
         back.GiveUp();
         await SessionBench.Soon(back.Returned);
 
-        Assert.Contains("was left: it is stored-", next.Main.BegunBecause, StringComparison.Ordinal);
+        Assert.Matches("canceled.*stored-", next.Main.BegunBecause);
         Assert.Equal(Instant.Zero, next.Main.Now);
     }
 
@@ -159,8 +159,8 @@ public sealed class MainRunTests
 
         Assert.NotSame(old, bench.Main);
         Assert.Same(bench.Main, bench.Runs.Find(RunRegistry.MainName));
-        Assert.Contains("limit of 2,000 log entries", bench.Main.BegunBecause, StringComparison.Ordinal);
-        Assert.Contains("stored-1 among the runs", bench.Main.BegunBecause, StringComparison.Ordinal);
+        Assert.Contains("limit of 2,000 events", bench.Main.BegunBecause, StringComparison.Ordinal);
+        Assert.Contains("stored-1 ", bench.Main.BegunBecause, StringComparison.Ordinal);
         Assert.True(Assert.Throws<RunStoppedException>(() => controls.Apply(new CrashAction(SessionBench.A, CrashLoss.Memory))).IsFollowed);
         Assert.NotEmpty(old.ReadLog(1, 10)); // whoever looks at its past goes on looking
         Assert.IsType<ClientResponse.Written>(await bench.Time.AdvanceUntil(bench.Submit(SessionBench.Put("k", "new"))));

@@ -6,6 +6,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Components.Runs;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Sessions.Stored;
 
 namespace DynamoKv.Tests.Sessions.Stored;
@@ -81,7 +82,7 @@ public sealed class StoredRunTests
         Assert.Equal(session.Figures, stored.Figures);
         Assert.Equal(stored.Events, stored.Recorded);
         var again = bench.Runs.Open(stored.Id);
-        Assert.Contains("is over", again.Current.Playback.StoppedBecause, StringComparison.Ordinal);
+        Assert.Contains("scenario ended", again.Current.Playback.StoppedBecause, StringComparison.Ordinal);
         Assert.Equal(session.Verdicts.Single().ToString(), again.Verdicts.Single().ToString());
     }
 
@@ -95,12 +96,12 @@ public sealed class StoredRunTests
 
         Assert.Equal(RunLines.MaxLines, stored.Recorded);
         Assert.True(stored.Events > RunLines.MaxLines, $"{stored.Events} events");
-        Assert.Contains("Recorded are its first 200,000 events", RunLine.Of(stored).State, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(RunsText.RecordedPart, RunLines.MaxLines), RunLine.Of(stored).State, StringComparison.Ordinal);
         Assert.Equal(RunLines.MaxLines, bench.Runs.StoredRuns!.LogOf(stored.Id).Count());
 
         database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'of another engine'"));
         var shown = bench.Runs.Open(stored.Id);
-        Assert.Contains("Recorded are the first 200,000 of", shown.Limits.Runs, StringComparison.Ordinal);
+        Assert.Contains("first 200,000 of", shown.Limits.Runs, StringComparison.Ordinal);
         Assert.Equal(RunLines.MaxLines, shown.LastEvent);
     }
 
@@ -161,7 +162,7 @@ public sealed class StoredRunTests
         var shown = bench.Runs.Open(id);
 
         Assert.Null(shown.Controls);
-        Assert.Contains("simulated by engine 0.9.0", shown.Limits.Runs, StringComparison.Ordinal);
+        Assert.Contains("engine version 0.9.0", shown.Limits.Runs, StringComparison.Ordinal);
         Assert.Equal(lines, Lines(shown));
         Assert.Equal(session.Current.Head.EventNumber, shown.SnapshotAt(long.MaxValue).EventNumber);
         Assert.Equal(session.EventAt(Instant.After(TimeSpan.FromSeconds(1))), shown.EventAt(Instant.After(TimeSpan.FromSeconds(1))));

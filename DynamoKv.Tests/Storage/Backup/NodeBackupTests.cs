@@ -168,20 +168,20 @@ public sealed class NodeBackupTests : IDisposable
     }
 
     [Theory]
-    [InlineData(0, "{\"dynamokv_backup\":2,\"node\":\"node-a\",\"incarnation\":0,\"keys\":3}", 1, "has format 2")]
-    [InlineData(0, "{\"dynamokv_backup\":1,\"node\":\"node-b\",\"incarnation\":0,\"keys\":3}", 1, "is the backup of node 'node-b', not of 'node-a'")]
-    [InlineData(0, "{\"colour\":1}", 1, "does not say that this is a backup")]
+    [InlineData(0, "{\"dynamokv_backup\":2,\"node\":\"node-a\",\"incarnation\":0,\"keys\":3}", 1, "format version 2")]
+    [InlineData(0, "{\"dynamokv_backup\":1,\"node\":\"node-b\",\"incarnation\":0,\"keys\":3}", 1, "'node-b', not 'node-a'")]
+    [InlineData(0, "{\"colour\":1}", 1, "header does not identify")]
     [InlineData(0, "{\"dynamokv_backup\":1,\"node\":\"node-a\",\"incarnation\":-1,\"keys\":3}", 1, "'incarnation'")]
     [InlineData(0, "{\"dynamokv_backup\":1,\"node\":\"node-a\",\"incarnation\":0,\"keys\":3,\"timestamp\":\"now\"}", 1, "'timestamp'")]
-    [InlineData(1, "garbage", 2, "no JSON")]
-    [InlineData(1, "[]", 2, "no JSON object")]
+    [InlineData(1, "garbage", 2, "not valid JSON")]
+    [InlineData(1, "[]", 2, "not a JSON object")]
     [InlineData(2, "{\"key\":\"\",\"versions\":\"\",\"checksum\":\"\"}", 3, "The key is empty")]
-    [InlineData(2, "{\"key\":\"a\",\"versions\":\"\",\"checksum\":\"\"}", 3, "not in order")]
-    [InlineData(2, "{\"key\":\"\\ud800\",\"versions\":\"\",\"checksum\":\"\"}", 3, "no text")]
-    [InlineData(2, "{\"key\":\"zz\",\"versions\":\"?\",\"checksum\":\"\"}", 3, "no base64")]
-    [InlineData(2, "{\"key\":\"zz\",\"versions\":\"AQA=\",\"checksum\":\"0000000000000000\"}", 3, "checksum is wrong")]
-    [InlineData(4, "{\"rows\":2,\"digest\":\"\"}", 5, "counts 2 rows and 3 stand before it")]
-    [InlineData(4, "{\"rows\":3,\"digest\":\"00\"}", 5, "digest over all lines is wrong")]
+    [InlineData(2, "{\"key\":\"a\",\"versions\":\"\",\"checksum\":\"\"}", 3, "'a' is out of order")]
+    [InlineData(2, "{\"key\":\"\\ud800\",\"versions\":\"\",\"checksum\":\"\"}", 3, "field 'key'")]
+    [InlineData(2, "{\"key\":\"zz\",\"versions\":\"?\",\"checksum\":\"\"}", 3, "Base64")]
+    [InlineData(2, "{\"key\":\"zz\",\"versions\":\"AQA=\",\"checksum\":\"0000000000000000\"}", 3, "checksum mismatch")]
+    [InlineData(4, "{\"rows\":2,\"digest\":\"\"}", 5, "2 rows, but the backup contains 3")]
+    [InlineData(4, "{\"rows\":3,\"digest\":\"00\"}", 5, "digest does not match")]
     public void A_changed_line_is_named_and_nothing_is_restored(int index, string line, long number, string reason)
     {
         Fill(3);
@@ -197,7 +197,7 @@ public sealed class NodeBackupTests : IDisposable
         var lines = Save();
         for (var length = 0; length < lines.Count; length++)
         {
-            AssertRefused(lines[..length], length + 1, "cut off");
+            AssertRefused(lines[..length], length + 1, "truncated");
         }
     }
 
@@ -206,8 +206,8 @@ public sealed class NodeBackupTests : IDisposable
     {
         Fill(3);
         var lines = Save();
-        AssertRefused([.. lines[..2], .. lines[3..]], 4, "counts 3 rows and 2 stand before it");
-        AssertRefused([.. lines, lines[1]], 6, "follows the end");
+        AssertRefused([.. lines[..2], .. lines[3..]], 4, "3 rows, but the backup contains 2");
+        AssertRefused([.. lines, lines[1]], 6, "after the backup's footer");
     }
 
     [Fact]

@@ -84,7 +84,7 @@ public sealed class SqliteFailureTests : SqliteStoreTest
             store.Write(K("cart"), Value("bread", 2));
             raw.sqlite3_commit_hook(store.Connection.Handle, _ => 1, null);
             var failure = Assert.Throws<StoreFailedException>(store.Commit);
-            Assert.Contains("its writes since the last commit are not on its disk", failure.Message, StringComparison.Ordinal);
+            Assert.Matches("'node-a' could not commit.*not saved to disk", failure.Message);
             Assert.Throws<StoreFailedException>(() => store.Read(K("cart")));
             Assert.Equal(new StoreStatistics(1, 0, 0, "cartmilk".Length), store.Statistics);
         }

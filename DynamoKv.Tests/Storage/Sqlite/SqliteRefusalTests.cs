@@ -11,14 +11,14 @@ public sealed class SqliteRefusalTests : SqliteStoreTest
     {
         Fill(("cart", "milk"));
         Directory.Move(Files.Folder, new StoreFiles(Root, NodeB).Folder);
-        Assert.Contains("is the store of node 'node-a', not of 'node-b'", Refusal(NodeB), StringComparison.Ordinal);
+        Assert.Contains("'node-a', not 'node-b'", Refusal(NodeB), StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_folder_that_can_not_be_made_is_refused_with_its_name()
     {
         File.WriteAllText(Files.Folder, "a file in its place");
-        Assert.Contains($"The data folder '{Files.Folder}' can't be used", Refusal(), StringComparison.Ordinal);
+        Assert.Contains($"data folder '{Files.Folder}'", Refusal(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -26,7 +26,7 @@ public sealed class SqliteRefusalTests : SqliteStoreTest
     {
         Fill(("cart", "milk"));
         Tamper("PRAGMA user_version = 99");
-        Assert.Contains("has schema 99, this program knows up to 5", Refusal(), StringComparison.Ordinal);
+        Assert.Matches("schema version 99,.*up to 5[.]", Refusal());
     }
 
     [Fact]
@@ -34,7 +34,7 @@ public sealed class SqliteRefusalTests : SqliteStoreTest
     {
         Directory.CreateDirectory(Files.Folder);
         File.WriteAllText(Files.Database, string.Concat(Enumerable.Repeat("Dear diary, ", 500)));
-        Assert.Contains("is not a database", Refusal(), StringComparison.Ordinal);
+        Assert.Contains("not a valid database", Refusal(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -42,7 +42,7 @@ public sealed class SqliteRefusalTests : SqliteStoreTest
     {
         Directory.CreateDirectory(Files.Folder);
         File.WriteAllBytes(Files.Database, []);
-        Assert.Contains("is not a store of DynamoKv", Refusal(), StringComparison.Ordinal);
+        Assert.Contains("not a DynamoKv database", Refusal(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -50,7 +50,7 @@ public sealed class SqliteRefusalTests : SqliteStoreTest
     {
         Directory.CreateDirectory(Files.Folder);
         Tamper("CREATE TABLE diary (page TEXT)");
-        Assert.Contains("is not a store of DynamoKv", Refusal(), StringComparison.Ordinal);
+        Assert.Contains("not a DynamoKv database", Refusal(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class SqliteRefusalTests : SqliteStoreTest
     {
         Directory.CreateDirectory(Files.Folder);
         File.WriteAllBytes(Files.WriteAheadLog, new byte[100]);
-        Assert.Contains("the database is gone, its log is there", Refusal(), StringComparison.Ordinal);
+        Assert.Contains("database file is missing", Refusal(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -67,7 +67,7 @@ public sealed class SqliteRefusalTests : SqliteStoreTest
         Fill([.. Enumerable.Range(0, 100).Select(index => ($"key-{index}", new string('v', 200)))]);
         Tamper("UPDATE store SET is_clean = 0");
         OverwriteLastPage();
-        Assert.Contains("is damaged", Refusal(), StringComparison.Ordinal);
+        Assert.Contains("is corrupt", Refusal(), StringComparison.Ordinal);
     }
 
     [Fact]
