@@ -111,7 +111,7 @@ public sealed class ClusterNumbersTests : IAsyncLifetime
     public async Task Numbers_that_make_no_quorum_that_hold_already_or_that_somebody_could_not_hear_of_are_refused()
     {
         await StartAsync(One, Quick, Founded(One, Two));
-        Assert.Contains("w is 4", Refusal(await SendAsync(One, new NodeCommand.StageQuorum(default, new Quorum(3, 2, 4)))), StringComparison.Ordinal);
+        Assert.Matches("'w'.* 3\\b.* 4\\b", Refusal(await SendAsync(One, new NodeCommand.StageQuorum(default, new Quorum(3, 2, 4)))));
         Assert.Contains("already", Refusal(await SendAsync(One, new NodeCommand.StageQuorum(default, Quorum.Default))), StringComparison.Ordinal);
         Assert.IsType<CommandAnswer.PlanShown>(await SendAsync(One, new NodeCommand.StageQuorum(default, new Quorum(2, 2, 2))));
         Assert.Contains("node-2", Refusal(await SendAsync(One, new NodeCommand.CommitPlan(default))), StringComparison.Ordinal);

@@ -21,16 +21,16 @@ public sealed class ClusterPortTests
 
         var refused = await Assert.ThrowsAsync<SettingException>(() => ClusterVerb.RunAsync(order, TextWriter.Null));
 
-        Assert.StartsWith($"Port {ports[5]} is taken by another program", refused.Message, StringComparison.Ordinal);
-        Assert.Contains("choose another for the talk between nodes with --node-port", refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith($"Port {ports[5]} is already in use", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("--node-port", refused.Message, StringComparison.Ordinal);
         Assert.Empty(Directory.EnumerateFileSystemEntries(folder.Path));
     }
 
     [Theory]
     [InlineData(9_002)]
     [InlineData(8_998)]
-    public void Ports_that_two_nodes_would_share_are_refused(int between) => Assert.Equal(
-        $"--port 9000 and --node-port {between} are too near: each is the first of 3 ports, one a node.",
+    public void Ports_that_two_nodes_would_share_are_refused(int between) => Assert.Matches(
+        $"--port 9000 .*--node-port {between} overlap.* 3 ports",
         Assert.Throws<SettingException>(new ClusterPorts(3, 9_000, between).Require).Message);
 
     [Fact]

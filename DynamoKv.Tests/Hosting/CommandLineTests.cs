@@ -14,8 +14,8 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public void Words_for_a_node_are_refused_without_the_verb() => Assert.Equal(
-        "'--seeds' is for a node of a real cluster: write 'node' before it, or see --help.",
+    public void Words_for_a_node_are_refused_without_the_verb() => Assert.Matches(
+        "'--seeds'.*'node' command.*--help",
         Assert.Throws<SettingException>(() => CommandLine.Read(["--port", "81", "--seeds=http://127.0.0.1:8081"])).Message);
 
     [Fact]
@@ -73,37 +73,37 @@ public sealed class CommandLineTests
     }
 
     [Theory]
-    [InlineData("cluster --nodes 0", "--nodes is '0': it must be a whole number from 1 to 20")]
-    [InlineData("cluster --port 65535", "a whole number from 1 to 65533")]
-    [InlineData("node --name x", "does not know '--name': see node --help")]
-    [InlineData("node x", "does not know 'x'")]
-    [InlineData("node --id", "needs a value after --id")]
-    [InlineData("node --id --port 81", "needs a value after --id")]
-    [InlineData("cluster --seeds http://127.0.0.1:1", "'cluster' does not know '--seeds'")]
-    [InlineData("fly", "There is no command 'fly'")]
-    [InlineData("rnu", "There is no command 'rnu': did you mean run?")]
-    [InlineData("node --sedes x", "does not know '--sedes': did you mean --seeds?")]
+    [InlineData("cluster --nodes 0", "'0' for --nodes. Expected an integer from 1 to 20")]
+    [InlineData("cluster --port 65535", "from 1 to 65533")]
+    [InlineData("node --name x", "'--name'. See 'dynamokv node --help'")]
+    [InlineData("node x", "Unexpected argument 'x'")]
+    [InlineData("node --id", "--id requires a value")]
+    [InlineData("node --id --port 81", "--id requires a value")]
+    [InlineData("cluster --seeds http://127.0.0.1:1", "'--seeds'. See 'dynamokv cluster --help'")]
+    [InlineData("fly", "'fly'. Available commands: node, cluster")]
+    [InlineData("rnu", "'rnu'. Did you mean 'run'?")]
+    [InlineData("node --sedes x", "'--sedes'. Did you mean '--seeds'?")]
     public void A_wrong_word_is_one_sentence_that_says_what_there_is(string words, string sentence) => Assert.Contains(
         sentence, Assert.Throws<SettingException>(() => CommandLine.Read(words.Split(' '))).Message, StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("nod --id x", "did you mean node?")]
-    [InlineData("clsuter", "did you mean cluster?")]
-    [InlineData("8081", "write --port 8081 to start the simulator there, or node --id <name> --port 8081")]
-    [InlineData("--node-id node-1", "There is no switch '--node-id': a node of a real cluster is started by 'node --id ...'")]
+    [InlineData("nod --id x", "Did you mean 'node'?")]
+    [InlineData("clsuter", "Did you mean 'cluster'?")]
+    [InlineData("8081", "'--port 8081'. To start a real node, use 'node --id <name> --port 8081'")]
+    [InlineData("--node-id node-1", "'--node-id'. To start a real node, use 'node --id ...'")]
     [InlineData("--seed-node http://127.0.0.1:1", "'node --seeds ...'")]
-    [InlineData("--prot 81", "did you mean --port?")]
-    [InlineData("--data-dir here", "write --data")]
-    [InlineData("--Quorum:N=2", "did you mean --DynamoKv:Quorum:N?")]
-    [InlineData("--DynamKv:Quorum:N=2", "did you mean --DynamoKv:Quorum:N?")]
-    [InlineData("data=here", "did you mean --data?")]
-    [InlineData("--fly", "There is no switch '--fly': see --help")]
-    [InlineData("--port 81 node", "'node' has to be the first word")]
-    [InlineData("--port", "--port needs a value")]
-    [InlineData("node --node-id x", "'node' does not know '--node-id': write --id.")]
-    [InlineData("node --id x --seed-node http://127.0.0.1:1", "write --seeds.")]
-    [InlineData("node --id x --sedes http://127.0.0.1:1", "did you mean --seeds?")]
-    [InlineData("node --id x --Quorum:N=2", "did you mean --DynamoKv:Quorum:N?")]
+    [InlineData("--prot 81", "Did you mean '--port'?")]
+    [InlineData("--data-dir here", "Use '--data' instead")]
+    [InlineData("--Quorum:N=2", "Did you mean '--DynamoKv:Quorum:N'?")]
+    [InlineData("--DynamKv:Quorum:N=2", "Did you mean '--DynamoKv:Quorum:N'?")]
+    [InlineData("data=here", "Did you mean '--data'?")]
+    [InlineData("--fly", "'--fly'. See 'dynamokv --help'")]
+    [InlineData("--port 81 node", "'node' must be the first argument")]
+    [InlineData("--port", "--port requires a value")]
+    [InlineData("node --node-id x", "'--node-id'. Use '--id' instead")]
+    [InlineData("node --id x --seed-node http://127.0.0.1:1", "Use '--seeds' instead")]
+    [InlineData("node --id x --sedes http://127.0.0.1:1", "Did you mean '--seeds'?")]
+    [InlineData("node --id x --Quorum:N=2", "Did you mean '--DynamoKv:Quorum:N'?")]
     public void A_word_that_a_start_does_not_know_is_refused_with_the_right_one(string words, string sentence) => Assert.Contains(
         sentence, Assert.Throws<SettingException>(() => CommandLine.Read(words.Split(' '))).Message, StringComparison.Ordinal);
 

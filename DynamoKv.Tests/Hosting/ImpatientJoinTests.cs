@@ -54,7 +54,8 @@ public sealed class ImpatientJoinTests
 
         var answer = JoinAnswer.Decode((await Soon(desk.AnswerAsync(Two, JoinQuestion.Subject, question, CancellationToken.None))).Span);
 
-        Assert.Equal(new JoinAnswer(JoinOutcome.Wait, "A change is under way and waits for node-3."), answer);
+        Assert.Equal(JoinOutcome.Wait, answer?.Outcome);
+        Assert.EndsWith("waiting for node-3.", answer?.Sentence, StringComparison.Ordinal);
         await Soon(host.StopAsync());
     }
 

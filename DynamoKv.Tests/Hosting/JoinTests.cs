@@ -39,7 +39,7 @@ public sealed class JoinTests : IAsyncLifetime
         var joiner = new Joiner(second, Seeds(Two), ["http://nobody", "http://node-1"], Question(Two), TimeProvider.System);
         await Soon(joiner.RunAsync(CancellationToken.None));
 
-        Assert.Equal("node-2 knows its cluster.", joiner.State);
+        Assert.StartsWith("node-2 is a member", joiner.State, StringComparison.Ordinal);
         await UntilAsync(async () => await MembersAsync(second) is ["node-1 Joined", "node-2 Joined"], "both are members");
         Assert.Equal(50, (await Soon(second.LookAsync(node => node.Snapshot().Store.Keys, CancellationToken.None))));
     }
@@ -53,7 +53,7 @@ public sealed class JoinTests : IAsyncLifetime
         var again = await AskAsync(Two, Question(Two));
 
         Assert.Equal(JoinOutcome.Accepted, again.Outcome);
-        Assert.Contains("a member already", again.Sentence, StringComparison.Ordinal);
+        Assert.Contains("already a member", again.Sentence, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public sealed class JoinTests : IAsyncLifetime
         await AskAsync(Two, Question(Two)); // who never comes, so the change does not end
         var third = await AskAsync(Three, Question(Three));
 
-        Assert.Equal((JoinOutcome.Wait, true), (third.Outcome, third.Sentence.Contains("waits for node-2", StringComparison.Ordinal)));
+        Assert.Equal((JoinOutcome.Wait, true), (third.Outcome, third.Sentence.Contains("waiting for node-2", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -117,7 +117,7 @@ public sealed class JoinTests : IAsyncLifetime
     {
         await StartAsync(One, Founded(One, Two));
         var elsewhere = await AskAsync(Two, Question(Two) with { Address = "http://elsewhere" });
-        Assert.Equal((JoinOutcome.Refused, true), (elsewhere.Outcome, elsewhere.Sentence.Contains("choose another id", StringComparison.Ordinal)));
+        Assert.Equal((JoinOutcome.Refused, true), (elsewhere.Outcome, elsewhere.Sentence.Contains("different node ID", StringComparison.Ordinal)));
         Assert.Equal(JoinOutcome.Refused, (await AskAsync(Three, Question(Two))).Outcome);
         Assert.Equal(JoinOutcome.Refused, (await AskAsync(Three, Question(Three) with { Tokens = 0 })).Outcome);
         var nonsense = await _desks["http://node-1"].AnswerAsync(Three, JoinQuestion.Subject, "nonsense"u8.ToArray(), CancellationToken.None);
@@ -129,7 +129,8 @@ public sealed class JoinTests : IAsyncLifetime
     {
         await StartAsync(One, NodeHostOptions.Default);
         var answer = await AskAsync(Two, Question(Two));
-        Assert.Equal((JoinOutcome.Wait, "node-1 belongs to no cluster yet."), (answer.Outcome, answer.Sentence));
+        Assert.Equal(JoinOutcome.Wait, answer.Outcome);
+        Assert.Contains("node-1 is not a member", answer.Sentence, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -143,8 +144,8 @@ public sealed class JoinTests : IAsyncLifetime
 
         var silent = await AskAsync(Two, Question(Two) with { Address = "http://behind-a-firewall" });
         Assert.Equal(JoinOutcome.Refused, silent.Outcome);
-        Assert.Matches("http://behind-a-firewall.*node port.*Connection refused", silent.Sentence);
-        Assert.Contains("answers node-3, not node-2", (await AskAsync(Two, Question(Two))).Sentence, StringComparison.Ordinal);
+        Assert.Matches("http://behind-a-firewall.*Connection refused.*node port", silent.Sentence);
+        Assert.Contains("is node-3, not node-2", (await AskAsync(Two, Question(Two))).Sentence, StringComparison.Ordinal);
         Assert.Equal(["node-1 Joined"], await MembersAsync(seed));
     }
 

@@ -30,7 +30,7 @@ public sealed class NodeFailureTests : IDisposable
         var failures = 1;
         _lever.FailFromNextRowWith(() => failures-- > 0 ? new StoreFailedException("The disk is gone.") : null);
         var failed = await Assert.ThrowsAsync<NodeStoppedException>(() => Soon(host.PutAsync("cart", "bread")));
-        Assert.Contains("unknown: The disk is gone.", failed.Message, StringComparison.Ordinal);
+        Assert.Contains("unknown. The disk is gone.", failed.Message, StringComparison.Ordinal);
 
         await UntilAsync(() => host.Trouble is null, "the node works again");
         Assert.Equal(["milk"], await host.ValuesAsync("cart"));

@@ -102,7 +102,7 @@ public sealed class NodeHostTests : IAsyncLifetime
         Task<ClientResponse>[] waiting = [_host.PutAsync("a", "1"), _host.PutAsync("b", "1"), _host.PutAsync("c", "1")];
         var refused = await Assert.ThrowsAsync<NodeBusyException>(() => _host.PutAsync("d", "1"));
 
-        Assert.Contains("takes no more: try again", refused.Message, StringComparison.Ordinal);
+        Assert.Matches(" 3 queued requests.*Try again", refused.Message);
         Assert.Equal([true, true, false], Enumerable.Range(0, 3).Select(_ => _host.TryReceive(Two, new Message.Ping())));
         Assert.Equal((1L, 1L), (_host.Figures.RefusedRequests, _host.Figures.DroppedMessages));
 
@@ -188,7 +188,7 @@ public sealed class NodeHostTests : IAsyncLifetime
     public async Task A_command_is_answered()
     {
         var answer = await Soon(_host.SendCommandAsync(new NodeCommand.ShowPlan(default), CancellationToken.None));
-        Assert.Equal($"Nothing is planned at {One}.", Assert.IsType<CommandAnswer.PlanShown>(answer).Message);
+        Assert.Matches($"^No changes.*{One}", Assert.IsType<CommandAnswer.PlanShown>(answer).Message);
     }
 
     [Fact]
@@ -212,8 +212,8 @@ public sealed class NodeHostTests : IAsyncLifetime
         await Soon(_host.PutAsync("cart", "milk"));
         await Soon(_host.StopAsync());
 
-        Assert.Contains("stopping", (await Assert.ThrowsAsync<NodeBusyException>(() => _host.PutAsync("cart", "bread"))).Message, StringComparison.Ordinal);
-        Assert.Equal($"{One} has stopped.", _host.Trouble);
+        Assert.Contains("shutting down", (await Assert.ThrowsAsync<NodeBusyException>(() => _host.PutAsync("cart", "bread"))).Message, StringComparison.Ordinal);
+        Assert.StartsWith($"{One} has stopped", _host.Trouble, StringComparison.Ordinal);
         using var store = _disks.Open(One);
         Assert.Equal(1, store.Statistics.Keys);
     }

@@ -55,7 +55,7 @@ public sealed class NodeServerTests : IDisposable
         Assert.Equal((HttpStatusCode.OK, HttpStatusCode.OK, HttpStatusCode.OK), (put.StatusCode, get.StatusCode, delete.StatusCode));
         Assert.Equal(HttpStatusCode.ServiceUnavailable, both.StatusCode);
         Assert.Contains("\"x\"", await get.Content.ReadAsStringAsync(Token), StringComparison.Ordinal);
-        Assert.Contains("Each key has 1 copy; N = 3 needs 3 members.", await client.GetStringAsync(new Uri("/api/v1/status", UriKind.Relative), Token), StringComparison.Ordinal);
+        Assert.Matches("only 1 replica\\b.*requires 3 members", await client.GetStringAsync(new Uri("/api/v1/status", UriKind.Relative), Token));
         Assert.Contains("dynamokv_key_copies{} 1", await client.GetStringAsync(new Uri("/metrics", UriKind.Relative), Token), StringComparison.Ordinal);
         await Soon(app.StopAsync(Token));
     }
@@ -70,7 +70,7 @@ public sealed class NodeServerTests : IDisposable
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync(new Uri("/health/live", UriKind.Relative), Token)).StatusCode);
         var ready = await client.GetAsync(new Uri("/health/ready", UriKind.Relative), Token);
         Assert.Equal(HttpStatusCode.ServiceUnavailable, ready.StatusCode);
-        Assert.Contains("belongs to no cluster yet", await ready.Content.ReadAsStringAsync(Token), StringComparison.Ordinal);
+        Assert.Contains("not a member of a cluster", await ready.Content.ReadAsStringAsync(Token), StringComparison.Ordinal);
         using var get = await client.GetAsync(new Uri("/api/v1/data/cart", UriKind.Relative), Token);
         Assert.Equal((HttpStatusCode.ServiceUnavailable, TimeSpan.FromSeconds(1)), (get.StatusCode, get.Headers.RetryAfter?.Delta));
         await Soon(app.StopAsync(Token));
@@ -83,12 +83,12 @@ public sealed class NodeServerTests : IDisposable
         await Soon(app.StartAsync(Token));
         using var client = ClientOf(app);
         async Task<JsonElement> GetAsync(string path) => JsonElement.Parse(await client.GetStringAsync(new Uri(path, UriKind.Relative), Token));
-        const string Warning = "node-1 may not have all of its keys yet: take no other member's disk away until it is filled.";
+        const string Warning = "node-1 is rebuilding .*missing keys.*Do not wipe";
 
-        Assert.EndsWith(Warning, (await GetAsync("/health/ready")).GetProperty("message").GetString(), StringComparison.Ordinal);
+        Assert.Matches(Warning, (await GetAsync("/health/ready")).GetProperty("message").GetString());
         var status = await GetAsync("/api/v1/status");
-        Assert.Contains("began with an empty disk and is being filled by node-2", status.GetProperty("message").GetString(), StringComparison.Ordinal);
-        Assert.EndsWith(Warning, status.GetProperty("message").GetString(), StringComparison.Ordinal);
+        Assert.Matches("empty disk[^.]* from node-2", status.GetProperty("message").GetString());
+        Assert.Matches(Warning, status.GetProperty("message").GetString());
         var wait = Assert.Single(status.GetProperty("waiting").EnumerateArray());
         Assert.Equal(("the filling of node-1", "node-2"), (wait.GetProperty("what").GetString(), wait.GetProperty("for")[0].GetString()));
         var transfer = Assert.Single((await GetAsync("/api/v1/cluster")).GetProperty("transfers").EnumerateArray());

@@ -39,9 +39,9 @@ public sealed class NodeSettingsTests
         Assert.Single(Read(("port", "8081"), ("DynamoKv:Cluster:Seeds", "http://127.0.0.1:8081")).Host.Founders);
 
     [Fact]
-    public void One_port_is_not_for_clients_and_for_other_nodes_at_once() => Assert.StartsWith(
-        "Port 8081 can't be both --port, for clients, and --node-port, for other nodes",
-        Assert.Throws<SettingException>(() => Read(("port", "8081"), ("DynamoKv:Node:NodePort", "8081"))).Message, StringComparison.Ordinal);
+    public void One_port_is_not_for_clients_and_for_other_nodes_at_once() => Assert.Matches(
+        "8081 .*both.*--port.*--node-port",
+        Assert.Throws<SettingException>(() => Read(("port", "8081"), ("DynamoKv:Node:NodePort", "8081"))).Message);
 
     [Fact]
     public void Founders_are_known_to_each_other_by_name_and_address()
@@ -61,8 +61,8 @@ public sealed class NodeSettingsTests
     }
 
     [Theory]
-    [InlineData(-0.5, false, "it is valid from [-0-9 :]{19}Z to [-0-9 :]{19}Z, so renew it, or set this machine's clock")]
-    [InlineData(30, true, "no authority that is valid now has signed it, so add its own to NodeAuthority")]
+    [InlineData(-0.5, false, "from [-0-9 :]{19}Z to [-0-9 :]{19}Z.*Renew.*clock")]
+    [InlineData(30, true, "not signed by.*NodeAuthority")]
     public void A_certificate_that_other_nodes_would_refuse_is_refused_at_the_start(double days, bool isForeign, string why)
     {
         using var files = new CertificateFiles();
@@ -72,7 +72,7 @@ public sealed class NodeSettingsTests
         var refusal = Assert.Throws<SettingException>(() => Read(
             ("DynamoKv:Security:NodeCertificate", certificate), ("DynamoKv:Security:NodeKey", File.ReadAllText(key)), ("DynamoKv:Security:NodeAuthority", (isForeign ? others : files).Authority)));
 
-        Assert.Matches($"^DynamoKv:Security:NodeCertificate can't be used: {why}[.]$", refusal.Message);
+        Assert.Matches($"DynamoKv:Security:NodeCertificate .*{why}[.]$", refusal.Message);
     }
 
     [Fact]
@@ -82,7 +82,7 @@ public sealed class NodeSettingsTests
         var (certificate, _) = files.Sign("node-1");
 
         Assert.Contains("DynamoKv:Security:NodeKey is not set", Assert.Throws<SettingException>(() => Read(("DynamoKv:Security:NodeCertificate", certificate))).Message, StringComparison.Ordinal);
-        Assert.Contains("'/nowhere.pem', which can't be read", Assert.Throws<SettingException>(() => Read(("DynamoKv:Security:NodeCertificate", "/nowhere.pem"))).Message, StringComparison.Ordinal);
+        Assert.Contains("Cannot read the file '/nowhere.pem'", Assert.Throws<SettingException>(() => Read(("DynamoKv:Security:NodeCertificate", "/nowhere.pem"))).Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class NodeSettingsTests
 
         var refusal = Assert.Throws<SettingException>(() => Read(("DynamoKv:Security:NodeKey", text)));
 
-        Assert.Contains("NodeKey is neither a key as PEM", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("NodeKey must be a PEM", refusal.Message, StringComparison.Ordinal);
         Assert.DoesNotContain(text[..20], refusal.Message, StringComparison.Ordinal);
     }
 
@@ -116,17 +116,17 @@ public sealed class NodeSettingsTests
     }
 
     [Theory]
-    [InlineData("DynamoKv:Node:Id", "Node-1", "lower-case letters, digits or '-'")]
-    [InlineData("DynamoKv:Node:Id", "-1", "lower-case letters, digits or '-'")]
-    [InlineData("DynamoKv:Node:Id", "a/b", "lower-case letters, digits or '-'")]
-    [InlineData("DynamoKv:Node:Id", null, "A node needs a name")]
+    [InlineData("DynamoKv:Node:Id", "Node-1", "'Node-1'. A node ID must")]
+    [InlineData("DynamoKv:Node:Id", "-1", "'-1'. A node ID must")]
+    [InlineData("DynamoKv:Node:Id", "a/b", "'a/b'. A node ID must")]
+    [InlineData("DynamoKv:Node:Id", null, "Use --id")]
     [InlineData("DynamoKv:Node:Tokens", "0", "from 1 to 65536")]
-    [InlineData("DynamoKv:Node:Address", "here", "an address such as")]
+    [InlineData("DynamoKv:Node:Address", "here", "a URL such as")]
     [InlineData("DynamoKv:Cluster:Seeds", "127.0.0.1:8081", "a list such as http://127.0.0.1:8081")]
     [InlineData("DynamoKv:Cluster:Seeds", "http://127.0.0.1:8081/path", "a list such as http://127.0.0.1:8081")]
     [InlineData("DynamoKv:Cluster:Founders", "http://127.0.0.1:8081", "a list such as node-1=")]
-    [InlineData("DynamoKv:Cluster:Founders", "node-2=http://127.0.0.1:8082", "node-1 is none of them")]
-    [InlineData("DynamoKv:Cluster:Founders", "node-1=http://127.0.0.1:1,node-1=http://127.0.0.1:2", "names each node once")]
+    [InlineData("DynamoKv:Cluster:Founders", "node-2=http://127.0.0.1:8082", "node-1 is not one of the founders")]
+    [InlineData("DynamoKv:Cluster:Founders", "node-1=http://127.0.0.1:1,node-1=http://127.0.0.1:2", "only once")]
     [InlineData("DynamoKv:Cluster:Join", "maybe", "one of: true, false")]
     [InlineData("DynamoKv:Storage:Durability", "some", "one of: full, normal")]
     [InlineData("DynamoKv:Storage:MemtableRows", "999", "from 1000 to 1000000")]
@@ -147,7 +147,7 @@ public sealed class NodeSettingsTests
     public void Beyond_this_machine_a_node_needs_both_secrets_or_somebody_who_decides_without(string name, string value)
     {
         var refusal = Assert.Throws<SettingException>(() => Read((name, value)));
-        Assert.Contains("is not on this machine: set DynamoKv:Security:ClusterSecret and DynamoKv:Security:Tokens, or say --insecure", refusal.Message, StringComparison.Ordinal);
+        Assert.Matches("not a loopback address.*DynamoKv:Security:ClusterSecret.*DynamoKv:Security:Tokens.*--insecure", refusal.Message);
         Assert.Throws<SettingException>(() => Read((name, value), ("DynamoKv:Security:ClusterSecret", Secret)));
         Assert.Throws<SettingException>(() => Read([(name, value), .. Token]));
 

@@ -54,15 +54,15 @@ public sealed class OptionsReaderTests
 
     [Theory]
     [InlineData("Mode", "cluster", "one of: simulation, node")]
-    [InlineData("Quorum:N", "0", "a whole number from 1 to 5")]
-    [InlineData("Quorum:N", "6", "a whole number from 1 to 5")]
-    [InlineData("Quorum:R", "4", "a whole number from 1 to 3")]
-    [InlineData("Quorum:W", "two", "a whole number from 1 to 3")]
+    [InlineData("Quorum:N", "0", "an integer from 1 to 5")]
+    [InlineData("Quorum:N", "6", "an integer from 1 to 5")]
+    [InlineData("Quorum:R", "4", "an integer from 1 to 3")]
+    [InlineData("Quorum:W", "two", "an integer from 1 to 3")]
     [InlineData("Simulation:Speed", "0", "a number from 0.001")]
     [InlineData("Simulation:Speed", "1,5", "a number from 0.001")]
-    [InlineData("Simulation:Seed", "-1", "a whole number from 0")]
+    [InlineData("Simulation:Seed", "-1", "an integer from 0")]
     [InlineData("Storage:Kind", "disk", "one of: sqlite, memory")]
-    [InlineData("Limits:MaxConnections", "0", "a whole number from 1")]
+    [InlineData("Limits:MaxConnections", "0", "an integer from 1")]
     public void A_wrong_setting_is_one_sentence_that_names_it(string name, string value, string words)
     {
         var refusal = Assert.Throws<SettingException>(() => OptionsReader.Read(Configuration((name, value))));
@@ -78,14 +78,14 @@ public sealed class OptionsReaderTests
     [InlineData("Node:Seeds", "DynamoKv:Cluster:Seeds")]
     [InlineData("Security:ClustrSecret", "DynamoKv:Security:ClusterSecret")]
     public void A_setting_that_does_not_exist_is_refused_with_the_one_that_was_meant(string name, string meant) => Assert.Equal(
-        $"The setting DynamoKv:{name} does not exist: did you mean {meant}?",
+        $"Unknown setting DynamoKv:{name}. Did you mean {meant}?",
         Assert.Throws<SettingException>(() => OptionsReader.Read(Configuration((name, "1")))).Message);
 
     [Fact]
     public void A_setting_that_is_like_no_other_is_refused_with_all_that_there_are()
     {
         var refusal = Assert.Throws<SettingException>(() => OptionsReader.Read(Configuration(("Colour", "red"))));
-        Assert.Contains("DynamoKv:Colour does not exist; the settings are: ", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("DynamoKv:Colour. Available settings: ", refusal.Message, StringComparison.Ordinal);
         Assert.Contains("DynamoKv:Quorum:N", refusal.Message, StringComparison.Ordinal);
     }
 
@@ -94,7 +94,8 @@ public sealed class OptionsReaderTests
     {
         static IConfiguration With(string path) => new ConfigurationBuilder().AddInMemoryCollection([KeyValuePair.Create(path, (string?)"2")]).Build();
 
-        Assert.Equal("There is no section 'DynamKv' of settings: did you mean DynamoKv?", Assert.Throws<SettingException>(() => OptionsReader.Read(With("DynamKv:Quorum:N"))).Message);
+        var refusal = Assert.Throws<SettingException>(() => OptionsReader.Read(With("DynamKv:Quorum:N")));
+        Assert.EndsWith("'DynamKv'. Did you mean 'DynamoKv'?", refusal.Message, StringComparison.Ordinal);
         Assert.Equal(new Quorum(3, 2, 2), OptionsReader.Read(With("DynamoDb:Quorum:N")).Quorum);
     }
 

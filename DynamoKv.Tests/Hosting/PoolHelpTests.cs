@@ -48,7 +48,7 @@ public sealed class PoolHelpTests : IDisposable
 
         await UntilAsync(async () => (failed = await Record.ExceptionAsync(() => Soon(host.PutAsync($"try-{++tries}", "bread")))) is not null, "the pool commits");
 
-        Assert.EndsWith("unknown: The disk is gone.", Assert.IsType<NodeStoppedException>(failed).Message, StringComparison.Ordinal);
+        Assert.EndsWith("unknown. The disk is gone.", Assert.IsType<NodeStoppedException>(failed).Message, StringComparison.Ordinal);
         await UntilAsync(() => host.Figures.Lives == 2 && host.Trouble is null, "the node works again");
         Assert.Equal(["milk"], await host.ValuesAsync("cart"));
         Assert.Empty(await host.ValuesAsync($"try-{tries}"));

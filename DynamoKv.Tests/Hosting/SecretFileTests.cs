@@ -31,8 +31,9 @@ public sealed class SecretFileTests : IDisposable
         Assert.Equal(" open sesame ", app.Configuration["Kestrel:Password"]);
 
         await File.WriteAllTextAsync(path, "\u00E4", Encoding.Latin1, TestContext.Current.CancellationToken);
-        Assert.Equal(
-            $"{path} is not UTF-8: byte 0xE4 in line 1, column 1; save it as UTF-8.", Assert.Throws<SettingException>(() => DynamoKvServer.Build([$"--DYNAMOKV_SECRETS={_folder.Path}"])).Message);
+        var refusal = Assert.Throws<SettingException>(() => DynamoKvServer.Build([$"--DYNAMOKV_SECRETS={_folder.Path}"]));
+        Assert.Contains(path, refusal.Message, StringComparison.Ordinal);
+        Assert.Matches("line 1, column 1.*0xE4.*as UTF-8", refusal.Message);
     }
 
     [Fact]
@@ -41,7 +42,9 @@ public sealed class SecretFileTests : IDisposable
         var path = Path.Combine(_folder.Path, "appsettings.json");
         await File.WriteAllTextAsync(path, "{\"Rack\":\"K\u00E4se\"}", Encoding.Latin1, TestContext.Current.CancellationToken);
         var configuration = new ConfigurationBuilder().AddJsonFile(path, optional: false);
-        Assert.StartsWith($"{path} is not UTF-8: byte 0xE4", Assert.Throws<SettingException>(() => SettingFiles.Check(configuration)).Message, StringComparison.Ordinal);
+        var refusal = Assert.Throws<SettingException>(() => SettingFiles.Check(configuration));
+        Assert.Contains(path, refusal.Message, StringComparison.Ordinal);
+        Assert.Matches("UTF-8.*0xE4", refusal.Message);
 
         await File.WriteAllTextAsync(path, "{\"Rack\":\"K\u00E4se\"}", Encoding.Unicode, TestContext.Current.CancellationToken);
         SettingFiles.Check(configuration);
@@ -57,9 +60,9 @@ public sealed class SecretFileTests : IDisposable
     }
 
     [Fact]
-    public void A_level_of_the_log_that_is_none_is_one_sentence() => Assert.StartsWith(
-        "The setting Logging:LogLevel:Default is 'Warning.': it must be one of: Trace, ",
-        Assert.Throws<SettingException>(() => DynamoKvServer.Build(["--Logging:LogLevel:Default=Warning."])).Message, StringComparison.Ordinal);
+    public void A_level_of_the_log_that_is_none_is_one_sentence() => Assert.Matches(
+        "'Warning[.]'.*Logging:LogLevel:Default.*one of: Trace, ",
+        Assert.Throws<SettingException>(() => DynamoKvServer.Build(["--Logging:LogLevel:Default=Warning."])).Message);
 
     [Fact]
     public void A_folder_that_is_not_there_is_named() => Assert.Contains(

@@ -69,7 +69,7 @@ public sealed class SendAheadTests : IAsyncLifetime
         var next = Assert.IsType<ClientResponse.Written>(await Soon(Coordinator.PutAsync("cart", "bread")));
         await Soon(Coordinator.PutAsync("cart", "butter", next.Context));
 
-        Assert.Contains("whether it was done is unknown", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("outcome is unknown", failure.Message, StringComparison.Ordinal);
         Assert.Equal(["butter", "milk"], (await Coordinator.ValuesAsync("cart")).Order(StringComparer.Ordinal));
     }
 

@@ -30,16 +30,16 @@ public sealed class TroubledStartTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData(null, "needs its private key")]
-    [InlineData("other.key", "is not the key of")]
-    [InlineData("node.pem", "is not the key of")]
-    [InlineData("missing.key", "is not the key of")]
+    [InlineData(null, "requires a private key")]
+    [InlineData("other.key", "as the private key of")]
+    [InlineData("node.pem", "as the private key of")]
+    [InlineData("missing.key", "as the private key of")]
     public void A_certificate_without_its_key_is_one_sentence(string? key, string sentence) =>
         Assert.Contains(sentence, Assert.Throws<SettingException>(() => DynamoKvServer.Check(Words(key))).Message, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("https", "--ca <file>")]
-    [InlineData("http", "Write https://")]
+    [InlineData("http", "Use https://")]
     public async Task An_administrator_who_does_not_get_through_TLS_is_told_how(string scheme, string advice)
     {
         DynamoKvServer.Check(Words("node.key"));

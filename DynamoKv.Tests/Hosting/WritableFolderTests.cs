@@ -40,7 +40,8 @@ public sealed class WritableFolderTests : IDisposable
             _ => AdminBench.RunAsync(null, [.. all[..^1], Path.Combine(Nowhere, "node.backup")]),
         });
 
-        Assert.StartsWith($"The folder '{Nowhere}' can't be written to: name another one with --out", refused.Message, StringComparison.Ordinal);
+        Assert.Contains($"'{Nowhere}'", refused.Message, StringComparison.Ordinal);
+        Assert.Matches("^Cannot write.*--out", refused.Message);
         Assert.Equal("", said.ToString());
     }
 
@@ -51,7 +52,7 @@ public sealed class WritableFolderTests : IDisposable
         using var said = new StringWriter();
         await RunVerb.RunAsync([Repository.PathOf("scenarios/figure-three.yaml"), "--out", part], said, said, TestContext.Current.CancellationToken);
         var refused = await Assert.ThrowsAsync<SettingException>(() => MergeVerb.RunAsync([part, "--out", Nowhere], said));
-        Assert.Contains($"'{Nowhere}' can't be written to", refused.Message, StringComparison.Ordinal);
+        Assert.Contains($"Cannot write to the folder '{Nowhere}'", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]

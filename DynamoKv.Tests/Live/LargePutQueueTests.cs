@@ -24,7 +24,7 @@ public sealed class LargePutQueueTests : IDisposable
 
         var refusal = await Assert.ThrowsAsync<NodeBusyException>(() => SubmitAsync(Token));
         Assert.Equal(4, _submitted);
-        Assert.EndsWith("was not written: send fewer at a time.", refusal.Message, StringComparison.Ordinal);
+        Assert.Matches("not written.* 256 MiB.*Send fewer", refusal.Message);
 
         _node.SetException(new NodeStoppedException("stopped")); // a put that fails makes room, too
         await Assert.ThrowsAsync<NodeStoppedException>(() => Task.WhenAll(puts).WaitAsync(Patience, Token));

@@ -4,6 +4,7 @@ using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Projections.Series;
 using DynamoKv.Web.Components.Flow;
 using DynamoKv.Web.Components.Plots;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Live.Tracing;
 using static DynamoKv.Tests.Live.LiveBench;
@@ -31,7 +32,7 @@ public sealed class LateStepsTests
 
         Assert.Equal(took, plotted.AnsweredAt - plotted.EnteredAt);
         Assert.Equal(took, log.Head.Operations[0].EndedAt - log.Head.Operations[0].StartedAt);
-        Assert.EndsWith("answered after 350 ms.", FlowLead.Of(FlowOf(log), _ => []), StringComparison.Ordinal);
+        Assert.EndsWith("succeeded after 350 ms.", FlowLead.Of(FlowOf(log), _ => []), StringComparison.Ordinal);
         Assert.All(entries, entry => Assert.Equal(new Instant(900_000), entry.At));
     }
 
@@ -102,7 +103,7 @@ public sealed class LateStepsTests
         var before = log.Head;
         log.Add(new Instant(550), N2, 0, new TraceEvent.AnswerCounted(Operation, N3, true, 3, 2));
 
-        Assert.Equal("n3 has it too, and says so at the same moment.", Narration.Of(log.Read(3, 1)[0], before)!.Text);
+        Assert.Equal("n3 acknowledges the write just as the request ends.", Narration.Of(log.Read(3, 1)[0], before)!.Text);
     }
 
     [Fact]
@@ -112,7 +113,7 @@ public sealed class LateStepsTests
         log.Add(Instant.Zero, N1, 0, Entered);
         log.Add(Instant.Zero, N1, 0, new TraceEvent.RequestEntered(Get("milk") with { Operation = new OperationId(N1, 2) }));
 
-        Assert.StartsWith("Last request: get milk", FlowLead.Of(FlowOf(log), _ => []), StringComparison.Ordinal);
+        Assert.StartsWith($"{FlowText.LeadLast}: get milk", FlowLead.Of(FlowOf(log), _ => []), StringComparison.Ordinal);
     }
 
     private static FlowFacts FlowOf(BoundedClusterLog log) => FlowFold.Of(ClusterSnapshot.Before([]), log.Read(1, log.Last), log.Head.Now, isBackgroundShown: false);

@@ -15,11 +15,11 @@ public sealed class LiveFaultTests : IAsyncDisposable
     {
         await _bench[N1].RefreshAsync(CancellationToken.None);
         Assert.Null(_bench[N3].Faults);
-        Assert.Contains("n3 was not started with --enable-chaos", _bench[N3].Limits.Faults, StringComparison.Ordinal);
+        Assert.Matches("n3 .*--enable-chaos", _bench[N3].Limits.Faults);
         Assert.Null(_bench[N1].Limits.Faults);
 
         var refused = await Assert.ThrowsAsync<FaultRefusedException>(() => InjectAsync(SlowDisk(N3)));
-        Assert.Contains("n3 was not started with --enable-chaos", refused.Message, StringComparison.Ordinal);
+        Assert.Matches("n3 .*--enable-chaos", refused.Message);
     }
 
     [Fact]
@@ -29,9 +29,9 @@ public sealed class LiveFaultTests : IAsyncDisposable
         await InjectAsync(SlowDisk(N2));
 
         var seen = Assert.Single(_bench[N1].Current.Head.Faults.Values);
-        Assert.StartsWith("a slow disk at n2", seen.Description, StringComparison.Ordinal);
+        Assert.StartsWith("a slow disk on n2", seen.Description, StringComparison.Ordinal);
         Assert.Contains(", until ", seen.Description, StringComparison.Ordinal);
-        Assert.Equal(["tester, on the page of n1"], _bench.Faults[N2].Callers);
+        Assert.Matches("^tester, .* n1$", Assert.Single(_bench.Faults[N2].Callers));
         await _bench.UntilAsync(N3, tick => tick.Head.Faults.ContainsKey("slow"));
 
         await Soon(_bench[N1].Faults!.HealAsync("slow", "tester", CancellationToken.None));

@@ -62,7 +62,7 @@ public sealed class LiveSessionTests : IAsyncDisposable
         Assert.All(tick.Head.Nodes.Values, node => Assert.True(node.Incarnation > 0 && node.StartedAt <= tick.Playback.Now));
         Assert.Equal(_bench.Founders.Tokens, _bench[N2].Ring.Tokens);
         Assert.Equal(1, _bench[N2].KeyCount);
-        Assert.Contains("is up for", HealthSentence.Of(tick.Head.Nodes[N1], _bench[N2].Inspect(N1), tick.Playback.Now), StringComparison.Ordinal);
+        Assert.Contains("(uptime ", HealthSentence.Of(tick.Head.Nodes[N1], _bench[N2].Inspect(N1), tick.Playback.Now), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -145,13 +145,13 @@ public sealed class LiveSessionTests : IAsyncDisposable
         Assert.Null(_bench[N1].Inspect(N3));
         Assert.InRange(_bench[N1].KeyCount, 45, 75); // what it holds is not lost: the others answer for their share
         Assert.Null(await _bench[N1].Rows.StorageAsync(N3, CancellationToken.None));
-        Assert.Contains("may be down, stand still, or be cut off", HealthSentence.Of(tick.Head.Nodes[N3], null, tick.Playback.Now), StringComparison.Ordinal);
-        Assert.Contains("has no answer from n3 yet", HealthSentence.Of(_bench[N1], tick.Head, N1, _bench[N1].Inspect(N1), tick.Playback.Now), StringComparison.Ordinal);
+        Assert.Contains("n3 is not responding", HealthSentence.Of(tick.Head.Nodes[N3], null, tick.Playback.Now), StringComparison.Ordinal);
+        Assert.Contains("waiting for a response from n3", HealthSentence.Of(_bench[N1], tick.Head, N1, _bench[N1].Inspect(N1), tick.Playback.Now), StringComparison.Ordinal);
         await Assert.ThrowsAsync<NodeSilentException>(() => _bench.SubmitAsync(N1, Get("tea"), via: N3));
 
         _bench.Network.Mend(N3);
         var back = await _bench.UntilAsync(N1, now => now.Head.Nodes[N3].Condition == NodeCondition.Up);
-        Assert.Contains(_bench[N1].ReadLog(1, int.MaxValue).Select(entry => Narration.Of(entry, _bench[N1].SnapshotAt(entry.Number - 1))?.Text), text => text == "n3 answers again.");
+        Assert.Contains(_bench[N1].ReadLog(1, int.MaxValue).Select(entry => Narration.Of(entry, _bench[N1].SnapshotAt(entry.Number - 1))?.Text), text => text == "n3 is responding again.");
         Assert.NotNull(back.Head.Nodes[N3].Told);
     }
 

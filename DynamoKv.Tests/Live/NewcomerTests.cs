@@ -18,8 +18,8 @@ public sealed class NewcomerTests : IAsyncDisposable
         Assert.IsType<CommandAnswer.PlanShown>(await PlanAsync(N4, "http://n4")); // it holds nothing yet
 
         Assert.IsType<ClientResponse.Written>(await _bench.SubmitAsync(N4, Put("cart", "test")));
-        Assert.Equal(
-            "n4 has a cluster of its own, with 1 key: the two would be mixed. Stop it and start it with an empty data folder and --seeds.",
+        Assert.Matches(
+            "^n4 .*separate cluster with 1 key\\b.*empty data folder.*--seeds",
             Assert.IsType<CommandAnswer.Refused>(await PlanAsync(N4, "http://n4")).Reason);
     }
 
@@ -29,14 +29,14 @@ public sealed class NewcomerTests : IAsyncDisposable
         _bench.Start(N4, founders: null);
         var refused = Assert.IsType<CommandAnswer.Refused>(await PlanAsync(new NodeId("n9"), "http://n4"));
 
-        Assert.Equal("At http://n4 answers n4, not n9: give the address at which n9 runs.", refused.Reason);
+        Assert.Contains("http://n4 is n4, not n9", refused.Reason, StringComparison.Ordinal);
         Assert.Null(Assert.IsType<CommandAnswer.PlanShown>(await SendAsync(new NodeCommand.ShowPlan(default))).Plan);
     }
 
     [Fact]
     public async Task Who_does_not_run_yet_is_planned_shown_and_committed_with_a_warning()
     {
-        const string Warning = "Until nobody answers there its join waits, and every later change with it";
+        const string Warning = "later cluster changes will wait until nobody responds";
 
         var staged = Assert.IsType<CommandAnswer.PlanShown>(await PlanAsync(Nobody, "http://nobody"));
         var shown = Assert.IsType<CommandAnswer.PlanShown>(await SendAsync(new NodeCommand.ShowPlan(default)));

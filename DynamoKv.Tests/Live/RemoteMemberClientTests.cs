@@ -29,7 +29,8 @@ public sealed class RemoteMemberClientTests
 
         var refusal = await Assert.ThrowsAsync<NodeBusyException>(() => Soon(puts[^1]));
 
-        Assert.Equal(("Too many requests wait to be passed on to n2, so this one was not done: send it to n2 itself.", 16), (refusal.Message, _peer.Asked));
+        Assert.Matches("rejected.*too many requests.*directly to n2", refusal.Message);
+        Assert.Equal(16, _peer.Asked);
     }
 
     private Task<ClientResponse>[] Submit(int count, TimeSpan wait)

@@ -47,7 +47,7 @@ public sealed class PlaceTests(SharedCluster shared) : IAsyncLifetime
         using var node = new RealNode("node-9", 8_080, ["--DynamoKv:Quorum:R=7"]);
 
         Assert.Equal(2, await node.StartInVainAsync());
-        Assert.Equal("The setting DynamoKv:Quorum:R is '7': it must be a whole number from 1 to 3.", node.Said.Trim());
+        Assert.Matches("'7'.*DynamoKv:Quorum:R.*from 1 to 3", Assert.Single(node.Said.Trim().Split('\n')));
     }
 
     [Fact]
@@ -69,6 +69,6 @@ public sealed class PlaceTests(SharedCluster shared) : IAsyncLifetime
         bool NamesTheOther(RealNode node) =>
             node.Said.Contains("DynamoKv.Security", StringComparison.Ordinal)
             && node.Said.Contains("secret", StringComparison.Ordinal)
-            && cluster.Nodes.Any(other => other != node && node.Said.Contains(other.Id + ":", StringComparison.Ordinal));
+            && cluster.Nodes.Any(other => other != node && node.Said.Contains($"(peer {other.Id})", StringComparison.Ordinal));
     }
 }

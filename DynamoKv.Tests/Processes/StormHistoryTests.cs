@@ -26,7 +26,7 @@ public sealed class StormHistoryTests
         Write("2", "n2/1:1", new CausalContext(VectorClock.Empty, FastestReplica: null).Encode());
         See(("2", "n2/1:1"));
 
-        Assert.Contains("had never seen it", Assert.Single(_history.Problems(Instant.Zero)), StringComparison.Ordinal);
+        Assert.StartsWith("no lost acknowledged writes: fail", Assert.Single(_history.Problems(Instant.Zero)), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class StormHistoryTests
         Write("2", "n1/1:2", ContextAt(1));
         See(("1", "n1/1:1"), ("2", "n1/1:2"));
 
-        Assert.Contains("had seen", Assert.Single(_history.Problems(Instant.Zero)), StringComparison.Ordinal);
+        Assert.StartsWith("no false siblings: fail", Assert.Single(_history.Problems(Instant.Zero)), StringComparison.Ordinal);
     }
 
     [Fact]
