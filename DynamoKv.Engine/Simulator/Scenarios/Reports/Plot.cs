@@ -44,7 +44,7 @@ public sealed record PlotLine(string Name, ImmutableArray<(double X, double Y)> 
         var (low, high) = (PlotScale.Label(Points.Min(point => point.Y)), PlotScale.Label(Points.Max(point => point.Y)));
         var count = Points.Length == 1 ? "1 data point" : $"{Points.Length} data points";
         var missing = Unknown.IsEmpty ? "" : $" ({Unknown.Length} missing)";
-        return $"{Name}: {count}{missing}. {unit} ranges from {low} to {high}.";
+        return $"{Name}: {count}{missing}; {unit} ranges from {low} to {high}.";
     }
 }
 
