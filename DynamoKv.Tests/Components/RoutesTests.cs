@@ -1,6 +1,7 @@
 // Which page an address leads to.
 using Bunit;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -29,8 +30,8 @@ public sealed class RoutesTests : ComponentBench
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo(address);
         var page = Page.Render<Routes>();
 
-        page.WaitForAssertion(() => Assert.Equal(["Look again"], page.FindAll(".page-acts button").Select(button => button.TextContent.Trim())));
-        Assert.Single(page.FindAll("button"), button => button.TextContent.Trim() == "Look again");
+        page.WaitForAssertion(() => Assert.Equal([ShellText.LookAgain], page.FindAll(".page-acts button").Select(button => button.TextContent.Trim())));
+        Assert.Single(page.FindAll("button"), button => button.TextContent.Trim() == ShellText.LookAgain);
     }
 
     [Fact]
@@ -40,7 +41,7 @@ public sealed class RoutesTests : ComponentBench
         var page = Page.Render<Routes>();
 
         var way = page.WaitForElement("section.notice a");
-        Assert.Equal(("./", "Go to the first page"), (way.GetAttribute("href"), way.TextContent.Trim()));
+        Assert.Equal(("./", ShellText.ToMain), (way.GetAttribute("href"), way.TextContent.Trim()));
         Assert.DoesNotContain("cluster", page.Find("section.notice").TextContent, StringComparison.Ordinal);
     }
 }

@@ -24,7 +24,7 @@ public sealed class XyChartTests
         var chart = page.Render<XyChart>(with => with.Add(one => one.Plot, Waits));
 
         Assert.Equal(["get", "put", "p1: a partition"], chart.FindAll(".chart-legend li").Select(item => item.TextContent.Trim()));
-        Assert.Contains("get: 3 values of latency (ms), from 1 to 100.", chart.Find(".chart-picture").GetAttribute("aria-label"), StringComparison.Ordinal);
+        Assert.Matches(@"get: 3 data points\W+latency \(ms\) \D*from 1 to 100\.", chart.Find(".chart-picture").GetAttribute("aria-label"));
         Assert.Equal("p1: a partition", chart.Find(".chart-band title").TextContent);
         Assert.InRange(double.Parse(chart.Find(".chart-picture .chart-band").GetAttribute("height")!, CultureInfo.InvariantCulture), 1, 8); // a strip, not the whole picture
         Assert.Single(chart.FindAll("path.chart-line"));

@@ -4,6 +4,7 @@ using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Tests.Architecture;
 using DynamoKv.Web.Components.Flow;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Views;
 
 namespace DynamoKv.Tests.Components.Flow;
@@ -63,7 +64,7 @@ public sealed class FlowViewTests : FlowBench
 
         var context = ContextAt(number, new Selection { Operation = asked.Operation });
         var view = Page.Render<FlowView>(with => with.Add(it => it.Context, context));
-        Assert.Contains($" {other} is asked in the place of C.", view.Find(".view-now").TextContent, StringComparison.Ordinal);
+        Assert.Contains(" " + TextTemplate.Fill(FlowText.LeadStandIn, other, crashed), view.Find(".view-now").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -175,7 +176,7 @@ public sealed class FlowViewTests : FlowBench
 
         var late = Page.Render<FlowView>(with => with.Add(it => it.Context, ContextAt(moment + 60, new Selection { Message = message })));
         Assert.True(Button(late, "Drop (X)").HasAttribute("disabled"));
-        Assert.Contains("not under way", late.Find(".flow-acts span").GetAttribute("title"), StringComparison.Ordinal);
+        Assert.Equal(TextTemplate.Fill(FlowText.NotUnderWay, message), late.Find(".flow-acts span").GetAttribute("title"));
     }
 
     [Fact]

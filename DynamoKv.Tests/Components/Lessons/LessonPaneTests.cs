@@ -5,6 +5,7 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.Components.Lessons;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.AspNetCore.Components;
 
 namespace DynamoKv.Tests.Components.Lessons;
@@ -31,7 +32,7 @@ public sealed class LessonPaneTests : ComponentBench
 
         var told = RenderPane(lesson, task, new StepMark(IsPassed: true)).Find(".told").TextContent;
 
-        Assert.Contains("Done. That is it.", told, StringComparison.Ordinal);
+        Assert.Contains(LessonText.Done, told, StringComparison.Ordinal);
         Assert.Contains("though 1.20 was saved before you asked", told, StringComparison.Ordinal);
     }
 
@@ -51,8 +52,8 @@ public sealed class LessonPaneTests : ComponentBench
         var lesson = LessonFiles.Of("n-r-w");
         var bet = lesson.Steps.OfType<LessonStep.Bet>().First();
 
-        Assert.Equal("Place your bet first", NextOf(new StepMark()).GetAttribute("title"));
-        Assert.Equal("Find the right answer first; after three tries it is shown", NextOf(new StepMark(Tries: 1, Choice: 0)).GetAttribute("title"));
+        Assert.Equal(LessonText.BetFirst, NextOf(new StepMark()).GetAttribute("title"));
+        Assert.Equal(LessonText.RightFirst, NextOf(new StepMark(Tries: 1, Choice: 0)).GetAttribute("title"));
 
         IElement NextOf(StepMark mark) => RenderPane(lesson, bet, mark).FindAll("button").Single(button => button.TextContent == "Next");
     }
@@ -108,7 +109,9 @@ public sealed class LessonPaneTests : ComponentBench
             .Add(it => it.Progress, LessonProgress.Begin with { Step = lesson.Steps.IndexOf(lesson.Steps.Single(step => step.Id == "lose-it")) })
             .Add(it => it.OnFind, found.Add));
 
-        Array.ForEach(["Ask the cluster", "Break something"], place => pane.FindAll(".allowed button").Single(button => button.TextContent == $"Go to “{place}”").Click());
+        Array.ForEach(
+            [RequestText.Title, FaultText.FaultsTitle],
+            place => pane.FindAll(".allowed button").Single(button => button.TextContent == TextTemplate.Fill(LessonText.GoTo, place)).Click());
 
         Assert.Equal(["request-key", "partition-first"], found);
     }
@@ -120,7 +123,7 @@ public sealed class LessonPaneTests : ComponentBench
         var isAsked = false;
         var pane = RenderPane(lesson, lesson.Steps.OfType<LessonStep.Do>().Last(), new StepMark(), () => isAsked = true);
 
-        pane.FindAll("button").Single(button => button.TextContent == "Start this step again").Click();
+        pane.FindAll("button").Single(button => button.TextContent == LessonText.Afresh).Click();
 
         Assert.True(isAsked);
     }

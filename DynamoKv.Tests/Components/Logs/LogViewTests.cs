@@ -3,6 +3,7 @@ using Bunit;
 using DynamoKv.Engine.Projections.Entries;
 using DynamoKv.Tests.Components.Views;
 using DynamoKv.Web.Components.Logs;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Views;
 
 namespace DynamoKv.Tests.Components.Logs;
@@ -44,15 +45,15 @@ public sealed class LogViewTests : ViewBench
             Assert.Equal(numbers.Order(), numbers);
             Assert.Single(numbers.Select(number => context.State.Captions.First(caption => caption.EventNumber == number).Operation).Distinct());
         });
-        Assert.Matches("^(get|put|delete) [^ ]+ (done|waits|failed|unknown)", view.Find("th[scope=rowgroup]").TextContent);
+        Assert.Matches($"^(get|put|delete) [^ ]+ ({FlowText.Succeeded}|{FlowText.Waits}|{FlowText.Failed}|{FlowText.Unknown})", view.Find("th[scope=rowgroup]").TextContent);
     }
 
     [Fact]
     public void A_value_is_the_slip_that_it_is_on_the_nodes()
     {
         var view = Render(AtHead());
-        var told = view.FindAll("tr[data-number] .log-what").First(line => line.TextContent.Contains("enters at", StringComparison.Ordinal) && line.QuerySelector(".slip-word") is not null);
-        Assert.EndsWith($": {told.QuerySelector(".slip-word")!.TextContent}.", told.TextContent, StringComparison.Ordinal);
+        var told = view.FindAll("tr[data-number] .log-what").First(line => line.TextContent.Contains("request to write", StringComparison.Ordinal) && line.QuerySelector(".slip-word") is not null);
+        Assert.Contains($"write {told.QuerySelector(".slip-word")!.TextContent} to ", told.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -69,7 +70,7 @@ public sealed class LogViewTests : ViewBench
         Assert.Equal(context.State.Captions.Count, Numbers(view).Length);
 
         var idle = Render(AtHead(new Selection { Key = Engine.Primitives.Key.Of("cart:nobody") }));
-        Assert.Equal("Nothing of late. “every entry” looks further back.", idle.Find(".log-story tbody").TextContent.Trim());
+        Assert.Equal(LogText.StoryEmpty, idle.Find(".log-story tbody").TextContent.Trim());
         idle.Find(".log-filter input[type=checkbox]").Change(true); // the whole log, whatever is chosen
         Assert.NotEmpty(Numbers(idle));
     }
@@ -78,7 +79,7 @@ public sealed class LogViewTests : ViewBench
     public void Every_entry_is_one_press_away_the_newest_first()
     {
         var view = RenderAll(At(60));
-        Assert.Equal("The log has 60 entries, the newest first.", view.Find("p[role=status]").TextContent);
+        Assert.Equal(TextTemplate.Fill(LogText.CountAll, 60), view.Find("p[role=status]").TextContent);
         var numbers = view.FindAll("tr[data-number]").Select(row => row.GetAttribute("data-number")).ToArray();
         Assert.NotEmpty(numbers);
         Assert.Equal(Enumerable.Range(0, numbers.Length).Select(index => $"{60 - index}"), numbers);

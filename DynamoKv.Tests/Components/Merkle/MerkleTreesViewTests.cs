@@ -5,6 +5,7 @@ using DynamoKv.Tests.Components.Views;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.Components.Lessons;
 using DynamoKv.Web.Components.Merkle;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Viewing;
 using DynamoKv.Web.Components.Views;
 using DynamoKv.Web.Sessions.Library;
@@ -38,7 +39,7 @@ public sealed class MerkleTreesViewTests : ViewBench
             if (held[0] == held[1])
             {
                 Assert.Matches(
-                    "no difference in 1 key: cart:alice. 16 bytes of hashes tell it; a copy of this range.* takes( only)? [0-9]+.$|Between . and ., empty",
+                    @"1 key in sync \(cart:alice\)\. \D*16 bytes of hashes\D+[0-9]+ bytes\.$|Replicas . and .: " + MerkleText.RangeEmpty,
                     view.Find(".view-now").TextContent);
                 var drawn = view.FindAll(".merkle-box").Select(box => box.GetAttribute("data-place"));
                 Assert.Equal(held[0] == 0 ? [] : table.Select(row => row.Item1), drawn);
@@ -48,7 +49,7 @@ public sealed class MerkleTreesViewTests : ViewBench
 
             var boxes = view.FindAll(".merkle-box");
             Assert.Equal(table.Select(row => row.Item1), boxes.Select(box => box.GetAttribute("data-place")));
-            Assert.Equal(table.Select(row => row.Item2 == "differs"), boxes.Select(
+            Assert.Equal(table.Select(row => row.Item2 == MerkleText.StateDiffers), boxes.Select(
                 box => box.ClassList.Contains("is-different")));
 
             ulong DigestAt(NodeId node) => context.Snapshot.Nodes[node].Rows.GetValueOrDefault(Alice)?.Digest ?? 0;
@@ -59,13 +60,13 @@ public sealed class MerkleTreesViewTests : ViewBench
     public async Task Next_compare_goes_through_the_descent_hash_by_hash()
     {
         var view = await DifferingAsync();
-        Button(view, "From the start").Click();
+        Button(view, MerkleText.First).Click();
         Assert.Empty(view.FindAll(".is-different, .is-equal"));
-        Button(view, "Next compare").Click();
-        Assert.Contains("about root: it differs", view.Find(".merkle-view > .verdict").TextContent, StringComparison.Ordinal);
+        Button(view, MerkleText.Next).Click();
+        Assert.Contains("different hashes at root", view.Find(".merkle-view > .verdict").TextContent, StringComparison.Ordinal);
         Assert.NotEmpty(view.FindAll(".merkle-box.is-different"));
-        Button(view, "To the end").Click();
-        Assert.True(Button(view, "Next compare").HasAttribute("disabled"));
+        Button(view, MerkleText.All).Click();
+        Assert.True(Button(view, MerkleText.Next).HasAttribute("disabled"));
         var costs = view.FindAll(".merkle-cost tbody tr").Select(row => row.Children[1].TextContent).ToArray();
         Assert.StartsWith("1 / ", costs[2], StringComparison.Ordinal);
         Assert.Equal("1", costs[3]);
@@ -109,13 +110,13 @@ public sealed class MerkleTreesViewTests : ViewBench
 
         var view = Render(ended.Number);
         Assert.NotEmpty(view.FindAll(".merkle-box.is-different"));
-        Assert.Contains("So it was when they began to compare: by now they are even.", view.Find(".view-now").TextContent, StringComparison.Ordinal);
+        Assert.Contains(MerkleText.WhenCompared, view.Find(".view-now").TextContent, StringComparison.Ordinal);
         var copy = ((TraceEvent.ExchangeEnded)ended.What).FullCopyBytes.ToString("N0", CultureInfo.InvariantCulture);
         Assert.Contains($"bytes: {copy}", view.Find(".merkle-cost").TextContent, StringComparison.Ordinal);
         Assert.Empty(Render(ended.Number - 1).FindAll(".is-different"));
 
         view.Render(with => with.Add(it => it.Context, At(ended.Number, "B"))); // of another pair nothing was found there
-        Assert.DoesNotContain("when they began to compare", view.Find(".view-now").TextContent, StringComparison.Ordinal);
+        Assert.DoesNotContain(MerkleText.WhenCompared, view.Find(".view-now").TextContent, StringComparison.Ordinal);
 
         IRenderedComponent<MerkleTreesView> Render(long cursor) => Page.Render<MerkleTreesView>(with => with.Add(it => it.Context, At(cursor, "C")));
 
@@ -143,7 +144,7 @@ public sealed class MerkleTreesViewTests : ViewBench
         Assert.Equal(red, Places(".merkle-box.is-equal"));
         var roots = view.Find(".merkle-box").QuerySelectorAll(".merkle-hash").Select(hash => hash.TextContent[2..]);
         Assert.Single(roots.Distinct());
-        Assert.Contains("about root: the same.", view.Find(".merkle-view > .verdict").TextContent, StringComparison.Ordinal);
+        Assert.Contains("same hash at root", view.Find(".merkle-view > .verdict").TextContent, StringComparison.Ordinal);
 
         IEnumerable<string> Places(string boxes) => view.FindAll(boxes).Select(box => box.GetAttribute("data-place")!);
 
@@ -160,12 +161,12 @@ public sealed class MerkleTreesViewTests : ViewBench
     {
         var view = await DifferingAsync();
         var down = Session.Ring.PreferenceListOf(Alice, 3)[1];
-        Assert.Contains("1 key differs: cart:alice", view.FindAll("select")[2].TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(MerkleText.RangeOne, Alice), view.FindAll("select")[2].TextContent, StringComparison.Ordinal);
         Assert.Matches(
-            $"1 key differs: cart:alice. [0-9,]+ bytes of hashes tell it; a copy of this range, with so few keys, takes only [0-9,]+. {down} is down: this is what its disk holds.$",
+            $@"1 key differs \(cart:alice\)\. \D*[0-9,]+ bytes of hashes\D+only [0-9,]+ bytes\. {TextTemplate.Fill(MerkleText.Down, down)}$",
             view.Find(".view-now").TextContent);
         Assert.StartsWith(
-            $"When {down} is up again: ", view.Find(".merkle-view > .verdict").TextContent, StringComparison.Ordinal);
+            TextTemplate.Fill(MerkleText.WhenUp, down, ""), view.Find(".merkle-view > .verdict").TextContent, StringComparison.Ordinal);
         Assert.Equal(2, view.Find(".merkle-box.is-different").QuerySelectorAll(".merkle-hash").Length);
     }
 

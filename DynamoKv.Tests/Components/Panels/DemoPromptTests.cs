@@ -3,6 +3,7 @@ using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Projections;
 using DynamoKv.Web.Components.Panels;
+using DynamoKv.Web.Components.Texts;
 
 namespace DynamoKv.Tests.Components.Panels;
 
@@ -47,11 +48,11 @@ public sealed class DemoPromptTests : ComponentBench
         var found = Look(dead, Read, Story.D);
         (DemoPlan Plan, string Question, string Button, string Caption)[] story =
         [
-            (Begun, "Where does a value go?", "Save “milk” as cart:you", "This is one key-value store on 5 nodes. Each value is kept by 3 of them."),
-            (Saved, "What if D dies now?", "Crash D", "Saved: 2 of 3 said yes."),
-            (dead, "Is cart:you lost?", "Read cart:you", "D is down. “milk” is still on B and C."),
-            (found, "And when D comes back?", "Restart D", "cart:you is not lost: B and C answered “milk”."),
-            (found.Follow(Snapshot), "What else can go wrong?", "Begin lesson 1", "D is back, with all that is on its disk. The others tell it what it missed, if anything."),
+            (Begun, "Where is a value stored?", "Write “milk” to cart:you", "This key-value store runs on 5 nodes. Each value is replicated on 3 of them."),
+            (Saved, "What if D crashes now?", "Crash D", "Write acknowledged by 2 of 3 replicas."),
+            (dead, "Is cart:you lost?", "Read cart:you", "D is down. “milk” is still stored on B and C."),
+            (found, "What happens when D restarts?", "Restart D", "cart:you survived: B and C returned “milk”."),
+            (found.Follow(Snapshot), "What else can go wrong?", "Start lesson 1", "D restarted with its data intact. The other nodes send it any writes it missed."),
         ];
 
         Assert.All(story, step =>
@@ -79,38 +80,38 @@ public sealed class DemoPromptTests : ComponentBench
     {
         var acts = new List<ScenarioAction>();
         var one = Look(Saved.Follow(With(Story.D)), Read, Story.D);
-        Press(one, "Crash C, too", acts);
+        Press(one, TextTemplate.Fill(StoryText.DoCrashToo, Story.C), acts);
 
         var two = Look(one.Follow(With(Story.C, Story.D)), Read with { Replicas = new([Story.B, Story.A, E], [Story.B, Story.A], [], [], 2) }, Story.C, Story.D);
-        Assert.Equal("cart:you is not lost: B answered “milk”.", DemoText.Caption(two, Snapshot)); // A stood in, and had nothing
-        Assert.Contains("A answered in place of C and D, with nothing.", DemoText.Note(two), StringComparison.Ordinal);
-        Press(two, "Crash B, too", acts);
+        Assert.Equal(TextTemplate.Fill(StoryText.Found, DemoPlan.Key, Story.B, "milk"), DemoText.Caption(two, Snapshot)); // A stood in, and had nothing
+        Assert.Equal(TextTemplate.Fill(StoryText.StandIns, 2, Story.A, "C and D"), DemoText.Note(two));
+        Press(two, TextTemplate.Fill(StoryText.DoCrashToo, Story.B), acts);
 
         var gone = Look(two.Follow(With(Story.B, Story.C, Story.D)), Nothing, Story.B, Story.C, Story.D);
-        Assert.Equal("Nothing is stored under cart:you.", DemoText.Caption(gone, Snapshot));
+        Assert.Equal(TextTemplate.Fill(RequestText.AnswerNothing, DemoPlan.Key), DemoText.Caption(gone, Snapshot));
         acts.Clear();
         Press(gone, "Restart B, C and D", acts);
         Assert.Equal([new RestartAction(Story.B), new RestartAction(Story.C), new RestartAction(Story.D)], acts);
 
         var returned = gone.Follow(With(Story.C)).Follow(With());
-        Assert.Equal((StoryStep.Returned, "B, C and D are back, with all that is on their disks."), (returned.Step, DemoText.Caption(returned, Snapshot)));
-        Assert.Equal("cart:you is there again: B and C answered “milk”. A crash does not empty a disk.", DemoText.Caption(Look(returned, Read), Snapshot));
+        Assert.Equal((StoryStep.Returned, TextTemplate.Fill(StoryText.BackAll, "B, C and D")), (returned.Step, DemoText.Caption(returned, Snapshot)));
+        Assert.Equal(TextTemplate.Fill(StoryText.FoundAgain, DemoPlan.Key, "B and C", "milk"), DemoText.Caption(Look(returned, Read), Snapshot));
     }
 
     [Fact]
     public void A_node_that_is_planned_for_is_not_counted_yet() =>
-        Assert.Equal("This is one key-value store on 4 nodes. Each value is kept by 3 of them.", DemoText.Caption(Begun, Snapshot, members: 4));
+        Assert.Equal(TextTemplate.Fill(StoryText.Begin, 4, 3), DemoText.Caption(Begun, Snapshot, members: 4));
 
     [Fact]
     public void While_the_value_travels_the_headline_grows_with_the_picture()
     {
         var (entered, put) = (Begun.Enter(Story.First), new TraceEvent.RequestEntered(Story.Put));
         var story = new Story();
-        Assert.Equal("You ask A to save “milk”.", DemoText.Caption(entered, story.Snapshot));
+        Assert.Equal("You ask A to store “milk”.", DemoText.Caption(entered, story.Snapshot));
         story.Line(Story.A, put).Line(Story.A, new TraceEvent.RequestForwarded(Story.First, DemoPlan.Key, Story.B));
-        Assert.Equal("You ask A to save “milk”. A passes it on to B.", DemoText.Caption(entered, story.Snapshot));
+        Assert.Equal("You ask A to store “milk”. A forwards the write to B.", DemoText.Caption(entered, story.Snapshot));
         story.Line(Story.B, Story.Coordinating(OperationKind.Put));
-        Assert.Equal("You ask A to save “milk”. A passes it on to B. B keeps it, and sends it to C and D.", DemoText.Caption(entered, story.Snapshot));
+        Assert.Equal("You ask A to store “milk”. A forwards the write to B. B stores it and replicates it to C and D.", DemoText.Caption(entered, story.Snapshot));
         Assert.Equal(Story.A, entered.Entry);
         Assert.Null(Saved.Entry);
     }
@@ -120,8 +121,8 @@ public sealed class DemoPromptTests : ComponentBench
     {
         var prompt = Page.Render<DemoPrompt>(with => with.Add(it => it.Plan, Saved).Add(it => it.Ring, Bench.Main.Ring));
         var nodes = Bench.Main.Ring.PreferenceListOf(DemoPlan.Key, 3);
-        Assert.Contains("each node has 8", prompt.Find(".prompt-note").TextContent, StringComparison.Ordinal);
-        Assert.EndsWith($"one meets {nodes[0]}, {nodes[1]} and {nodes[2]}, in this order.", prompt.Find(".prompt-note").TextContent, StringComparison.Ordinal);
+        Assert.Contains("8 tokens", prompt.Find(".prompt-note").TextContent, StringComparison.Ordinal);
+        Assert.EndsWith($" {nodes[0]}, {nodes[1]} and {nodes[2]}.", prompt.Find(".prompt-note").TextContent, StringComparison.Ordinal);
 
         var dead = Saved.Follow(With(Story.D)); // whoever was quick can still read it
         Assert.Equal((true, false), (dead.TellsPlaces, dead.Ask(Story.First, Snapshot).TellsPlaces));
@@ -132,13 +133,13 @@ public sealed class DemoPromptTests : ComponentBench
     {
         var acts = new List<ScenarioAction>();
         var prompt = Page.Render<DemoPrompt>(with => with.Add(it => it.Plan, Begun).Add(it => it.Faults, ["halves"]).Add(it => it.OnAct, all => acts.AddRange(all)));
-        prompt.FindAll("button").Single(one => one.TextContent.Trim() == "Heal all faults").Click();
+        prompt.FindAll("button").Single(one => one.TextContent.Trim() == StoryText.DoHeal).Click();
         Assert.Equal([new HealAction("halves")], acts);
 
         var back = Look(Saved.Follow(With(Story.D)), Read, Story.D).Follow(With());
         var parted = Snapshot with { Faults = Snapshot.Faults.Add("halves", new FaultView("halves", "a partition", Instant.Zero)) };
-        Assert.EndsWith("The others tell it what it missed, if anything.", DemoText.Caption(back, Snapshot), StringComparison.Ordinal);
-        Assert.EndsWith("What it missed comes when the other faults are healed.", DemoText.Caption(back, parted), StringComparison.Ordinal);
+        Assert.Equal(TextTemplate.Fill(StoryText.Back, Story.D), DemoText.Caption(back, Snapshot));
+        Assert.Equal(TextTemplate.Fill(StoryText.BackParted, Story.D), DemoText.Caption(back, parted));
     }
 
     [Fact]
@@ -149,9 +150,9 @@ public sealed class DemoPromptTests : ComponentBench
         var missed = new ClientResponse.QuorumMissed(Story.First, Story.B, Story.TwoOfThree, OperationKind.Get, MayBeSeen: false);
         Assert.Equal(StoryStep.Dead, dead.Learn(missed).Step);
         Assert.Equal(AnswerText.Sentence(DemoPlan.Key, missed), DemoText.Caption(dead.Learn(missed), Snapshot));
-        Assert.Equal("No answer came from D.", DemoText.Note(dead.Learn(missed)));
+        Assert.Equal(TextTemplate.Fill(StoryText.NoAnswer, Story.D), DemoText.Note(dead.Learn(missed)));
         var late = new ClientResponse.TimedOut(missed.Operation, missed.Coordinator, missed.Replicas, OperationKind.Get, TimeSpan.FromSeconds(1));
-        Assert.EndsWith("only once it is known to be down: read again.", DemoText.Caption(dead.Learn(late), Snapshot), StringComparison.Ordinal);
+        Assert.Equal(StoryText.TooFewInTime, DemoText.Caption(dead.Learn(late), Snapshot));
         Assert.Equal(StoryStep.Found, Look(dead, Read, Story.D).Step);
     }
 
@@ -170,7 +171,7 @@ public sealed class DemoPromptTests : ComponentBench
     public void Before_the_crash_and_after_it_the_question_says_what_W_means_and_leads_to_the_first_lesson(bool isDead)
     {
         var prompt = Page.Render<DemoPrompt>(with => with.Add(it => it.Plan, isDead ? Saved.Follow(With(Story.D)) : Saved));
-        Assert.StartsWith("W = 2 (W for write): a put is “saved” as soon as 2 of the 3 nodes", prompt.Find(".prompt-note").TextContent);
+        Assert.StartsWith(TextTemplate.Fill(StoryText.MeaningOfW, 2, 3), prompt.Find(".prompt-note").TextContent, StringComparison.Ordinal);
         Assert.Equal("lessons/two-calls", prompt.Find("a").GetAttribute("href"));
     }
 

@@ -1,6 +1,7 @@
 // Breaking things: what can be done, and why other things can't.
 using Bunit;
 using DynamoKv.Web.Components.Panels;
+using DynamoKv.Web.Components.Texts;
 
 namespace DynamoKv.Tests.Components.Panels;
 
@@ -21,16 +22,16 @@ public sealed class FaultPanelTests : ComponentBench
     {
         var restart = Button(RenderPanel(), "Restart");
         Assert.True(restart.HasAttribute("disabled"));
-        Assert.Equal("C is not down.", restart.ParentElement!.GetAttribute("title"));
+        Assert.Equal(TextTemplate.Fill(FaultText.IsUp, C), restart.ParentElement!.GetAttribute("title"));
     }
 
     [Fact]
     public void A_partition_needs_nodes_on_both_sides()
     {
         var panel = RenderPanel();
-        Assert.True(Button(panel, "Part them").HasAttribute("disabled"));
+        Assert.True(Button(panel, FaultText.PartitionDo).HasAttribute("disabled"));
         panel.FindAll("input[type=checkbox]")[0].Change(true);
-        Button(panel, "Part them").Click();
+        Button(panel, FaultText.PartitionDo).Click();
         var part = Assert.IsType<PartitionAction>(Assert.Single(_acts));
         Assert.Equal(["A"], part.Groups[0].Select(node => node.Value));
         Assert.Equal(["B", "C", "D", "E"], part.Groups[1].Select(node => node.Value));
@@ -51,7 +52,7 @@ public sealed class FaultPanelTests : ComponentBench
         NodeId? told = null;
         var panel = Page.Render<FaultPanel>(with => with
             .Add(it => it.Snapshot, Snapshot).Add(it => it.OnSelect, node => told = node).Add(it => it.OnAct, _acts.Add));
-        Assert.Contains("Choose a node", panel.Markup, StringComparison.Ordinal);
+        Assert.Contains(FaultText.ChooseNode, panel.Markup, StringComparison.Ordinal);
         Assert.DoesNotContain(panel.FindAll("button"), button => button.TextContent == "Crash");
 
         panel.Find(".which select").Change("C");
@@ -92,7 +93,7 @@ public sealed class FaultPanelTests : ComponentBench
         list.Render(with => with.Add(it => it.Now, Snapshot.Now + TimeSpan.FromSeconds(9))); // nothing has happened since
         var later = $"{(Snapshot.Now.Microseconds / 1_000_000.0) + 9:0} s";
         Assert.Equal([later, "13 s", later, later, "16 s"], list.FindAll(".node-age").Select(age => age.TextContent));
-        Assert.Contains(list.FindAll(".node-suspects"), silent => silent.TextContent.StartsWith("hears nothing of ", StringComparison.Ordinal));
+        Assert.Contains(list.FindAll(".node-suspects"), silent => silent.TextContent.StartsWith(TextTemplate.Fill(FaultText.HearsNothing, ""), StringComparison.Ordinal));
     }
 
     [Fact]

@@ -3,6 +3,7 @@ using Bunit;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Components.Panels;
 using DynamoKv.Web.Components.Ring;
+using DynamoKv.Web.Components.Texts;
 
 namespace DynamoKv.Tests.Components.Panels;
 
@@ -44,9 +45,9 @@ public sealed class HintPanelTests : ComponentBench
         Assert.Equal("green → " + down.Value, picture.Find(".slip.is-hint text").TextContent);
         Assert.Empty(picture.FindAll(".node-hints")); // of a chosen key the slip tells it
         var (homes, holder) = (string.Join(", ", scene.Keys.Single(key => key.IsSelected).PreferenceList), HintLine.Of(Snapshot).First(line => line.Keys.Contains(Tea)).Holder);
-        Assert.Equal($"tea belongs on {homes}. {down} is down. {holder} keeps it for {down}.", RingLead.Of(scene));
+        Assert.Equal($"Replicas for tea: {homes}. {down} is down. {holder} holds a hint for {down}.", RingLead.Of(scene));
         Assert.Null(RingLead.Of(scene.WithoutHomesOf(Tea))); // who keeps it is the question
-        Assert.Contains(picture.FindAll(".node"), node => node.GetAttribute("aria-label")!.Contains(" kept for " + down.Value, StringComparison.Ordinal));
+        Assert.Contains(picture.FindAll(".node"), node => node.GetAttribute("aria-label")!.Contains(TextTemplate.Fill(RingText.KeptFor, "", down), StringComparison.Ordinal));
     }
 
     [Fact]
@@ -56,18 +57,18 @@ public sealed class HintPanelTests : ComponentBench
         var scene = RingLayout.Of(Bench.Main.Ring, Snapshot, null, 3);
         var picture = Page.Render<RingPicture>(with => with.Add(it => it.Ring, Bench.Main.Ring).Add(it => it.Scene, scene));
         Assert.EndsWith(" → " + down.Value, picture.Find(".node-hints text").TextContent, StringComparison.Ordinal);
-        Assert.EndsWith(" kept for " + down.Value, picture.Find(".node-hints title").TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(RingText.KeptFor, "", down), picture.Find(".node-hints title").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Who_sees_a_ring_for_the_first_time_sees_no_hints_for_other_keys()
     {
-        KeepHint();
+        var down = KeepHint();
         var other = DynamoKv.Engine.Primitives.Key.Of("cart:you");
         var scene = RingLayout.Of(Bench.Main.Ring, Snapshot, other, 3).Plain(other);
         var picture = Page.Render<RingPicture>(with => with.Add(it => it.Ring, Bench.Main.Ring).Add(it => it.Scene, scene));
         Assert.Empty(picture.FindAll(".node-hints, .slip"));
-        Assert.DoesNotContain("kept for", picture.Markup, StringComparison.Ordinal);
+        Assert.DoesNotContain(TextTemplate.Fill(RingText.KeptFor, "", down), picture.Markup, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -85,7 +86,7 @@ public sealed class HintPanelTests : ComponentBench
 
     [Fact]
     public void Without_hints_the_panel_says_how_to_get_some() =>
-        Assert.Contains("While a replica is away", RenderPanel().Find(".quiet").TextContent, StringComparison.Ordinal);
+        Assert.Contains(ClusterText.HintsNone, RenderPanel().Find(".quiet").TextContent, StringComparison.Ordinal);
 
     private NodeId KeepHint()
     {

@@ -1,6 +1,7 @@
 // Members, plans and transfers as panels.
 using Bunit;
 using DynamoKv.Web.Components.Panels;
+using DynamoKv.Web.Components.Texts;
 
 namespace DynamoKv.Tests.Components.Panels;
 
@@ -28,7 +29,7 @@ public sealed class MemberPanelTests : ComponentBench
 
         var panel = Page.Render<MemberPanel>(with => with.Add(it => it.Accounts, silent));
 
-        Assert.Contains("runs without gossip", panel.Find(".quiet").TextContent, StringComparison.Ordinal);
+        Assert.Contains(ClusterText.MembersFixed, panel.Find(".quiet").TextContent, StringComparison.Ordinal);
         Assert.Empty(panel.FindAll("form"));
     }
 
@@ -49,7 +50,7 @@ public sealed class MemberPanelTests : ComponentBench
         var panel = RenderMembers();
         panel.Find(".join-places input").Input("0");
         panel.Find("form").Submit();
-        Assert.Equal("A node has 1 to 65,536 places on the ring.", panel.Find("[role=alert]").TextContent);
+        Assert.Equal(TextTemplate.Fill(ClusterText.BadPlaces, 65_536), panel.Find("[role=alert]").TextContent);
         panel.Find(".join-places input").Input("150");
         panel.Find("form").Submit();
         Assert.Equal(150, Assert.IsType<NodeCommand.StageJoin>(Assert.Single(_orders).Command).Tokens);
@@ -71,7 +72,7 @@ public sealed class MemberPanelTests : ComponentBench
         var panel = RenderMembers();
         panel.Find("form input").Input(new string('n', 70));
         panel.Find("form").Submit();
-        Assert.Equal("This has 70 characters, and 63 are the most: shorten it.", panel.Find("[role=alert]").TextContent);
+        Assert.Equal(TextTemplate.Fill(ShellText.TooLong, 70, 63), panel.Find("[role=alert]").TextContent);
         Assert.Equal(70, panel.Find("form input").GetAttribute("value")!.Length);
         Assert.Empty(_orders);
     }
@@ -104,7 +105,7 @@ public sealed class MemberPanelTests : ComponentBench
         };
         var panel = Page.Render<MemberPanel>(with => with.Add(it => it.Accounts, accounts).Add(it => it.NeedsAddress, true).Add(it => it.OnOrder, _orders.Add));
         panel.Find("form.loss").Submit();
-        Assert.Equal("Write C to confirm.", panel.Find("form.loss [role=alert]").TextContent);
+        Assert.Equal(TextTemplate.Fill(ClusterText.LostNot, "C"), panel.Find("form.loss [role=alert]").TextContent);
         Assert.Empty(_orders);
 
         panel.FindAll("form.loss input")[0].Input("C");
@@ -127,7 +128,7 @@ public sealed class MemberPanelTests : ComponentBench
 
         var panel = Page.Render<TransferPanel>(with => with.Add(it => it.Accounts, Accounts).Add(it => it.OnOrder, _orders.Add));
         Assert.Contains("→ F", panel.Find(".way").TextContent, StringComparison.Ordinal);
-        Assert.Equal("F joins", panel.Find(".reason").TextContent);
+        Assert.Equal("F is joining", panel.Find(".reason").TextContent);
         panel.Find("button").Click();
         Assert.All(_orders, order => Assert.IsType<NodeCommand.PauseTransfers>(order.Command));
         Assert.NotEmpty(_orders);
@@ -154,7 +155,7 @@ public sealed class MemberPanelTests : ComponentBench
 
     [Fact]
     public void Without_transfers_the_panel_says_how_to_get_some() => Assert.Contains(
-        "join or leave", Page.Render<TransferPanel>(with => with.Add(it => it.Accounts, Accounts)).Find(".quiet").TextContent, StringComparison.Ordinal);
+        ClusterText.TransfersNone, Page.Render<TransferPanel>(with => with.Add(it => it.Accounts, Accounts)).Find(".quiet").TextContent, StringComparison.Ordinal);
 
     private IRenderedComponent<MemberPanel> RenderMembers() => Page.Render<MemberPanel>(with => with
         .Add(it => it.Accounts, Accounts).Add(it => it.OnOrder, _orders.Add));

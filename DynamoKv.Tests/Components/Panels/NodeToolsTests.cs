@@ -8,6 +8,7 @@ using DynamoKv.Web.Components.Flow;
 using DynamoKv.Web.Components.Lessons;
 using DynamoKv.Web.Components.Panels;
 using DynamoKv.Web.Components.Ring;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Viewing;
 using DynamoKv.Web.Components.Views;
 using Microsoft.AspNetCore.Components;
@@ -50,7 +51,7 @@ public sealed class NodeToolsTests : ViewBench
     public void What_is_possible_is_done_and_what_is_not_says_why()
     {
         var tools = Tools(AtHead(OfC));
-        foreach (var name in (string[])["Crash", "Pause", "Isolate it", "Cut", "Slow, +100 ms"])
+        foreach (var name in (string[])["Crash", "Pause", ToolText.Isolate, "Cut", "Slow, +100 ms"])
         {
             Button(tools, name).Click();
         }
@@ -61,9 +62,9 @@ public sealed class NodeToolsTests : ViewBench
         Assert.Equal([C], groups[0]);
         Assert.Equal(4, groups[1].Length);
         Assert.Equal((C, new NodeId("A")), (((CutAction)Host.Acts[3]).Sender, ((CutAction)Host.Acts[3]).Receivers.Single()));
-        Assert.Equal("C is not down.", Refusal(tools, "Restart"));
-        Assert.Equal("C is not paused.", Refusal(tools, "Resume"));
-        Assert.Equal("No fault is in force.", Refusal(tools, "Heal the newest fault"));
+        Assert.Equal(TextTemplate.Fill(FaultText.IsUp, C), Refusal(tools, "Restart"));
+        Assert.Equal(TextTemplate.Fill(FaultText.IsNotPaused, C), Refusal(tools, "Resume"));
+        Assert.Equal(FaultText.HealNone, Refusal(tools, ToolText.Heal));
     }
 
     [Fact]
@@ -72,9 +73,9 @@ public sealed class NodeToolsTests : ViewBench
         Bench.Controls.Apply(FaultChoices.Part(Snapshot, new HashSet<NodeId> { C }));
         Play(2);
         var tools = Tools(AtHead(OfC));
-        Assert.Equal("C is isolated already.", Refusal(tools, "Isolate it"));
-        Assert.Equal("A does not hear C already.", Refusal(tools, "Cut"));
-        Button(tools, "Heal the newest fault").Click();
+        Assert.Equal(TextTemplate.Fill(ToolText.IsApart, C), Refusal(tools, ToolText.Isolate));
+        Assert.Equal(TextTemplate.Fill(ToolText.IsCut, "A", C), Refusal(tools, "Cut"));
+        Button(tools, ToolText.Heal).Click();
         Assert.IsType<HealAction>(Assert.Single(Host.Acts));
     }
 
@@ -83,7 +84,7 @@ public sealed class NodeToolsTests : ViewBench
     {
         var tools = Tools(AtHead(OfC with { Key = Key.Of("cart:alice") }) with { WhyNotBreak = "No faults here.", WhyNoLives = "No lives here.", WhyNotWrite = "Type its name first." });
         Assert.Equal("No lives here.", Refusal(tools, "Crash"));
-        Assert.Equal("No faults here.", Refusal(tools, "Isolate it"));
+        Assert.Equal("No faults here.", Refusal(tools, ToolText.Isolate));
         Assert.Equal("No faults here.", Refusal(tools, "Cut"));
         Assert.Equal("Type its name first.", Refusal(tools, "Put"));
         Assert.False(Button(tools, "Get").HasAttribute("disabled"));
@@ -96,12 +97,12 @@ public sealed class NodeToolsTests : ViewBench
         var tools = Page.Render<CascadingValue<ActGate?>>(with => with.Add(it => it.Value, ActGate.Of(heal)).AddChildContent<NodeTools>(inner => inner
             .Add(it => it.Context, AtHead(OfC with { Key = Key.Of("cart:alice") }) with { HasTools = true }))).FindComponent<NodeTools>();
 
-        foreach (var name in (string[])["Crash", "Pause", "Isolate it", "Cut", "Slow, +100 ms", "Put"])
+        foreach (var name in (string[])["Crash", "Pause", ToolText.Isolate, "Cut", "Slow, +100 ms", "Put"])
         {
-            Assert.Equal("Not in this step. Here you may: restart a node, get.", Refusal(tools, name));
+            Assert.Equal(TextTemplate.Fill(LessonText.NotInThisStep, $"{LessonText.MayRestart}, {LessonText.MayGet}"), Refusal(tools, name));
         }
 
-        Assert.Equal("C is not down.", Refusal(tools, "Restart"));
+        Assert.Equal(TextTemplate.Fill(FaultText.IsUp, C), Refusal(tools, "Restart"));
         Assert.False(Button(tools, "Get").HasAttribute("disabled"));
     }
 
@@ -138,7 +139,7 @@ public sealed class NodeToolsTests : ViewBench
 
     [Fact]
     public void Without_a_key_nothing_is_asked_and_the_reason_is_told() =>
-        Assert.Equal("Name a key, or choose one in the picture.", Refusal(Tools(AtHead(OfC)), "Get"));
+        Assert.Equal(ToolText.NoKey, Refusal(Tools(AtHead(OfC)), "Get"));
 
     private static string? Refusal(IRenderedComponent<NodeTools> tools, string name)
     {

@@ -1,6 +1,7 @@
 // The controls of time, and the help.
 using Bunit;
 using DynamoKv.Web.Components.Panels;
+using DynamoKv.Web.Components.Texts;
 
 namespace DynamoKv.Tests.Components.Panels;
 
@@ -26,7 +27,7 @@ public sealed class PlaybackBarTests : ComponentBench
 
     [Fact]
     public void Now_is_disabled_with_its_reason_while_one_is_there() => Assert.Equal(
-        "This is the newest moment.",
+        TransportText.AtNow,
         Page.Render<PlaybackBar>(with => with.Add(it => it.State, Viewer.State)).Find(".now-button").GetAttribute("title"));
 
     [Fact]

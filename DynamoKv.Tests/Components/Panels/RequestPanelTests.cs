@@ -4,6 +4,7 @@ using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.Projections;
 using DynamoKv.Web.Components.Lessons;
 using DynamoKv.Web.Components.Panels;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Viewing;
 using Microsoft.AspNetCore.Components;
 
@@ -108,19 +109,20 @@ public sealed class RequestPanelTests : ComponentBench
     {
         var missed = new ClientResponse.QuorumMissed(Story.First, Story.B, Story.TwoOfThree, OperationKind.Put, true);
         Assert.Equal(
-            "The write needed 2 replicas and got 2. It may still be read later: read before you write again.",
+            TextTemplate.Fill(RequestText.AnswerQuorumMaybe, 2, 2),
             AnswerText.Sentence(Story.Cart, missed));
     }
 
     [Theory]
-    [InlineData(OperationKind.Get, "The read needs 3 replicas, and B can reach 2: nobody was asked. Try a smaller R, or bring nodes back.")]
-    [InlineData(OperationKind.Put, "The write needs 3 replicas, and B can reach 2: nothing was written. Try a smaller W, or bring nodes back.")]
-    public void A_quorum_that_is_out_of_reach_counts_whom_the_coordinator_reaches(OperationKind kind, string expected)
+    [InlineData(OperationKind.Get)]
+    [InlineData(OperationKind.Put)]
+    public void A_quorum_that_is_out_of_reach_counts_whom_the_coordinator_reaches(OperationKind kind)
     {
         var missed = new ClientResponse.QuorumMissed(Story.First, Story.B, new Participation([Story.A, Story.B, Story.C], [], [], [Story.C], 3), kind, false);
 
-        Assert.Equal(expected, AnswerText.Sentence(Story.Cart, missed));
-        Assert.Equal("out of reach of B: C", AnswerText.Participants(missed));
+        var template = kind == OperationKind.Get ? RequestText.AnswerTooFewRead : RequestText.AnswerTooFew;
+        Assert.Equal(TextTemplate.Fill(template, 2, 3, Story.B), AnswerText.Sentence(Story.Cart, missed));
+        Assert.Equal(TextTemplate.Fill(RequestText.AnswerOutOfReach, Story.B, Story.C), AnswerText.Participants(missed));
     }
 
     [Theory]
@@ -132,7 +134,7 @@ public sealed class RequestPanelTests : ComponentBench
         var replicas = new Participation([Story.A, Story.B], [Story.A, Story.B], [], [], required: 2).WithHinted([new StandIn(Story.A, Story.C)]);
 
         Assert.StartsWith(
-            "2 nodes answered, and they only stand in for the key's own replicas",
+            TextTemplate.Fill(RequestText.AnswerOwn, 2),
             AnswerText.Sentence(Story.Cart, new ClientResponse.QuorumMissed(Story.First, Story.B, replicas, kind, MayBeSeen: false)),
             StringComparison.Ordinal);
     }
@@ -142,8 +144,8 @@ public sealed class RequestPanelTests : ComponentBench
     {
         var late = new ClientResponse.TimedOut(new OperationId(Story.A, 7), Story.C, new Participation([], [], [], [], 0), OperationKind.Get, TimeSpan.FromSeconds(2));
 
-        Assert.Equal("A passed the request on to C, which did not answer", AnswerText.Participants(late));
-        Assert.Equal("C coordinated; nobody answered", AnswerText.Participants(late with { Operation = new OperationId(Story.C, 7) }));
+        Assert.Equal(TextTemplate.Fill(RequestText.AnswerPassedOn, Story.A, Story.C), AnswerText.Participants(late));
+        Assert.Equal(TextTemplate.Fill(RequestText.AnswerNoReplica, Story.C), AnswerText.Participants(late with { Operation = new OperationId(Story.C, 7) }));
     }
 
     private IRenderedComponent<RequestPanel> RenderPanel() => Page.Render<RequestPanel>(with => with

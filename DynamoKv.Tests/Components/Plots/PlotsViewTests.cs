@@ -5,6 +5,7 @@ using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Tests.Components.Views;
 using DynamoKv.Web.Components.Charts;
 using DynamoKv.Web.Components.Plots;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Views;
 
 namespace DynamoKv.Tests.Components.Plots;
@@ -54,7 +55,7 @@ public sealed class PlotsViewTests : ViewBench
             AtSecond(second), AtSecond(second + 1), second == 1 ? [] : [.. Enumerable.Repeat(ReadAt(second), PlotSeries.MostSingly)])).ToArray();
         var plots = new PlotSeries(facts, [], [], [], FreshFrom: null);
         var gets = plots.Of(PlotKind.Gets);
-        Assert.Equal(["median", "slowest"], gets.Lines.Select(line => line.Name));
+        Assert.Equal([PlotsText.Median, PlotsText.Slowest], gets.Lines.Select(line => line.Name));
         Assert.Equal([1.5], gets.Lines[0].Unknown);
         Assert.Empty(plots.Of(PlotKind.Puts).Lines[0].Points);
         Assert.Empty(plots.Of(PlotKind.Operations).Lines[0].Unknown);
@@ -72,9 +73,9 @@ public sealed class PlotsViewTests : ViewBench
         ];
         PlotBucket[] many = [buckets[0] with { Operations = [.. Enumerable.Repeat(buckets[0].Operations[1], 300)] }, buckets[1]];
 
-        Assert.Equal("The only one took 500.0 ms.", Note([buckets[1]]));
-        Assert.Equal("Each point is one of 4: half took at most 0.0 ms, the slowest 500.0 ms.", Note(buckets));
-        Assert.Equal("All 301 together: half took at most 0.0 ms, the slowest 500.0 ms. A point stands for 1 to 300 of them.", Note(many));
+        Assert.Equal(TextTemplate.Fill(PlotsText.WaitOfOne, 500.0), Note([buckets[1]]));
+        Assert.Equal(TextTemplate.Fill(PlotsText.WaitsOfEach, 4, 0.0, 500.0), Note(buckets));
+        Assert.Equal(TextTemplate.Fill(PlotsText.WaitsTogether, 301, 0.0, 500.0, "1 to 300"), Note(many));
 
         string Note(PlotBucket[] shown) =>
             Page.Render<XyChart>(with => with.Add(it => it.Plot, new PlotSeries(shown, [], [], [], FreshFrom: null).Of(PlotKind.Gets))).Find(".chart-note").TextContent;
@@ -98,11 +99,11 @@ public sealed class PlotsViewTests : ViewBench
         PlotBucket[] buckets = [new(
             AtSecond(0), AtSecond(2), [at, at, at with { State = Engine.Projections.OperationState.Unknown }])];
         Assert.Equal(
-            "3 requests in 2 s: 2 done, 1 unknown.", new PlotSeries(buckets, [], [], [], FreshFrom: null).Lead());
+            "3 requests in 2 s: 2 succeeded, 1 unknown.", new PlotSeries(buckets, [], [], [], FreshFrom: null).Lead());
         Assert.Equal(
-            "2 requests in 2 s: 2 done. Stale reads: 1 of 2.",
+            "2 requests in 2 s: 2 succeeded. Stale reads: 1 of 2.",
             new PlotSeries([new(AtSecond(0), AtSecond(2), [at with { IsStale = true }, at with { IsStale = false }])], [], [], [], FreshFrom: null).Lead());
-        Assert.Equal("1 request in 2 s: 1 done.", new PlotSeries([new(AtSecond(0), AtSecond(2), [at])], [], [], [], FreshFrom: null).Lead());
+        Assert.Equal("1 request in 2 s: 1 succeeded.", new PlotSeries([new(AtSecond(0), AtSecond(2), [at])], [], [], [], FreshFrom: null).Lead());
     }
 
     [Fact]
@@ -115,13 +116,12 @@ public sealed class PlotsViewTests : ViewBench
         var plot = series.Of(PlotKind.Staleness);
 
         Assert.Null((series with { Buckets = [buckets[0] with { Operations = [fresh] }] }).Of(PlotKind.Staleness).Note); // one read has no share
-        Assert.Equal(
-            "All 4 reads together: 25.0 % were stale, 25.0 % were predicted. From so many reads one can only say that the true share is between 4.6 % and 69.9 %.", plot.Note);
+        Assert.Equal(TextTemplate.Fill(PlotsText.Together, 4, 25.0, 4.6, 69.9, 25.0), plot.Note);
     }
 
     [Fact]
     public void Stale_reads_and_what_became_of_requests_stand_before_all_others() => Assert.Equal(
-        ["Stale reads", "What became of operations"],
+        [PlotsText.Staleness, PlotsText.Rate],
         Page.Render<PlotsView>(with => with.Add(it => it.Context, AtHead())).FindAll("figcaption").Take(2).Select(title => title.TextContent));
 
     [Fact]

@@ -1,6 +1,7 @@
 // N, R and W as numbers of a sentence, and what reads come to with them.
 using Bunit;
 using DynamoKv.Web.Components.Quorums;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Tests.Components.Quorums;
@@ -36,10 +37,10 @@ public sealed class QuorumPanelTests : ComponentBench
     {
         var panel = Page.Render<QuorumPanel>();
         panel.WaitForAssertion(() => Assert.StartsWith("0 of ", panel.Find(".quorum-figures b").TextContent, StringComparison.Ordinal), TimeSpan.FromSeconds(60));
-        Assert.Contains("2 + 2 is more than 3", panel.Markup, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(QuorumText.Meets, 2, 2, 3), panel.Markup, StringComparison.Ordinal);
 
         var read = panel.FindAll("input[type=range]")[2].InputAsync("1"); // ends with what came of it
-        panel.WaitForAssertion(() => Assert.Contains("1 + 2 is not more than 3", panel.Markup, StringComparison.Ordinal));
+        panel.WaitForAssertion(() => Assert.Contains(TextTemplate.Fill(QuorumText.Misses, 1, 2, 3), panel.Markup, StringComparison.Ordinal));
         await read;
         panel.WaitForAssertion(() => Assert.Matches("^[1-9][0-9,]* of ", panel.Find(".quorum-figures b").TextContent), TimeSpan.FromSeconds(60));
 

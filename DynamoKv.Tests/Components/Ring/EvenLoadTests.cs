@@ -6,6 +6,7 @@ using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Components.Views;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.Components.Ring;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Viewing;
 using DynamoKv.Web.Components.Views;
 using DynamoKv.Web.Sessions.Library;
@@ -24,7 +25,7 @@ public sealed partial class EvenLoadTests : ViewBench
 
         var notes = Page.Render<RingView>(with => with.Add(it => it.Context, Of(player))).Find(".ring-notes").TextContent;
 
-        Assert.Contains("Keys held: the mean is 112.", notes, StringComparison.Ordinal);
+        Assert.Contains($"{RingText.KeysHeld}: the mean is 112.", notes, StringComparison.Ordinal);
         Assert.Contains("J (64), B (151), E (78), D (135), C (133).", notes, StringComparison.Ordinal);
         Assert.StartsWith("Five of ten.", uneven.Options[uneven.Right].Says, StringComparison.Ordinal);
     }

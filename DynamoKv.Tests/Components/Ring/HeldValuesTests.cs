@@ -4,6 +4,7 @@ using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Components.Panels;
 using DynamoKv.Web.Components.Ring;
+using DynamoKv.Web.Components.Texts;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.Components.Ring;
@@ -30,7 +31,7 @@ public sealed class HeldValuesTests : ComponentBench
     public void A_long_value_is_cut_once_and_keeps_its_size()
     {
         var held = HeldValues.Of(Cluster((A, Write(SiblingSet.Empty, A, new string('x', 900), 1))), Drink, VersionMode.Dotted);
-        Assert.Equal(new string('x', 400) + "… (900 bytes in all)", Assert.Single(held[A]).Text);
+        Assert.Equal(TextTemplate.Fill(RequestText.ValueCut, new string('x', 400), 900), Assert.Single(held[A]).Text);
     }
 
     [Fact]
@@ -38,7 +39,7 @@ public sealed class HeldValuesTests : ComponentBench
     {
         var bytes = Enumerable.Repeat((byte)0xB5, 900).ToArray();
         var value = new Sibling(new Dot(new VersionActor(A, 1), 1), VectorClock.Empty, bytes, WriteContent.TextContentType, Instant.Zero, isTombstone: false);
-        Assert.Equal(new string('\uFFFD', 397) + "… (900 bytes in all)", AnswerText.Value(value));
+        Assert.Equal(TextTemplate.Fill(RequestText.ValueCut, new string('\uFFFD', 397), 900), AnswerText.Value(value));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 // Keys whose marks on the ring lie on each other.
 using Bunit;
 using DynamoKv.Web.Components.Ring;
+using DynamoKv.Web.Components.Texts;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.Components.Ring;
@@ -53,7 +54,7 @@ public sealed class KeyCrowdTests : ComponentBench
     {
         Assert.Empty(KeyCrowd.Beside(Scene(null), Alice));
         Assert.Equal(Alice, KeyCrowd.Next(Scene(Alice), Alice));
-        Assert.DoesNotContain("same place", new RingPointer(Key: Alice).Words(Bench.Main.Ring, Scene(null)), StringComparison.Ordinal);
+        Assert.DoesNotContain(RingText.PointCrowd.Split('{')[0], new RingPointer(Key: Alice).Words(Bench.Main.Ring, Scene(null)), StringComparison.Ordinal);
     }
 
     private RingLayout Scene(Key? chosen) => RingLayout.Of(Bench.Main.Ring, Snapshot, null, 3) with

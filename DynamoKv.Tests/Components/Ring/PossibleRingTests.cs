@@ -2,6 +2,7 @@
 using Bunit;
 using DynamoKv.Tests.Components.Views;
 using DynamoKv.Web.Components.Ring;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Views;
 
 namespace DynamoKv.Tests.Components.Ring;
@@ -19,20 +20,20 @@ public sealed class PossibleRingTests : ViewBench
         Assert.Empty(stage.FindAll(".token")); // so many are drawn as bands
         Assert.Equal(
             ring.Members.Select(member => RingFacts.Of(ring).Bands[member.Id]), stage.FindAll(".band").Select(band => band.GetAttribute("d")));
-        Assert.Equal("What if: 150 places a node, not 8", stage.Find(".ring-says").TextContent);
+        Assert.Equal(TextTemplate.Fill(RingText.Supposed, 150, 8), stage.Find(".ring-says").TextContent);
         var shares = ring.Shares().Select(share => share.Share * 100).ToArray();
-        Assert.Equal(string.Create(CultureInfo.InvariantCulture, $"shares {shares.Min():0} to {shares.Max():0} %"), stage.Find(".ring-spread").TextContent);
+        Assert.Equal(TextTemplate.Fill(RingText.Spread, shares.Min(), shares.Max()), stage.Find(".ring-spread").TextContent);
         var homes = ring.PreferenceListOf(First, 3);
         Assert.NotEqual(Session.Ring.PreferenceListOf(First, 3), homes);
-        Assert.Equal($"On such a ring {First} would belong on {string.Join(", ", homes)}.", stage.Find(".view-now").TextContent);
+        Assert.Equal(TextTemplate.Fill(RingText.LeadSupposed, First, string.Join(", ", homes)), stage.Find(".view-now").TextContent);
         Assert.Equal(3, stage.FindAll(".walk-stop").Count);
         Assert.Equal(homes, stage.FindAll(".walk-steps .is-taken strong").Select(step => new NodeId(step.TextContent[..1])));
-        Assert.Contains("750 places", stage.Find(".ring-notes").TextContent, StringComparison.Ordinal);
+        Assert.Contains("750 tokens", stage.Find(".ring-notes").TextContent, StringComparison.Ordinal);
 
         stage.Find(".ring-more button").Click();
         Assert.Equal(40, stage.FindAll(".token").Count);
         Assert.Empty(stage.FindAll(".ring-says"));
-        Assert.StartsWith($"{First} belongs on {string.Join(", ", Session.Ring.PreferenceListOf(First, 3))}.", stage.Find(".view-now").TextContent, StringComparison.Ordinal);
+        Assert.StartsWith(TextTemplate.Fill(RingText.Lead, First, string.Join(", ", Session.Ring.PreferenceListOf(First, 3))), stage.Find(".view-now").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -51,18 +52,18 @@ public sealed class PossibleRingTests : ViewBench
         var stage = Render();
         var share = Session.Ring.Shares()[1].Share * 100;
         stage.FindAll(".node")[1].TriggerEvent("onpointerenter", new Microsoft.AspNetCore.Components.Web.PointerEventArgs());
-        Assert.StartsWith(string.Create(CultureInfo.InvariantCulture, $"Node B owns {share:0.0} % of the ring in 8 places."), stage.Find(".ring-says").TextContent, StringComparison.Ordinal);
+        Assert.StartsWith(TextTemplate.Fill(RingText.PointNode, "B", share, 8), stage.Find(".ring-says").TextContent, StringComparison.Ordinal);
 
         var key = First;
         var position = RingPosition.OfKey(key);
         var range = Session.Ring.PartitionOf(position);
         stage.Find(".key-dot.is-selected").Focus();
         Assert.Equal(
-            $"{key} has the hash {position.Value:X8}: node {Session.Ring.PreferenceList(position, 1)[0]} owns {range.Start.Value:X8} to {range.End.Value:X8}.",
+            TextTemplate.Fill(RingText.PointKey, key, position.Value, Session.Ring.PreferenceList(position, 1)[0], range.Start.Value, range.End.Value),
             stage.Find(".ring-says").TextContent);
 
         stage.Find(".token").TriggerEvent("onpointerenter", new Microsoft.AspNetCore.Components.Web.PointerEventArgs());
-        Assert.Matches("^[0-9A-F]{8}: node [A-E] owns [0-9A-F]{8} to [0-9A-F]{8}, ", stage.Find(".ring-says").TextContent);
+        Assert.Matches("^Position [0-9A-F]{8}: node [A-E] owns the range [0-9A-F]{8} to [0-9A-F]{8} ", stage.Find(".ring-says").TextContent);
     }
 
     [Fact]
@@ -88,9 +89,8 @@ public sealed class PossibleRingTests : ViewBench
 
         string Said() => stage.Find(".ring-says").TextContent;
 
-        string Words(RingPosition at, RingRange part) => string.Create(
-            CultureInfo.InvariantCulture,
-            $"{at.Value:X8}: node {RingSteps.OwnerOf(Session.Ring, at)} owns {part.Start.Value:X8} to {part.End.Value:X8}, {part.Length * 100.0 / RingPosition.Count:0.0} %.");
+        string Words(RingPosition at, RingRange part) => TextTemplate.Fill(
+            RingText.PointPosition, at.Value, RingSteps.OwnerOf(Session.Ring, at), part.Start.Value, part.End.Value, part.Length * 100.0 / RingPosition.Count);
     }
 
     private DynamoKv.Engine.Primitives.Key First =>

@@ -2,6 +2,7 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Components.Ring;
+using DynamoKv.Web.Components.Texts;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.Components.Ring;
@@ -37,7 +38,7 @@ public sealed class RingLayoutTests : ComponentBench
         var picture = Page.Render<RingPicture>(with => with.Add(it => it.Ring, Bench.Main.Ring).Add(it => it.Scene, scene));
         Assert.Empty(picture.FindAll(".walk, .walk-stop"));
         Assert.Equal(Alice.Text, picture.Find(".key-dot.is-selected").GetAttribute("aria-label"));
-        Assert.Contains("That is the question", Page.Render<KeyWalk>(with => with.Add(it => it.Scene, scene)).Markup, StringComparison.Ordinal);
+        Assert.Contains(RingText.WalkAsked, Page.Render<KeyWalk>(with => with.Add(it => it.Scene, scene)).Markup, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -66,7 +67,7 @@ public sealed class RingLayoutTests : ComponentBench
         Assert.Equal(5, picture.FindAll(".node.is-up").Count);
         Assert.Empty(picture.FindAll(".node-word"));
         Assert.All(picture.FindAll(".node"), node => Assert.Contains(": starting,", node.GetAttribute("aria-label"), StringComparison.Ordinal));
-        Assert.Equal("being asked", ConditionText.Word(NodeView.Unheard(new NodeId("A")) with { IsTraced = false })); // a member of a real cluster does not start with the others
+        Assert.Equal(RingText.Asking, ConditionText.Word(NodeView.Unheard(new NodeId("A")) with { IsTraced = false })); // a member of a real cluster does not start with the others
     }
 
     [Fact]

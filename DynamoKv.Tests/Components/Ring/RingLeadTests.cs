@@ -2,6 +2,7 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Components.Ring;
 using DynamoKv.Web.Components.States;
+using DynamoKv.Web.Components.Texts;
 
 namespace DynamoKv.Tests.Components.Ring;
 
@@ -25,19 +26,19 @@ public sealed class RingLeadTests
 
         string Said(SiblingSet onDisk) => RingLead.Of(RingLayout.Of(
             Nodes, known with { Nodes = known.Nodes.SetItem(a, With(a, both, NodeCondition.Up)).SetItem(b, With(b, onDisk, NodeCondition.Down)) }, Cart, 2))!;
-        Assert.Contains("B is down, with some of the values on its disk.", Said(milk), StringComparison.Ordinal);
-        Assert.Contains("B is down, with the value on its disk.", Said(both), StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(RingText.LeadAwayPart, b, "down"), Said(milk), StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(RingText.LeadAwayWhole, b, "down"), Said(both), StringComparison.Ordinal);
     }
 
     [Fact]
     public void What_a_real_node_may_hold_is_not_told_as_missing()
     {
         var known = ClusterSnapshot.Before(Nodes.Members.Select(member => member.Id));
-        Assert.EndsWith("Nobody has written it yet.", RingLead.Of(RingLayout.Of(Nodes, known, Cart, 2)), StringComparison.Ordinal);
+        Assert.EndsWith(RingText.LeadNowhere, RingLead.Of(RingLayout.Of(Nodes, known, Cart, 2)), StringComparison.Ordinal);
 
         var told = known.Nodes[new NodeId("A")] with { Told = new NodeAccount(Instant.Zero, 1_000, []) };
         var partly = known with { Nodes = known.Nodes.SetItem(told.Id, told) };
-        Assert.Matches("^cart belongs on [AB], [AB].$", RingLead.Of(RingLayout.Of(Nodes, partly, Cart, 2)));
+        Assert.Matches($"^{TextTemplate.Fill(RingText.Lead, Cart, "[AB], [AB]")}$", RingLead.Of(RingLayout.Of(Nodes, partly, Cart, 2)));
         var row = Assert.Single(ComparedKey.Of(partly, partly.Nodes, new Engine.Membership.Placement(Nodes, null, 0), new NodeOptions(), Cart));
         Assert.DoesNotContain(Nodes.Members, member => row.IsMissing(member.Id));
     }
@@ -54,6 +55,6 @@ public sealed class RingLeadTests
             _ => node.Value with { Condition = NodeCondition.Down },
         });
 
-        Assert.EndsWith("is down. C keeps it for A. D keeps it for B.", RingLead.Of(RingLayout.Of(Nodes, known with { Nodes = nodes }, Cart, 2)), StringComparison.Ordinal);
+        Assert.EndsWith("is down. C holds a hint for A. D holds a hint for B.", RingLead.Of(RingLayout.Of(Nodes, known with { Nodes = nodes }, Cart, 2)), StringComparison.Ordinal);
     }
 }

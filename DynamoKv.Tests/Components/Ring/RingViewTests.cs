@@ -5,6 +5,7 @@ using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Components.Views;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Components.Ring;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Views;
 using Key = DynamoKv.Engine.Primitives.Key;
 
@@ -29,7 +30,7 @@ public sealed class RingViewTests : ViewBench
     {
         var before = Page.Render<RingView>(with => with.Add(it => it.Context, AtHead()));
         Assert.Empty(before.FindAll(".band-next"));
-        Assert.Contains("No change is under way", before.Find(".ring-change").TextContent, StringComparison.Ordinal);
+        Assert.Contains(RingText.ChangeNone, before.Find(".ring-change").TextContent, StringComparison.Ordinal);
 
         _ = Bench.Submit(SessionBench.Put("session:17", "milk")); // E is one of its replicas
         Play(3);
@@ -37,7 +38,7 @@ public sealed class RingViewTests : ViewBench
         Assert.Null(Session.PlacementAt(Session.LastEvent).Next);
         var stage = Page.Render<RingView>(with => with.Add(it => it.Context, AtHead() with { StagedRing = coming }));
         Assert.NotEmpty(stage.FindAll(".band-next"));
-        Assert.Contains("Staged, not committed", stage.Find(".ring-change").TextContent, StringComparison.Ordinal);
+        Assert.Contains(RingText.ChangeStaged, stage.Find(".ring-change").TextContent, StringComparison.Ordinal);
         Assert.Contains("E: ", stage.Find(".change-shares").TextContent, StringComparison.Ordinal);
 
         var moving = Keys(Session.SnapshotAt(Session.LastEvent)).Where(key => !Placed(Session.PlacementAt(Session.LastEvent).Current, key).SequenceEqual(Placed(coming, key))).ToArray();
@@ -64,7 +65,7 @@ public sealed class RingViewTests : ViewBench
         var coming = Staged();
         var table = Page.Render<RingView>(with => with.Add(it => it.Context, AtHead() with { StagedRing = coming, IsTable = true }));
         var leaving = table.FindAll("tbody")[0].QuerySelectorAll("tr").Single(row => row.QuerySelector("th")!.TextContent.Trim() == "E");
-        Assert.Equal("0.0 %", leaving.QuerySelectorAll("td")[5].TextContent);
+        Assert.Equal("0.0%", leaving.QuerySelectorAll("td")[5].TextContent);
         Assert.Contains("leaving", leaving.TextContent, StringComparison.Ordinal);
     }
 

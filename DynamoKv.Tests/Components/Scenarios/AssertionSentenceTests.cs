@@ -46,13 +46,13 @@ public sealed class AssertionSentenceTests
     }
 
     [Theory]
-    [InlineData(5, "At most 2 % of the reads miss an acknowledged write (from 12 s to 27 s)")]
-    [InlineData(8, "At least 99.9 % of all puts are done")]
-    [InlineData(9, "99.9 % of all gets take at most 300 ms")]
-    [InlineData(10, "No client reads something older than it read before: shown to be broken here")]
-    [InlineData(17, "Node D holds cart:alice at the latest 20 s after the last fault")]
-    [InlineData(18, "Clients are served again soon after a fault: of all that they want from then on, enough is done in time (within: 5s, p: 95)")]
-    [InlineData(20, "No other node takes a node for unreachable (node: B): shown to be broken here")]
+    [InlineData(5, "At most 2% of reads miss an acknowledged write (from 12 s to 27 s)")]
+    [InlineData(8, "At least 99.9% of puts succeed")]
+    [InlineData(9, "99.9% of gets complete within 300 ms")]
+    [InlineData(10, "No client reads an older version than one it has already read (expected to fail)")]
+    [InlineData(17, "Node D stores cart:alice within 20 s of the last fault")]
+    [InlineData(18, "Soon after a fault ends, enough operations succeed within a latency limit (within: 5s, p: 95)")]
+    [InlineData(20, "No other node suspects the given node (node: B) (expected to fail)")]
     public void A_sentence_says_what_is_asserted(int index, string sentence) => Assert.Equal(sentence, AssertionSentence.Of(All[index]));
 
     [Fact]

@@ -3,6 +3,7 @@ using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Components.Scenarios;
+using DynamoKv.Web.Components.Texts;
 using BoardPicture = DynamoKv.Web.Components.Board.Board;
 
 namespace DynamoKv.Tests.Components.Scenarios;
@@ -16,10 +17,10 @@ public sealed class DraftBoardTests : ComponentBench
     {
         var board = Open();
 
-        Assert.Equal("Down: B. The other 4 reach each other.", Sentence(board));
+        Assert.Equal(TextTemplate.Fill(TopologyText.SomeDown, "B", 4), Sentence(board));
         Assert.Equal("B is down, from 5.000 s to 10.000 s", Assert.Single(board.FindAll(".fault-window.is-now")).GetAttribute("title"));
         board.Find(".moment input").Change("40");
-        Assert.Equal("All 5 nodes reach each other.", Sentence(board));
+        Assert.Equal(TextTemplate.Fill(TopologyText.Whole, 5), Sentence(board));
     }
 
     [Fact]
@@ -27,12 +28,12 @@ public sealed class DraftBoardTests : ComponentBench
     {
         var board = Open();
         await DropAsync(board, "E", 500, 200);
-        Assert.Equal("The network is partitioned: A, B, C, D from E.", Sentence(board));
+        Assert.Equal(TextTemplate.Fill(TopologyText.Parted, "A, B, C, D | E"), Sentence(board));
         Assert.Contains("  - { id: f2, at: 7500ms, partition: { groups: [[A, B, C, D], [E]] } }\n", _draft.Text, StringComparison.Ordinal);
 
         board.Find(".moment input").Change("150");
         await DropAsync(board, "E", 100, 200);
-        Assert.Equal("All 5 nodes reach each other.", Sentence(board));
+        Assert.Equal(TextTemplate.Fill(TopologyText.Whole, 5), Sentence(board));
         Assert.Contains("  - { id: f2, at: 7500ms, for: 7500ms, partition: { groups: [[A, B, C, D], [E]] } }\n", _draft.Text, StringComparison.Ordinal);
 
         await DropAsync(board, "E", 500, 200);
@@ -84,7 +85,7 @@ public sealed class DraftBoardTests : ComponentBench
 
         await DropAsync(board, "D", 500, 200);
 
-        Assert.Contains("change its line in the text", board.Find("[role=alert]").TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(EditorText.BoardByText, "f1"), board.Find("[role=alert]").TextContent, StringComparison.Ordinal);
         Assert.Equal(before, _draft.Text);
     }
 
@@ -129,17 +130,17 @@ public sealed class DraftBoardTests : ComponentBench
     }
 
     [Theory]
-    [InlineData("until: 20s", "until: soon", "The board waits for a text that can be read.")]
-    [InlineData("crash: { node: B, lose: memory }", "crash: { node: 'coordinator(w1)' }", "Not drawn, since they wait for what clients do: f1.")]
-    [InlineData("at: 5s,", "on: { event: hint.stored },", "Not drawn, since they wait for what clients do: f1.")]
-    public void What_it_can_not_draw_is_said(string was, string becomes, string sentence)
+    [InlineData("until: 20s", "until: soon", null)]
+    [InlineData("crash: { node: B, lose: memory }", "crash: { node: 'coordinator(w1)' }", "f1")]
+    [InlineData("at: 5s,", "on: { event: hint.stored },", "f1")]
+    public void What_it_can_not_draw_is_said(string was, string becomes, string? hiddenFault)
     {
         var board = Open();
         const string Script = "workload:\n  script: [{ at: 1s, id: w1, client: ann, put: { key: k, value: v } }]\n";
         _draft.Type(FreshScenario.Text.Replace("workload:\n", Script, StringComparison.Ordinal).Replace(was, becomes, StringComparison.Ordinal));
         board.Render(with => with.Add(it => it.Draft, _draft));
 
-        Assert.Contains(sentence, board.Markup, StringComparison.Ordinal);
+        Assert.Contains(hiddenFault is null ? EditorText.BoardWaits : TextTemplate.Fill(EditorText.BoardWaiting, hiddenFault), board.Markup, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -147,7 +148,7 @@ public sealed class DraftBoardTests : ComponentBench
     {
         _draft.Type("dynamokv: 1\nname: large\nuntil: 5s\ncluster: { nodes: { count: 61 } }\n");
 
-        Assert.Contains("The board draws up to 60 nodes", Open().Markup, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(EditorText.BoardLarge, 60), Open().Markup, StringComparison.Ordinal);
     }
 
     private static string Sentence(IRenderedComponent<DraftBoard> board) =>

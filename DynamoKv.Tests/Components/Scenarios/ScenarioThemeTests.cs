@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Components.Scenarios;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Tests.Components.Scenarios;
@@ -12,7 +13,7 @@ public sealed class ScenarioThemeTests
     {
         var themes = ScenarioTheme.Of([Entry("a", ""), Entry("b", "zebras"), Entry("c", "disks"), Entry("d", "famous"), Entry("e", "disks"), Entry("f", "disks", ScenarioOrigin.Mine)]);
 
-        Assert.Equal(["Saved here", "Famous failures", "Disks and power", "zebras", "Others"], themes.Select(theme => theme.Title));
+        Assert.Equal([LibraryText.Mine, LibraryText.Famous, LibraryText.Disks, "zebras", LibraryText.Other], themes.Select(theme => theme.Title));
         Assert.Equal(["c", "e"], themes[2].Entries.Select(entry => entry.Id));
     }
 

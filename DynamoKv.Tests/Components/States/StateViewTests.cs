@@ -66,7 +66,8 @@ public sealed class StateViewTests : ViewBench
         var started = context.Snapshot.Now - context.Snapshot.Nodes[new NodeId("A")].StartedAt!.Value;
         Assert.Contains(TextTemplate.Fill("{0:0.0} s ago", started.TotalSeconds), view.Find("[data-line=Started]").TextContent, StringComparison.Ordinal);
         Assert.Matches("● up for [0-9.]+ (s|ms)", view.Find("[data-line=B]").TextContent);
-        Assert.Equal($"A is up. Keys on its disk: {context.Snapshot.Nodes[new NodeId("A")].KeyCount}. It hears nothing of C.", view.Find(".state-view > p > strong").TextContent);
+        var summary = TextTemplate.Fill(StateText.Now, "A", "up", context.Snapshot.Nodes[new NodeId("A")].KeyCount);
+        Assert.Equal(summary + " " + TextTemplate.Fill(StateText.Suspects, "C"), view.Find(".state-view > p > strong").TextContent);
         Assert.StartsWith("C is down.", view.Find(".view-now").TextContent, StringComparison.Ordinal);
     }
 

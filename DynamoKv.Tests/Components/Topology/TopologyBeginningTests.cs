@@ -6,6 +6,7 @@ using DynamoKv.Tests.Components.Views;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.Components.Board;
 using DynamoKv.Web.Components.Ring;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Topology;
 using DynamoKv.Web.Components.Viewing;
 using DynamoKv.Web.Components.Views;
@@ -23,7 +24,7 @@ public sealed class TopologyBeginningTests : LivePageBench
 
         var view = Open(first);
 
-        Assert.StartsWith("Asked whom they hear, and still to answer: ", view.Find(".topology-now").TextContent, StringComparison.Ordinal);
+        Assert.Matches("^" + TextTemplate.Fill(TopologyText.SomeAsked, ".+"), view.Find(".topology-now").TextContent);
         Assert.All(asked, node => Assert.Contains(node, view.Find(".topology-now").TextContent, StringComparison.Ordinal));
         Assert.Contains("Asked", view.FindAll(".wire").Select(wire => wire.GetAttribute("data-state")));
         Assert.DoesNotContain("unknown", view.Markup, StringComparison.OrdinalIgnoreCase);
@@ -54,9 +55,9 @@ public sealed class TopologyBeginningTests : LivePageBench
         var asked = new TopologyLink(LiveBench.N1, LiveBench.N3, WireState.Asked);
         var unknown = asked with { State = WireState.Unknown };
 
-        Assert.Equal("n3 hears n1; n1 has not answered yet", (asked with { Hearing = LiveBench.N3 }).Words);
-        Assert.Equal("n1 hears n3; what n3 hears is unknown", (unknown with { Hearing = LiveBench.N1 }).Words);
-        Assert.Equal("n3 does not answer, and n1 has not heard it", (unknown with { Quiet = LiveBench.N3 }).Words);
+        Assert.Equal(TextTemplate.Fill(TopologyText.HearsAsked, "n3", "n1"), (asked with { Hearing = LiveBench.N3 }).Words);
+        Assert.Equal(TextTemplate.Fill(TopologyText.HearsUnknown, "n1", "n3"), (unknown with { Hearing = LiveBench.N1 }).Words);
+        Assert.Equal(TextTemplate.Fill(TopologyText.QuietUnknown, "n3", "n1"), (unknown with { Quiet = LiveBench.N3 }).Words);
     }
 
     [Fact]
@@ -71,7 +72,7 @@ public sealed class TopologyBeginningTests : LivePageBench
                 .SetItem(LiveBench.N3, known.Nodes[LiveBench.N3] with { Condition = NodeCondition.Silent }),
         };
 
-        Assert.Equal("Down: n2. No answer from n3. All others reach each other.", new TopologyScene(context, lost, [], new BoardSize(600, 400)).Sentence());
+        Assert.Equal(TextTemplate.Fill(TopologyText.SomeDownAndSilent, "n2", "n3"), new TopologyScene(context, lost, [], new BoardSize(600, 400)).Sentence());
     }
 
     private IRenderedComponent<TopologyView> Open(long number)

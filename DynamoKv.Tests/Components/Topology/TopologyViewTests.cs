@@ -5,6 +5,7 @@ using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Components.Views;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Topology;
 using DynamoKv.Web.Components.Viewing;
 using DynamoKv.Web.Components.Views;
@@ -14,24 +15,26 @@ namespace DynamoKv.Tests.Components.Topology;
 public sealed class TopologyViewTests : ViewBench
 {
     private static readonly NodeId[] Nodes = [.. new[] { "A", "B", "C", "D", "E" }.Select(name => new NodeId(name))];
+    private static readonly string AllConnected = TextTemplate.Fill(TopologyText.Whole, 5);
 
     [Fact]
     public async Task A_node_that_is_dragged_over_the_line_is_parted_by_a_fault_that_the_log_names_and_healed_when_it_comes_back()
     {
         Host.Break = Bench.Controls.Apply;
         var view = Open();
-        Assert.Equal("All 5 nodes reach each other.", Sentence(view));
+        Assert.Equal(AllConnected, Sentence(view));
 
         await DropAsync(view, "C", 500, 200);
-        Assert.Equal("The network is partitioned: A, B, D, E from C.", Sentence(view));
-        Assert.Contains("A, B, D, E can still read 100 % of the keys and write 100 %. C can still read 0 % of the keys and write 0 %.", view.Markup, StringComparison.Ordinal);
+        Assert.Equal(TextTemplate.Fill(TopologyText.Parted, "A, B, D, E | C"), Sentence(view));
+        var (majority, minority) = (TextTemplate.Fill(TopologyText.SideGoesOn, "A, B, D, E", 100, 100), TextTemplate.Fill(TopologyText.SideGoesOn, "C", 0, 0));
+        Assert.Contains($"{majority} {minority}", view.Markup, StringComparison.Ordinal);
         var fault = Assert.Single(Head().Faults.Values);
         Assert.Equal("a partition between A, B, D, E and C", fault.Description);
         Assert.Contains(Session.ReadLog(1, int.MaxValue - 1), entry => entry.What is WorldEvent.FaultInjected injected && injected.Fault == fault.Id);
         Assert.Equal("translate(500 200)", view.Find("[data-node-id=C]").GetAttribute("transform"));
 
         await DropAsync(view, "C", 100, 300);
-        Assert.Equal("All 5 nodes reach each other.", Sentence(view));
+        Assert.Equal(AllConnected, Sentence(view));
         Assert.Empty(Head().Faults);
     }
 
@@ -45,7 +48,7 @@ public sealed class TopologyViewTests : ViewBench
             await DropAsync(view, node, 500, 200);
         }
 
-        Assert.StartsWith("All 5 nodes reach each other. All nodes were on that side", Sentence(view), StringComparison.Ordinal);
+        Assert.StartsWith($"{AllConnected} {TopologyText.AllOver}", Sentence(view), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -56,7 +59,7 @@ public sealed class TopologyViewTests : ViewBench
         await DropAsync(view, "C", 500, 200);
         Assert.IsType<PartitionAction>(Assert.Single(Host.Acts));
         Assert.Equal(before, view.Find("[data-node-id=C]").GetAttribute("transform"));
-        Assert.Equal("All 5 nodes reach each other. C stays where it was.", Sentence(view));
+        Assert.Equal(AllConnected + " " + TextTemplate.Fill(TopologyText.Stays, "C"), Sentence(view));
     }
 
     [Fact]
@@ -79,7 +82,7 @@ public sealed class TopologyViewTests : ViewBench
         var context = AtHead(new Selection { Key = key });
         var homes = Session.PlacementAt(context.Cursor).Current.PreferenceListOf(key, 3);
         var view = Page.Render<TopologyView>(with => with.Add(it => it.Context, context));
-        Assert.Contains($"{key} belongs on {string.Join(", ", homes)}.", view.Markup, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(TopologyText.Worn, key, string.Join(", ", homes)), view.Markup, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -120,7 +123,7 @@ public sealed class TopologyViewTests : ViewBench
         {
             var node = Nodes[random.NextInt32(Nodes.Length)];
             view.Find($"tr[data-node={node}] button").Click();
-            var beyond = view.FindAll("tr[data-node]").Where(row => row.TextContent.Contains("on the other side", StringComparison.Ordinal))
+            var beyond = view.FindAll("tr[data-node]").Where(row => row.TextContent.Contains(TopologyText.Beyond, StringComparison.Ordinal))
                 .Select(row => new NodeId(row.GetAttribute("data-node")!)).ToHashSet();
             var head = Head();
             Assert.All(Nodes, one => Assert.All(Nodes.Where(other => other != one), other => Assert.Equal(beyond.Contains(one) != beyond.Contains(other), head.IsCut(one, other))));
@@ -135,15 +138,15 @@ public sealed class TopologyViewTests : ViewBench
         Bench.Controls.Apply(new LinkAction("late", Nodes[2], Nodes[3], Latency.Constant(TimeSpan.FromMilliseconds(50)), 0, 0));
         Bench.Controls.Apply(new CrashAction(Nodes[4], CrashLoss.Memory));
         var view = Open();
-        Assert.Equal("Not every link is open: A – B.", Sentence(view));
+        Assert.Equal(TextTemplate.Fill(TopologyText.Broken, "A – B"), Sentence(view));
         Assert.Equal("✕ A → B", view.Find("[data-link='A:B'] .wire-word").TextContent);
         Assert.Equal("slow", view.Find("[data-link='C:D'] .wire-word").TextContent);
         Assert.Equal("down", view.Find("[data-node-id=E] .is-hollow .host-word").TextContent);
         Assert.Equal(4, view.FindAll(".wire.is-down").Count);
 
         view.Render(with => with.Add(it => it.Context, AtHead() with { IsTable = true }));
-        Assert.Contains("B does not hear A; the other way is open", view.Find("tr[data-link='A:B']").TextContent, StringComparison.Ordinal);
-        Assert.Contains("slower or lossy by a fault", view.Find("tr[data-link='C:D']").TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(TopologyText.OneWay, "B", "A"), view.Find("tr[data-link='A:B']").TextContent, StringComparison.Ordinal);
+        Assert.Contains(TopologyText.Slow, view.Find("tr[data-link='C:D']").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -154,14 +157,14 @@ public sealed class TopologyViewTests : ViewBench
         view.Find("[data-link='A:C']").KeyDown("Enter");
         Press(view, "Cut");
         Assert.Equal("✕ cut", view.Find("[data-link='A:C'] .wire-word").TextContent);
-        Assert.Equal("Not every link is open: A – C.", Sentence(view));
-        Assert.Equal("Nothing gets through here: heal it first.", view.FindAll(".topology-menu .tool-button")[1].GetAttribute("title"));
+        Assert.Equal(TextTemplate.Fill(TopologyText.Broken, "A – C"), Sentence(view));
+        Assert.Equal(TopologyText.SlowCut, view.FindAll(".topology-menu .tool-button")[1].GetAttribute("title"));
         Press(view, "Heal");
         Press(view, "Slow, +100 ms");
         Assert.Equal("slow", view.Find("[data-link='A:C'] .wire-word").TextContent);
         Press(view, "Heal");
         Assert.Empty(Head().Faults);
-        Assert.Equal("No fault lies on this link.", view.FindAll(".topology-menu .tool-button")[2].GetAttribute("title"));
+        Assert.Equal(TopologyText.IsWhole, view.FindAll(".topology-menu .tool-button")[2].GetAttribute("title"));
         view.Find(".topology-menu").KeyDown("Escape");
         Assert.Empty(view.FindAll(".topology-menu"));
     }
@@ -198,7 +201,7 @@ public sealed class TopologyViewTests : ViewBench
         await DropAsync(view, "C", 500, 200);
 
         Assert.Equal(before, view.Find("[data-node-id=C]").GetAttribute("transform"));
-        Assert.Equal("All 5 nodes reach each other. C stays where it was. Somebody holds this run.", Sentence(view));
+        Assert.Equal(AllConnected + " " + TextTemplate.Fill(TopologyText.StaysSince, "C", "Somebody holds this run."), Sentence(view));
         Assert.Empty(Host.Acts);
     }
 

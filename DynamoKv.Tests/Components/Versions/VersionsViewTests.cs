@@ -6,6 +6,7 @@ using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Tests.Components.Views;
 using DynamoKv.Tests.Projections.Graphs;
 using DynamoKv.Web.Components.Ring;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Versions;
 using DynamoKv.Web.Components.Views;
 using Key = DynamoKv.Engine.Primitives.Key;
@@ -124,7 +125,7 @@ public sealed class VersionsViewTests : ViewBench
             .Add(it => it.Unfolded, () => isAsked = true));
         Assert.Equal("2 older versions", picture.Find(".version-older text").TextContent);
         Assert.Equal(2, picture.FindAll(".is-from-older").Count);
-        Assert.Equal(["replaced", "replaced"], picture.FindAll(".is-superseded text:last-of-type").Select(text => text.TextContent).Where(text => text == "replaced"));
+        Assert.Equal(2, picture.FindAll(".is-superseded text:last-of-type").Count(text => text.TextContent == VersionsText.Superseded));
         picture.Find(".version-older").Click();
         Assert.True(isAsked);
     }
@@ -169,7 +170,7 @@ public sealed class VersionsViewTests : ViewBench
         var view = Page.Render<VersionsView>(
             with => with.Add(it => it.Context, AtHead(new Selection { Key = Keys[0] })));
         var current = Graph(Keys[0], AtHead()).Current.ToArray();
-        Assert.Contains(current.Length == 1 ? VersionLabels.Name(current[0].Written) : $"{current.Length} versions", view.Find(".view-now").TextContent, StringComparison.Ordinal);
+        Assert.Contains(current.Length == 1 ? VersionLabels.Name(current[0].Written) : $"{current.Length} siblings", view.Find(".view-now").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -223,7 +224,7 @@ public sealed class VersionsViewTests : ViewBench
         var chosen = figure.Graph.Versions.Where(version => version.Written.Ordinal is 3 or 4).Select(version => version.Written.Dot).ToArray();
         var panel = Page.Render<ClockCompare>(with => with.Add(it => it.Graph, figure.Graph).Add(it => it.Compared, chosen));
         Assert.Equal(["Sx", "Sy", "Sz"], panel.FindAll("tbody th").Select(cell => cell.TextContent));
-        Assert.Equal("v3 and v4 are concurrent: neither had seen the other. Both are kept.", panel.Find(".verdict").TextContent);
+        Assert.Equal(TextTemplate.Fill(VersionsText.VerdictConcurrent, "v3", "v4"), panel.Find(".verdict").TextContent);
     }
 
     [Fact]
@@ -248,7 +249,7 @@ public sealed class VersionsViewTests : ViewBench
         var key = await SiblingsAsync(json);
         var view = Page.Render<VersionsView>(with => with.Add(it => it.Context, AtHead(new Selection { Key = key })));
 
-        Assert.True(Buttons(view).Single(button => button.TextContent.Trim() == "Join them").HasAttribute("disabled"));
+        Assert.True(Buttons(view).Single(button => button.TextContent.Trim() == VersionsText.ReconcileTakeAll).HasAttribute("disabled"));
         Buttons(view)[0].Click();
         Assert.Equal($"{json.Value.Length} bytes of application/json", view.Find(".reconcile input").GetAttribute("value"));
         Buttons(view)[^1].Click();

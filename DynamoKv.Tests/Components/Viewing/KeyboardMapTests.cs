@@ -1,4 +1,5 @@
 // The keys that somebody has chosen: one letter or sign each, and none does two things.
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Viewing;
 
 namespace DynamoKv.Tests.Components.Viewing;
@@ -51,7 +52,7 @@ public sealed class KeyboardMapTests
 
         Assert.Equal("Copy link (C)", KeyboardMap.Standard.Hinted("Copy link", KeyboardAct.CopyLink));
         Assert.Equal("Copy link", off.Hinted("Copy link", KeyboardAct.CopyLink));
-        Assert.Equal("A ring. Press T for the same as a table.", KeyboardMap.Standard.Named("A ring."));
+        Assert.Equal(TextTemplate.Fill(HelpText.WithTableKey, "A ring.", "T"), KeyboardMap.Standard.Named("A ring."));
         Assert.Equal("A ring.", off.Named("A ring."));
         Assert.Equal("Play (Space)", off.Hinted("Play", KeyboardAct.PlayPause)); // that always works
         Assert.Equal("Q", off.WithLetters(areOn: true).PrintedOf(KeyboardAct.Crash)); // and what was chosen is not forgotten

@@ -3,6 +3,7 @@ using Bunit;
 using DynamoKv.Web.Components.Pages;
 using DynamoKv.Web.Components.Panels;
 using DynamoKv.Web.Components.Settings;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Viewing;
 
 namespace DynamoKv.Tests.Components.Viewing;
@@ -53,7 +54,7 @@ public sealed class KeyboardTableTests : ComponentBench
         var help = Page.Render<KeyList>(with => with.AddCascadingValue(new ViewSettings { HasLetterKeys = false }.KeysInForce));
 
         Assert.Equal(["Space", "←", "→", "⇧ ←", "⇧ →", "Home", "End", "Esc"], help.FindAll("kbd").Select(key => key.TextContent));
-        Assert.Contains("switched off in the settings", help.Find("p").TextContent, StringComparison.Ordinal);
+        Assert.Contains(HelpText.LettersOff, help.Find("p").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

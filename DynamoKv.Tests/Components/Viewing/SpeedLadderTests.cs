@@ -30,7 +30,7 @@ public sealed class SpeedLadderTests
     [InlineData(0.7, "0.7×")]
     [InlineData(3, "3×")]
     [InlineData(1_000, "1000×")]
-    [InlineData(1_000_000, "fastest")]
+    [InlineData(1_000_000, "max")]
     public void A_speed_reads_as_a_fraction_where_it_is_one(double speed, string expected) =>
         Assert.Equal(expected, SpeedLadder.Name(speed));
 }

@@ -1,5 +1,6 @@
 // What can be taken away from the workbench.
 using Bunit;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Views;
 using DynamoKv.Web.Components.Workbench;
 
@@ -13,7 +14,7 @@ public sealed class ExportMenuTests : ComponentBench
         var links = Menu(ViewKind.Ring).FindAll("a[download]");
         Assert.Equal(
             ["log", "shiviz", "html", "scenario"], links.Select(link => link.GetAttribute("href")!["api/v1/runs/main/export/".Length..]));
-        Assert.All(links, link => Assert.StartsWith("Save as a file: ", link.GetAttribute("aria-label"), StringComparison.Ordinal));
+        Assert.All(links, link => Assert.StartsWith(TextTemplate.Fill(LabText.SaveAs, ""), link.GetAttribute("aria-label"), StringComparison.Ordinal));
     }
 
     [Fact]
@@ -34,7 +35,7 @@ public sealed class ExportMenuTests : ComponentBench
     {
         var buttons = Menu(ViewKind.Log).FindAll("li button");
         Assert.Equal([true, true, true, false], buttons.Select(button => button.HasAttribute("disabled")));
-        Assert.Equal("This view is its own table: save it as CSV.", buttons[0].GetAttribute("title"));
+        Assert.Equal(LabText.NoPicture, buttons[0].GetAttribute("title"));
     }
 
     private IRenderedComponent<ExportMenu> Menu(ViewKind kind, Action<(ViewEntry View, string Format)>? asked = null) => Page.Render<ExportMenu>(with => with

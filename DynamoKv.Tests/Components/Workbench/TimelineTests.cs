@@ -3,6 +3,7 @@ using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Components.Views;
 using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Workbench;
 
 namespace DynamoKv.Tests.Components.Workbench;
@@ -41,7 +42,7 @@ public sealed class TimelineTests : ViewBench
 
         var lanes = Page.Render<BranchLanes>(with => with.Add(it => it.Session, Session).Add(it => it.All, Bench.Runs.All).Add(it => it.LinkTo, name => $"/lab/main?b={name}"));
         Assert.Equal($"/lab/main?b={fork.Name}", lanes.Find("a").GetAttribute("href"));
-        Assert.Contains($"parts after event {branch.Shared}", lanes.Markup, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(LabText.BranchParts, branch.Shared), lanes.Markup, StringComparison.Ordinal);
     }
 
     [Fact]
