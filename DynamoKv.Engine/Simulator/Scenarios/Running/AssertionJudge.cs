@@ -28,7 +28,8 @@ internal static class AssertionJudge
         }
 
         var (from, until) = (evidence.Log[(int)lines[0] - 1].At, evidence.Log[(int)lines[^1] - 1].At);
-        return [.. evidence.Faults.Where(fault => fault.From <= until && fault.Until >= from).Select(fault => fault.What).Distinct().Take(MostFaults)];
+        return [.. evidence.Faults.Where(fault => fault.From <= until && fault.Until >= from)
+            .Select(fault => LoggedText.ForDisplay(fault.What)).Distinct().Take(MostFaults)];
     }
 
     private static AssertionVerdict Decide(Assertion assertion, Evidence evidence) => assertion switch
