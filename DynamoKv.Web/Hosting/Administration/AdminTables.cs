@@ -185,7 +185,7 @@ internal static class AdminTables
             ? names
             : "none";
 
-    private static string Percent(double share) => share.ToString("P2", CultureInfo.InvariantCulture);
+    private static string Percent(double share) => share.ToString("0.00%", CultureInfo.InvariantCulture);
 
     private static string Seconds(JsonElement of, string name) =>
         of.GetProperty(name).GetDouble().ToString("0 's'", CultureInfo.InvariantCulture);

@@ -40,8 +40,9 @@ internal sealed class CircuitLimit(ServerOptions options) : CircuitHandler
         }
 
         context.Response.Headers.RetryAfter = "10";
-        var sentence =
-            $"The server has reached its limit of {options.Limits.MaxCircuits} open pages. Close a page or try again later.";
+        var limit = options.Limits.MaxCircuits;
+        var sentence = $"The server has reached its limit of {limit} open {(limit == 1 ? "page" : "pages")}. "
+            + "Close a page or try again later.";
         return Problems.Answer(StatusCodes.Status503ServiceUnavailable, sentence, context.RequestServices.GetRequiredService<TimeProvider>())
             .ExecuteAsync(context);
     }
