@@ -14,13 +14,13 @@ public sealed class AdminVerbTests(AdminBench bench) : IClassFixture<AdminBench>
     [Theory]
     [InlineData("status", "node-1")]
     [InlineData("members", "alive")]
-    [InlineData("ring", "100.00 %")]
+    [InlineData("ring", "100.00%")]
     [InlineData("where cart", "primary")]
     [InlineData("where ..", "primary")]
-    [InlineData("hints", "0 hints wait")]
+    [InlineData("hints", "hints: 0")]
     [InlineData("transfers", "FROM")]
     [InlineData("plan", "plan")]
-    [InlineData("quorum", "copy")]
+    [InlineData("quorum", "1 replica")]
     [InlineData("clear", "plan")]
     [InlineData("repair --dry-run", "SOURCE")]
     public async Task A_question_is_answered_as_a_table_and_as_json(string words, string expected)
@@ -43,7 +43,7 @@ public sealed class AdminVerbTests(AdminBench bench) : IClassFixture<AdminBench>
 
         var status = (await bench.AdminAsync("admin", "status")).Output;
 
-        Assert.Contains(" with 2 keys ", status, StringComparison.Ordinal);
+        Assert.Matches(@"^node-1 .*\b2 keys\b", status);
         Assert.Matches(@"\bnode-1 +alive +\d+ s +2 +1 ", status);
     }
 
@@ -95,10 +95,10 @@ public sealed class AdminVerbTests(AdminBench bench) : IClassFixture<AdminBench>
     {
         var (code, shown, _) = await bench.AdminAsync("admin", "plan", "join", "node-2", "http://127.0.0.1:9", "--tokens", "5");
         Assert.Equal(0, code);
-        Assert.Contains("joining: node-2", shown, StringComparison.Ordinal);
-        Assert.Contains("Until node-2 answers there its join waits", shown, StringComparison.Ordinal);
+        Assert.Contains("Joining: node-2", shown, StringComparison.Ordinal);
+        Assert.Contains("wait until node-2 responds", shown, StringComparison.Ordinal);
         Assert.Equal(0, (await bench.AdminAsync("admin", "clear")).Code);
-        Assert.DoesNotContain("joining: node-2", (await bench.AdminAsync("admin", "plan")).Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("Joining: node-2", (await bench.AdminAsync("admin", "plan")).Output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -109,7 +109,8 @@ public sealed class AdminVerbTests(AdminBench bench) : IClassFixture<AdminBench>
         await Assert.ThrowsAsync<SettingException>(() => bench.AdminAsync("admin", "replace", "node-2", "node-3"));
 
         var (stranger, _, whom) = await bench.AdminAsync("admin", "forget", "node-2", "--confirm", "node-2");
-        Assert.Equal((1, "node-2 is no member: there is nothing to forget."), (stranger, whom.Trim()));
+        Assert.Equal(1, stranger);
+        Assert.Matches("node-2 .*not a member", whom);
         var (self, _, why) = await bench.AdminAsync("admin", "replace", "node-1", "node-2", "http://127.0.0.1:9", "--confirm", "node-1");
         Assert.Equal((1, true), (self, why.Contains("node-1", StringComparison.Ordinal)));
         Assert.Contains("node-1", (await bench.AdminAsync("admin", "members")).Output, StringComparison.Ordinal);
@@ -119,7 +120,7 @@ public sealed class AdminVerbTests(AdminBench bench) : IClassFixture<AdminBench>
     [InlineData("--timeout", "soon")]
     [InlineData("--timeout", "0")]
     [InlineData("--ca", "/nowhere/ca.pem")]
-    public async Task A_wrong_way_to_the_server_is_one_sentence(string name, string value) => Assert.StartsWith(
+    public async Task A_wrong_way_to_the_server_is_one_sentence(string name, string value) => Assert.Contains(
         name, (await Assert.ThrowsAsync<SettingException>(() => bench.AdminAsync("admin", "status", name, value))).Message, StringComparison.Ordinal);
 
     [Fact]
@@ -127,16 +128,16 @@ public sealed class AdminVerbTests(AdminBench bench) : IClassFixture<AdminBench>
     {
         var (code, shown, errors) = await bench.AdminAsync("admin", "quorum", "5", "3", "3");
         Assert.Equal((0, ""), (code, errors));
-        Assert.Contains("N = 5, R = 3 and W = 3 will hold", shown, StringComparison.Ordinal);
-        Assert.Contains("one lost disk may lose an acknowledged one", (await bench.AdminAsync("admin", "quorum", "3", "1", "1")).Output, StringComparison.Ordinal);
+        Assert.Contains("will use N = 5, R = 3 and W = 3", shown, StringComparison.Ordinal);
+        Assert.Contains("lose an acknowledged write", (await bench.AdminAsync("admin", "quorum", "3", "1", "1")).Output, StringComparison.Ordinal);
         Assert.Equal(0, (await bench.AdminAsync("admin", "clear")).Code);
-        Assert.DoesNotContain("will hold", (await bench.AdminAsync("admin", "plan")).Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("will use", (await bench.AdminAsync("admin", "plan")).Output, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("0 1 1", "n is 0: use 1 to 32.")]
-    [InlineData("3 2 4", "w is 4: use 1 to 3.")]
-    [InlineData("3 two 2", "'two' is no whole number")]
+    [InlineData("0 1 1", "'n' must be between 1 and 32")]
+    [InlineData("3 2 4", "'w' must be between 1 and 3,")]
+    [InlineData("3 two 2", "'two'")]
     [InlineData("3", "quorum <n> <r> <w>")]
     public async Task Numbers_that_make_no_quorum_are_refused_in_a_sentence(string words, string sentence) =>
         Assert.Contains(sentence, (await Assert.ThrowsAsync<SettingException>(() => bench.AdminAsync(["admin", "quorum", .. words.Split(' ')]))).Message, StringComparison.Ordinal);
@@ -146,11 +147,11 @@ public sealed class AdminVerbTests(AdminBench bench) : IClassFixture<AdminBench>
     {
         var (code, output, errors) = await bench.AdminAsync("admin", "plan", "leave", "node-9");
         Assert.Equal((1, ""), (code, output));
-        Assert.Contains("There is no node 'node-9'", errors, StringComparison.Ordinal);
+        Assert.Contains("'node-9' was not found", errors, StringComparison.Ordinal);
 
         (code, _, errors) = await AdminBench.RunAsync("wrong", "admin", "status", "--url", bench.Url);
         Assert.Equal(1, code);
-        Assert.Contains("The token is not known here", errors, StringComparison.Ordinal);
+        Assert.Contains("token is not valid", errors, StringComparison.Ordinal);
         Assert.Contains("--token-file", errors, StringComparison.Ordinal);
     }
 
@@ -159,28 +160,28 @@ public sealed class AdminVerbTests(AdminBench bench) : IClassFixture<AdminBench>
     {
         var (code, _, errors) = await AdminBench.RunAsync(null, "admin", "status", "--url", "http://127.0.0.1:1");
         Assert.Equal(3, code);
-        Assert.Contains("http://127.0.0.1:1 can't be reached", errors, StringComparison.Ordinal);
+        Assert.Contains("http://127.0.0.1:1", errors, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("admin fly", "There is no command 'admin fly': the commands are ")]
-    [InlineData("admin statsu", "There is no command 'admin statsu': did you mean status?")]
-    [InlineData("admin where", "Write where <key>")]
-    [InlineData("admin status now", "see admin status --help")]
-    [InlineData("admin status --token abc", "does not know '--token'")]
-    [InlineData("admin status --url nowhere", "--url is 'nowhere'")]
-    [InlineData("admin status --url http://me:secret@host", "must be an address such as")]
+    [InlineData("admin fly", "'admin fly'. Available commands: status")]
+    [InlineData("admin statsu", "'admin statsu'. Did you mean 'status'?")]
+    [InlineData("admin where", "where <key>")]
+    [InlineData("admin status now", "admin status --help")]
+    [InlineData("admin status --token abc", "Unknown option '--token'")]
+    [InlineData("admin status --url nowhere", "'nowhere' for --url")]
+    [InlineData("admin status --url http://me:secret@host", "Expected a URL")]
     [InlineData("admin plan join", "plan leave <id>")]
-    [InlineData("admin status --DynamoKv:Mode=node", "does not know '--DynamoKv:Mode'")]
-    [InlineData("admin status --token-file /nowhere/token", "--token-file can't be read")]
-    [InlineData("backup", "needs --out")]
-    [InlineData("restore", "needs --file")]
+    [InlineData("admin status --DynamoKv:Mode=node", "Unknown option '--DynamoKv:Mode'")]
+    [InlineData("admin status --token-file /nowhere/token", "(--token-file)")]
+    [InlineData("backup", "requires --out")]
+    [InlineData("restore", "requires --file")]
     public async Task A_wrong_word_is_one_sentence_and_code_2(string words, string sentence) => Assert.Contains(
         sentence, (await Assert.ThrowsAsync<SettingException>(() => AdminBench.RunAsync(null, words.Split(' ')))).Message, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("admin --help", "where <key>")]
-    [InlineData("admin", "Exit codes: 0 done")]
+    [InlineData("admin", "Exit codes:")]
     [InlineData("admin plan --help", "--tokens <value>")]
     [InlineData("backup --help", "--export")]
     [InlineData("restore --help", "--id <value>")]

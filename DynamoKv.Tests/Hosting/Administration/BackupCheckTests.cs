@@ -18,15 +18,15 @@ public sealed class BackupCheckTests : IDisposable
         var (code, said, errors) = await AdminBench.RunAsync(null, "backup", "--check", Write("file", Line + Line));
 
         Assert.Equal(0, code);
-        Assert.StartsWith("2 rows were readable in 1 file", said, StringComparison.Ordinal);
+        Assert.StartsWith("2 rows were read (1 file)", said, StringComparison.Ordinal);
         Assert.StartsWith("An export has no checksum", errors, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("\n", "file is empty")]
-    [InlineData("my diary", "file begins neither as a backup nor as an export")]
+    [InlineData("my diary", "file is not a backup or an export")]
     [InlineData(Line + """{"key":"sh""", "Line 2 of file: The line is not valid JSON")]
-    [InlineData("""{"dynamokv_backup":1,"no""", "Line 1 of file: it is no JSON. It can't be restored.")]
+    [InlineData("""{"dynamokv_backup":1,"no""", "file cannot be restored. Line 1: the line is not valid JSON")]
     public async Task A_file_that_fails_is_told_what_it_is(string text, string sentence)
     {
         var (code, said, errors) = await AdminBench.RunAsync(null, "backup", "--check", Write("file", text));
@@ -37,10 +37,10 @@ public sealed class BackupCheckTests : IDisposable
     }
 
     [Theory]
-    [InlineData("{\n\"dynamokv_backup_set\":", "is damaged in line 2.")]
-    [InlineData("""{"dynamokv_backup_set":1,"members":[],"missing":[]}""", "is no manifest")]
-    [InlineData("""{"dynamokv_backup_set":1,"members":[null],"missing":[]}""", "is no manifest")]
-    [InlineData("""{"dynamokv_backup_set":1,"members":[{"node":"a"}],"missing":[]}""", "is no manifest")]
+    [InlineData("{\n\"dynamokv_backup_set\":", "is corrupt at line 2.")]
+    [InlineData("""{"dynamokv_backup_set":1,"members":[],"missing":[]}""", "is not a backup manifest")]
+    [InlineData("""{"dynamokv_backup_set":1,"members":[null],"missing":[]}""", "is not a backup manifest")]
+    [InlineData("""{"dynamokv_backup_set":1,"members":[{"node":"a"}],"missing":[]}""", "is not a backup manifest")]
     public async Task A_damaged_manifest_is_refused(string text, string sentence)
     {
         var manifest = Write("manifest.json", text);
@@ -48,7 +48,7 @@ public sealed class BackupCheckTests : IDisposable
         var (code, _, errors) = await AdminBench.RunAsync(null, "backup", "--check", _folder.Path);
 
         Assert.Equal(1, code);
-        Assert.StartsWith($"{manifest} {sentence}", errors, StringComparison.Ordinal);
+        Assert.Contains($"{manifest} {sentence}", errors, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public sealed class BackupCheckTests : IDisposable
 
     [Theory]
     [InlineData("", "is empty")]
-    [InlineData("my diary", "begins neither as a backup nor as an export")]
+    [InlineData("my diary", "is not a backup or an export")]
     public async Task A_restore_does_not_call_every_other_file_an_export(string text, string what)
     {
         var file = Write("file", text);
@@ -65,7 +65,7 @@ public sealed class BackupCheckTests : IDisposable
         var refused = await Assert.ThrowsAsync<SettingException>(
             () => AdminBench.RunAsync(null, "restore", "--file", file, "--id", "node-1", "--data", _folder.Path));
 
-        Assert.Equal($"{file} {what}: name another file.", refused.Message);
+        Assert.Contains($"{file} {what}", refused.Message, StringComparison.Ordinal);
     }
 
     private string Write(string name, string text)

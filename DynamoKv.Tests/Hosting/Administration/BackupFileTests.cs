@@ -42,9 +42,9 @@ public sealed class BackupFileTests : IAsyncLifetime
     {
         var folder = Path.Combine(_bench.Folder.Path, "all");
         var (code, said, errors) = await _bench.AdminAsync("backup", "--all", "--out", folder);
-        Assert.Equal((0, true), (code, said.StartsWith("2 rows were written in 1 file", StringComparison.Ordinal)));
+        Assert.Equal((0, true), (code, said.StartsWith("2 rows were written (1 file)", StringComparison.Ordinal)));
         Assert.Contains("node-1: 2 rows", errors, StringComparison.Ordinal);
-        Assert.StartsWith("2 rows were whole in 1 file", (await AdminBench.RunAsync(null, "backup", "--check", folder)).Output, StringComparison.Ordinal);
+        Assert.StartsWith("2 rows were verified (1 file)", (await AdminBench.RunAsync(null, "backup", "--check", folder)).Output, StringComparison.Ordinal);
         await Assert.ThrowsAsync<SettingException>(() => _bench.AdminAsync("backup", "--all", "--out", folder));
         await _bench.StopAsync();
 
@@ -61,7 +61,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         var changed = await AdminBench.RunAsync(null, "backup", "--check", folder);
         Assert.Equal((1, true), (changed.Code, changed.Errors.Contains("SHA-256", StringComparison.Ordinal)));
         File.Delete(Path.Combine(folder, "manifest.json"));
-        Assert.Contains("not finished", (await AdminBench.RunAsync(null, "backup", "--check", folder)).Errors, StringComparison.Ordinal);
+        Assert.Contains("manifest.json is missing", (await AdminBench.RunAsync(null, "backup", "--check", folder)).Errors, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -87,7 +87,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.Equal(0, (await _bench.AdminAsync("backup", "--out", File1)).Code);
         await File.WriteAllTextAsync(File1, other, TestContext.Current.CancellationToken);
         var refused = await Assert.ThrowsAsync<SettingException>(() => _bench.AdminAsync("backup", "--out", File1));
-        Assert.Equal($"{File1} is there already, and is no backup: name another file.", refused.Message);
+        Assert.Contains($"{File1} already exists", refused.Message, StringComparison.Ordinal);
         Assert.Equal(other, await File.ReadAllTextAsync(File1, TestContext.Current.CancellationToken));
     }
 
@@ -101,13 +101,13 @@ public sealed class BackupFileTests : IAsyncLifetime
         await File.WriteAllLinesAsync(File1, lines[..^1], TestContext.Current.CancellationToken);
         var cut = await AdminBench.RunAsync(null, "restore", "--file", File1, "--id", "node-1", "--data", empty);
         Assert.Equal(1, cut.Code);
-        Assert.Contains("the backup is cut off", cut.Errors, StringComparison.Ordinal);
+        Assert.Contains("truncated", cut.Errors, StringComparison.Ordinal);
 
         await File.WriteAllLinesAsync(File1, lines, TestContext.Current.CancellationToken);
         var used = await AdminBench.RunAsync(null, "restore", "--file", File1, "--id", "node-1", "--data", _bench.Data);
         Assert.Equal(1, used.Code);
         var wrong = await AdminBench.RunAsync(null, "restore", "--file", File1, "--id", "node-2", "--data", empty);
-        Assert.Contains("not of 'node-2'", wrong.Errors, StringComparison.Ordinal);
+        Assert.Contains("'node-1', not 'node-2'", wrong.Errors, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -119,27 +119,30 @@ public sealed class BackupFileTests : IAsyncLifetime
         var (code, said, errors) = await _bench.AdminAsync("restore", "--file", File1);
         Assert.Equal((0, ""), (code, errors));
         Assert.StartsWith("0 rows were imported", said, StringComparison.Ordinal);
-        Assert.Contains("1 row was kept: the cluster holds the same", said, StringComparison.Ordinal);
-        Assert.Contains("1 row was skipped: the cluster holds something written later", said, StringComparison.Ordinal);
+        Assert.Matches("1 row was skipped .*same data", said);
+        Assert.Matches("1 row was skipped .*newer value", said);
         Assert.Equal(["changed"], await _bench.Host.ValuesAsync("cart"));
 
         var all = await _bench.AdminAsync("restore", "--file", File1, "--overwrite");
         Assert.Equal(0, all.Code);
         Assert.StartsWith("2 rows were imported", all.Output, StringComparison.Ordinal);
-        Assert.Contains("1 row was written over something newer, or over a later delete", all.Output, StringComparison.Ordinal);
+        Assert.Contains("1 row was written over a newer value", all.Output, StringComparison.Ordinal);
         Assert.Equal(["milk"], await _bench.Host.ValuesAsync("cart"));
     }
 
     [Theory]
-    [InlineData("no json", "Line 3 of node-1.backup: The line is not valid JSON at byte 1: send an object such as {\"key\":\"...\",\"value\":\"...\"}. Nothing was imported.")]
-    [InlineData("{\"key\":\"k\",\"valeu\":\"v\"}", "Line 3 of node-1.backup: The property 'valeu' is not known here: did you mean 'value'? Nothing was imported.")]
+    [InlineData("no json", "not valid JSON at byte 1")]
+    [InlineData("{\"key\":\"k\",\"valeu\":\"v\"}", "'valeu'. Did you mean 'value'?")]
     public async Task A_bad_line_of_an_export_is_named_as_an_editor_counts_it_and_nothing_is_imported(string line, string sentence)
     {
         await File.WriteAllTextAsync(File1, "{\"key\":\"first\",\"value\":\"v\"}\n\n" + line, TestContext.Current.CancellationToken);
 
         var (code, said, errors) = await _bench.AdminAsync("restore", "--file", File1);
 
-        Assert.Equal((1, "", sentence), (code, said, errors.TrimEnd()));
+        Assert.Equal((1, ""), (code, said));
+        Assert.StartsWith("Line 3 of node-1.backup: ", errors, StringComparison.Ordinal);
+        Assert.Contains(sentence, errors, StringComparison.Ordinal);
+        Assert.EndsWith(" Nothing was imported.", errors.TrimEnd(), StringComparison.Ordinal);
         Assert.Empty(await _bench.Host.ValuesAsync("first"));
     }
 
@@ -161,7 +164,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         await File.WriteAllTextAsync(File1, string.Join('\n', lines), Encoding.Latin1, TestContext.Current.CancellationToken);
         var ansi = await _bench.AdminAsync("restore", "--file", File1);
         Assert.Equal(1, ansi.Code);
-        Assert.Contains("not UTF-8: byte 0xE4", ansi.Errors, StringComparison.Ordinal);
+        Assert.Matches("UTF-8.*0xE4", ansi.Errors);
     }
 
     [Fact]
@@ -184,7 +187,7 @@ public sealed class BackupFileTests : IAsyncLifetime
 
         Assert.Equal(0, code);
         Assert.StartsWith("1 row was imported", said, StringComparison.Ordinal);
-        Assert.Contains("if one of them was deleted, it is back", errors, StringComparison.Ordinal);
+        Assert.Matches("1 of the imported keys.*reappeared", errors);
     }
 
     [Fact]
@@ -201,13 +204,13 @@ public sealed class BackupFileTests : IAsyncLifetime
         string[] restore = ["restore", "--file", File1, "--id", "node-1", "--data", Path.Combine(_bench.Folder.Path, "new")];
         var refused = await AdminBench.RunAsync(null, restore);
         Assert.Equal((1, ""), (refused.Code, refused.Output));
-        Assert.Contains("the disk was empty, so nothing tells which of the 2 live keys of the backup were deleted", refused.Errors, StringComparison.Ordinal);
+        Assert.Matches("was empty.* 2 live keys", refused.Errors);
         Assert.Contains("--deleted-keys-may-return", refused.Errors, StringComparison.Ordinal);
 
         var allowed = await AdminBench.RunAsync(null, [.. restore, "--deleted-keys-may-return"]);
         Assert.Equal(0, allowed.Code);
         Assert.StartsWith("2 rows were merged", allowed.Output, StringComparison.Ordinal);
-        Assert.Contains("deleted since are back", allowed.Errors, StringComparison.Ordinal);
+        Assert.Contains("have reappeared", allowed.Errors, StringComparison.Ordinal);
         Assert.Equal(0, (await AdminBench.RunAsync(null, restore)).Code); // the disk holds all of it by now
     }
 

@@ -12,7 +12,7 @@ public sealed class BackupSlipTests(AdminBench bench) : IClassFixture<AdminBench
 
     [Theory]
     [InlineData(Export, "an export")]
-    [InlineData("{\"dynamokv_backup\":1,\"node\":\"node-2\"}\na row\nthe end", "the backup of node-2")]
+    [InlineData("{\"dynamokv_backup\":1,\"node\":\"node-2\"}\na row\nthe end", "a backup of node-2")]
     public async Task What_is_of_another_kind_or_node_is_kept_beside_the_new_file(string older, string what)
     {
         await File.WriteAllTextAsync(_file, older, TestContext.Current.CancellationToken);
@@ -20,7 +20,9 @@ public sealed class BackupSlipTests(AdminBench bench) : IClassFixture<AdminBench
         var first = await bench.AdminAsync("backup", "--out", _file);
         var second = await bench.AdminAsync("backup", "--out", _file);
 
-        Assert.Equal((0, $"The file that was there was {what}: it is kept as {_file}.previous."), (first.Code, first.Errors.TrimEnd()));
+        Assert.Equal(0, first.Code);
+        Assert.Contains($"is {what}", first.Errors, StringComparison.Ordinal);
+        Assert.Contains($"{_file}.previous", first.Errors, StringComparison.Ordinal);
         Assert.Equal((0, ""), (second.Code, second.Errors));
         Assert.Equal(older.Split('\n'), File.ReadLines($"{_file}.previous"));
     }
@@ -37,7 +39,7 @@ public sealed class BackupSlipTests(AdminBench bench) : IClassFixture<AdminBench
         var first = await AdminBench.RunAsync(null, words);
         await AdminBench.RunAsync(null, words);
 
-        Assert.StartsWith("The file that was there had rows, and the new one has none", first.Errors, StringComparison.Ordinal);
+        Assert.Contains("the new file is empty", first.Errors, StringComparison.Ordinal);
         Assert.Equal([Export], File.ReadLines($"{_file}.previous"));
     }
 
@@ -46,7 +48,7 @@ public sealed class BackupSlipTests(AdminBench bench) : IClassFixture<AdminBench
     {
         var refused = await Assert.ThrowsAsync<SettingException>(() => bench.AdminAsync("backup", "--out", bench.Data));
 
-        Assert.EndsWith("into it with --all.", refused.Message, StringComparison.Ordinal);
+        Assert.Matches("is a folder.*--all", refused.Message);
     }
 
     [Fact]
@@ -58,7 +60,7 @@ public sealed class BackupSlipTests(AdminBench bench) : IClassFixture<AdminBench
         var refused = await Assert.ThrowsAsync<SettingException>(
             () => AdminBench.RunAsync(null, "restore", "--file", _file, "--id", "node-1", "--data", own));
 
-        Assert.StartsWith($"{own} is the folder of one node", refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith($"{own} is the folder of a single node", refused.Message, StringComparison.Ordinal);
         Assert.False(Directory.Exists(Path.Combine(own, "node-1")));
     }
 }

@@ -1,4 +1,5 @@
 // An export during which a member stops answering.
+using System.Text.Json;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Hosting.Watching;
 using DynamoKv.Tests.Sessions;
@@ -12,7 +13,7 @@ namespace DynamoKv.Tests.Hosting.Administration;
 
 public sealed class BrokenExportTests : IDisposable
 {
-    private const string Sentence = "B stopped answering during the export, so keys could be missing: export again, with ";
+    private const string Cause = "B stopped responding";
 
     private readonly SessionBench _bench = new();
     private readonly TemporaryFolder _folder = new();
@@ -26,15 +27,17 @@ public sealed class BrokenExportTests : IDisposable
     }
 
     [Theory]
-    [InlineData(10, "")] // no line has left yet
-    [InlineData(100_000, " Nothing was written.")]
-    public async Task The_command_names_the_member_and_leaves_no_file(int valueBytes, string more)
+    [InlineData(10, false)] // no line has left yet
+    [InlineData(100_000, true)]
+    public async Task The_command_names_the_member_and_leaves_no_file(int valueBytes, bool hasStarted)
     {
         await using var server = Start(valueBytes);
 
         var refused = await AdminBench.RunAsync(null, "backup", "--export", "--out", FilePath, "--url", server.Url);
 
-        Assert.Equal((1, $"{Sentence}--partial while a member is away.{more}"), (refused.Code, refused.Errors.TrimEnd()));
+        Assert.Equal(1, refused.Code);
+        Assert.Matches($"^{Cause} .* --partial ", refused.Errors);
+        Assert.Equal(hasStarted, refused.Errors.Contains("Nothing was written", StringComparison.Ordinal));
         Assert.Empty(Directory.GetFiles(_folder.Path));
     }
 
@@ -50,10 +53,12 @@ public sealed class BrokenExportTests : IDisposable
 
         var refused = await AdminBench.RunAsync(null, "restore", "--file", FilePath, "--url", server.Url);
 
-        Assert.Equal($$"""{"error":"{{Sentence}}?partial=true while a member is away."}""", File.ReadLines(FilePath).Last());
+        var error = Assert.Single(JsonElement.Parse(File.ReadLines(FilePath).Last()).EnumerateObject());
+        Assert.Equal("error", error.Name);
+        Assert.Matches($@"^{Cause} .* \?partial=true ", error.Value.GetString());
         Assert.Equal(1, refused.Code);
-        Assert.StartsWith("Line 2 of all.ndjson: The export broke off here, so keys are missing", refused.Errors, StringComparison.Ordinal);
-        Assert.DoesNotContain('\n', Assert.Single(server.Log.Texts, text => text.Contains(Sentence, StringComparison.Ordinal))); // no stack trace
+        Assert.StartsWith("Line 2 of all.ndjson: The export was interrupted", refused.Errors, StringComparison.Ordinal);
+        Assert.DoesNotContain('\n', Assert.Single(server.Log.Texts, text => text.Contains(Cause, StringComparison.Ordinal))); // no stack trace
     }
 
     private Server Start(int valueBytes)

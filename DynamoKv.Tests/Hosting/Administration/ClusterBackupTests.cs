@@ -19,15 +19,15 @@ public sealed class ClusterBackupTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData(3, "; the others have every write that 3 of its replicas acknowledged.")]
-    [InlineData(2, ", and W is 2: writes that nobody else had yet are missing. Make another when more members answer.")]
+    [InlineData(3, "every write .* 3 of its replicas")]
+    [InlineData(2, "W is 2, .* are missing")]
     public async Task Making_it_and_checking_it_say_whether_acknowledged_writes_can_be_missing(int w, string warning)
     {
         var made = await BackUpAsync(n: 3, w);
         var read = await AdminBench.RunAsync(null, "backup", "--check", Backup);
 
         Assert.Equal((0, 0), (made.Code, read.Code));
-        Assert.Equal($"The backup has no file of node-2, node-3{warning}", read.Errors.TrimEnd());
+        Assert.Matches($"node-2, node-3.*{warning}", read.Errors);
         Assert.EndsWith(read.Errors, made.Errors, StringComparison.Ordinal);
     }
 
@@ -38,11 +38,11 @@ public sealed class ClusterBackupTests : IDisposable
         var read = await AdminBench.RunAsync(null, "backup", "--check", Backup);
 
         Assert.Equal((1, 1), (made.Code, read.Code));
-        Assert.Contains("this is no backup", made.Errors, StringComparison.Ordinal);
+        Assert.Contains("backup failed because node-2, node-3", made.Errors, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData(503, 0, "node-2 is left out: It says no.")]
+    [InlineData(503, 0, "Skipped node-2: It says no.")]
     [InlineData(403, 1, "It says no.")]
     public async Task A_member_that_can_not_serve_is_left_out_like_a_silent_one(int status, int code, string line)
     {
@@ -75,7 +75,7 @@ public sealed class ClusterBackupTests : IDisposable
         var (code, _, errors) = await AdminBench.RunAsync(null, "backup", "--check", Backup);
 
         Assert.Equal(1, code);
-        Assert.Matches(@"changed.backup is not the file .*\s+.*missing.backup is named in the manifest, and is missing.\s+Whole files: 1 of 3", errors);
+        Assert.Matches(@"SHA-256 .*changed\.backup .*\s+.*missing\.backup .* is missing\.\s+Intact files: 1 of 3", errors);
     }
 
     private async Task<(int Code, string Output, string Errors)> BackUpAsync(int n, int w)

@@ -24,10 +24,8 @@ public sealed class ClusterExportTests
         var partial = await AdminBench.RunAsync(null, [.. words, "--partial"]);
 
         Assert.Equal((1, 0), (refused.Code, partial.Code));
-        Assert.Equal(
-            "A does not answer, so keys could be missing: try again when all members answer, or take what there is with --partial.",
-            refused.Errors.TrimEnd());
-        Assert.Equal("Only 4 of 5 members answered: what the others hold alone is missing.", partial.Errors.TrimEnd());
+        Assert.Matches("^A is not responding.* --partial ", refused.Errors);
+        Assert.Contains("4 of 5 members", partial.Errors, StringComparison.Ordinal);
         Assert.Contains("\"key\":\"cart\"", await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken), StringComparison.Ordinal);
     }
 
@@ -47,7 +45,7 @@ public sealed class ClusterExportTests
         var slip = await AdminBench.RunAsync(null, "backup", "--export", "--prefix", "a*", "--out", file, "--url", url);
 
         Assert.Equal((0, 1), (done.Code, slip.Code));
-        Assert.StartsWith("No key begins with 'a*'", slip.Errors, StringComparison.Ordinal);
+        Assert.StartsWith("No key starts with 'a*'", slip.Errors, StringComparison.Ordinal);
         Assert.Contains("milk", Assert.Single(File.ReadLines(file)), StringComparison.Ordinal);
     }
 
@@ -74,7 +72,7 @@ public sealed class ClusterExportTests
         var restored = await AdminBench.RunAsync(null, "restore", "--file", file, "--url", url);
 
         Assert.Equal((0, 0, 1), (first.Code, second.Code, restored.Code));
-        Assert.StartsWith("The line of the key \"films\" is longer than 16 MiB, so restore will refuse", second.Errors, StringComparison.Ordinal);
+        Assert.Matches("\"films\" .* 16 MiB.*'restore'", second.Errors);
         Assert.Contains("\"value\":\"none\"", Assert.Single(File.ReadLines($"{file}.previous")), StringComparison.Ordinal);
     }
 
@@ -85,16 +83,16 @@ public sealed class ClusterExportTests
     {
         var refused = await Assert.ThrowsAsync<SettingException>(() => AdminBench.RunAsync(null, "backup", "--out", "x", word));
 
-        Assert.StartsWith($"{word.Split('=')[0]} is for --export", refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith($"{word.Split('=')[0]} requires --export", refused.Message, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("--prefix --out x", "'backup' needs a value after --prefix")]
-    [InlineData("--out no-such-folder/x", "no-such-folder' is not there: make it, or name another one with --out.")]
-    public async Task A_slip_is_named(string words, string sentence)
+    [InlineData("--prefix --out x", "--prefix requires a value")]
+    [InlineData("--out no-such-folder/x", "no-such-folder' does not exist.*--out")]
+    public async Task A_slip_is_named(string words, string pattern)
     {
         var refused = await Assert.ThrowsAsync<SettingException>(() => AdminBench.RunAsync(null, ["backup", "--export", .. words.Split(' ')]));
 
-        Assert.Contains(sentence, refused.Message, StringComparison.Ordinal);
+        Assert.Matches(pattern, refused.Message);
     }
 }

@@ -16,9 +16,9 @@ public sealed class NodeFaultTests
     {
         await using var node = await ChaosNode.StartAsync();
 
-        (await node.BreakAsync(Full)).IsProblem(404, "start it with --enable-chaos");
-        (await node.SendAsync(HttpMethod.Get, "/api/v1/faults")).IsProblem(404, "start it with --enable-chaos");
-        (await node.SendAsync(HttpMethod.Delete, "/api/v1/faults/full")).IsProblem(404, "start it with --enable-chaos");
+        (await node.BreakAsync(Full)).IsProblem(404, "--enable-chaos");
+        (await node.SendAsync(HttpMethod.Get, "/api/v1/faults")).IsProblem(404, "--enable-chaos");
+        (await node.SendAsync(HttpMethod.Delete, "/api/v1/faults/full")).IsProblem(404, "--enable-chaos");
     }
 
     [Fact]
@@ -33,13 +33,14 @@ public sealed class NodeFaultTests
         Assert.InRange(created["expires_at"].GetDouble(), expected - 30, expected + 1);
         Assert.Equal("/api/v1/faults/slow", created.Headers["Location"]);
         Assert.Equal("slow", Assert.Single((await node.SendAsync(HttpMethod.Get, "/api/v1/faults"))["faults"].EnumerateArray()).GetProperty("id").GetString());
-        (await node.BreakAsync("""{"id": "slow", "disk": {"node": "node-1", "full": true}}""")).IsProblem(409, "in force already");
+        (await node.BreakAsync("""{"id": "slow", "disk": {"node": "node-1", "full": true}}""")).IsProblem(409, "already active");
         Assert.Equal(200, (await node.SendAsync(HttpMethod.Delete, "/api/v1/faults/slow")).Status);
-        (await node.SendAsync(HttpMethod.Delete, "/api/v1/faults/slow")).IsProblem(404, "No fault 'slow'");
+        (await node.SendAsync(HttpMethod.Delete, "/api/v1/faults/slow")).IsProblem(404, "'slow'");
 
-        Assert.Contains(node.Audit, line => line.StartsWith("Faults may be put into node-1", StringComparison.Ordinal));
-        Assert.Single(node.Audit, line => line.StartsWith("The fault slow was put in for 00:05:00 by anybody from 127.0.0.1", StringComparison.Ordinal));
-        Assert.Single(node.Audit, line => line.StartsWith("The fault slow was healed by anybody", StringComparison.Ordinal));
+        Assert.Contains(node.Audit, line => line.Contains("node-1 (--enable-chaos)", StringComparison.Ordinal));
+        var injected = Assert.Single(node.Audit, line => line.StartsWith("Fault slow was injected", StringComparison.Ordinal));
+        Assert.Matches(@"anonymous client from 127\.0\.0\.1 .*00:05:00", injected);
+        Assert.Single(node.Audit, line => line.StartsWith("Fault slow was healed by an anonymous client", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -49,7 +50,7 @@ public sealed class NodeFaultTests
         await node.BreakAsync("""{"id": "short", "for": "20ms", "partition": {"groups": [["node-1"], ["node-2"]]}}""");
 
         await UntilAsync(async () => (await node.SendAsync(HttpMethod.Get, "/api/v1/faults"))["faults"].GetArrayLength() == 0, "the fault is over");
-        await UntilAsync(() => node.Audit.Contains("The fault short has expired"), "its end is in the log");
+        await UntilAsync(() => node.Audit.Contains("Fault short expired"), "its end is in the log");
         Assert.Empty(node.Services.GetRequiredService<GrpcTransport>().Faults.Active);
     }
 
@@ -65,11 +66,11 @@ public sealed class NodeFaultTests
 
     [Theory]
     [InlineData("""{"for": "11m", "disk": {"node": "node-1", "full": true}}""", "at most 10m")]
-    [InlineData("""{"for": "-1s", "disk": {"node": "node-1", "full": true}}""", "above 0s")]
-    [InlineData("""{"disk": {"node": "node-2", "full": true}}""", "to node-2 itself")]
-    [InlineData("""{"clock": {"node": "node-2", "offset": "1s"}}""", "to node-2 itself")]
-    [InlineData("""{"partition": {"groups": [["node-2"], ["node-3"]]}}""", "node-1 has no part in")]
-    [InlineData("""{"link": {"from": "node-2", "to": "node-3", "loss": 1}}""", "node-1 has no part in")]
+    [InlineData("""{"for": "-1s", "disk": {"node": "node-1", "full": true}}""", "greater than 0s")]
+    [InlineData("""{"disk": {"node": "node-2", "full": true}}""", "directly to node-2")]
+    [InlineData("""{"clock": {"node": "node-2", "offset": "1s"}}""", "directly to node-2")]
+    [InlineData("""{"partition": {"groups": [["node-2"], ["node-3"]]}}""", "node-1 is not involved")]
+    [InlineData("""{"link": {"from": "node-2", "to": "node-3", "loss": 1}}""", "node-1 is not involved")]
     public async Task What_this_node_cannot_do_is_refused(string fault, string reason)
     {
         await using var node = await ChaosNode.StartAsync("--enable-chaos");
@@ -85,9 +86,9 @@ public sealed class NodeFaultTests
             ["--enable-chaos", .. Token(0, "ruler", "read,write,admin"), .. Token(1, "troublemaker", "chaos")]);
 
         (await node.BreakAsync(Full)).IsProblem(401, "chaos");
-        (await node.BreakAsync(Full, "ruler")).IsProblem(403, "lacks the scope chaos");
-        (await node.SendAsync(HttpMethod.Get, "/api/v1/faults", null, "ruler")).IsProblem(403, "lacks the scope chaos");
-        (await node.SendAsync(HttpMethod.Delete, "/api/v1/faults/full", null, "ruler")).IsProblem(403, "lacks the scope chaos");
+        (await node.BreakAsync(Full, "ruler")).IsProblem(403, "scope 'chaos'");
+        (await node.SendAsync(HttpMethod.Get, "/api/v1/faults", null, "ruler")).IsProblem(403, "scope 'chaos'");
+        (await node.SendAsync(HttpMethod.Delete, "/api/v1/faults/full", null, "ruler")).IsProblem(403, "scope 'chaos'");
         Assert.Equal(201, (await node.BreakAsync(Full, "troublemaker")).Status);
         Assert.Equal(200, (await node.SendAsync(HttpMethod.Delete, "/api/v1/faults/full", null, "troublemaker")).Status);
         Assert.Contains(node.Audit, line => line.Contains("by the-troublemaker from", StringComparison.Ordinal));

@@ -27,7 +27,8 @@ public sealed class PageFaultTests
         await InjectAsync(new SlowDiskAction("slow-disk", Two, Little));
         await InjectAsync(new LinkAction("slow-network", null, null, Little, 0, 0));
         Assert.Equal(["slow-disk", "slow-network"], session.Current.Head.Faults.Keys);
-        Assert.Contains(second.Audit, line => line.StartsWith("The fault slow-disk was put in for 00:00:30 by tester, on the page of node-1", StringComparison.Ordinal));
+        var injected = Assert.Single(second.Audit, line => line.StartsWith("Fault slow-disk was injected", StringComparison.Ordinal));
+        Assert.Matches("by tester, .* node-1 .*00:00:30", injected);
         Assert.Equal([("slow-network", LinkDirections.Outgoing)], second.Services.GetRequiredService<GrpcTransport>().Faults.Active.Select(one => ("slow-network", one.Fault.Directions)));
 
         await Soon(session.Faults!.HealAsync("slow-network", "tester", CancellationToken.None));

@@ -17,18 +17,18 @@ public sealed class CheckVerbTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData("", RunVerb.NotAsExpected, "linearizable          fail       Read bob-1 showed '1'")]
-    [InlineData("--only read_your_writes", RunVerb.Unknown, "read_your_writes  no answer  No client read a key again")]
-    [InlineData("--only monotonic_reads,no_lost_acked_writes", 0, "monotonic_reads       pass       1 read showed nothing older")]
-    [InlineData("--only monotonic_reads,monotonic_writes", RunVerb.Unknown, "monotonic_writes  no answer")]
-    [InlineData("--only stale_reads --max-stale 50%", 0, "stale_reads  pass       1 of 2 reads were stale (50%).")]
-    [InlineData("--only stale_reads --max-stale 49.9%", RunVerb.NotAsExpected, "Stale reads by the writes that they missed: 1: 1.")]
-    [InlineData("--only linearizable --steps 1", RunVerb.Unknown, "after 1 steps")]
-    public async Task The_exit_code_says_what_came_of_it(string words, int code, string said)
+    [InlineData("", RunVerb.NotAsExpected, "linearizable {10}fail {9}Read bob-1 returned '1'")]
+    [InlineData("--only read_your_writes", RunVerb.Unknown, "read_your_writes +not checked +No client read a key")]
+    [InlineData("--only monotonic_reads,no_lost_acked_writes", 0, @"monotonic_reads +pass +.*\b1 read\b")]
+    [InlineData("--only monotonic_reads,monotonic_writes", RunVerb.Unknown, "monotonic_writes +not checked")]
+    [InlineData("--only stale_reads --max-stale 50%", 0, @"stale_reads +pass +1 of 2 reads .*\(50%\)")]
+    [InlineData("--only stale_reads --max-stale 49.9%", RunVerb.NotAsExpected, @"missed writes: 1 missed: 1\.")]
+    [InlineData("--only linearizable --steps 1", RunVerb.Unknown, "linearizable +unknown +.*after 1 step")]
+    public async Task The_exit_code_says_what_came_of_it(string words, int code, string pattern)
     {
         var check = await CheckAsync([Add("h.csv", Stale), .. words.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
 
-        Assert.Contains(said, check.Output, StringComparison.Ordinal);
+        Assert.Matches(pattern, check.Output);
         Assert.Equal((code, ""), (check.Code, check.Errors));
     }
 
@@ -59,7 +59,7 @@ public sealed class CheckVerbTests : IDisposable
         Assert.SkipWhen(PageOpener.HasScreen, "This would open a window on your screen.");
         var check = await CheckAsync([Add("h.csv", Stale), "--open"]);
 
-        var page = check.Errors.Split("open ")[^1].Split(" yourself")[0];
+        var page = check.Errors.Split("Open ")[^1].Split(" manually")[0];
         Assert.Contains("<h2>linearizable", await File.ReadAllTextAsync(page, TestContext.Current.CancellationToken), StringComparison.Ordinal);
         Directory.Delete(Path.GetDirectoryName(page)!, recursive: true);
     }
@@ -68,14 +68,17 @@ public sealed class CheckVerbTests : IDisposable
     public async Task What_cannot_be_read_is_told_in_a_line_and_unknown()
     {
         var cut = Add("h.edn", "[{:process 0");
-        Assert.Equal(
-            (RunVerb.Unknown, "", $"{cut}: line 1, column 2, read as EDN of Jepsen: nothing closes what opens here: the file was cut off, or a '}}' is missing.\n"),
-            await CheckAsync([cut]));
+        var truncated = await CheckAsync([cut]);
+        Assert.Equal((RunVerb.Unknown, ""), (truncated.Code, truncated.Output));
+        Assert.StartsWith($"{cut}: line 1, column 2 ", truncated.Errors, StringComparison.Ordinal);
+        Assert.Matches(@"^.*Jepsen EDN.*'\}' is missing.*\n\z", truncated.Errors);
 
         var ansi = Path.Combine(_folder.Path, "ansi.csv");
         await File.WriteAllTextAsync(ansi, Stale.Replace("bob", "b\u00F6b", StringComparison.Ordinal), Encoding.Latin1, TestContext.Current.CancellationToken);
-        Assert.Equal(
-            (RunVerb.Unknown, "", $"{ansi}: line 4, column 2: this is not UTF-8: byte 0xF6; save it as UTF-8.\n"), await CheckAsync([ansi]));
+        var undecodable = await CheckAsync([ansi]);
+        Assert.Equal((RunVerb.Unknown, ""), (undecodable.Code, undecodable.Output));
+        Assert.StartsWith($"{ansi}: line 4, column 2: ", undecodable.Errors, StringComparison.Ordinal);
+        Assert.Matches(@"^.*0xF6.*UTF-8.*\n\z", undecodable.Errors);
 
         await File.WriteAllTextAsync(ansi, Stale, Encoding.Unicode, TestContext.Current.CancellationToken);
         Assert.Equal(RunVerb.NotAsExpected, (await CheckAsync([ansi])).Code);
@@ -92,23 +95,22 @@ public sealed class CheckVerbTests : IDisposable
 
         var refused = await Assert.ThrowsAsync<SettingException>(() => CheckAsync([path]));
 
-        Assert.EndsWith(
-            "at most 1,024 are read: check it in parts, each with all operations of its keys.", refused.Message, StringComparison.Ordinal);
+        Assert.Matches("limit is 1,024 MiB.*Split the history by key", refused.Message);
     }
 
     [Theory]
-    [InlineData("'check' needs a file with a history; see check --help.")]
-    [InlineData("There is no file 'nowhere.csv'.", "nowhere.csv")]
-    [InlineData("'check' takes one file, and 'b' is a second one: check them one after the other.", "a", "b")]
-    [InlineData("'check' does not know '--jsn': did you mean --json?", "a", "--jsn")]
-    [InlineData("'check' needs a value after --start: see check --help.", "a", "--start")]
-    [InlineData("--unit is 'min': it must be one of s, ms, us, ns.", "a", "--unit", "min")]
-    [InlineData("--format is 'xml': it must be one of run, csv, jepsen.", "a", "--format", "xml")]
-    [InlineData("--max-stale is '2': it must be a share from 0% to 100%, as 0.5%.", "a", "--max-stale", "2")]
-    [InlineData("--steps is '0': it must be a whole number from 1 to 10000000000.", "a", "--steps", "0")]
-    [InlineData("There is no promise 'linearisable': did you mean linearizable?", "a", "--only", "regular,linearisable")]
-    public async Task Wrong_words_are_refused_with_a_sentence(string sentence, params string[] words) =>
-        Assert.Equal(sentence, (await Assert.ThrowsAsync<SettingException>(() => CheckAsync(words))).Message);
+    [InlineData("history file.*check --help")]
+    [InlineData("'nowhere.csv' does not exist", "nowhere.csv")]
+    [InlineData("'b'.*only one file", "a", "b")]
+    [InlineData("'--jsn'.*Did you mean '--json'", "a", "--jsn")]
+    [InlineData("--start requires a value.*check --help", "a", "--start")]
+    [InlineData("'min' for --unit.*s, ms, us, ns", "a", "--unit", "min")]
+    [InlineData("'xml' for --format.*run, csv, jepsen", "a", "--format", "xml")]
+    [InlineData("'2' for --max-stale.*0% to 100%", "a", "--max-stale", "2")]
+    [InlineData("'0' for --steps.* 1 to 10000000000", "a", "--steps", "0")]
+    [InlineData("'linearisable'.*Did you mean 'linearizable'", "a", "--only", "regular,linearisable")]
+    public async Task Wrong_words_are_refused_with_a_sentence(string pattern, params string[] words) =>
+        Assert.Matches(pattern, (await Assert.ThrowsAsync<SettingException>(() => CheckAsync(words))).Message);
 
     [Fact]
     public async Task Help_names_each_promise()

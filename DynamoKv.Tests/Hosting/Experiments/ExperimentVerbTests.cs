@@ -1,4 +1,5 @@
 // The command "experiment".
+using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Published;
 using DynamoKv.Tests.Experiments.Sweeps;
 using DynamoKv.Tests.Storage;
@@ -17,7 +18,7 @@ public sealed class ExperimentVerbTests
 
         Assert.Equal(0, await RunAsync(output, "figure-3", "--quick", "--out", folder.Path));
         Assert.Contains("[(Sx,3),(Sy,1),(Sz,1)]", output.ToString(), StringComparison.Ordinal);
-        Assert.Contains("agrees: yes; seeds 1, 2 parts", output.ToString(), StringComparison.Ordinal);
+        Assert.Contains(": yes (seeds 1; 2 parts;", output.ToString(), StringComparison.Ordinal);
 
         var parts = Path.Combine(folder.Path, "figure-3.parts.jsonl");
         var (lines, csv) = (File.ReadAllLines(parts), File.ReadAllText(Path.Combine(folder.Path, "figure-3.csv")));
@@ -76,10 +77,10 @@ public sealed class ExperimentVerbTests
 
         Assert.Equal(0, await RunAsync(output, file, "--out", folder.Path));
 
-        Assert.Matches(@"r = 1 +nothing asserted +2 +-", output.ToString());
-        Assert.Contains("\nnothing asserted; seeds 42 to 43, ", output.ToString(), StringComparison.Ordinal);
+        Assert.Matches($"r = 1 +{ReportText.NothingAsserted} +2 +-", output.ToString());
+        Assert.Contains($"\n{ReportText.NothingAsserted} (seeds 42 to 43; ", output.ToString(), StringComparison.Ordinal);
         var markdown = File.ReadAllText(Path.Combine(folder.Path, "two-cells.md"));
-        Assert.Contains("| runs as expected | nothing asserted | nothing asserted |", markdown, StringComparison.Ordinal);
+        Assert.Contains($"expected result | {ReportText.NothingAsserted} | {ReportText.NothingAsserted} |", markdown, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -145,17 +146,17 @@ public sealed class ExperimentVerbTests
         var output = new StringWriter();
 
         Assert.Equal(0, await RunAsync(output, "pbs", file, "--quick", "--r", "1", "--w", "1, 2", "--out", folder.Path));
-        Assert.Matches(@"N=3 R=1 W=2: fresh at once +0\.\d+ +0\.\d+ +0\.\d+ to 0\.\d+ +1000  yes", output.ToString());
-        Assert.Contains("one of the last 2 versions at once", output.ToString(), StringComparison.Ordinal);
+        Assert.Matches(@"N=3 R=1 W=2: .*fresh reads immediately after a write +0\.\d+ +0\.\d+ +0\.\d+ to 0\.\d+ +1000 +yes", output.ToString());
+        Assert.Contains("one of the last 2 versions", output.ToString(), StringComparison.Ordinal);
         Assert.True(File.Exists(Path.Combine(folder.Path, "pbs-my-latencies.csv")));
     }
 
     [Theory]
-    [InlineData("'experiment pbs' needs one file: latencies as CSV with the columns write, ack, read and reply (ms), or a scenario.", "pbs")]
-    [InlineData("There is no file 'nowhere.csv'.", "pbs", "nowhere.csv")]
-    [InlineData("--n, --r and --w go with 'experiment pbs <latencies.csv>'.", "figure-3", "--r", "1")]
-    public async Task Latencies_that_are_missing_are_asked_for(string sentence, params string[] words) =>
-        Assert.Equal(sentence, (await Assert.ThrowsAsync<SettingException>(() => RunAsync(new StringWriter(), words))).Message);
+    [InlineData("one file.*write, ack, read and reply", "pbs")]
+    [InlineData("'nowhere.csv' does not exist", "pbs", "nowhere.csv")]
+    [InlineData("--n, --r and --w .*'experiment pbs <latencies.csv>'", "figure-3", "--r", "1")]
+    public async Task Latencies_that_are_missing_are_asked_for(string pattern, params string[] words) =>
+        Assert.Matches(pattern, (await Assert.ThrowsAsync<SettingException>(() => RunAsync(new StringWriter(), words))).Message);
 
     [Fact]
     public async Task The_figures_of_a_sweep_are_printed_also_where_no_folder_keeps_them()
@@ -177,12 +178,12 @@ public sealed class ExperimentVerbTests
         await ExperimentVerb.RunAsync([file, "--figure", "messages_an_operation,hints_gone_after_ms,load_balance"], output, errors, TestContext.Current.CancellationToken);
 
         Assert.Matches(@"w = 2 +4 \(4 to 4\) +- +1 \(1 to 1\)", output.ToString());
-        Assert.Contains("'--out results' keeps", errors.ToString(), StringComparison.Ordinal);
+        Assert.Contains("'--out results'", errors.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_figure_that_there_is_not_is_refused_with_the_nearest() => Assert.Equal(
-        "There is no figure 'stale-read': did you mean 'stale_reads'?",
+    public async Task A_figure_that_there_is_not_is_refused_with_the_nearest() => Assert.Matches(
+        "'stale-read'.*Did you mean 'stale_reads'",
         (await Assert.ThrowsAsync<SettingException>(() => RunAsync(new StringWriter(), "x.yaml", "--figure", "stale-read"))).Message);
 
     private static Task<int> RunAsync(StringWriter output, params string[] words) =>

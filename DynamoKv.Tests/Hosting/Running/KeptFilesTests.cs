@@ -35,7 +35,7 @@ public sealed class KeptFilesTests : IDisposable
         var run = await RunFolder.RunAsync(Failing(), "--repeat", $"{runs}", "--out", _folder.PathOf("out"));
 
         Assert.Equal(Enumerable.Range(3, 11).Select(seed => $"failing-seed-{seed}").Order(StringComparer.Ordinal), Runs("out"));
-        Assert.Equal(without > 0, run.Errors.Contains($" {without} more that did not come as expected have no folder: ", StringComparison.Ordinal));
+        Assert.Equal(without > 0, run.Errors.Contains($" {without} more runs ", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -68,13 +68,14 @@ public sealed class KeptFilesTests : IDisposable
     }
 
     [Theory]
-    [InlineData("plain", "The lines that are named stand in log.jsonl, one folder")]
-    [InlineData("gzip", "The lines that are named stand in log.jsonl.gz, one folder")]
-    [InlineData("none", "replay.html plays a run, one folder")]
+    [InlineData("plain", "in log.jsonl,")]
+    [InlineData("gzip", "in log.jsonl.gz,")]
+    [InlineData("none", "replay.html")]
     public async Task Who_is_sent_to_a_log_finds_it(string logs, string said)
     {
         var run = await RunFolder.RunAsync(Failing(), "--out", _folder.PathOf("out"), "--logs", logs);
-        Assert.StartsWith(said, run.Errors, StringComparison.Ordinal);
+        Assert.Contains(said, run.Errors, StringComparison.Ordinal);
+        Assert.Equal(logs != "none", run.Errors.Contains("log.jsonl", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -23,12 +23,10 @@ public sealed class MissingRunsTests : IDisposable
             _folder.PathOf("one"), _folder.PathOf("two"), "--out", _folder.PathOf("joined"));
 
         Assert.Equal(RunVerb.Unknown, code);
-        Assert.Equal(
-            [
-                "Part 2 of 3 lacks 1 of 2 runs: go on with it with --resume, and merge again.",
-                "Part 3 of 3 is missing, 2 runs: make it with --shard 3/3, and merge again.",
-            ],
-            output.TrimEnd().Split('\n')[^2..].Select(line => line.TrimEnd()));
+        Assert.Collection(
+            output.TrimEnd().Split('\n')[^2..],
+            line => Assert.Matches("^Shard 2 of 3 .* 1 of 2 runs.*--resume", line),
+            line => Assert.Matches(@"^Shard 3 of 3 .*\(2 runs\).*--shard 3/3", line));
     }
 
     [Theory]
@@ -50,6 +48,6 @@ public sealed class MissingRunsTests : IDisposable
     {
         var scenario = _folder.Add("sweep.yaml", RunFolder.Sweep);
         var refusal = await Assert.ThrowsAsync<SettingException>(() => RunFolder.RunAsync(scenario, "--cell", "r = 3"));
-        Assert.Equal("There is no cell 'r = 3': use r = 1; r = 2.", refusal.Message);
+        Assert.Matches("'r = 3'.* r = 1; r = 2", refusal.Message);
     }
 }

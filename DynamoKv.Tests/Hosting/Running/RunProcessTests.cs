@@ -22,11 +22,11 @@ public sealed class RunProcessTests : IDisposable
 
         var (bad, _, errors) = await RunAsync("run", _folder.Add("bad.yaml", "dynamokv: 1\nname: x\nfautls: []\n"));
         Assert.Equal(2, bad);
-        Assert.Contains("line 3, column 1: there is no word 'fautls' here: did you mean 'faults'?", errors, StringComparison.Ordinal);
+        Assert.Matches("line 3, column 1: .*'fautls'.*Did you mean 'faults'", errors);
 
         var (full, _, why) = await RunAsync("run", scenario, "--out", "/dev/full/out");
         Assert.Equal(2, full);
-        Assert.Contains("The folder '/dev/full/out' can't be written to", why, StringComparison.Ordinal);
+        Assert.Contains("Cannot write to the folder '/dev/full/out'", why, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public sealed class RunProcessTests : IDisposable
         var (code, _, errors) = await StartAsync(words, _folder.PathOf("."));
 
         Assert.Equal((0, true), (code, Directory.Exists(_folder.PathOf("out"))));
-        Assert.DoesNotContain("no file", errors, StringComparison.Ordinal);
+        Assert.DoesNotContain("does not exist", errors, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -49,10 +49,10 @@ public sealed class RunProcessTests : IDisposable
 
         Assert.Equal(0, code);
         Assert.Matches(@"\d+ cores; \.NET", output);
-        Assert.Matches(@"events: +[\d,]+ a second", output);
-        Assert.Matches(@"quorum writes .*: +[\d,]+ a second", output);
-        Assert.Matches(@"judged: +\d+\.\d\d s", output);
-        Assert.Matches(@"all cores against one: +\d+\.\d\d times as fast", output);
+        Assert.Matches(@"Events .*: +[\d,]+ per second", output);
+        Assert.Matches(@"quorum writes .*: +[\d,]+ per second", output);
+        Assert.Matches(@"and checks\): +\d+\.\d\d s", output);
+        Assert.Matches(@"all cores .* one core: +\d+\.\d\d times as fast", output);
     }
 
     private static Task<(int Code, string Output, string Errors)> RunAsync(params string[] words) =>

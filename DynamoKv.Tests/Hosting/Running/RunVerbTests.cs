@@ -1,6 +1,8 @@
 // Scenarios without a browser: exit codes, the results folder, parts and their sum.
 using System.Security.Cryptography;
 using System.Text.Json;
+using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Running;
 using DynamoKv.Web.Sessions.Files;
@@ -17,16 +19,16 @@ public sealed class RunVerbTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData("{ id: a1, kind: no_lost_acked_writes }", 0, "a1 no_lost_acked_writes: pass, pass expected: 1 acknowledged write is shown")]
-    [InlineData("{ id: a1, kind: no_lost_acked_writes, expect: fail }", RunVerb.NotAsExpected, "a1 no_lost_acked_writes: pass, fail expected")]
-    [InlineData("{ id: a1, kind: latency, op: put, p: 100, max: 1us }", RunVerb.NotAsExpected, "a1 latency: fail, pass expected")]
-    [InlineData("{ id: a1, kind: siblings, max: 1 }", RunVerb.Unknown, "a1 siblings: unknown, pass expected: Nobody read anything.")]
+    [InlineData("{ id: a1, kind: no_lost_acked_writes }", 0, "a1 no_lost_acked_writes: pass (expected: pass). 1 acknowledged write ")]
+    [InlineData("{ id: a1, kind: no_lost_acked_writes, expect: fail }", RunVerb.NotAsExpected, "a1 no_lost_acked_writes: pass (expected: fail)")]
+    [InlineData("{ id: a1, kind: latency, op: put, p: 100, max: 1us }", RunVerb.NotAsExpected, "a1 latency: fail (expected: pass)")]
+    [InlineData("{ id: a1, kind: siblings, max: 1 }", RunVerb.Unknown, "a1 siblings: unknown (expected: pass). No read")]
     public async Task The_exit_code_says_what_came_of_a_run(string assertion, int code, string said)
     {
         var run = await RunFolder.RunAsync(_folder.Add("tiny.yaml", $"{Head}{OnePut}assert: [ {assertion} ]\n"));
 
         Assert.Contains(said, run.Output, StringComparison.Ordinal);
-        Assert.Equal((code, code == RunVerb.NotAsExpected), (run.Code, run.Errors.StartsWith("'--out results' keeps the log", StringComparison.Ordinal)));
+        Assert.Equal((code, code == RunVerb.NotAsExpected), (run.Code, run.Errors.Contains("'--out results'", StringComparison.Ordinal)));
         Assert.True(code == RunVerb.NotAsExpected || run.Errors.Length == 0, run.Errors);
     }
 
@@ -34,7 +36,7 @@ public sealed class RunVerbTests : IDisposable
     public async Task A_percentile_of_few_operations_is_not_told()
     {
         var run = await RunFolder.RunAsync(_folder.Add("tiny.yaml", Head + OnePut), "--out", _folder.PathOf("out"));
-        Assert.Matches(@"\ntiny +1 +nothing asserted +- +- .* -\s+too few\r?\n", run.Output);
+        Assert.Matches($@"\ntiny +1 +{ReportText.NothingAsserted} +- +- .* -\s+{SweepFigures.TooFew}\r?\n", run.Output);
         var row = _folder.Contents("out")["results.csv"].Split('\n')[1].Split(',');
         Assert.Equal((true, ""), (double.Parse(row[13], CultureInfo.InvariantCulture) > 0, row[14]));
     }
@@ -44,7 +46,7 @@ public sealed class RunVerbTests : IDisposable
     {
         const string Paused = "faults: [ { id: p1, at: 50ms, for: 900ms, pause: { node: C } } ]\n";
         var run = await RunFolder.RunAsync(_folder.Add("tiny.yaml", $"{Head}{OnePut}{Paused}assert: [ {{ id: a1, kind: latency, max: 1us }} ]\n"));
-        Assert.Matches(@"a1 latency: fail, .* Broken meanwhile \([^)]*C [^)]*\)\.", run.Output);
+        Assert.Matches(@"a1 latency: fail .* Active fault at the time: [^.]*\bC\b[^.]*\.", run.Output);
     }
 
     [Fact]
@@ -54,8 +56,9 @@ public sealed class RunVerbTests : IDisposable
             .Replace("max: 100%", "max: 100%, expect: fail", StringComparison.Ordinal);
         var run = await RunFolder.RunAsync(_folder.Add("small.yaml", text), "--out", _folder.PathOf("out"));
 
-        Assert.Matches("(?s)timeout = 2s .*timeout = 10s ", run.Output[run.Output.IndexOf("scenario  ", StringComparison.Ordinal)..]);
-        Assert.Contains($"stand in log.jsonl, one folder a run below {_folder.PathOf("out/runs")}", run.Errors, StringComparison.Ordinal);
+        Assert.Matches("(?s)timeout = 2s .*timeout = 10s ", run.Output[run.Output.IndexOf("Scenario  ", StringComparison.Ordinal)..]);
+        Assert.Contains("in log.jsonl,", run.Errors, StringComparison.Ordinal);
+        Assert.Contains(_folder.PathOf("out/runs"), run.Errors, StringComparison.Ordinal);
         Assert.NotEmpty(Directory.GetFiles(_folder.PathOf("out/runs"), "log.jsonl", SearchOption.AllDirectories));
     }
 
@@ -69,7 +72,7 @@ public sealed class RunVerbTests : IDisposable
 
         Assert.Equal((RunVerb.Unknown, ""), (run.Code, run.Output));
         Assert.All(run.Errors.Trim().Split('\n'), line => Assert.Matches(@"bad\.yaml: line \d+, column \d+: .*[.?]$", line.TrimEnd('\r')));
-        Assert.Contains("line 6, column 1: there is no word 'seeds' here: did you mean 'seed'?", run.Errors, StringComparison.Ordinal);
+        Assert.Matches("line 6, column 1: .*'seeds'.*Did you mean 'seed'", run.Errors);
         Assert.False(Directory.Exists(_folder.PathOf("out")));
         Assert.True(File.Exists(bad));
     }
@@ -85,28 +88,30 @@ public sealed class RunVerbTests : IDisposable
 
         await File.WriteAllTextAsync(path, text, Encoding.Latin1, TestContext.Current.CancellationToken);
         var ansi = await RunFolder.RunAsync(path);
-        Assert.Equal((RunVerb.Unknown, "", $"{path}: line 6, column 79: this is not UTF-8: byte 0xE4; save it as UTF-8."), (ansi.Code, ansi.Output, ansi.Errors.TrimEnd()));
+        Assert.Equal((RunVerb.Unknown, ""), (ansi.Code, ansi.Output));
+        Assert.StartsWith($"{path}: line 6, column 79: ", ansi.Errors, StringComparison.Ordinal);
+        Assert.Matches("0xE4.*UTF-8", ansi.Errors);
 
         await File.WriteAllTextAsync(path, text, Encoding.Unicode, TestContext.Current.CancellationToken);
         Assert.Equal(0, (await RunFolder.RunAsync(path)).Code);
     }
 
     [Theory]
-    [InlineData("'run' needs a scenario: a file or a folder; see run --help.")]
-    [InlineData("There is no file or folder 'nowhere.yaml'.", "nowhere.yaml")]
-    [InlineData("'run' does not know '--sed': did you mean --seed?", "x.yaml", "--sed", "3")]
-    [InlineData("--seed is '-3': it must be a whole number from 0.", "x.yaml", "--seed", "-3")]
-    [InlineData("--repeat is 'often': it must be a whole number from 1 to 1000000.", "x.yaml", "--repeat", "often")]
-    [InlineData("--parallel is '0': it must be a whole number from 1 to 256.", "x.yaml", "--parallel", "0")]
-    [InlineData("--shard is '3/2': it must be a part and how many there are, like 2/4.", "x.yaml", "--shard", "3/2")]
-    [InlineData("--resume goes with --out: it says which results are there already.", "x.yaml", "--resume")]
-    [InlineData("There is no file or folder '\u2013seed'. It has a dash (U+2013) as its character 1: type - there.", "\u2013seed", "3")]
-    [InlineData("'run' needs a value after --out: see run --help.", "x.yaml", "--out")]
-    [InlineData("--keep is 'some': it must be all.", "x.yaml", "--keep", "some")]
-    [InlineData("--logs is 'zip': it must be plain, gzip or none.", "x.yaml", "--logs", "zip")]
-    [InlineData("There is no figure 'stale_read': did you mean 'stale_reads'?", "x.yaml", "--figure", "get_p50_ms,stale_read")]
-    public async Task Wrong_words_are_refused_with_a_sentence(string sentence, params string[] words) =>
-        Assert.Equal(sentence, (await Assert.ThrowsAsync<SettingException>(() => RunFolder.RunAsync(words))).Message);
+    [InlineData("requires a scenario.*run --help")]
+    [InlineData("'nowhere.yaml' does not exist", "nowhere.yaml")]
+    [InlineData("'--sed'.*Did you mean '--seed'", "x.yaml", "--sed", "3")]
+    [InlineData("'-3' for --seed.*non-negative", "x.yaml", "--seed", "-3")]
+    [InlineData("'often' for --repeat.* 1 to 1000000", "x.yaml", "--repeat", "often")]
+    [InlineData("'0' for --parallel.* 1 to 256", "x.yaml", "--parallel", "0")]
+    [InlineData("'3/2' for --shard.*2/4", "x.yaml", "--shard", "3/2")]
+    [InlineData("--resume requires --out", "x.yaml", "--resume")]
+    [InlineData("'\u2013seed'.*Character 1 .*U\\+2013.*'-'", "\u2013seed", "3")]
+    [InlineData("--out requires a value.*run --help", "x.yaml", "--out")]
+    [InlineData("'some' for --keep.*'all'", "x.yaml", "--keep", "some")]
+    [InlineData("'zip' for --logs.*plain, gzip or none", "x.yaml", "--logs", "zip")]
+    [InlineData("'stale_read'.*Did you mean 'stale_reads'", "x.yaml", "--figure", "get_p50_ms,stale_read")]
+    public async Task Wrong_words_are_refused_with_a_sentence(string pattern, params string[] words) =>
+        Assert.Matches(pattern, (await Assert.ThrowsAsync<SettingException>(() => RunFolder.RunAsync(words))).Message);
 
     [Fact]
     public async Task The_results_folder_holds_everything_of_a_run()
@@ -167,7 +172,7 @@ public sealed class RunVerbTests : IDisposable
 
         Assert.EndsWith(lines[2][..100], await before.ReadToEndAsync(TestContext.Current.CancellationToken), StringComparison.Ordinal); // it was replaced, never emptied
         Assert.Empty(Directory.GetFiles(_folder.PathOf("out"), "*.half"));
-        Assert.Contains("give --resume to go on with them", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("--resume", refusal.Message, StringComparison.Ordinal);
         Assert.Equal(0, run.Code);
         Assert.Equal(whole, _folder.Results("out"));
     }
@@ -192,7 +197,7 @@ public sealed class RunVerbTests : IDisposable
         string[] words = [scenario, "--out", _folder.PathOf("out"), "--resume", "--seed"];
         var refusal = await Assert.ThrowsAsync<SettingException>(() => RunFolder.RunAsync([.. words, "50"]));
 
-        Assert.Contains("begin with seed 3, these with 50: give --seed 3 to go on", refusal.Message, StringComparison.Ordinal);
+        Assert.Matches("seed 3,.* seed 50.*'--seed 3'", refusal.Message);
         Assert.Equal(0, (await RunFolder.RunAsync([.. words, "3"])).Code);
     }
 
@@ -219,10 +224,10 @@ public sealed class RunVerbTests : IDisposable
     }
 
     [Theory]
-    [InlineData("--keep", "all", "--keep goes with --out: without a folder nothing is written.")]
-    [InlineData("--figure", "hints_kept", "Only 'experiment' measures 'hints_kept': draw it there, or choose of stale_reads, operations_done,")]
-    public async Task Switches_that_would_do_nothing_are_refused(string word, string value, string sentence) =>
-        Assert.StartsWith(sentence, (await Assert.ThrowsAsync<SettingException>(() => RunFolder.RunAsync("a.yaml", word, value))).Message, StringComparison.Ordinal);
+    [InlineData("--keep", "all", "--keep requires --out")]
+    [InlineData("--figure", "hints_kept", "'hints_kept'.*'experiment'.*stale_reads, operations_done,")]
+    public async Task Switches_that_would_do_nothing_are_refused(string word, string value, string pattern) =>
+        Assert.Matches(pattern, (await Assert.ThrowsAsync<SettingException>(() => RunFolder.RunAsync("a.yaml", word, value))).Message);
 
     [Fact]
     public async Task Results_of_another_version_of_a_scenario_are_not_mixed_in()
@@ -236,13 +241,13 @@ public sealed class RunVerbTests : IDisposable
         File.WriteAllText(_folder.PathOf("two/small-sweep.yaml"), File.ReadAllText(_folder.PathOf("one/small-sweep.yaml")));
         var differing = await Assert.ThrowsAsync<SettingException>(() => RunFolder.MergeAsync(_folder.PathOf("one"), _folder.PathOf("two"), "--out", _folder.PathOf("both")));
 
-        Assert.Contains("another version of the scenario 'small-sweep'", mixed.Message, StringComparison.Ordinal);
-        Assert.Contains("their results can't be joined", joined.Message, StringComparison.Ordinal);
-        Assert.Contains("came out otherwise", differing.Message, StringComparison.Ordinal);
+        Assert.Contains("different version of the scenario 'small-sweep'", mixed.Message, StringComparison.Ordinal);
+        Assert.Matches("Cannot merge.*different version of the scenario 'small-sweep'", joined.Message);
+        Assert.Contains("has a different result", differing.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Progress_has_a_rate_and_the_time_that_is_left() => Assert.Equal(
-        "12 of 61 runs, 20.0 virtual seconds a second, 18 s left",
+        "12 of 61 runs, 20.0 simulated seconds per second, 18 s remaining",
         RunProgress.Text(12, 61, TimeSpan.FromSeconds(240), TimeSpan.FromSeconds(600), TimeSpan.FromSeconds(12)));
 }

@@ -12,7 +12,7 @@ public sealed class AccessGuardTests(GuardedServer server) : IClassFixture<Guard
     [Fact]
     public async Task Without_a_token_a_request_is_told_what_it_needs()
     {
-        var reply = (await server.AskAsync(HttpMethod.Get, Data, null)).IsProblem(401, "a token with the scope read");
+        var reply = (await server.AskAsync(HttpMethod.Get, Data, null)).IsProblem(401, "scope 'read'");
 
         Assert.Equal("Bearer realm=\"dynamokv\"", reply.Headers["WWW-Authenticate"]);
     }
@@ -25,7 +25,7 @@ public sealed class AccessGuardTests(GuardedServer server) : IClassFixture<Guard
     [InlineData("reader")]
     public async Task A_token_that_is_not_known_is_refused(string authorization)
     {
-        var reply = (await server.GetAsync(Data, ("Authorization", authorization))).IsProblem(401, "not known here");
+        var reply = (await server.GetAsync(Data, ("Authorization", authorization))).IsProblem(401, "not valid");
 
         Assert.Contains("error=\"invalid_token\"", reply.Headers["WWW-Authenticate"], StringComparison.Ordinal);
     }
@@ -62,8 +62,8 @@ public sealed class AccessGuardTests(GuardedServer server) : IClassFixture<Guard
     [Fact]
     public async Task The_refusal_names_the_scope_that_is_missing()
     {
-        (await server.AskAsync(HttpMethod.Put, Data, "reader")).IsProblem(403, "lacks the scope write");
-        (await server.AskAsync(HttpMethod.Post, "/api/v1/data:batch", "troublemaker")).IsProblem(403, "lacks the scope read write");
+        (await server.AskAsync(HttpMethod.Put, Data, "reader")).IsProblem(403, "scope 'write'");
+        (await server.AskAsync(HttpMethod.Post, "/api/v1/data:batch", "troublemaker")).IsProblem(403, "scope 'read write'");
     }
 
     [Theory]
@@ -87,7 +87,7 @@ public sealed class AccessGuardTests(GuardedServer server) : IClassFixture<Guard
         var answers = reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonSerializer.Deserialize<JsonElement>(line)).ToArray();
         Assert.Equal([put, get, put], answers.Select(answer => answer.GetProperty("status").GetInt32()));
         Assert.All(answers.Where(answer => answer.GetProperty("status").GetInt32() == 403), answer =>
-            Assert.StartsWith("The token lacks the scope", answer.GetProperty("error").GetString(), StringComparison.Ordinal));
+            Assert.Contains(put == 403 ? "'write' scope" : "'read' scope", answer.GetProperty("error").GetString(), StringComparison.Ordinal));
     }
 
     [Fact]
@@ -102,7 +102,7 @@ public sealed class AccessGuardTests(GuardedServer server) : IClassFixture<Guard
         Assert.Equal(before + 1, Logged());
 
         int Logged() => server.Lines.Count(line => line.Category == "DynamoKv.Security"
-            && line.Text.StartsWith("The token 'token of 1' lacks the scope read for POST", StringComparison.Ordinal)
+            && line.Text.Contains("'token of 1' does not have the scope 'read' required for POST", StringComparison.Ordinal)
             && line.Text.EndsWith("data:batch", StringComparison.Ordinal));
     }
 
@@ -116,7 +116,7 @@ public sealed class AccessGuardTests(GuardedServer server) : IClassFixture<Guard
 
     [Fact]
     public async Task A_token_in_the_address_is_of_no_use() =>
-        (await server.GetAsync($"{Data}?access_token={GuardedServer.Full}")).IsProblem(401, "send it as 'Authorization");
+        (await server.GetAsync($"{Data}?access_token={GuardedServer.Full}")).IsProblem(401, "header 'Authorization");
 
     [Fact]
     public async Task Routes_for_programs_ignore_cookies()
@@ -132,9 +132,9 @@ public sealed class AccessGuardTests(GuardedServer server) : IClassFixture<Guard
     {
         var basic = "Basic " + Convert.ToBase64String(Encoding.UTF8.GetBytes("anybody:" + GuardedServer.Full));
 
-        (await server.GetAsync("/buckets/b/keys/k")).Says(401, "This needs a token");
+        (await server.GetAsync("/buckets/b/keys/k")).Says(401, "requires an access token");
         (await server.GetAsync("/buckets/b/keys/k", ("Authorization", basic))).Says(404, "not found");
-        (await server.GetAsync(Data, ("Authorization", basic))).IsProblem(401, "not known");
+        (await server.GetAsync(Data, ("Authorization", basic))).IsProblem(401, "not valid");
     }
 
     [Fact]
@@ -146,9 +146,9 @@ public sealed class AccessGuardTests(GuardedServer server) : IClassFixture<Guard
         await server.FormAsync(Secret);
 
         var lines = server.Lines.Where(line => line.Category == "DynamoKv.Security").Select(line => line.Text).ToList();
-        Assert.Contains(lines, line => line.Contains("not known here was sent", StringComparison.Ordinal) && line.Contains("/data/{key}", StringComparison.Ordinal));
-        Assert.Contains(lines, line => line.Contains("'token of 0' lacks the scope write", StringComparison.Ordinal));
-        Assert.Contains(lines, line => line.StartsWith("Signing in failed", StringComparison.Ordinal));
+        Assert.Contains(lines, line => line.Contains("unknown access token", StringComparison.Ordinal) && line.Contains("/data/{key}", StringComparison.Ordinal));
+        Assert.Contains(lines, line => line.Contains("'token of 0' does not have the scope 'write'", StringComparison.Ordinal));
+        Assert.Contains(lines, line => line.StartsWith("Sign-in", StringComparison.Ordinal) && line.Contains("failed", StringComparison.Ordinal));
         Assert.DoesNotContain(server.Lines, line => line.Text.Contains(Secret, StringComparison.Ordinal));
         Assert.DoesNotContain(lines, line => line.Contains("private-key", StringComparison.Ordinal));
     }

@@ -25,10 +25,10 @@ public sealed class AccessTokenReaderTests
 
     [Theory]
     [InlineData("0:Sha256", "secret", "64 hexadecimal digits")]
-    [InlineData("0:Scopes", "", "read, write, admin, chaos")]
-    [InlineData("0:Scopes", "root", "read, write, admin, chaos")]
+    [InlineData("0:Scopes", "", "read, write, admin and chaos")]
+    [InlineData("0:Scopes", "root", "read, write, admin and chaos")]
     [InlineData("1:Name", "lonely", "Tokens:1:Scopes")]
-    [InlineData("7:Name", "gap", "does not exist")]
+    [InlineData("7:Name", "gap", "Unknown setting DynamoKv:Security:Tokens:7:Name")]
     public void A_wrong_token_is_one_sentence_that_does_not_show_it(string name, string value, string words)
     {
         var settings = new Dictionary<string, string> { ["0:Sha256"] = Hash, ["0:Scopes"] = "read", [name] = value };

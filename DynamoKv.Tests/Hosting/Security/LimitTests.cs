@@ -73,7 +73,7 @@ public sealed class LimitTests(SharedServer server)
         var limit = small.Services.GetRequiredService<CircuitLimit>();
         await limit.OnCircuitOpenedAsync(null!, TestContext.Current.CancellationToken);
 
-        var page = (await small.GetAsync("/", ("Accept", "text/html"))).IsProblem(503, "1 pages are open already");
+        var page = (await small.GetAsync("/", ("Accept", "text/html"))).IsProblem(503, "limit of 1 open page.");
         Assert.Equal("10", page.Headers["Retry-After"]);
         Assert.Equal(503, (await small.SendAsync(HttpMethod.Post, "/_blazor/negotiate?negotiateVersion=1")).Status);
         Assert.Equal(StatusCodes.Status200OK, (await small.GetAsync("/api/v1/status")).Status);
@@ -94,7 +94,7 @@ public sealed class LimitTests(SharedServer server)
 
         await run.UntilAsync(tick => tick.Head.Nodes.Count == 100); // each has said that it is there
 
-        (await server.PostAsync($"/api/v1/runs/{run.Name}/cluster/join", new { node_id = "one-more", address = "http://one-more" })).IsProblem(409, "100 nodes already");
+        (await server.PostAsync($"/api/v1/runs/{run.Name}/cluster/join", new { node_id = "one-more", address = "http://one-more" })).IsProblem(409, "100 nodes");
     }
 
     [Fact]
@@ -104,7 +104,7 @@ public sealed class LimitTests(SharedServer server)
         run.RunFor(60_000);
 
         Assert.False(run.Step());
-        Assert.Contains("More than 3 events wait", run.StoppedBecause, StringComparison.Ordinal);
+        Assert.Contains("3 pending events", run.StoppedBecause, StringComparison.Ordinal);
         Assert.Equal(1_000_000, new RunOptions().MaxWaitingEvents);
     }
 

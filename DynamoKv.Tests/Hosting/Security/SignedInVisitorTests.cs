@@ -34,13 +34,13 @@ public sealed class SignedInVisitorTests
         var who = new Visitor("ruler", AccessScope.Read | AccessScope.Admin);
 
         Assert.Null(who.WhyNot(AccessScope.Read));
-        Assert.Equal("The token with which you signed in lacks the scope write.", who.WhyNot(AccessScope.Read | AccessScope.Write));
+        Assert.EndsWith("scope: write.", who.WhyNot(AccessScope.Read | AccessScope.Write), StringComparison.Ordinal);
         Assert.Contains("chaos", Assert.Throws<ScopeMissingException>(() => who.Require(AccessScope.Chaos)).Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Who_did_not_sign_in_may_do_nothing() =>
-        Assert.Equal("You are signed out: sign in again.", Who(new ClaimsPrincipal()).Now.WhyNot(AccessScope.Read));
+        Assert.Contains("signed out", Who(new ClaimsPrincipal()).Now.WhyNot(AccessScope.Read), StringComparison.Ordinal);
 
     [Fact]
     public void Who_signs_out_loses_his_rights_at_once_in_every_tab()

@@ -42,7 +42,7 @@ public sealed class LogTests : IDisposable
 
         string Line(string begin) => Assert.Single(_log.Texts, text => text.StartsWith(begin, StringComparison.Ordinal)).TrimEnd();
         Assert.EndsWith(address, Line("Now listening on"), StringComparison.Ordinal);
-        Assert.DoesNotContain(address, Line("The port for other nodes"), StringComparison.Ordinal);
+        Assert.DoesNotContain(address, Line("Listening for node-to-node traffic"), StringComparison.Ordinal);
         Line("Application started");
     }
 
@@ -57,7 +57,7 @@ public sealed class LogTests : IDisposable
         await AskAllAsync(client, "wrong-" + Token);
         await Soon(app.StopAsync(TestContext.Current.CancellationToken));
 
-        Assert.Contains(_log.Lines, line => line.Category == "DynamoKv.Security" && line.Text.Contains("not known here", StringComparison.Ordinal));
+        Assert.Contains(_log.Lines, line => line.Category == "DynamoKv.Security" && line.Text.Contains("unknown access token", StringComparison.Ordinal));
         Assert.True(_log.Lines.Count > 50, "the log was at its finest level");
         Assert.DoesNotContain(_log.Lines, line => line.Category.StartsWith("DynamoKv", StringComparison.Ordinal) && line.Text.Contains(Mark, StringComparison.Ordinal));
         // The framework's own lines, which are off unless somebody raises them, hold paths and with them keys; values
@@ -74,7 +74,7 @@ public sealed class LogTests : IDisposable
             app.Services.GetRequiredService<ILoggerFactory>().AddProvider(_log);
             await Soon(app.StartAsync(TestContext.Current.CancellationToken));
             await Soon(app.StopAsync(TestContext.Current.CancellationToken));
-            Assert.Equal(words.Length, _log.Lines.Count(line => line.Text.Contains("its seeds are not asked", StringComparison.Ordinal)));
+            Assert.Equal(words.Length, _log.Lines.Count(line => line.Text.Contains("ignoring its seeds", StringComparison.Ordinal)));
         }
     }
 
@@ -106,7 +106,7 @@ public sealed class LogTests : IDisposable
     {
         using var logs = LoggerFactory.Create(builder => builder.AddProvider(_log));
         new TransportNoticeLogger(logs, new RateLimitedSecurityLogger(logs, RateLimitedSecurityLogger.Ration())).Write(new TransportNotice(TransportNoticeKind.CallerRefused, null, "It was refused."));
-        Assert.Equal("CallerRefused somebody unknown: It was refused.", Assert.Single(_log.Lines).Text.TrimEnd());
+        Assert.Equal("CallerRefused (peer unknown): It was refused.", Assert.Single(_log.Lines).Text.TrimEnd());
     }
 
     [Fact]
@@ -125,7 +125,7 @@ public sealed class LogTests : IDisposable
         ration.TryReplenish();
         refusals.Write(log => SecurityLogMessages.SignInFailed(log, null, "no"));
         Assert.Equal(4, _log.Lines.Count);
-        Assert.Contains(_log.Lines, line => line.Text.StartsWith("3 more refusals", StringComparison.Ordinal));
+        Assert.Contains(_log.Lines, line => line.Text.StartsWith("Suppressed 3 ", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -29,16 +29,16 @@ public sealed class MemberNoticeTests : IDisposable
         notice.Update(silent);
         Assert.Collection(
             _log.Texts,
-            line => Assert.StartsWith("b counts as down", line, StringComparison.Ordinal),
-            line => Assert.StartsWith("Waiting: reaping for b", line, StringComparison.Ordinal));
+            line => Assert.StartsWith("Node b is down", line, StringComparison.Ordinal),
+            line => Assert.StartsWith("Tombstone reaping is waiting for b", line, StringComparison.Ordinal));
 
         notice.Update(Of((B, PeerStatus.Up, MemberPhase.Joined)));
         Assert.Equal(4, _log.Texts.Length);
     }
 
     [Theory]
-    [InlineData(2, "others stand in for it, and what is written for it waits as hints")]
-    [InlineData(3, "nobody is left to stand in for it, so no hints wait")]
+    [InlineData(2, "will store its writes as hints")]
+    [InlineData(3, "no hints will be stored")]
     public void Hints_are_promised_only_where_somebody_can_keep_them(int replicas, string expected)
     {
         var said = Of((B, PeerStatus.Up, MemberPhase.Joined), (C, PeerStatus.Down, MemberPhase.Joined));
@@ -67,9 +67,9 @@ public sealed class MemberNoticeTests : IDisposable
         notice.Update(Seen(PeerStatus.Up, PeerStatus.Up));
         Assert.Collection(
             _log.Texts,
-            line => Assert.Contains("has heard no other member since it started: see that b, c", line, StringComparison.Ordinal),
-            line => Assert.Contains("has not heard c since it started", line, StringComparison.Ordinal),
-            line => Assert.Contains("has heard all members", line, StringComparison.Ordinal));
+            line => Assert.Contains("any other member (b, c)", line, StringComparison.Ordinal),
+            line => Assert.Contains("has not heard from c ", line, StringComparison.Ordinal),
+            line => Assert.Contains("heard from all members", line, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -85,20 +85,20 @@ public sealed class MemberNoticeTests : IDisposable
 
         Assert.Collection(
             _log.Texts,
-            line => Assert.StartsWith("a is no member any more", line, StringComparison.Ordinal),
-            line => Assert.StartsWith("a is a member again", line, StringComparison.Ordinal));
+            line => Assert.StartsWith("Node a is no longer a member", line, StringComparison.Ordinal),
+            line => Assert.StartsWith("Node a is a member", line, StringComparison.Ordinal));
     }
 
     [Theory]
-    [InlineData(PeerStatus.Up, MemberPhase.Joined, "b counts as down no more")]
-    [InlineData(PeerStatus.Down, MemberPhase.Removed, "b is no member any more")]
-    public void A_member_that_was_forgotten_is_not_said_to_be_back(PeerStatus status, MemberPhase phase, string expected)
+    [InlineData(PeerStatus.Up, MemberPhase.Joined, "^Node b is reachable")]
+    [InlineData(PeerStatus.Down, MemberPhase.Removed, "^Node b .*no longer a member")]
+    public void A_member_that_was_forgotten_is_not_said_to_be_back(PeerStatus status, MemberPhase phase, string pattern)
     {
         var notice = new WaitNotice(_logs.CreateLogger<WaitNotice>(), _time);
 
         notice.Update(Of((B, PeerStatus.Down, MemberPhase.Joined)));
         notice.Update(Of((B, status, phase)));
 
-        Assert.Equal(expected, _log.Texts[^1].TrimEnd());
+        Assert.Matches(pattern, _log.Texts[^1]);
     }
 }

@@ -127,7 +127,7 @@ public sealed class MetricsTests : IDisposable
     public async Task Metrics_need_the_scope_read_where_tokens_are_on()
     {
         using var server = new GuardedServer();
-        (await server.GetAsync("/metrics")).IsProblem(401, "scope read");
+        (await server.GetAsync("/metrics")).IsProblem(401, "scope 'read'");
         Assert.Equal(200, (await server.GetAsync("/metrics", ("Authorization", "Bearer reader"))).Status);
     }
 
