@@ -1,5 +1,6 @@
 // Pages of a real cluster after a batch, which pushes what was before out of the log and the picture.
 using Bunit;
+using DynamoKv.Web.Components.Texts;
 using static DynamoKv.Tests.Live.LiveBench;
 
 namespace DynamoKv.Tests.Components.Pages;
@@ -14,7 +15,7 @@ public sealed class AfterBatchTests() : LivePageBench(Quick with { MaxLogEntries
 
         await PutAsync(KeysWithout(N3).Take(20));
 
-        page.WaitForAssertion(() => Assert.Equal(["copy ×20", "has it ×20"], page.FindAll(".flow-word:not([data-of=own])").Select(word => word.TextContent).Order()));
+        page.WaitForAssertion(() => Assert.Equal(["ack ×20", "write ×20"], page.FindAll(".flow-word:not([data-of=own])").Select(word => word.TextContent).Order()));
         page.WaitForAssertion(() => Assert.EndsWith(" and 19 more ✓", Assert.Single(page.FindAll(".flow-call text")).TextContent, StringComparison.Ordinal));
         await page.ActAsync(it => it.Find(".flow-unfold input").Change(true));
         page.WaitForAssertion(() => Assert.Equal((20, 40), (page.FindAll(".flow-call").Count, page.FindAll(".flow-message").Count)));
@@ -42,8 +43,9 @@ public sealed class AfterBatchTests() : LivePageBench(Quick with { MaxLogEntries
 
         var page = Open("/keys/tea");
 
-        page.WaitForAssertion(() => Assert.Contains("None among the events that are still kept", page.Markup, StringComparison.Ordinal));
-        Assert.DoesNotContain("while a page of the cluster was open", page.Markup, StringComparison.Ordinal);
+        page.WaitForAssertion(() => Assert.Contains(KeyText.NoneKept, page.Markup, StringComparison.Ordinal));
+        Assert.DoesNotContain(KeyText.NoOperationsSeen, page.Markup, StringComparison.Ordinal);
+        Assert.DoesNotContain(KeyText.NoVersionsSeen, page.Markup, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -52,7 +54,7 @@ public sealed class AfterBatchTests() : LivePageBench(Quick with { MaxLogEntries
         var page = await OpenAsync("/lab/main?v=ring");
         var key = KeysWithout(N2).First();
         await Bench.SubmitAsync(N1, Put(key, "ham"));
-        page.WaitForAssertion(() => Assert.Contains(key + " belongs", page.Markup, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Contains($"Replicas for {key}:", page.Markup, StringComparison.Ordinal));
 
         await OverflowAsync(without: N3);
 

@@ -3,6 +3,7 @@ using Bunit;
 using DynamoKv.Tests.Classrooms;
 using DynamoKv.Web.Classrooms;
 using DynamoKv.Web.Components.Classrooms;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -90,12 +91,12 @@ public sealed class ClassGuidanceTests : ClassPageBench
         Keep(null, "id-1", room);
         var page = Open($"/class/{room.Code}");
         page.WaitForElement(".student");
-        Assert.DoesNotContain("Explore from here", page.Markup, StringComparison.Ordinal);
+        Assert.DoesNotContain(ClassText.Explore, page.Markup, StringComparison.Ordinal);
 
         room.Change(now => now.Release(true));
         Bench.Time.Advance(TimeSpan.FromMilliseconds(200));
 
-        page.WaitForAssertion(() => Assert.Contains("Explore from here", page.Find(".student-acts").TextContent, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Contains(ClassText.Explore, page.Find(".student-acts").TextContent, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -117,7 +118,12 @@ public sealed class ClassGuidanceTests : ClassPageBench
         var room = Desk.Start()!;
         BetDraft[] ready = [ClassBench.Draft, ClassBench.Draft with { Question = "And then?" }];
         var desk = Page.Render<BetControls>(with => with.Add(it => it.Class, room.Now).Add(it => it.Ready, ready).Add(it => it.Change, room.Change));
-        foreach (var (button, state) in new[] { ("Ask this", BetState.Open), ("Close the bet", BetState.Closed), ("Reveal", BetState.Revealed), ("Ask this", BetState.Open) })
+        (string, BetState)[] steps =
+        [
+            (ClassText.AskNext, BetState.Open), (ClassText.CloseBet, BetState.Closed),
+            (ClassText.RevealBet, BetState.Revealed), (ClassText.AskNext, BetState.Open),
+        ];
+        foreach (var (button, state) in steps)
         {
             desk.FindAll("button").Single(one => one.TextContent == button).Click();
             desk.Render(with => with.Add(it => it.Class, room.Now));
@@ -137,7 +143,7 @@ public sealed class ClassGuidanceTests : ClassPageBench
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo("/help");
         var reminder = Page.Render<ClassReminder>();
         Bench.Time.Advance(TimeSpan.FromMilliseconds(200));
-        reminder.WaitForAssertion(() => Assert.Contains($"You are in the class {room.Code.Spaced} as {Name}.", reminder.Markup, StringComparison.Ordinal));
+        reminder.WaitForAssertion(() => Assert.Contains(TextTemplate.Fill(ClassText.Reminder, room.Code.Spaced, Name), reminder.Markup, StringComparison.Ordinal));
 
         room.Change(now => now.Release(false));
         Bench.Time.Advance(TimeSpan.FromMilliseconds(200));
@@ -160,10 +166,10 @@ public sealed class ClassGuidanceTests : ClassPageBench
             Bench.Time.Advance(TimeSpan.FromMilliseconds(200));
             reminder.WaitForAssertion(() => Assert.Equal(1, room.Elsewhere));
             var panel = Panel();
-            Assert.Contains("On other pages: 1 of 1.", panel.Markup, StringComparison.Ordinal);
-            Assert.DoesNotContain("Everybody follows you.", panel.Markup, StringComparison.Ordinal);
+            Assert.Contains(TextTemplate.Fill(ClassText.Elsewhere, 1, 1), panel.Markup, StringComparison.Ordinal);
+            Assert.DoesNotContain(ClassText.IsNotReleased, panel.Markup, StringComparison.Ordinal);
 
-            await panel.ActAsync(it => it.FindAll("button").Single(button => button.TextContent == "Call back").Click());
+            await panel.ActAsync(it => it.FindAll("button").Single(button => button.TextContent == ClassText.CallBack).Click());
             Bench.Time.Advance(TimeSpan.FromMilliseconds(200));
 
             reminder.WaitForAssertion(() => Assert.EndsWith($"/class/{room.Code}", browser.Uri, StringComparison.Ordinal));
@@ -171,7 +177,7 @@ public sealed class ClassGuidanceTests : ClassPageBench
             reminder.WaitForAssertion(() => Assert.Equal(0, room.Elsewhere));
         }
 
-        Assert.Contains("Everybody follows you.", Panel().Markup, StringComparison.Ordinal);
+        Assert.Contains(ClassText.IsNotReleased, Panel().Markup, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -213,7 +219,7 @@ public sealed class ClassGuidanceTests : ClassPageBench
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo("/class");
         var reminder = Page.Render<ClassReminder>();
         Bench.Time.Advance(TimeSpan.FromMilliseconds(200));
-        reminder.WaitForAssertion(() => Assert.Contains("A question is open.", reminder.Markup, StringComparison.Ordinal));
+        reminder.WaitForAssertion(() => Assert.Contains(ClassText.ReminderBet, reminder.Markup, StringComparison.Ordinal));
     }
 
     [Fact]

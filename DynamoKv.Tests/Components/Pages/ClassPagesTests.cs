@@ -6,6 +6,7 @@ using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Classrooms;
 using DynamoKv.Web.Components.Classrooms;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Sessions.Library;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -19,7 +20,7 @@ public sealed class ClassPagesTests : ClassPageBench
         Keep(null, null);
         var page = Open("/class");
         page.WaitForElement(".doors");
-        page.Act(it => it.FindAll("button").First(button => button.TextContent.Contains("Start a class", StringComparison.Ordinal)).Click());
+        page.Act(it => it.FindAll("button").First(button => button.TextContent.Contains(ClassText.Start, StringComparison.Ordinal)).Click());
         var code = page.WaitForElement(".room-code").TextContent;
         Assert.Equal(1, Desk.Count);
         Assert.NotNull(Desk.Find(ClassroomCode.Read(code)!.Value));
@@ -71,8 +72,8 @@ public sealed class ClassPagesTests : ClassPageBench
         room.Change(now => now.Answer("id-1", 2));
         Keep(null, "id-1", room);
         var page = Open($"/class/{room.Code}");
-        page.WaitForAssertion(() => Assert.Contains("You are Zebulon.", page.Markup, StringComparison.Ordinal));
-        Assert.Contains("You chose answer 3.", page.Find(".bet-state").TextContent, StringComparison.Ordinal);
+        page.WaitForAssertion(() => Assert.Contains(TextTemplate.Fill(ClassText.YouAre, Name), page.Markup, StringComparison.Ordinal));
+        Assert.Contains(TextTemplate.Fill(ClassText.Answered, 3), page.Find(".bet-state").TextContent, StringComparison.Ordinal);
         Assert.True(page.FindAll(".bet-choice input")[2].HasAttribute("checked"));
     }
 
@@ -163,7 +164,7 @@ public sealed class ClassPagesTests : ClassPageBench
         page.WaitForElement(".student");
         Desk.End(room);
         Bench.Time.Advance(TimeSpan.FromMilliseconds(200));
-        Assert.Contains("The class is over", page.WaitForElement(".notice h1").TextContent, StringComparison.Ordinal);
+        Assert.Contains(ClassText.OverTitle, page.WaitForElement(".notice h1").TextContent, StringComparison.Ordinal);
         Assert.NotNull(page.Find(".notice form"));
     }
 
@@ -173,7 +174,7 @@ public sealed class ClassPagesTests : ClassPageBench
     public void A_wrong_code_says_so_and_offers_another(string code)
     {
         var page = Open($"/class/{code}");
-        Assert.Contains("There is no such class", page.WaitForElement(".notice h1").TextContent, StringComparison.Ordinal);
+        Assert.Contains(ClassText.WrongTitle, page.WaitForElement(".notice h1").TextContent, StringComparison.Ordinal);
         Assert.NotNull(page.Find(".notice form"));
     }
 
@@ -201,10 +202,11 @@ public sealed class ClassPagesTests : ClassPageBench
         Keep("0123456789abcdef", "id-1", room);
         var page = Open($"/lab/{run.Name}?class={room.Code}");
         page.WaitForElement(".lab");
-        const string Why = "This run belongs to a class: only its teacher acts here. When the teacher releases the class, fork it or explore.";
         var fork = page.FindAll("button").Single(button => button.TextContent == "Fork here (F)");
-        Assert.Equal((true, Why), (fork.HasAttribute("disabled"), fork.GetAttribute("title")));
-        Assert.Contains(page.FindAll("button[disabled]"), button => button.TextContent.Trim() == "Put" && button.GetAttribute("title") == Why);
+        var why = fork.GetAttribute("title");
+        Assert.True(fork.HasAttribute("disabled"));
+        Assert.Matches("Only the teacher.*fork the run once", why);
+        Assert.Contains(page.FindAll("button[disabled]"), button => button.TextContent.Trim() == "Put" && button.GetAttribute("title") == why);
 
         var before = run.LastEvent;
         var lab = page.FindComponent<Lab>();
@@ -228,7 +230,7 @@ public sealed class ClassPagesTests : ClassPageBench
         Keep(null, "id-1", room);
         var page = Open($"/lab/{run!.Name}?class={room.Code}");
         page.WaitForAssertion(() => Assert.StartsWith(
-            $"You are in the class {room.Code.Spaced} as {Name}. This is {run.Name}, a run of your own", page.Find(".explorer p").TextContent, StringComparison.Ordinal));
+            TextTemplate.Fill(ClassText.ExploresHere, room.Code.Spaced, Name, run.Name), page.Find(".explorer p").TextContent, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -3,6 +3,7 @@ using Bunit;
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Tests.Classrooms;
 using DynamoKv.Web.Classrooms;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Views;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -18,12 +19,12 @@ public sealed class ClassShowTests : ClassPageBench
         room.Change(now => now.OpenBet(ClassBench.Draft with { Acts = [new LessonAct.Act(new CrashAction(new NodeId("C"), CrashLoss.Memory))] }));
         Keep(room.Key, null, room);
         var page = Open($"/lab/{run.Name}?class={room.Code}");
-        page.WaitForAssertion(() => Assert.DoesNotContain("Show it", page.Find(".bet-desk").TextContent, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.DoesNotContain(ClassText.ShowBet, page.Find(".bet-desk").TextContent, StringComparison.Ordinal));
         room.Change(now => now.CloseBet());
         Bench.Time.Advance(TimeSpan.FromMilliseconds(200));
-        page.WaitForAssertion(() => Assert.Contains("Show it", page.Find(".bet-desk").TextContent, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Contains(ClassText.ShowBet, page.Find(".bet-desk").TextContent, StringComparison.Ordinal));
         var before = run.LastEvent;
-        page.Act(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == "Show it").Click());
+        page.Act(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == ClassText.ShowBet).Click());
         Bench.Time.Advance(TimeSpan.FromMilliseconds(200));
         Assert.True(run.LastEvent > before);
     }
@@ -39,7 +40,7 @@ public sealed class ClassShowTests : ClassPageBench
         var page = Open("/class");
 
         page.WaitForAssertion(() => Assert.Contains(
-            page.FindAll(".bet-desk a"), link => link.TextContent == "Show it in the workbench"
+            page.FindAll(".bet-desk a"), link => link.TextContent == ClassText.ShowElsewhere
                 && link.GetAttribute("href") is { } address
                 && address.StartsWith($"lab/{run.Name}?", StringComparison.Ordinal) && address.Contains($"class={room.Code.Text}", StringComparison.Ordinal)));
     }
@@ -63,9 +64,9 @@ public sealed class ClassShowTests : ClassPageBench
         room.Change(now => now.CloseBet());
         Keep(room.Key, null, room);
         var page = Open($"/lab/{run.Name}?class={room.Code}");
-        page.WaitForAssertion(() => Assert.Contains("Show it", page.Find(".bet-desk").TextContent, StringComparison.Ordinal));
-        page.Act(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == "Show it").Click());
-        page.Act(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == "Reveal").Click());
+        page.WaitForAssertion(() => Assert.Contains(ClassText.ShowBet, page.Find(".bet-desk").TextContent, StringComparison.Ordinal));
+        page.Act(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == ClassText.ShowBet).Click());
+        page.Act(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == ClassText.RevealBet).Click());
         for (var tick = 0; tick < 20_000 && room.Now.Cursor is not { IsPlaying: false }; tick++) // it stops once all was shown
         {
             Bench.Time.Advance(TimeSpan.FromMilliseconds(100));
@@ -86,8 +87,8 @@ public sealed class ClassShowTests : ClassPageBench
         room.Change(now => now.CloseBet());
         Keep(room.Key, null, room);
         var page = Open($"/lab/{run.Name}?class={room.Code}");
-        page.WaitForAssertion(() => Assert.Contains("Show it", page.Find(".bet-desk").TextContent, StringComparison.Ordinal));
-        page.Act(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == "Show it").Click());
+        page.WaitForAssertion(() => Assert.Contains(ClassText.ShowBet, page.Find(".bet-desk").TextContent, StringComparison.Ordinal));
+        page.Act(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == ClassText.ShowBet).Click());
 
         var next = room.Runs.Teach(() => Bench.Runs.Create(null));
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo($"/lab/{next.Name}?class={room.Code}");
@@ -97,7 +98,7 @@ public sealed class ClassShowTests : ClassPageBench
             Bench.Time.Advance(TimeSpan.FromMilliseconds(100));
         }
 
-        page.WaitForAssertion(() => Assert.False(page.FindAll(".bet-desk button").Single(button => button.TextContent == "Show it").HasAttribute("disabled")));
+        page.WaitForAssertion(() => Assert.False(page.FindAll(".bet-desk button").Single(button => button.TextContent == ClassText.ShowBet).HasAttribute("disabled")));
         Assert.All([run, next], one => Assert.DoesNotContain(one.ReadLog(1, (int)one.LastEvent), entry => entry.What is WorldEvent.NodeCrashed));
     }
 

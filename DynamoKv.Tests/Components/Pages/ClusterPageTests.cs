@@ -3,6 +3,7 @@ using Bunit;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.Components.Layout;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 
 namespace DynamoKv.Tests.Components.Pages;
 
@@ -12,19 +13,19 @@ public sealed class ClusterPageTests : LivePageBench
     public async Task It_says_how_the_cluster_is_in_a_sentence_and_of_each_member_too()
     {
         var page = Page.Render<ClusterPage>();
-        Assert.Equal("All 3 members answer; every key has all of its 2 homes.", page.Find(".cluster-health").TextContent);
+        Assert.Equal("All 3 members are up. Every key has all 2 replicas available.", page.Find(".cluster-health").TextContent);
         Assert.Equal(["n1", "n2", "n3"], Rows(page).Select(row => row.GetAttribute("data-node")));
-        Assert.All(Rows(page), row => Assert.StartsWith($"{row.GetAttribute("data-node")} is up for", row.QuerySelector(".node-health")!.TextContent.Trim(), StringComparison.Ordinal));
+        Assert.All(Rows(page), row => Assert.Matches($"^{row.GetAttribute("data-node")} is (healthy|up) [(]uptime ", row.QuerySelector(".node-health")!.TextContent.Trim()));
 
         Bench.Network.Cut(LiveBench.N3);
-        page.WaitForAssertion(() => Assert.Equal(
-            "2 of 3 members answer, n3 does not; some keys have only 1 of their 2 homes, too few for R = 2 and W = 2 unless others stand in.", page.Find(".cluster-health").TextContent));
+        page.WaitForAssertion(() => Assert.Matches(
+            "^2 of 3 .*not responding: n3.*Some keys .*1 of their 2 .*too few for R = 2 and W = 2 without fallback", page.Find(".cluster-health").TextContent));
         var silent = Rows(page)[2];
-        Assert.Contains("silent", silent.TextContent, StringComparison.Ordinal);
+        Assert.Contains(PlayText.ConditionSilent, silent.TextContent, StringComparison.Ordinal);
         Assert.Equal("unknown", silent.QuerySelector("td.number")!.TextContent);
 
         Bench.Network.Mend(LiveBench.N3);
-        page.WaitForAssertion(() => Assert.StartsWith("All 3 members answer", page.Find(".cluster-health").TextContent, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.StartsWith("All 3 members are up", page.Find(".cluster-health").TextContent, StringComparison.Ordinal));
         await page.ActAsync(it => Assert.Contains("up", Rows(it)[2].TextContent, StringComparison.Ordinal));
     }
 
@@ -35,8 +36,9 @@ public sealed class ClusterPageTests : LivePageBench
         Bench.Network.Cut(LiveBench.N2);
         Bench.Network.Cut(LiveBench.N3);
 
-        page.WaitForAssertion(() => Assert.EndsWith("that is too few for R = 2 and W = 2, whatever the key.", page.Find(".cluster-health").TextContent, StringComparison.Ordinal));
-        page.WaitForAssertion(() => Assert.Matches("(?s)for no key.*0 of 2 nodes answer for the keys that are worst off", page.Markup));
+        page.WaitForAssertion(() => Assert.Matches("No key .* for R = 2 and W = 2[.]$", page.Find(".cluster-health").TextContent));
+        page.WaitForAssertion(() => Assert.Equal(FigureText.ForNone, FigureOf(page, FigureText.Quorum)));
+        page.WaitForAssertion(() => Assert.Equal(TextTemplate.Fill(FigureText.FewestHomes, 0, 2, 2, 2), FigureOf(page, FigureText.Quorum, "figure-more")));
     }
 
     [Fact]
@@ -45,18 +47,18 @@ public sealed class ClusterPageTests : LivePageBench
         var page = Page.Render<ClusterPage>();
         string? Figure(string name) => FigureOf(page, name);
 
-        Assert.Equal("3 of 3", Figure("Nodes alive"));
-        Assert.Equal("available", Figure("Quorum"));
+        Assert.Equal("3 of 3", Figure(FigureText.Nodes));
+        Assert.Equal(FigureText.Yes, Figure("Quorum"));
         Assert.Equal("1", Figure("Keys"));
         Assert.EndsWith(" MB", Figure("Memory"), StringComparison.Ordinal);
-        Assert.EndsWith("the largest of 3", page.Find("[data-figure='Memory'] .figure-more").TextContent, StringComparison.Ordinal);
-        page.WaitForAssertion(() => Assert.EndsWith(" %", Figure("Processor"), StringComparison.Ordinal), TimeSpan.FromSeconds(5));
+        Assert.EndsWith("highest of 3 nodes", page.Find("[data-figure='Memory'] .figure-more").TextContent, StringComparison.Ordinal);
+        page.WaitForAssertion(() => Assert.EndsWith("%", Figure(FigureText.Processor), StringComparison.Ordinal), TimeSpan.FromSeconds(5));
         page.WaitForAssertion(() => Assert.All(Rows(page), row => Assert.EndsWith(" MB", row.QuerySelector("[data-label=Memory]")!.TextContent, StringComparison.Ordinal)));
         page.WaitForAssertion(() => Assert.Equal("2 of 2", Figure("Heartbeats")));
 
         Bench.Network.Cut(LiveBench.N3);
-        page.WaitForAssertion(() => Assert.Equal("2 of 3", Figure("Nodes alive")));
-        Assert.Equal("not for every key", Figure("Quorum"));
+        page.WaitForAssertion(() => Assert.Equal("2 of 3", Figure(FigureText.Nodes)));
+        Assert.Equal(FigureText.NotForAll, Figure("Quorum"));
         Assert.Equal("1 of 2", Figure("Heartbeats"));
         page.WaitForAssertion(() => Assert.Equal("unknown", Rows(page)[2].QuerySelector("[data-label=Memory]")!.TextContent));
     }
@@ -68,10 +70,10 @@ public sealed class ClusterPageTests : LivePageBench
         await Bench.UntilAsync(LiveBench.N1, tick => tick.Head.Nodes.Values.All(node => node.IsTraced));
         await Bench.SubmitAsync(LiveBench.N1, LiveBench.Get("tea"));
         page.WaitForAssertion(() => Assert.Matches("^0[.][1-9]\u00A0get, 0[.]0\u00A0put, 0[.]0\u00A0delete$", FigureOf(page, "Operations", "figure-more")), TimeSpan.FromSeconds(15));
-        Assert.Matches("^0[.][1-9] a second$", FigureOf(page, "Operations"));
+        Assert.Matches("^0[.][1-9] per second$", FigureOf(page, "Operations"));
         Assert.Equal("0", FigureOf(page, "Errors"));
         Assert.Matches("^[0-9]+ s$", FigureOf(page, "Uptime"));
-        Assert.Matches("^of n[123], the longest$", FigureOf(page, "Uptime", "figure-more"));
+        Assert.Matches("^longest.* n[123]$", FigureOf(page, "Uptime", "figure-more"));
 
         var key = Enumerable.Range(0, 100).Select(number => $"cup:{number}").First(name => Bench.PlacesOf(name).Stranger == LiveBench.N2);
         Bench.Network.Cut(LiveBench.N3);
@@ -115,7 +117,7 @@ public sealed class YoungestMemberPageTests : LivePageBench
         Bench.Network.Cut(LiveBench.N1);
         Bench.Network.Cut(LiveBench.N2);
 
-        page.WaitForAssertion(() => Assert.Equal("of n3, the longest", page.Find("[data-figure=Uptime] .figure-more").TextContent));
+        page.WaitForAssertion(() => Assert.Equal(TextTemplate.Fill(FigureText.Longest, "n3"), page.Find("[data-figure=Uptime] .figure-more").TextContent));
     }
 }
 

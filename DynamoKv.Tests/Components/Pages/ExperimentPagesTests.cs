@@ -6,6 +6,7 @@ using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Tests.Experiments.Sweeps;
 using DynamoKv.Web.Components.Experiments;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Library;
 using Microsoft.AspNetCore.Components;
@@ -37,15 +38,15 @@ public sealed class ExperimentPagesTests : ComponentBench
     public void One_is_started_waits_and_is_cancelled_and_the_table_says_so_in_words()
     {
         var page = Page.Render<ExperimentsPage>();
-        Assert.Contains("No experiment has been started yet.", page.Markup, StringComparison.Ordinal);
+        Assert.Contains(ExperimentText.None, page.Markup, StringComparison.Ordinal);
 
         page.Find("select").Change("p:figure-3");
         page.Find(".start .mud-button-root").Click();
         Assert.Equal(["figure-3"], page.FindAll("tbody th").Select(cell => cell.TextContent));
-        Assert.Contains("… waits", page.Find("tbody tr").TextContent, StringComparison.Ordinal);
+        Assert.Contains($"… {ExperimentText.Waiting}", page.Find("tbody tr").TextContent, StringComparison.Ordinal);
 
         page.Find("button[aria-label^='Cancel experiment']").Click();
-        Assert.Contains("■ cancelled", page.Find("tbody tr").TextContent, StringComparison.Ordinal);
+        Assert.Contains($"■ {ExperimentText.Cancelled}", page.Find("tbody tr").TextContent, StringComparison.Ordinal);
         page.Find("button[aria-label^='Delete experiment']").Click();
         Assert.Empty(page.FindAll("tbody tr"));
     }
@@ -56,7 +57,7 @@ public sealed class ExperimentPagesTests : ComponentBench
         var id = await RunAsync("figure-3", ExperimentKind.Published, "Quick");
         var page = Page.Render<ExperimentPage>(with => with.Add(one => one.Id, id));
 
-        Assert.Contains("Agrees: ✓ yes", page.Markup, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(ExperimentText.Verdict, $"✓ {ExperimentText.Yes}"), page.Markup, StringComparison.Ordinal);
         Assert.Equal(14, page.FindAll("tbody tr").Count);
         page.FindAll(".mud-button-root")[^1].Click();
         Assert.Equal(["figure-3.csv", "figure-3.json"], page.FindAll("a[download]").Select(link => link.GetAttribute("download")));
@@ -71,7 +72,7 @@ public sealed class ExperimentPagesTests : ComponentBench
 
         Assert.Equal(["cluster.quorum.r", "1", "3"], page.FindAll(".matrix thead th").Select(cell => cell.TextContent));
         page.Find("select").Change("get p50, ms");
-        Assert.Equal("get p50, ms", page.Find(".matrix caption").TextContent);
+        Assert.Equal("Get p50 latency (ms)", page.Find(".matrix caption").TextContent);
         Assert.Equal(["heat-0", "heat-4"], page.FindAll(".matrix td").Select(cell => cell.ClassName).Order());
         Assert.Contains("2 seeds", page.Find("section.panel tbody").TextContent, StringComparison.Ordinal);
         // Its percentiles of few operations are not drawn.
@@ -103,8 +104,8 @@ public sealed class ExperimentPagesTests : ComponentBench
     [Fact]
     public void A_number_that_is_none_and_a_line_that_is_full_are_told()
     {
-        Assert.Contains("There is no such experiment.", Page.Render<ExperimentPage>(with => with.Add(one => one.Id, 99)).Markup, StringComparison.Ordinal);
-        Assert.Contains("This experiment varies nothing.", Page.Render<SweepPage>(with => with.Add(one => one.Id, 99)).Markup, StringComparison.Ordinal);
+        Assert.Contains(ExperimentText.NoSuch, Page.Render<ExperimentPage>(with => with.Add(one => one.Id, 99)).Markup, StringComparison.Ordinal);
+        Assert.Contains(ExperimentText.NoSweep, Page.Render<SweepPage>(with => with.Add(one => one.Id, 99)).Markup, StringComparison.Ordinal);
         for (var count = 0; count < _scheduler.Limits.MaxWaiting; count++)
         {
             _scheduler.Start("figure-3", ExperimentKind.Published, "Quick");
@@ -112,7 +113,7 @@ public sealed class ExperimentPagesTests : ComponentBench
 
         var page = Page.Render<ExperimentsPage>();
         page.Find(".start .mud-button-root").Click();
-        Assert.Contains("wait already", page.Find("[role=alert]").TextContent, StringComparison.Ordinal);
+        Assert.Contains($"queue is full ({_scheduler.Limits.MaxWaiting} ", page.Find("[role=alert]").TextContent, StringComparison.Ordinal);
     }
 
     private async Task<long> RunAsync(string name, ExperimentKind kind, string definition)

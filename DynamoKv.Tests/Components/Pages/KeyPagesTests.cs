@@ -3,6 +3,7 @@ using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Web.Components.Keys;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 using Key = DynamoKv.Engine.Primitives.Key;
@@ -33,7 +34,7 @@ public sealed class KeyPagesTests : ComponentBench
         var live = Bench.Main.Current.Head.Nodes.Values.SelectMany(node => node.Rows).Where(row => row.Value.HasLiveValue).Select(row => row.Key.Text);
         Assert.Equal(live.ToHashSet(), first.Concat(second).ToHashSet());
         Assert.True(ButtonOf(page, "Next").IsDisabled());
-        Assert.Contains("5 of 5 nodes answered: nothing is missing", page.Markup, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(KeyText.Whole, 5), page.Markup, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -50,7 +51,7 @@ public sealed class KeyPagesTests : ComponentBench
         await ButtonOf(page, "Next").ClickAsync(new());
         var second = Keys(page);
 
-        await page.FindAll(".page-acts button").Single(button => button.TextContent.Trim() == "Look again").ClickAsync(new());
+        await page.FindAll(".page-acts button").Single(button => button.TextContent.Trim() == ShellText.LookAgain).ClickAsync(new());
 
         Assert.Equal(second, Keys(page));
     }
@@ -62,12 +63,12 @@ public sealed class KeyPagesTests : ComponentBench
         Play(5);
         var page = Page.Render<KeysPage>();
 
-        Assert.Contains("4 of 5 nodes answered: keys may be missing", page.Find(".is-incomplete").TextContent, StringComparison.Ordinal);
-        Assert.Contains("C may hold", page.Find(".is-incomplete").TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(KeyText.PartTitle, 4, 5), page.Find(".is-incomplete").TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(KeyText.PartDetail, "C"), page.Find(".is-incomplete").TextContent, StringComparison.Ordinal);
 
         page.Find("input[type=search]").Input("nothing begins so");
         await page.Find("form").SubmitAsync();
-        Assert.Contains("No key begins with that", page.Markup, StringComparison.Ordinal);
+        Assert.Contains(KeyText.EmptyPrefix, page.Markup, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -76,8 +77,8 @@ public sealed class KeyPagesTests : ComponentBench
         var page = OpenKey("/keys/cart%3Aalice");
 
         Assert.Equal("Key cart:alice", page.Find("h1").TextContent);
-        Assert.StartsWith("Which nodes keep this key", page.Find(".page-lead").TextContent, StringComparison.Ordinal);
-        Assert.Contains("The replicas agree", page.Markup, StringComparison.Ordinal);
+        Assert.StartsWith(KeyText.KeyLead, page.Find(".page-lead").TextContent, StringComparison.Ordinal);
+        Assert.Contains(KeyText.Agree, page.Markup, StringComparison.Ordinal);
         var moment = page.Find("section[aria-labelledby=operations-title] a").GetAttribute("href")!;
         Assert.EndsWith("&k=cart%3Aalice", moment, StringComparison.Ordinal);
         var number = long.Parse(moment["lab/main?e=".Length..].Split('&')[0], System.Globalization.CultureInfo.InvariantCulture);
@@ -89,7 +90,7 @@ public sealed class KeyPagesTests : ComponentBench
     public void What_is_put_here_is_seen_in_the_history()
     {
         var page = OpenKey("/keys/a%2Fnew%20one");
-        Assert.Contains("Nobody has asked for this key", page.Markup, StringComparison.Ordinal);
+        Assert.Contains(KeyText.NoOperations, page.Markup, StringComparison.Ordinal);
 
         page.Find("#request-value").Input("first");
         page.Find("form.request-form").Submit();
@@ -141,19 +142,19 @@ public sealed class KeyPagesTests : ComponentBench
         var own = Bench.Runs.Create(seed: 7);
         var page = OpenKey(KeyLinks.Of(own, Cart));
 
-        Assert.Contains("no version of this key", page.Markup, StringComparison.Ordinal);
+        Assert.Contains(KeyText.NoVersions, page.Markup, StringComparison.Ordinal);
         Assert.Equal(own.Name, page.Find("select").GetAttribute("value"));
     }
 
     [Theory]
-    [InlineData("/keys/cart?run=run-99", "There is no run run-99")]
-    [InlineData("/keys?run=run-99", "There is no run run-99")]
-    public void A_run_that_is_gone_says_so(string address, string sentence)
+    [InlineData("/keys/cart?run=run-99")]
+    [InlineData("/keys?run=run-99")]
+    public void A_run_that_is_gone_says_so(string address)
     {
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo(address);
         var page = Page.Render<Routes>();
 
-        page.WaitForAssertion(() => Assert.Contains(sentence, page.Markup, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Contains(TextTemplate.Fill(KeyText.GoneRun, "run-99"), page.Markup, StringComparison.Ordinal));
     }
 
     private IRenderedComponent<Routes> OpenKey(string address)

@@ -4,6 +4,7 @@ using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Workbench;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -50,7 +51,7 @@ public sealed class LabKeysTests : ComponentBench
     {
         var page = Open("/lab/main?e=30");
         await Press(page, "Shift+ArrowRight");
-        Assert.Contains("Choose an operation first", Notice, StringComparison.Ordinal);
+        Assert.Contains(LabText.NoOperation, Notice, StringComparison.Ordinal);
         Assert.Equal(30, Cursor(page));
     }
 
@@ -99,7 +100,7 @@ public sealed class LabKeysTests : ComponentBench
     {
         var page = Open("/lab/main?e=30");
         await Press(page, "v");
-        page.WaitForAssertion(() => Assert.Contains("No assertion is broken so far", Notice, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Contains(LabText.NoBroken, Notice, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -109,11 +110,11 @@ public sealed class LabKeysTests : ComponentBench
         module.Setup<bool>("copyLink", _ => true).SetResult(true);
         var page = Open("/lab/main?e=30");
         await Press(page, "c");
-        Assert.Contains("is on the clipboard", Notice, StringComparison.Ordinal);
+        Assert.Contains(LabText.CopiedWhole, Notice, StringComparison.Ordinal);
         Assert.Single(module.Invocations["copyLink"]);
         module.Setup<bool>("copyLink", _ => true).SetResult(false);
         await Press(page, "c");
-        Assert.Contains("take it from the address line", Notice, StringComparison.Ordinal);
+        Assert.Contains(LabText.NotCopied, Notice, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -134,7 +135,7 @@ public sealed class LabKeysTests : ComponentBench
     {
         var page = Open("/lab/main?e=30");
         await Press(page, "b");
-        Assert.Contains("bets belong to lessons", Notice, StringComparison.Ordinal);
+        Assert.Contains(HelpText.NoBet, Notice, StringComparison.Ordinal);
     }
 
     [Fact]

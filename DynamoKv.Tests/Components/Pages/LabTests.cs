@@ -4,6 +4,7 @@ using Bunit;
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Viewing;
 using DynamoKv.Web.Components.Views;
 using Microsoft.AspNetCore.Components;
@@ -51,7 +52,7 @@ public sealed partial class LabTests : ComponentBench
         await page.InvokeAsync(() => lab.Act(new CrashAction(new NodeId("C"), CrashLoss.Memory)));
         await page.InvokeAsync(() => lab.OnKeyAsync("ArrowRight"));
 
-        Assert.Contains(Page.Services.GetRequiredService<ISnackbar>().ShownSnackbars, notice => notice.Message?.Contains("The scenario is over", StringComparison.Ordinal) == true);
+        Assert.Contains(Page.Services.GetRequiredService<ISnackbar>().ShownSnackbars, notice => notice.Message?.Contains("scenario ended after", StringComparison.Ordinal) == true);
         Assert.NotNull(page.Find(".transport"));
     }
 
@@ -61,7 +62,7 @@ public sealed partial class LabTests : ComponentBench
         var page = Open("/lab/main");
 
         Assert.NotNull(Bench.Main.End); // thousands of days away
-        Assert.DoesNotContain(page.FindAll(".lab-acts button"), button => button.TextContent == "Run the scenario to its end");
+        Assert.DoesNotContain(page.FindAll(".lab-acts button"), button => button.TextContent == LabText.ToEnd);
     }
 
     [Fact]
@@ -90,7 +91,7 @@ public sealed partial class LabTests : ComponentBench
 
         Assert.InRange(run.Now.SinceStart, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(7_199));
         Assert.Empty(page.FindAll(".verdict-button"));
-        await page.ActAsync(it => it.FindAll(".verdicts button").Single(button => button.TextContent == "Judge it so far").Click());
+        await page.ActAsync(it => it.FindAll(".verdicts button").Single(button => button.TextContent == LabText.Judge).Click());
         await page.WaitForElementAsync(".verdict-button");
     }
 
@@ -113,15 +114,15 @@ public sealed partial class LabTests : ComponentBench
 
         for (var turn = 0; turn < 2; turn++) // the first is the crash
         {
-            Assert.DoesNotContain("lost belongs on", page.Markup, StringComparison.Ordinal);
+            Assert.DoesNotContain("Replicas for lost:", page.Markup, StringComparison.Ordinal);
             page.FindAll(".lab-acts button").Single(button => button.TextContent.StartsWith("Next anomaly", StringComparison.Ordinal)).Click();
         }
 
-        Assert.Contains("lost belongs on", page.Markup, StringComparison.Ordinal);
+        Assert.Contains("Replicas for lost:", page.Markup, StringComparison.Ordinal);
     }
 
     private static IEnumerable<AngleSharp.Dom.IElement> ToEnd(IRenderedComponent<Routes> page) =>
-        page.FindAll(".lab-acts button").Where(button => button.TextContent == "Run the scenario to its end");
+        page.FindAll(".lab-acts button").Where(button => button.TextContent == LabText.ToEnd);
 
     [Fact]
     public void A_button_that_names_its_key_is_called_as_the_help_calls_that_key()

@@ -6,6 +6,7 @@ using DynamoKv.Web.Components.Lessons;
 using DynamoKv.Web.Components.Pages;
 using DynamoKv.Web.Components.Panels;
 using DynamoKv.Web.Components.Scenarios;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Viewing;
 using DynamoKv.Web.Sessions.Library;
 using Microsoft.AspNetCore.Components;
@@ -51,7 +52,7 @@ public sealed partial class LessonPagesTests : LessonPageBench
         Assert.True(Button(page, "Next").HasAttribute("disabled"));
 
         page.Act(it => it.Find("#bet-option-0").Click());
-        page.WaitForAssertion(() => Assert.Contains("Watch: it is being done now", page.Find(".bet .told").TextContent, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Contains(LessonText.Revealing, page.Find(".bet .told").TextContent, StringComparison.Ordinal));
         Assert.DoesNotContain("a single broken computer", page.Find(".bet .told").TextContent, StringComparison.Ordinal);
         Assert.True(Button(page, "Next").HasAttribute("disabled"));
 
@@ -98,7 +99,7 @@ public sealed partial class LessonPagesTests : LessonPageBench
 
         var pane = Page.Render<LessonPane>(with => with.Add(it => it.Lesson, lesson).Add(it => it.Progress, progress.Show(lesson)));
 
-        Assert.StartsWith("» This is a run in which it was done", pane.Find(".told").TextContent.Trim(), StringComparison.Ordinal);
+        Assert.StartsWith($"» {LessonText.Shown}", pane.Find(".told").TextContent.Trim(), StringComparison.Ordinal);
         Assert.DoesNotContain("Press Put.", pane.Find(".told").TextContent, StringComparison.Ordinal);
     }
 
@@ -114,7 +115,7 @@ public sealed partial class LessonPagesTests : LessonPageBench
         Click(page, "Next");
         var spoilt = Assert.Single(Bench.Runs.All, run => run.Name != "main").Name;
 
-        Click(page, "Start this step again");
+        Click(page, LessonText.Afresh);
 
         page.WaitForState(() => !Address.Contains($"run={spoilt}", StringComparison.Ordinal));
         page.WaitForAssertion(() => Assert.NotEqual(spoilt, Assert.Single(Bench.Runs.All, run => run.Name != "main").Name));
@@ -134,7 +135,7 @@ public sealed partial class LessonPagesTests : LessonPageBench
 
         page.WaitForElement("#request-key");
         Assert.Empty(page.FindAll($"#{FaultPanel.PartitionFieldId}"));
-        Assert.Equal("Not in this step. Here you may: get, put.", Button(page, "Delete").GetAttribute("title"));
+        Assert.Equal(TextTemplate.Fill(LessonText.NotInThisStep, "get, put"), Button(page, "Delete").GetAttribute("title"));
     }
 
     [Fact]
@@ -185,20 +186,20 @@ public sealed partial class LessonPagesTests : LessonPageBench
 
         var starred = page.FindAll("article").Where(card => card.QuerySelector(".is-fast") is not null).ToArray();
         var minutes = starred.Sum(card => int.Parse(card.QuerySelector(".tag")!.TextContent.Split(' ')[0], System.Globalization.CultureInfo.InvariantCulture));
-        Assert.Contains($"the {starred.Length} lessons with a star, in this order: together they take {minutes} minutes.", page.Find(".fast").TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(LessonText.FastTrackHint, starred.Length, minutes), page.Find(".fast").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
     public void What_is_wrong_with_a_lesson_that_is_being_written_stands_beside_the_label_of_its_text()
     {
         var page = Open("/lessons/edit", ".result");
-        Assert.Equal("✓ A lesson with 10 steps.", page.Find(".result").TextContent.Trim());
+        Assert.Equal("✓ " + TextTemplate.Fill(LessonText.EditValid, 10), page.Find(".result").TextContent.Trim());
         Assert.Empty(page.FindAll(".problems"));
 
         var editor = page.FindComponent<DynamoKv.Web.Components.Scenarios.TextEditor>().Instance;
         page.InvokeAsync(() => editor.TextTyped.InvokeAsync("dynamokv_lesson: 1\nid: torn\nnumbre: 3\n"));
 
-        page.WaitForAssertion(() => Assert.StartsWith("! Problems: ", page.Find(".result").TextContent.Trim(), StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.StartsWith("! Errors found: ", page.Find(".result").TextContent.Trim(), StringComparison.Ordinal));
         Assert.NotNull(page.Find(".result + .editor"));
         Assert.NotEmpty(page.FindAll(".problems li"));
     }
@@ -208,7 +209,7 @@ public sealed partial class LessonPagesTests : LessonPageBench
     {
         var page = Open("/lessons/nowhere", ".notice");
 
-        Assert.Contains("There is no lesson called “nowhere”.", page.Find(".notice").TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(LessonText.GoneDetail, "nowhere"), page.Find(".notice").TextContent, StringComparison.Ordinal);
         Assert.Equal("lessons", page.Find(".notice a").GetAttribute("href"));
     }
 

@@ -2,6 +2,7 @@
 using Bunit;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Web.Components.Lessons;
+using DynamoKv.Web.Components.Texts;
 
 namespace DynamoKv.Tests.Components.Pages;
 
@@ -21,7 +22,7 @@ public sealed class LessonReturnTests : LessonPageBench
         page.Act(it => it.FindAll(".lesson-pane .option").First(option => option.TextContent.EndsWith('A')).Click());
         Assert.Empty(page.FindAll(".view-now, .walk-stop"));
         page.Act(it => it.FindAll(".lesson-pane .option").First(option => option.TextContent.EndsWith('C')).Click());
-        page.WaitForAssertion(() => Assert.Equal("cart:mum belongs on C, E, A. Nobody has written it yet.", page.Find(".view-now").TextContent));
+        page.WaitForAssertion(() => Assert.Equal(TextTemplate.Fill(RingText.Lead, "cart:mum", "C, E, A") + " " + RingText.LeadNowhere, page.Find(".view-now").TextContent));
     }
 
     [Fact]
@@ -36,9 +37,9 @@ public sealed class LessonReturnTests : LessonPageBench
 
         var page = Open($"/lessons/{lesson.Id}", ".lesson-pane .option");
 
-        Assert.StartsWith("This view would tell the answer.", page.Find(".pane-body").TextContent.Trim(), StringComparison.Ordinal);
+        Assert.StartsWith(ViewText.HeldBack, page.Find(".pane-body").TextContent.Trim(), StringComparison.Ordinal);
         page.FindAll(".lesson-pane .option")[1].Click();
-        page.WaitForAssertion(() => Assert.Equal("A read of cart:alice returns one version: v3.", page.Find(".view-now").TextContent));
+        page.WaitForAssertion(() => Assert.Equal(TextTemplate.Fill(VersionsText.LeadOne, "cart:alice", "v3"), page.Find(".view-now").TextContent));
     }
 
     [Fact]
@@ -52,7 +53,7 @@ public sealed class LessonReturnTests : LessonPageBench
         module.Mode = JSRuntimeMode.Loose;
         var page = Open("/lessons/two-calls", ".lesson-pane .ideas");
 
-        page.FindAll(".lesson-pane button").Single(button => button.TextContent == "Ask me something").Click();
+        page.FindAll(".lesson-pane button").Single(button => button.TextContent == LessonText.Ask).Click();
 
         page.WaitForAssertion(() => Assert.Equal("lesson-told", module.Invocations["bring"][^1].Arguments[0]));
         Assert.Empty(page.FindAll(".walk-stop"));

@@ -1,6 +1,7 @@
 // A lesson on paper: what a class gets, and what its teacher keeps.
 using System.Text.RegularExpressions;
 using Bunit;
+using DynamoKv.Web.Components.Texts;
 
 namespace DynamoKv.Tests.Components.Pages;
 
@@ -13,7 +14,9 @@ public sealed class LessonSheetTests : LessonPageBench
 
         Assert.Contains("on how many of the five nodes will Ann's cart be?", handout, StringComparison.Ordinal);
         Assert.DoesNotContain("Three copies: that is N = 3", handout, StringComparison.Ordinal);
-        Assert.Equal(Regex.Count(handout, "What I bet|This question is made"), Regex.Count(handout, "before you read on")); // what follows tells the answer
+        var questions = Regex.Count(handout, $"{Regex.Escape(LessonText.SheetWhy)}|{Regex.Escape(LessonText.SheetQuestion)}");
+        Assert.NotEqual(0, questions);
+        Assert.Equal(questions, Regex.Count(handout, Regex.Escape(LessonText.SheetTurn))); // what follows tells the answer
     }
 
     [Fact]

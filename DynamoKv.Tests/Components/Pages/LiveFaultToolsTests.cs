@@ -2,6 +2,7 @@
 using Bunit;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -11,20 +12,22 @@ public sealed class LiveFaultToolsTests : LivePageBench
 {
     private protected override NodeId Self => LiveBench.N2;
 
+    private static string SlowDisk => TextTemplate.Fill(FaultText.DiskDo, "n2");
+
     [Fact]
     public async Task The_tools_open_with_the_name_of_the_cluster_and_break_for_a_time_only()
     {
         var page = await WithSelfChosenAsync();
-        Assert.All(page.FindAll(".faults .choice"), choice => Assert.Contains("type its name, shop", choice.GetAttribute("title"), StringComparison.Ordinal));
+        Assert.All(page.FindAll(".faults .choice"), choice => Assert.Contains("Type its name (shop)", choice.GetAttribute("title"), StringComparison.Ordinal));
         await TypeNameAsync(page);
-        page.WaitForAssertion(() => Assert.False(Fault(page, "Slow disk of n2").HasAttribute("disabled")));
+        page.WaitForAssertion(() => Assert.False(Fault(page, SlowDisk).HasAttribute("disabled")));
         Assert.True(Fault(page, "Crash").HasAttribute("disabled"));
         Assert.Contains("kill -9", Fault(page, "Crash").ParentElement!.GetAttribute("title"), StringComparison.Ordinal);
 
         await page.ActAsync(it => it.Find(".lasts select").Change("600"));
-        await page.ActAsync(it => Fault(it, "Slow disk of n2").Click());
+        await page.ActAsync(it => Fault(it, SlowDisk).Click());
 
-        page.WaitForAssertion(() => Assert.Contains("a slow disk at n2", page.Find(".fault-list li").TextContent, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Contains("a slow disk on n2", page.Find(".fault-list li").TextContent, StringComparison.Ordinal));
         var put = Assert.Single(Bench.Faults[LiveBench.N2].InForce);
         Assert.InRange(put.ExpiresAt!.Value - DateTimeOffset.UtcNow, TimeSpan.Zero, TimeSpan.FromSeconds(600));
         await page.ActAsync(it => it.Find(".fault-list button").Click());
@@ -41,7 +44,7 @@ public sealed class LiveFaultToolsTests : LivePageBench
 
         page.WaitForAssertion(() => Assert.False(page.Find(".request form button[type=submit]").HasAttribute("disabled")));
         Assert.All(page.FindAll(".faults button"), button => Assert.True(button.HasAttribute("disabled")));
-        Assert.Contains("lacks the scope chaos", Fault(page, "Slow disk of n2").ParentElement!.GetAttribute("title"), StringComparison.Ordinal);
+        Assert.Contains("required scope: chaos", Fault(page, SlowDisk).ParentElement!.GetAttribute("title"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -50,7 +53,7 @@ public sealed class LiveFaultToolsTests : LivePageBench
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo("/lab/main?v=merkle&k=tea");
         var page = Page.Render<Routes>();
 
-        page.WaitForAssertion(() => Assert.Contains("are not touched one by one", page.Find(".merkle-acts").TextContent, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Contains(LiveText.NoActs, page.Find(".merkle-acts").TextContent, StringComparison.Ordinal));
         var corrupt = page.FindAll(".merkle-acts button").Single(button => button.TextContent.StartsWith("Corrupt", StringComparison.Ordinal));
         Assert.True(corrupt.HasAttribute("disabled"));
     }

@@ -2,6 +2,7 @@
 using Bunit;
 using DynamoKv.Web.Components.Layout;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -15,7 +16,7 @@ public sealed class LiveKeyPagesTests : LivePageBench
         var page = Page.Render<KeysPage>();
 
         page.WaitForAssertion(() => Assert.Equal("tea", page.Find("tbody th a").TextContent));
-        Assert.Contains("3 of 3 nodes answered: nothing is missing", page.Markup, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(KeyText.Whole, 3), page.Markup, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class LivePartTests : LivePageBench
         var page = await OpenFullAsync("/lab/main?v=versions,state&k=zebra");
 
         page.WaitForAssertion(() => Assert.Equal(4, page.FindAll(".state-grid .is-chosen ~ td .state-value").Count)); // two at each replica
-        Assert.Contains("Take", page.Find(".reconcile").TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(VersionsText.ReconcileTake, "v"), page.Find(".reconcile").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -33,7 +33,7 @@ public sealed class LivePartTests : LivePageBench
     {
         var page = await OpenFullAsync("/lab/main?v=versions&k=unicorn");
 
-        page.WaitForAssertion(() => Assert.Equal("No member has shown a version of unicorn up to here.", page.Find(".versions-view .empty-view").TextContent));
+        page.WaitForAssertion(() => Assert.Equal(TextTemplate.Fill(VersionsText.NothingSeen, "unicorn"), page.Find(".versions-view .empty-view").TextContent));
         Assert.Empty(page.FindAll(".reconcile"));
     }
 
@@ -44,7 +44,7 @@ public sealed class LivePartTests : LivePageBench
 
         var stranger = Bench.PlacesOf("unicorn").Stranger;
         page.WaitForAssertion(() => Assert.Equal(
-            Bench.Founders.Members.Select(member => member.Id == stranger ? "" : "not seen"),
+            Bench.Founders.Members.Select(member => member.Id == stranger ? "" : StateText.Unseen),
             page.FindAll(".state-grid .is-chosen ~ td").Select(cell => cell.TextContent.Trim())));
     }
 
@@ -56,7 +56,7 @@ public sealed class LivePartTests : LivePageBench
 
         page.WaitForAssertion(() => Assert.StartsWith("1 request in", page.Find(".plots-view .view-now").TextContent, StringComparison.Ordinal));
         Assert.DoesNotContain("differ", page.Find(".plots-view .view-now").TextContent, StringComparison.Ordinal);
-        Assert.Contains("Only keys that were seen here are counted.", page.Find(".plots").TextContent, StringComparison.Ordinal);
+        Assert.Contains(PlotsText.SeenKeys, page.Find(".plots").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -67,7 +67,7 @@ public sealed class LivePartTests : LivePageBench
 
         var tick = await cluster.UntilAsync(Self, now => now.Head.Nodes.Count == 3 && now.Head.Nodes.Values.Count(node => node.Told is not null) == 2);
 
-        Assert.Equal(["0 keys", "0 keys", "keys unknown"], tick.Head.Nodes.Values.Select(ConditionText.Keys));
+        Assert.Equal(["0 keys", "0 keys", PlayText.KeysUnknown], tick.Head.Nodes.Values.Select(ConditionText.Keys));
         Assert.Equal(["0", "0", "unknown"], tick.Head.Nodes.Values.Select(node => ConditionText.IfKnown(node, node.KeyCount)));
 
         Page.Services.AddSingleton<IRunRegistry>(new LiveRegistry(cluster[Self]));
@@ -76,7 +76,7 @@ public sealed class LivePartTests : LivePageBench
         page.WaitForElement(".state-node[data-node=n3]");
         await page.ActAsync(it => it.Find(".state-node[data-node=n3]").Click());
         page.WaitForAssertion(() => Assert.Equal(
-            ("n3 has not answered yet: what it holds and does is unknown.", "unknown"),
+            (TextTemplate.Fill(StateText.Unheard, "n3"), "unknown"),
             (page.Find(".state-view > :last-child").TextContent, page.Find(".inspected > :last-child dd").TextContent)));
     }
 
@@ -87,7 +87,7 @@ public sealed class LivePartTests : LivePageBench
 
         var lines = LinesOf(member with { Rows = member.Rows.Add(Storage.Rows.K("cart"), Storage.Rows.Value("milk")) });
 
-        Assert.Equal(("1,200", "0 of the 1 seen here"), (lines[StateText.Tombstones], lines[StateText.Siblings]));
+        Assert.Equal(("1,200", TextTemplate.Fill(StateText.AmongSeen, 0, 1)), (lines[StateText.Tombstones], lines[StateText.Siblings]));
     }
 
     [Fact]

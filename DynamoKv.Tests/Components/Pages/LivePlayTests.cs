@@ -2,6 +2,7 @@
 using Bunit;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -13,7 +14,7 @@ public sealed class LivePlayTests : LivePageBench
     public void The_first_thing_on_thePage_are_the_totals()
     {
         var page = Page.Render<Play>();
-        Assert.Equal("3 of 3", page.Find("[data-figure='Nodes alive'] .figure").TextContent);
+        Assert.Equal("3 of 3", page.Find($"[data-figure='{FigureText.Nodes}'] .figure").TextContent);
         Assert.Empty(page.FindAll(".side input, .side select"));
         Assert.InRange(page.FindAll("button:not([disabled]), input, select, a").Count, 1, 8); // the bar at the top has seven more
     }
@@ -24,8 +25,8 @@ public sealed class LivePlayTests : LivePageBench
         var page = await OpenToolsAsync();
         Assert.Contains("shop", page.Find("h1").TextContent, StringComparison.Ordinal);
         Assert.Equal(["n1", "n2", "n3"], page.FindAll(".node-row .node-name").Select(name => name.TextContent));
-        Assert.StartsWith("n1 is up for", page.Find(".node-health").TextContent.Trim(), StringComparison.Ordinal);
-        Assert.Contains("3 of 3 members answer", page.Find(".live-gate").TextContent, StringComparison.Ordinal);
+        Assert.Matches("^n1 is (healthy|up) [(]uptime ", page.Find(".node-health").TextContent.Trim());
+        Assert.Contains(TextTemplate.Fill(LiveText.Answering, 3, 3), page.Find(".live-gate").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -42,7 +43,7 @@ public sealed class LivePlayTests : LivePageBench
     public async Task Nothing_is_changed_before_the_name_of_the_cluster_is_typed()
     {
         var page = await OpenToolsAsync();
-        Assert.Contains("type its name, shop", Put(page).GetAttribute("title"), StringComparison.Ordinal);
+        Assert.Contains("Type its name (shop)", Put(page).GetAttribute("title"), StringComparison.Ordinal);
         Assert.True(Put(page).HasAttribute("disabled"));
         Assert.True(page.Find(".members form button").HasAttribute("disabled"));
 
@@ -61,7 +62,7 @@ public sealed class LivePlayTests : LivePageBench
         await TypeNameAsync(page);
         page.WaitForAssertion(() => Assert.False(page.Find(".members form button").HasAttribute("disabled")));
         await page.ActAsync(it => it.Find(".members form").Submit());
-        Assert.Contains("where the newcomer is reached", page.WaitForElement(".members [role=alert]").TextContent, StringComparison.Ordinal);
+        Assert.Contains(LiveText.JoinNeedsAddress, page.WaitForElement(".members [role=alert]").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -70,8 +71,8 @@ public sealed class LivePlayTests : LivePageBench
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo("/keys/cup");
         var page = Page.Render<KeyPage>(parameters => parameters.Add(it => it.Named, "cup"));
 
-        Assert.Contains("Nobody has asked for this key while a page of the cluster was open", page.Markup, StringComparison.Ordinal);
-        Assert.Contains("No version of it was written while a page of the cluster was open", page.Markup, StringComparison.Ordinal);
+        Assert.Contains(KeyText.NoOperationsSeen, page.Markup, StringComparison.Ordinal);
+        Assert.Contains(KeyText.NoVersionsSeen, page.Markup, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -4,6 +4,7 @@ using DynamoKv.Tests.Live;
 using DynamoKv.Web.Components.Flow;
 using DynamoKv.Web.Components.Pages;
 using DynamoKv.Web.Components.Plots;
+using DynamoKv.Web.Components.Texts;
 
 namespace DynamoKv.Tests.Components.Pages;
 
@@ -16,7 +17,7 @@ public sealed class LiveViewsTests : LivePageBench
         await Bench.SubmitAsync(LiveBench.N1, LiveBench.Put("tea", "black"));
         Bench.Network.Cut(LiveBench.N3);
         page.WaitForAssertion(() => Assert.Contains("no trace from n3", page.FindAll(".flow-span.is-missing text").Select(text => text.TextContent)));
-        Assert.Contains("Times go by the clock of n1; estimated error: n2 ±", page.Find(".flow-clocks").TextContent, StringComparison.Ordinal);
+        Assert.Matches("clock of n1.*error: n2 ±", page.Find(".flow-clocks").TextContent);
 
         Bench.Network.Mend(LiveBench.N3);
         await Bench.UntilAsync(LiveBench.N1, tick => tick.Head.Nodes[LiveBench.N3] is { IsTraced: true, IsSilent: false });
@@ -30,7 +31,7 @@ public sealed class LiveViewsTests : LivePageBench
         var page = await OpenAsync("/lab/main?v=topology");
         Bench.Network.Cut(LiveBench.N3);
 
-        page.WaitForAssertion(() => Assert.StartsWith("No answer from n3. All others reach each other.", page.Find(".topology-now").TextContent.Trim(), StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.StartsWith(TextTemplate.Fill(TopologyText.SomeSilent, "n3"), page.Find(".topology-now").TextContent.Trim(), StringComparison.Ordinal));
         Assert.Empty(page.FindAll(".wire.is-mute .wire-word"));
         Assert.Equal(2, page.FindAll(".wire.is-mute").Count);
     }
@@ -48,14 +49,14 @@ public sealed class LiveViewsTests : LivePageBench
         var (first, second, stranger) = Bench.PlacesOf("tea");
         var page = await OpenAsync("/lab/main?v=merkle&k=tea");
         page.WaitForAssertion(() => Assert.Equal(
-            $"{first} and {second} hold the same in this range. 16 bytes of hashes tell it.", page.Find(".merkle-view .view-now").TextContent));
-        Assert.Contains("nobody keeps the trees of the past", page.Find(".merkle-view").TextContent, StringComparison.Ordinal);
+            TextTemplate.Fill(MerkleText.NowSame, first, second) + " " + TextTemplate.Fill(MerkleText.CostAlone, 16), page.Find(".merkle-view .view-now").TextContent));
+        Assert.Contains("Past trees are not stored", page.Find(".merkle-view").TextContent, StringComparison.Ordinal);
         Assert.Contains("keys: 1", page.Find(".merkle-cost").TextContent, StringComparison.Ordinal);
         Assert.Equal(7, page.FindAll(".merkle-box.is-equal").Count); // the roots, and two levels below them
 
         Bench.Network.Cut(second);
-        await page.ActAsync(it => it.FindAll("button").Single(button => button.TextContent == "Ask again").Click());
-        page.WaitForAssertion(() => Assert.Contains("has no tree of this range", page.Find(".merkle-view").TextContent, StringComparison.Ordinal));
+        await page.ActAsync(it => it.FindAll("button").Single(button => button.TextContent == MerkleText.AskAgain).Click());
+        page.WaitForAssertion(() => Assert.Contains("has no Merkle tree", page.Find(".merkle-view").TextContent, StringComparison.Ordinal));
         Assert.NotEqual(second, stranger);
     }
 
@@ -66,7 +67,7 @@ public sealed class LiveViewsTests : LivePageBench
         page.WaitForAssertion(() =>
         {
             var text = page.Find(".state-view").TextContent;
-            Assert.DoesNotContain("unknown: nothing said", text, StringComparison.Ordinal);
+            Assert.DoesNotContain(StateText.UnsaidMember, text, StringComparison.Ordinal);
             Assert.Contains("● up, phi", text, StringComparison.Ordinal);
         });
     }
@@ -99,12 +100,12 @@ public sealed class LiveViewsTests : LivePageBench
     public async Task A_leave_that_is_staged_at_another_member_shows_the_ring_to_come_beside_the_ring()
     {
         var page = await OpenAsync("/lab/main?v=ring");
-        page.WaitForAssertion(() => Assert.Contains("No change is under way", page.Find(".ring-change").TextContent, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Contains(RingText.ChangeNone, page.Find(".ring-change").TextContent, StringComparison.Ordinal));
         await Bench[LiveBench.N1].SendCommandAsync(LiveBench.N2, new NodeCommand.StageLeave(default, LiveBench.N3), CancellationToken.None);
         page.WaitForAssertion(() =>
         {
             Assert.NotEmpty(page.FindAll(".band-next"));
-            Assert.Contains("Staged, not committed", page.Find(".ring-change").TextContent, StringComparison.Ordinal);
+            Assert.Contains(RingText.ChangeStaged, page.Find(".ring-change").TextContent, StringComparison.Ordinal);
             Assert.Contains("n3: ", page.Find(".change-shares").TextContent, StringComparison.Ordinal);
         });
 
@@ -120,7 +121,7 @@ public sealed class LiveViewsTests : LivePageBench
         page.WaitForAssertion(() =>
         {
             Assert.Equal(4, page.FindAll(".band-next").Count(band => band.GetAttribute("d")!.Length > 0));
-            Assert.Contains("n4: 0.0 %", page.Find(".change-shares").TextContent, StringComparison.Ordinal);
+            Assert.Contains("n4: 0.0%", page.Find(".change-shares").TextContent, StringComparison.Ordinal);
         });
 
         await page.ActAsync(it => it.FindAll("button").First(button => button.TextContent == "Table").Click());
@@ -135,7 +136,7 @@ public sealed class LiveViewsTests : LivePageBench
     public async Task Acts_on_single_messages_and_rows_say_that_the_cluster_is_real()
     {
         var page = await OpenAsync("/lab/main?v=merkle&k=tea");
-        page.WaitForAssertion(() => Assert.Contains("This is a real cluster", page.Find(".merkle-acts").TextContent, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Contains("real cluster", page.Find(".merkle-acts").TextContent, StringComparison.Ordinal));
         Assert.All(page.FindAll(".merkle-acts button"), button => Assert.True(button.HasAttribute("disabled")));
         Assert.Empty(page.FindAll(".faults"));
     }

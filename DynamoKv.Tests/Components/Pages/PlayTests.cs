@@ -4,6 +4,7 @@ using Bunit.Extensions.WaitForHelpers;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Components.Pages;
 using DynamoKv.Web.Components.Panels;
+using DynamoKv.Web.Components.Texts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -17,8 +18,8 @@ public sealed class PlayTests : ComponentBench
         var page = Page.Render<Play>();
         Assert.Equal(Bench.Main.Title, page.Find("h1").TextContent);
         Assert.Equal(5, page.FindAll(".node").Count);
-        Assert.Equal("Where does a value go?", page.Find(".prompt h2").TextContent);
-        Assert.Equal(["Time"], page.FindAll(".panel").Select(panel => panel.GetAttribute("aria-label")));
+        Assert.Equal(StoryText.AskSave, page.Find(".prompt h2").TextContent);
+        Assert.Equal([TransportText.Title], page.FindAll(".panel").Select(panel => panel.GetAttribute("aria-label")));
     }
 
     [Fact]
@@ -39,36 +40,37 @@ public sealed class PlayTests : ComponentBench
         var page = Page.Render<Play>();
         Task PressAsync(string word, string next) => PressInStoryAsync(page, word, next);
 
-        await PressAsync("Save", "What if");
-        Assert.Matches("^Saved: [23] of 3 said yes.( A moment later [A-E] had it, too.)?$", page.Find(".headline").TextContent);
+        await PressAsync("Write", "What if");
+        Assert.Matches("^Write acknowledged by [23] of 3 replicas[.]( [A-E] stored it a moment later[.])?$", page.Find(".headline").TextContent);
         Assert.Contains(Bench.Controls.ScenarioLines, line => line.Contains("milk", StringComparison.Ordinal));
         await PressAsync("Crash", "Is cart:you lost?");
         Assert.Empty(page.FindAll(".nodes, .request, .captions")); // nothing else speaks while the story is told
-        await PressAsync("Read", "comes back?");
-        Assert.StartsWith("cart:you is not lost", page.Find(".headline").TextContent, StringComparison.Ordinal);
+        await PressAsync("Read", " restarts?");
+        Assert.StartsWith("cart:you survived", page.Find(".headline").TextContent, StringComparison.Ordinal);
         await PressAsync("Restart", "What else");
         Assert.NotNull(page.Find(".quorum-panel"));
         Assert.Empty(page.FindAll(".nodes, .request, .faults")); // until somebody asks for them
-        await PressAsync("Once more", "Where does a value go?");
+        await PressAsync(StoryText.Again, StoryText.AskSave);
     }
 
     [Fact]
     public async Task A_page_that_is_opened_again_goes_on_with_the_story()
     {
         var before = Page.Render<Play>();
-        await PressInStoryAsync(before, "Save", "What if");
+        await PressInStoryAsync(before, "Write", "What if");
         await PressInStoryAsync(before, "Crash", "Is cart:you lost?");
 
         Assert.Contains("Is cart:you lost?", Page.Render<Play>().Markup, StringComparison.Ordinal);
-        await PressInStoryAsync(before, "Read", "comes back?");
+        await PressInStoryAsync(before, "Read", " restarts?");
         await PressInStoryAsync(before, "Restart", "What else");
         for (var round = 0; round < 3; round++)
         {
-            await PressInStoryAsync(before, "Once more", "Where does a value go?");
-            await PressInStoryAsync(before, "Save", "What if");
-            Assert.Contains($"What if {before.Find(".node.is-selected .node-letter").TextContent} dies", before.Markup, StringComparison.Ordinal); // the one that is asked about is marked
+            await PressInStoryAsync(before, StoryText.Again, StoryText.AskSave);
+            await PressInStoryAsync(before, "Write", "What if");
+            var selected = before.Find(".node.is-selected .node-letter").TextContent;
+            Assert.Contains(TextTemplate.Fill(StoryText.AskCrash, selected), before.Markup, StringComparison.Ordinal); // the one that is asked about is marked
             await PressInStoryAsync(before, "Crash", "Is cart:you lost?");
-            await PressInStoryAsync(before, "Read", "comes back?");
+            await PressInStoryAsync(before, "Read", " restarts?");
             await PressInStoryAsync(before, "Restart", "What else");
         }
     }
@@ -83,7 +85,7 @@ public sealed class PlayTests : ComponentBench
         Assert.Contains("cart", page.Find(".headline").TextContent, StringComparison.Ordinal);
         Assert.IsType<ClientResponse.Written>(await answer);
 
-        await PressInStoryAsync(page, "Save", "What if");
+        await PressInStoryAsync(page, "Write", "What if");
         Assert.DoesNotContain("<tea>", page.Find(".stage-box").TextContent, StringComparison.Ordinal);
     }
 
@@ -93,19 +95,19 @@ public sealed class PlayTests : ComponentBench
         var page = Page.Render<Play>();
         Task PressAsync(string word, string next) => PressInStoryAsync(page, word, next);
 
-        await PressAsync("Save", "What if");
+        await PressAsync("Write", "What if");
         await PressAsync("Crash", "Is cart:you lost?");
-        await PressAsync("Read", ", too");
-        await PressAsync(", too", "Is cart:you lost?");
+        await PressAsync("Read", "Also crash");
+        await PressAsync("Also crash", "Is cart:you lost?");
         Play(400); // until the others know that two are down
-        await PressAsync("Read", ", too");
-        Assert.Matches("^cart:you is not lost: [A-E] answered “milk”.$", page.Find(".headline").TextContent);
-        await PressAsync(", too", "Is cart:you lost?");
-        await PressAsync("Read", " come back?");
+        await PressAsync("Read", "Also crash");
+        Assert.Matches("^cart:you survived: [A-E] returned “milk”[.]$", page.Find(".headline").TextContent);
+        await PressAsync("Also crash", "Is cart:you lost?");
+        await PressAsync("Read", " restart?");
         await PressAsync("Restart", "Is cart:you lost?");
         Play(400); // and that all are back
         await PressAsync("Read", "What else");
-        Assert.StartsWith("cart:you is there again", page.Find(".headline").TextContent, StringComparison.Ordinal);
+        Assert.StartsWith("cart:you is available again", page.Find(".headline").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -175,9 +177,9 @@ public sealed class PlayTests : ComponentBench
         using var runs = new ComingBack(Bench.Time);
         Page.Services.AddSingleton<IRunRegistry>(runs);
         var page = Page.Render<Play>();
-        Assert.Contains("is being brought back with all its keys", page.Find(".play-note").TextContent, StringComparison.Ordinal);
+        Assert.Contains("Restoring the cluster", page.Find(".play-note").TextContent, StringComparison.Ordinal);
 
-        page.FindAll(".play-note button").First(button => button.TextContent.Contains("Begin anew instead", StringComparison.Ordinal)).Click();
+        page.FindAll(".play-note button").First(button => button.TextContent.Contains(PlayText.BeginAnew, StringComparison.Ordinal)).Click();
 
         Assert.True(runs.Run.Watch.Stop.IsCancellationRequested);
     }

@@ -3,6 +3,7 @@ using Bunit;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Sessions.Comparing;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -34,7 +35,7 @@ public sealed class RunsComparedTests : ComponentBench
         var links = page.FindAll("section[aria-labelledby=parting-title] a").Select(link => link.GetAttribute("href"));
         Assert.Contains($"lab/main?e={number}", links);
         Assert.Contains($"lab/{fork.Name}?e={number}", links);
-        Assert.Contains($"part at line {number}", page.Find(".parting").TextContent, StringComparison.Ordinal);
+        Assert.Contains($"diverge at event {number}.", page.Find(".parting").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -90,8 +91,8 @@ public sealed class RunsComparedTests : ComponentBench
         page.WaitForAssertion(() =>
         {
             var late = page.FindAll(".flow-side h3").Select(head => head.TextContent).ToArray();
-            Assert.Contains($"up to line {one.LastEvent}", late[0], StringComparison.Ordinal);
-            Assert.Contains($"up to line {other.LastEvent}", late[1], StringComparison.Ordinal);
+            Assert.Contains($"event {one.LastEvent},", late[0], StringComparison.Ordinal);
+            Assert.Contains($"event {other.LastEvent},", late[1], StringComparison.Ordinal);
             Assert.NotEqual(early, late);
         });
         Assert.All(page.FindAll(".flow-side"), side => Assert.NotEmpty(side.QuerySelectorAll("svg.flow-svg")));
@@ -105,7 +106,7 @@ public sealed class RunsComparedTests : ComponentBench
 
         var page = Open($"/compare?a=main&b={asked.Name}");
 
-        Assert.Contains("nothing in common", page.Find(".clients").TextContent, StringComparison.Ordinal);
+        Assert.Contains("no client operations in common", page.Find(".clients").TextContent, StringComparison.Ordinal);
         Assert.Contains($"{Read(asked).History.Rows.Length} in {asked.Name}", page.Find(".clients").TextContent, StringComparison.Ordinal);
     }
 
@@ -119,7 +120,7 @@ public sealed class RunsComparedTests : ComponentBench
 
         var page = Open($"/compare?a={one.Name}&b={other.Name}");
 
-        Assert.Equal("Up to here no client has asked anything, in neither run.", page.Find(".clients").TextContent);
+        Assert.Equal(CompareText.ClientsNone, page.Find(".clients").TextContent);
     }
 
     [Fact]
@@ -139,14 +140,14 @@ public sealed class RunsComparedTests : ComponentBench
 
         var page = Open($"/compare?a={longer.Name}&b={shorter.Name}");
 
-        Assert.Contains($"{shorter.Name} has come no further", page.Find(".until").TextContent, StringComparison.Ordinal);
-        var lines = page.FindAll(".flow-side h3 .quiet").Select(head => long.Parse(head.TextContent["up to line ".Length..].Split(',')[0], System.Globalization.CultureInfo.InvariantCulture));
+        Assert.Contains($"as far as {shorter.Name} ", page.Find(".until").TextContent, StringComparison.Ordinal);
+        var lines = page.FindAll(".flow-side h3 .quiet").Select(head => long.Parse(head.TextContent.Split(',')[0].Split(' ')[^1], System.Globalization.CultureInfo.InvariantCulture));
         Assert.All(lines.Zip([longer, shorter]), side => Assert.True(side.First >= Read(side.Second).History.Rows.Where(row => row.EndLine > 0).Min(row => row.EndLine)));
     }
 
     [Theory]
-    [InlineData("/compare?a=run-77&b=main", "There is no run run-77")]
-    [InlineData("/compare?a=main&b=main", "There is only one run")]
+    [InlineData("/compare?a=run-77&b=main", "run-77 was not found")]
+    [InlineData("/compare?a=main&b=main", "Only one run")]
     public void What_cannot_be_compared_is_said(string address, string sentence)
     {
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo(address);

@@ -6,6 +6,7 @@ using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Sessions.Stored;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -56,7 +57,7 @@ public sealed class RunsPageTests : ComponentBench
         var cells = Row(page, StoredRuns.NameOf(id)).QuerySelectorAll("td").Select(cell => cell.TextContent.Trim()).ToArray();
         Assert.Equal(["small", "7", "3/1/2", "✓ as expected"], cells[1..5]);
         Assert.Equal(stored.Events.ToString("N0", System.Globalization.CultureInfo.InvariantCulture), cells[5]);
-        Assert.Equal("Opening simulates it again", cells[7]);
+        Assert.Equal(RunsText.Again, cells[7]);
 
         Act(page, $"Open {StoredRuns.NameOf(id)}").Click();
         page.WaitForAssertion(() => Assert.StartsWith("/lab/run-", Address, StringComparison.Ordinal));
@@ -78,13 +79,13 @@ public sealed class RunsPageTests : ComponentBench
         var id = Closed(seed: 7);
         _archive.Change(connection => Dapper.SqlMapper.Execute(connection, "UPDATE runs SET engine = '0.0.1', log_hash = 'other' WHERE id = @id", new { id }));
         var page = Page.Render<RunsPage>();
-        Assert.Contains("Made by engine 0.0.1", Row(page, StoredRuns.NameOf(id)).TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(RunsText.OtherEngine, "0.0.1"), Row(page, StoredRuns.NameOf(id)).TextContent, StringComparison.Ordinal);
 
         Act(page, $"Open {StoredRuns.NameOf(id)}").Click();
         page.WaitForAssertion(() => Assert.StartsWith("/lab/run-", Address, StringComparison.Ordinal));
 
         var again = Page.Render<RunsPage>();
-        Assert.Contains("Shown as recorded", Row(again, Own.Name).TextContent, StringComparison.Ordinal);
+        Assert.Contains(RunsText.Recorded, Row(again, Own.Name).TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -92,9 +93,9 @@ public sealed class RunsPageTests : ComponentBench
     {
         var (one, other) = (StoredRuns.NameOf(Closed(seed: 7)), StoredRuns.NameOf(Closed(seed: 8)));
         var page = Page.Render<RunsPage>();
-        Act(page, $"Choose {one}").Change(true);
+        Act(page, TextTemplate.Fill(RunsText.ChooseLabel, one)).Change(true);
         Assert.True(Compare(page).IsDisabled());
-        Act(page, $"Choose {other}").Change(true);
+        Act(page, TextTemplate.Fill(RunsText.ChooseLabel, other)).Change(true);
 
         Compare(page).Click();
 
@@ -108,14 +109,14 @@ public sealed class RunsPageTests : ComponentBench
         var id = Closed(seed: 7);
         var page = Page.Render<RunsPage>();
         Assert.Empty(page.FindAll("[aria-label='Delete main']"));
-        Assert.Contains("Shared: it stays", Row(page, "main").TextContent, StringComparison.Ordinal);
+        Assert.Contains(RunsText.Shared, Row(page, "main").TextContent, StringComparison.Ordinal);
 
         Act(page, $"Delete {StoredRuns.NameOf(id)}").Click();
         Assert.NotNull(_kept.Runs.StoredRuns!.Find(id));
-        page.FindAll("button").Single(button => button.TextContent.Trim() == "Delete it").Click();
+        Row(page, StoredRuns.NameOf(id)).QuerySelectorAll("button").Single(button => button.TextContent.Trim() == RunsText.DeleteYes).Click();
 
         Assert.Null(_kept.Runs.StoredRuns.Find(id));
-        Assert.Contains("No run is closed yet", page.Markup, StringComparison.Ordinal);
+        Assert.Contains(RunsText.None, page.Markup, StringComparison.Ordinal);
     }
 
     private IClusterSession Own => _kept.Runs.All.Single(run => run.Name != "main");
@@ -138,5 +139,5 @@ public sealed class RunsPageTests : ComponentBench
     private static IElement Act(IRenderedComponent<RunsPage> page, string label) => page.Find($"[aria-label='{label}']");
 
     private static IElement Compare(IRenderedComponent<RunsPage> page) =>
-        page.FindAll("button").Single(button => button.TextContent.Trim() == "Compare the two");
+        page.FindAll("button").Single(button => button.TextContent.Trim() == RunsText.Compare);
 }

@@ -3,6 +3,7 @@ using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Web.Components.Pages;
 using DynamoKv.Web.Components.Scenarios;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Sessions.Library;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
@@ -41,14 +42,14 @@ public sealed class ScenarioPagesTests : ComponentBench
         Library.Saved.Save(FreshScenario.Text, mayReplace: false);
         var page = Page.Render<ScenariosPage>();
 
-        Assert.Equal(["Saved here", "Famous failures", "Quorums and stale reads"], page.FindAll("section h2").Take(3).Select(head => head.TextContent));
+        Assert.Equal([LibraryText.Mine, LibraryText.Famous, LibraryText.Quorums], page.FindAll("section h2").Take(3).Select(head => head.TextContent));
         Assert.All(page.FindAll("section.group"), group => Assert.InRange(group.QuerySelectorAll("article").Length, 1, 3));
         var (quorums, all) = (Library.BuiltIn.All.Count(entry => entry.Theme == "quorums"), page.Find("#theme-quorums").ParentElement!.QuerySelector(".rest a")!);
         Assert.Contains($"{quorums}", all.TextContent, StringComparison.Ordinal);
 
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo(all.GetAttribute("href")!);
         page.WaitForAssertion(() => Assert.Equal(quorums, Names(page).Count()));
-        Assert.StartsWith("Quorums and stale reads", page.Find(".theme[aria-current]").TextContent.Trim(), StringComparison.Ordinal);
+        Assert.StartsWith(LibraryText.Quorums, page.Find(".theme[aria-current]").TextContent.Trim(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -59,7 +60,7 @@ public sealed class ScenarioPagesTests : ComponentBench
 
         var card = page.FindAll("article").Single(card => card.QuerySelector("h3")!.TextContent == Stale);
 
-        Assert.Contains("No read misses a write that was acknowledged before: shown to be broken here", card.TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(AssertionText.ExpectFail, AssertionText.StaleNone), card.TextContent, StringComparison.Ordinal);
         Assert.Contains("N=3 R=1 W=2", card.TextContent, StringComparison.Ordinal);
         var usual = page.FindAll("article").Single(card => card.QuerySelector("h3")!.TextContent == "A node leaves under load").QuerySelectorAll(".tag");
         Assert.DoesNotContain(usual, tag => tag.TextContent.Contains("nodes", StringComparison.Ordinal) || tag.TextContent.Contains("N=", StringComparison.Ordinal));
@@ -74,7 +75,7 @@ public sealed class ScenarioPagesTests : ComponentBench
 
         Assert.Contains($"name: {title}", Text(page), StringComparison.Ordinal);
         Assert.Contains(words, Text(page), StringComparison.Ordinal);
-        Assert.Contains("Save keeps it as one of your own", page.Find(".page-lead").TextContent, StringComparison.Ordinal);
+        Assert.Contains(EditorText.CopyLead, page.Find(".page-lead").TextContent, StringComparison.Ordinal);
         Button(page, "Save").Click();
         Assert.Equal($"/scenarios/my.{title}/edit", Address);
     }
@@ -90,7 +91,7 @@ public sealed class ScenarioPagesTests : ComponentBench
         Assert.Equal(($"/lab/{run.Name}", "my-scenario"), (Address, run.Title));
 
         page.Find("[aria-label='Delete my-scenario']").Click();
-        Button(page, "Delete it").Click();
+        page.FindAll(".sure button").Single(button => button.TextContent.Trim() == LibraryText.DeleteYes).Click();
         Assert.DoesNotContain("my-scenario", Names(page));
     }
 
@@ -102,13 +103,13 @@ public sealed class ScenarioPagesTests : ComponentBench
 
         Assert.Contains("Line 14", page.Find(".problems").TextContent, StringComparison.Ordinal);
         Assert.Contains("faults", page.Find(".problems").TextContent, StringComparison.Ordinal);
-        Assert.True(Button(page, "Run it").IsDisabled());
+        Assert.True(Button(page, EditorText.Run).IsDisabled());
         Assert.True(Button(page, "Save").IsDisabled());
         Assert.Contains("Line 14", page.Find("#why-not").TextContent, StringComparison.Ordinal);
         Assert.True(page.Find(".form input").IsDisabled());
 
         await TypeAsync(page, FreshScenario.Text);
-        Assert.False(Button(page, "Run it").IsDisabled());
+        Assert.False(Button(page, EditorText.Run).IsDisabled());
     }
 
     [Fact]
@@ -117,11 +118,11 @@ public sealed class ScenarioPagesTests : ComponentBench
         var page = Edit("new");
         await page.InvokeAsync(() => page.FindComponent<TextEditor>().Instance.OnTooLongAsync(40_123, 812));
 
-        Assert.Contains("The text has 40,123 characters, and 32,000 are the most.", page.Find(".problems").TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Fill(EditorText.TextTooLong, 40_123, 32_000), page.Find(".problems").TextContent, StringComparison.Ordinal);
         Assert.Contains("Line 812", page.Find(".problems").TextContent, StringComparison.Ordinal);
         Assert.NotNull(page.Find(".unsaved"));
         Assert.True(Button(page, "Save").IsDisabled());
-        Assert.True(Button(page, "Run it").IsDisabled());
+        Assert.True(Button(page, EditorText.Run).IsDisabled());
         Assert.True(page.Find(".form input").IsDisabled());
         Assert.Empty(Library.Saved.All());
 
@@ -138,23 +139,23 @@ public sealed class ScenarioPagesTests : ComponentBench
         Button(page, "Save").Click();
         await page.InvokeAsync(() => page.FindComponent<TextEditor>().Instance.OnTooLongAsync(40_123, 812));
 
-        Button(page, "Replace it").Click();
+        Button(page, EditorText.Replace).Click();
 
         Assert.Contains("40,123", page.Find("[role=alert].state-note").TextContent, StringComparison.Ordinal);
         Assert.Equal(1ul, Library.Saved.Find("my-scenario")!.Reading.File!.Seed);
     }
 
     [Theory]
-    [InlineData(40_000, "The file has 40,000 characters, and 32,000 are the most: nothing was taken.")]
-    [InlineData(200_000, "The file has 200,000 bytes, and 128,000 are the most: nothing was taken.")]
-    public void A_file_that_is_too_long_is_not_taken_in_part(int length, string sentence)
+    [InlineData(40_000, "not imported.* 40,000 characters.* 32,000")]
+    [InlineData(200_000, "not imported.* 200,000 bytes.* 128,000")]
+    public void A_file_that_is_too_long_is_not_taken_in_part(int length, string pattern)
     {
         var page = Edit("new");
         var before = Text(page);
 
         page.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromText(new string('#', length), "long.yaml"));
 
-        page.WaitForAssertion(() => Assert.Contains(sentence, page.Markup, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Matches(pattern, page.Markup));
         Assert.Equal(before, Text(page));
     }
 
@@ -164,7 +165,7 @@ public sealed class ScenarioPagesTests : ComponentBench
         var page = Edit("new");
         Field(page, "Name").Change(new string('n', 81));
 
-        Assert.Equal("This has 81 characters, and 80 are the most: shorten it.", page.Find("#form-problem").TextContent);
+        Assert.Equal(TextTemplate.Fill(ShellText.TooLong, 81, 80), page.Find("#form-problem").TextContent);
         Assert.Contains("name: my-scenario", Text(page), StringComparison.Ordinal);
     }
 
@@ -174,7 +175,7 @@ public sealed class ScenarioPagesTests : ComponentBench
         var page = Edit("new");
 
         Field(page, "R").Change("1");
-        Field(page, "Ends at").Change("2m");
+        Field(page, EditorText.Until).Change("2m");
         Field(page, "Nodes").Change("40");
         Assert.Equal("40", Field(page, "Nodes").GetAttribute("value"));
         Assert.Contains("nodes: { count: 40 }", Text(page), StringComparison.Ordinal);
@@ -188,8 +189,8 @@ public sealed class ScenarioPagesTests : ComponentBench
 
         await TypeAsync(page, Text(page).Replace("r: 1", "r: 3", StringComparison.Ordinal));
         Assert.Equal("3", Field(page, "R").GetAttribute("value"));
-        Field(page, "Ends at").Change("soon");
-        Assert.Contains("'soon' is not", page.Find("#form-problem").TextContent, StringComparison.Ordinal);
+        Field(page, EditorText.Until).Change("soon");
+        Assert.Contains("'soon'", page.Find("#form-problem").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -222,7 +223,7 @@ public sealed class ScenarioPagesTests : ComponentBench
         Assert.Equal("/scenarios/my.my-copy/edit", Address);
         Assert.Equal("my-copy", Library.Saved.Find("my-copy")!.Reading.File!.Name);
 
-        Button(page, "Run it").Click();
+        Button(page, EditorText.Run).Click();
         Assert.StartsWith("/lab/run-", Address, StringComparison.Ordinal);
     }
 
@@ -235,7 +236,7 @@ public sealed class ScenarioPagesTests : ComponentBench
         Button(page, "Save").Click();
         Assert.Contains("already", page.Find("[role=alert].state-note").TextContent, StringComparison.Ordinal);
         Assert.Equal(1ul, Library.Saved.Find("my-scenario")!.Reading.File!.Seed);
-        Button(page, "Replace it").Click();
+        Button(page, EditorText.Replace).Click();
         Assert.Equal(42ul, Library.Saved.Find("my-scenario")!.Reading.File!.Seed);
     }
 
@@ -258,7 +259,7 @@ public sealed class ScenarioPagesTests : ComponentBench
 
         page.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromBinary(Encoding.Latin1.GetBytes("dynamokv: 1\nname: x\nsummary: k\u00E4se\n"), "ansi.yaml"));
 
-        page.WaitForAssertion(() => Assert.Contains("not UTF-8: byte 0xE4 in line 3; save it as UTF-8.", page.Markup, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Matches("Line 3 .*byte 0xE4.*Save .* as UTF-8", page.Markup));
         Assert.Equal(before, Text(page));
     }
 

@@ -18,11 +18,11 @@ public sealed class ScopePagesTests : ComponentBench
         var page = await OpenToolsAsync();
 
         Assert.False(Button(page, ".request", "Get").HasAttribute("disabled"));
-        Assert.Contains("lacks the scope write", WhyGrey(Button(page, ".request", "Put")), StringComparison.Ordinal);
-        Assert.Contains("lacks the scope write", WhyGrey(page.Find(".prompt button")), StringComparison.Ordinal);
-        Assert.Contains("lacks the scope chaos", page.Find(".faults .choice").GetAttribute("title"), StringComparison.Ordinal);
-        Assert.Contains("lacks the scope admin", WhyGrey(page.FindAll(".side-more button")[^1]), StringComparison.Ordinal);
-        Assert.Contains("lacks the scope admin", WhyGrey(page.Find(".transport-speed button")), StringComparison.Ordinal);
+        Assert.Contains("required scope: write", WhyGrey(Button(page, ".request", "Put")), StringComparison.Ordinal);
+        Assert.Contains("required scope: write", WhyGrey(page.Find(".prompt button")), StringComparison.Ordinal);
+        Assert.Contains("required scope: chaos", page.Find(".faults .choice").GetAttribute("title"), StringComparison.Ordinal);
+        Assert.Contains("required scope: admin", WhyGrey(page.FindAll(".side-more button")[^1]), StringComparison.Ordinal);
+        Assert.Contains("required scope: admin", WhyGrey(page.Find(".transport-speed button")), StringComparison.Ordinal);
         Assert.All(page.FindAll(".faults button"), button => Assert.True(button.HasAttribute("disabled")));
     }
 
@@ -54,7 +54,7 @@ public sealed class ScopePagesTests : ComponentBench
         {
             Play(1); // the page waits until the answer is drawn
             var crash = page.FindAll(".prompt button").First(button => button.TextContent.Contains("Crash", StringComparison.Ordinal));
-            Assert.Contains("lacks the scope chaos", WhyGrey(crash), StringComparison.Ordinal);
+            Assert.Contains("required scope: chaos", WhyGrey(crash), StringComparison.Ordinal);
         });
     }
 
@@ -65,8 +65,8 @@ public sealed class ScopePagesTests : ComponentBench
         Page.Services.AddSingleton(ScenarioLibrary.Of(null));
         Page.Services.AddSingleton(LessonLibrary.Standard);
 
-        Assert.Contains("lacks the scope admin", Page.Render<ScenariosPage>().Markup, StringComparison.Ordinal);
-        Assert.Contains("lacks the scope admin", Page.Render<LessonsPage>().Markup, StringComparison.Ordinal);
+        Assert.Contains("required scope: admin", Page.Render<ScenariosPage>().Markup, StringComparison.Ordinal);
+        Assert.Contains("required scope: admin", Page.Render<LessonsPage>().Markup, StringComparison.Ordinal);
     }
 
     private static IElement Button<TPage>(IRenderedComponent<TPage> page, string panel, string word)

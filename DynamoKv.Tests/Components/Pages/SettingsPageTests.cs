@@ -3,10 +3,12 @@ using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Web.Components.Pages;
 using DynamoKv.Web.Components.Settings;
+using DynamoKv.Web.Components.Texts;
 using DynamoKv.Web.Components.Viewing;
 using DynamoKv.Web.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using HelpText = DynamoKv.Web.Components.Texts.HelpText;
 
 namespace DynamoKv.Tests.Components.Pages;
 
@@ -26,8 +28,8 @@ public sealed class SettingsPageTests : ComponentBench
         var page = Render();
 
         Label(page, "Dark").Change(true);
-        Label(page, "Letters act").Change(false);
-        Label(page, "Large type").Change(true);
+        Label(page, SettingsText.LettersOn).Change(false);
+        Label(page, SettingsText.ProjectorOn).Change(true);
         Assert.Equal(new ViewSettings { Theme = ThemeChoice.Dark, HasLetterKeys = false, IsProjector = true }, Settings.Current);
 
         page.Find("header button").Click();
@@ -38,27 +40,27 @@ public sealed class SettingsPageTests : ComponentBench
     public void A_letter_is_changed_by_typing_another_one_and_given_back_by_one_button()
     {
         var page = Render();
-        KeyField(page, "Crash or restart the chosen node").Input("KQ");
+        KeyField(page, HelpText.Crash).Input("KQ");
         Assert.Equal(KeyboardAct.Crash, Settings.Current.Keys.Find("q"));
         Assert.Null(Settings.Current.Keys.Find("k"));
-        Assert.Equal("Q", KeyField(page, "Crash or restart the chosen node").GetAttribute("value"));
-        Assert.Equal("Q is now the key for “Crash or restart the chosen node”.", page.Find(".key-said").TextContent);
-        Assert.Contains("Q crashes, W puts", page.Markup, StringComparison.Ordinal);
+        Assert.Equal("Q", KeyField(page, HelpText.Crash).GetAttribute("value"));
+        Assert.Equal(TextTemplate.Fill(SettingsText.KeyChanged, "Q", HelpText.Crash), page.Find(".key-said").TextContent);
+        Assert.Contains(TextTemplate.Fill(SettingsText.LettersHint, "Q", "W", "T"), page.Markup, StringComparison.Ordinal);
 
         page.Find(".key-choice button").Click();
         Assert.Equal(new ViewSettings(), Settings.Current);
-        Assert.Equal("All keys are the standard ones again.", page.Find(".key-said").TextContent);
+        Assert.Equal(SettingsText.KeysAreStandard, page.Find(".key-said").TextContent);
     }
 
     [Fact]
     public void A_key_that_is_taken_is_not_given_and_a_sentence_says_by_what()
     {
         var page = Render();
-        KeyField(page, "Crash or restart the chosen node").Input("p");
-        Assert.Equal("P is taken, by “Partition: go to the chooser”: choose another key, or change that one first.", page.Find(".key-said").TextContent);
-        KeyField(page, "Crash or restart the chosen node").Input("k ");
-        Assert.Equal("A space is no key to choose: use a letter, a digit or a sign.", page.Find(".key-said").TextContent);
-        KeyField(page, "Crash or restart the chosen node").Input("");
+        KeyField(page, HelpText.Crash).Input("p");
+        Assert.Equal(TextTemplate.Fill(SettingsText.KeyTaken, "P", HelpText.Partition), page.Find(".key-said").TextContent);
+        KeyField(page, HelpText.Crash).Input("k ");
+        Assert.Equal(SettingsText.KeyNone, page.Find(".key-said").TextContent);
+        KeyField(page, HelpText.Crash).Input("");
         Assert.Equal(new ViewSettings(), Settings.Current);
         Assert.Equal(KeyboardTable.All.Count(line => line.IsChangeable), page.FindAll(".key-field").Count);
     }
@@ -70,7 +72,7 @@ public sealed class SettingsPageTests : ComponentBench
 
         Assert.Contains("DynamoKv", page.Markup, StringComparison.OrdinalIgnoreCase);
         Assert.Contains("17", page.FindAll("tr").Single(row => row.TextContent.Contains("MaxCircuits", StringComparison.Ordinal)).TextContent, StringComparison.Ordinal);
-        Assert.Contains("present, never shown", page.Markup, StringComparison.Ordinal);
+        Assert.Contains("set (hidden)", page.Markup, StringComparison.Ordinal);
         Assert.DoesNotContain(Secret, page.Markup, StringComparison.Ordinal);
     }
 
@@ -83,7 +85,7 @@ public sealed class SettingsPageTests : ComponentBench
     }
 
     private static IElement KeyField(IRenderedComponent<SettingsPage> page, string act) =>
-        page.Find($"input[aria-label='Key for: {act}']");
+        page.Find($"input[aria-label='{TextTemplate.Fill(SettingsText.KeyOf, act)}']");
 
     private static IElement Label(IRenderedComponent<SettingsPage> page, string text) =>
         page.FindAll("label").Single(label => label.TextContent.TrimStart().StartsWith(text, StringComparison.Ordinal)).QuerySelector("input")!;

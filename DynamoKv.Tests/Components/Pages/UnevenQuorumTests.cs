@@ -2,6 +2,7 @@
 using Bunit;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.Components.Pages;
+using DynamoKv.Web.Components.Texts;
 
 namespace DynamoKv.Tests.Components.Pages;
 
@@ -14,7 +15,7 @@ public sealed class UnevenQuorumTests() : LivePageBench(quorum: new Quorum(2, 1,
         Bench.Network.Cut(LiveBench.N2);
         Bench.Network.Cut(LiveBench.N3);
 
-        page.WaitForAssertion(() => Assert.EndsWith("that is too few for W = 2, whatever the key.", page.Find(".cluster-health").TextContent, StringComparison.Ordinal));
-        page.WaitForAssertion(() => Assert.Contains("for no key", page.Find("[data-figure='Quorum']").TextContent, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Matches("No key .* for W = 2[.]$", page.Find(".cluster-health").TextContent));
+        page.WaitForAssertion(() => Assert.Equal(FigureText.ForNone, page.Find("[data-figure='Quorum'] .figure").TextContent));
     }
 }
