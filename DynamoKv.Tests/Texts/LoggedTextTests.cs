@@ -3,6 +3,7 @@ using DynamoKv.Tests.Simulation;
 
 namespace DynamoKv.Tests.Texts;
 
+/// <summary>Checks the display wording of text that is frozen inside log entries.</summary>
 public sealed class LoggedTextTests
 {
     // Logged texts that are already standard English.

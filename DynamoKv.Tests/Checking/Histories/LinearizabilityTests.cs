@@ -90,7 +90,7 @@ public sealed class LinearizabilityTests
         var verdict = new LinearizableRegister { MaxSteps = 1 }.Check(history);
 
         Assert.Equal(VerdictOutcome.Unknown, verdict.Outcome);
-        Assert.Contains("after 1 steps", verdict.Sentence, StringComparison.Ordinal);
+        Assert.Contains("after 1 step ", verdict.Sentence, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -36,7 +36,7 @@ public sealed class LinearizableRegister : HistoryChecker
             if (search.IsOutOfBudget)
             {
                 judged.Doubt ??= Phrase.Text(
-                    $"The linearizability search on '{key.Key}' stopped after {most:N0} steps because too many operations overlap.");
+                    $"The linearizability search on '{key.Key}' stopped after {Phrase.Count(most, "step", "steps")} because too many operations overlap.");
             }
         }
 

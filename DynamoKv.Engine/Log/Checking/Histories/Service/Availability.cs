@@ -59,7 +59,7 @@ public sealed class Availability : HistoryChecker
     }
 
     private protected override Explanation Explain(History history, Finding finding) =>
-        new($"{Sentence(history)}, below the required {Phrase.Share(MinShare)}. The first unsuccessful operation was {Phrase.Of(finding.Culprit)} "
+        new($"{Sentence(history)}, below the required {Phrase.Share(MinShare)}. First unsuccessful operation: {Phrase.Of(finding.Culprit)} "
             + $"on '{finding.Culprit.Key}', requested {Phrase.At(finding.Culprit.IntendedAt)}{Phrase.Lines(finding.Culprit)}.", [finding.Culprit]);
 
     private string Sentence(History history)
