@@ -32,7 +32,7 @@ public sealed class HealthSentenceTests
         var picture = ClusterSnapshot.Before([A, B]);
         picture = picture with { Nodes = picture.Nodes.SetItem(A, Up).SetItem(B, Up with { Id = B, Suspects = [A] }) };
 
-        Assert.Equal("a is up (0 keys). It is suspected by b.", HealthSentence.Of(bench.Main, picture, A, null, Instant.Zero));
+        Assert.Equal("a is up (0 keys). It is suspected by b of being down.", HealthSentence.Of(bench.Main, picture, A, null, Instant.Zero));
     }
 
     [Fact]

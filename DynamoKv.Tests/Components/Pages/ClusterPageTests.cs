@@ -51,7 +51,7 @@ public sealed class ClusterPageTests : LivePageBench
         Assert.Equal(FigureText.Yes, Figure("Quorum"));
         Assert.Equal("1", Figure("Keys"));
         Assert.EndsWith(" MB", Figure("Memory"), StringComparison.Ordinal);
-        Assert.EndsWith("highest of 3 nodes", page.Find("[data-figure='Memory'] .figure-more").TextContent, StringComparison.Ordinal);
+        Assert.EndsWith("highest usage among 3 nodes", page.Find("[data-figure='Memory'] .figure-more").TextContent, StringComparison.Ordinal);
         page.WaitForAssertion(() => Assert.EndsWith("%", Figure(FigureText.Processor), StringComparison.Ordinal), TimeSpan.FromSeconds(5));
         page.WaitForAssertion(() => Assert.All(Rows(page), row => Assert.EndsWith(" MB", row.QuerySelector("[data-label=Memory]")!.TextContent, StringComparison.Ordinal)));
         page.WaitForAssertion(() => Assert.Equal("2 of 2", Figure("Heartbeats")));

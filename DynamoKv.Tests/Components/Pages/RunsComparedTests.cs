@@ -140,7 +140,7 @@ public sealed class RunsComparedTests : ComponentBench
 
         var page = Open($"/compare?a={longer.Name}&b={shorter.Name}");
 
-        Assert.Contains($"as far as {shorter.Name} ", page.Find(".until").TextContent, StringComparison.Ordinal);
+        Assert.Contains($"the latest time that run {shorter.Name} ", page.Find(".until").TextContent, StringComparison.Ordinal);
         var lines = page.FindAll(".flow-side h3 .quiet").Select(head => long.Parse(head.TextContent.Split(',')[0].Split(' ')[^1], System.Globalization.CultureInfo.InvariantCulture));
         Assert.All(lines.Zip([longer, shorter]), side => Assert.True(side.First >= Read(side.Second).History.Rows.Where(row => row.EndLine > 0).Min(row => row.EndLine)));
     }

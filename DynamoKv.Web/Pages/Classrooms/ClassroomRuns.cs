@@ -164,7 +164,7 @@ public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits lim
             {
                 var runs = string.Join(", ", OpenOf(owner).Select(session => session.Name));
                 throw new RunLimitException(owner == Teacher
-                    ? $"You have reached the limit of {most} runs in this class ({runs}). Continue one of them, or select a topic again."
+                    ? $"You have reached the limit of {most} runs in this class ({runs}). Continue one of them, or select a topic on the class page to start over."
                     : $"You have reached the limit of {most} runs in this class ({runs}). Continue one of them, or go back to the class and start exploring again.");
             }
 

@@ -64,7 +64,7 @@ public static class HealthSentence
         AddSilent(troubles, node.Suspects, said?.Membership.Members ?? [], unanswered);
         if (deaf.Length > 0)
         {
-            troubles.Add($"is suspected by {Names(deaf)}");
+            troubles.Add($"is suspected by {Names(deaf)} of being down");
         }
 
         if (node.HintCount > 0)

@@ -127,7 +127,7 @@ public interface IRunRegistry
     /// <summary>Ends a run of one's own; it stays in the archive.</summary>
     /// <exception cref="ArgumentException">When it is not one's own, or there is none.</exception>
     /// <exception cref="RunReservedException">When only somebody else may end it.</exception>
-    void Close(string name) => throw new ArgumentException("This server does not support personal runs.");
+    void Close(string name) => throw new ArgumentException("This server does not support opening or closing additional runs.");
     /// <summary>Deletes a run from the archive; false: there is none. One that is open stays open.</summary>
     /// <exception cref="RunReservedException">When it is open, and only somebody else may end it.</exception>
     bool DeleteStored(long stored) => false;

@@ -24,8 +24,8 @@ public sealed partial class RunRegistry
         if (!_stores.IsFirst)
         {
             return FreshMain(
-                "Another server is using this data folder, so this server started a temporary cluster that is lost when it stops. "
-                + "To keep the cluster, use --data to specify a different folder.");
+                "Another server is using this data folder, so this server started a temporary cluster whose data is lost when this server stops. "
+                + "To run a persistent cluster, use --data to specify a different folder.");
         }
 
         if (_storedRuns?.All.Where(run => run.Name == MainName).MaxBy(run => run.Id) is not { } stored)

@@ -101,7 +101,7 @@ public sealed partial class RunRegistry
         throw new RunRecordedException(stored.Engine == StoredRuns.Engine
             ? "The replay differs from the original run because the engine or this server's limits have changed. "
                 + "The run is available as a read-only recording."
-            : $"This run was created by engine version {stored.Engine} and replays differently on this server's version, {StoredRuns.Engine}. "
+            : $"This run was created by engine version {stored.Engine} and produces different events when replayed on this server's engine version, {StoredRuns.Engine}. "
                 + "The run is available as a read-only recording.");
     }
 

@@ -41,7 +41,7 @@ public sealed partial class SimulationSession : IRunControls
         if (!(virtualSecondsPerSecond is >= SimulationOptions.MinSpeed and <= SimulationOptions.MaxSpeed))
         {
             throw new ArgumentException(
-                $"The speed must be between {SimulationOptions.MinSpeed} and {SimulationOptions.MaxSpeed:F0} simulated seconds per second.");
+                $"The speed must be between {SimulationOptions.MinSpeed} and {SimulationOptions.MaxSpeed:F0} simulated seconds per second of real time.");
         }
 
         Change(() => _pacer.Speed = virtualSecondsPerSecond);
@@ -52,7 +52,7 @@ public sealed partial class SimulationSession : IRunControls
     {
         _isPaused = true;
         FailAll(new RunPausedException(
-            $"The run was paused before the response arrived, so the outcome is unknown. Resume the run with POST /api/v1/runs/{Name}/control {{\"action\": \"play\"}} and read the key."));
+            $"The run was paused before the response arrived, so the outcome is unknown. Resume the run with POST /api/v1/runs/{Name}/control {{\"action\": \"play\"}} and read the key to check the result."));
     });
 
     /// <inheritdoc/>
