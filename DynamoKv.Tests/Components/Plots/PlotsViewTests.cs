@@ -99,7 +99,8 @@ public sealed class PlotsViewTests : ViewBench
         PlotBucket[] buckets = [new(
             AtSecond(0), AtSecond(2), [at, at, at with { State = Engine.Projections.OperationState.Unknown }])];
         Assert.Equal(
-            "3 requests in 2 s: 2 succeeded, 1 unknown.", new PlotSeries(buckets, [], [], [], FreshFrom: null).Lead());
+            "3 requests in 2 s: 2 succeeded, 1 with an unknown outcome.",
+            new PlotSeries(buckets, [], [], [], FreshFrom: null).Lead());
         Assert.Equal(
             "2 requests in 2 s: 2 succeeded. Stale reads: 1 of 2.",
             new PlotSeries([new(AtSecond(0), AtSecond(2), [at with { IsStale = true }, at with { IsStale = false }])], [], [], [], FreshFrom: null).Lead());
