@@ -13,9 +13,9 @@ internal static partial class ApiDescription
 {
     private const string About =
         "A Dynamo-style key-value cluster. On a real node, routes under /api/v1 apply to the node's cluster. In the "
-        + "simulator, they apply to the shared run 'main', and the same routes under /api/v1/runs/{run} apply to "
-        + "other runs. Timestamps are in Unix seconds, except that times within a simulated run (of siblings, events "
-        + "and nodes) are in simulated seconds since the run started. Errors are returned as RFC 9457 problem "
+        + "simulator, they apply to the shared run 'main'. To address another run, use the same routes under "
+        + "/api/v1/runs/{run}. Timestamps are in Unix seconds, except that times within a simulated run (of siblings, "
+        + "events and nodes) are in simulated seconds since the run started. Errors are returned as RFC 9457 problem "
         + "details, with a message in the \"error\" field. Limits: 1 MiB per value, 1,024 bytes per key, 4 MiB per "
         + "request body, 16 levels of JSON nesting, 4 KiB per request line, 16 KiB of headers, 1,000 connections and "
         + "100 WebSocket clients. The WebSocket at /ws streams the state and operations of the run 'main'.";
@@ -226,7 +226,7 @@ internal static partial class ApiDescription
         "format" => "The export format: log, scenario, shiviz or html.",
         "number" => "The experiment ID returned by POST /api/v1/experiments.",
         "id" => "The fault ID.",
-        "kind" => "The export format: csv or json. Sweeps also support runs, means and verdicts.",
+        "kind" => "The export format: csv or json. A sweep also supports the formats 'runs', 'means' and 'verdicts'.",
         "target_node" => "The node to compare with.",
         _ => "The run name: 'main', or a name returned by POST /api/v1/runs.",
     };

@@ -57,7 +57,7 @@ public static class ApiEndpoints
         main.MapApi("GET", "/resources", RiakServerRoutes.List)
             .Describe<Dictionary<string, string>>(
                 "List API resources",
-                "Returns a description of the server and the resource paths that Riak clients look for. All "
+                "Returns a description of the server, along with the resource paths that Riak clients expect. All "
                 + "values are strings. GET / returns the same response to clients that accept only JSON.", 400);
         var one = main.MapGroup("/runs/{run}");
         MapRun(one);

@@ -11,9 +11,9 @@ internal static class BackupRoutes
         .DescribeLines<BackupHeader>(
             "Back up this node",
             "Streams the node's stored data, including versions and tombstones. The first line is a header with a "
-            + "timestamp, each following line is a row with a checksum, and the last line contains the row count "
-            + "and a digest. Hints are not included, because their target nodes can get the data from other "
-            + "replicas.", 400, 409, 503)
+            + "timestamp, each following line contains one stored row and its checksum, and the last line contains "
+            + "the row count and a digest. Hints are not included, because their target nodes can get the data from "
+            + "other replicas.", 400, 409, 503)
         .WithMetadata(NeedsNoPicture.Instance)
         .Requires(AccessScope.Admin);
 

@@ -12,9 +12,10 @@ internal static class BatchRoutes
                 + "\"ttl_seconds\", \"if_match\" and \"if_none_match\". The server streams one response line per "
                 + "operation, in request order, each with its own status. An invalid line does not affect the others. "
                 + "A get requires the read scope, and a put or delete requires the write scope. A line that the "
-                + "access token does not permit gets status 403. Concurrent batches on the same real node take turns. "
-                + "Up to 1,024 operations are in flight at a time, and operations on the same key run in order. A "
-                + "line can be up to 4 MiB long, and a batch can have any number of lines.",
+                + "access token does not permit gets status 403. If several batches are sent to the same real node at "
+                + "once, the node alternates between them. Up to 1,024 operations are in flight at a time, and "
+                + "operations on the same key run in order. A line can be up to 4 MiB long, and a batch can have any "
+                + "number of lines.",
                 400, 404, 415)
             .WithMetadata(NeedsNoPicture.Instance, new AcceptedBody(
                 true, ExportRoutes.ContentType, ("op", QueryKind.Text), ("key", QueryKind.Text), ("value", QueryKind.Text), ("context", QueryKind.Text),

@@ -10,10 +10,10 @@ internal sealed record BatchOrder(
 
 /// <summary>The result of one operation in a batch.</summary>
 [Description(
-    "Results are in request order. status is the HTTP status that the operation would return as a single request. "
-    + "Fields that do not apply are omitted. A get that finds one value returns value, encoding, content_type, "
-    + "content_encoding and etag. A get that finds several (status 300) returns siblings. A failed operation returns "
-    + "error.")]
+    "Results are in request order. The status field is the HTTP status that the operation would return as a single "
+    + "request. Fields that do not apply are omitted. A get that finds one value returns value, encoding, "
+    + "content_type, content_encoding and etag. A get that finds several (status 300) returns siblings. A failed "
+    + "operation returns error.")]
 internal sealed record BatchAnswer(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Op,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Key,

@@ -16,8 +16,8 @@ internal static class ClockRoutes
     {
         routes.MapApi("GET", "/vector-clock", ClockAsync, Parameters.ViewedBy)
             .Describe<ClockAnswer>("Get a node's vector clock",
-                "Returns the node's merged vector clock, its most recent events, and its keys that have siblings. On "
-                + "a real node, only the first 10,000 rows are examined.", 400, 404);
+                "Returns a vector clock that merges the clocks of all keys on the node, the node's most recent "
+                + "events, and the keys that have siblings. On a real node, only the first 10,000 keys are examined.", 400, 404);
         routes.MapApi("GET", "/vector-clock/compare/{target_node}", CompareAsync, Parameters.ViewedBy).Describe<ClockComparisonAnswer>(
             "Compare the vector clocks of two nodes",
             "Compares the source node with the target node. The source is the node specified by 'via', or by "
@@ -36,7 +36,7 @@ internal static class ClockRoutes
             rows.Count < MaxRows
                 ? $"Node {viewer} stores {rows.Count} {(rows.Count == 1 ? "key" : "keys")}, including "
                     + $"{conflicts.Count} with siblings."
-                : $"The first {MaxRows:N0} keys on node {viewer} include {conflicts.Count} with siblings."));
+                : $"Examined the first {MaxRows:N0} keys on node {viewer} and found {conflicts.Count} with siblings."));
     }
 
     private static List<EventInfo> OwnEvents(ApiCall call, NodeId node)

@@ -19,11 +19,13 @@ internal static class ClusterRoutes
             .Describe<StatusAnswer>("Get node status",
                 "Returns the node's state, storage statistics and replication status.", 400, 404);
         routes.MapApi("GET", "/ring", call => JsonAnswer.Of(Ring(call)))
-            .Describe<RingAnswer>("Get the ring", "Returns all nodes, and all virtual nodes sorted by hash.", 400, 404);
+            .Describe<RingAnswer>("Get the ring",
+                "Returns the nodes in the cluster and their virtual nodes, which are sorted by ring position.", 400, 404);
         routes.MapApi("GET", "/storage", StorageAsync, Parameters.ViewedBy)
             .Describe<StorageAnswer>("Get node storage statistics",
-                "Returns the node's storage statistics and its first 1,000 live keys. If the node has more keys than "
-                + "that, key_count includes expired values until they are reaped.", 400, 404);
+                "Returns the node's storage statistics and its first 1,000 live keys. On a node with more than "
+                + "1,000 keys, key_count can be too high, because it also counts expired values that have not been "
+                + "reaped yet.", 400, 404);
         routes.MapApi("GET", "/cluster", call => JsonAnswer.Of(Cluster(call)), Parameters.ViewedBy)
             .Describe<ClusterAnswer>("Get cluster state",
                 "Returns the ring, the nodes, the members that are joining or leaving, and the transfers in progress.", 400, 404);

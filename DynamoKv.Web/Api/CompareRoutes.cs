@@ -15,8 +15,9 @@ internal static class CompareRoutes
     public static void Map(IEndpointRouteBuilder routes) => routes.MapApi("GET", "/compare", CompareAsync, First, Second)
         .Describe<RunComparisonAnswer>(
             "Compare two runs",
-            "Returns the first event at which the two logs differ, and the metrics and verdicts of both runs so far. "
-            + "A stored run must be opened before it can be compared.",
+            "Returns the first event at which the event logs of the two runs differ, and the metrics and verdicts "
+            + "of both runs so far. To compare a run that is stored in the archive, first open it with POST "
+            + "/api/v1/runs/{run}/control.",
             400, 404, 409)
         .WithMetadata(NeedsNoPicture.Instance);
 

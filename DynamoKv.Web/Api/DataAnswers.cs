@@ -33,7 +33,7 @@ internal static class DataAnswers
     public static IResult Delete(ApiCall call, ClientResponse response) => response is ClientResponse.Deleted deleted
         ? WithContext(call, deleted.Context.Encode(), JsonAnswer.Of(new DeleteAnswer(
             call.Key.Text,
-            "The key was deleted. A tombstone supersedes the versions included in the context.",
+            "The key was deleted. The versions identified by the context were replaced with a tombstone.",
             deleted.Context.Encode(), deleted.Dot.ToString(),
             Responsible(call), deleted.Coordinator.Value, Asked(deleted), Shapes.Write(call.Key, deleted.Replicas, true), Shapes.Clock(deleted.Versions.Context),
             call.Session.LastEvent, call.Now)))
@@ -123,7 +123,7 @@ internal static class DataAnswers
     {
         if (replicas.Asked.Length < replicas.Required && !replicas.Asked.IsEmpty)
         {
-            return $"The quorum is {replicas.Required}, but only {string.Join(", ", replicas.Asked)} can store the key. "
+            return $"The quorum requires {replicas.Required} nodes, but only {string.Join(", ", replicas.Asked)} can store the key. "
                 + "Start more nodes, or use a smaller r or w.";
         }
 

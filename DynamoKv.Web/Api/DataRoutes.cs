@@ -36,9 +36,10 @@ internal static class DataRoutes
         routes.MapApi("GET", Pattern, GetAsync, Parameters.R, Parameters.PrimariesRead, Parameters.Timeout, Parameters.Raw, Parameters.Via)
             .Describe<GetAnswer>("Read a value",
                 "Returns the value and its context. If the key has concurrent versions, returns 300 with all "
-                + "siblings. A 404 response has a context in the X-Dynamo-Context header, and also in the body if the "
-                + "key has a tombstone. With raw=true, returns the raw bytes of the value with its stored content "
-                + "type. Returns 304 with no body if If-None-Match matches the stored version.",
+                + "siblings. A 404 response also returns a context, in the X-Dynamo-Context header. If the key has a "
+                + "tombstone, the body contains the context as well. With raw=true, returns the raw bytes of the "
+                + "value with its stored content type. Returns 304 with no body if If-None-Match matches the stored "
+                + "version.",
                 400, 404, 409, 412, 503, 504)
             .Answers<GetAnswer>(StatusCodes.Status300MultipleChoices, "application/json")
             .Produces(StatusCodes.Status304NotModified)
@@ -50,9 +51,10 @@ internal static class DataRoutes
             .WithMetadata(NeedsNoPicture.Instance, TakesConditions.Instance);
         routes.MapApi("DELETE", Pattern, DeleteAsync, Parameters.W, Parameters.PrimariesWrite, Parameters.Sloppy, Parameters.Timeout, Parameters.Via)
             .Describe<DeleteAnswer>("Delete a value",
-                "Deletes the versions included in the context, which you send in the X-Dynamo-Context header. Without "
-                + "a context, the server reads the key first and deletes exactly the versions that it finds. With "
-                + "If-Match, the delete succeeds only if the ETag matches the stored version.", 400, 404, 409, 412, 415, 503, 504)
+                "Deletes the versions returned by an earlier read. Send the context from that read in the "
+                + "X-Dynamo-Context header. Without a context, the server reads the key first and deletes exactly the "
+                + "versions that it finds. With If-Match, the delete succeeds only if the ETag matches the stored "
+                + "version.", 400, 404, 409, 412, 415, 503, 504)
             .WithMetadata(NeedsNoPicture.Instance, TakesConditions.Instance).Requires(AccessScope.Write);
     }
 

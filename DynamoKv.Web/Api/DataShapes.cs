@@ -6,9 +6,9 @@ namespace DynamoKv.Web.Api;
 
 /// <summary>The nodes that took part in a write, and whether the write quorum was reached.</summary>
 [Description(
-    "silent_nodes lists the nodes that had not responded when the write completed. They may still have stored it. "
-    + "hinted lists the fallback nodes that stored the write for an unresponsive primary replica. They count toward "
-    + "the quorum.")]
+    "silent_nodes lists the nodes that had not responded when the write completed. Those nodes may still have "
+    + "stored the write. The hinted field lists the fallback nodes that stored the write for an unresponsive primary "
+    + "replica. Fallback nodes count toward the quorum.")]
 internal sealed record WriteResult(
     string Key, IReadOnlyList<string> SuccessfulNodes, IReadOnlyList<string> FailedNodes, IReadOnlyList<string> SilentNodes,
     IReadOnlyList<HintInfo> Hinted, int ReplicationLevel, bool QuorumAchieved, int Required);
@@ -21,10 +21,10 @@ internal sealed record ReadResult(int NodesResponded, int Required, bool QuorumA
 
 /// <summary>One version of a value.</summary>
 [Description(
-    "timestamp comes from the clock of the write's coordinator. In a simulation, it is in simulated seconds since the "
-    + "run started. value is base64-encoded if it is not valid UTF-8. expires_at uses the same clock and is present "
-    + "only if the value has a time to live. content_encoding is present only if a Riak client stored the value with "
-    + "an encoding such as gzip. The value is then returned exactly as that client sent it.")]
+    "timestamp comes from the clock of the write's coordinator. In a simulation, it is in simulated seconds since "
+    + "the run started. expires_at uses the same clock and is present only if the value has a time to live. The value "
+    + "is base64-encoded if it is not valid UTF-8. content_encoding is present only if a Riak client stored the "
+    + "value with an encoding such as gzip. The value is then returned exactly as that client sent it.")]
 internal sealed record SiblingInfo(
     string Value, string Encoding, string ContentType, IReadOnlyDictionary<string, long> VectorClock, string Dot, double Timestamp, bool Deleted)
 {

@@ -15,10 +15,11 @@ internal static class EventRoutes
         routes.MapApi("GET", "/events", EventsAsync, Parameters.EventKey, Parameters.Limit, Parameters.Cursor, Parameters.ViewedBy)
             .Describe<EventsAnswer>(
                 "List recent events",
-                "Returns the most recent events in chronological order. Use next_cursor to fetch older events. A real "
-                + "cluster retains only recent events, and its members report all their activity only while a client "
-                + "is watching. Members always retain the latest writes and errors for each key, and the first page "
-                + "includes these if you specify 'key'.", 400, 404);
+                "Returns the most recent events in chronological order. Use next_cursor to fetch older events. On a "
+                + "real cluster, the list can be incomplete, because only recent events are retained and members "
+                + "report all their events only while a client is watching the cluster. However, members always "
+                + "retain the latest writes and errors for each key. Specify 'key' to include those events on the "
+                + "first page.", 400, 404);
 
     private static async Task<IResult> EventsAsync(ApiCall call)
     {

@@ -15,16 +15,17 @@ internal static class ExperimentRoutes
         routes.MapApi("GET", "/experiments", List)
             .Describe<ExperimentsAnswer>("List experiments",
                 "Returns all experiments, newest first. The 'published' field lists the published results that you "
-                + "can reproduce by name. Returns 409 on a real cluster.", 400, 409)
+                + "can reproduce by name. Experiments require the simulator, so a real cluster returns 409.", 400, 409)
             .WithMetadata(NeedsNoPicture.Instance);
         routes.MapApi("POST", "/experiments", StartAsync)
             .DescribeCreated<ExperimentCreatedAnswer>(
                 "Start an experiment",
                 "To reproduce a published result, send {\"name\": \"figure-3\", \"size\": \"quick\"}. The size is "
                 + "quick or full. To run a scenario's sweep and repeats, send the scenario as application/json or "
-                + "application/yaml, or send {\"scenario\": \"scenario text\", \"seed\": n}. Every cell uses the same "
-                + "seeds. The experiment is queued and runs in the background. Returns 201 on success, 400 with "
-                + "'problems' if the scenario is invalid, 503 if the queue is full, and 409 on a real cluster.",
+                + "application/yaml, or send {\"scenario\": \"scenario text\", \"seed\": n}. Every cell (combination "
+                + "of parameter values) in the sweep uses the same seeds. The experiment is queued and runs in the "
+                + "background. Returns 201 on success, 400 with 'problems' if the scenario is invalid, 503 if the "
+                + "queue is full, and 409 on a real cluster.",
                 400, 409, 413, 415, 503)
             .WithMetadata(NeedsNoPicture.Instance, AcceptedBody.Required(("name", QueryKind.Text), ("size", QueryKind.Text), ("scenario", QueryKind.Text), ("seed", QueryKind.Number)));
         routes.MapApi("GET", "/experiments/{number}", call => JsonAnswer.Of(Shape(Desk(call), Stored(call))))
@@ -44,9 +45,10 @@ internal static class ExperimentRoutes
         routes.MapApi("GET", "/experiments/{number}/export/{kind}", Export)
             .Describe<ReportDocument>(
                 "Export experiment results",
-                "The csv format has one row per metric, and the json format is the same as the result route's "
-                + "response. For a sweep, the csv file contains two tables. Sweep tables are also available "
-                + "separately: runs (one row per run), means (one row per cell) and verdicts (the assertion results).",
+                "The csv format has one row per metric, and the json format is the same as the response from GET "
+                + "/api/v1/experiments/{number}/result. For a sweep, the csv file contains two tables. Sweep tables "
+                + "are also available separately: runs (one row per run), means (one row per cell) and verdicts (the "
+                + "assertion results).",
                 400, 404, 409)
             .WithMetadata(NeedsNoPicture.Instance, new OtherTypes("text/csv"));
         routes.MapApi("DELETE", "/experiments/{number}", Delete)

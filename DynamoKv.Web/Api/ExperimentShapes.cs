@@ -4,7 +4,7 @@ using System.ComponentModel;
 namespace DynamoKv.Web.Api;
 
 /// <summary>One of the two runs being compared.</summary>
-[Description("through is the number of the last event included in the metrics.")]
+[Description("The 'through' field is the number of the last event included in the run's metrics.")]
 internal sealed record ComparedRunInfo(string Run, string Title, ulong? Seed, string Url, long EventCount, long Through);
 
 /// <summary>A metric's value in each of two runs. The value is null for a run that does not have the metric.</summary>
@@ -26,10 +26,11 @@ internal sealed record ClientDifferenceInfo(string? Client, ToldOperation First,
 /// <summary>The result of comparing two runs.</summary>
 [Description(
     "part_at is the number of the first event at which the logs differ. It is null if the logs are identical up to "
-    + "the end of the shorter log, or up to the comparison limit (see cut). first_line and second_line contain that "
-    + "event from each run, in the format of GET /api/v1/runs/{run}/log. If one log is longer, its field contains the "
-    + "first extra event. clients is the first operation in which the same client sent a different request or "
-    + "received a different response, or null if there is none.")]
+    + "the end of the shorter log, or up to the maximum number of events that can be compared (in which case 'cut' is "
+    + "true). first_line and second_line contain that event from each run, in the format of GET "
+    + "/api/v1/runs/{run}/log. If the logs differ only in length, the field for the longer log contains "
+    + "the first extra event. The 'clients' field describes the first operation in which the same client sent a "
+    + "different request or received a different response, or is null if there is none.")]
 internal sealed record RunComparisonAnswer(
     ComparedRunInfo First, ComparedRunInfo Second, long? PartAt, long SharedEvents, bool Cut, string? FirstLine, string? SecondLine, ClientDifferenceInfo? Clients,
     IReadOnlyList<FigurePairInfo> Figures, IReadOnlyList<VerdictPairInfo> Verdicts);

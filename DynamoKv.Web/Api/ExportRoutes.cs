@@ -36,10 +36,11 @@ internal static class ExportRoutes
         routes.MapApi("POST", "/import", call => new ImportStream(call), Parameters.Overwrite)
             .DescribeLines<ImportSummary>(
                 "Import data",
-                "Imports lines in the export format. By default, every line is written, even over newer values and "
-                + "deletes, and 'replaced' counts those cases. With overwrite=false, a line is skipped if the cluster "
-                + "already has its value, or if the key was written or deleted later. An invalid line does not affect "
-                + "the others. The response has one line per error, followed by a summary line.", 400, 404, 409, 415, 503)
+                "Imports lines in the export format. By default, every line is written, even if the key has been "
+                + "updated or deleted since the export. The 'replaced' field of the summary counts those keys. With "
+                + "overwrite=false, a line is skipped if the cluster already has its value, or if the key was updated "
+                + "or deleted after the exported value was written. An invalid line does not affect the others. The "
+                + "response has one line per error, followed by a summary line.", 400, 404, 409, 415, 503)
             .WithMetadata(NeedsNoPicture.Instance, new OtherShapes(typeof(ImportProblem)), new AcceptedBody(
                 true, ContentType, ("key", QueryKind.Text), ("value", QueryKind.Text), ("siblings", QueryKind.Text),
                 ("context", QueryKind.Text), ("exported_at", QueryKind.Decimal)))

@@ -7,10 +7,10 @@ namespace DynamoKv.Web.Api;
 
 /// <summary>One line of an export or import: a key and its live versions.</summary>
 [Description(
-    "siblings lists the live versions, of which there are several if they are concurrent. An import requires only "
-    + "value for each version, plus encoding and content_type if the value is not UTF-8 text. expires_at is the "
-    + "expiration time of a value that has a time to live. An import uses context, exported_at and dot to detect "
-    + "writes and deletes made since the export.")]
+    "The siblings field lists the key's live versions. There is more than one if the key has concurrent versions. "
+    + "For each version, an import requires only the 'value' field, plus encoding and content_type if the value is "
+    + "not UTF-8 text. expires_at is the expiration time of a value that has a time to live. An import uses context, "
+    + "exported_at and dot to detect writes and deletes made since the export.")]
 internal sealed record ExportedKey(string Key, IReadOnlyList<ExportedValue> Siblings)
 {
     /// <summary>The causal context of the key's versions. Omitted if it exceeds the size limit for a context.</summary>
@@ -41,7 +41,7 @@ internal sealed record ExportedValue(string Value, string Encoding, string Conte
 }
 
 /// <summary>The last line of an incomplete export.</summary>
-[Description("Sent if a member stops responding during the export. The server then aborts the connection.")]
+[Description("This line is sent if a member stops responding during the export. The server then aborts the connection.")]
 internal sealed record ExportBreak(string Error)
 {
     /// <summary>Reads such a line; null: it is another, or cut off.</summary>
@@ -56,9 +56,9 @@ internal sealed record ImportProblem(long Line, string? Key, int Status, string 
 
 /// <summary>The summary line at the end of an import response.</summary>
 [Description(
-    "expired is the number of lines that were skipped because all their versions had expired. errors_left_out is the "
-    + "number of errors beyond the first 1,000, which are counted in failed but not listed. skipped counts the lines "
-    + "that were not written because of overwrite=false.")]
+    "The 'expired' field is the number of lines that were skipped because all their versions had expired. "
+    + "errors_left_out is the number of errors beyond the first 1,000, which are counted in 'failed' but not listed. "
+    + "The 'skipped' field counts the lines that were not written because of overwrite=false.")]
 internal sealed record ImportSummary(bool Done, long Lines, long Imported, long Expired, long Failed, long ErrorsLeftOut, double Timestamp)
 {
     /// <summary>Counts of lines that overwrote newer or possibly newer data. Omitted with overwrite=false.</summary>
@@ -74,19 +74,23 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [Description(
-        "The number of imported keys that the cluster had no record of, when the export is undated or older than the "
-        + "tombstone grace period. Any of these keys that were deleted since the export have been restored.")]
+        "The number of imported keys that may have been deleted since the export. If an export has no timestamp or "
+        + "is older than the tombstone grace period, the cluster may no longer have a record of those deletes, so "
+        + "every imported key that it has no record of is counted.")]
     public long? MaybeDeleted { get; init; }
 }
 
 /// <summary>Counts of imported lines that overwrote data that was not in the export.</summary>
 [Description(
-    "newer counts keys that were written or deleted after the export. unknown counts lines whose order cannot be "
-    + "determined, because they have no context or a context from another cluster.")]
+    "The 'newer' field counts keys that were written or deleted after the export. The 'unknown' field counts lines "
+    + "that may be either older or newer than the stored data, because they have no context or a context from another "
+    + "cluster.")]
 internal sealed record ImportReplacements(long Newer, long Unknown);
 
 /// <summary>Counts of lines that were not written, by reason.</summary>
 [Description(
-    "same: the cluster already has these values. newer: the cluster has a newer value. deleted: the key was deleted "
-    + "later. unknown: the key exists, and the line does not specify when its value was written.")]
+    "Each field counts the lines skipped for one reason. 'same' means that the cluster already has the values. "
+    + "'newer' means that the cluster has a newer value. 'deleted' means that the key was deleted after the exported "
+    + "value was written. 'unknown' means that the key exists, and the line does not specify when its value was "
+    + "written.")]
 internal sealed record ImportSkips(long Same, long Newer, long Deleted, long Unknown);

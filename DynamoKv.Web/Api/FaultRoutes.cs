@@ -19,14 +19,14 @@ internal static class FaultRoutes
             + "docs/scenario-language.md). Examples: {\"for\": \"10s\", \"crash\": {\"node\": \"primary(cart)\"}}, "
             + "{\"partition\": {\"shape\": \"halves\"}}, {\"disk\": {\"node\": \"random(1)\", \"bitflip\": {\"keys\": "
             + "3}}}, {\"join\": {\"node\": \"F\"}}. The fault starts immediately unless you specify 'at', 'on' or "
-            + "'every'. It lasts until it is healed unless you specify 'for'. expires_at is in simulated seconds. An "
-            + "invalid fault returns 400 with 'problems'. A real node accepts these faults: {\"partition\": "
-            + "{\"groups\": [[\"a\"], [\"b\", \"c\"]]}}, {\"cut\": {\"from\": \"a\", \"to\": [\"b\"]}}, {\"link\": "
-            + "{\"from\": \"a\", \"to\": \"b\", \"delay\": \"300ms\", \"loss\": \"5%\", \"duplicate\": 0.02}}, "
-            + "{\"clock\": {\"node\": \"a\", \"offset\": \"-5s\", \"drift_ppm\": 200}}, {\"disk\": {\"node\": \"a\", "
-            + "\"full\": true}} and {\"disk\": {\"node\": \"a\", \"slow\": \"50ms\"}}. The fields 'id' and 'for' are "
-            + "optional. A real node applies the fault only to itself, and the fault expires after the duration in "
-            + "'for' (default: 60s, maximum: 10m).",
+            + "'every'. It lasts until it is healed unless you specify 'for'. expires_at is in simulated seconds. If "
+            + "the fault is invalid, the response is 400, and its 'problems' field lists the errors. A real node "
+            + "accepts these faults: {\"partition\": {\"groups\": [[\"a\"], [\"b\", \"c\"]]}}, {\"cut\": {\"from\": "
+            + "\"a\", \"to\": [\"b\"]}}, {\"link\": {\"from\": \"a\", \"to\": \"b\", \"delay\": \"300ms\", \"loss\": "
+            + "\"5%\", \"duplicate\": 0.02}}, {\"clock\": {\"node\": \"a\", \"offset\": \"-5s\", \"drift_ppm\": "
+            + "200}}, {\"disk\": {\"node\": \"a\", \"full\": true}} and {\"disk\": {\"node\": \"a\", \"slow\": "
+            + "\"50ms\"}}. The fields 'id' and 'for' are optional. A real node applies the fault only to itself, and "
+            + "the fault expires after the duration in 'for' (default: 60s, maximum: 10m).",
             400, 404, 409, 415, 503)
             .WithMetadata(AcceptedBody.Required([.. FaultReading.Words.Select(word => (word, QueryKind.Text))]), NeedsNoPicture.Instance)
             .Requires(AccessScope.Chaos);
@@ -37,7 +37,8 @@ internal static class FaultRoutes
             .WithMetadata(NeedsNoPicture.Instance).Requires(AccessScope.Chaos);
         routes.MapApi("DELETE", "/faults/{id}", Heal)
             .Describe<FaultHealedAnswer>("Heal a fault",
-                "Ends the fault's current effects and cancels its future ones. Returns 404 if no active fault has this ID.",
+                "Stops the fault and cancels any of its effects that are scheduled for later. Returns 404 if no "
+                + "active fault has this ID.",
                 400, 404, 409, 503)
             .WithMetadata(NeedsNoPicture.Instance).Requires(AccessScope.Chaos);
     }

@@ -9,7 +9,8 @@ internal static class GossipRoutes
     {
         routes.MapApi("GET", "/gossip/members", Members, Parameters.ViewedBy)
             .Describe<GossipMembersAnswer>("Get a node's view of the membership",
-                "Each node runs its own failure detector, so two nodes may report different states for the same member.",
+                "Returns the state of each member as seen by the queried node. Each node runs its own failure "
+                + "detector, so two nodes may report different states for the same member.",
                 400, 404, 503);
         routes.MapApi("GET", "/gossip/status", Status, Parameters.ViewedBy)
             .Describe<GossipStatusAnswer>("Get a node's gossip status",
@@ -21,13 +22,15 @@ internal static class GossipRoutes
                 "Returns the membership changes that have not yet reached every running node.", 400, 404);
         routes.MapApi("POST", "/gossip/join", JoinAsync, Parameters.Asked)
             .Describe<MembershipAnswer>("Add a node immediately",
-                "Equivalent to POST cluster/join followed by POST cluster/commit. Gossip propagates the change.",
+                "Adds a node to the cluster in one step. This is equivalent to POST cluster/join followed by POST "
+                + "cluster/commit. Gossip propagates the change.",
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(
                 ("node_id", QueryKind.Text), ("address", QueryKind.Text), ("tokens", QueryKind.Number), ("rack", QueryKind.Text)));
         routes.MapApi("POST", "/gossip/leave", LeaveAsync, Parameters.Asked)
             .Describe<MembershipAnswer>("Decommission a node immediately",
-                "Equivalent to POST cluster/leave followed by POST cluster/commit. Gossip propagates the change.",
+                "Decommissions a node in one step. This is equivalent to POST cluster/leave followed by POST "
+                + "cluster/commit. Gossip propagates the change.",
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(("node_id", QueryKind.Text)));
     }

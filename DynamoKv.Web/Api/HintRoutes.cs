@@ -10,8 +10,9 @@ internal static class HintRoutes
     {
         routes.MapApi("GET", "/hints", HintsAsync, Parameters.Holder)
             .Describe<HintsAnswer>("List hints",
-                "Returns hints, grouped by the node that stores them and their target node. Includes all nodes unless "
-                + "you specify 'via'. Hinted handoff is described in the Dynamo paper (section 4.6).", 400, 404);
+                "Returns hints, grouped by the node that stores them and by the node that they are intended for. "
+                + "Includes all nodes unless you specify 'via'. Hinted handoff is described in the Dynamo paper "
+                + "(section 4.6).", 400, 404);
         routes.MapApi("POST", "/hints/deliver", DeliverAsync).Describe<DeliverAnswer>(
             "Deliver hints now",
             "Starts hint delivery. The optional field \"node_id\" selects the node that stores the hints, and "

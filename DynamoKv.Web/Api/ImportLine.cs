@@ -19,7 +19,8 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     public const int MaxBytes = 16 * 1024 * 1024;
 
     public const string TooLongSentence =
-        "The line exceeds the 16 MiB limit. Remove it, and write the key's values individually.";
+        "The line exceeds the 16 MiB limit. Remove the line from the file, and write each of the key's values in a "
+        + "separate request.";
 
     private static readonly string[] OfVersion = ["value", "encoding", "content_type", "metadata", "timestamp", "dot", "expires_at", "ttl_seconds"];
     private static readonly string[] OfLine = ["key", "context", "exported_at"];

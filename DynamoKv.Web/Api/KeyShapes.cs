@@ -6,8 +6,8 @@ namespace DynamoKv.Web.Api;
 
 /// <summary>One page of live keys.</summary>
 [Description(
-    "Lists the live keys on all running nodes, in ordinal order. If coverage.answered is less than coverage.needed, "
-    + "keys may be missing.")]
+    "Lists the live keys on all running nodes, sorted by their UTF-8 bytes. If too few nodes responded "
+    + "(coverage.answered is less than coverage.needed), keys may be missing.")]
 internal sealed record KeysAnswer(IReadOnlyList<string> Keys, string? NextCursor, CoverageInfo Coverage);
 
 /// <summary>The number of nodes that responded, and the number required for a complete listing.</summary>
@@ -15,14 +15,14 @@ internal sealed record CoverageInfo(int Answered, int Needed);
 
 /// <summary>A key's position on the ring and its preference list.</summary>
 [Description(
-    "partition is the range of the ring that contains the key. The start is exclusive, the end is inclusive, and the "
-    + "range can wrap around.")]
+    "The partition field is the range of the ring that contains the key. The start is exclusive, the end is "
+    + "inclusive, and the range can wrap around the end of the ring.")]
 internal sealed record PreferenceListAnswer(string Key, uint Hash, PartitionInfo Partition, IReadOnlyList<PreferredNode> Nodes);
 
 /// <summary>A range of positions on the ring.</summary>
 internal sealed record PartitionInfo(uint Start, uint End);
 
-/// <summary>A node in a preference list. Positions start at 1.</summary>
+/// <summary>A node and its position in a preference list. The first position is 1.</summary>
 internal sealed record PreferredNode(string NodeId, int Position, string Role, string Status);
 
 /// <summary>The versions of a key on each node, including hints.</summary>
@@ -35,7 +35,7 @@ internal sealed record ReplicasAnswer(string Key, IReadOnlyList<ReplicaInfo> Rep
 internal sealed record ReplicaInfo(
     string NodeId, string Status, IReadOnlyList<SiblingInfo> Siblings, IReadOnlyDictionary<string, long> VectorClock)
 {
-    /// <summary>The target node, if these versions are stored as a hint.</summary>
+    /// <summary>The node that these versions are intended for. Present only if they are stored as a hint.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? HintFor { get; init; }
 }

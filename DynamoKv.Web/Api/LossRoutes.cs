@@ -13,10 +13,11 @@ internal static class LossRoutes
         routes.MapApi("POST", "/cluster/forget", ForgetAsync, Parameters.Asked)
             .Describe<MembershipAnswer>(
                 "Remove or replace a lost member",
-                "Set both \"node_id\" and \"confirm\" to the name of the lost member. To replace the member, also set "
-                + "\"by\" and \"address\" to the name and address of the new node, and optionally set \"tokens\" and "
-                + "\"rack\". The change is committed immediately, even if another change is waiting for the lost "
-                + "member. The request is rejected if the member is still responding.",
+                "Set both \"node_id\" and \"confirm\" to the name of the lost member. To replace the member, also "
+                + "set \"by\" and \"address\" to the name and address of the new node, and optionally set \"tokens\" "
+                + "and \"rack\". The removal or replacement is committed immediately, even if another membership "
+                + "change is in progress and is blocked by the lost member. The request is rejected if the member is "
+                + "still responding.",
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(
                 ("node_id", QueryKind.Text), ("confirm", QueryKind.Text), ("by", QueryKind.Text), ("address", QueryKind.Text), ("tokens", QueryKind.Number), ("rack", QueryKind.Text)));

@@ -6,24 +6,24 @@ namespace DynamoKv.Web.Api;
 internal static class MembershipRoutes
 {
     private const string Staged =
-        " The change takes effect only after POST cluster/commit. Without 'via', the request goes to the member that "
-        + "already has a plan, or else to the first member that is up.";
+        " The change takes effect only after POST cluster/commit. If you omit 'via', the request goes to the member "
+        + "that already stores planned changes or, if there is none, to the first member that is up.";
 
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("POST", "/cluster/join", JoinAsync, Parameters.Asked)
             .Describe<MembershipAnswer>(
                 "Plan a join",
-                "Adds a join to the plan. The fields \"node_id\" and \"address\" are required, and \"tokens\" and "
-                + "\"rack\" are optional. By default, the new node gets as many ring tokens as the existing members. "
-                + "In a simulation, this request also starts the node." + Staged,
+                "Plans the addition of a new node to the cluster. The fields \"node_id\" and \"address\" are "
+                + "required, and \"tokens\" and \"rack\" are optional. By default, the new node gets the same number "
+                + "of ring tokens as an existing member. In a simulation, this request also starts the node." + Staged,
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(
                 ("node_id", QueryKind.Text), ("address", QueryKind.Text), ("tokens", QueryKind.Number), ("rack", QueryKind.Text)));
         routes.MapApi("POST", "/cluster/leave", LeaveAsync, Parameters.Asked)
             .Describe<MembershipAnswer>("Plan a leave",
-                "Adds a leave (decommission) of the member in \"node_id\" to the plan. The member transfers its keys "
-                + "to other members before it leaves." + Staged, 400, 404, 409, 415, 503, 504)
+                "Plans the decommissioning of the member specified by \"node_id\". The member transfers its keys to "
+                + "other members before it leaves." + Staged, 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(("node_id", QueryKind.Text)));
         routes.MapApi("POST", "/cluster/plan", PlanAsync, Parameters.Asked)
             .Describe<PlanAnswer>("Show the plan",
@@ -31,8 +31,8 @@ internal static class MembershipRoutes
                 400, 404, 409, 503, 504);
         routes.MapApi("POST", "/cluster/commit", call => DoAsync(call, new NodeCommand.CommitPlan(default)), Parameters.Asked)
             .Describe<MembershipAnswer>("Commit the plan",
-                "Applies all planned changes. If the plan cannot be applied, nothing changes, and the response is 409 "
-                + "with the reason.", 400, 404, 409, 503, 504);
+                "Applies all planned membership and quorum changes. If the plan cannot be applied, nothing changes, "
+                + "and the response is 409 with the reason.", 400, 404, 409, 503, 504);
         routes.MapApi("POST", "/cluster/clear", ClearAsync, Parameters.Asked)
             .Describe<MembershipAnswer>("Clear the plan",
                 "Discards the planned changes without applying them. Without 'via', the plans on all members are cleared.",

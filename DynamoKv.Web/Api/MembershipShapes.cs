@@ -5,7 +5,8 @@ using System.Text.Json.Serialization;
 namespace DynamoKv.Web.Api;
 
 /// <summary>The result of a membership request, with the cluster state and the current plan.</summary>
-[Description("plan contains the changes planned on the queried node, or null if there are none.")]
+[Description(
+    "The plan field contains the membership changes planned on the queried node, or is null if there are none.")]
 internal sealed record MembershipAnswer(string Message, ClusterAnswer Cluster, PlanInfo? Plan);
 
 /// <summary>The response to POST /api/v1/cluster/plan.</summary>
@@ -13,9 +14,9 @@ internal sealed record PlanAnswer(string Message, PlanInfo? Plan, double Timesta
 
 /// <summary>A planned membership change and its expected effects.</summary>
 [Description(
-    "at is the node that stores the plan. quorum contains N, R and W after the change, or null if they do not change. "
-    + "before and after are shares of the ring, from 0 to 1. keys_to_move is estimated from the share of the ring "
-    + "that moves, and counts each replica of a key separately.")]
+    "The 'at' field is the node that stores the plan. The 'quorum' field contains N, R and W after the change, or "
+    + "is null if they do not change. The 'before' and 'after' fields are each node's share of the ring, from 0 to 1. "
+    + "keys_to_move is estimated from the share of the ring that moves, and counts each replica of a key separately.")]
 internal sealed record PlanInfo(
     string At, IReadOnlyList<string> Joining, IReadOnlyList<string> Leaving, IReadOnlyList<ShareInfo> Shares, IReadOnlyList<MoveInfo> Moves, long KeysToMove, QuorumShape? Quorum);
 
@@ -27,8 +28,9 @@ internal sealed record QuorumShape(int N, int R, int W, int Pr, int Pw);
 
 /// <summary>The cluster's current and pending values of N, R and W.</summary>
 [Description(
-    "next contains the values that will apply after the change in progress, or null if there is none. copies is the "
-    + "current number of replicas per key: n or the number of members, whichever is smaller.")]
+    "The 'next' field contains the values of N, R and W that will apply when the change in progress completes, or "
+    + "is null if no change is in progress. The 'copies' field is the current number of replicas per key: n or the "
+    + "number of members, whichever is smaller.")]
 internal sealed record QuorumAnswer(QuorumShape Quorum, QuorumShape? Next, int Copies, int Members, string Message);
 
 /// <summary>A node's share of the ring before and after a planned change.</summary>
@@ -68,8 +70,8 @@ internal sealed record RumorsAnswer(IReadOnlyDictionary<string, RumorInfo> Rumor
 
 /// <summary>A membership change that has not yet reached every running node.</summary>
 [Description(
-    "origin is the first node that learned of the change, or null if that event is too old. timestamp is in simulated "
-    + "seconds. spread_count is the number of nodes that know about the change.")]
+    "The origin field is the first node that learned of the change, or null if that happened too long ago to be "
+    + "determined. timestamp is in simulated seconds. spread_count is the number of nodes that know about the change.")]
 internal sealed record RumorInfo(string Type, RumorData Data, string? Origin, double Timestamp, int SpreadCount);
 
 /// <summary>The member affected by a membership change.</summary>

@@ -44,7 +44,7 @@ internal static class MerkleFacts
     {
         var counts = comparison.Counts;
         var cost =
-            $"The comparison used {counts.Hashes:N0} hashes and {counts.Bytes:N0} bytes. A full copy would take about "
+            $"The nodes compared {counts.Hashes:N0} hashes and exchanged {counts.Bytes:N0} bytes. A full copy would send about "
             + $"{comparison.FullCopyBytes:N0} bytes.";
         var keys = $"{counts.Differing:N0} {(counts.Differing == 1 ? "key" : "keys")}";
         return counts.Differing == 0 ? $"Nodes {comparison.Source} and {comparison.Target} are in sync. {cost}"

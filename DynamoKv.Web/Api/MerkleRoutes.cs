@@ -14,23 +14,25 @@ internal static class MerkleRoutes
     {
         routes.MapApi("GET", "/merkle-tree", TreeAsync, Parameters.Range, Parameters.Depth, Parameters.ViewedBy)
             .Describe<MerkleAnswer>("Get a Merkle tree",
-                "Returns the node's Merkle tree for one range. By default, the range with the most keys is used.", 400, 404, 503);
+                "Returns the node's Merkle tree for one range of the ring. By default, the range with the most keys "
+                + "is used.", 400, 404, 503);
         routes.MapApi("GET", "/merkle-tree/compare/{target_node}", CompareAsync, Parameters.Range, Parameters.Depth, Parameters.ViewedBy)
             .Describe<MerkleComparisonAnswer>("Compare the Merkle trees of two nodes",
-                "Compares the source node's Merkle trees with those of the target node. No data is changed.",
+                "Compares the Merkle trees of the queried node (see 'via') with those of the target node. No data "
+                + "is changed.",
                 400, 404, 409, 503, 504);
         routes.MapApi("POST", "/merkle-tree/sync", SyncAsync, Parameters.ViewedBy)
             .Describe<SyncAnswer>("Synchronize two nodes",
-                "Runs anti-entropy between the source node and the node in \"target_node_id\". The optional field "
-                + "\"sync_mode\" is pull, push or bidirectional (the default). Set \"dry_run\" to true to report the "
-                + "differences without changing any data.", 400, 404, 409, 415, 503, 504)
+                "Runs anti-entropy between the queried node (see 'via') and the node specified by "
+                + "\"target_node_id\". The optional field \"sync_mode\" is pull, push or bidirectional (the default). "
+                + "Set \"dry_run\" to true to report the differences without changing any data.", 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(
                 ("target_node_id", QueryKind.Text), ("dry_run", QueryKind.Flag), ("sync_mode", QueryKind.Text)));
         routes.MapApi("POST", "/vector-clock/sync", SyncClocksAsync, Parameters.ViewedBy)
             .Describe<ClockSyncAnswer>("Exchange versions between two nodes",
-                "Exchanges versions between the source node and the node in \"target_node_id\", so that both have the "
-                + "same versions of their shared keys. Set \"dry_run\" to true to report the differences without "
-                + "changing any data.", 400, 404, 409, 415, 503, 504)
+                "Exchanges versions between the queried node (see 'via') and the node specified by "
+                + "\"target_node_id\", so that both have the same versions of their shared keys. Set \"dry_run\" to "
+                + "true to report the differences without changing any data.", 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required(("target_node_id", QueryKind.Text), ("dry_run", QueryKind.Flag)));
     }
 

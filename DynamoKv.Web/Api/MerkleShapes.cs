@@ -13,8 +13,8 @@ internal sealed record MerkleNodeInfo(string Hash, bool IsLeaf, int Level, int P
 
 /// <summary>A node's Merkle tree for one range.</summary>
 [Description(
-    "state is building, ready or off. root is null unless the state is ready. tree_depth is the number of levels "
-    + "below the root.")]
+    "The state of the Merkle tree is building, ready or off (anti-entropy is disabled). The root field is null "
+    + "unless the state is ready. tree_depth is the number of levels below the root.")]
 internal sealed record MerkleTreeInfo(MerkleNodeInfo? Root, string NodeId, int KeyCount, int TreeDepth, PartitionInfo? Range, string State);
 
 /// <summary>The response to GET /api/v1/merkle-tree.</summary>
@@ -33,7 +33,8 @@ internal sealed record ComparisonInfo(
 internal sealed record MerkleComparisonAnswer(ComparisonInfo Comparison, MerkleTreeInfo SourceTree, MerkleTreeInfo TargetTree, double Timestamp);
 
 /// <summary>The action taken for one key, or the action that would be taken in a dry run.</summary>
-[Description("action is pull (target to source), push (source to target) or both.")]
+[Description(
+    "The action field shows which way the key is copied: pull (target to source), push (source to target) or both.")]
 internal sealed record SyncAction(string Key, string Action);
 
 /// <summary>The number of keys transferred in one direction.</summary>

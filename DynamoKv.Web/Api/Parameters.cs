@@ -10,12 +10,13 @@ internal static class Parameters
     public static readonly QueryParameter Holder = new("via", QueryKind.Text,
         "Returns only the hints stored on this node. Default: all nodes.");
     public static readonly QueryParameter Asked = new("via", QueryKind.Text,
-        "The member that handles the request and stores the plan. Default: the member that already has a plan, or "
-        + "else the first member that is up.");
+        "The member that handles the request and stores the planned changes. Default: the member that already "
+        + "stores planned changes or, if there is none, the first member that is up.");
     public static readonly QueryParameter Range = new("range", QueryKind.Number,
-        "Any ring position within the range (0 to 4294967295). Default: the range with the most keys.");
+        "Selects the range of the ring that contains this position (0 to 4294967295). Default: the range with the "
+        + "most keys.");
     public static readonly QueryParameter Depth = new("depth", QueryKind.Number,
-        "The number of levels to return below the root (0 to 10). Default: 4.");
+        "The number of Merkle tree levels to return below the root (0 to 10). Default: 4.");
     public static readonly QueryParameter R = new("r", QueryKind.Number,
         "The read quorum: the number of responses required for this read (1 to N).");
     public static readonly QueryParameter W = new("w", QueryKind.Number,
@@ -40,10 +41,11 @@ internal static class Parameters
         "If true, exports the data from the members that respond, even if some keys may be missing.");
     public static readonly QueryParameter Overwrite = new(
         "overwrite", QueryKind.Flag,
-        "If false, preserves writes and deletes made since the export. By default, every line is written.");
+        "Whether the import overwrites keys that have been updated or deleted since the export. Default: true.");
     public static readonly QueryParameter Limit = new("limit", QueryKind.Number,
         "The maximum number of entries to return (1 to 1000). Default: 100.");
-    public static readonly QueryParameter Cursor = new("cursor", QueryKind.Text, "The next_cursor value from the previous page.");
+    public static readonly QueryParameter Cursor = new("cursor", QueryKind.Text,
+        "The page to return. Use the next_cursor value from the previous page.");
     public static readonly QueryParameter EventKey = new("key", QueryKind.Text, "Returns only events that involve this key.");
 
     /// <summary>The longest wait that a request may ask for.</summary>

@@ -11,14 +11,14 @@ internal static class QuorumRoutes
     {
         routes.MapApi("GET", "/cluster/quorum", call => JsonAnswer.Of(Answer(call)), Parameters.ViewedBy)
             .Describe<QuorumAnswer>("Get N, R and W",
-                "Returns the replication factor and quorums, which are cluster-wide settings. A node's own "
-                + "configuration applies only when that node creates a new cluster.", 400, 404);
+                "Returns the replication factor and quorums, which are cluster-wide settings. The values in a "
+                + "node's own configuration are used only when that node creates a new cluster.", 400, 404);
         routes.MapApi("POST", "/cluster/quorum", StageAsync, Parameters.Asked)
             .Describe<MembershipAnswer>(
                 "Plan a change to N, R and W",
                 "Send any of the fields \"n\", \"r\", \"w\", \"pr\" and \"pw\". Omitted fields keep their current "
-                + "values. Replicas are transferred in the same way as when a member joins. The change takes effect "
-                + "only after POST cluster/commit.",
+                + "values. If the change adds replicas, data is transferred to them in the same way as when a member "
+                + "joins. The change takes effect only after POST cluster/commit.",
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(AcceptedBody.Required([.. Names.Select(name => (name, QueryKind.Number))]));
     }

@@ -17,12 +17,13 @@ internal static class RunReportRoutes
     {
         routes.MapApi("GET", "/log", LogOf, From, To)
             .DescribeLines<LogLineAnswer>("Get a run's event log",
-                "Streams one JSON object per event, in the canonical format from which the log hash is computed. For "
-                + "a stored run, only the recorded events are returned.", 400, 404)
+                "Streams one JSON object per event, in the canonical format from which the log hash is computed. "
+                + "For a run that is stored in the archive, returns only the events that were saved with the run.", 400, 404)
             .WithMetadata(TakesStoredRuns.Instance);
         routes.MapApi("GET", "/verdicts", VerdictsAsync)
             .Describe<VerdictsAnswer>("Get a run's verdicts",
-                "Returns the verdict so far for each assertion in the scenario. The outcome is pass, fail or unknown.", 400, 404)
+                "Returns the current verdict for each assertion in the run's scenario. Each verdict is pass, fail "
+                + "or unknown.", 400, 404)
             .WithMetadata(TakesStoredRuns.Instance);
         routes.MapApi("GET", "/export/{format}", Export)
             .DescribeLines<LogLineAnswer>(

@@ -9,7 +9,7 @@ internal static class RunRoutes
 
     private static readonly QueryParameter SeedOfRun = new("seed", QueryKind.Number, "Overrides the scenario's seed.");
     private static readonly QueryParameter Play = new("play", QueryKind.Text,
-        "Set to to_end to run the scenario to completion and return its verdicts.");
+        "Specify 'to_end' to run the scenario to completion and return its verdicts.");
 
     /// <summary>Routes above all runs.</summary>
     public static void MapAll(IEndpointRouteBuilder routes)
@@ -21,12 +21,12 @@ internal static class RunRoutes
         routes.MapApi("POST", "/runs", CreateAsync, SeedOfRun, Play)
             .DescribeCreated<RunCreatedAnswer>(
                 "Start a run",
-                "With no body, starts a new run of the demo. Send {\"seed\": n} to choose its seed. To run a "
-                + "scenario, send the scenario as application/json or application/yaml, or send {\"scenario\": "
-                + "\"scenario text\", \"seed\": n}. With \"play\": \"to_end\" or ?play=to_end, the scenario runs to "
-                + "completion, and the response includes its verdicts. An invalid scenario returns 400 with "
-                + "'problems', which lists the line, reason and any suggested keyword for each error. Returns 409 on "
-                + "a real cluster.", 400, 409, 413, 415, 503)
+                "With no body, starts a new run of the built-in demo cluster. Send {\"seed\": n} to choose its "
+                + "seed. To run a scenario, send the scenario as application/json or application/yaml, or send "
+                + "{\"scenario\": \"scenario text\", \"seed\": n}. With \"play\": \"to_end\" or ?play=to_end, the "
+                + "scenario runs to completion, and the response includes its verdicts. An invalid scenario returns "
+                + "400 with 'problems', which lists the line, reason and any suggested keyword for each error. "
+                + "Starting a run requires the simulator, so a real cluster returns 409.", 400, 409, 413, 415, 503)
             .WithMetadata(AcceptedBody.Optional(("seed", QueryKind.Number), ("scenario", QueryKind.Text), ("play", QueryKind.Text)));
     }
 
@@ -42,16 +42,16 @@ internal static class RunRoutes
             "Set \"action\" to play (resume), pause, step (advance to the next event), speed, seek or fork. "
             + "{\"action\": \"speed\", \"speed\": n} sets the speed to n simulated seconds per second. {\"action\": "
             + "\"seek\", \"to\": n} advances the run to n simulated seconds. {\"action\": \"fork\", \"event\": n} "
-            + "starts a new run that is identical up to event n. A stored run is opened first and continues under the "
-            + "name in the response. Returns 409 if the cluster is real, the run is a recording, or the run belongs "
-            + "to a class.", 400, 404, 409, 415, 503)
+            + "starts a new run that is identical to this one up to event n. If the run is stored in the archive, the "
+            + "server reopens it under a new name. Use the name from the response in later requests. Returns 409 for "
+            + "a real cluster, a recording, or a run that belongs to a classroom session.", 400, 404, 409, 415, 503)
             .Answers<RunCreatedAnswer>(StatusCodes.Status201Created, "application/json")
             .WithMetadata(TakesStoredRuns.Instance, AcceptedBody.Required(("action", QueryKind.Text), ("speed", QueryKind.Decimal), ("to", QueryKind.Decimal), ("event", QueryKind.Number)));
         routes.MapApi("DELETE", "", DeleteAsync)
             .Describe<RunDeletedAnswer>(
                 "Delete a run",
                 "Closes the run if it is open, and permanently deletes it from the archive. Returns 409 for the "
-                + "shared run 'main' and for runs that belong to a class.", 400, 404, 409, 503)
+                + "shared run 'main' and for runs that belong to a classroom session.", 400, 404, 409, 503)
             .WithMetadata(TakesStoredRuns.Instance);
         RunReportRoutes.Map(routes);
     }

@@ -15,9 +15,9 @@ internal sealed record ConflictInfo(string Key, IReadOnlyList<SiblingInfo> Sibli
 
 /// <summary>One page of events, in chronological order.</summary>
 [Description(
-    "events contains the most recent matching events, in chronological order. Use next_cursor to fetch older events. "
-    + "It is null if there are none. key_history contains the events on this page in which a replica stored the "
-    + "requested key.")]
+    "events contains the most recent matching events, in chronological order. Use next_cursor to fetch older "
+    + "events. If there are no older events, next_cursor is null. key_history contains the events on this page in "
+    + "which a replica stored the requested key.")]
 internal sealed record EventsAnswer(
     string NodeId, long TotalEvents, IReadOnlyList<EventInfo> Events, string? NextCursor, IReadOnlyList<EventInfo> KeyHistory,
     IReadOnlyList<ConflictInfo> Conflicts, IReadOnlyDictionary<string, long> VectorClock, double Timestamp);
@@ -33,10 +33,10 @@ internal sealed record InfoAnswer(
 
 /// <summary>A run and its current state.</summary>
 [Description(
-    "now and end are in simulated seconds since the run started. speed is in simulated seconds per second. Unless it "
-    + "is paused, a run advances while a client is watching it or waiting for a response. stored_as is the run's name "
-    + "in the archive, and not_kept is the reason if it could not be stored. begun_because is present only if this "
-    + "run replaced an earlier one, and gives the reason.")]
+    "The 'now' and 'end' fields are in simulated seconds since the run started. The speed is in simulated seconds "
+    + "per second. Unless it is paused, a run advances while a client is watching it or waiting for a response. "
+    + "stored_as is the run's name in the archive, and not_kept is the reason if it could not be stored. "
+    + "begun_because is present only if this run replaced an earlier one, and gives the reason.")]
 internal sealed record RunAnswer(
     string Run, string Title, ulong? Seed, string Url, bool Paused, bool Moving, bool Behind, double Speed, double Now, long EventCount, string? StoppedBecause,
     string? StoredAs, string? NotKept, double? End,
@@ -44,8 +44,8 @@ internal sealed record RunAnswer(
 
 /// <summary>A run that is stored in the archive and is not open.</summary>
 [Description(
-    "begun_at and kept_at are in Unix seconds, and now is in simulated seconds. recorded is the number of events that "
-    + "can be read without replaying the run.")]
+    "begun_at and kept_at are in Unix seconds, and 'now' is in simulated seconds. The 'recorded' field is the "
+    + "number of events that were saved with the run and can be read without replaying it.")]
 internal sealed record StoredRunAnswer(
     string Run, string Title, ulong Seed, string Url, string Engine, double BegunAt, double KeptAt, double Now, long EventCount, long Recorded, int Interventions, string LogHash,
     string? Parent, long? ForkEvent, bool Over, string? StoppedBecause, bool? AsExpected, long Bytes);
@@ -66,8 +66,9 @@ internal sealed record LogLineAnswer(
 
 /// <summary>A run's assertion verdicts and metrics so far.</summary>
 [Description(
-    "over is true if the scenario has finished and the results are final. as_expected is null if the result cannot be "
-    + "determined. Quantiles are in milliseconds.")]
+    "The 'over' field is true if the scenario has finished and the results are final. as_expected indicates whether "
+    + "every assertion had its expected result, and is null if that cannot be determined. Latency percentiles are in "
+    + "milliseconds.")]
 internal sealed record VerdictsAnswer(string Run, bool Over, bool? AsExpected, IReadOnlyList<VerdictInfo> Verdicts, RunFigures? Figures);
 
 /// <summary>The verdict for one assertion. The lines field lists the events that support the verdict.</summary>
@@ -77,7 +78,7 @@ internal sealed record VerdictInfo(string Id, string Kind, string Expected, stri
 internal sealed record ScenarioProblemInfo(int Line, int Column, string Path, string Reason, string Sentence);
 
 /// <summary>The name and URL of a new or forked run.</summary>
-[Description("result contains the verdicts if the run was played to completion.")]
+[Description("The result field contains the assertion verdicts if the run was played to completion.")]
 internal sealed record RunCreatedAnswer(
     string Run, string Url, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] VerdictsAnswer? Result = null);
 

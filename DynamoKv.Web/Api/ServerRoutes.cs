@@ -12,8 +12,9 @@ internal static class ServerRoutes
             .Describe<HealthAnswer>(
                 "Check readiness",
                 "Returns 503 with the reason if the main run has stopped permanently, or if the node is not "
-                + "operational or has no ring yet. Otherwise, returns 200. The 200 response includes a message if too "
-                + "few members are up for the default read or write quorum, or if a replica rebuild is in progress.",
+                + "operational or does not know the cluster's ring yet. Otherwise, returns 200. The 200 response "
+                + "includes a message if too few members are up for the default read or write quorum, or if a replica "
+                + "rebuild is in progress.",
                 400, 503);
     }
 

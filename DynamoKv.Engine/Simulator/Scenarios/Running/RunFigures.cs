@@ -6,54 +6,65 @@ using DynamoKv.Engine.Experiments.Statistics;
 namespace DynamoKv.Engine.Scenarios.Running;
 
 /// <summary>
-/// The numbers of one run, all counted from its history. Quantiles are exact, over operations that were done; null:
-/// there were none, or too few for that percentile.
+/// The metrics of one run, computed from its history. Latency percentiles are exact and cover only successful
+/// operations. A percentile is null if there were too few successful operations to compute it.
 /// </summary>
 public sealed record RunFigures
 {
-    /// <summary>Operations that clients wanted and that were done; one counts once, however often its client tried.</summary>
+    /// <summary>
+    /// The number of client operations that succeeded. An operation counts once, even if the client retried it.
+    /// </summary>
     public required int Done { get; init; }
 
-    /// <summary>Operations that were not.</summary>
+    /// <summary>The number of client operations that failed.</summary>
     public required int Failed { get; init; }
 
-    /// <summary>Operations of which nobody knows.</summary>
+    /// <summary>The number of client operations whose outcome is unknown.</summary>
     public required int Unknown { get; init; }
 
-    /// <summary>How often clients tried in all; more than the three above together where they tried again. 0: nobody counted.</summary>
+    /// <summary>
+    /// The total number of attempts that clients made, including retries, or 0 if attempts were not counted.
+    /// </summary>
     public int Attempts { get; init; }
 
-    /// <summary>How often a client tried for one operation, in the mean; null: nobody counted, or nothing was wanted.</summary>
+    /// <summary>
+    /// The average number of attempts per operation, or null if there were no operations or attempts were not counted.
+    /// </summary>
     public double? Amplification => Attempts == 0 || Done + Failed + Unknown == 0 ? null : (double)Attempts / (Done + Failed + Unknown);
 
-    /// <summary>Operations that were done in a second, in the second half of the time in which clients asked: the first fills the lines. Null: there was no such time.</summary>
+    /// <summary>
+    /// The number of successful operations per second. Only the second half of the period in which clients sent
+    /// requests is measured, to exclude the warm-up. Null if that period has zero length.
+    /// </summary>
     public double? Rate { get; init; }
 
-    /// <summary>Reads that were judged for staleness.</summary>
+    /// <summary>The number of reads that were checked for staleness.</summary>
     public required int Reads { get; init; }
 
-    /// <summary>Reads that missed an acknowledged write.</summary>
+    /// <summary>
+    /// The number of stale reads. A read is stale if it misses a write that was acknowledged before the read began.
+    /// </summary>
     public required int Stale { get; init; }
 
-    /// <summary>The most live versions that a read showed.</summary>
+    /// <summary>The largest number of siblings (concurrent live versions) returned by a single read.</summary>
     public required int MostSiblings { get; init; }
 
-    /// <summary>Median of reads, in ms.</summary>
+    /// <summary>The median read latency, in milliseconds.</summary>
     public double? GetP50 { get; init; }
 
-    /// <summary>99th percentile of reads, in ms.</summary>
+    /// <summary>The 99th percentile read latency, in milliseconds.</summary>
     public double? GetP99 { get; init; }
 
-    /// <summary>99.9th percentile of reads, in ms.</summary>
+    /// <summary>The 99.9th percentile read latency, in milliseconds.</summary>
     public double? GetP999 { get; init; }
 
-    /// <summary>Median of writes, in ms.</summary>
+    /// <summary>The median write latency, in milliseconds.</summary>
     public double? PutP50 { get; init; }
 
-    /// <summary>99th percentile of writes, in ms.</summary>
+    /// <summary>The 99th percentile write latency, in milliseconds.</summary>
     public double? PutP99 { get; init; }
 
-    /// <summary>99.9th percentile of writes, in ms.</summary>
+    /// <summary>The 99.9th percentile write latency, in milliseconds.</summary>
     public double? PutP999 { get; init; }
 
     /// <summary>Counts them.</summary>
