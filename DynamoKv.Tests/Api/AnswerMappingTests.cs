@@ -43,7 +43,7 @@ public sealed class AnswerMappingTests(ScriptedServer server) : IClassFixture<Sc
     [Fact]
     public async Task Where_a_cluster_has_fewer_nodes_than_have_to_answer_it_says_what_to_do() =>
         (await Put(new ClientResponse.QuorumMissed(Operation, A, new Participation([A], [], [], [], 2), OperationKind.Put, MayBeSeen: false)))
-            .IsProblem(503, "quorum is 2", "only A", "Start more nodes", "smaller r or w");
+            .IsProblem(503, "quorum requires 2 nodes", "only A", "Start more nodes", "smaller r or w");
 
     [Fact]
     public async Task A_missed_read_quorum_is_503_with_the_read_result()
