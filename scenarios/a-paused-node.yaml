@@ -1,7 +1,7 @@
 # A paused process keeps its connections open but does not respond, which makes this failure especially hard to detect.
 dynamokv: 1
 name: a-paused-node
-summary: "A node pauses for two seconds and then works through its backlog. This gray failure raises tail latency, but no acknowledged write is lost and no deleted value reappears."
+summary: "A node pauses for two seconds and then works through its backlog of messages. The pause raises tail latency, but no acknowledged write is lost and no deleted value reappears."
 theme: nodes
 until: 9s
 cluster:

@@ -1,7 +1,7 @@
 # The nodes can serve nearly three times the normal load. For three seconds, each request takes four times as long. The nodes then return to normal speed, but the retries continue.
 dynamokv: 1
 name: a-retry-storm
-summary: "A brief slowdown triggers a retry storm. In this metastable failure, client retries keep the cluster overloaded long after the nodes return to normal speed."
+summary: "A brief slowdown triggers a retry storm. Client retries keep the cluster overloaded long after the nodes return to normal speed, which is known as a metastable failure."
 theme: famous
 until: 22s
 settle: 3s

@@ -1,7 +1,7 @@
 # Each node is down for two seconds, then up for two seconds before the next node restarts. When a connection breaks, the client retries on the next node.
 dynamokv: 1
 name: a-rolling-restart
-summary: "Client retries hide a rolling restart. When a connection breaks, the client retries on the next node, so every operation succeeds."
+summary: "Retries keep a rolling restart from causing client errors. When a connection breaks, the client retries on the next node, so every operation succeeds."
 theme: nodes
 until: 22s
 settle: 5s

@@ -1,6 +1,6 @@
 dynamokv: 1
 name: anti-entropy-mends-what-hints-dropped
-summary: "Hints for a down replica overflow, and some are dropped. Anti-entropy finds the missing writes by comparing Merkle trees, so the replicas still converge."
+summary: "While a replica is down, hint storage fills up and some hints are dropped. Anti-entropy finds the missing writes by comparing Merkle trees, so the replicas still converge."
 theme: repair
 until: 8s
 cluster:

@@ -1,7 +1,7 @@
 # A firewall blocks traffic from the clients to A. The other nodes can still reach A, so nothing changes inside the cluster.
 dynamokv: 1
 name: clients-that-cannot-reach-a-node
-summary: "Clients cannot reach one node for five seconds, although the other nodes still can. The failure detector notices nothing, but clients retry on the next node and every operation succeeds."
+summary: "Clients cannot reach one node for five seconds, although the other nodes still can. The failure detector reports no problem, but clients retry on the next node and every operation succeeds."
 theme: networks
 until: 12s
 settle: 3s

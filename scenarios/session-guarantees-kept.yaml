@@ -1,7 +1,7 @@
 # Monotonic writes need more than overlapping quorums. If a client writes twice with the context from one read, the second write does not descend from the first, so the two become siblings.
 dynamokv: 1
 name: session-guarantees-kept
-summary: "Strict quorums with R + W > N and synchronous read repair provide read-your-writes and monotonic reads. Monotonic writes do not hold, because two writes based on one read become siblings."
+summary: "Strict quorums with R + W > N and synchronous read repair guarantee read-your-writes and monotonic reads, but not monotonic writes, because two writes based on one read become siblings."
 theme: quorums
 until: 6s
 cluster:

@@ -15,7 +15,7 @@ public sealed class ClientNarrationTests
 
     [Fact]
     public void Who_asks_later_than_he_would_have_says_why() => Assert.Equal(
-        "ann asks A to put cart, 1 ms late because it was waiting for its previous response.",
+        "ann asks A to put cart. The request is 1 ms late because ann was waiting for an earlier response.",
         new Story().Line(null, new WorldEvent.ClientAsked("ann", "w1", First, OperationKind.Put, Cart, 1, Instant.Zero)).Told);
 
     [Fact]

@@ -51,7 +51,7 @@ public sealed class NarrationTests
         var missed = new ClientResponse.QuorumMissed(
             First, B, new Participation([B, C, D], [B], [C, D], [], 2), OperationKind.Put, true);
         Assert.Equal(
-            "The write to cart fails to reach a quorum (1 of 2 required). Later reads may still return it.",
+            "The write to cart fails to reach a quorum (1 of 2 required). Later reads may still return the value.",
             Running.Line(A, new TraceEvent.ClientAnswered(missed)).Told);
     }
 

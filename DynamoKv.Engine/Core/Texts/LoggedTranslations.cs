@@ -107,7 +107,7 @@ internal static class LoggedTranslations
             "The value of '<field>' must be between 0 and 1, but it is <value>."),
         new("The drift is <drift> ppm: give less than a million.",
             "The clock drift must be less than 1,000,000 ppm in either direction, but it is <drift> ppm."),
-        new("The delay is missing: name a distribution.", "The delay is missing. Specify a latency distribution."),
+        new("The delay is missing: name a distribution.", "The fault does not specify a delay. Specify the delay as a latency distribution."),
         new("The delay is nothing: give how much later the message is to arrive.",
             "The message delay must be greater than zero."),
         new("Message #<number> is not under way now: it has arrived, was lost, or was never sent.",

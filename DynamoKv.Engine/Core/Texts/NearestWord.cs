@@ -13,7 +13,7 @@ public static class NearestWord
     /// <summary>A complete sentence: "Did you mean 'partition'?", or a list of the known words in their order.</summary>
     public static string Advice(string unknown, IReadOnlyCollection<string> known) =>
         Find(unknown, known) is { } word ? $"Did you mean '{word}'?"
-        : known.Count == 0 ? "None are available here."
+        : known.Count == 0 ? "There are no valid choices here."
         : known.Count == 1 ? $"Expected '{known.First()}'."
         : $"Expected one of: {string.Join(", ", known)}.";
 

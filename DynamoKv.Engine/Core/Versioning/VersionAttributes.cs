@@ -85,6 +85,6 @@ internal readonly record struct VersionAttributes(Instant WrittenAt, bool IsTomb
         var text = Encoding.Latin1.GetString(bytes);
         return WriteContent.IsContentType(text) && text != WriteContent.TextContentType
             ? text
-            : throw reader.Bad("a content type has unprintable characters, or is the plain text type but lacks the plain text flag");
+            : throw reader.Bad("a content type has unprintable characters, or is plain text but is not flagged as plain text");
     }
 }

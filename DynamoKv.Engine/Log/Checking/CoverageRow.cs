@@ -19,15 +19,15 @@ internal sealed record CoverageRow(string Name, Func<TraceEvent, bool> Fits)
         new("a node lost its disk", what => what is WorldEvent.NodeCrashed { Loss: CrashLoss.Disk }),
         new("a node was paused", what => what is WorldEvent.NodePaused),
         new("a disk rejected a write", what => what is TraceEvent.WriteRefused),
-        new("a peer was suspected", what => what is TraceEvent.PeerSuspected),
+        new("a node suspected that a peer was unreachable", what => what is TraceEvent.PeerSuspected),
         new("a suspected peer became reachable again", what => what is TraceEvent.PeerHeardAgain),
     ];
 
     private static CoverageRow[] Requests() =>
     [
         new("a request was forwarded", what => what is TraceEvent.RequestForwarded),
-        new("a put had no context", what => what is TraceEvent.RequestEntered { Request: ClientRequest.Put { Context: null } }),
-        new("a put had a context", what => what is TraceEvent.RequestEntered { Request: ClientRequest.Put { Context: not null } }),
+        new("a put was sent without a causal context", what => what is TraceEvent.RequestEntered { Request: ClientRequest.Put { Context: null } }),
+        new("a put was sent with a causal context", what => what is TraceEvent.RequestEntered { Request: ClientRequest.Put { Context: not null } }),
         new("siblings were stored", what => what is TraceEvent.VersionsStored { Versions.Count: > 1 }),
         new("a client read siblings", what => what is TraceEvent.ClientAnswered { Response: ClientResponse.Read { Versions.Count: > 1 } }),
         new("a key was deleted", what => what is TraceEvent.ClientAnswered { Response: ClientResponse.Deleted }),
@@ -44,8 +44,8 @@ internal sealed record CoverageRow(string Name, Func<TraceEvent, bool> Fits)
         new("a request was sent to a fallback node", what => what is TraceEvent.FallbackAsked),
         new("a hint was stored", what => what is TraceEvent.HintKept),
         new("a hint was delivered", what => what is TraceEvent.HintDelivered),
-        new("a hint was dropped at the hint limit", what => what is TraceEvent.HintDropped { Loss: HintLoss.Overflow }),
-        new("a hint was redirected", what => what is TraceEvent.HintRedirected),
+        new("a hint was dropped because the hint limit was reached", what => what is TraceEvent.HintDropped { Loss: HintLoss.Overflow }),
+        new("a hint was redirected because its target had left the cluster", what => what is TraceEvent.HintRedirected),
     ];
 
     private static CoverageRow[] AntiEntropy() =>
@@ -69,7 +69,7 @@ internal sealed record CoverageRow(string Name, Func<TraceEvent, bool> Fits)
         new("a transfer started", what => what is TraceEvent.TransferStarted),
         new("a transfer was resumed after a crash", what => what is TraceEvent.TransferResumed),
         new("a transfer completed", what => what is TraceEvent.TransferCompleted),
-        new("the source of a transfer was replaced", what => what is TraceEvent.TransferSourceReplaced),
+        new("a transfer switched to a different source node", what => what is TraceEvent.TransferSourceReplaced),
         new("orphaned rows were handed off to their replicas", what => what is TraceEvent.StraysHandedOver),
         new("a membership change completed", what => what is TraceEvent.ChangeCompleted),
     ];

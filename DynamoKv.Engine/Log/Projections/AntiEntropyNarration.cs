@@ -5,10 +5,10 @@ namespace DynamoKv.Engine.Projections;
 /// <summary>Makes captions from what nodes say about anti-entropy (Dynamo 4.7).</summary>
 internal static class AntiEntropyNarration
 {
-    private const string Building = "{0} rebuilds its Merkle trees, one per range ({1}).";
+    private const string Building = "{0} rebuilds its Merkle trees for {1} of the ring, one tree per range.";
     private const string Ready = "{0}'s Merkle trees are ready. They cover {1} in {2}.";
     private const string StartedByHand = "{0} starts a manual Merkle tree comparison with {1} ({2} in {3}).";
-    private const string StartedDry = "{0} starts a dry-run comparison with {1}. No data will change.";
+    private const string StartedDry = "{0} starts a dry-run Merkle tree comparison with {1}. No data will change.";
     private const string Buckets = "{0} and {1} compare {3} and find differences in {2}.";
     private const string Missing = "{0} is missing {2}, which {1} has.";
     private const string Extra = "{1} is missing {2}, which {0} has.";
@@ -16,8 +16,8 @@ internal static class AntiEntropyNarration
     private const string EndedEqual = "{0} and {1} compare {2} and find no differences.";
     private const string EndedDry = "{0} and {1} differ on {2}. This is a dry run, so no data changes.";
     private const string Ended =
-        "{0} and {1} synchronize {2} by sending {3:N0} bytes (a full copy is about {4:N0} bytes).";
-    private const string Abandoned = "{0} abandons the comparison with {1} because {2}";
+        "{0} and {1} synchronize {2} by sending {3:N0} bytes (copying all the data would send about {4:N0} bytes).";
+    private const string Abandoned = "{0} abandons the Merkle tree comparison with {1} because {2}";
     private const string Paused = "{0} pauses anti-entropy.";
     private const string Resumed = "{0} resumes anti-entropy.";
     private const string Mended = "Anti-entropy brings {0}'s copy of {1} up to date.";

@@ -13,7 +13,7 @@ internal static class CaptionSentences
     public const string CoordinatingDelete = "{0} coordinates the delete and contacts {1} (quorum: {2}).";
     public const string CoordinatorStored = "{0} stores the write on its own disk.";
     public const string CoordinatorBuffered = "{0} buffers the write in memory and will flush it to disk later.";
-    public const string WriteCountedAlone = "{0} counts its own copy ({1} of {2} required). Quorum reached.";
+    public const string WriteCountedAlone = "{0} counts its own copy toward the quorum ({1} of {2} required). Quorum reached.";
     public const string WriteCounted = "{0} acknowledges the write ({1} of {2} required).";
     public const string WriteCountedLast = "{0} acknowledges the write ({1} of {2} required). Quorum reached.";
     public const string WriteCountedLate = "{0} acknowledges the write {1} after the request ended.";
@@ -22,7 +22,7 @@ internal static class CaptionSentences
     public const string ReadCountedLate = "{0} responds{2}, but {1} too late to count toward the quorum.";
     public const string ReadCountedThen = "{0} responds{1} just as the request ends.";
     public const string ReadNone = " that it has no value";
-    public const string CannotAnswer = "{0} cannot serve the request. The count stays at {1} of {2} required.";
+    public const string CannotAnswer = "{0} cannot serve the request. The coordinator still has {1} of {2} required responses.";
     public const string ReadAnswered = "The client reads {0} and gets {1}.";
     public const string ReadSiblings = "The client reads {0} and gets {1} concurrent versions (siblings): {2}.";
     public const string ReadNothing = "The client reads {0}, but the key is not found.";
@@ -37,20 +37,20 @@ internal static class CaptionSentences
     public const string QuorumMissed =
         "The write to {0} fails to reach a quorum ({1} of {2} required). Nothing is written.";
     public const string QuorumOutOfReach =
-        "Too few nodes are reachable for a quorum on {0} ({1} of {2} required). No requests are sent.";
+        "Too few nodes are reachable for a quorum on {0} ({1} of {2} required), so no replica is contacted.";
     public const string QuorumMissedRead = "The read of {0} fails to reach a quorum ({1} of {2} required).";
     public const string QuorumMissedOwn =
         "The request for {0} fails because too few primary replicas respond (total responses: {1}).";
     public const string QuorumMissedOwnMaybe =
-        "Too few primary replicas acknowledge the write to {0} (total acknowledgements: {1}). Later reads may still return it.";
+        "Too few primary replicas acknowledge the write to {0} (total acknowledgements: {1}). Later reads may still return the value.";
     public const string QuorumMissedMaybe =
-        "The write to {0} fails to reach a quorum ({1} of {2} required). Later reads may still return it.";
+        "The write to {0} fails to reach a quorum ({1} of {2} required). Later reads may still return the value.";
     public const string TimedOut = "The write to {0} times out ({1} of {2} required). Its outcome is unknown.";
     public const string TimedOutAlone = "The write to {0} times out. Its outcome is unknown.";
     public const string TimedOutReadAlone = "The read of {0} times out.";
     public const string TimedOutRead = "The read of {0} times out ({1} of {2} required).";
     public const string Overloaded =
-        "{0} is overloaded and rejects the request (operation limit: {1}). The client can retry later.";
+        "{0} is overloaded and rejects the request (limit on concurrent operations: {1}). The client can retry later.";
     public const string Refused = "The request is rejected. {0}";
     public const string Repaired = "Read repair updates {0} with {1}, which it had missed.";
     public const string RepairedOther = "Read repair brings {0}'s copy of {1} up to date.";

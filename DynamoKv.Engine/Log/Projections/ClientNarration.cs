@@ -7,7 +7,7 @@ internal static class ClientNarration
 {
     private const string Asked = "{0} asks {1} to {2} {3}.";
     private const string AskedLate =
-        "{0} asks {1} to {2} {3}, {5} late because it was waiting for its previous response.";
+        "{0} asks {1} to {2} {3}. The request is {5} late because {0} was waiting for an earlier response.";
     private const string AskedAgain = "{0} retries and asks {1} to {2} {3} (attempt {4}).";
     private const string WaitedTooLong = "{0} times out waiting for a response.";
     private const string ConnectionBroken = "{0} loses its connection. The outcome of its request is unknown.";

@@ -9,7 +9,7 @@ internal static class LiveNarration
     private const string Gone = "{0} is no longer a member of this cluster.";
     private const string Back = "{0} is responding again.";
     private const string Silent = "{0} is not responding to {1}. It may be down, paused or unreachable.";
-    private const string Down = "{1} marks {0} as down after a long silence. {0} may only be unreachable.";
+    private const string Down = "{1} marks {0} as down after a long silence, although {0} may still be running.";
     private const string Missing = "The log is missing {0} from {1}: {2}";
     private const string Unheard = "Events from {0} are no longer being received: {1}";
 

@@ -21,14 +21,14 @@ internal static class MembershipNarration
                 entry.Node, suspect.Peer, Duration(suspect.Silence), suspect.Phi), null),
         TraceEvent.QuorumChanged { Next: { } next } => new(
             CaptionTone.Progress, Fill(
-                "{0} learns of a change to N = {1}, R = {2}, W = {3}. Until it completes, both old and new quorums apply.",
+                "{0} learns of a change to N = {1}, R = {2}, W = {3}. Until the change completes, both old and new quorums apply.",
                 entry.Node, next.N, next.R, next.W), null),
         TraceEvent.QuorumChanged { Quorum: var held } => new(
             CaptionTone.Progress, Fill("{0} now uses N = {1}, R = {2}, W = {3}.", entry.Node, held.N, held.R, held.W), null),
         TraceEvent.ChangeStaged staged => new(
             CaptionTone.Request,
-            Fill(staged.IsJoin ? "{0} stages a plan to add {1}. Nothing changes yet."
-                : "{0} stages a plan to decommission {1}. Nothing changes yet.", entry.Node, staged.Member), null),
+            Fill(staged.IsJoin ? "{0} stages a plan to add {1}. Nothing changes until the plan is committed."
+                : "{0} stages a plan to decommission {1}. Nothing changes until the plan is committed.", entry.Node, staged.Member), null),
         TraceEvent.PlanEmptied { IsCommitted: true } => new(CaptionTone.Request, Fill("{0} commits the staged membership plan.", entry.Node), null),
         TraceEvent.PlanEmptied => new(CaptionTone.Request, Fill("{0} clears the staged membership plan.", entry.Node), null),
         TraceEvent.ChangeCompleted => new(

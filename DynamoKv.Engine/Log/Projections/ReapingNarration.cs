@@ -10,7 +10,7 @@ internal static class ReapingNarration
     {
         TraceEvent.ReapingProposed { IsSecond: true } proposed => new(
             CaptionTone.Progress, Fill(
-                "{0} asks all members again about reaping {1}, in case a write was in flight the first time.",
+                "{0} asks all members again about reaping the tombstones for {1}, in case the first round missed a write in flight.",
                 entry.Node, Keys(proposed.Keys)), null),
         TraceEvent.ReapingProposed proposed => new(
             CaptionTone.Progress, Fill(
@@ -21,7 +21,7 @@ internal static class ReapingNarration
         TraceEvent.ReapingEnded { Agreed: 0 } => new(
             CaptionTone.Progress, "The tombstones are kept because a member holds a different version.", null),
         TraceEvent.ReapingEnded { IsSecond: false } ended => new(
-            CaptionTone.Progress, Fill("All members agree to reap {0}. A second round will confirm this.", Keys(ended.Agreed)), null),
+            CaptionTone.Progress, Fill("All members agree to reap the tombstones for {0}. A second round will confirm this.", Keys(ended.Agreed)), null),
         TraceEvent.ReapingEnded ended => new(
             CaptionTone.Mended, Fill("All members confirm, so the tombstones for {0} are reaped.", Keys(ended.Agreed)), null),
         _ => null,

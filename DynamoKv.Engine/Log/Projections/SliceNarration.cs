@@ -10,17 +10,17 @@ internal static class SliceNarration
     {
         TraceEvent.RowsFlushed { Waiting: > 0 } flushed => new(
             CaptionTone.Fault, Fill(
-                "{0} flushes {1} to disk but has no space for {2} more.",
+                "{0} flushes {1} to disk but cannot flush {2} more because the disk is full.",
                 entry.Node, Rows(flushed.Keys.Length), flushed.Waiting), null),
         TraceEvent.RowsFlushed flushed => new(
             CaptionTone.Progress, Fill("{0} flushes {1} from memory to disk.", entry.Node, Rows(flushed.Keys.Length)), null),
         TraceEvent.BackgroundPaced paced when paced.P99 > paced.Threshold => new(
             CaptionTone.Fault, Fill(
-                "The p99 latency at {0} is {1}, so {0} throttles background work to {2:0.#} slices per second.",
+                "The p99 latency at {0} is {1}, so {0} throttles background work to {2:0.#} time slices per second.",
                 entry.Node, Duration(paced.P99.Value), paced.SlicesPerSecond), null),
         TraceEvent.BackgroundPaced paced => new(
             CaptionTone.Mended, Fill(
-                "Latency at {0} is within the limit, so background work may increase to {1:0.#} slices per second.",
+                "Latency at {0} is within the limit, so background work may increase to {1:0.#} time slices per second.",
                 entry.Node, paced.SlicesPerSecond), null),
         _ => null,
     };

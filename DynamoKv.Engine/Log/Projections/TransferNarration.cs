@@ -5,14 +5,14 @@ namespace DynamoKv.Engine.Projections;
 /// <summary>Makes captions from what nodes say about transfers of key ranges (Dynamo 4.9).</summary>
 internal static class TransferNarration
 {
-    private const string Offered = "{1} offers {3} ({4}) to {2}. Reason: {0}.";
+    private const string Offered = "{1} offers to transfer {3} ({4}) to {2}. Reason: {0}.";
     private const string Started = "{1} starts fetching {2} from {3}. Reason: {0}.";
     private const string Resumed = "{0} resumes its transfer from {1} after a restart, with {2} already received.";
-    private const string Stored = "{0} receives {1} from {2} ({3} of about {4}).";
+    private const string Stored = "{0} receives {1} from {2} ({3} of about {4} so far).";
     private const string Completed = "{1} completes its transfer from {2} ({3} received). Reason: {0}.";
     private const string Replaced = "{0} gets no response from {1} and fetches the ranges from {2} instead.";
     private const string HandedOver =
-        "{0} removes {1} that it no longer replicates, after confirmation from all current replicas.";
+        "{0} removes {1} that it no longer replicates, now that all current replicas have confirmed that they hold the data.";
     private const string Paused = "{0} pauses its transfers.";
     private const string GoesOn = "{0} resumes its transfers.";
     private const string OneRange = "1 range";

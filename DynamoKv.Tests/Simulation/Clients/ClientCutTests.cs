@@ -34,7 +34,7 @@ public sealed class ClientCutTests
     }
 
     [Theory]
-    [InlineData("{ from: clients, to: clients }", "only at one end of a cut")]
+    [InlineData("{ from: clients, to: clients }", "only at one end of a network cut")]
     [InlineData("{ from: 'clients(anne)', to: A }", "faults: cut: Unknown client 'anne'. Did you mean 'ann'?")]
     public void A_cut_without_its_ends_is_refused(string cut, string problem) => Assert.Contains(problem, Scenarios.Texts.ProblemsOf(TextOf(cut, "")), StringComparison.Ordinal);
 

@@ -27,7 +27,7 @@ public sealed class TurnTests
     {
         var outcome = ScenarioRunner.RunToEnd(Scenarios.Texts.Read($"{Scenarios.Texts.Smallest}\nuntil: 15s\nfaults: [ {{ id: roll, at: 1s, for: 2s, in_turn: 3s, crash: {{ node: all }} }} ]"), 1);
 
-        Assert.Matches(@"^Fault 'roll'.* 2 nodes .*'until': D and E\.$", outcome.IdleSteps);
+        Assert.Matches(@"^Fault 'roll'.* 2 nodes .*'until'\): D and E\.$", outcome.IdleSteps);
     }
 
     private static SimulationRun Run(string fault)

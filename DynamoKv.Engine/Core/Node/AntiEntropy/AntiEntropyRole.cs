@@ -261,7 +261,7 @@ internal sealed class AntiEntropyRole
             }
         }
 
-        Answer(new CommandAnswer.Done(number, $"Anti-entropy is paused on node {_scope.Self}. It now runs only on request."));
+        Answer(new CommandAnswer.Done(number, $"Anti-entropy is paused on node {_scope.Self}. Merkle tree comparisons now run only on request."));
     }
 
     private void Resume(long number)

@@ -21,7 +21,7 @@ internal static class ExchangeSentences
         ExchangeRefusal.OtherRing => $"Nodes {self} and {peer} disagree about the cluster membership. Try again after gossip has converged.",
         ExchangeRefusal.Paused => $"Anti-entropy is paused on node {peer}. Resume it first.",
         ExchangeRefusal.Silent => $"Node {peer} did not respond. Try again when it is reachable.",
-        _ => $"The comparison was interrupted on node {self}. Try again.",
+        _ => $"The Merkle tree comparison was interrupted on node {self}. Try again.",
     };
 
     private static bool IsMember(NodeScope scope, NodeId node) => scope.Placement?.HasMember(node) == true;

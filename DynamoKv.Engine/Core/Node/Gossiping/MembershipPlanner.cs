@@ -149,7 +149,7 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
 
         if (IsEmpty)
         {
-            return new CommandAnswer.Done(lost.Number, $"Node {lost.Node} is no longer a member, and the cluster is not waiting for it.");
+            return new CommandAnswer.Done(lost.Number, $"Node {lost.Node} is no longer a member, and no membership change is waiting for it.");
         }
 
         var answer = Commit(lost.Number, isLost: true);

@@ -27,12 +27,12 @@ internal sealed class RunningChange(NodeScope scope, Func<MembershipView> view)
     /// <summary>Why a member can't be taken for lost; null: it can.</summary>
     public string? LossProblem(NodeCommand.ForgetMember lost) =>
         view().Find(lost.Node) is null ? $"Cannot remove node {lost.Node} because it is not a member of the cluster."
-        : lost.Node == scope.Self ? $"Node {lost.Node} is running and cannot remove itself as a lost node."
+        : lost.Node == scope.Self ? $"Node {lost.Node} cannot remove itself as a lost node because it is still running."
         : lost.By?.Node == lost.Node
             ? $"Node {lost.Node} cannot replace itself. To keep the same ID, start it with an empty data folder and a seed node. "
                 + "The other members will then rebuild its data."
         : !scope.IsSilent(lost.Node)
-            ? $"Node {lost.Node} responded recently. If it has just failed, wait 10 gossip rounds (10 seconds by default) "
+            ? $"Node {lost.Node} responded recently, so it cannot be treated as lost. If it has just failed, wait 10 gossip rounds (10 seconds by default) "
                 + "and try again. Otherwise, stop it first or stage it to leave."
         : null;
 

@@ -21,7 +21,7 @@ internal sealed class OrphanedRowsGoWhenReplicasHaveThem(CausalLedger ledger, Ru
         if (holders < Expectations.LeastCopies)
         {
             Violate(
-                $"{entry.Node} removed its row for '{stray.History.Key}' when only {holders} of the required {Expectations.LeastCopies} replicas had stored it.",
+                $"{entry.Node} removed its row for '{stray.History.Key}' when only {holders} of the required {Expectations.LeastCopies} replicas had stored that row.",
                 entry.Number);
         }
     }

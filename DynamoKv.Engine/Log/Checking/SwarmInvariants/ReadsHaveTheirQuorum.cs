@@ -45,7 +45,7 @@ internal sealed class ReadsHaveTheirQuorum(CausalLedger ledger, RunVerdict verdi
 
         if (!read.Versions.IsEmpty && holders < needed)
         {
-            Violate($"Read {read.Operation} completed before enough nodes had stored its result ({holders} of {needed} required).", line);
+            Violate($"Read {read.Operation} completed before enough nodes had stored the versions that it returned ({holders} of {needed} required).", line);
         }
     }
 }

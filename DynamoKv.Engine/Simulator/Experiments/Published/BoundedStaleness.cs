@@ -86,7 +86,7 @@ public sealed class BoundedStaleness(int trials) : PublishedExperiment
     /// <inheritdoc/>
     protected override IEnumerable<Plot> Plots(Figures figures) => LatencySet.Published.Select(set => new Plot
     {
-        Title = $"Predicted and measured fresh reads with {set.Name} latencies",
+        Title = $"Predicted and measured fraction of fresh reads with {set.Name} latencies",
         XLabel = "Time since the write was acknowledged (ms)",
         YLabel = "Fraction of fresh reads",
         Lines = [.. PublishedTable.Cells.Where(cell => cell.Set == set && cell.R + cell.W <= 3).SelectMany(cell => Lines(cell, figures))],

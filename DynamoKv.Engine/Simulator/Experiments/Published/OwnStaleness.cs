@@ -46,7 +46,7 @@ public sealed class OwnStaleness : PublishedExperiment
         + "Each trial makes sequential writes and then reads the key, with no repair and no faults.";
 
     /// <inheritdoc/>
-    public override string Source => "The model from Bailis et al., VLDB 2012, sampled with the same latencies";
+    public override string Source => "The staleness model from Bailis et al., VLDB 2012, evaluated with the scenario's message latencies";
 
     /// <inheritdoc/>
     public override string? Setup => ScenarioWriter.Write(_file with { Summary = "" });
@@ -124,7 +124,7 @@ public sealed class OwnStaleness : PublishedExperiment
 
         yield return new Plot
         {
-            Title = $"Predicted and measured fresh reads for {_file.Name}",
+            Title = $"Predicted and measured fraction of fresh reads for {_file.Name}",
             XLabel = "Time since the write was acknowledged (ms)",
             YLabel = "Fraction of fresh reads",
             YRange = (0, 1),

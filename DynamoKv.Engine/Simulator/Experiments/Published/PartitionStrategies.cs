@@ -107,7 +107,7 @@ public sealed class PartitionStrategies(int repeats, int keys) : PublishedExperi
         var isSure = Apart(three, one) && Apart(one, two);
         return (isOrdered, isSure) switch
         {
-            (true, true) => (Agreement.Yes, "Strategy 3 outperforms strategy 1, which outperforms strategy 2. Both gaps exceed three standard errors."),
+            (true, true) => (Agreement.Yes, "Strategy 3 outperforms strategy 1, which outperforms strategy 2. Both differences exceed three standard errors."),
             (_, false) => (Agreement.Unknown, "Two strategies differ by less than three standard errors. Measure more clusters to rank them."),
             _ => (Agreement.No, "The measured ranking of the strategies differs from the published ranking."),
         };

@@ -79,7 +79,7 @@ internal static class ResultText
             chance >= BinomialTail.ThreeErrors ? Plans.Agreement.Yes : Plans.Agreement.No,
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"An exact binomial test for rare events gives p = {chance:0.####} (the minimum is {BinomialTail.ThreeErrors}, equivalent to three standard errors)."));
+                $"An exact binomial test for rare events gives p = {chance:0.####} (agreement requires at least {BinomialTail.ThreeErrors}, equivalent to three standard errors)."));
     }
 
     private static (Agreement, string) Judge(double errors) => (

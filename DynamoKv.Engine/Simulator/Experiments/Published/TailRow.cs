@@ -63,7 +63,7 @@ internal static class TailRow
         var exact = known.Count(row => IsNear(row.Independent, row.Published));
         var within = known.Count(row => row.Interval.Split(" to ") is [var low, var high] && Number(low) <= Number(row.Independent) && Number(row.Independent) <= Number(high));
         return Said($"Of the {known.Length} measured latencies, {near} {Verb(near)} within 2% of the published value. ")
-            + Said($"For comparison, {exact} of the exactly computed values {Verb(exact)} that close, since each published value is an estimate from {PrintedTrials:N0} trials. ")
+            + Said($"For comparison, {exact} of the exactly computed values {Verb(exact)} that close. The published values are themselves estimates from {PrintedTrials:N0} trials. ")
             + Said($"The 95% confidence interval contains the exact value in {within} of {known.Length} cases.");
     }
 

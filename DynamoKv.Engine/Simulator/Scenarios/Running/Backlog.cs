@@ -42,14 +42,14 @@ internal sealed class Backlog
         if (_keys is [var first, ..])
         {
             var lacking = LackingOne(run, up, first.Key, first.Held)!.Value;
-            return new Divergence($"{lacking} was still missing an earlier write to '{first.Key}'.", first.Key, run.Nodes);
+            return new Divergence($"{lacking} was still missing a write to '{first.Key}' that was made before the last fault ended.", first.Key, run.Nodes);
         }
 
         return _hints.Count == 0 ? null : Kept(_hints.Order().First());
     }
 
     private static Divergence Kept((NodeId Keeper, NodeId Target, Key Key) hint) =>
-        new($"{hint.Keeper} still held an earlier hint for {hint.Target} (key '{hint.Key}').", hint.Key, [hint.Keeper]);
+        new($"{hint.Keeper} still held a hint for {hint.Target} (key '{hint.Key}') that was stored before the last fault ended.", hint.Key, [hint.Keeper]);
 
     private static HashSet<(NodeId Keeper, NodeId Target, Key Key)> HintsOf(SimulationRun run) =>
         [.. run.Nodes.SelectMany(node => run.Hints(node).Select(hint => (node, hint.Target, hint.Key)))];

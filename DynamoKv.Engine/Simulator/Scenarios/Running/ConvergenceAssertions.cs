@@ -12,7 +12,7 @@ internal static class ConvergenceAssertions
     private const string Stormy =
         "Convergence cannot be measured because a fault was active or a node was down until the end of the run.";
     private const string NotYet =
-        "Convergence cannot be measured yet because faults, client requests or steps are still pending.";
+        "Convergence cannot be measured yet because faults, client requests or script steps are still pending.";
 
     private static readonly string Looks = $"(checked every {Took(Watch.Every)})";
 
@@ -39,7 +39,7 @@ internal static class ConvergenceAssertions
                     $"The replicas had not caught up {Took(behind)} after the last fault. ");
             }
 
-            old = $"All earlier writes had reached every replica, with no hints left for them, {Took(behind)} after the last fault";
+            old = $"All earlier writes had reached every replica, and their hints had been cleared, {Took(behind)} after the last fault";
             if (behind > converged.Within)
             {
                 return AssertionJudge.Say(converged, "converged", VerdictOutcome.Fail, $"{old} {Looks}{TooLong(converged.Within)}");

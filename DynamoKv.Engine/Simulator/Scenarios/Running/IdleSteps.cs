@@ -22,7 +22,7 @@ internal static class IdleSteps
 
     private static string? TellUnbegun(StillRun run) => run.UnbegunFaults.IsEmpty ? null
         : $"{(run.UnbegunFaults.Length == 1 ? "Fault" : "Faults")} {Names([.. run.UnbegunFaults.Select(id => $"'{id}'")])} never started "
-            + "because the trigger event or start time did not occur before 'until'.";
+            + "because the trigger event or start time did not occur before the end of the run ('until').";
 
     private static string? TellLate(ScenarioFile file, Instant end) => file.ByHand.Any(line => line.At > end)
         ? $"The run ended at {ScenarioText.Duration(end.SinceStart)}, so later 'by_hand' actions were not performed."
@@ -41,7 +41,7 @@ internal static class IdleSteps
             : [.. fault.What.Selectors.SelectMany(selector => NodesOf(selector, file)).Where((_, index) => fault.Begins + fault.TurnOf(index) >= Instant.After(file.Until)).Select(node => node.Value)];
         return missed.Length == 0 ? null
             : string.Create(CultureInfo.InvariantCulture,
-                $"Fault '{fault.Id}' did not reach {missed.Length:N0} {(missed.Length == 1 ? "node" : "nodes")} before 'until': {Names(missed)}.");
+                $"Fault '{fault.Id}' did not reach {missed.Length:N0} {(missed.Length == 1 ? "node" : "nodes")} before the end of the run ('until'): {Names(missed)}.");
     }
 
     // Files that were written so go on working: a node counts for the first group that has it.

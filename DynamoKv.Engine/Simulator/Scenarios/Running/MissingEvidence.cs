@@ -18,7 +18,7 @@ internal static class MissingEvidence
         Assertion.Regular regular => WithoutReads(evidence, regular.Key),
         Assertion.NoFalseSiblings => WithoutReads(evidence),
         Assertion.NoLostWrites => HasDone(evidence, HistoryKind.Write) ? null
-            : "No write was acknowledged. Adds to sets are checked separately by set_complete.",
+            : "No write was acknowledged. Additions to sets do not count as writes here. Use set_complete to check them.",
         Assertion.NoResurrection => HasDone(evidence, HistoryKind.Delete) ? null : "No delete was acknowledged.",
         Assertion.Session session => WithoutSession(session.Guarantee, evidence.Asked),
         Assertion.MerkleEqual => IsEmpty(evidence) ? "Nothing was written, so the Merkle trees are empty." : null,

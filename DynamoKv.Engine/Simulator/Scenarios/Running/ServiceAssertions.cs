@@ -51,7 +51,7 @@ internal static class ServiceAssertions
         if (bound.Before is null)
         {
             return AssertionJudge.Say(wanted, "no_worse", VerdictOutcome.Unknown,
-                "The baseline window contains no matching operations to compare with.");
+                "The baseline window contains no matching operations, so there is nothing to compare against.");
         }
 
         var verdict = AssertionJudge.Told(wanted, "no_worse", bound.Checker, history);

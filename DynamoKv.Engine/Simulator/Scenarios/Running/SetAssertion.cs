@@ -12,7 +12,7 @@ internal static class SetAssertion
         var report = SetAccounting.Measure(evidence.History);
         if (report.Acknowledged == 0)
         {
-            return AssertionJudge.Say(complete, "set_complete", VerdictOutcome.Unknown, "No add was acknowledged.");
+            return AssertionJudge.Say(complete, "set_complete", VerdictOutcome.Unknown, "No addition to a set was acknowledged.");
         }
 
         var sentence = $"{Phrase.Were(report.Count(ElementFate.Lost), report.Acknowledged, "acknowledged add", "acknowledged adds")} "

@@ -14,7 +14,7 @@ internal static class UnderReplicationAssertion
         if (!evidence.History.TellsCausality)
         {
             return AssertionJudge.Say(assertion, "durable", VerdictOutcome.Unknown,
-                "This check requires causal contexts, which last-write-wins does not keep.");
+                "This check requires causal contexts, which are not recorded in last-write-wins mode.");
         }
 
         var quorum = evidence.Scenario.Node.Quorum;
@@ -45,7 +45,7 @@ internal static class UnderReplicationAssertion
     private static AssertionVerdict Broken(Assertion assertion, int quorum, List<(HistoryRow Write, int Disks)> lost)
     {
         var (first, known) = lost[0];
-        var sentence = $"{Phrase.Opening(first)} on '{first.Key}' was acknowledged, but at the end of the run it is stored or superseded "
+        var sentence = $"{Phrase.Opening(first)} on '{first.Key}' was acknowledged, but at the end of the run, that write or a newer version is stored "
             + $"on {Phrase.Count(known, "disk", "disks")}, fewer than W = {quorum}.";
         var more = Phrase.More(lost.Count - 1);
         var verdict = AssertionJudge.Say(assertion, "durable", VerdictOutcome.Fail, sentence + more, first.BeginLine, first.EndLine);

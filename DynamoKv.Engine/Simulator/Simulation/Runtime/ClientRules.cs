@@ -69,7 +69,7 @@ internal static class ClientRules
             + $"but it is {ScenarioText.Number(open.PerSecond)}.",
         ClientPace.Closed { Think: null } => "load.think is missing. Specify a distribution for the think time.",
         ClientPace.Closed => null,
-        _ => "load.rate is missing. Specify 'open' or 'closed'.",
+        _ => "load.rate is missing. Specify 'open' for a fixed request rate, or 'closed' for clients that wait for each response.",
     };
 
     private static string? ChangeProblem(ClientPace.Open pace)

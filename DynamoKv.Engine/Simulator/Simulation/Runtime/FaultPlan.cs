@@ -88,7 +88,7 @@ internal sealed class FaultPlan : IScheduledTask
             FaultStart.Every every when every.To <= _world.Now =>
                 $"{fault.Id}: The 'between' interval has already ended because the run is at {_world.Now} s. Specify a later end time.",
             FaultStart.On when !_world.Log.IsTracing =>
-                $"{fault.Id}: The fault cannot wait for an event because this run does not record events. Specify a start time instead.",
+                $"{fault.Id}: The fault cannot be triggered by an event because this run does not record events. Specify a start time instead.",
             _ => null,
         };
 

@@ -59,7 +59,7 @@ internal static class PlanRules
         { InTurn: not null, What: PlannedAction.Partition or PlannedAction.ShapedPartition or PlannedAction.Cut or PlannedAction.Link or PlannedAction.BitFlip or PlannedAction.Do } =>
             "'in_turn' applies only to faults that affect individual nodes: crash, pause, slow, clock, disk and leave.",
         { For: not null, What.Lasts: false } => "This kind of fault has no duration. Remove 'for'.",
-        { For: null, What: PlannedAction.ShapedPartition { Shape: PartitionShape.SwizzleClog } } => "The swizzle_clog shape requires a duration. Add 'for'.",
+        { For: null, What: PlannedAction.ShapedPartition { Shape: PartitionShape.SwizzleClog } } => "A network partition with the 'swizzle_clog' shape requires a duration. Add 'for'.",
         _ => null,
     };
 
@@ -69,7 +69,7 @@ internal static class PlanRules
         FaultStart.At at => at.Time < Instant.Zero ? "The fault is scheduled before the start of the run." : null,
         FaultStart.On on => FilterProblem(on.Event, nodes) ?? (on.Delay < TimeSpan.Zero ? "The delay cannot be negative." : null),
         FaultStart.Every every => every.Gap is null || every.Gap.IsZero ? "The interval between repetitions ('every') must be greater than zero."
-            : every.From < Instant.Zero || every.To <= every.From ? "'between' requires a start time of 0 or later and an end time after it."
+            : every.From < Instant.Zero || every.To <= every.From ? "The 'between' interval must start at time 0 or later and must end after it starts."
             : null,
         _ => "The fault has no start time. Specify 'at', 'on' or 'every'.",
     };
@@ -85,10 +85,10 @@ internal static class PlanRules
         PlannedAction.Partition { Groups: { IsDefault: true } or { Length: < 2 } } => "A network partition needs at least two groups of nodes.",
         PlannedAction.ShapedPartition shaped when !Enum.IsDefined(shaped.Shape) => $"Unknown network partition shape '{shaped.Shape}'.",
         PlannedAction.ShapedPartition { Node: not null, Shape: not (PartitionShape.Isolate or PartitionShape.Bridge) } =>
-            "Only the isolate and bridge shapes accept 'node'.",
-        PlannedAction.Link link => link.Delay is null ? "The delay is missing. Specify a latency distribution."
+            "The 'node' field of a network partition applies only to the isolate and bridge shapes.",
+        PlannedAction.Link link => link.Delay is null ? "The fault does not specify a delay. Specify the delay as a latency distribution."
             : CommonErrors.Fraction(link.Loss, "loss rate") ?? CommonErrors.Fraction(link.Duplicate, "duplication rate"),
-        PlannedAction.SlowNode { By: null } or PlannedAction.SlowDisk { Delay: null } => "The delay is missing. Specify a latency distribution.",
+        PlannedAction.SlowNode { By: null } or PlannedAction.SlowDisk { Delay: null } => "The fault does not specify a delay. Specify the delay as a latency distribution.",
         PlannedAction.BitFlip { Rows: < 1 } => "A bit flip must affect at least one row.",
         PlannedAction.Do plain => LoggedText.ForDisplayOrNull(ActionRules.ProblemAnyTime(plain.Action, nodes)),
         _ => null,
@@ -105,8 +105,8 @@ internal static class PlanRules
             : $"{coordinator}: The script has no step '{coordinator.Step}'.",
         NodeSelector.Random { Count: < 1 } random => $"{random}: The number of nodes must be at least 1.",
         NodeSelector.Clients => fault.What is PlannedAction.Cut cut && cut.Selectors.Count(end => end is NodeSelector.Clients) == 1 ? null
-            : "The 'clients' selector can be used only at one end of a cut. The other end must be nodes.",
-        NodeSelector.OfEvent => fault.Start is FaultStart.On ? null : "'event.node' can be used only in a fault that waits for an event ('on').",
+            : "The 'clients' selector can be used only at one end of a network cut. The other end must specify nodes.",
+        NodeSelector.OfEvent => fault.Start is FaultStart.On ? null : "'event.node' can be used only in a fault that is triggered by an event ('on').",
         NodeSelector.AllExcept except => except.Others.Select(one => SelectorProblem(one, fault, scenario, nodes)).FirstOrDefault(one => one is not null),
         NodeSelector.Several several => several.Parts.IsDefaultOrEmpty ? "A list of nodes must contain at least one node."
             : several.Parts.Select(one => SelectorProblem(one, fault, scenario, nodes)).FirstOrDefault(one => one is not null),

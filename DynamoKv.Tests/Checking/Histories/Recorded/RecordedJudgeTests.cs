@@ -65,7 +65,7 @@ public sealed class RecordedJudgeTests
     [InlineData("no_false_siblings", Good, "causal contexts")]
     [InlineData("no_lost_acked_writes", "b,get,x,,0,1,ok; a,put,x,1,2,3,ok", "Read every key at the end")]
     [InlineData("no_resurrection", Good, "No delete")]
-    [InlineData("set_complete", Good, "no adds")]
+    [InlineData("set_complete", Good, "no operations that add")]
     public void What_a_history_cannot_answer_is_unknown_with_the_reason(string kind, string rows, string? reason)
     {
         var judged = RecordedFiles.Rows(rows).Judge(kind);

@@ -10,7 +10,7 @@ public sealed class FalseSiblings : HistoryChecker
     {
         if (!history.TellsCausality)
         {
-            return new CheckerFindings { Doubt = "This check requires causal contexts, which last-write-wins does not keep." };
+            return new CheckerFindings { Doubt = "This check requires causal contexts, which are not recorded in last-write-wins mode." };
         }
 
         var judged = new CheckerFindings();

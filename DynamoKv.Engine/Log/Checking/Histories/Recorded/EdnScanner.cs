@@ -104,7 +104,7 @@ internal sealed class EdnScanner(string text)
 
     private EdnValue ReadDeeper(int depth) =>
         depth < MostDepth ? Read(depth + 1)
-            : throw Wrong($"Values are nested more than {MostDepth} levels deep. Check that this file is a history.");
+            : throw Wrong($"Values are nested more than {MostDepth} levels deep. Check that this file is a Jepsen history.");
 
     private string Name()
     {
@@ -178,7 +178,7 @@ internal sealed class EdnScanner(string text)
             {
                 _at += 2;
                 _ = depth < MostDepth ? Following(depth, "'#_'")
-                    : throw Wrong($"Discard markers ('#_') are nested more than {MostDepth} levels deep. Check that this file is a history.");
+                    : throw Wrong($"Discard markers ('#_') are nested more than {MostDepth} levels deep. Check that this file is a Jepsen history.");
             }
             else
             {

@@ -100,7 +100,7 @@ internal sealed class JepsenEdn(string text, RecordedHistoryOptions options)
 
     private Begun Begin(EdnValue map, string client)
     {
-        var f = map[":f"] ?? throw EdnScanner.Wrong(map, $"This operation has no :f field. Specify its function, as in {Example}.");
+        var f = map[":f"] ?? throw EdnScanner.Wrong(map, $"This operation has no :f field. Add one that names the function, as in {Example}.");
         HistoryKind? kind = f.Name.TrimStart(':') switch
         {
             "read" or "r" or "get" => HistoryKind.Read,

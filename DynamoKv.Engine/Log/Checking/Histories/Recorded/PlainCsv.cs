@@ -53,7 +53,7 @@ internal sealed class PlainCsv(string text, RecordedHistoryOptions options)
 
         if (text.AsSpan(0, Math.Min(text.Length, 400)).Contains(":invoke", StringComparison.Ordinal))
         {
-            throw _csv.Wrong(0, "This file is Jepsen's history.txt. Use history.edn from the same folder instead.");
+            throw _csv.Wrong(0, "Jepsen's history.txt format is not supported. Use history.edn from the same folder instead.");
         }
 
         string[] names = [.. Enumerable.Range(0, _csv.Count).Select(cell => _csv[cell].Trim().ToString())];

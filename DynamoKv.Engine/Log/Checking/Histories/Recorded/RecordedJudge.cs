@@ -57,7 +57,7 @@ public sealed class RecordedJudge
     private static string? Missing(string kind, RecordedHistory recorded)
     {
         var history = recorded.History;
-        return kind == "set_complete" ? history.Keys.Any(key => key.IsSet) ? null : "The history contains no adds to a set."
+        return kind == "set_complete" ? history.Keys.Any(key => key.IsSet) ? null : "The history contains no operations that add an element to a set."
             : !(kind is "no_lost_acked_writes" or "no_resurrection" ? history : recorded.Asked).Registers.Any(key => key.Rows.Any(row => Tells(row, kind)))
                 ? "The history contains no successful reads."
             : kind is "read_your_writes" or "monotonic_reads" && !history.NamesClients

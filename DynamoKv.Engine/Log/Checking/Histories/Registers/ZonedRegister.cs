@@ -28,13 +28,13 @@ public sealed class ZonedRegister : HistoryChecker
             }
             else
             {
-                judged.Doubt ??= $"Two writes to '{key.Key}' are indistinguishable. The zone-based check requires unique values.";
+                judged.Doubt ??= $"Two writes to '{key.Key}' are indistinguishable. The zone-based linearizability check requires every write to have a unique value.";
             }
 
             zoned += register.Operations.Length;
         }
 
-        judged.Summary = $"The zone-based check found no conflicts in {Phrase.Count(zoned, "operation", "operations")}.";
+        judged.Summary = $"The zone-based linearizability check found no conflicts in {Phrase.Count(zoned, "operation", "operations")}.";
         return judged;
     }
 

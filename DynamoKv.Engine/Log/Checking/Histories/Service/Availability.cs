@@ -47,7 +47,7 @@ public sealed class Availability : HistoryChecker
         var report = Measure(history);
         var judged = new CheckerFindings
         {
-            Doubt = report.Total == 0 ? "No operations were requested in the time window." : null,
+            Doubt = report.Total == 0 ? "No operations were requested in the time window being checked." : null,
             Summary = $"{Sentence(history)}.",
         };
         if (report.Share < MinShare)

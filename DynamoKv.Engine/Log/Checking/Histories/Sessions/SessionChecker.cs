@@ -73,7 +73,7 @@ public sealed class SessionChecker(SessionGuarantee guarantee) : HistoryChecker
     }
 
     private static string? Obstacle(History history) =>
-        !history.TellsCausality ? "This check requires causal contexts, which last-write-wins does not keep."
+        !history.TellsCausality ? "This check requires causal contexts, which are not recorded in last-write-wins mode."
         : history.Rows.Length > 0 && !history.NamesClients ? "The history does not record which client issued each operation."
         : null;
 
