@@ -15,8 +15,8 @@ internal static class AppendBenchmark
     public static void Run(Report report)
     {
         Measure(report, "10,000 hot keys", 10_007, fill: 10_007);
-        Measure(report, "1,000,000 keys at random, all there before", 1_000_003, fill: 1_000_003);
-        Measure(report, "new keys at random", 100_000_007, fill: 0);
+        Measure(report, "1,000,000 existing keys in random order", 1_000_003, fill: 1_000_003);
+        Measure(report, "new keys in random order", 100_000_007, fill: 0);
     }
 
     private static void Measure(Report report, string what, int keys, int fill) => StorageBenchmark.InFolder(files =>
@@ -38,8 +38,8 @@ internal static class AppendBenchmark
             }
 
             var (our, their) = (Median(ours), Median(theirs));
-            report.Line($"bare SQLite append, {Batch} rows a commit", new Measurement(their, 0));
-            report.Line($"store, {what}, {Batch} rows a commit: {(our / their).ToString("N2", CultureInfo.InvariantCulture)} of it", new Measurement(our, 0), ">= 0.65");
+            report.Line($"bare SQLite append, {Batch} rows per commit", new Measurement(their, 0));
+            report.Line($"store, {what}, {Batch} rows per commit: {(our / their).ToString("N2", CultureInfo.InvariantCulture)} times the bare SQLite rate", new Measurement(our, 0), ">= 0.65");
         }
 
         Directory.Delete(folder, recursive: true);

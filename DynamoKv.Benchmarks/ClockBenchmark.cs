@@ -10,14 +10,14 @@ internal static class ClockBenchmark
     {
         var left = Clock(1, 5, 9);
         var right = Clock(2, 4, 9);
-        report.Line("vector clock of 3: merge", Measurement.Of(() => Repeat(() => left.Merge(right))));
-        report.Line("vector clock of 3: compare", Measurement.Of(() => Repeat(() => left.CompareTo(right))));
+        report.Line("vector clock with 3 entries: merge", Measurement.Of(() => Repeat(() => left.Merge(right))));
+        report.Line("vector clock with 3 entries: compare", Measurement.Of(() => Repeat(() => left.CompareTo(right))));
 
         var rules = VersionRules.For(VersionMode.Dotted);
         var content = new WriteContent(new byte[100], WriteContent.TextContentType);
         var held = rules.Put(SiblingSet.Empty, left, content, false, new Dot(Actor(0), 10), Instant.Zero);
         var bytes = held.Encode();
-        report.Line("sibling set: put over one version", Measurement.Of(() => Repeat(
+        report.Line("sibling set: put that supersedes one version", Measurement.Of(() => Repeat(
             () => rules.Put(held, held.Context, content, false, new Dot(Actor(0), 11), Instant.Zero))));
         report.Line("sibling set: encode", Measurement.Of(() => Repeat(held.Encode)));
         report.Line("sibling set: decode", Measurement.Of(() => Repeat(() => SiblingSet.Decode(bytes))));

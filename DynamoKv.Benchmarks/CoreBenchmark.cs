@@ -19,7 +19,7 @@ internal static class CoreBenchmark
     }
 
     private static void Measure(Report report, string what, Latency latency) =>
-        report.Line($"simulator core, {UnderWay:N0} messages under way, {what}: events", Measurement.Of(() => Bounce(latency)), ">= 1,000,000/s");
+        report.Line($"simulator core, {UnderWay:N0} messages in flight, {what}: events", Measurement.Of(() => Bounce(latency)), ">= 1,000,000/s");
 
     private static long Bounce(Latency latency)
     {

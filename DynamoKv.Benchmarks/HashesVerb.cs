@@ -10,7 +10,7 @@ internal static class HashesVerb
     {
         if (arguments is not ["hashes", "--seeds", var text] || !int.TryParse(text, CultureInfo.InvariantCulture, out var seeds))
         {
-            Console.Error.WriteLine("Say how many: hashes --seeds 50.");
+            Console.Error.WriteLine("Usage: hashes --seeds <n>, where n is the number of seeds to run.");
             return 1;
         }
 

@@ -23,17 +23,17 @@ internal static class HistoryBenchmark
     public static void Run(Report report)
     {
         var honest = Made(Small, keys: 100, staleShare: 0);
-        report.Line("10,000 operations, 100 keys: linearizable by search", Checked(honest, new LinearizableRegister()), "2,000/s (5 s)");
-        report.Line("10,000 operations, 100 keys: linearizable by zones", Checked(honest, new ZonedRegister()));
+        report.Line("10,000 operations, 100 keys: linearizability check (search algorithm)", Checked(honest, new LinearizableRegister()), "2,000/s (5 s)");
+        report.Line("10,000 operations, 100 keys: linearizability check (zone algorithm)", Checked(honest, new ZonedRegister()));
         var stale = Made(Small, keys: 100, staleShare: 0.02);
-        report.Line("the same with 2% stale reads, every culprit named: by search", Checked(stale, new LinearizableRegister()));
+        report.Line("10,000 operations, 100 keys, 2% stale reads: find every linearizability violation (search algorithm)", Checked(stale, new LinearizableRegister()));
 
         var large = Made(Large, keys: 1_000, staleShare: 0.02);
-        report.Line("1,000,000 operations, 1,000 keys: grouped by key", Measurement.Of(() => Made(large)));
-        report.Line("1,000,000 operations: lost writes and staleness", Checked(large, new LostWrites(), new Staleness()), "100,000/s (10 s)");
-        report.Line("1,000,000 operations: regular register", Checked(large, new RegularRegister()));
+        report.Line("1,000,000 operations, 1,000 keys: group by key", Measurement.Of(() => Made(large)));
+        report.Line("1,000,000 operations: check for lost writes and stale reads", Checked(large, new LostWrites(), new Staleness()), "100,000/s (10 s)");
+        report.Line("1,000,000 operations: regular register check", Checked(large, new RegularRegister()));
         report.Line(
-            "1,000,000 operations: the four session guarantees",
+            "1,000,000 operations: check the four session guarantees",
             Checked(large, [.. Enum.GetValues<SessionGuarantee>().Select(one => new SessionChecker(one))]));
     }
 

@@ -34,8 +34,8 @@ internal static class HostBenchmark
             var measured = Measurement.Of(() => PutAsync(hosts[0], puts, written += puts).GetAwaiter().GetResult());
             var figures = hosts[0].Figures;
             report.Line(
-                $"host: put through one of {nodes}, {(isDurable ? "SQLite, every commit synced" : "memory")}, {Writers} writers, "
-                + $"{(double)figures.Inputs / figures.Batches:N0} inputs a commit{(eventsOfKey == 0 ? ", no events of keys kept" : "")}",
+                $"host: put on a {nodes}-node cluster, {(isDurable ? "SQLite, every commit synced" : "memory")}, {Writers} writers, "
+                + $"{(double)figures.Inputs / figures.Batches:N0} inputs per commit{(eventsOfKey == 0 ? ", per-key event history disabled" : "")}",
                 measured);
             foreach (var host in hosts)
             {
@@ -80,7 +80,7 @@ internal static class HostBenchmark
                     new ClientRequest.Put(default, key, RequestOptions.None, value, null, OnlyIfAbsent: false), CancellationToken.None);
                 if (answer is not ClientResponse.Written)
                 {
-                    throw new InvalidOperationException($"A put ended as {answer.GetType().Name}.");
+                    throw new InvalidOperationException($"A put returned the unexpected result {answer.GetType().Name}.");
                 }
             }
         })));

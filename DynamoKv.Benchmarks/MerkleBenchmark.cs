@@ -27,7 +27,7 @@ internal static class MerkleBenchmark
         mine.Set(positions[7], keys[7], 12345);
         Compare(report, "one key differs", View(mine), View(theirs), string.Empty);
         report.Line("quorum put, 3 replicas, W=2, in memory, anti-entropy off", Measurement.Of(() => Put(new NodeOptions())));
-        report.Line("the same, anti-entropy on", Measurement.Of(() => Put(new NodeOptions { AntiEntropy = new AntiEntropyOptions() })));
+        report.Line("quorum put, 3 replicas, W=2, in memory, anti-entropy on", Measurement.Of(() => Put(new NodeOptions { AntiEntropy = new AntiEntropyOptions() })));
     }
 
     private static long Put(NodeOptions options)
@@ -87,7 +87,7 @@ internal static class MerkleBenchmark
     private static void Compare(Report report, string what, MerkleView mine, MerkleView theirs, string target)
     {
         var hashes = Descend(mine, theirs);
-        report.Line($"comparison of two replicas of {Keys:N0} keys, {what}: {hashes} hashes", Measurement.Of(() =>
+        report.Line($"comparison of two replicas with {Keys:N0} keys, {what}: {hashes} hashes", Measurement.Of(() =>
         {
             _ = Descend(mine, theirs);
             return 1;

@@ -85,7 +85,8 @@ var verbs = new Dictionary<string, Action<Report>>(StringComparer.Ordinal)
 var chosen = args is ["all"] ? [.. verbs.Keys] : args;
 if (chosen.Length == 0 || chosen.Any(verb => !verbs.ContainsKey(verb)))
 {
-    Console.Error.WriteLine($"Name what to measure: {string.Join(", ", verbs.Keys)}, all; or hashes, swarm, staleness, processes, soak, torn-wal, serve, classroom, browsers.");
+    Console.Error.WriteLine($"Specify one or more benchmarks ({string.Join(", ", verbs.Keys)}) or 'all'. "
+        + "Other commands: hashes, swarm, staleness, processes, soak, torn-wal, serve, classroom, browsers.");
     return 1;
 }
 

@@ -23,7 +23,7 @@ internal static class QuorumBenchmark
 
         return cluster.Answered == Operations
             ? Operations
-            : throw new InvalidOperationException($"{cluster.Answered} of {Operations} operations were answered.");
+            : throw new InvalidOperationException($"Only {cluster.Answered} of {Operations} operations received a response.");
     }
 
     private static ClientRequest.Put Put(OperationId operation, Key key, int number) =>

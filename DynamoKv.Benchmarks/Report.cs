@@ -8,7 +8,7 @@ internal sealed class Report(TextWriter writer)
     {
         writer.WriteLine($"{Machine()}; medians of {Measurement.Rounds} rounds, one thread");
         writer.WriteLine();
-        writer.WriteLine("| what | rate | each | allocated each | target |");
+        writer.WriteLine("| Benchmark | Rate | Time per operation | Allocated per operation | Target |");
         writer.WriteLine("|---|---|---|---|---|");
     }
 

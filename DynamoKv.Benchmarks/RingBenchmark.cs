@@ -21,7 +21,7 @@ internal static class RingBenchmark
             _ = HashRing.Build(members, new RingOptions());
             return 1;
         }), buildTarget);
-        report.Line($"ring of {nodes:N0} nodes: preference list of 3", Measurement.Of(() => Ask(ring)), askTarget);
+        report.Line($"ring of {nodes:N0} nodes: look up a preference list of 3 nodes", Measurement.Of(() => Ask(ring)), askTarget);
     }
 
     private static long Ask(HashRing ring)

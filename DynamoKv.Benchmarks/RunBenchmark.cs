@@ -18,8 +18,8 @@ internal static class RunBenchmark
     /// </summary>
     public static void Run(Report report)
     {
-        report.Line("simulated run, quorum puts, no log", Apart(isTracing: false), ">= 100,000/s, <= 1,024 B");
-        report.Line("simulated run, quorum puts, with its log", Apart(isTracing: true), ">= 150,000/s");
+        report.Line("simulated run, quorum puts, no event log", Apart(isTracing: false), ">= 100,000/s, <= 1,024 B");
+        report.Line("simulated run, quorum puts, with event log", Apart(isTracing: true), ">= 150,000/s");
     }
 
     /// <summary>What such a process does.</summary>

@@ -16,7 +16,7 @@ internal static class ScaleBenchmark
     {
         using var run = new SimulationRun(Hundred(), new MemoryStoreFactory(), new RunOptions { IsTracing = false });
         var watch = Stopwatch.StartNew();
-        report.Line("100 nodes, 10,000 operations/s, whole protocol", Measurement.Of(() =>
+        report.Line("100 nodes, 10,000 operations/s, full protocol", Measurement.Of(() =>
         {
             var before = run.Workload.Reads + run.Workload.Writes;
             run.RunUntil(run.Now + TimeSpan.FromSeconds(SecondsEachRound));
@@ -24,7 +24,7 @@ internal static class ScaleBenchmark
         }), ">= 10,000/s: faster than real time");
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"{Environment.NewLine}virtual time {run.Now.SinceStart.TotalSeconds:0} s in {watch.Elapsed.TotalSeconds:0.0} s"));
+            $"{Environment.NewLine}Simulated {run.Now.SinceStart.TotalSeconds:0} s in {watch.Elapsed.TotalSeconds:0.0} s of real time."));
     }
 
     private static Scenario Hundred() => new()

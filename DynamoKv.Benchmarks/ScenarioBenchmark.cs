@@ -17,9 +17,9 @@ internal static class ScenarioBenchmark
     public static void Run(Report report)
     {
         const string Target = ">= 6,000/s (60 s in less than 2 s)";
-        report.Line("scenario of 60 s, 200 operations/s, no log", Measurement.Of(() => Play(Plain, isTracing: false)), Target);
-        report.Line("scenario of 60 s, 200 operations/s, with its log", Measurement.Of(() => Play(Plain, isTracing: true)), Target);
-        report.Line("scenario of 60 s with roles, legs and faults, with its log", Measurement.Of(() => Play(Stormy, isTracing: true)), Target);
+        report.Line("60 s scenario, 200 operations/s, no event log", Measurement.Of(() => Play(Plain, isTracing: false)), Target);
+        report.Line("60 s scenario, 200 operations/s, with event log", Measurement.Of(() => Play(Plain, isTracing: true)), Target);
+        report.Line("60 s scenario with background tasks, message latencies and faults, with event log", Measurement.Of(() => Play(Stormy, isTracing: true)), Target);
     }
 
     private static long Play(Scenario scenario, bool isTracing)

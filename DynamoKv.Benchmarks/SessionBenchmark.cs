@@ -19,8 +19,8 @@ internal static class SessionBenchmark
         var options = new SimulationOptions { StoresInMemory = true };
         using var stores = new RunStores(options);
         using var runs = new RunRegistry(options, stores, TimeProvider.System, NullLogger<RunRegistry>.Instance);
-        report.Line("run opened at event 200,000 by a session: events", Measurement.Of(() => Open(runs)));
-        report.Line("run simulated up to event 200,000, its log hashed: events", Measurement.Of(Hash));
+        report.Line("open a run at event 200,000 in a session: events", Measurement.Of(() => Open(runs)));
+        report.Line("simulate a run to event 200,000 and hash its event log: events", Measurement.Of(Hash));
     }
 
     private static long Open(RunRegistry runs)

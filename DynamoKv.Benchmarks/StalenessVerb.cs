@@ -30,16 +30,17 @@ internal static class StalenessVerb
                 case "--trials" when int.TryParse(value, CultureInfo.InvariantCulture, out trials) && trials > 0: break;
                 case "--seed" when ulong.TryParse(value, CultureInfo.InvariantCulture, out seed): break;
                 default:
-                    Console.Error.WriteLine("Say how much: staleness --trials 100000 --seed 1.");
+                    Console.Error.WriteLine("Usage: staleness [--trials <n>] [--seed <n>]. Example: staleness --trials 100000 --seed 1");
                     return 2;
             }
         }
 
         var watch = Stopwatch.StartNew();
-        Console.WriteLine("| latencies | R, W | fresh after 0 / 1 / 10 / 45.5 ms: nodes | model | farthest | reads p99.9: nodes / published | writes p99.9: nodes / published |");
+        Console.WriteLine("| Latencies | R, W | Measured fresh reads after 0 / 1 / 10 / 45.5 ms | Model prediction | Largest deviation "
+            + "| Read p99.9 (measured / published) | Write p99.9 (measured / published) |");
         Console.WriteLine("|---|---|---|---|---|---|---|");
         var worst = PublishedTable.Cells.Where(cell => cell.Set.Remote == 0).Select(cell => Compare(cell, trials, seed)).Max();
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{trials:N0} writes and {trials * Times.Length:N0} reads a row; {watch.Elapsed.TotalSeconds:0} s."));
+        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{trials:N0} writes and {trials * Times.Length:N0} reads per row; completed in {watch.Elapsed.TotalSeconds:0} s."));
         return worst < Agreement ? 0 : 1;
     }
 

@@ -15,7 +15,7 @@ internal static class StorageBenchmark
     {
         using var memory = new MemoryStoreFactory();
         Measure(report, "memory", memory, Many, rows: 200_000, perCommit: [1, 100]);
-        InFolder(files => Measure(report, "SQLite file, every commit synced, 1,000,000 keys at random", files, Many, rows: 100_000, PerCommit));
+        InFolder(files => Measure(report, "SQLite file, every commit synced, 1,000,000 keys in random order", files, Many, rows: 100_000, PerCommit));
         InFolder(files => Measure(report, "SQLite file, every commit synced, 10,000 hot keys", files, Hot, rows: 100_000, PerCommit));
         AppendBenchmark.Run(report);
     }
@@ -69,7 +69,7 @@ internal static class StorageBenchmark
         foreach (var batch in perCommit)
         {
             var round = batch == 1 ? rows / 50 : batch == 10 ? rows / 5 : rows;
-            report.Line($"{what}: write, {batch:N0} rows a commit", Measurement.Of(() => Write(store, keys, round, batch, ref written)));
+            report.Line($"{what}: write, {batch:N0} rows per commit", Measurement.Of(() => Write(store, keys, round, batch, ref written)));
         }
 
         report.Line($"{what}: read", Measurement.Of(() => Read(store, keys, rows)));

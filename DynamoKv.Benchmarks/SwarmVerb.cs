@@ -36,15 +36,16 @@ internal sealed class SwarmVerb(SwarmKind kind, bool showsLog)
                 case [var name, var word] when KindOf(name, word) is { } kind: kinds.Add(kind); break;
                 default:
                     return Refuse(
-                        "Say which: swarm --from 1 --count 10000, or swarm --seed 123; and --mode vector_clock for another mode, "
-                        + "--grows true for clusters that grow, --loses true for machines that are lost, "
-                        + "--bulk true for puts in bulk, --paced true for small pages.");
+                        "Usage: swarm --from <first seed> --count <n>, or swarm --seed <seed>.\n"
+                        + "Optionally add one of: --mode vector_clock (use a different versioning mode), "
+                        + "--grows true (add nodes), --loses true (lose nodes permanently), "
+                        + "--bulk true (use bulk puts), --paced true (use small page sizes).");
             }
         }
 
         SwarmKind[] asked = [.. kinds.Except([SwarmKind.Plain])];
-        return count < 1 ? Refuse($"--count is {count}: at least one seed has to be run.")
-            : asked.Length > 1 ? Refuse($"{asked[0].Words} and {asked[1].Words} are two kinds of runs: ask for one at a time.")
+        return count < 1 ? Refuse($"Invalid value '{count}' for --count. Specify at least one seed.")
+            : asked.Length > 1 ? Refuse($"{asked[0].Words} and {asked[1].Words} cannot be used together. Specify one at a time.")
             : new SwarmVerb(asked.FirstOrDefault(SwarmKind.Plain), showsLog).Run(first, count);
     }
 
@@ -80,7 +81,7 @@ internal sealed class SwarmVerb(SwarmKind kind, bool showsLog)
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"{count} seeds, {_failures} failed; {_steps:N0} events, {_acknowledged:N0} acknowledged writes, {_falseSiblings:N0} false siblings; "
-            + $"at rest after {_longest.TotalSeconds:0.0} s at most; {count / watch.Elapsed.TotalSeconds:0.0} seeds a second."));
+            + $"longest time to converge: {_longest.TotalSeconds:0.0} s; {count / watch.Elapsed.TotalSeconds:0.0} seeds per second."));
         return _failures == 0 ? 0 : 1;
     }
 
@@ -95,7 +96,7 @@ internal sealed class SwarmVerb(SwarmKind kind, bool showsLog)
             lock (_gate)
             {
                 _failures++;
-                Console.WriteLine($"Seed {seed} broke the engine: {broken}\nRepeat it: {kind.LineFor(seed)}");
+                Console.WriteLine($"Seed {seed} failed: {broken}\nTo reproduce: {kind.LineFor(seed)}");
             }
         }
     }

@@ -89,7 +89,7 @@ internal static class TransportBenchmark
             Thread.Yield();
             if (Environment.TickCount64 > patience)
             {
-                throw new TimeoutException($"Of {count:N0} messages {counter.Count:N0} have arrived: some were lost.");
+                throw new TimeoutException($"Only {counter.Count:N0} of {count:N0} messages arrived. The rest were lost.");
             }
         }
     }

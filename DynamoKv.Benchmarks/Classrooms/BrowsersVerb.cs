@@ -22,7 +22,7 @@ internal static class BrowsersVerb
     {
         if (arguments is not [_, "--count", var text] || !int.TryParse(text, CultureInfo.InvariantCulture, out var count) || count is < 1 or > 150)
         {
-            Console.Error.WriteLine("Say how many: browsers --count 30 (1 to 150).");
+            Console.Error.WriteLine("Usage: browsers --count <n>, where n is the number of browsers (1 to 150).");
             return 2;
         }
 
@@ -40,13 +40,14 @@ internal static class BrowsersVerb
         await using var all = Followers.Start(server, path, [.. Enumerable.Repeat("", count)]);
         await all.AllShowSomethingAsync(count, Patience);
         await Task.Delay(Warm);
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{count} browsers on one run: {(MeasuredServer.Memory() - before) / 1048576.0 / count:0.00} MiB of the server's heap each"));
+        Console.WriteLine(string.Create(CultureInfo.InvariantCulture,
+            $"{count} browsers viewing one run: {(MeasuredServer.Memory() - before) / 1048576.0 / count:0.00} MiB of server heap per browser"));
 
         all.Forget();
         var time = MeasuredServer.Processor();
         var told = await ToldAsync(run);
         var lags = all.Lags(told);
-        LagReport.Tell($"a run at {Speed} times real time, {told.Count / Watched.TotalSeconds:0.0} ticks a second", lags, 0, MeasuredServer.Processor() - time, Watched);
+        LagReport.Tell($"a run at {Speed} times real time, {told.Count / Watched.TotalSeconds:0.0} ticks per second", lags, 0, MeasuredServer.Processor() - time, Watched);
         return 0;
     }
 

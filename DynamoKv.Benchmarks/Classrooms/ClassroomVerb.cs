@@ -26,7 +26,7 @@ internal static class ClassroomVerb
     {
         if (arguments is not [_, "--followers", var text] || !int.TryParse(text, CultureInfo.InvariantCulture, out var followers) || followers is < 1 or > 150)
         {
-            Console.Error.WriteLine("Say how many: classroom --followers 40 (1 to 150).");
+            Console.Error.WriteLine("Usage: classroom --followers <n>, where n is the number of students (1 to 150).");
             return 2;
         }
 
@@ -44,7 +44,7 @@ internal static class ClassroomVerb
         await using var all = Followers.Start(server, lesson.Path, lesson.SeatsOf(lesson.Members[1..]));
         await all.AllShowAsync(20, followers, Patience);
         var after = MeasuredServer.Memory();
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{followers} followers on one class: {(after - before) / 1048576.0 / followers:0.00} MiB of the server's heap each"));
+        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{followers} students in one class: {(after - before) / 1048576.0 / followers:0.00} MiB of server heap per student"));
 
         var stepped = new Dictionary<long, long>();
         var time = MeasuredServer.Processor();
@@ -57,12 +57,12 @@ internal static class ClassroomVerb
         }
 
         await Task.Delay(Between);
-        var isComplete = LagReport.Tell("the teacher steps, twice a second", all.Lags(stepped), Steps * followers, MeasuredServer.Processor() - time, Steps * Between);
+        var isComplete = LagReport.Tell("the teacher advances the run by two steps per second", all.Lags(stepped), Steps * followers, MeasuredServer.Processor() - time, Steps * Between);
         all.Forget();
         time = MeasuredServer.Processor();
         var played = await lesson.PlayAsync(Frame, Played);
         await Task.Delay(Between);
-        LagReport.Tell("the teacher plays at real time", all.Lags(played), 0, MeasuredServer.Processor() - time, Played);
+        LagReport.Tell("the teacher plays the run in real time", all.Lags(played), 0, MeasuredServer.Processor() - time, Played);
         return isComplete ? 0 : 1;
     }
 }
@@ -74,7 +74,7 @@ internal sealed class TaughtClass
 
     public TaughtClass(IServiceProvider services, int followers)
     {
-        Classroom = services.GetRequiredService<ClassroomRegistry>().Start() ?? throw new InvalidOperationException("The server takes no class.");
+        Classroom = services.GetRequiredService<ClassroomRegistry>().Start() ?? throw new InvalidOperationException("The server could not create a class.");
         Members = [.. Enumerable.Range(0, followers).Select(_ => ClassroomRegistry.FreshId())];
         foreach (var (member, index) in Members.Select((member, index) => (member, index)))
         {

@@ -52,7 +52,7 @@ internal sealed class Followers : IAsyncDisposable
         {
             if (_process.HasExited || Stopwatch.GetElapsedTime(begun) > patience)
             {
-                throw new TimeoutException($"{Come()} of {count} followers have come.");
+                throw new TimeoutException($"Only {Come()} of {count} student pages displayed the expected event in time.");
             }
         }
     }

@@ -13,8 +13,8 @@ internal static class LagReport
         TimeSpan At(double share) => lags.Count == 0 ? TimeSpan.Zero : lags[(int)Math.Min(lags.Count - 1, share * lags.Count)];
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"{what}: {lags.Count} moments seen{(expected > 0 ? $" of {expected}" : "")}; late by {At(.5).TotalMilliseconds:0} ms in the middle, "
-            + $"{At(.95).TotalMilliseconds:0} ms at 95 %, {At(.99).TotalMilliseconds:0} ms at 99 %; {processor / lasted:0.00} processors of the server"));
+            $"{what}: {lags.Count}{(expected > 0 ? $" of {expected}" : "")} updates received; lag: p50 {At(.5).TotalMilliseconds:0} ms, "
+            + $"p95 {At(.95).TotalMilliseconds:0} ms, p99 {At(.99).TotalMilliseconds:0} ms; server CPU usage: {processor / lasted:0.00} cores"));
         return lags.Count >= expected;
     }
 }

@@ -76,7 +76,7 @@ internal static class Pack
                 }
 
                 break;
-            default: throw new ArgumentException($"A circuit is told no {value.GetType()}.", nameof(value));
+            default: throw new ArgumentException($"Cannot encode a value of type {value.GetType()} in a circuit message.", nameof(value));
         }
     }
 
@@ -127,7 +127,7 @@ internal static class Pack
             0xDB => Text(from, ref at, Size(from, ref at, 4)),
             0xDC => Parts(from, ref at, Size(from, ref at, 2)),
             >= 0xE0 => (long)(sbyte)kind,
-            _ => throw new InvalidDataException($"A circuit says nothing that begins with {kind:X2}."),
+            _ => throw new InvalidDataException($"The circuit message contains the unsupported type byte 0x{kind:X2}."),
         };
     }
 

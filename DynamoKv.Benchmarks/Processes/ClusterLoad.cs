@@ -49,7 +49,7 @@ public sealed class ClusterLoad : IDisposable
         {
             if (watch.Elapsed > TimeSpan.FromSeconds(30))
             {
-                throw new TimeoutException($"The clients came to {Settled} settled requests and not to {goal} within {watch.Elapsed.TotalSeconds:0} s.");
+                throw new TimeoutException($"The clients completed only {Settled} of {goal} requests within {watch.Elapsed.TotalSeconds:0} s.");
             }
         }
     }
@@ -92,7 +92,7 @@ public sealed class ClusterLoad : IDisposable
     {
         if (!await ReplicaView.SettlesAsync(_cluster, record.Key, Patience))
         {
-            return $"'{record.Key}': {Patience.TotalSeconds:0} s after the last fault the replicas still differ.";
+            return $"The replicas of key '{record.Key}' still differ {Patience.TotalSeconds:0} s after the last fault.";
         }
 
         foreach (var node in _cluster.Nodes)
@@ -100,12 +100,12 @@ public sealed class ClusterLoad : IDisposable
             var (shown, refusal) = await client.ReadWithinAsync(node.Address, record.Key, Patience);
             if (shown is null)
             {
-                return $"'{record.Key}': {Patience.TotalSeconds:0} s after the last fault {node.Id} still does not answer: {refusal}.";
+                return $"{node.Id} still cannot serve key '{record.Key}' {Patience.TotalSeconds:0} s after the last fault: {refusal}.";
             }
 
             if (record.ProblemWith(shown) is { } problem)
             {
-                return $"{problem} The replicas hold {await ReplicaView.HeldAsync(_cluster, record.Key)}";
+                return $"{problem} Replica contents: {await ReplicaView.HeldAsync(_cluster, record.Key)}";
             }
         }
 

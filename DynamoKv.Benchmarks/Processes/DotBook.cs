@@ -19,7 +19,7 @@ public sealed class DotBook
         var known = _values.GetOrAdd(dot, value);
         if (known != value)
         {
-            Problems.Enqueue($"The dot {dot} names '{known}' and '{value}'.");
+            Problems.Enqueue($"The dot {dot} was assigned to two different values: '{known}' and '{value}'.");
         }
     }
 }

@@ -37,7 +37,7 @@ public static class FreePorts
             }
         }
 
-        throw new InvalidOperationException($"There are no {count} free ports in a row from {FirstPort} to {LastPort}: end what uses them.");
+        throw new InvalidOperationException($"Cannot find {count} consecutive free ports between {FirstPort} and {LastPort}. Stop the programs that are using these ports.");
     }
 
     private static bool IsFree(int port)

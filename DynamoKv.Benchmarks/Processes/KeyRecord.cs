@@ -48,13 +48,13 @@ public sealed class KeyRecord(string key)
 
         Context = context;
         AcknowledgedCount++;
-        _history.Add($"{Named(value)} acknowledged{(isCovered ? "" : ", not covered by its context")}");
+        _history.Add($"{Named(value)} acknowledged{(isCovered ? "" : " but not included in the returned context")}");
     }
 
     /// <summary>Nobody knows whether a write (null: a delete) was done.</summary>
     public void Unknown(string? value)
     {
-        _history.Add($"{Named(value)} unknown");
+        _history.Add($"{Named(value)} had an unknown outcome");
         if (value is null)
         {
             _perhapsDeleted.UnionWith(_covered);
@@ -77,23 +77,23 @@ public sealed class KeyRecord(string key)
         }
 
         Context = context;
-        _history.Add($"saw {Words(shown)}");
+        _history.Add($"read {Words(shown)}");
         _covered.Clear(); // what an earlier read showed is not in this context, unless it is shown again
         _covered.UnionWith(shown);
     }
 
     /// <summary>What is wrong with what the cluster shows; null: nothing.</summary>
     public string? ProblemWith(IReadOnlyCollection<string> shown) =>
-        SentenceOn(shown) is { } sentence ? $"{sentence} Its client's last steps: {_history.ToString().ReplaceLineEndings("; ")}." : null;
+        SentenceOn(shown) is { } sentence ? $"{sentence} The client's most recent operations: {_history.ToString().ReplaceLineEndings("; ")}." : null;
 
     private string? SentenceOn(IReadOnlyCollection<string> shown)
     {
         var lost = _alive.FirstOrDefault(value => !shown.Contains(value) && !MayBeGone(value, shown));
         var back = shown.FirstOrDefault(value => _superseded.Contains(value) && !_unknown.Contains(value));
         var never = shown.FirstOrDefault(value => !_alive.Contains(value) && !_unknown.Contains(value));
-        return lost is not null ? $"'{key}': '{lost}' was acknowledged, and the cluster shows {Words(shown)}."
-            : back is not null ? $"'{key}': '{back}' is back, although an acknowledged write or delete had seen it."
-            : never is not null ? $"'{key}': '{never}' was never written there."
+        return lost is not null ? $"The write of '{lost}' to key '{key}' was acknowledged, but the cluster returns {Words(shown)}."
+            : back is not null ? $"The value '{back}' of key '{key}' reappeared after an acknowledged write or delete had superseded it."
+            : never is not null ? $"The cluster returns '{never}' for key '{key}', but that value was never written to the key."
             : null;
     }
 

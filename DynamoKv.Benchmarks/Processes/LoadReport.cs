@@ -17,7 +17,7 @@ public sealed record LoadReport(int Answered, int Unsettled, int Acknowledged, i
 
     /// <inheritdoc/>
     public override string ToString() =>
-        $"{Answered:N0} requests settled, {Unsettled:N0} not ({Permille / 1_000.0:P1} available), "
+        $"{Answered:N0} requests completed, {Unsettled:N0} failed or timed out ({Permille / 1_000.0:P1} available), "
         + $"{Acknowledged:N0} writes and deletes acknowledged, {Versions:N0} versions seen, longest request {Longest.TotalSeconds:0.0} s; "
-        + (Problems.Count == 0 ? "nothing is broken." : $"{Problems.Count} broken:\n" + string.Join('\n', Problems));
+        + (Problems.Count == 0 ? "no problems found." : $"problems found ({Problems.Count}):\n" + string.Join('\n', Problems));
 }

@@ -150,7 +150,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> words) :
         {
             if (process.HasExited || watch.Elapsed > StartWithin)
             {
-                throw new InvalidOperationException($"{id} did not get ready ({(process.HasExited ? $"exit code {process.ExitCode}" : "no answer")}):\n{_said}");
+                throw new InvalidOperationException($"{id} did not become ready ({(process.HasExited ? $"exit code {process.ExitCode}" : "no response")}):\n{_said}");
             }
 
             if (await IsReadyAsync(client))

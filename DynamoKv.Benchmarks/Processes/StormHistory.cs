@@ -87,7 +87,7 @@ public sealed class StormHistory
     {
         if (_rows.Count >= MaxRows)
         {
-            return [$"The history has more than {MaxRows:N0} operations and was not kept to its end: judge a shorter storm."];
+            return [$"The history is incomplete because it exceeded the limit of {MaxRows:N0} operations. Run a shorter test."];
         }
 
         var history = History.Of(_rows.Select(Named));
@@ -112,7 +112,7 @@ public sealed class StormHistory
     private static VectorClock ClockOf(string? context) =>
         context is null ? VectorClock.Empty
         : CausalContext.TryDecode(context, out var known, out var error) ? known.Clock
-        : throw new FormatException($"A node gave a context that can't be read: {error}");
+        : throw new FormatException($"A node returned a context that cannot be parsed: {error}");
 
     private static Dot DotOf(string text)
     {
@@ -121,6 +121,6 @@ public sealed class StormHistory
             && long.TryParse(text.AsSpan(slash + 1, colon - slash - 1), CultureInfo.InvariantCulture, out var incarnation)
             && long.TryParse(text.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var counter)
             ? new Dot(new VersionActor(new NodeId(text[..slash]), incarnation), counter)
-            : throw new FormatException($"'{text}' is no dot: node/incarnation:counter.");
+            : throw new FormatException($"'{text}' is not a valid dot. Expected the format node/incarnation:counter.");
     }
 }

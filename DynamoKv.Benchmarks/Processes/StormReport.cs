@@ -8,5 +8,5 @@ namespace DynamoKv.Benchmarks.Processes;
 public sealed record StormReport(int Kills, int Pauses, int Terminations, LoadReport Load)
 {
     /// <inheritdoc/>
-    public override string ToString() => $"{Kills} kills, {Pauses} pauses, {Terminations} orderly ends; {Load}";
+    public override string ToString() => $"{Kills} kills, {Pauses} pauses, {Terminations} graceful shutdowns; {Load}";
 }

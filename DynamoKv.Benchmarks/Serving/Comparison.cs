@@ -28,9 +28,9 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
     public void Open()
     {
         writer.WriteLine(Report.Machine());
-        writer.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{rounds} rounds of {length.TotalSeconds:0.#} s a side in turns, medians; load average before: {LoadAverage()}"));
+        writer.WriteLine(string.Create(CultureInfo.InvariantCulture, $"Medians of {rounds} alternating rounds of {length.TotalSeconds:0.#} s per system. Initial load average: {LoadAverage()}"));
         writer.WriteLine();
-        writer.WriteLine("| row | ours | beside it | ratio (lowest to highest) | target | floor | |");
+        writer.WriteLine("| Benchmark | Measured | Baseline | Ratio (lowest to highest) | Target | Minimum | Result |");
         writer.WriteLine("|---|---|---|---|---|---|---|");
     }
 
@@ -40,10 +40,10 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
         writer.WriteLine();
         if (_stolen?.Invoke() is > 0 and var share)
         {
-            writer.WriteLine(string.Create(CultureInfo.InvariantCulture, $"Other machines had the processors for {share:0%} of the time."));
+            writer.WriteLine(string.Create(CultureInfo.InvariantCulture, $"CPU steal time (time used by other virtual machines): {share:0%}."));
         }
 
-        writer.WriteLine(_belowFloor.Count == 0 ? "No row is below its floor." : $"Below their floor: {string.Join("; ", _belowFloor)}.");
+        writer.WriteLine(_belowFloor.Count == 0 ? "No result is below its required minimum." : $"Results below the required minimum: {string.Join("; ", _belowFloor)}.");
         return _belowFloor.Count == 0;
     }
 
@@ -58,7 +58,7 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
             _belowFloor.Add(row);
         }
 
-        var verdict = aim is null ? "" : ratio >= aim.Target ? "reached" : ratio >= aim.Floor ? "above the floor" : "BELOW THE FLOOR";
+        var verdict = aim is null ? "" : ratio >= aim.Target ? "target met" : ratio >= aim.Floor ? "above minimum" : "BELOW MINIMUM";
         writer.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"| {row} | {Text(ours, mine)} | {Text(other, theirs)} | {ratio:0.00} ({ratios[0]:0.00} to {ratios[^1]:0.00}) | {aim?.Target:0.##} | {aim?.Floor:0.##} | {verdict} |"));
@@ -72,7 +72,7 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
             _belowFloor.Add(row);
         }
 
-        writer.WriteLine($"| {row} | {figure} | | | {target} | | {(isReached ? "reached" : isAboveFloor ? "missed" : "BELOW THE FLOOR")} |");
+        writer.WriteLine($"| {row} | {figure} | | | {target} | | {(isReached ? "target met" : isAboveFloor ? "target missed" : "BELOW MINIMUM")} |");
     }
 
     /// <summary>A figure that has no target.</summary>
@@ -94,7 +94,7 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
     {
         var (mine, theirs) = await InTurnsAsync(ours, control);
         var (tail, text) = TailOf(mine);
-        var verdict = tail < mostMilliseconds ? "reached" : "missed";
+        var verdict = tail < mostMilliseconds ? "target met" : "target missed";
         writer.WriteLine($"| {row} | {text} | {control.Name}: {TailOf(theirs).Text} | | < {mostMilliseconds} ms | | {verdict} |");
     }
 
@@ -144,8 +144,8 @@ internal sealed class Comparison(TextWriter writer, int rounds, TimeSpan length)
         var tail = middle.Microseconds.Length == 0 ? ""
             : string.Create(CultureInfo.InvariantCulture, $", p50 {middle.Milliseconds(0.5):0.0} ms, p99 {middle.Milliseconds(0.99):0.0} ms");
         var work = middle.ProcessorSeconds is not { } seconds ? ""
-            : string.Create(CultureInfo.InvariantCulture, $", {1e6 * seconds / middle.Done:0.0} us of a processor each");
-        var longest = failed > 0 ? $", {failed} failed, the longest answer took {rounds.Max(round => round.Milliseconds(1)):0} ms" : "";
+            : string.Create(CultureInfo.InvariantCulture, $", {1e6 * seconds / middle.Done:0.0} us of CPU time per operation");
+        var longest = failed > 0 ? $", {failed} failed, the slowest response took {rounds.Max(round => round.Milliseconds(1)):0} ms" : "";
         return string.Create(CultureInfo.InvariantCulture, $"{side.Name}: {middle.PerSecond:N0}/s{tail}{work}{longest}");
     }
 

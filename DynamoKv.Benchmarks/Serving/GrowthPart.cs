@@ -19,12 +19,12 @@ internal static class GrowthPart
         using (var old = await FilledAsync(folder, "old", Few, Many))
         {
             await table.LineAsync(
-                $"durable: put of three after {Many:N0} writes / after {Few:N0}", Puts("old", old), beside, new Aim(0.9, 0.7));
+                $"durable: put on 3 nodes, after {Many:N0} writes vs. after {Few:N0}", Puts("old", old), beside, new Aim(0.9, 0.7));
         }
 
         using var full = await FilledAsync(folder, "full", Many, Many);
         await table.LineAsync(
-            $"durable: put of three with {Many:N0} keys / with {Few:N0}", Side("full", PortOf(full), Requests.PutsOver(Many)), beside, new Aim(0.8, 0.6));
+            $"durable: put on 3 nodes, with {Many:N0} keys vs. with {Few:N0}", Side("full", PortOf(full), Requests.PutsOver(Many)), beside, new Aim(0.8, 0.6));
     }
 
     private static async Task<RealCluster> FilledAsync(string folder, string name, int keys, int writes)

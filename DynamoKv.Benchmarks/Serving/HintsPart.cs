@@ -20,7 +20,7 @@ internal static class HintsPart
         using (var healthy = await StartAsync(4, folder, "no-hints", []))
         {
             await table.LineAsync(
-                "durable: put with one of four killed / all four healthy",
+                "durable: put with one of 4 nodes killed vs. all 4 healthy",
                 Side("killed", PortOf(four), Requests.PutsOver(Keys)), Side("healthy", PortOf(healthy), Requests.PutsOver(Keys)), new Aim(0.8, 0.5));
         }
 
@@ -36,7 +36,7 @@ internal static class HintsPart
 
         var seconds = watch.Elapsed.TotalSeconds;
         table.Line(
-            "durable: from the start of the fourth until it has its hints",
+            "durable: hints delivered to the killed node after it restarts",
             string.Create(CultureInfo.InvariantCulture, $"{kept - left:N0} of {kept:N0} in {seconds:0} s"));
     }
 

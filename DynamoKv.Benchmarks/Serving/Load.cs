@@ -54,7 +54,7 @@ internal sealed class Load(int port, RequestMaker requests, int connections = Lo
                 {
                     if (tries == MaxTries)
                     {
-                        throw new InvalidOperationException($"A put that fills the store was answered with {status}, {tries} times.");
+                        throw new InvalidOperationException($"Could not preload the store. A put failed after {tries} attempts with status {status}.");
                     }
                 }
             }

@@ -17,7 +17,7 @@ internal static class PinnedPart
         var processors = Processors();
         if (processors.Length < 2)
         {
-            table.Line("nodes on a processor each", "not measured: it takes Linux, taskset and two processors");
+            table.Line("one CPU core per node", "not measured (requires Linux, taskset and at least two cores)");
             return;
         }
 
@@ -26,8 +26,8 @@ internal static class PinnedPart
         for (var count = 2; count <= processors.Length; count *= 2)
         {
             using var many = await StartPinnedAsync(processors[..count], folder);
-            await table.LineAsync($"a processor each: puts at {count} nodes / at one", PutsAtAll(many), puts, aim: null);
-            await table.LineAsync($"a processor each: batch streams at {count} nodes / at one", StreamsAtAll(many), streams, aim: null);
+            await table.LineAsync($"one CPU core per node: puts on {count} nodes vs. 1 node", PutsAtAll(many), puts, aim: null);
+            await table.LineAsync($"one CPU core per node: batch streams on {count} nodes vs. 1 node", StreamsAtAll(many), streams, aim: null);
         }
     }
 

@@ -24,7 +24,7 @@ internal static class ServeVerb
         var chosen = arguments.Skip(1).Where(word => word != "--quick").ToList();
         if (chosen.Except(Parts, StringComparer.Ordinal).Any())
         {
-            await Console.Error.WriteLineAsync($"Say: serve, or serve with some of {string.Join(", ", Parts)}; --quick for short rounds.");
+            await Console.Error.WriteLineAsync($"Usage: serve [<part>...] [--quick]. Available parts: {string.Join(", ", Parts)}. Use --quick for shorter rounds.");
             return 2;
         }
 
@@ -67,9 +67,9 @@ internal static class ServeVerb
         using var server = await PeerProcess.BareAsync(bare);
         await Task.WhenAll(FillAsync(three), FillAsync(one));
         var ofOne = Puts("one", one);
-        await table.LineAsync("in memory: put through one of three / one node alone", Puts("three", three), ofOne, new Aim(0.60, 0.45));
-        await table.LineAsync("in memory: put on one node / bare Kestrel", ofOne, Side("bare", bare, Requests.Put), new Aim(0.9, 0.6));
-        await table.LineAsync("in memory: get with R=2 of three / one node alone", Gets("three", three), Gets("one", one), new Aim(0.70, 0.5));
+        await table.LineAsync("in memory: put on 3 nodes vs. 1 node", Puts("three", three), ofOne, new Aim(0.60, 0.45));
+        await table.LineAsync("in memory: put on 1 node vs. bare Kestrel", ofOne, Side("bare", bare, Requests.Put), new Aim(0.9, 0.6));
+        await table.LineAsync("in memory: get with R=2 on 3 nodes vs. 1 node", Gets("three", three), Gets("one", one), new Aim(0.70, 0.5));
         await HalfLoadAsync(table, "in memory", three, bare, 3);
     }
 
@@ -77,7 +77,7 @@ internal static class ServeVerb
     {
         using var three = await StartAsync(3, folder, "durable-three", []);
         using var one = await StartAsync(1, folder, "durable-one", Alone);
-        await table.LineAsync("durable: put of three / one node alone", Puts("three", three), Puts("one", one), new Aim(0.60, 0.4));
+        await table.LineAsync("durable: put on 3 nodes vs. 1 node", Puts("three", three), Puts("one", one), new Aim(0.60, 0.4));
         var bare = FreePorts.InARow(1)[0];
         using var server = await PeerProcess.BareAsync(bare);
         await HalfLoadAsync(table, "durable", three, bare, 10);
@@ -86,7 +86,7 @@ internal static class ServeVerb
     private static async Task HalfLoadAsync(Comparison table, string kind, RealCluster cluster, int bare, double milliseconds)
     {
         var full = await Puts("three", cluster).RoundAsync(TimeSpan.FromSeconds(3));
-        await table.TailAsync($"{kind}: 99th percentile of puts at half load", Paced("three", PortOf(cluster)), Paced("bare", bare), milliseconds);
+        await table.TailAsync($"{kind}: p99 put latency at half load", Paced("three", PortOf(cluster)), Paced("bare", bare), milliseconds);
 
         Side Paced(string name, int port)
         {
@@ -103,20 +103,20 @@ internal static class ServeVerb
         using (var memory = await StartAsync(3, folder, "batch-memory", InMemory))
         {
             var inMemory = Batches(memory);
-            await table.LineAsync("in memory: batch stream through one of three", inMemory, Rate(300_000, 100_000), ">= 300,000 keys/s, floor 100,000");
-            await table.LineAsync("in memory: batch stream, keys / puts of bare Kestrel", inMemory, barePuts, BatchBesideBare);
+            await table.LineAsync("in memory: batch stream on 3 nodes", inMemory, Rate(300_000, 100_000), ">= 300,000 keys/s, minimum 100,000");
+            await table.LineAsync("in memory: batch stream (keys/s) vs. bare Kestrel (puts/s)", inMemory, barePuts, BatchBesideBare);
         }
 
         using var durable = await StartAsync(3, folder, "batch-durable", []);
         var synced = Batches(durable);
-        await table.LineAsync("durable: batch stream through one of three", synced, Rate(150_000, 50_000), ">= 150,000 keys/s, floor 50,000");
-        await table.LineAsync("durable: batch stream, keys / puts of bare Kestrel", synced, barePuts, DurableBatchBesideBare);
+        await table.LineAsync("durable: batch stream on 3 nodes", synced, Rate(150_000, 50_000), ">= 150,000 keys/s, minimum 50,000");
+        await table.LineAsync("durable: batch stream (keys/s) vs. bare Kestrel (puts/s)", synced, barePuts, DurableBatchBesideBare);
         if (Peer("redis-server"))
         {
             var port = FreePorts.InARow(1)[0];
             using var redis = await PeerProcess.RedisAsync(port, folder);
             await table.LineAsync(
-                "durable: batch stream / redis that syncs always, pipelined by 16", synced,
+                "durable: batch stream vs. Redis (fsync always, pipeline depth 16)", synced,
                 new Side("redis", length => StreamLoad.RedisAsync(port, length)), new Aim(0.5, 0));
         }
     }
@@ -135,8 +135,8 @@ internal static class ServeVerb
         try
         {
             await Task.WhenAll(FillAsync(three), new Load(clients[0], Requests.EtcdPut).FillAsync());
-            await table.LineAsync("durable: put of three / etcd", Puts("three", three), Side("etcd", clients[0], Requests.EtcdPut), new Aim(4, 2));
-            await table.LineAsync("durable: get with R=2 / etcd", Gets("three", three), Side("etcd", clients[0], Requests.EtcdGet), new Aim(4, 2));
+            await table.LineAsync("durable: put on 3 nodes vs. etcd", Puts("three", three), Side("etcd", clients[0], Requests.EtcdPut), new Aim(4, 2));
+            await table.LineAsync("durable: get with R=2 vs. etcd", Gets("three", three), Side("etcd", clients[0], Requests.EtcdGet), new Aim(4, 2));
         }
         finally
         {

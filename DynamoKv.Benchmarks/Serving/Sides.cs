@@ -35,7 +35,7 @@ internal static class Sides
         var isThere = PeerProcess.IsInstalled(program);
         if (!isThere)
         {
-            Console.WriteLine($"| {program} is not installed: DynamoKv.Benchmarks/install-peers.sh does it | | | | | | not measured |");
+            Console.WriteLine($"| {program} is not installed. Run DynamoKv.Benchmarks/install-peers.sh to install it. | | | | | | not measured |");
         }
 
         return isThere;

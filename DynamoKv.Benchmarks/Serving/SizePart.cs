@@ -24,9 +24,9 @@ internal static class SizePart
         await StreamLoad.FillAsync(PortOf(one), Keys, Keys);
         var rate = string.Create(CultureInfo.InvariantCulture, $"{Keys / filling.Elapsed.TotalSeconds:N0} keys/s");
         table.Line($"durable: one stream of {Keys:N0} new keys into one node", rate);
-        Tell($"memory of a node that has taken {Keys:N0} keys of 100 B", Megabytes(node.ProcessId));
+        Tell($"node memory after writing {Keys:N0} keys of 100 B", Megabytes(node.ProcessId));
         await Task.Delay(Rest);
-        Tell($"the same, {Rest.TotalSeconds:0} s later", Megabytes(node.ProcessId));
+        Tell($"node memory {Rest.TotalSeconds:0} s after the last write", Megabytes(node.ProcessId));
         var seconds = new List<double>();
         for (var start = 0; start < Starts; start++)
         {
@@ -37,12 +37,13 @@ internal static class SizePart
         }
 
         var middle = seconds.Order().ElementAt(Starts / 2);
-        table.Line($"from start to ready with {Keys:N0} keys, median of {Starts}", string.Create(CultureInfo.InvariantCulture, $"{middle:0.0} s"), $"< {MostSeconds} s", middle < MostSeconds);
+        table.Line($"startup time with {Keys:N0} keys, median of {Starts} starts", string.Create(CultureInfo.InvariantCulture, $"{middle:0.0} s"), $"< {MostSeconds} s", middle < MostSeconds);
         await Puts("one", one).RoundAsync(TimeSpan.FromSeconds(10)); // what it needs at work, its trees built
-        Tell($"memory of a node that was started with {Keys:N0} keys of 100 B, at work", Megabytes(node.ProcessId));
+        Tell($"node memory under load after a restart with {Keys:N0} keys of 100 B", Megabytes(node.ProcessId));
 
         void Tell(string row, double? megabytes) => table.Line(
-            row, megabytes is { } known ? string.Create(CultureInfo.InvariantCulture, $"{known:0} MiB resident") : "unknown here", $"< {MostMegabytes} MiB", megabytes < MostMegabytes);
+            row, megabytes is { } known ? string.Create(CultureInfo.InvariantCulture, $"{known:0} MiB resident") : "not available on this system",
+            $"< {MostMegabytes} MiB", megabytes < MostMegabytes);
     }
 
     // Null where the system does not say.

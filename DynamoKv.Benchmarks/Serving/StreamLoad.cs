@@ -36,7 +36,7 @@ internal static class StreamLoad
 
             if (round == FillRounds)
             {
-                throw new InvalidOperationException($"{failed} of {writes} writes that fill a store were refused.");
+                throw new InvalidOperationException($"Could not preload the store because {failed} of {writes} writes were rejected.");
             }
         }
     }
@@ -90,7 +90,7 @@ internal static class StreamLoad
             await SendAsync(socket, string.Concat(Enumerable.Range(0, RedisPipeline).Select(_ => Requests.RedisSet(number++))));
             for (var read = 0; read < answer.Length;)
             {
-                read += await socket.ReceiveAsync(answer.AsMemory(read)) is var more and > 0 ? more : throw new IOException("redis closed the connection.");
+                read += await socket.ReceiveAsync(answer.AsMemory(read)) is var more and > 0 ? more : throw new IOException("Redis closed the connection.");
             }
 
             done += RedisPipeline;

@@ -19,8 +19,10 @@ internal static class TailPart
     {
         Console.WriteLine();
         Console.WriteLine(
-            "| puts, share of the full rate | client: p50, p99 | bare Kestrel at this rate | first node, mean ms | mean ms: wait for the loop, commit, handing over "
-            + "| inputs a commit | ran a put: nodes, load tool | waited for a processor a put | turns a put | collections a node | processors busy, by others |");
+            "| Put load (% of maximum) | Client latency (p50, p99) | Bare Kestrel at the same rate | Mean latency on the first node (ms) "
+            + "| Mean event loop wait, commit time, thread pool wait (ms) "
+            + "| Inputs per commit | CPU time per put (nodes, load generator) | CPU wait per put | Time slices per put "
+            + "| Garbage collections per node | CPU usage (total, other processes) |");
         Console.WriteLine("|---|---|---|---|---|---|---|---|---|---|---|");
         using (var memory = await StartAsync(3, folder, "tail-memory", InMemory))
         {
@@ -46,8 +48,9 @@ internal static class TailPart
         var said = await NodeFigures.OfAsync([cluster.Nodes[0].Address]);
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"| {kind}, memory of the first node: {said["dynamokv_process_memory_bytes"] / Mebi:0} MiB resident | of it {said["dynamokv_process_gc_committed_bytes"] / Mebi:0} MiB the heap's, "
-            + $"of which {said["dynamokv_process_gc_survived_bytes"] / Mebi:0} MiB outlived the last collection | | | | | | | | | |"));
+            $"| {kind}, memory of the first node: {said["dynamokv_process_memory_bytes"] / Mebi:0} MiB resident "
+            + $"| including {said["dynamokv_process_gc_committed_bytes"] / Mebi:0} MiB of managed heap, "
+            + $"of which {said["dynamokv_process_gc_survived_bytes"] / Mebi:0} MiB survived the last garbage collection | | | | | | | | | |"));
     }
 
     private static async Task RowAsync(string name, RealCluster cluster, int bare, double? perSecond)
@@ -73,7 +76,7 @@ internal static class TailPart
             + $"| {Ms(all, "host_wait")}, {Ms(all, "commit_duration")}, {Ms(all, "host_handover")} | {all.Mean("dynamokv_commit_inputs"):0.0} "
             + $"| {nodes.Ran / puts * 1e6:0}, {tool.Ran / puts * 1e6:0} us "
             + $"| {(nodes.Waited + tool.Waited) / puts * 1e3:0.00} ms | {(double)(nodes.Turns + tool.Turns) / puts:0.0} "
-            + $"| {collections / seen.Seconds / Nodes:0.0}/s of {pauses / collections * 1e3:0.0} ms | {busy:0%}, {Math.Max(0, busy - (ran / seen.Seconds / Environment.ProcessorCount)):0%} |"));
+            + $"| {collections / seen.Seconds / Nodes:0.0}/s, {pauses / collections * 1e3:0.0} ms each | {busy:0%}, {Math.Max(0, busy - (ran / seen.Seconds / Environment.ProcessorCount)):0%} |"));
     }
 
     private static string Ms(NodeFigures figures, string histogram) =>

@@ -11,9 +11,9 @@ internal static class TroublePart
         var load = new Load(PortOf(three), Requests.Put);
         var (last, healthy) = (three.Nodes[2], Puts("healthy", three));
         await table.LineAsync(
-            "in memory: put with one replica paused / all healthy", Away("paused", load, last.PauseAsync, last.ResumeAsync), healthy, new Aim(0.8, 0.5));
+            "in memory: put with one replica paused vs. all healthy", Away("paused", load, last.PauseAsync, last.ResumeAsync), healthy, new Aim(0.8, 0.5));
         await table.LineAsync(
-            "in memory: put with one replica killed / all healthy", Away("killed", load, last.KillAsync, last.StartAsync), healthy, new Aim(0.8, 0.5));
+            "in memory: put with one replica killed vs. all healthy", Away("killed", load, last.KillAsync, last.StartAsync), healthy, new Aim(0.8, 0.5));
     }
 
     private static Side Away(string name, Load load, Func<Task> leave, Func<Task> comeBack) => new(name, async length =>

@@ -33,7 +33,7 @@ public static class GrowthRule
             var (early, late) = (Median(Quarter(samples, 1), of), Median(Quarter(samples, 3), of));
             if (late > early + Math.Max(allowance, (long)(early * Share)))
             {
-                yield return string.Create(CultureInfo.InvariantCulture, $"{node.Key} grows: {early:N0} {name} in the second quarter, {late:N0} in the last.");
+                yield return string.Create(CultureInfo.InvariantCulture, $"{node.Key} grew from {early:N0} {name} in the second quarter of the test to {late:N0} in the last quarter.");
             }
         }
     }

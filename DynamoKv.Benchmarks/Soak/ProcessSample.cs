@@ -27,5 +27,5 @@ public sealed record ProcessSample(double Minute, string Node, long ResidentByte
     /// <inheritdoc/>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
-        $"{Minute,6:0.0} min  {Node}  {ResidentBytes / 1_048_576.0,7:0.0} MiB  {Handles,4} handles  {Threads,3} threads  {DiskBytes / 1_048_576.0,7:0.0} MiB on disk  {OpenRequests,3} open");
+        $"{Minute,6:0.0} min  {Node}  {ResidentBytes / 1_048_576.0,7:0.0} MiB  {Handles,4} handles  {Threads,3} threads  {DiskBytes / 1_048_576.0,7:0.0} MiB on disk  {OpenRequests,3} open requests");
 }

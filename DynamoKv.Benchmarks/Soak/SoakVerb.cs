@@ -58,7 +58,7 @@ internal static class SoakVerb
         var report = await load.JudgeAsync();
         var grown = GrowthRule.Problems(samples);
         Console.WriteLine(report);
-        Console.WriteLine(grown.Count == 0 ? "Nothing grew." : string.Join('\n', grown));
+        Console.WriteLine(grown.Count == 0 ? "No significant growth in resource usage was detected." : string.Join('\n', grown));
         return report.Problems.Count + grown.Count == 0 ? 0 : 1;
     }
 }

@@ -55,9 +55,9 @@ internal sealed class LiveDatabase
         using var store = SqliteStoreOpening.Open(_files, Options);
         var found = store.Scan(null, 1_000);
         var expected = _states[commits];
-        return !expected.SequenceEqual(found) ? $"{found.Count} rows were found, and not the {expected.Length} of commit {commits} as they were then"
-            : store.Statistics.DamagedRows != 0 ? $"{store.Statistics.DamagedRows} rows can't be read"
-            : expected.Length != store.Statistics.Keys ? $"{store.Statistics.Keys} rows are counted where {expected.Length} are"
+        return !expected.SequenceEqual(found) ? $"the {found.Count} recovered rows do not match the {expected.Length} rows expected after commit {commits}"
+            : store.Statistics.DamagedRows != 0 ? $"{store.Statistics.DamagedRows} rows cannot be read"
+            : expected.Length != store.Statistics.Keys ? $"the store reports {store.Statistics.Keys} rows but contains {expected.Length}"
             : null;
     }
 

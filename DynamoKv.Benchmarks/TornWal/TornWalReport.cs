@@ -10,6 +10,6 @@ public sealed record TornWalReport(int Recoveries, int Databases, int Lost, int 
 {
     /// <inheritdoc/>
     public override string ToString() =>
-        $"{Recoveries:N0} recoveries of {Databases:N0} databases, {Lost:N0} with commits torn off, {Kept:N0} with all; "
-        + (Problems.Count == 0 ? "each held exactly what its whole commits had acknowledged." : $"{Problems.Count} went wrong:\n" + string.Join('\n', Problems));
+        $"{Recoveries:N0} recoveries of {Databases:N0} databases, {Lost:N0} with commits lost to log damage, {Kept:N0} with all commits intact; "
+        + (Problems.Count == 0 ? "every recovered database contained exactly the data of its intact commits." : $"{Problems.Count} failed:\n" + string.Join('\n', Problems));
 }

@@ -43,13 +43,13 @@ public sealed class TornWalTrial(string folder, ulong seed)
     {
         var length = _random.NextInt32(2) == 0 ? _random.NextInt32(log.Bytes.Length + 1) : log.Bytes.Length;
         var (torn, commits) = (log.CutAt(length), log.CommitsWithin(length));
-        var what = $"cut at {length}";
+        var what = $"log truncated to {length} bytes";
         if (torn.Length > 0 && _random.NextInt32(2) == 0)
         {
             var offset = Math.Max(0, torn.Length - 1 - _random.NextInt32(_random.NextInt32(torn.Length) + 1)); // more often near the end
             torn[offset] ^= (byte)(1 << _random.NextInt32(8));
             commits = Math.Min(commits, log.CommitsBefore(offset));
-            what += $", a bit flipped at {offset}";
+            what += $", a bit flipped at offset {offset}";
         }
 
         if (_random.NextInt32(4) > 0)
@@ -63,6 +63,6 @@ public sealed class TornWalTrial(string folder, ulong seed)
             rubbish[index] = (byte)_random.NextInt32(256);
         }
 
-        return ([.. torn, .. rubbish], commits, $"{what}, with {rubbish.Length} bytes of rubbish behind it");
+        return ([.. torn, .. rubbish], commits, $"{what}, {rubbish.Length} random bytes appended");
     }
 }

@@ -16,7 +16,7 @@ internal static class TornWalVerb
                 case "--count" when int.TryParse(arguments[index + 1], CultureInfo.InvariantCulture, out count): break;
                 case "--seed" when ulong.TryParse(arguments[index + 1], CultureInfo.InvariantCulture, out seed): break;
                 default:
-                    Console.Error.WriteLine("Say: torn-wal --count 10000 --seed 1.");
+                    Console.Error.WriteLine("Usage: torn-wal [--count <n>] [--seed <n>]. Example: torn-wal --count 10000 --seed 1");
                     return 2;
             }
         }

@@ -26,9 +26,12 @@ public sealed class JudgeTests
     {
         Write("1");
 
-        Assert.Equal("'k': '1' was acknowledged, and the cluster shows nothing. Its client's last steps: '1' acknowledged.", _record.ProblemWith([]));
+        Assert.Equal(
+            "The write of '1' to key 'k' was acknowledged, but the cluster returns nothing. "
+            + "The client's most recent operations: '1' acknowledged.",
+            _record.ProblemWith([]));
         Write("2");
-        Assert.Contains("'2' was acknowledged, and the cluster shows '1'", _record.ProblemWith(["1"]), StringComparison.Ordinal);
+        Assert.Contains("'2' to key 'k' was acknowledged, but the cluster returns '1'", _record.ProblemWith(["1"]), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -37,7 +40,7 @@ public sealed class JudgeTests
         Write("1");
         Delete();
 
-        Assert.Contains("'1' is back", _record.ProblemWith(["1"]), StringComparison.Ordinal);
+        Assert.Contains("'1' of key 'k' reappeared", _record.ProblemWith(["1"]), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -46,7 +49,7 @@ public sealed class JudgeTests
         Write("1");
         Write("2");
 
-        Assert.Contains("'1' is back", _record.ProblemWith(["1", "2"]), StringComparison.Ordinal);
+        Assert.Contains("'1' of key 'k' reappeared", _record.ProblemWith(["1", "2"]), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -80,7 +83,7 @@ public sealed class JudgeTests
         Write("3");
 
         Assert.Null(_record.ProblemWith(["3"]));
-        Assert.Contains("'2' is back", _record.ProblemWith(["2", "3"]), StringComparison.Ordinal);
+        Assert.Contains("'2' of key 'k' reappeared", _record.ProblemWith(["2", "3"]), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -104,7 +107,7 @@ public sealed class JudgeTests
         Write("2");
 
         Assert.Null(_record.ProblemWith(["1", "2"]));
-        Assert.Contains("'1' was acknowledged", _record.ProblemWith(["2"]), StringComparison.Ordinal);
+        Assert.Contains("'1' to key 'k' was acknowledged", _record.ProblemWith(["2"]), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -122,7 +125,7 @@ public sealed class JudgeTests
     {
         Write("1");
 
-        Assert.Contains("'other' was never written there", _record.ProblemWith(["1", "other"]), StringComparison.Ordinal);
+        Assert.Contains("'other' for key 'k', but that value was never written", _record.ProblemWith(["1", "other"]), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -134,7 +137,7 @@ public sealed class JudgeTests
         Assert.Empty(book.Problems);
         book.Take("a/1:1", "bread");
 
-        Assert.Equal(["The dot a/1:1 names 'milk' and 'bread'."], book.Problems);
+        Assert.Equal(["The dot a/1:1 was assigned to two different values: 'milk' and 'bread'."], book.Problems);
     }
 
     private void Write(string value) => _record.Acknowledge(value, "context", isCovered: true);

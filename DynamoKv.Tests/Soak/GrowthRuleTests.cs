@@ -33,7 +33,7 @@ public sealed class GrowthRuleTests
     {
         var samples = Samples(_ => Sample(Mebibyte)).Concat(Samples(minute => Sample(Mebibyte) with { Node = "node-2", Handles = (int)minute * 10 }));
 
-        Assert.StartsWith("node-2 grows", Assert.Single(GrowthRule.Problems(samples)), StringComparison.Ordinal);
+        Assert.StartsWith("node-2 grew", Assert.Single(GrowthRule.Problems(samples)), StringComparison.Ordinal);
     }
 
     private static string Only(Func<long, ProcessSample> of) => Assert.Single(GrowthRule.Problems(Samples(of)));
