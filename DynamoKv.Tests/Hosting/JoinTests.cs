@@ -144,7 +144,7 @@ public sealed class JoinTests : IAsyncLifetime
 
         var silent = await AskAsync(Two, Question(Two) with { Address = "http://behind-a-firewall" });
         Assert.Equal(JoinOutcome.Refused, silent.Outcome);
-        Assert.Matches("http://behind-a-firewall.*Connection refused.*node port", silent.Sentence);
+        Assert.Matches("http://behind-a-firewall.*Connection refused.*node-to-node port", silent.Sentence);
         Assert.Contains("is node-3, not node-2", (await AskAsync(Two, Question(Two))).Sentence, StringComparison.Ordinal);
         Assert.Equal(["node-1 Joined"], await MembersAsync(seed));
     }

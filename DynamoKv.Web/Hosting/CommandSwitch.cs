@@ -9,7 +9,7 @@ internal sealed record CommandSwitch(string Name, string Setting, string Help, s
 {
     private const string Section = ServerOptions.Section + ":";
     private const string DurabilityHelp =
-        "'full': acknowledged writes survive a power failure. 'normal': they survive only a process crash. Default: full.";
+        "'full': acknowledged writes survive a power failure. 'normal': they survive a process crash but not a power failure. Default: full.";
 
     private const string ChaosHelp =
         "Allow fault injection by clients that have the 'chaos' scope. Injected faults expire automatically.";
@@ -37,7 +37,7 @@ internal sealed record CommandSwitch(string Name, string Setting, string Help, s
         },
         new("--listen", CommandLine.ListenKey,
             "URL to listen on instead of --port, such as http://10.0.0.1:8081. "
-            + "The node-to-node port becomes reachable at the same host.")
+            + "The node also listens for node-to-node traffic on this host.")
         {
             OtherNames = ["--bind", "--bind-address"],
         },
@@ -52,7 +52,7 @@ internal sealed record CommandSwitch(string Name, string Setting, string Help, s
             OtherNames = ["--seed-node", "--seed-nodes", "--peers", "--join", "--contact-points"],
         },
         new("--founders", Section + "Cluster:Founders",
-            "All initial members of a new cluster, such as node-1=http://127.0.0.1:8081,node-2=http://127.0.0.1:8082."),
+            "List of all initial members of a new cluster, such as node-1=http://127.0.0.1:8081,node-2=http://127.0.0.1:8082."),
         new("--no-join", Section + "Cluster:Join",
             "Do not create a cluster or contact seeds. Wait for an administrator to add this node.", "false"),
         new("--address", Section + "Node:Address",
@@ -75,7 +75,7 @@ internal sealed record CommandSwitch(string Name, string Setting, string Help, s
         new("--rack", Section + "Node:Rack", "Name of the rack (failure domain) that this node is in. Default: none."),
         new("--enable-chaos", Section + "Node:EnableChaos", ChaosHelp, "true"),
         new("--insecure", Section + "Security:Insecure",
-            "Allow non-loopback addresses without a cluster secret and access tokens.", "true"),
+            "Allow the node to use non-loopback addresses without authentication (no cluster secret or access tokens).", "true"),
     ];
 
     /// <summary>Those of "cluster"; every other one is handed on to the nodes.</summary>

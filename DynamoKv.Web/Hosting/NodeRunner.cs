@@ -78,7 +78,7 @@ internal sealed partial class NodeRunner(
         await host.StopAsync();
         await _joining;
         Stopped(log, settings.Id.Value, settings.DataFolder is null
-            ? "Its data was stored in memory only and has been discarded"
+            ? "The node's data was stored in memory only and has been discarded"
             : "All acknowledged writes are on disk");
     }
 

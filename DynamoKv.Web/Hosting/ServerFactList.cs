@@ -56,7 +56,7 @@ public static class ServerFactList
     private static IEnumerable<ServerFact> OfLimits(ServerOptions options) =>
     [
         new(Limits, "Limits:MaxConnections", "Maximum connections", Text(options.Limits.MaxConnections)),
-        new(Limits, "Limits:MaxCircuits", "Maximum open pages", Text(options.Limits.MaxCircuits)),
+        new(Limits, "Limits:MaxCircuits", "Maximum open browser pages", Text(options.Limits.MaxCircuits)),
         new(Limits, "Limits:MaxWebSocketReaders", "Maximum WebSocket clients on /ws", Text(options.Limits.MaxWebSocketReaders)),
         new(Limits, "Limits:MaxLogEntries", "Maximum events in a run's event log", Text(options.Simulation.MaxLogEntries)),
         new(Limits, "Simulation:MaxRuns", "Maximum runs in addition to the main run", Text(options.Simulation.MaxRuns)),

@@ -12,7 +12,7 @@ internal static class LiveLimits
     /// <param name="self">The member whose page it is.</param>
     /// <param name="takesFaults">Whether it was started with --enable-chaos.</param>
     public static SessionLimits Of(string cluster, NodeId self, bool takesFaults) =>
-        new(takesFaults ? null : Faults(self), Speed, Runs, $"This is a real cluster. Type its name ({cluster}) before making any changes.") { Name = cluster };
+        new(takesFaults ? null : Faults(self), Speed, Runs, $"This is a real cluster. Type its name ({cluster}) to confirm that you want to make changes.") { Name = cluster };
 
     private static string Faults(NodeId self) =>
         $"Fault injection is disabled in this real cluster because {self} was not started with --enable-chaos. Use a simulation instead.";

@@ -6,7 +6,7 @@ namespace DynamoKv.Web.Live;
 
 internal sealed partial class LiveSession
 {
-    private const string Unwatched = "Events were not collected because no one was watching the cluster from this server.";
+    private const string Unwatched = "Events were not collected because no one was watching the cluster through this server.";
     private readonly SortedDictionary<NodeId, TraceFollower> _followers = [];
     private readonly ITimer _timer;
     private long _askedAt;

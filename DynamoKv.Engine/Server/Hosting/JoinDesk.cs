@@ -123,7 +123,7 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
         catch (Exception silent) when (silent is SeedSilentException || (silent is OperationCanceledException && !cancellation.IsCancellationRequested))
         {
             var why = silent is SeedSilentException ? silent.Message : $"There was no response within {CallBackWithin.TotalSeconds:0} s.";
-            return $"{host.Id} cannot connect back to {node} at {address}. {why} Open the node port of {node} to the other members, "
+            return $"{host.Id} cannot connect back to {node} at {address}. {why} Allow the other members to reach the node-to-node port of {node}, "
                 + $"or set --DynamoKv:Node:Address to the address where {node} can be reached.";
         }
     }

@@ -126,7 +126,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         var all = await _bench.AdminAsync("restore", "--file", File1, "--overwrite");
         Assert.Equal(0, all.Code);
         Assert.StartsWith("2 rows were imported", all.Output, StringComparison.Ordinal);
-        Assert.Contains("1 row was written over a newer value", all.Output, StringComparison.Ordinal);
+        Assert.Contains("1 row was imported even though the key was updated", all.Output, StringComparison.Ordinal);
         Assert.Equal(["milk"], await _bench.Host.ValuesAsync("cart"));
     }
 

@@ -20,7 +20,7 @@ public sealed class ClusterBackupTests : IDisposable
 
     [Theory]
     [InlineData(3, "every write .* 3 of its replicas")]
-    [InlineData(2, "W is 2, .* are missing")]
+    [InlineData(2, "write quorum is 2, .* may be missing")]
     public async Task Making_it_and_checking_it_say_whether_acknowledged_writes_can_be_missing(int w, string warning)
     {
         var made = await BackUpAsync(n: 3, w);

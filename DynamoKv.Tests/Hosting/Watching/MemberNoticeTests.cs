@@ -37,7 +37,7 @@ public sealed class MemberNoticeTests : IDisposable
     }
 
     [Theory]
-    [InlineData(2, "will store its writes as hints")]
+    [InlineData(2, "will store writes for that node as hints")]
     [InlineData(3, "no hints will be stored")]
     public void Hints_are_promised_only_where_somebody_can_keep_them(int replicas, string expected)
     {

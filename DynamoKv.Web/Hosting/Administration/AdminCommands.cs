@@ -42,7 +42,7 @@ internal static class AdminCommands
         new("transfers", "", 0,
             "Show range transfers between nodes.", call => call.ShowAsync("/api/v1/cluster", AdminTables.Transfers)),
         new("plan", "[join <id> <address> | leave <id>]", 3,
-            "Show the planned membership changes, optionally adding a join or a leave to the plan first.",
+            "Show the planned membership changes. With 'join' or 'leave', add that change to the plan first.",
             AdminChanges.PlanAsync)
         {
             Switches = [new("--tokens", "tokens", "Number of ring tokens for the joining node."), Rack],
@@ -65,10 +65,10 @@ internal static class AdminCommands
             Switches = [Confirm],
         },
         new("quorum", "[<n> <r> <w>]", 3,
-            "Show the cluster's N, R and W, or add a change of these values to the plan.", AdminChanges.QuorumAsync),
-        new("commit", "", 0, "Apply the planned changes.", call => AdminChanges.DoAsync(call, "commit")),
-        new("clear", "", 0, "Discard the planned changes.", call => AdminChanges.DoAsync(call, "clear")),
-        new("repair", "", 0, "Run anti-entropy between the node and each other member.", AdminChanges.RepairAsync)
+            "Show the cluster's replication factor (N) and quorums (R, W), or plan a change to them.", AdminChanges.QuorumAsync),
+        new("commit", "", 0, "Apply the planned cluster changes.", call => AdminChanges.DoAsync(call, "commit")),
+        new("clear", "", 0, "Discard the planned cluster changes.", call => AdminChanges.DoAsync(call, "clear")),
+        new("repair", "", 0, "Run anti-entropy between the node and every other member.", AdminChanges.RepairAsync)
         {
             Switches =
             [
@@ -82,7 +82,7 @@ internal static class AdminCommands
 
     /// <summary>Whether a server takes requests: for scripts, and for containers that have no other client.</summary>
     public static AdminCommand Health { get; } = new("health", "", 0,
-        "Check whether a server is ready for requests, and report which requests fail because members are unavailable.",
+        "Check whether a server is ready. If members are unavailable, also report which kinds of requests will fail.",
         call => call.ShowAsync(call.Has("live") ? "/health/live" : "/health/ready", AdminTables.Health))
     {
         Switches = [new("--live", "live", "Check only that the server is alive, not that it is ready.", "true")],
@@ -97,7 +97,7 @@ internal static class AdminCommands
             Out, new("--all", "all", "Back up every member into the folder specified by --out, and write a manifest.", "true"),
             new("--check", "check", "Verify an existing backup file, backup folder or export. Nothing is written."),
             new("--export", "export",
-                "Export the live data of the whole cluster instead. Deleted keys are not included.", "true"),
+                "Export the whole cluster's data instead of backing up one node. Deleted keys are not included.", "true"),
             new("--prefix", "prefix", "With --export, include only keys that start with this prefix."),
             new("--partial", "partial",
                 "With --export, export the data of the reachable members even if some keys would be missing.", "true"),
@@ -117,10 +117,10 @@ internal static class AdminCommands
             new("--data", "data", "Data folder of the stopped node. The database is <folder>/<id>/replica.db."),
             new(
                 RestoreMessages.Switch, "deleted-keys-may-return",
-                "Restore the backup even if the tombstones of later "
-                + "deletes may have been reaped. Deleted keys may reappear.", "true"),
+                "Restore the backup even if doing so may bring back "
+                + "deleted keys whose tombstones have already been reaped.", "true"),
             new("--overwrite", "overwrite",
-                "Import every key in the export, overwriting newer values and deletes. Default: keep newer data.", "true"),
+                "Import every key, even if it was updated or deleted after the export. By default, such keys are skipped.", "true"),
         ],
     };
 }

@@ -94,8 +94,8 @@ internal static class AdminTables
     public static void Hints(JsonElement answer, TextWriter output)
     {
         output.WriteLine(
-            $"Pending hints: {Of(answer, "total_hints")}. Dropped because of the hint "
-            + $"limit: {Of(answer, "overflowed")}. Expired: {Of(answer, "expired")}.");
+            $"Pending hints: {Of(answer, "total_hints")}. Dropped because the hint limit "
+            + $"was reached: {Of(answer, "overflowed")}. Expired: {Of(answer, "expired")}.");
         var table = new TextTable("HOLDER", "TARGET", "COUNT", "AGE", "REACHABLE", "IN FLIGHT");
         foreach (var kept in answer.GetProperty("hints").EnumerateArray())
         {

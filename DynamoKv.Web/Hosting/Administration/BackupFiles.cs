@@ -29,7 +29,7 @@ internal static class BackupFiles
         if (call.Has("partial") && !isExport)
         {
             throw new SettingException(
-                "--partial requires --export. With --all, unreachable members are skipped and reported automatically.");
+                "--partial requires --export. It is not needed with --all, which always skips unreachable members.");
         }
 
         if (call.Has("prefix") && !isExport)
@@ -81,7 +81,7 @@ internal static class BackupFiles
             if (File.Exists(file) && BackupSource.WhyNoSuccessor(file, temporary) is { } why)
             {
                 AtomicFile.Rename(file, $"{file}.previous");
-                await call.WarnAsync($"The existing file {why}. It was kept as {file}.previous.");
+                await call.WarnAsync($"The existing file was kept as {file}.previous because it {why}.");
             }
 
             AtomicFile.Rename(temporary, file);

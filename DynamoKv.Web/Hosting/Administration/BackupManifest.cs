@@ -58,6 +58,6 @@ internal sealed record BackupManifest(
     public string? Warning() => Missing.Count == 0 ? null
         : $"The backup does not include {string.Join(", ", Missing)}. " + (Missing.Count < W
             ? $"The other members' files contain every write that was acknowledged by {W} of its replicas."
-            : $"Because W is {W}, acknowledged writes that had not reached any other "
-                + "member are missing. Make another backup when more members are reachable.");
+            : $"Because the write quorum is {W}, some acknowledged writes may be missing "
+                + "from the backup. Make another backup when more members are reachable.");
 }

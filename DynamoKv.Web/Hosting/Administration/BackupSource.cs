@@ -41,7 +41,7 @@ internal static partial class BackupSource
     public static string? WhyNoSuccessor(string older, string newer) =>
         !HasRows(older) ? null
         : !HasRows(newer) ? "contains rows, but the new file is empty"
-        : OriginOf(older) is var origin && origin != OriginOf(newer) ? $"is {origin}, unlike the new file"
+        : OriginOf(older) is var origin && origin != OriginOf(newer) ? $"is {origin} and the new file is not"
         : HasTooLongLine(newer) && !HasTooLongLine(older) ? "can be restored, but the new file cannot"
         : null;
 

@@ -10,13 +10,13 @@ internal static class ImportReport
         ("same", "skipped because the cluster already has the same data."),
         ("newer", "skipped because the cluster has a newer value."),
         ("deleted", "skipped because the key was deleted after the export."),
-        ("unknown", "skipped because the key exists in the cluster and the export has no timestamp to compare."),
+        ("unknown", "skipped because the key already exists, and the export has no timestamp to show which value is newer."),
     ];
 
     private static readonly (string Reason, string Sentence)[] Replacements =
     [
-        ("newer", "written over a newer value or a later delete."),
-        ("unknown", "written over a different value that may have been newer."),
+        ("newer", "imported even though the key was updated or deleted after the export."),
+        ("unknown", "imported, replacing a different value that may have been newer."),
     ];
 
     /// <summary>Says what the last line of an import's answer says.</summary>

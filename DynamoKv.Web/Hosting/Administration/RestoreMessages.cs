@@ -40,7 +40,7 @@ internal static class RestoreMessages
             $"The node's database was empty, so there is no way to tell which of "
             + $"the backup's {report.Returning:N0} live keys have been deleted.")
         : string.Create(CultureInfo.InvariantCulture,
-            $"The node's database has no record of the values of "
+            $"The node's database has no record of the backed-up values for "
             + $"{report.Returning:N0} of the backup's {report.Rows:N0} keys.");
 
     private static string Span(TimeSpan span) => span.TotalDays >= 2 ? Count(span.TotalDays, "days")

@@ -36,13 +36,13 @@ internal sealed record CheckArguments(string File, RecordedHistoryOptions Readin
                                   {string.Join(", ", RecordedJudge.Kinds.Take(4))},
                                   {string.Join(", ", RecordedJudge.Kinds.Skip(4).Take(4))},
                                   {string.Join(", ", RecordedJudge.Kinds.Skip(8))}
-          --max-stale <share>   Percentage of reads that may be stale, such as 0.5%. Default: 0%.
+          --max-stale <share>   Maximum percentage of stale reads to allow, such as 0.5%. Default: 0%.
           --out <folder>        Write check.json and check.html, a report that shows each counterexample.
           --open                Open the report in a browser. Without --out, it is written to a temporary folder.
           --json                Print the verdicts as JSON instead of a table.
           --initial <value>     Value of every key before the history starts. Default: no value.
           --nil-is-unknown      Treat the result of a read that returns no value as unknown.
-          --steps <n>           Maximum steps per key in the search for a valid order. Default: 10000000.
+          --steps <n>           Maximum search steps per key when looking for a valid operation order. Default: 10000000.
           --format <format>     File format: run, csv or jepsen. Default: detected from the start of the file.
           --unit <unit>         Time unit of a CSV file: s, ms, us or ns. Default: ms.
 

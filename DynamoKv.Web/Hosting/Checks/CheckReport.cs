@@ -56,7 +56,7 @@ internal sealed record CheckReport(string File, string About, IReadOnlyList<stri
         $"Stale reads by number of missed writes: "
         + $"{string.Join(", ", stale.ByVersions.Take(8).Select(pair => Text($"{pair.Versions} missed: {pair.Reads:N0}")))}"
         + $"{(stale.ByVersions.Length > 8 ? Text($", more: {stale.ByVersions.Skip(8).Sum(pair => pair.Reads):N0}") : "")}.\n"
-        + $"Stale reads by time out of date: "
+        + $"Stale reads by how long the value had been out of date: "
         + $"{string.Join(", ", stale.ByAge.Select(pair => Text($"under {pair.Below.TotalMilliseconds:0.###} ms: {pair.Reads:N0}")))}.");
 
     /// <summary>The same as JSON; fields are added, never taken away.</summary>

@@ -27,7 +27,7 @@ internal sealed record ExperimentArguments(IReadOnlyList<string> Names, Experime
         Usage: dynamokv experiment [<name or scenario file>...] [options]
                dynamokv experiment pbs <latencies.csv or scenario file> [options]
 
-        Without a name, all published results are measured. For a scenario file, every cell of its sweep is run with
+        If no name is given, all published results are tested. For a scenario file, every cell of its sweep is run with
         the same seeds.
 
         Published results: {string.Join(", ", PublishedResults.Of(ExperimentSize.Quick).Select(one => one.Name))}.
@@ -43,7 +43,7 @@ internal sealed record ExperimentArguments(IReadOnlyList<string> Names, Experime
                                 Default: {string.Join(", ", SweepExperiment.UsualFigures)}. Available metrics:
         {FigureChoice.Names}
 
-        'experiment pbs' estimates how often reads are up to date with your own latencies. It compares the prediction
+        'experiment pbs' uses your own latencies to estimate how often reads are up to date. It compares the prediction
         of the probabilistically bounded staleness (PBS) model with measurements on simulated nodes. A CSV file must
         have the columns write, ack, read and reply, in milliseconds. From a scenario file, only the quorum, the
         message latencies and the sweep are used.

@@ -46,7 +46,7 @@ internal static class OwnLatencies
         {
             throw new SettingException(
                 "Options --n, --r and --w cannot be used with a scenario, which defines "
-                + "its own quorum. Omit them, or sweep cluster.quorum.r in the scenario.");
+                + "its own quorum. Omit these options, or add a sweep over cluster.quorum.r to the scenario.");
         }
 
         var (file, problems) = ScenarioReader.Read(File.ReadAllBytes(path));

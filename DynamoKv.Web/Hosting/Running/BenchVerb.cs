@@ -69,7 +69,7 @@ internal static class BenchVerb
             output, $"{what} (event log and checks)", $"{Median(rounds, () => ScenarioRunner.RunToEnd(minute, minute.Seed)):0.00} s");
         var (alone, together) = Sweep(minute, 2 * Environment.ProcessorCount, rounds);
         await SayAsync(
-            output, $"{2 * Environment.ProcessorCount} seeds on all cores compared with one core", $"{alone / together:0.00} times as fast");
+            output, $"{2 * Environment.ProcessorCount} seeds on all cores, compared with one core", $"{alone / together:0.00} times as fast");
         return 0;
     }
 

@@ -36,7 +36,7 @@ internal static class MissingRuns
     private static string Sentence(int part, int of, int all, int missing) => of == 1
         ? Said($"{missing:N0} of {all:N0} runs are missing. Complete them with 'run --resume', then merge again.")
         : missing == all
-            ? Said($"Shard {part} of {of} is missing ({all:N0} runs). Run it with '--shard {part}/{of}', then merge again.")
+            ? Said($"Shard {part} of {of} is missing ({all:N0} runs). Run that shard with '--shard {part}/{of}', then merge again.")
             : Said(
                 $"Shard {part} of {of} is missing {missing:N0} of {all:N0} runs. Complete it with 'run --resume', then merge again.");
 

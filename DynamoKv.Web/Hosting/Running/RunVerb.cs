@@ -84,8 +84,8 @@ internal static class RunVerb
             CultureInfo.InvariantCulture,
             $"{where} {without:N0} more {(without == 1 ? "run" : "runs")} with "
             + $"unexpected results {(without == 1 ? "was" : "were")} not saved, "
-            + $"because only the first run of each cell and {WholeRuns.MostUnexpected} other runs get a "
-            + $"folder. To reproduce a run, use --seed and '--repeat 1' with a different --out folder.");
+            + $"because only the first run of each cell and {WholeRuns.MostUnexpected} other runs are "
+            + $"saved. To reproduce a run, use --seed and '--repeat 1' with a different --out folder.");
     }
 
     /// <summary>The exit code of runs.</summary>

@@ -21,7 +21,7 @@ internal sealed class NodeMeter
         (_host, _account, _meter) = (host, account, meters.Create(MeterNames.Meter));
         CountWork();
         CountLoop();
-        Show("batches.waiting", () => batches.Waiting, "{batch}", "Batches and import lines waiting for capacity on this node.");
+        Show("batches.waiting", () => batches.Waiting, "{batch}", "Number of batch requests and import lines that are waiting until this node has capacity to process them.");
         ShowStorage();
         ShowPeers();
     }
@@ -34,18 +34,18 @@ internal sealed class NodeMeter
             () => new[] { MeterNames.Labelled(done.ReadQuorumsMissed, "kind", "read"), MeterNames.Labelled(done.WriteQuorumsMissed, "kind", "write") },
             "{operation}", "Operations coordinated by this node that failed to reach a quorum or timed out.");
         Count("read.repairs", () => done.ReadRepairs, "{copy}", "Replicas updated by read repair.");
-        Count("hints.kept", () => done.HintsKept, "{hint}", "Hints stored for other nodes.");
+        Count("hints.kept", () => done.HintsKept, "{hint}", "Number of hints that this node has stored for other nodes.");
         Count("hints.delivered", () => done.HintsDelivered, "{hint}",
             "Hints delivered to and acknowledged by their target nodes.");
         Count("hints.dropped", () => done.HintsDropped, "{hint}",
-            "Hints dropped because they exceeded the limit, expired, were corrupt, or were reaped.");
+            "Number of hints dropped because the hint limit was reached, or because they expired, were corrupt, or were reaped.");
         Count("merkle.exchanges", () => done.ExchangesEnded, "{exchange}",
-            "Merkle tree comparisons started by this node that completed.");
+            "Number of Merkle tree comparisons that this node started and completed.");
         Count("merkle.exchanges.abandoned", () => done.ExchangesAbandoned, "{exchange}",
-            "Merkle tree comparisons started by this node that were abandoned.");
+            "Number of Merkle tree comparisons that this node started but abandoned.");
         Count("merkle.hashes", () => done.HashesCompared, "{hash}", "Hashes compared in completed Merkle tree comparisons.");
         Count("merkle.keys.exchanged", () => done.KeysExchanged, "{key}",
-            "Keys updated on either node by completed Merkle tree comparisons.");
+            "Number of keys updated on this node or its peer as a result of completed Merkle tree comparisons.");
         Count("gossip.rounds", () => done.GossipRounds, "{round}", "Gossip rounds performed by this node.");
         Count("transfers.completed", () => done.TransfersCompleted, "{transfer}", "Completed range transfers to this node.");
         Count("transfer.keys.received", () => done.KeysTransferred, "{key}", "Rows received in range transfers.");
@@ -59,13 +59,13 @@ internal sealed class NodeMeter
         Count("host.requests.refused", () => _host.Figures.RefusedRequests, "{request}",
             "Requests rejected because the node was overloaded or not running.");
         Count("host.messages.dropped", () => _host.Figures.DroppedMessages, "{message}",
-            "Messages from peers dropped because the input queue was full.");
+            "Number of incoming peer messages that were dropped because the node's input queue was full.");
         Count("host.lives", () => _host.Figures.Lives, "{life}",
             "Number of times the node has started in this process, including the first start.");
-        Show("host.queue.inputs", () => _host.Figures.WaitingInputs, "{input}", "Inputs queued for the node's event loop.");
+        Show("host.queue.inputs", () => _host.Figures.WaitingInputs, "{input}", "Number of messages, requests and other inputs waiting for the node's event loop.");
         Show("host.requests.open", () => _host.Figures.OpenRequests, "{request}",
             "Requests that have been accepted and are still in progress.");
-        Show("host.timers", () => _host.Figures.Timers, "{timer}", "Pending timers.");
+        Show("host.timers", () => _host.Figures.Timers, "{timer}", "Number of pending timers on this node.");
         Show("node.working", () => _host.Trouble is null ? 1 : 0, "{node}", "1 if the node is running, otherwise 0.");
     }
 
@@ -76,7 +76,7 @@ internal sealed class NodeMeter
         ShowOf("storage.size", said => said.Store.Bytes, MeterNames.Bytes, "Total size of stored keys and values, in bytes.");
         ShowOf("node.incarnation", said => said.Incarnation, "{life}", "The node's current incarnation number.");
         ShowOf("transfer.strays", said => said.Transfers.StraysLeft, "{row}",
-            "Rows that belong to other nodes and have not been handed off yet.");
+            "Number of rows stored on this node that belong to other nodes and have not been transferred to them yet.");
         ShowMany("key.copies", said => Copies(said, placed => placed.Quorum.Among(placed.Current.Members.Length).N), "{copy}",
             "Effective number of replicas per key: N, or the number of members if that is smaller.");
         ShowMany("key.copies.wanted", said => Copies(said, placed => placed.Quorum.N), "{copy}",
@@ -93,10 +93,10 @@ internal sealed class NodeMeter
             said.Transfers.Transfers.Count(transfer => transfer.State == state), "state", Word(state))), "{transfer}",
                 "Range transfers to and from this node, by state.");
         ShowMany("peer.state", PeerStates, "{node}",
-            "State of each peer as seen by this node: 1 for the current state, otherwise 0.");
+            "State of each peer as seen by this node. The value is 1 for the peer's current state and 0 for all other states.");
         ShowMany("members", said => Enum.GetValues<MemberPhase>().Select(phase => MeterNames.Labelled(
             said.Membership.Members.Count(member => member.Record.Phase == phase), "phase", Word(phase))), "{node}",
-                "Cluster members known to this node, by phase.");
+                "Cluster members known to this node, by membership phase.");
     }
 
     /// <summary>What a node thinks of its peers; who has left is none.</summary>

@@ -36,12 +36,12 @@ internal sealed class OperationMeter : IHostWatch, IOperationWatch
             "dynamokv.commit.duration", MeterNames.Seconds, "Duration of storage commits.", null, MeterNames.Latencies);
         _waited = meter.CreateHistogram(
             "dynamokv.host.wait", MeterNames.Seconds,
-                "Time that the first input of a batch waited for the node's event loop.", null, MeterNames.Latencies);
+                "Time that inputs (messages and requests) waited for the node's event loop, measured for the first input in each batch.", null, MeterNames.Latencies);
         _handedOver = meter.CreateHistogram(
             "dynamokv.host.handover", MeterNames.Seconds,
-                "Time that the responses of a batch waited for a thread pool thread.", null, MeterNames.Latencies);
+                "Time that each batch of responses waited for a thread pool thread to deliver it.", null, MeterNames.Latencies);
         _commitInputs = meter.CreateHistogram("dynamokv.commit.inputs", "{input}",
-            "Number of inputs per storage commit.", null, MeterNames.Counts);
+            "Number of inputs (messages, requests, commands and timers) processed per storage commit.", null, MeterNames.Counts);
     }
 
     public AnswerCounts Counts => new(

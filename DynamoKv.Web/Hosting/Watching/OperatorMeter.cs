@@ -16,9 +16,9 @@ internal sealed class OperatorMeter
         Show("hints.age", said => said.Handoff.Targets.Select(kept => Age(kept.Oldest, "target", kept.Target)), MeterNames.Seconds,
             "Age of the oldest undelivered hint, by target node.");
         Show("change.wait", said => Waits(said, Waiting.Change), MeterNames.Seconds,
-            "Time that a membership change has been waiting for a member.");
+            "How long the current membership change has been blocked waiting for a member.");
         Show("reaping.wait", said => Waits(said, Waiting.Reaping), MeterNames.Seconds,
-            "Time that tombstone reaping has been blocked by an unresponsive member.");
+            "How long tombstone reaping has been blocked by an unresponsive member.");
         Show("keys.scarce", said => [new Measurement<long>(Scarce(said))], "{key}",
             "Estimated number of keys on this node that have fewer reachable replicas than the read quorum.");
         Show("peer.even.age", said => said.AntiEntropy?.Peers.Where(peer => peer.EvenAt is not null).Select(peer => Age(peer.EvenAt!.Value, "peer", peer.Peer)) ?? [],

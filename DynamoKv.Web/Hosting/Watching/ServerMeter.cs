@@ -12,7 +12,7 @@ internal sealed class ServerMeter
         var began = UnixTime.Now(time);
         meter.CreateObservableGauge(
             "dynamokv.build.info", () => MeterNames.Labelled(1, "version", BuildInfo.Own.Version, "commit", BuildInfo.Own.CommitText), description:
-                "Always 1. The labels give the version and commit of this build.");
+                "Build information. The value is always 1, and the labels contain the version and commit.");
         meter.CreateObservableGauge("dynamokv.process.start", () => began, MeterNames.Seconds,
             "Start time of the server, in seconds since the Unix epoch.");
         meter.CreateObservableCounter("dynamokv.process.cpu", () => Environment.CpuUsage.TotalTime.TotalSeconds, MeterNames.Seconds,
@@ -36,9 +36,9 @@ internal sealed class ServerMeter
         meter.CreateObservableGauge("dynamokv.websocket.readers", () => readers.Count, "{reader}",
             "WebSocket clients connected to /ws.");
         meter.CreateObservableGauge("dynamokv.runs", () => runs.All.Count, "{run}",
-            "Runs open on this server. A real cluster counts as one run.");
+            "Number of simulation runs open on this server. A real cluster counts as one run.");
         meter.CreateObservableGauge(
-            "dynamokv.nodes", () => Nodes(runs.Main), "{node}", "Nodes in the main run as seen by this server, by condition.");
+            "dynamokv.nodes", () => Nodes(runs.Main), "{node}", "Number of nodes in the real cluster or main simulation run, by node state, as seen by this server.");
     }
 
     private static IEnumerable<Measurement<long>> Survived()

@@ -33,11 +33,11 @@ internal sealed class TransportMeter
     private void CountRefusals()
     {
         _meter.CreateObservableCounter("dynamokv.transport.refusals", Refusals, "{call}",
-            "Node-to-node connections rejected, by cause: incoming (caller), outgoing (callee), or malformed data.");
+            "Number of rejected node-to-node connections: incoming (label 'caller'), outgoing (label 'callee'), or closed because of malformed data.");
         _meter.CreateObservableCounter("dynamokv.transport.messages.undeliverable", () => _transport.Snapshot().ToNobody, "{message}",
             "Messages addressed to nodes that are not cluster members.");
         _meter.CreateObservableCounter("dynamokv.transport.questions", Questions, "{question}",
-            "Server-to-server requests sent (asked) and handled (answered).");
+            "Number of server-to-server requests that this node sent (label 'asked') or handled (label 'answered').");
     }
 
     private void ShowLinks()
@@ -46,7 +46,7 @@ internal sealed class TransportMeter
             "dynamokv.transport.queue.messages", () => OfPeers(peer => [MeterNames.Labelled(peer.Queued, "peer", peer.Peer.Value)]), "{message}",
                 "Messages queued for sending to each peer.");
         _meter.CreateObservableGauge("dynamokv.transport.link.state", () => OfPeers(States), "{link}",
-            "State of the connection to each peer: 1 for the current state, otherwise 0.");
+            "State of the connection to each peer. The value is 1 for the current state and 0 for all other states.");
         _meter.CreateObservableGauge("dynamokv.transport.faults", () => _transport.Snapshot().Faults.Length, "{fault}",
             "Active faults injected into the node-to-node transport.");
     }

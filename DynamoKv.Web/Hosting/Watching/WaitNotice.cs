@@ -55,7 +55,7 @@ internal sealed partial class WaitNotice(ILogger<WaitNotice> log, TimeProvider t
             if (isDown && _down.Add(member.Record.Id))
             {
                 Down(log, member.Record.Id.Value, HasStandIns(said)
-                    ? "Fallback nodes will store its writes as hints"
+                    ? "Fallback nodes will store writes for that node as hints"
                     : "No fallback node is available, so no hints will be stored. "
                         + "Anti-entropy will update the node when it returns");
             }

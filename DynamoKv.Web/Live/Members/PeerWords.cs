@@ -48,7 +48,7 @@ internal sealed record PeerReply<T>(T? Value, string? Problem, string? Message)
     {
         null => Value ?? throw new PeerSilentException(peer, $"{peer} returned an empty response."),
         Busy => throw new NodeBusyException(Message ?? $"{peer} is too busy to accept the request."),
-        Senseless => throw new FaultRefusedException(Message ?? $"{peer} rejected the fault."),
+        Senseless => throw new FaultRefusedException(Message ?? $"{peer} rejected the request to inject the fault."),
         Stopped => throw new NodeStoppedException(Message ?? $"{peer} has stopped."),
         _ => throw new PeerSilentException(peer, Message ?? $"{peer} could not process the request."),
     };

@@ -109,7 +109,7 @@ internal sealed class TraceInbox(int capacity)
         var ends = _ends.FindAll(end => IsAllTold(end.Gap.Node, end.Tick));
         _ends.RemoveAll(ends.Contains);
         var counted = due.GroupBy(gap => gap.Key.Node, gap => gap.Value).Select(counts => new WorldEvent.TraceMissing(
-            counts.Key, counts.Sum(), "The node sent events faster than they could be read, or sent events that this version does not recognize."));
+            counts.Key, counts.Sum(), "The node sent events faster than this server could read them, or sent events that this version of DynamoKv does not recognize."));
         return [.. counted, .. ends.Select(end => end.Gap)];
     }
 

@@ -58,7 +58,7 @@ internal static class SqliteStoreOpening
     {
         if (version < OldestSqlite)
         {
-            throw new StoreRefusedException($"SQLite {version} can corrupt databases. Use SQLite {OldestSqlite} or later.");
+            throw new StoreRefusedException($"SQLite {version} has a bug that can corrupt databases. Use SQLite {OldestSqlite} or later.");
         }
     }
 
