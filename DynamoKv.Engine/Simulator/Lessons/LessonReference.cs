@@ -42,13 +42,13 @@ public static class LessonReference
         through it. No programming is needed.
 
         1. Open `/lessons/edit` and adapt the example below. The editor shows errors and a preview as you type.
-        2. Press *Test lesson*. This verifies that `good` and `reveal` complete every step, that no check passes too \
+        2. Press *Test lesson*. This verifies that the `good` and `reveal` actions complete their steps, that no check passes too \
         early, and that each mistake triggers its own feedback. The test suite runs the same checks on every \
         lesson in the repository.
         3. Press *Save* to publish the lesson on the server, where you can [teach](teaching.md), edit or delete it. \
         With authentication enabled, this requires the `admin` scope.
 
-        To ship a lesson with the program, put it in `scenarios/lessons/` as `<id>.yaml` and restart. An invalid \
+        To ship a lesson with the program, put it in `scenarios/lessons/` as `<id>.yaml` and restart the server. An invalid \
         file is listed with its error and does not affect other lessons.
 
         ## Example
@@ -75,7 +75,7 @@ public static class LessonReference
         a node and a second node to compare it with.
         - Students often do more than the text asks. If a step depends on a particular state, describe it in `needs`.
         - To see a key's preference list, enter the key in the *Key* field on any page of a run.
-        - Students can see `reveal` and `good`. After a prediction or three failed attempts, *Show me* opens a run in \
+        - The `reveal` and `good` actions are not secret. After a prediction or three failed attempts, *Show me* opens a run in \
         which those actions were played.
 
         ## Types

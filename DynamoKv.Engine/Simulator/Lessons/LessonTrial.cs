@@ -52,11 +52,11 @@ public static class LessonTrial
         var (key, node, with) = step.Shows;
         var nodes = player.Look(player.Head).Snapshot.Nodes;
         var told = $"{step.Text} {(step as LessonStep.Bet)?.Question} {(step as LessonStep.Bet)?.Options.First(option => option.IsRight).Says}";
-        return key is { } wanted && !nodes.Values.Any(one => one.Rows.ContainsKey(wanted)) ? $"'shows' refers to the key {key}, but no node holds that key at this step."
+        return key is { } wanted && !nodes.Values.Any(one => one.Rows.ContainsKey(wanted)) ? $"The 'shows' field refers to the key {key}, but no node holds that key at this step."
             : new[] { node, with }.OfType<NodeId>().FirstOrDefault(one => !nodes.ContainsKey(one)) is { Value: not null } stranger
-                ? $"'shows' refers to {stranger}, which is not a node in the cluster."
+                ? $"The 'shows' field refers to {stranger}, which is not a node in the cluster."
             : new[] { node?.Value, with?.Value, key?.Text, step.Shows.Asks?.Text }.OfType<string>().FirstOrDefault(name => !Speaks(told, name)) is { } unsaid
-                ? $"'shows' refers to {unsaid}, but the step's text does not mention it."
+                ? $"The 'shows' field refers to {unsaid}, but the step's text does not mention it."
             : null;
     }
 

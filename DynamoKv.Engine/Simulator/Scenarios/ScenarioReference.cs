@@ -21,7 +21,7 @@ internal static class ScenarioReference
 
         Times are measured from the start of the run. An interval includes its start but not its end. Simultaneous \
         events run in this order: heals, fault injections, membership changes, client requests, timers, message \
-        deliveries. Remaining ties follow file order.
+        deliveries. Events of the same kind run in the order in which the file lists them.
 
         In tables, `ring.tokens` means the field `tokens` inside `ring`, and `links[].from` means `from` in each \
         item of `links`. The Dynamo paper is \
@@ -43,7 +43,7 @@ internal static class ScenarioReference
         | distribution | A fixed duration or a [latency distribution](#distributions). |
         | selector | A node selector (see below) or a list of them. |
 
-        Selectors are resolved when the fault starts, and the event log records the selected nodes.
+        A selector chooses the nodes that a fault applies to. It is resolved when the fault starts, and the event log records the selected nodes.
 
         - `A`, `rack1`: The named node or rack.
         - `all`, `all_except(A, B)`: All nodes, or all except those listed.
@@ -51,7 +51,7 @@ internal static class ScenarioReference
         - `primary(key)`: The first node in the key's preference list.
         - `replica(key, 1)`, `fallback(key, 1)`: One of the key's primary replicas or fallback nodes, numbered from 1.
         - `coordinator(step)`: The coordinator of a script step.
-        - `event.node`: The node of the triggering event.
+        - `event.node`: The node on which the triggering event occurred.
         - `clients`, `clients(ann)`: All clients, or the named clients. Only valid in `cut`.
 
         """;

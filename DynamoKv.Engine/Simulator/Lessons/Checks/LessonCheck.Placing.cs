@@ -73,7 +73,7 @@ public abstract partial record LessonCheck
                     MinOutside == 0 && MaxOutside is null ? null
                         : string.Create(invariant, $"{outside} nodes deviate from the mean load by more than {Within * 100:0}%"),
                     MinEfficiency == 0 && MaxEfficiency == 1 ? null
-                        : string.Create(invariant, $"the ratio of mean to highest load is between {MinEfficiency:0.##} and {MaxEfficiency:0.##}"),
+                        : string.Create(invariant, $"the ratio of the mean load to the highest load is between {MinEfficiency:0.##} and {MaxEfficiency:0.##}"),
                     Node is null ? null : string.Create(invariant, $"{Node} has at least {MinTimes:0.##} times the mean load"),
                 ];
                 return string.Join(" and ", conditions.OfType<string>().DefaultIfEmpty("the cluster holds at least one key"));

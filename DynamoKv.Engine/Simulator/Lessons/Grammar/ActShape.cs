@@ -19,12 +19,13 @@ internal sealed class ActShape : Shape<LessonAct>
 
     private static readonly MadeShape<Draft, LessonAct> Own = new(
         new MapShape<Draft>(
-            "acts", "Each action is a request, a wait or an action on the cluster. A request waits for its response.", Of.Empty,
+            "acts", "An action sends a request, waits or changes the cluster. After a request, the next action starts only when the response has arrived.",
+                Of.Empty,
             Asking("get", "Reads a key.", OperationKind.Get),
             Asking("put", "Writes a key.", OperationKind.Put,
                 Asked.Of("value", "Value to write.", Scalars.Text, x => x.Value, (x, v) => x with { Value = v }, isRequired: true), Context),
             Asking("delete", "Deletes a key.", OperationKind.Delete, Context),
-            Of.Maybe("wait", "Lets simulated time pass.", Scalars.Duration, x => x.Wait, (x, v) => x with { Wait = v })),
+            Of.Maybe("wait", "Waits for the given amount of simulated time.", Scalars.Duration, x => x.Wait, (x, v) => x with { Wait = v })),
         draft => draft switch
         {
             { Wait: { } time } when time > MaxWait => Made<LessonAct>.Not($"'wait' cannot exceed {MaxWait.TotalMinutes} minutes of simulated time."),
@@ -87,7 +88,8 @@ internal sealed class ActShape : Shape<LessonAct>
     private static ImmutableArray<Word<LessonAct.Ask>> Common =>
     [
         Asked.Of("key", "Key to access.", Names.Key, x => x.Key, (x, v) => x with { Key = v }, isRequired: true),
-        Asked.Of("as", "Client name. Defaults to the student.", Scalars.Text, x => x.Client, (x, v) => x with { Client = v }),
+        Asked.Of("as", "Name of the client that sends the request. Defaults to the student's client.",
+            Scalars.Text, x => x.Client, (x, v) => x with { Client = v }),
         Asked.Maybe("via", "Node to contact. Defaults to the first node that is up.", Names.Node, x => x.Via, (x, v) => x with { Via = v }),
     ];
 

@@ -14,19 +14,20 @@ internal static class MeasuringChecks
 
     public static ImmutableArray<TaggedKind<LessonCheck>> All { get; } =
     [
-        CheckGrammar.Kind("waited", "Request latency during this step is within a range.",
+        CheckGrammar.Kind("waited", "The latency of requests during this step is between `min` and `max`.",
             new LessonCheck.Waited(null, 99.9, TimeSpan.Zero, null, 1),
             of =>
             [
                 of.Of("op", "Operation type.", CheckGrammar.Operations,
                     x => x.Kind, (x, v) => x with { Kind = v }),
-                of.Of("p", "Latency percentile.", Scalars.Number, x => x.Percentile, (x, v) => x with { Percentile = v }),
+                of.Of("p", "Latency percentile to check.", Scalars.Number, x => x.Percentile, (x, v) => x with { Percentile = v }),
                 of.Of("min", "Minimum latency.", Scalars.Duration, x => x.Min, (x, v) => x with { Min = v }),
                 of.Maybe("max", "Maximum latency.", Scalars.Duration, x => x.Max, (x, v) => x with { Max = v }),
                 of.Of("at_least", "Minimum number of successful requests.", Scalars.Whole(1, MaxRequests),
                     x => x.AtLeast, (x, v) => x with { AtLeast = v }),
             ]),
-        CheckGrammar.Kind("as_predicted", "The 99% confidence interval for fresh reads contains the PBS prediction. In a task, this check runs only when the student requests it.",
+        CheckGrammar.Kind("as_predicted",
+            "The percentage of fresh reads matches the staleness model (PBS) within a 99% confidence interval. In a task, this check runs only when the student requests it.",
             new LessonCheck.AsPredicted(100),
             of => [of.Of("reads", "Minimum number of reads.", Scalars.Whole(1, MaxRequests),
                 x => x.AtLeast, (x, v) => x with { AtLeast = v })]),
@@ -34,7 +35,7 @@ internal static class MeasuringChecks
             new LessonCheck.SameSeed([], LessonCheck.Never),
             of =>
             [
-                of.Of("with", "Scenario field paths and their new values.", new SettingsShape(),
+                of.Of("with", "Scenario fields to change in the replay, as a mapping from field paths to values.", new SettingsShape(),
                     x => x.With, (x, v) => x with { With = v }, isRequired: true),
                 of.Of("that", "Check that must pass in the replay.", CheckGrammar.Later,
                     x => x.That, (x, v) => x with { That = v }, isRequired: true),

@@ -32,62 +32,71 @@ internal static class AssertionGrammar
 
     public static TaggedShape<Assertion> Assertion { get; } = new TaggedShape<Assertion>(
         "an assertion (such as { id: a1, kind: no_lost_acked_writes })", "kind",
-        Kind("no_lost_acked_writes", "Every acknowledged write is present at the end, or was superseded by a write that had seen it.", new Assertion.NoLostWrites()),
+        Kind("no_lost_acked_writes", "Every acknowledged write is still present at the end of the run, or was superseded by a write that descends from it.",
+            new Assertion.NoLostWrites()),
         Kind("no_resurrection", "Deleted values never reappear.", new Assertion.NoResurrection()),
         Kind("no_false_siblings", "No read returns a version together with one that supersedes it.", new Assertion.NoFalseSiblings()),
-        Kind("set_complete", "Every acknowledged addition to a set is present at the end.", new Assertion.SetComplete(),
-            of => [of.Of("max_lost", "Maximum percentage of additions lost.", Scalars.Share, x => x.MaxLost, (x, v) => x with { MaxLost = v })]),
+        Kind("set_complete", "Every element whose addition to a set was acknowledged is present at the end of the run.", new Assertion.SetComplete(),
+            of => [of.Of("max_lost", "Maximum percentage of added elements that may be lost.",
+                Scalars.Share, x => x.MaxLost, (x, v) => x with { MaxLost = v })]),
         Kind("converged", "The replicas of every key converge, and no hints remain.", new Assertion.Converged(TimeSpan.FromSeconds(10)),
             of =>
             [
-                of.Of("within", "Time allowed after the last fault (for later writes, after the last write).", Scalars.Duration, x => x.Within, (x, v) => x with { Within = v }),
-                of.Of("after", "Point from which `within` is measured.", Healed, _ => "all_faults_healed", (x, _) => x),
+                of.Of("within", "Time allowed for convergence after the last fault ends. For writes made after that, it is measured from the last write.",
+                    Scalars.Duration, x => x.Within, (x, v) => x with { Within = v }),
+                of.Of("after", "Event from which the `within` time limit is measured.", Healed, _ => "all_faults_healed", (x, _) => x),
             ]),
-        Kind("stale_reads", "At most a given percentage of reads miss a previously acknowledged write.", new Assertion.StaleReads(),
+        Kind("stale_reads", "The percentage of stale reads is at most `max`. A read is stale if it misses a previously acknowledged write.",
+            new Assertion.StaleReads(),
             of =>
             [
                 of.Of("max", "Maximum percentage of stale reads.", Scalars.Share, x => x.Max, (x, v) => x with { Max = v }),
                 Window(of, x => x.Window, (x, v) => x with { Window = v }), OfKey(of, x => x.Key, (x, v) => x with { Key = v }),
             ]),
-        Kind("fresh_probability", "Reads that start long enough after a write return that write with a given probability.", new Assertion.FreshProbability(),
+        Kind("fresh_probability", "Checks the probability that a read returns the latest acknowledged write.", new Assertion.FreshProbability(),
             of =>
             [
-                of.Of("at", "Minimum time since the write was acknowledged.", Scalars.Duration, x => x.At, (x, v) => x with { At = v }),
-                of.Of("min", "Minimum percentage of fresh reads.", Scalars.Share, x => x.Min, (x, v) => x with { Min = v }),
-                of.Of("confidence", "Confidence (Wilson interval) needed for a verdict other than unknown.",
+                of.Of("at", "Only reads that start at least this long after the write was acknowledged are counted.",
+                    Scalars.Duration, x => x.At, (x, v) => x with { At = v }),
+                of.Of("min", "Minimum percentage of reads that must return the latest write.", Scalars.Share, x => x.Min, (x, v) => x with { Min = v }),
+                of.Of("confidence", "Confidence level of the Wilson interval. If the result is inconclusive at this level, the verdict is unknown.",
                     Scalars.Share, x => x.Confidence, (x, v) => x with { Confidence = v }),
             ]),
-        Kind("pbs_matches", "While no fault is active, the percentage of fresh reads matches the PBS model's prediction.", new Assertion.PbsMatches(),
+        Kind("pbs_matches", "While no fault is active, the percentage of fresh reads matches the prediction of the Probabilistically Bounded Staleness (PBS) model.",
+            new Assertion.PbsMatches(),
             of =>
             [
-                of.Of("tolerance", "Maximum difference from the prediction.", Scalars.Share, x => x.Tolerance, (x, v) => x with { Tolerance = v }),
+                of.Of("tolerance", "Maximum difference between the measured and predicted percentages.",
+                    Scalars.Share, x => x.Tolerance, (x, v) => x with { Tolerance = v }),
                 of.Of("when", "Which reads are counted.", Scalars.Choice(("no_fault_active", "no_fault_active")), _ => "no_fault_active", (x, _) => x),
             ]),
-        Kind("availability", "Enough operations succeed, counting each operation once regardless of retries.", new Assertion.Available(),
+        Kind("availability", "The percentage of successful operations is at least `min`. A retried operation counts only once.", new Assertion.Available(),
             of =>
             [
-                of.Of("op", "Operation type to check. Defaults to all.", Operations, x => x.Operation, (x, v) => x with { Operation = v }),
+                of.Of("op", "Type of operation to check. Defaults to all types.", Operations, x => x.Operation, (x, v) => x with { Operation = v }),
                 of.Of("min", "Minimum percentage of successful operations.",
                     Scalars.Share, x => x.Min, (x, v) => x with { Min = v }), Window(of, x => x.Window, (x, v) => x with { Window = v }),
             ]),
-        Kind("latency", "The latency of successful operations, measured from their intended start, stays within a limit.",
+        Kind("latency", "The latency of successful operations, measured from their scheduled start time, stays within a limit.",
             new Assertion.Latency(TimeSpan.FromSeconds(1)),
             of =>
             [
-                of.Of("op", "Operation type to check. Defaults to all.", Operations, x => x.Operation, (x, v) => x with { Operation = v }),
-                of.Of("p", "Latency percentile.", Scalars.Percentile, x => x.Percentile, (x, v) => x with { Percentile = v }),
+                of.Of("op", "Type of operation to check. Defaults to all types.", Operations, x => x.Operation, (x, v) => x with { Operation = v }),
+                of.Of("p", "Latency percentile to check.", Scalars.Percentile, x => x.Percentile, (x, v) => x with { Percentile = v }),
                 of.Of("max", "Maximum latency at percentile `p`.",
                     Scalars.Duration, x => x.Max, (x, v) => x with { Max = v }), Window(of, x => x.Window, (x, v) => x with { Window = v }),
             ]),
-        Kind("recovered", "Soon after a fault ends, enough operations succeed within a latency limit.",
+        Kind("recovered", "After a fault ends and the recovery time has passed, at least `p` percent of operations succeed within a latency limit.",
             new Assertion.Recovered(TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(1)),
             of =>
             [
-                of.Of<string>("after", "ID of the fault. Defaults to the last fault.", Scalars.Text, x => x.Fault!, (x, v) => x with { Fault = v }),
+                of.Of<string>("after", "ID of the fault to recover from. Defaults to the last fault.",
+                    Scalars.Text, x => x.Fault!, (x, v) => x with { Fault = v }),
                 of.Of("within", "Recovery time allowed after the fault ends.", Scalars.Duration, x => x.Within, (x, v) => x with { Within = v }),
-                of.Of("op", "Operation type to check. Defaults to all.", Operations, x => x.Operation, (x, v) => x with { Operation = v }),
-                of.Of("p", "Latency percentile.", Scalars.Percentile, x => x.Percentile, (x, v) => x with { Percentile = v }),
-                of.Of("max", "Maximum latency at percentile `p`. Unsuccessful operations count as too slow.", Scalars.Duration, x => x.Max, (x, v) => x with { Max = v }),
+                of.Of("op", "Type of operation to check. Defaults to all types.", Operations, x => x.Operation, (x, v) => x with { Operation = v }),
+                of.Of("p", "Latency percentile to check.", Scalars.Percentile, x => x.Percentile, (x, v) => x with { Percentile = v }),
+                of.Of("max", "Maximum latency at percentile `p`. Unsuccessful operations count as exceeding this limit.",
+                    Scalars.Duration, x => x.Max, (x, v) => x with { Max = v }),
             ]),
         Kind("no_worse", "A metric is no worse in one time window than in another.", new Assertion.NoWorse(default, default),
             of =>
@@ -95,13 +104,14 @@ internal static class AssertionGrammar
                 of.Of("figure", "Metric to compare.",
                     Scalars.Choice(("availability", ServiceFigure.Availability), ("latency", ServiceFigure.Latency), ("stale_reads", ServiceFigure.StaleReads)),
                     x => x.Figure, (x, v) => x with { Figure = v }),
-                of.Of("window", "Period to evaluate.", Windows, x => x.Window, (x, v) => x with { Window = v }, isRequired: true),
-                of.Of("than", "Baseline period.", Windows, x => x.Than, (x, v) => x with { Than = v }, isRequired: true),
-                of.Of("by", "Allowed degradation: relative for latency, otherwise in percentage points.", Scalars.Share, x => x.By, (x, v) => x with { By = v }),
-                of.Of("op", "Operation type to check. Defaults to all.", Operations, x => x.Operation, (x, v) => x with { Operation = v }),
-                of.Of("p", "Latency percentile.", Scalars.Percentile, x => x.Percentile, (x, v) => x with { Percentile = v }),
+                of.Of("window", "Time window to evaluate.", Windows, x => x.Window, (x, v) => x with { Window = v }, isRequired: true),
+                of.Of("than", "Baseline time window to compare against.", Windows, x => x.Than, (x, v) => x with { Than = v }, isRequired: true),
+                of.Of("by", "How much worse the metric may be. For latency, this is a percentage of the baseline. For other metrics, it is in percentage points.",
+                    Scalars.Share, x => x.By, (x, v) => x with { By = v }),
+                of.Of("op", "Type of operation to check. Defaults to all types.", Operations, x => x.Operation, (x, v) => x with { Operation = v }),
+                of.Of("p", "Latency percentile to check.", Scalars.Percentile, x => x.Percentile, (x, v) => x with { Percentile = v }),
             ]),
-        Kind("nobody_suspects", "No other node suspects the given node.", new Assertion.NobodySuspects(default),
+        Kind("nobody_suspects", "No other node suspects that the given node is unreachable.", new Assertion.NobodySuspects(default),
             of =>
             [
                 of.Of("node", "Node that must not be suspected.",
@@ -119,7 +129,7 @@ internal static class AssertionGrammar
             of =>
             [
                 OfKey(of, x => x.Key, (x, v) => x with { Key = v }),
-                of.Of("budget", "Search steps allowed per key before the verdict becomes unknown. A duration counts as one million steps per second on any machine.",
+                of.Of("budget", "Maximum number of search steps per key. If the search needs more, the verdict is unknown. A duration is converted at one million steps per second.",
                     Scalars.Budget, x => x.Steps, (x, v) => x with { Steps = v }),
             ]),
         Kind("regular", "Every read returns the latest completed write or a concurrent write.",
@@ -127,15 +137,17 @@ internal static class AssertionGrammar
         Kind("siblings", "No read returns more than a given number of siblings.", new Assertion.Siblings(1),
             of => [of.Of("max", "Maximum number of siblings.", Scalars.Whole(0, 100_000), x => x.Max, (x, v) => x with { Max = v })]),
         Kind("hints_drained", "No node holds a hint at the given time.", new Assertion.HintsDrained(TimeSpan.Zero),
-            of => [of.Of("by", "Time of the check.", Scalars.Duration, x => x.By, (x, v) => x with { By = v }, isRequired: true)]),
-        Kind("merkle_equal", "All replicas of each range have the same Merkle root at the end.", new Assertion.MerkleEqual(),
-            of => [of.Of("at", "Time of the check.", AtEnd, _ => "end", (x, _) => x)]),
+            of => [of.Of("by", "Time at which the assertion is checked.", Scalars.Duration, x => x.By, (x, v) => x with { By = v }, isRequired: true)]),
+        Kind("merkle_equal", "All replicas of each range have the same Merkle root at the end of the run.", new Assertion.MerkleEqual(),
+            of => [of.Of("at", "Time at which the assertion is checked.", AtEnd, _ => "end", (x, _) => x)]),
         Kind("durable", "Every acknowledged write survives the loss of any W - 1 disks.", new Assertion.Durable()),
-        Kind("eventually", "A node eventually has, or no longer has, a key.", new Assertion.Eventually(new NodeState(default, true, default), TimeSpan.FromSeconds(10)),
+        Kind("eventually", "A given node eventually stores (or no longer stores) a given key.",
+            new Assertion.Eventually(new NodeState(default, true, default), TimeSpan.FromSeconds(10)),
             of =>
             [
                 of.Of("state", "Expected state, such as `D.has('cart')` or `D.lacks('cart')`.", States, x => x.State, (x, v) => x with { State = v }, isRequired: true),
-                of.Of("within", "Time allowed after the last fault or the key's last write, whichever is later.", Scalars.Duration, x => x.Within, (x, v) => x with { Within = v }),
+                of.Of("within", "Time allowed to reach the state, measured from the last fault or the key's last write, whichever is later.",
+                    Scalars.Duration, x => x.Within, (x, v) => x with { Within = v }),
             ]));
 
     private static TaggedKind<Assertion> Kind<T>(string name, string summary, T empty, Func<MapGrammar<T>, Word<T>[]>? words = null)
@@ -152,7 +164,7 @@ internal static class AssertionGrammar
     }
 
     private static Word<T> Window<T>(MapGrammar<T> of, Func<T, TimeWindow> get, Func<T, TimeWindow, T> set) =>
-        of.Of("window", "Period to check. Defaults to the whole run.", Windows, get, set);
+        of.Of("window", "Time window to check. Defaults to the whole run.", Windows, get, set);
 
     private static Word<T> OfKey<T>(MapGrammar<T> of, Func<T, Key?> get, Func<T, Key?, T> set) =>
         of.Maybe("key", "Key to check. Defaults to all keys.", Names.Key, get, set);

@@ -16,7 +16,7 @@ internal static class ByHandGrammar
             "by_hand", "Each entry is one manual action. Nodes are given by name, not by selector.", Of.Empty,
             [
                 Of.Of("at", "Time of the action.", Scalars.Duration, line => line.At, (line, at) => line with { At = at }, isRequired: true),
-                Of.Maybe("step", "Simulator step to act after. Defaults to the last step at that time. Remove it if you change `at`.",
+                Of.Maybe("step", "Number of the simulator step after which the action runs. Defaults to the last step at the time `at`. Remove this field if you change `at`.",
                     Scalars.Long(0, long.MaxValue), line => line.Step, (line, step) => line with { Step = step }),
                 FaultName,
                 Acting("fault", "Injects a fault. By default, it starts immediately and lasts until it is healed.",
@@ -36,7 +36,8 @@ internal static class ByHandGrammar
         action => action.ToScenarioLine());
 
     private static Word<Line> FaultName =>
-        Of.Of<string>("id", "Name of the injected fault, used by `heal`.", Scalars.Text, line => line.Id!, (line, id) => line with { Id = id });
+        Of.Of<string>("id", "Name of the injected fault. A later `heal` action refers to the fault by this name.",
+            Scalars.Text, line => line.Id!, (line, id) => line with { Id = id });
 
     private static IEnumerable<Word<Line>> Deeds => [Acting("command", "Sends an admin command to a node.", CommandGrammar.Command), .. Faults, .. Lives, .. Messages];
 
@@ -44,30 +45,35 @@ internal static class ByHandGrammar
     [
         Fault("partition", "Partitions the network. Specify `groups` or `cuts`.",
             [
-                What.Of("groups", "Groups that cannot reach each other, such as `[[A, B], [C]]`. Unlisted nodes reach every node.",
+                What.Of("groups", "Groups of nodes that cannot reach each other, such as `[[A, B], [C]]`. Nodes that are not listed can still reach every node.",
                     new ListShape<ImmutableArray<NodeId>>(Names.NodeList), x => x.Groups,
                     (x, groups) => x with { Groups = groups }),
-                What.Of("name", "Display name for the set of cuts.", Scalars.Text, x => x.Name, (x, name) => x with { Name = name }),
-                What.Of("cuts", "One-way cuts that start and end together.", new ListShape<LinkBarrier>(Barrier()), x => x.Cuts, (x, cuts) => x with { Cuts = cuts }),
+                What.Of("name", "Display name of a partition that is defined with `cuts`.", Scalars.Text, x => x.Name, (x, name) => x with { Name = name }),
+                What.Of("cuts", "Links to block, each in one direction. All are blocked and healed together.",
+                    new ListShape<LinkBarrier>(Barrier()), x => x.Cuts, (x, cuts) => x with { Cuts = cuts }),
             ],
             (id, x) => x.Cuts.IsEmpty ? new PartitionAction(id, x.Groups) : new CutsAction(id, x.Name, x.Cuts)),
         Fault("cut", "Drops messages in one direction.", [Node("from", x => x.From, (x, node) => x with { From = node }, isRequired: true), To(Names.NodeList)],
             (id, x) => new CutAction(id, x.From!.Value, x.Receivers)),
-        Fault("link", "Degrades links. An omitted `from` or `to` matches every node.",
+        Fault("link", "Delays, drops or duplicates messages between nodes. If `from` or `to` is omitted, it matches every node.",
             [Node("from", x => x.From, (x, node) => x with { From = node }), Node("to", x => x.To, (x, node) => x with { To = node }), .. Details.Link],
             (id, x) => new LinkAction(id, x.From, x.To, x.Delay, x.Loss, x.Duplicate)),
         Fault("client_cut", "Drops messages between clients and nodes.",
             [
-                What.Of("clients", "Affected clients. Defaults to all.", new ListShape<string>(Scalars.Text), x => x.Clients, (x, clients) => x with { Clients = clients }),
-                What.Of("nodes", "Affected nodes.", Names.NodeList, x => x.Receivers, (x, nodes) => x with { Receivers = nodes }, isRequired: true),
-                What.Of("answers", "Drop responses instead of requests.", Scalars.Flag, x => x.IsOfAnswers, (x, answers) => x with { IsOfAnswers = answers }),
+                What.Of("clients", "Clients whose messages are dropped. Defaults to all clients.",
+                    new ListShape<string>(Scalars.Text), x => x.Clients, (x, clients) => x with { Clients = clients }),
+                What.Of("nodes", "Nodes that the clients are cut off from.",
+                    Names.NodeList, x => x.Receivers, (x, nodes) => x with { Receivers = nodes }, isRequired: true),
+                What.Of("answers", "Whether to drop the nodes' responses instead of the clients' requests.",
+                    Scalars.Flag, x => x.IsOfAnswers, (x, answers) => x with { IsOfAnswers = answers }),
             ],
             (id, x) => new ClientCutAction(id, x.Clients, x.Receivers, x.IsOfAnswers)),
         Fault("slow", "Slows request processing.",
-            [Whom, What.Of<Latency>("by", "Extra time per request.", LatencyGrammar.Latency, x => x.Slow!, (x, by) => x with { Slow = by }, isRequired: true)],
+            [Whom, What.Of<Latency>("by", "Extra processing time for each request.",
+                LatencyGrammar.Latency, x => x.Slow!, (x, by) => x with { Slow = by }, isRequired: true)],
             (id, x) => new SlowNodeAction(id, x.Node!.Value, x.Slow!)),
         Fault("clock", "Skews a node's clock.", [Whom, .. Details.Clock], (id, x) => new ClockAction(id, x.Node!.Value, x.Offset, x.Drift)),
-        Fault("disk", "Injects one kind of disk fault.",
+        Fault("disk", "Injects a disk fault. Specify exactly one of `full`, `slow`, `fail_commit` or `bitflip`.",
             [Whom, .. Details.Disk, What.Maybe("bitflip", "Key whose stored row is corrupted.", Names.Key, x => x.Flip, (x, key) => x with { Flip = key })], DiskOf),
     ];
 
@@ -76,7 +82,7 @@ internal static class ByHandGrammar
         Deed("heal", "Heals a fault.", [What.Of("fault", "ID of the fault.",
             Scalars.Text, x => x.Name, (x, name) => x with { Name = name }, isRequired: true)], x => new HealAction(x.Name)),
         Deed("crash", "Crashes a node.", [Whom, Details.Lose], x => new CrashAction(x.Node!.Value, x.Loses)),
-        Deed("restart", "Restarts a node from its disk.", [Whom], x => new RestartAction(x.Node!.Value)),
+        Deed("restart", "Restarts a node with the data on its disk.", [Whom], x => new RestartAction(x.Node!.Value)),
         Deed("pause", "Pauses a node.", [Whom], x => new PauseAction(x.Node!.Value)),
         Deed("resume", "Resumes a paused node.", [Whom], x => new ResumeAction(x.Node!.Value)),
         Deed("start", "Starts a node that is not yet a member.", [Whom], x => new StartNodeAction(x.Node!.Value)),
@@ -95,13 +101,14 @@ internal static class ByHandGrammar
     ];
 
     private static Word<Draft> Which => What.Of(
-        "message", "Message number in this run.", Scalars.Long(1, long.MaxValue), x => x.Message, (x, message) => x with { Message = message }, isRequired: true);
+        "message", "Number that identifies the message in this run.",
+            Scalars.Long(1, long.MaxValue), x => x.Message, (x, message) => x with { Message = message }, isRequired: true);
 
     private static Word<Draft> Whom => Node("node", x => x.Node, (x, node) => x with { Node = node }, isRequired: true);
 
     private static Word<Draft> Node(string name, Func<Draft, NodeId?> get, Func<Draft, NodeId?, Draft> set, bool isRequired = false) =>
         new Word<Draft, NodeId?>(name, name switch { "from" => "Sending node.", "to" => "Receiving node.",
-            _ => "Target node." }, new MaybeShape<NodeId>(Names.Node), get, set, What.Empty) { IsRequired = isRequired };
+            _ => "Node that the action applies to." }, new MaybeShape<NodeId>(Names.Node), get, set, What.Empty) { IsRequired = isRequired };
 
     private static Word<Draft> To(Shape<ImmutableArray<NodeId>> nodes) =>
         What.Of("to", "Receivers of the affected messages.", nodes, x => x.Receivers, (x, receivers) => x with { Receivers = receivers }, isRequired: true);
@@ -110,7 +117,7 @@ internal static class ByHandGrammar
     {
         var words = new MapGrammar<LinkBarrier>(new LinkBarrier([], []));
         return new MapShape<LinkBarrier>(
-            "by_hand.partition.cuts", "A one-way cut.", words.Empty,
+            "by_hand.partition.cuts", "Blocks messages in one direction.", words.Empty,
             words.Of("from", "Sending nodes.", Names.NodeList, x => x.Senders, (x, nodes) => x with { Senders = nodes }, isRequired: true),
             words.Of("to", "Receiving nodes.", Names.NodeList, x => x.Receivers, (x, nodes) => x with { Receivers = nodes }, isRequired: true));
     }

@@ -13,18 +13,20 @@ internal static class ClusterGrammar
 
     public static MapShape<ClusterPart> Cluster { get; } = new(
         "cluster", "Nodes and their settings.", Of.Empty,
-        Of.Of("nodes", "Node names. `count` generates A to Z, or n001 and so on for larger clusters.",
+        Of.Of("nodes", "List of node names, or a number of nodes. With `count`, nodes are named A to Z, or n001, n002 and so on if there are more than 26.",
             Names.Nodes, part => part.Nodes, (part, nodes) => part with { Nodes = nodes }),
         Of.Of("racks", "Groups of nodes that can fail together.", new NamedShape<System.Collections.Immutable.ImmutableArray<Primitives.NodeId>>("rack name", Names.NodeList),
             part => part.Racks, (part, racks) => part with { Racks = racks }),
-        Of.Of("ring", "Ring layout (Dynamo paper, section 6.2).",
+        Of.Of("ring", "How the ring is divided among the nodes (Dynamo paper, section 6.2).",
             RingMap(), part => new RingPart(part.Tokens, part.Ring), (part, ring) => part with { Tokens = ring.Tokens, Ring = ring.Options }),
-        Of.Of("weights", "Token counts for individual nodes.", new NamedShape<int>("node name", Scalars.Whole(1, RingMember.MaxTokens)),
+        Of.Of("weights", "Number of tokens for individual nodes, overriding `ring.tokens`.",
+            new NamedShape<int>("node name", Scalars.Whole(1, RingMember.MaxTokens)),
             part => part.Weights, (part, weights) => part with { Weights = weights }),
         Of.Of("quorum", "Quorum settings (Dynamo paper, section 4.5).", QuorumMap(), part => new QuorumPart(part.Node.Quorum, part.Node.Handoff?.IsSloppy ?? true), WithQuorum),
-        Node("versions", "Versioning (Dynamo paper, section 4.4).", VersionsMap(), node => new VersionsPart(node.VersionMode, node.MaxClockPairs),
+        Node("versions", "How versions of a value are tracked (Dynamo paper, section 4.4).",
+            VersionsMap(), node => new VersionsPart(node.VersionMode, node.MaxClockPairs),
             (node, versions) => node with { VersionMode = versions.Mode, MaxClockPairs = versions.MaxPairs }),
-        Node("read_repair", "Whether a read repairs stale replicas after responding (`async`) or before (`sync`).",
+        Node("read_repair", "When the coordinator of a read repairs stale replicas: after it responds (`async`), before it responds (`sync`) or never (`off`).",
             Scalars.Choice(("async", ReadRepairMode.Async), ("sync", ReadRepairMode.Sync), ("off", ReadRepairMode.Off)), node => node.ReadRepair,
             (node, mode) => node with { ReadRepair = mode }),
         Node("hints", "Hinted handoff (Dynamo paper, section 4.6).", new SwitchShape<HandoffOptions>(RoleGrammar.Hints), node => node.Handoff,
@@ -33,12 +35,13 @@ internal static class ClusterGrammar
             (node, trees) => node with { AntiEntropy = trees }),
         Node("gossip", "Gossip-based membership and failure detection (Dynamo paper, section 4.8).", new SwitchShape<GossipOptions>(RoleGrammar.Gossip), node => node.Gossip,
             (node, gossip) => node with { Gossip = gossip }),
-        Node("failure_detector", "Detects failed peers.", RoleGrammar.Detector, node => node.Gossip ?? RoleGrammar.Gossip.Empty,
+        Node("failure_detector", "How nodes detect failed peers.", RoleGrammar.Detector, node => node.Gossip ?? RoleGrammar.Gossip.Empty,
             (node, detector) => node with { Gossip = node.Gossip is { } gossip ? gossip with { PhiThreshold = detector.PhiThreshold, DownAfter = detector.DownAfter } : null }),
-        Node("transfers", "Range transfers (Dynamo paper, section 4.9).", RoleGrammar.Transfers, node => node.Transfers, (node, transfers) => node with { Transfers = transfers }),
+        Node("transfers", "Transfer of key ranges when nodes join or leave (Dynamo paper, section 4.9).",
+            RoleGrammar.Transfers, node => node.Transfers, (node, transfers) => node with { Transfers = transfers }),
         Node("reaping", "Permanent removal of tombstones.",
             new SwitchShape<ReapingOptions>(RoleGrammar.Reaping), node => node.Reaping, (node, reaping) => node with { Reaping = reaping }),
-        Node("buffered_writes", "Buffered writes with one durable replica (Dynamo paper, section 6.1).",
+        Node("buffered_writes", "Buffers writes in memory, with only one replica writing to disk immediately (Dynamo paper, section 6.1).",
             new SwitchShape<BufferedWriteOptions>(RoleGrammar.Buffered), node => node.BufferedWrites,
             (node, buffered) => node with { BufferedWrites = buffered }),
         Node("admission", "Admission control for background work (Dynamo paper, section 6.5).", new SwitchShape<AdmissionOptions>(RoleGrammar.Admission), node => node.Admission,
@@ -46,13 +49,15 @@ internal static class ClusterGrammar
         Node("coordinator", "How the coordinator is chosen (Dynamo paper, sections 5 and 6.4).",
             CoordinatorChoiceShape(), node => node.Coordinator, (node, choice) => node with { Coordinator = choice }),
         Node("timeout", "How long a coordinator waits for a quorum.", Scalars.Duration, node => node.RequestTimeout, (node, timeout) => node with { RequestTimeout = timeout }),
-        Node("suspicion", "Time before an unresponsive peer is tried again.", Scalars.Duration, node => node.SuspicionPeriod,
+        Node("suspicion", "How long a node treats an unresponsive peer as unreachable before trying it again.", Scalars.Duration, node => node.SuspicionPeriod,
             (node, period) => node with { SuspicionPeriod = period }),
-        Node("max_siblings", "Maximum siblings per key.", Scalars.Whole(1, 100_000), node => node.MaxSiblings, (node, most) => node with { MaxSiblings = most }),
-        Of.Of("storage", "Storage engine. Does not affect the results.", Scalars.Choice(("memory", StorageKind.Memory), ("sqlite", StorageKind.Sqlite)),
+        Node("max_siblings", "Maximum number of siblings per key.",
+            Scalars.Whole(1, 100_000), node => node.MaxSiblings, (node, most) => node with { MaxSiblings = most }),
+        Of.Of("storage", "Storage engine of the nodes. The choice does not affect simulation results.",
+            Scalars.Choice(("memory", StorageKind.Memory), ("sqlite", StorageKind.Sqlite)),
             part => part.Storage, (part, storage) => part with { Storage = storage }),
         Of.Of("disk", "Disk behavior when no fault is active.", DiskMap(), part => part.Disk, (part, disk) => part with { Disk = disk }),
-        Of.Of<ServiceOptions>("service", "Serves requests one at a time on each node. Unlimited if omitted.",
+        Of.Of<ServiceOptions>("service", "Limits capacity by making each node process one request at a time. If omitted, capacity is unlimited.",
             ServiceMap(), part => part.Service!, (part, service) => part with { Service = service }))
     {
         IsBlock = true,
@@ -63,9 +68,10 @@ internal static class ClusterGrammar
         Of.Of(name, summary, shape, part => get(part.Node), (part, value) => part with { Node = set(part.Node, value) });
 
     private static MapShape<RingPart> RingMap() => new(
-        "cluster.ring", "Ring layout (Dynamo paper, section 6.2).", Ring.Empty,
-        Ring.Of("tokens", "Tokens per node. Ignored by strategy 3.", Scalars.Whole(1, RingMember.MaxTokens), part => part.Tokens, (part, tokens) => part with { Tokens = tokens }),
-        Ring.Of("strategy", "1: random tokens. 2: random tokens and equal-sized partitions. 3: equal-sized partitions, shared equally among nodes.",
+        "cluster.ring", "How the ring is divided among the nodes (Dynamo paper, section 6.2).", Ring.Empty,
+        Ring.Of("tokens", "Number of tokens per node. Ignored when `strategy` is 3.",
+            Scalars.Whole(1, RingMember.MaxTokens), part => part.Tokens, (part, tokens) => part with { Tokens = tokens }),
+        Ring.Of("strategy", "Partitioning strategy: random tokens (1), random tokens with equal-sized partitions (2), or equal-sized partitions shared equally among the nodes (3).",
             Scalars.Choice(
                 ("1", PartitionStrategy.RandomTokens), ("2", PartitionStrategy.RandomTokensEqualPartitions), ("3", PartitionStrategy.EqualPartitionsEqualTokens)),
             part => part.Options.Strategy, (part, strategy) => part with { Options = part.Options with { Strategy = strategy } }),
@@ -77,9 +83,11 @@ internal static class ClusterGrammar
         Quorums.Of("n", "Replication factor (N).", Scalars.Whole(1, Quorum.MaxReplicas), part => part.Quorum.N, (part, n) => part with { Quorum = part.Quorum with { N = n } }),
         Quorums.Of("r", "Read quorum (R).", Scalars.Whole(1, Quorum.MaxReplicas), part => part.Quorum.R, (part, r) => part with { Quorum = part.Quorum with { R = r } }),
         Quorums.Of("w", "Write quorum (W).", Scalars.Whole(1, Quorum.MaxReplicas), part => part.Quorum.W, (part, w) => part with { Quorum = part.Quorum with { W = w } }),
-        Quorums.Of("pr", "Minimum primary replicas in the read quorum.", Scalars.Whole(0, Quorum.MaxReplicas), part => part.Quorum.PrimariesRead,
+        Quorums.Of("pr", "Minimum number of primary replicas that must respond to a read.",
+            Scalars.Whole(0, Quorum.MaxReplicas), part => part.Quorum.PrimariesRead,
             (part, pr) => part with { Quorum = part.Quorum with { PrimariesRead = pr } }),
-        Quorums.Of("pw", "Minimum primary replicas in the write quorum.", Scalars.Whole(0, Quorum.MaxReplicas), part => part.Quorum.PrimariesWrite,
+        Quorums.Of("pw", "Minimum number of primary replicas that must acknowledge a write.",
+            Scalars.Whole(0, Quorum.MaxReplicas), part => part.Quorum.PrimariesWrite,
             (part, pw) => part with { Quorum = part.Quorum with { PrimariesWrite = pw } }),
         Quorums.Of("sloppy", "Whether fallback nodes replace unreachable primary replicas.", Scalars.Flag, part => part.IsSloppy,
             (part, sloppy) => part with { IsSloppy = sloppy }))
@@ -91,11 +99,12 @@ internal static class ClusterGrammar
     {
         var words = new MapGrammar<VersionsPart>(new VersionsPart(VersionMode.Dotted, VersionRules.PaperTruncation));
         return new MapShape<VersionsPart>(
-            "cluster.versions", "Versioning (Dynamo paper, section 4.4).", words.Empty,
-            words.Of("mode", "`dotted` keeps exactly the concurrent writes, `vector_clock` follows the Dynamo paper, and `last_write_wins` loses concurrent writes.",
+            "cluster.versions", "How versions of a value are tracked (Dynamo paper, section 4.4).", words.Empty,
+            words.Of("mode",
+                "Versioning scheme: dotted version vectors (`dotted`), the Dynamo paper's vector clocks (`vector_clock`), or timestamps (`last_write_wins`), which lose concurrent writes.",
                 Scalars.Choice(("dotted", VersionMode.Dotted), ("vector_clock", VersionMode.VectorClock), ("last_write_wins", VersionMode.LastWriteWins)),
                 part => part.Mode, (part, mode) => part with { Mode = mode }),
-            words.Of("max_entries", "In `vector_clock` mode, the clock size at which the oldest entry is dropped.",
+            words.Of("max_entries", "In `vector_clock` mode, a vector clock drops its oldest entry when it reaches this number of entries.",
                 Scalars.Whole(2, 256), part => part.MaxPairs, (part, most) => part with { MaxPairs = most }))
         {
             Check = part => part.MaxPairs != VersionRules.PaperTruncation && part.Mode != VersionMode.VectorClock
@@ -106,16 +115,17 @@ internal static class ClusterGrammar
     private static MapShape<DiskOptions> DiskMap() => new(
         "cluster.disk", "Disk behavior when no fault is active.", Disks.Empty,
         Disks.Of("latency", "Time for a write to become durable.", LatencyGrammar.Latency, disk => disk.CommitLatency, (disk, latency) => disk with { CommitLatency = latency }),
-        Disks.Of("max_batch", "Maximum node inputs per commit.", Scalars.Whole(1, 100_000), disk => disk.MaxBatch, (disk, most) => disk with { MaxBatch = most }));
+        Disks.Of("max_batch", "Maximum number of inputs, such as messages, that a node processes in one disk commit.",
+            Scalars.Whole(1, 100_000), disk => disk.MaxBatch, (disk, most) => disk with { MaxBatch = most }));
 
     private static MapShape<ServiceOptions> ServiceMap()
     {
         var words = new MapGrammar<ServiceOptions>(new ServiceOptions(Latency.Constant(TimeSpan.Zero)));
         return new MapShape<ServiceOptions>(
-            "cluster.service", "Serves requests one at a time on each node. Unlimited if omitted.", words.Empty,
-            words.Of("time", "Time per client request or replica operation.",
+            "cluster.service", "Limits capacity by making each node process one request at a time. If omitted, capacity is unlimited.", words.Empty,
+            words.Of("time", "Time that a node takes to process one client request or replica operation.",
                 LatencyGrammar.Latency, service => service.Time, (service, time) => service with { Time = time }, isRequired: true),
-            words.Of("queue", "Maximum queued requests. A rejected client can immediately retry on the next node.",
+            words.Of("queue", "Maximum number of requests queued at a node. Further requests are rejected, and the client can immediately retry on the next node.",
                 Scalars.Whole(1, 100_000), service => service.MaxWaiting,
                 (service, most) => service with { MaxWaiting = most }));
     }

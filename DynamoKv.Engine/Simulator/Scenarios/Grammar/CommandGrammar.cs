@@ -17,13 +17,14 @@ internal static class CommandGrammar
         new MapShape<Draft>(
             "by_hand.command", "Specify `node` and exactly one action.", Of.Empty,
             Node("node", "Node that receives the command.", draft => draft.Node, (draft, node) => draft with { Node = node }, isRequired: true),
-            Asking("stage_join", "Adds a join to the cluster plan.", JoinMap(), join => new NodeCommand.StageJoin(0, join.Node!.Value, join.Address, join.Tokens, join.Rack)),
-            Asking("stage_leave", "Adds the named node's departure to the cluster plan.", Names.Node, node => new NodeCommand.StageLeave(0, node)),
-            Asking("stage_quorum", "Adds new quorum settings to the cluster plan.", QuorumMap(), quorum => new NodeCommand.StageQuorum(0, quorum)),
+            Asking("stage_join", "Stages the addition of a node. The node joins when the cluster plan is committed.",
+                JoinMap(), join => new NodeCommand.StageJoin(0, join.Node!.Value, join.Address, join.Tokens, join.Rack)),
+            Asking("stage_leave", "Stages the decommissioning of the named node in the cluster plan.", Names.Node, node => new NodeCommand.StageLeave(0, node)),
+            Asking("stage_quorum", "Stages new quorum settings in the cluster plan.", QuorumMap(), quorum => new NodeCommand.StageQuorum(0, quorum)),
             Asking("forget", "Removes a permanently failed member.", LostMap(), lost => new NodeCommand.ForgetMember(0, lost.Node!.Value, lost.Newcomer)),
-            Asking("plan", "Shows, commits or clears the cluster plan.", Scalars.Choice<NodeCommand>(
+            Asking("plan", "Shows, commits or clears the cluster plan (the list of staged changes).", Scalars.Choice<NodeCommand>(
                 ("show", new NodeCommand.ShowPlan(0)), ("commit", new NodeCommand.CommitPlan(0)), ("clear", new NodeCommand.ClearPlan(0))), command => command),
-            Asking("deliver_hints", "Delivers hints now to the named node, or to `all`.",
+            Asking("deliver_hints", "Immediately delivers stored hints to the named node. Use `all` for every node.",
                 Scalars.Text, target => new NodeCommand.DeliverHints(0, target == All ? null : NodeOf(target))),
             Asking("reap", "Reaps old tombstones now.", Scalars.Choice(("now", true)), _ => new NodeCommand.ReapNow(0)),
             Asking("pause_transfers", "Pauses range transfers.", Scalars.Choice((All, true)), _ => new NodeCommand.PauseTransfers(0)),
@@ -32,9 +33,11 @@ internal static class CommandGrammar
             Asking("anti_entropy", "Pauses or resumes anti-entropy.", Scalars.Choice<NodeCommand>(
                 ("paused", new NodeCommand.PauseAntiEntropy(0)), ("resumed", new NodeCommand.ResumeAntiEntropy(0))), command => command),
             Asking("exchange_with", "Synchronizes data with the named node.", Names.Node, target => new NodeCommand.ExchangeWith(0, target)),
-            Of.Of("mode", "Direction of `exchange_with`.", Scalars.Choice(("both", SyncMode.Both), ("pull", SyncMode.Pull), ("push", SyncMode.Push)), draft => draft.Mode,
+            Of.Of("mode", "Direction in which `exchange_with` copies data: from the named node (`pull`), to it (`push`) or both ways (`both`).",
+                Scalars.Choice(("both", SyncMode.Both), ("pull", SyncMode.Pull), ("push", SyncMode.Push)), draft => draft.Mode,
                 (draft, mode) => draft with { Mode = mode }),
-            Of.Of("dry_run", "Whether `exchange_with` only reports differences.", Scalars.Flag, draft => draft.IsDryRun, (draft, dry) => draft with { IsDryRun = dry })),
+            Of.Of("dry_run", "Whether `exchange_with` only reports differences, without repairing them.",
+                Scalars.Flag, draft => draft.IsDryRun, (draft, dry) => draft with { IsDryRun = dry })),
         Make,
         _ => "");
 
@@ -45,7 +48,7 @@ internal static class CommandGrammar
         name, summary, new MadeShape<T, NodeCommand>(shape, value => make(value), _ => ""), _ => null!, (draft, command) => draft with { Commands = draft.Commands + 1, Command = command });
 
     private static MapShape<Joiner> JoinMap() => new(
-        "by_hand.command.stage_join", "Adds a join to the cluster plan.", Join.Empty,
+        "by_hand.command.stage_join", "Stages the addition of a node. The node joins when the cluster plan is committed.", Join.Empty,
         new Word<Joiner, NodeId?>("node", "Name of the new node.",
             new MaybeShape<NodeId>(Names.Node), join => join.Node, (join, node) => join with { Node = node }, Join.Empty) { IsRequired = true },
         Join.Of("tokens", "Number of tokens for the new node.", Scalars.Whole(1, RingMember.MaxTokens), join => join.Tokens, (join, tokens) => join with { Tokens = tokens }),
@@ -65,13 +68,13 @@ internal static class CommandGrammar
     {
         var words = new MapGrammar<Quorum>(Quorum.Default);
         return new MapShape<Quorum>(
-            "by_hand.command.stage_quorum", "Adds new quorum settings to the cluster plan.", words.Empty,
+            "by_hand.command.stage_quorum", "Stages new quorum settings in the cluster plan.", words.Empty,
             words.Of("n", "Replication factor (N).", Scalars.Whole(1, Quorum.MaxReplicas), quorum => quorum.N, (quorum, n) => quorum with { N = n }),
             words.Of("r", "Read quorum (R).", Scalars.Whole(1, Quorum.MaxReplicas), quorum => quorum.R, (quorum, r) => quorum with { R = r }),
             words.Of("w", "Write quorum (W).", Scalars.Whole(1, Quorum.MaxReplicas), quorum => quorum.W, (quorum, w) => quorum with { W = w }),
-            words.Of("pr", "Minimum primary replicas in the read quorum.",
+            words.Of("pr", "Minimum number of primary replicas that must respond to a read.",
                 Scalars.Whole(0, Quorum.MaxReplicas), quorum => quorum.PrimariesRead, (quorum, pr) => quorum with { PrimariesRead = pr }),
-            words.Of("pw", "Minimum primary replicas in the write quorum.",
+            words.Of("pw", "Minimum number of primary replicas that must acknowledge a write.",
                 Scalars.Whole(0, Quorum.MaxReplicas), quorum => quorum.PrimariesWrite, (quorum, pw) => quorum with { PrimariesWrite = pw }))
         {
             Check = quorum => quorum.Problem(),

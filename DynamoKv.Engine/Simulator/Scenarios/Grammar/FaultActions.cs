@@ -14,7 +14,7 @@ internal static class FaultActions
     private static readonly MapGrammar<Draft> Of = new(new Draft());
     private static readonly FaultDetailGrammar<Draft> Details = new(Of);
 
-    private static Word<Draft> Node(bool isRequired = true, string summary = "Target nodes.") =>
+    private static Word<Draft> Node(bool isRequired = true, string summary = "Nodes that the action applies to.") =>
         Of.Of<NodeSelector>("node", summary, SelectorShape.Instance, draft => draft.Node!, (draft, node) => draft with { Node = node }, isRequired);
 
     public static ImmutableArray<FaultActionWord> All { get; } =
@@ -23,8 +23,9 @@ internal static class FaultActions
         Action("cut", "Drops messages in one direction, between nodes or between clients and nodes.",
             EndsMap("faults.cut", "Drops messages in one direction, between nodes or between clients and nodes.", isRequired: true),
             draft => new PlannedAction.Cut(draft.From!, draft.To!)),
-        Action("link", "Degrades links. An omitted `from` or `to` matches every node.",
-            EndsMap("faults.link", "Degrades links. An omitted `from` or `to` matches every node.", isRequired: false, Details.Link),
+        Action("link", "Delays, drops or duplicates messages between nodes. If `from` or `to` is omitted, it matches every node.",
+            EndsMap("faults.link", "Delays, drops or duplicates messages between nodes. If `from` or `to` is omitted, it matches every node.",
+                isRequired: false, Details.Link),
             draft => new PlannedAction.Link(draft.From, draft.To, draft.Delay, draft.Loss, draft.Duplicate)),
         Action("crash", "Crashes nodes. They restart when the fault ends.",
             Map("faults.crash", "Crashes nodes. They restart when the fault ends.", Node(), Details.Lose), draft => new PlannedAction.Crash(draft.Node!, draft.Loses)),
@@ -32,12 +33,13 @@ internal static class FaultActions
             Node()), draft => new PlannedAction.Pause(draft.Node!)),
         Action("slow", "Slows request processing. The node still responds to gossip normally.",
             Map("faults.slow", "Slows request processing.", Node(),
-                Of.Of<Latency>("by", "Extra time per request.", LatencyGrammar.Latency, draft => draft.Slow!, (draft, by) => draft with { Slow = by }, isRequired: true)),
+                Of.Of<Latency>("by", "Extra processing time for each request.",
+                    LatencyGrammar.Latency, draft => draft.Slow!, (draft, by) => draft with { Slow = by }, isRequired: true)),
             draft => new PlannedAction.SlowNode(draft.Node!, draft.Slow!)),
-        Action("clock", "Skews node clocks. Clients have no clocks, because coordinators timestamp writes.",
+        Action("clock", "Skews the clocks of nodes. Client clocks are not simulated, because coordinators assign all timestamps.",
             Map("faults.clock", "Skews node clocks.", [Node(), .. Details.Clock]),
             draft => new PlannedAction.Clock(draft.Node!, draft.Offset, draft.Drift)),
-        Action("disk", "Injects one kind of disk fault.", DiskMap(), DiskOf),
+        Action("disk", "Injects a disk fault. Specify exactly one of `full`, `slow`, `fail_commit` or `bitflip`.", DiskMap(), DiskOf),
         Action("join", "Adds a node to the cluster.",
             Map("faults.join", "Adds a node to the cluster.",
                 [Of.Of("node", "Name of the new node.", Scalars.Text, draft => draft.Name, (draft, name) => draft with { Name = name }, isRequired: true), .. Details.Newcomer]),
@@ -64,13 +66,13 @@ internal static class FaultActions
 
     private static MapShape<Draft> PartitionMap() => Map(
         "faults.partition", "Partitions the network. Specify `groups` or `shape`.",
-        Of.Of("groups", "Groups that cannot reach each other, such as `[[A, B], [C]]`. Unlisted nodes reach every node.",
+        Of.Of("groups", "Groups of nodes that cannot reach each other, such as `[[A, B], [C]]`. Nodes that are not listed can still reach every node.",
             new ListShape<NodeSelector>(SelectorShape.Instance), draft => draft.Groups,
             (draft, groups) => draft with { Groups = groups }),
-        Of.Maybe("shape", "Predefined partition layout. Nodes are assigned at random.",
+        Of.Maybe("shape", "Predefined layout of the network partition. Nodes are assigned to its groups at random.",
             Scalars.Choice([.. Enum.GetValues<PartitionShape>().Select(shape => (PartitionShapes.NameOf(shape), shape))]),
             draft => draft.Shape, (draft, shape) => draft with { Shape = shape }),
-        Node(isRequired: false, "Node to isolate (`isolate`) or to connect both halves (`bridge`)."));
+        Node(isRequired: false, "With `shape: isolate`, the node to isolate. With `shape: bridge`, the node that can still reach both sides."));
 
     private static Made<PlannedAction> PartitionOf(Draft draft) => draft switch
     {
@@ -83,14 +85,14 @@ internal static class FaultActions
     {
         var flips = new MapGrammar<Flips>(new Flips(1, null));
         return Map(
-            "faults.disk", "Injects one kind of disk fault.",
+            "faults.disk", "Injects a disk fault. Specify exactly one of `full`, `slow`, `fail_commit` or `bitflip`.",
             [
                 Node(), .. Details.Disk,
                 Of.Of<Flips>("bitflip", "Corrupts stored rows.",
                     new MapShape<Flips>(
                         "faults.disk.bitflip", "Corrupts stored rows.", flips.Empty,
                         flips.Of("keys", "Number of random rows to corrupt.", Scalars.Whole(1, 1_000_000), x => x.Rows, (x, rows) => x with { Rows = rows }),
-                        flips.Maybe("key", "Specific key to corrupt.", Names.Key, x => x.Key, (x, key) => x with { Key = key })),
+                        flips.Maybe("key", "Key whose stored row is corrupted.", Names.Key, x => x.Key, (x, key) => x with { Key = key })),
                     draft => draft.Flips!, (draft, flip) => draft with { Flips = flip }),
             ]);
     }

@@ -40,28 +40,30 @@ internal sealed class FaultDetailGrammar<TDraft>(MapGrammar<TDraft> of)
 {
     public Word<TDraft>[] Link =>
     [
-        of.Of("delay", "Additional latency.", LatencyGrammar.Latency, draft => draft.Delay, (draft, delay) => draft with { Delay = delay }),
+        of.Of("delay", "Extra latency added to each message.", LatencyGrammar.Latency, draft => draft.Delay, (draft, delay) => draft with { Delay = delay }),
         of.Of("loss", "Percentage of messages lost.", Scalars.Share, draft => draft.Loss, (draft, loss) => draft with { Loss = loss }),
         of.Of("duplicate", "Percentage of messages delivered twice.", Scalars.Share, draft => draft.Duplicate, (draft, share) => draft with { Duplicate = share }),
     ];
 
     public Word<TDraft> Lose => of.Of(
-        "lose", "What the crash loses: no written data (`memory`), the batch being written (`unsynced`) or everything (`disk`).",
+        "lose", "Data lost in the crash: only in-memory state (`memory`), also writes not yet synced to disk (`unsynced`), or the entire disk (`disk`).",
         FaultGrammar.Losses,
         draft => draft.Loses, (draft, loses) => draft with { Loses = loses });
 
     public Word<TDraft>[] Clock =>
     [
-        of.Of("offset", "Clock offset, which may be negative. A 30s jump forward makes the node temporarily suspect its peers.",
+        of.Of("offset", "Amount by which the clock is shifted (may be negative). A large forward jump, such as 30s, makes the node temporarily suspect that its peers are down.",
             Scalars.Offset, draft => draft.Offset, (draft, offset) => draft with { Offset = offset }),
-        of.Of("drift_ppm", "Microseconds that the clock gains per second.", Scalars.Number, draft => draft.Drift, (draft, drift) => draft with { Drift = drift }),
+        of.Of("drift_ppm", "Clock drift, in microseconds gained per second.",
+            Scalars.Number, draft => draft.Drift, (draft, drift) => draft with { Drift = drift }),
     ];
 
     public Word<TDraft>[] Disk =>
     [
-        of.Of("full", "Whether the disk rejects writes.", Scalars.Flag, draft => draft.IsFull, (draft, full) => draft with { IsFull = full }),
-        of.Of<Latency>("slow", "Extra time per commit.", LatencyGrammar.Latency, draft => draft.Slow!, (draft, slow) => draft with { Slow = slow }),
-        of.Of("fail_commit", "Whether the next commit fails.", Scalars.Flag, draft => draft.Fails, (draft, fails) => draft with { Fails = fails }),
+        of.Of("full", "Whether the disk is full and rejects writes.", Scalars.Flag, draft => draft.IsFull, (draft, full) => draft with { IsFull = full }),
+        of.Of<Latency>("slow", "Extra time that each disk commit takes.",
+            LatencyGrammar.Latency, draft => draft.Slow!, (draft, slow) => draft with { Slow = slow }),
+        of.Of("fail_commit", "Whether the next disk commit fails.", Scalars.Flag, draft => draft.Fails, (draft, fails) => draft with { Fails = fails }),
     ];
 
     public Word<TDraft>[] Newcomer =>

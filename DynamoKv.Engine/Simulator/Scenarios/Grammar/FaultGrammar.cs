@@ -33,16 +33,17 @@ internal static class FaultGrammar
             title, summary, Of.Empty,
             [
                 Of.Of("id", "Name of the fault.", Scalars.Text, draft => draft.Id, (draft, id) => draft with { Id = id }, isRequired: isNamed),
-                Of.Maybe("at", "When the fault starts.", Scalars.Duration, draft => draft.At, (draft, at) => draft with { At = at }),
+                Of.Maybe("at", "Time at which the fault starts.", Scalars.Duration, draft => draft.At, (draft, at) => draft with { At = at }),
                 Of.Of<EventFilter>("on", "Event that starts the fault.", Event, draft => draft.On!, (draft, on) => draft with { On = on }),
-                Of.Of("delay", "Delay after the trigger.", Scalars.Duration, draft => draft.Delay, (draft, delay) => draft with { Delay = delay }),
-                Of.Of<Latency>("every", "Repeats the fault at these intervals. Requires `between`.",
+                Of.Of("delay", "Delay between the trigger and the start of the fault.",
+                    Scalars.Duration, draft => draft.Delay, (draft, delay) => draft with { Delay = delay }),
+                Of.Of<Latency>("every", "Interval at which the fault repeats. Requires `between`.",
                     LatencyGrammar.Latency, draft => draft.Every!, (draft, every) => draft with { Every = every }),
                 Of.Of("between", "Period in which the fault repeats, such as `[15s, 40s]`.",
                     new ListShape<TimeSpan>(Scalars.Duration), draft => draft.Between, (draft, between) => draft with { Between = between }),
                 Of.Maybe("for", "How long the fault lasts. Defaults to the rest of the scenario.",
                     Scalars.Duration, draft => draft.For, (draft, lasting) => draft with { For = lasting }),
-                Of.Maybe("in_turn", "Pause between nodes, to affect one at a time (a rolling restart).", Scalars.Duration,
+                Of.Maybe("in_turn", "Applies the fault to one node at a time, as in a rolling restart, with this delay between nodes.", Scalars.Duration,
                     draft => draft.InTurn, (draft, pause) => draft with { InTurn = pause }),
                 .. FaultActions.All.Select(Acting),
             ]),
@@ -57,10 +58,12 @@ internal static class FaultGrammar
         Filter.Of("event", "Event type.", Scalars.NamedChoice("[event](#events)",
             [.. EventKind.Names.Select(name => (name, name))]), filter => filter.Kind, (filter, kind) => filter with { Kind = kind }, isRequired: true),
         Filter.Maybe("node", "Node on which the event occurs.", Names.Node, filter => filter.Node, (filter, node) => filter with { Node = node }),
-        Filter.Maybe("owner", "Other node involved: a hint's owner, a suspected peer or a message's receiver.", Names.Node, filter => filter.Owner,
+        Filter.Maybe("owner", "Second node involved in the event, such as the target of a hint, a suspected peer or the receiver of a message.",
+            Names.Node, filter => filter.Owner,
             (filter, owner) => filter with { Owner = owner }),
         Filter.Maybe("key", "Key involved in the event.", Names.Key, filter => filter.Key, (filter, key) => filter with { Key = key }),
-        Filter.Of("nth", "Which occurrence to wait for.", Scalars.Whole(1), filter => filter.Nth, (filter, nth) => filter with { Nth = nth }));
+        Filter.Of("nth", "Which occurrence of the event to wait for (1 is the first).",
+            Scalars.Whole(1), filter => filter.Nth, (filter, nth) => filter with { Nth = nth }));
 
     private static Made<PlannedFault> MakeByHand(FaultDraft draft) => Make(draft, FaultStart.Now.Instance);
 

@@ -46,7 +46,7 @@ internal static class LatencyGrammar
 
     private static (string Name, MapShape<Draft> Map, Func<Draft, Latency> Make)[] Kinds { get; } =
     [
-        ("constant", Map("constant", "A fixed delay.", Value("value", "Length of the delay.")), draft => Simulation.Latency.Constant(draft.Value!.Value)),
+        ("constant", Map("constant", "A fixed delay.", Value("value", "Duration of the delay.")), draft => Simulation.Latency.Constant(draft.Value!.Value)),
         ("uniform", Map(
             "uniform", "Uniform distribution.",
             Words.Of("low", "Minimum delay.", new MaybeShape<TimeSpan>(Scalars.Duration), draft => draft.Low, (draft, value) => draft with { Low = value }, isRequired: true),
@@ -58,18 +58,20 @@ internal static class LatencyGrammar
                 "deviation", "Standard deviation.", new MaybeShape<TimeSpan>(Scalars.Duration),
                 draft => draft.Low, (draft, value) => draft with { Low = value }, isRequired: true)),
             draft => Simulation.Latency.Normal(draft.Value!.Value, draft.Low!.Value)),
-        ("lognormal", Map("lognormal", "Log-normal distribution.", Value("median", "Median delay."), Shaped("sigma", "Standard deviation of the logarithm.")),
+        ("lognormal", Map("lognormal", "Log-normal distribution.",
+            Value("median", "Median delay."), Shaped("sigma", "Standard deviation of the logarithm of the delay.")),
             draft => Simulation.Latency.Lognormal(draft.Value!.Value, draft.Shape!.Value)),
         ("exponential", Map(
             "exponential", "Exponential distribution. Specify `mean` or `rate`.", Value("mean", "Mean delay.", isRequired: false),
-            Words.Maybe("rate", "Reciprocal of the mean, per millisecond.", Scalars.Number, draft => draft.Rate, (draft, value) => draft with { Rate = value })),
+            Words.Maybe("rate", "Rate parameter, equal to 1 divided by the mean delay in milliseconds.",
+                Scalars.Number, draft => draft.Rate, (draft, value) => draft with { Rate = value })),
             draft => Simulation.Latency.Exponential(MeanOf(draft))),
         ("pareto", Map(
             "pareto", "Pareto distribution, which has a power-law tail.", Value("scale", "Minimum delay."), Shaped("shape", "Tail exponent. Smaller values give heavier tails."),
             Words.Maybe("cap", "Maximum delay. Larger samples are capped.", Scalars.Duration, draft => draft.Cap, (draft, value) => draft with { Cap = value })),
             draft => Simulation.Latency.Pareto(draft.Value!.Value, draft.Shape!.Value, draft.Cap)),
         ("empirical", Map(
-            "empirical", "Picks uniformly from a list of delays.",
+            "empirical", "Picks each delay at random from a list.",
             Words.Of("sample", "Delays to pick from.",
                 new ListShape<TimeSpan>(Scalars.Duration), draft => draft.Sample, (draft, value) => draft with { Sample = value }, isRequired: true)),
             draft => Simulation.Latency.Empirical(draft.Sample)),

@@ -13,14 +13,15 @@ internal static class NetworkGrammar
     public static MapShape<NetworkPart> Network { get; } = new(
         "network", "Network behavior when no fault is active.", Of.Empty,
         Option("latency", "One-way latency between nodes.", LatencyGrammar.Latency, net => net.Latency, (net, value) => net with { Latency = value }),
-        Option("client", "Latency between clients and nodes. Client latency can hide anomalies.",
+        Option("client", "One-way latency between clients and nodes. Higher values can hide consistency anomalies, such as stale reads.",
             LatencyGrammar.Latency, net => net.Client, (net, value) => net with { Client = value }),
-        Option("legs", "Latencies for the Probabilistically Bounded Staleness (PBS) model.",
+        Option("legs", "Separate latencies for the four message types (W, A, R and S) of the Probabilistically Bounded Staleness (PBS) model.",
             LegsMap(), net => net.Legs!, (net, value) => net with { Legs = value }),
-        Of.Of("links", "Overrides for specific links.", new ListShape<LinkPart>(LinkMap(), isBlock: true), part => part.Links, (part, links) => part with { Links = links }),
+        Of.Of("links", "Latency overrides for specific network links.",
+            new ListShape<LinkPart>(LinkMap(), isBlock: true), part => part.Links, (part, links) => part with { Links = links }),
         Option("loss", "Percentage of messages lost.", Scalars.Share, net => net.Loss, (net, value) => net with { Loss = value }),
         Option("duplicate", "Percentage of messages delivered twice.", Scalars.Share, net => net.Duplicate, (net, value) => net with { Duplicate = value }),
-        Option("order", "`natural` lets messages overtake each other. `fifo` preserves their order on each link.",
+        Option("order", "Message delivery order. `natural` lets messages overtake each other. `fifo` preserves their order on each link.",
             Scalars.Choice(("natural", false), ("fifo", true)), net => net.IsFifo, (net, value) => net with { IsFifo = value }))
     {
         IsBlock = true,
@@ -40,9 +41,10 @@ internal static class NetworkGrammar
         Legs.Of<Latency>(name, summary, LatencyGrammar.Latency, legs => get(legs)!, set);
 
     private static MapShape<LinkPart> LinkMap() => new(
-        "network.links", "Overrides for specific links.", Links.Empty,
+        "network.links", "Latency overrides for specific network links.", Links.Empty,
         Links.Of("from", "Sending nodes or racks.", Names.Places, link => link.From, (link, places) => link with { From = places }, isRequired: true),
         Links.Of("to", "Receiving nodes or racks.", Names.Places, link => link.To, (link, places) => link with { To = places }, isRequired: true),
         Links.Of<Latency>("latency", "Latency of every message on these links.", LatencyGrammar.Latency, link => link.Latency!, (link, value) => link with { Latency = value }),
-        Links.Of<Latency>("add", "Additional latency.", LatencyGrammar.Latency, link => link.Added!, (link, value) => link with { Added = value }));
+        Links.Of<Latency>("add", "Extra latency added to each message.",
+            LatencyGrammar.Latency, link => link.Added!, (link, value) => link with { Added = value }));
 }

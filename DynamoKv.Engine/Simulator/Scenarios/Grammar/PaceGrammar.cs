@@ -15,14 +15,16 @@ internal static class PaceGrammar
     public static Shape<ClientPace> Pace { get; } = new MadeShape<PaceDraft, ClientPace>(
         new MapShape<PaceDraft>(
             "workload.rate", "Request rate. Specify either `open` or `closed`.", Of.Empty,
-            Of.Maybe("open", "Open loop: total operations per second, regardless of response times. Each client sends one at a time and queues the rest, so use enough clients.",
+            Of.Maybe("open", "Open-loop rate, in operations per second across all clients. Each client sends one request at a time and queues the rest, so high rates need many clients.",
                 Scalars.Rate, draft => draft.Open, (draft, rate) => draft with { Open = rate }),
-            Of.Of("arrivals", "Distribution of arrival times.", Scalars.Choice(("poisson", Arrivals.Poisson), ("uniform", Arrivals.Uniform)), draft => draft.Arrivals,
+            Of.Of("arrivals", "Whether open-loop requests arrive at random (`poisson`) or regular (`uniform`) intervals.",
+                Scalars.Choice(("poisson", Arrivals.Poisson), ("uniform", Arrivals.Uniform)), draft => draft.Arrivals,
                 (draft, arrivals) => draft with { Arrivals = arrivals }),
             Of.Of("changes", "Changes to the open-loop rate, in time order.", new ListShape<RateChange>(ChangeMap()), draft => draft.Changes,
                 (draft, changes) => draft with { Changes = changes }),
             Of.Of<RateBursts>("bursts", "Periodic bursts at a different open-loop rate.", BurstMap(), draft => draft.Bursts!, (draft, bursts) => draft with { Bursts = bursts }),
-            Of.Of("closed", "Closed loop: each client waits for its response.", Scalars.Flag, draft => draft.IsClosed, (draft, closed) => draft with { IsClosed = closed }),
+            Of.Of("closed", "Whether each client waits for a response before starting its next operation (closed loop).",
+                Scalars.Flag, draft => draft.IsClosed, (draft, closed) => draft with { IsClosed = closed }),
             Of.Of<Latency>("think", "Pause between a client's operations in a closed loop.",
                 LatencyGrammar.Latency, draft => draft.Think!, (draft, think) => draft with { Think = think })),
         draft => draft switch
@@ -40,16 +42,20 @@ internal static class PaceGrammar
 
     private static MapShape<RateChange> ChangeMap() => new(
         "workload.rate.changes", "A change to the open-loop rate.", Change.Empty,
-        Change.Of("at", "Start time of the change.", Scalars.Duration, change => change.At, (change, at) => change with { At = at }, isRequired: true),
-        Change.Of("to", "New rate. 0 stops all requests.", Scalars.Rate, change => change.To, (change, rate) => change with { To = rate }, isRequired: true),
-        Change.Of("over", "Length of a linear ramp to the new rate.", Scalars.Duration, change => change.Over, (change, over) => change with { Over = over }));
+        Change.Of("at", "Time at which the rate starts to change.",
+            Scalars.Duration, change => change.At, (change, at) => change with { At = at }, isRequired: true),
+        Change.Of("to", "New request rate. A rate of 0 stops all requests.",
+            Scalars.Rate, change => change.To, (change, rate) => change with { To = rate }, isRequired: true),
+        Change.Of("over", "Time over which the rate changes linearly to the new value.",
+            Scalars.Duration, change => change.Over, (change, over) => change with { Over = over }));
 
     private static MapShape<RateBursts> BurstMap() => new(
         "workload.rate.bursts", "Periodic bursts at a different open-loop rate.", Burst.Empty,
-        Burst.Of("every", "Interval between burst starts, and the time of the first burst.", Scalars.Duration, bursts => bursts.Every,
+        Burst.Of("every", "Time from the start of one burst to the start of the next. The first burst starts after one such interval.",
+            Scalars.Duration, bursts => bursts.Every,
             (bursts, every) => bursts with { Every = every }, isRequired: true),
         Burst.Of("for", "Length of each burst.", Scalars.Duration, bursts => bursts.For, (bursts, lasting) => bursts with { For = lasting }, isRequired: true),
-        Burst.Of("to", "Rate during a burst.", Scalars.Rate, bursts => bursts.To, (bursts, rate) => bursts with { To = rate }, isRequired: true));
+        Burst.Of("to", "Request rate during a burst.", Scalars.Rate, bursts => bursts.To, (bursts, rate) => bursts with { To = rate }, isRequired: true));
 
     private sealed record PaceDraft
     {

@@ -21,11 +21,12 @@ internal static class RequestGrammar
     private static Word<Draft>[] Content =>
     [
         Of.Of<string>("value", "Value to write.", Scalars.Text, draft => draft.Value!, (draft, value) => draft with { Value = value }),
-        Of.Of<string>("value_base64", "Base64-encoded value, instead of `value`.", Scalars.Text, draft => draft.Base64!, (draft, value) => draft with { Base64 = value }),
+        Of.Of<string>("value_base64", "Value to write, encoded as Base64. Use this instead of `value`.",
+            Scalars.Text, draft => draft.Base64!, (draft, value) => draft with { Base64 = value }),
         Of.Of("content_type", "Media type of the value.", Scalars.Text, draft => draft.ContentType, (draft, type) => draft with { ContentType = type }),
         Of.Of("metadata", "Protocol metadata stored with the value.", Scalars.Text, draft => draft.Metadata, (draft, metadata) => draft with { Metadata = metadata }),
         Of.Maybe("ttl", "Time to live of the value.", Scalars.Duration, draft => draft.Ttl, (draft, ttl) => draft with { Ttl = ttl }),
-        Of.Of("only_if_absent", "Write only if a read quorum finds no live value.", Scalars.Flag, draft => draft.OnlyIfAbsent,
+        Of.Of("only_if_absent", "Whether to write only if a quorum read finds no existing value for the key.", Scalars.Flag, draft => draft.OnlyIfAbsent,
             (draft, only) => draft with { OnlyIfAbsent = only }),
     ];
 
@@ -43,7 +44,7 @@ internal static class RequestGrammar
                 {
                     IsRequired = true,
                 },
-                Of.Of<string>("client", "Client name. If set, the event log records when the response arrives.",
+                Of.Of<string>("client", "Name of the client. If a name is given, the event log also records when the client receives the response.",
                     Scalars.Text, draft => draft.Client!, (draft, client) => draft with { Client = client }),
                 .. ScriptGrammar.OptionWords(Of, draft => draft.Options, (draft, options) => draft with { Options = options }),
             ]);

@@ -16,14 +16,15 @@ internal static class ScriptGrammar
 
     public static Shape<ScriptStep> Step { get; } = new MadeShape<StepDraft, ScriptStep>(
         new MapShape<StepDraft>(
-            "workload.script", "Each step has one action and starts either `at` a time or `after` another step.", Of.Empty,
-            Of.Maybe("at", "When the step starts.", Scalars.Duration, draft => draft.At, (draft, at) => draft with { At = at }),
-            Of.Of<string>("after", "Step and outcome to wait for: `w1.ok`, `w1.fail` or `w1.done` (any outcome).",
+            "workload.script", "Each script step sends one request, either at a fixed time (`at`) or after another step (`after`).", Of.Empty,
+            Of.Maybe("at", "Time at which the step starts.", Scalars.Duration, draft => draft.At, (draft, at) => draft with { At = at }),
+            Of.Of<string>("after", "Earlier step and outcome to wait for. For a step named w1, use `w1.ok`, `w1.fail` or `w1.done` (any outcome).",
                 Scalars.Text, draft => draft.After!, (draft, after) => draft with { After = after }),
             Of.Of("delay", "Delay after the step named in `after`.", Scalars.Duration, draft => draft.Delay, (draft, delay) => draft with { Delay = delay }),
             Of.Of("id", "Name of the step.", Scalars.Text, draft => draft.Id, (draft, id) => draft with { Id = id }, isRequired: true),
             Of.Of("client", "Name of the client.", Scalars.Text, draft => draft.Client, (draft, client) => draft with { Client = client }, isRequired: true),
-            Of.Maybe("via", "Node to contact first. Random by default.", Names.Node, draft => draft.Via, (draft, via) => draft with { Via = via }),
+            Of.Maybe("via", "Node that the client contacts first. Defaults to a random node.",
+                Names.Node, draft => draft.Via, (draft, via) => draft with { Via = via }),
             Asking("get", "Reads a key.", AskMap("workload.script.get", "Reads a key.")),
             Asking("put", "Writes a key.", AskMap("workload.script.put", "Writes a key.", Content())),
             Asking("delete", "Deletes a key.", AskMap("workload.script.delete", "Deletes a key.", Context()))),
@@ -43,18 +44,21 @@ internal static class ScriptGrammar
     private static Word<AskDraft>[] Content() =>
     [
         Ask.Of<string>("value", "Value to write.", Scalars.Text, ask => ask.Value!, (ask, value) => ask with { Value = value }),
-        Ask.Of<string>("value_base64", "Base64-encoded value, instead of `value`.", Scalars.Text, ask => ask.Base64!, (ask, value) => ask with { Base64 = value }),
+        Ask.Of<string>("value_base64", "Value to write, encoded as Base64. Use this instead of `value`.",
+            Scalars.Text, ask => ask.Base64!, (ask, value) => ask with { Base64 = value }),
         Ask.Of("content_type", "Media type of the value.", Scalars.Text, ask => ask.ContentType, (ask, type) => ask with { ContentType = type }),
         Ask.Of("metadata", "Protocol metadata stored with the value.", Scalars.Text, ask => ask.Metadata, (ask, metadata) => ask with { Metadata = metadata }),
         Ask.Maybe("ttl", "Time to live of the value.", Scalars.Duration, ask => ask.Ttl, (ask, ttl) => ask with { Ttl = ttl }),
-        Ask.Of("only_if_absent", "Write only if a read quorum finds no live value.", Scalars.Flag, ask => ask.OnlyIfAbsent, (ask, only) => ask with { OnlyIfAbsent = only }),
-        Ask.Of("modify", "`add_to_set` reads the key, merges its siblings as a set and adds `value`.", Scalars.Choice(("none", false), ("add_to_set", true)), ask => ask.IsAdd,
+        Ask.Of("only_if_absent", "Whether to write only if a quorum read finds no existing value for the key.",
+            Scalars.Flag, ask => ask.OnlyIfAbsent, (ask, only) => ask with { OnlyIfAbsent = only }),
+        Ask.Of("modify", "With `add_to_set`, the client reads the key, merges its siblings as a set, adds `value` and writes the result.",
+            Scalars.Choice(("none", false), ("add_to_set", true)), ask => ask.IsAdd,
             (ask, adds) => ask with { IsAdd = adds }),
         Context(),
     ];
 
     private static Word<AskDraft> Context() => Ask.Of(
-        "context", "`none`, `last_read` or another step's context, such as `w1.context`.",
+        "context", "Context to send: `none`, the context of the client's last read (`last_read`), or that of another step (such as `w1.context`).",
             Scalars.Text, ask => ask.Context, (ask, context) => ask with { Context = context });
 
     internal static Word<T>[] OptionWords<T>(MapGrammar<T> words, Func<T, RequestOptions> get, Func<T, RequestOptions, T> set) =>
@@ -63,14 +67,19 @@ internal static class ScriptGrammar
             (x, v) => set(x, get(x) with { Replicas = v })),
         words.Maybe("r", "Read quorum (R).", Scalars.Whole(1, 100), x => get(x).Read, (x, v) => set(x, get(x) with { Read = v })),
         words.Maybe("w", "Write quorum (W).", Scalars.Whole(1, 100), x => get(x).Write, (x, v) => set(x, get(x) with { Write = v })),
-        words.Maybe("pr", "Minimum primary replicas in the read quorum.", Scalars.Whole(0, 100), x => get(x).PrimariesRead, (x, v) => set(x, get(x) with { PrimariesRead = v })),
-        words.Maybe("pw", "Minimum primary replicas in the write quorum.", Scalars.Whole(0, 100), x => get(x).PrimariesWrite, (x, v) => set(x, get(x) with { PrimariesWrite = v })),
+        words.Maybe("pr", "Minimum number of primary replicas that must respond to a read.",
+            Scalars.Whole(0, 100), x => get(x).PrimariesRead, (x, v) => set(x, get(x) with { PrimariesRead = v })),
+        words.Maybe("pw", "Minimum number of primary replicas that must acknowledge a write.",
+            Scalars.Whole(0, 100), x => get(x).PrimariesWrite, (x, v) => set(x, get(x) with { PrimariesWrite = v })),
         words.Maybe("timeout", "How long the coordinator waits for a quorum.", Scalars.Duration, x => get(x).Timeout, (x, v) => set(x, get(x) with { Timeout = v })),
         words.Maybe("sloppy", "Whether fallback nodes may be used.", Scalars.Flag, x => get(x).IsSloppy, (x, v) => set(x, get(x) with { IsSloppy = v })),
-        words.Of("notfound_ok", "Whether a not-found response counts toward R.", Scalars.Flag, x => get(x).NotFoundCounts, (x, v) => set(x, get(x) with { NotFoundCounts = v })),
-        words.Of("basic_quorum", "Whether a read ends once a majority of replicas cannot count toward R.", Scalars.Flag, x => get(x).IsBasicQuorum,
+        words.Of("notfound_ok", "Whether a replica's not-found response counts toward the read quorum (R).",
+            Scalars.Flag, x => get(x).NotFoundCounts, (x, v) => set(x, get(x) with { NotFoundCounts = v })),
+        words.Of("basic_quorum", "Whether a read ends early once a majority of replicas have failed or (with `notfound_ok: false`) have not found the key.",
+            Scalars.Flag, x => get(x).IsBasicQuorum,
             (x, v) => set(x, get(x) with { IsBasicQuorum = v })),
-        words.Of("only_if_unchanged", "Reject a write if the coordinator has a version missing from the write's context.", Scalars.Flag, x => get(x).OnlyIfUnchanged,
+        words.Of("only_if_unchanged", "Whether to reject a write if the coordinator holds a version that the write's context does not include.",
+            Scalars.Flag, x => get(x).OnlyIfUnchanged,
             (x, v) => set(x, get(x) with { OnlyIfUnchanged = v })),
     ];
 
