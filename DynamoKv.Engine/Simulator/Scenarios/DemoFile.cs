@@ -22,7 +22,7 @@ public static class DemoFile
         return new ScenarioFile
         {
             Name = demo.Name,
-            Summary = "Five nodes, a few shopping carts, two gentle clients, and a network slow enough to watch.",
+            Summary = "Two clients update a few shopping carts on five nodes, over a network that is slow enough to watch.",
             Seed = seed,
             Until = Endless,
             Settle = TimeSpan.Zero,
