@@ -45,10 +45,10 @@ public sealed class LessonTrialTests
     }
 
     [Theory]
-    [InlineData("key: \"cart:eva\", node: D, with: C", "key: \"cart:evi\", node: D, with: C", "missed: 'shows'", "key cart:evi,", "no node holds")]
-    [InlineData("\"cart:eva\", node: D, with: C", "\"cart:eva\", node: D, with: X", "missed: 'shows'", " X,", "not a node")]
-    [InlineData("\"cart:eva\", node: D, with: C", "\"cart:eva\", node: D, with: E", "missed: 'shows'", " E,", "does not mention")]
-    [InlineData("key: \"cart:eva\", node: D, with: C", "asks: \"cart:evi\"", "missed: 'shows'", " cart:evi,", "does not mention")]
+    [InlineData("key: \"cart:eva\", node: D, with: C", "key: \"cart:evi\", node: D, with: C", "missed: The 'shows' field", "key cart:evi,", "no node holds")]
+    [InlineData("\"cart:eva\", node: D, with: C", "\"cart:eva\", node: D, with: X", "missed: The 'shows' field", " X,", "not a node")]
+    [InlineData("\"cart:eva\", node: D, with: C", "\"cart:eva\", node: D, with: E", "missed: The 'shows' field", " E,", "does not mention")]
+    [InlineData("key: \"cart:eva\", node: D, with: C", "asks: \"cart:evi\"", "missed: The 'shows' field", " cart:evi,", "does not mention")]
     public void A_view_shows_what_the_text_speaks_of(string right, string wrong, params string[] parts)
     {
         var text = LessonFiles.TextOf("merkle-trees").Replace(right, wrong, StringComparison.Ordinal);

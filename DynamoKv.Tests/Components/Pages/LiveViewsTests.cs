@@ -17,7 +17,7 @@ public sealed class LiveViewsTests : LivePageBench
         await Bench.SubmitAsync(LiveBench.N1, LiveBench.Put("tea", "black"));
         Bench.Network.Cut(LiveBench.N3);
         page.WaitForAssertion(() => Assert.Contains("no trace from n3", page.FindAll(".flow-span.is-missing text").Select(text => text.TextContent)));
-        Assert.Matches("clock of n1.*error: n2 ±", page.Find(".flow-clocks").TextContent);
+        Assert.Matches("clock of n1.*error.*: n2 ±", page.Find(".flow-clocks").TextContent);
 
         Bench.Network.Mend(LiveBench.N3);
         await Bench.UntilAsync(LiveBench.N1, tick => tick.Head.Nodes[LiveBench.N3] is { IsTraced: true, IsSilent: false });

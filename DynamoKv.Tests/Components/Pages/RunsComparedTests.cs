@@ -107,7 +107,7 @@ public sealed class RunsComparedTests : ComponentBench
         var page = Open($"/compare?a=main&b={asked.Name}");
 
         Assert.Contains("no client operations in common", page.Find(".clients").TextContent, StringComparison.Ordinal);
-        Assert.Contains($"{Read(asked).History.Rows.Length} in {asked.Name}", page.Find(".clients").TextContent, StringComparison.Ordinal);
+        Assert.Contains($"{Read(asked).History.Rows.Length} in run {asked.Name}", page.Find(".clients").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -51,8 +51,8 @@ public sealed class AssertionSentenceTests
     [InlineData(9, "99.9% of gets complete within 300 ms")]
     [InlineData(10, "No client reads an older version than one it has already read (expected to fail)")]
     [InlineData(17, "Node D stores key cart:alice within 20 s of the last fault")]
-    [InlineData(18, "Soon after a fault ends, enough operations succeed within a latency limit (within: 5s, p: 95)")]
-    [InlineData(20, "No other node suspects the given node (node: B) (expected to fail)")]
+    [InlineData(18, "After a fault ends and the recovery time has passed, at least p percent of operations succeed within a latency limit (within: 5s, p: 95)")]
+    [InlineData(20, "No other node suspects that the given node is unreachable (node: B) (expected to fail)")]
     public void A_sentence_says_what_is_asserted(int index, string sentence) => Assert.Equal(sentence, AssertionSentence.Of(All[index]));
 
     [Fact]

@@ -19,7 +19,7 @@ public sealed class AdminVerbTests(AdminBench bench) : IClassFixture<AdminBench>
     [InlineData("where ..", "primary")]
     [InlineData("hints", "hints: 0")]
     [InlineData("transfers", "FROM")]
-    [InlineData("plan", "plan")]
+    [InlineData("plan", "No changes are staged")]
     [InlineData("quorum", "1 replica")]
     [InlineData("clear", "plan")]
     [InlineData("repair --dry-run", "SOURCE")]

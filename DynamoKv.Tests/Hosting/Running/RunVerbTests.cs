@@ -242,7 +242,7 @@ public sealed class RunVerbTests : IDisposable
         var differing = await Assert.ThrowsAsync<SettingException>(() => RunFolder.MergeAsync(_folder.PathOf("one"), _folder.PathOf("two"), "--out", _folder.PathOf("both")));
 
         Assert.Contains("different version of the scenario 'small-sweep'", mixed.Message, StringComparison.Ordinal);
-        Assert.Matches("Cannot merge.*different version of the scenario 'small-sweep'", joined.Message);
+        Assert.Matches("Cannot merge.*different version of the scenario 'small-sweep.yaml'", joined.Message);
         Assert.Contains("has a different result", differing.Message, StringComparison.Ordinal);
     }
 

@@ -52,7 +52,8 @@ public sealed partial class SimulationSession : IRunControls
     {
         _isPaused = true;
         FailAll(new RunPausedException(
-            $"The run was paused before the response arrived, so the outcome is unknown. Resume the run with POST /api/v1/runs/{Name}/control {{\"action\": \"play\"}} and read the key to check the result."));
+            "The run was paused before the response arrived, so the outcome is unknown. "
+            + $"Resume the run with POST /api/v1/runs/{Name}/control {{\"action\": \"play\"}} and read the key to check the result."));
     });
 
     /// <inheritdoc/>
