@@ -85,7 +85,7 @@ public sealed class DraftBoardTests : ComponentBench
 
         await DropAsync(board, "D", 500, 200);
 
-        Assert.Contains(TextTemplate.Fill(EditorText.BoardByText, "f1"), board.Find("[role=alert]").TextContent, StringComparison.Ordinal);
+        Assert.Matches(@"\(f1\b.*Edit the scenario text", board.Find("[role=alert]").TextContent);
         Assert.Equal(before, _draft.Text);
     }
 
