@@ -132,13 +132,24 @@ internal static partial class ApiDescription
 
     private static void AddVersionHeaders(OpenApiResponse answer) => answer.Headers = new Dictionary<string, IOpenApiHeader>
     {
-        ["ETag"] = new OpenApiHeader { Description =
-            "Identifies the stored version, for use with If-Match and If-None-Match.", Schema = Text() },
-        ["Last-Modified"] = new OpenApiHeader { Description =
-            "The time at which the newest version was written.", Schema = Text() },
-        [DataRoutes.ContextHeader] = new OpenApiHeader { Description =
-            "The causal context of this read. Send it with your next write to supersede the versions that you read.",
-            Schema = Text() },
+        ["ETag"] = new OpenApiHeader
+        {
+            Description =
+                "Identifies the stored version, for use with If-Match and If-None-Match.",
+            Schema = Text()
+        },
+        ["Last-Modified"] = new OpenApiHeader
+        {
+            Description =
+                "The time at which the newest version was written.",
+            Schema = Text()
+        },
+        [DataRoutes.ContextHeader] = new OpenApiHeader
+        {
+            Description =
+                "The causal context of this read. Send it with your next write to supersede the versions that you read.",
+            Schema = Text()
+        },
     };
 
     private static void AddConditions(OpenApiOperation operation, bool isWrite)

@@ -130,7 +130,7 @@ public static class DynamoKvServer
         return (options, LogsJson(configuration));
     }
 
-    private static bool LogsJson(IConfiguration configuration) =>
+    private static bool LogsJson(ConfigurationManager configuration) =>
         "json".Equals(configuration["Logging:Console:FormatterName"], StringComparison.OrdinalIgnoreCase);
 
     private static void AddStartupMessage(WebApplicationBuilder builder, ServerOptions options, TextWriter? output)

@@ -13,12 +13,12 @@ internal static class MeantWord
     public static SettingException Refusal(string verb, string unknown, params IReadOnlyCollection<string> known) =>
         new($"Unknown option '{unknown}'. {Advice(unknown.Split('=')[0], known, SeeHelp(verb))}");
 
-        /// <summary>The error for an option that is not followed by its value.</summary>
-        public static SettingException MissingValue(string verb, string option) =>
-            new($"Option {option} requires a value. {SeeHelp(verb)}");
+    /// <summary>The error for an option that is not followed by its value.</summary>
+    public static SettingException MissingValue(string verb, string option) =>
+        new($"Option {option} requires a value. {SeeHelp(verb)}");
 
-        /// <summary>The sentence that refers the user to a command's help.</summary>
-        public static string SeeHelp(string verb) => $"See 'dynamokv {verb} --help'.";
+    /// <summary>The sentence that refers the user to a command's help.</summary>
+    public static string SeeHelp(string verb) => $"See 'dynamokv {verb} --help'.";
 
     /// <summary>The nearest ones, all that are equally near; none: no word is near.</summary>
     public static IReadOnlyList<string> Find(string unknown, IEnumerable<string> known)

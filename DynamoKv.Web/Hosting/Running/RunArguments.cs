@@ -68,13 +68,22 @@ internal sealed record RunArguments(IReadOnlyList<string> Scenarios, string? Out
             order = word switch
             {
                 "--resume" => order with { Resumes = true },
-                "--seed" => order with { Seed = ulong.TryParse(Value(), NumberStyles.None, CultureInfo.InvariantCulture, out var seed) ? seed : throw Wrong(
-                    "a non-negative integer") },
+                "--seed" => order with
+                {
+                    Seed = ulong.TryParse(Value(), NumberStyles.None, CultureInfo.InvariantCulture, out var seed) ? seed : throw Wrong(
+                    "a non-negative integer")
+                },
                 "--repeat" => order with { Repeat = Number(1_000_000) },
                 "--parallel" => order with { Parallel = Number(MostParallel) },
                 "--out" => order with { Out = Value() },
-                "--keep" => order with { Keeps = order.Keeps with { AllHistories = Value() == "all" ? true : throw Wrong(
-                    "'all'") } },
+                "--keep" => order with
+                {
+                    Keeps = order.Keeps with
+                    {
+                        AllHistories = Value() == "all" ? true : throw Wrong(
+                    "'all'")
+                    }
+                },
                 "--logs" => order with { Keeps = order.Keeps with { Logs = KeptFiles.ReadLogs(Value()) ?? throw Wrong("plain, gzip or none") } },
                 "--figure" => order with { Figures = FigureChoice.ReadOfRuns(Value()) },
                 "--cell" => order with { Cell = Value() },

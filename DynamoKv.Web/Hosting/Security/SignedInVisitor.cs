@@ -32,7 +32,8 @@ internal sealed class SignedInVisitor(AccessTokens tokens, SignInSessions sessio
         var user = begun.IsCompletedSuccessfully ? begun.Result.User : new ClaimsPrincipal();
         var signIn = sessions.FindById(user.FindFirst(ClaimTypes.Sid)?.Value ?? "");
         var visitor = new Visitor(
-            user.Identity?.Name ?? "anonymous", signIn?.Token.Scopes ?? AccessScope.None) { HasSignedIn = true };
+            user.Identity?.Name ?? "anonymous", signIn?.Token.Scopes ?? AccessScope.None)
+        { HasSignedIn = true };
         return (visitor, signIn?.Ended ?? new CancellationToken(canceled: true));
     }
 }

@@ -107,8 +107,13 @@ internal static class ByHandGrammar
     private static Word<Draft> Whom => Node("node", x => x.Node, (x, node) => x with { Node = node }, isRequired: true);
 
     private static Word<Draft> Node(string name, Func<Draft, NodeId?> get, Func<Draft, NodeId?, Draft> set, bool isRequired = false) =>
-        new Word<Draft, NodeId?>(name, name switch { "from" => "Sending node.", "to" => "Receiving node.",
-            _ => "Node that the action applies to." }, new MaybeShape<NodeId>(Names.Node), get, set, What.Empty) { IsRequired = isRequired };
+        new Word<Draft, NodeId?>(name, name switch
+        {
+            "from" => "Sending node.",
+            "to" => "Receiving node.",
+            _ => "Node that the action applies to."
+        }, new MaybeShape<NodeId>(Names.Node), get, set, What.Empty)
+        { IsRequired = isRequired };
 
     private static Word<Draft> To(Shape<ImmutableArray<NodeId>> nodes) =>
         What.Of("to", "Receivers of the affected messages.", nodes, x => x.Receivers, (x, receivers) => x with { Receivers = receivers }, isRequired: true);

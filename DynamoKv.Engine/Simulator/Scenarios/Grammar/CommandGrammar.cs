@@ -50,7 +50,8 @@ internal static class CommandGrammar
     private static MapShape<Joiner> JoinMap() => new(
         "by_hand.command.stage_join", "Stages the addition of a node. The node joins when the cluster plan is committed.", Join.Empty,
         new Word<Joiner, NodeId?>("node", "Name of the new node.",
-            new MaybeShape<NodeId>(Names.Node), join => join.Node, (join, node) => join with { Node = node }, Join.Empty) { IsRequired = true },
+            new MaybeShape<NodeId>(Names.Node), join => join.Node, (join, node) => join with { Node = node }, Join.Empty)
+        { IsRequired = true },
         Join.Of("tokens", "Number of tokens for the new node.", Scalars.Whole(1, RingMember.MaxTokens), join => join.Tokens, (join, tokens) => join with { Tokens = tokens }),
         Join.Of<string>("rack", "Rack of the new node.", Scalars.Text, join => join.Rack!, (join, rack) => join with { Rack = rack }),
         Join.Of("address", "Address of the new node.", Scalars.Text, join => join.Address, (join, address) => join with { Address = address }));
@@ -58,7 +59,8 @@ internal static class CommandGrammar
     private static MapShape<Lost> LostMap() => new(
         "by_hand.command.forget", "Removes a permanently failed member.", Gone.Empty,
         new Word<Lost, NodeId?>("node", "Member to remove.",
-            new MaybeShape<NodeId>(Names.Node), lost => lost.Node, (lost, node) => lost with { Node = node }, Gone.Empty) { IsRequired = true },
+            new MaybeShape<NodeId>(Names.Node), lost => lost.Node, (lost, node) => lost with { Node = node }, Gone.Empty)
+        { IsRequired = true },
         new Word<Lost, NodeId?>("by", "New node that replaces the member.", new MaybeShape<NodeId>(Names.Node), lost => lost.By, (lost, by) => lost with { By = by }, Gone.Empty),
         Gone.Of("tokens", "Number of tokens for the new node.", Scalars.Whole(1, RingMember.MaxTokens), lost => lost.Tokens, (lost, tokens) => lost with { Tokens = tokens }),
         Gone.Of<string>("rack", "Rack of the new node.", Scalars.Text, lost => lost.Rack!, (lost, rack) => lost with { Rack = rack }),

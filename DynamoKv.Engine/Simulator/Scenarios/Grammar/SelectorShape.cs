@@ -23,8 +23,11 @@ internal sealed class SelectorShape : Shape<NodeSelector>
     public override JsonObject Schema() => new() { ["$ref"] = "#/$defs/selector" };
 
     public static JsonObject Definition() => Scalars.OneOf(
-        new JsonObject { ["type"] = "string", ["description"] = $"Selects nodes. Use {Instance.Hint}." }, new JsonObject { ["type"] = "array",
-            ["items"] = Scalars.Typed("string") });
+        new JsonObject { ["type"] = "string", ["description"] = $"Selects nodes. Use {Instance.Hint}." }, new JsonObject
+        {
+            ["type"] = "array",
+            ["items"] = Scalars.Typed("string")
+        });
 
     public override NodeSelector Read(TextNode node, ReadScope scope)
     {

@@ -51,8 +51,11 @@ public sealed record RecordedHistory(History History, RecordedFormat Format, Imm
         return read.History.Rows.Length == 0 ? throw new RecordedHistoryException(format, 1, 1,
             "The file contains no client operations. Specify a different file.")
             : options.Initial is null && format != RecordedFormat.Run && FirstUnwritten(read.History) is { } ghost
-            ? read with { Notes = read.Notes.Add(
-                $"A read returned {ghost}, which no operation wrote. If this is the initial value of the keys, specify it with --initial.") }
+            ? read with
+            {
+                Notes = read.Notes.Add(
+                    $"A read returned {ghost}, which no operation wrote. If this is the initial value of the keys, specify it with --initial.")
+            }
             : read;
     }
 

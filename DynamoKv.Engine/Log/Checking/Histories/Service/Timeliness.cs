@@ -24,8 +24,12 @@ public sealed class Timeliness : HistoryChecker
     private protected override CheckerFindings Judge(History history)
     {
         var (wanted, late) = Measure(history);
-        var judged = new CheckerFindings { Doubt = wanted == 0
-            ? "No operations were requested in the time window being checked." : null, Summary = $"{Sentence(wanted, late.Length)}." };
+        var judged = new CheckerFindings
+        {
+            Doubt = wanted == 0
+                ? "No operations were requested in the time window being checked." : null,
+            Summary = $"{Sentence(wanted, late.Length)}."
+        };
         if (wanted - late.Length < LatencyReport.CountOf(Share, wanted))
         {
             judged.Findings.AddRange(late.Select(intent => new Finding(intent.Attempts[0], Others: intent.Attempts[1..])));
