@@ -19,7 +19,7 @@ public sealed class Pictures(BrowserFixture fixture) : BrowserTest
     /// <summary>A run in which something can be seen in every view.</summary>
     private static readonly ScenarioFile Shown = ScenarioReader.Require("""
         dynamokv: 1
-        name: parted
+        name: partition
         seed: 7
         until: 20s
         cluster: { nodes: [A, B, C, D, E], ring: { tokens: 8 } }
