@@ -1,6 +1,7 @@
 # cart:alice is stored on B, A and C. Ann writes through B, whose clock is five seconds ahead. One second later, Bob reads her value and writes through A, but his write gets an earlier timestamp.
 dynamokv: 1
 name: a-coordinator-ahead-of-its-time
+title: A fast clock loses writes under last-write-wins
 summary: "Under last-write-wins, clock skew causes data loss. A write timestamped by a coordinator with a fast clock wins over an acknowledged write made one second later."
 theme: versions
 until: 12s

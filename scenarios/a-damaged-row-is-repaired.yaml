@@ -1,6 +1,7 @@
 # The bit flips after the write has reached every replica. No client reads the key again, so only the background scrubber can detect the corruption.
 dynamokv: 1
 name: a-damaged-row-is-repaired
+title: Anti-entropy repairs a corrupted row
 summary: "A bit flip corrupts a row on one replica. The checksum mismatch makes the replica treat the row as missing, and anti-entropy restores it from the other replicas."
 theme: disks
 until: 6s

@@ -1,5 +1,6 @@
 dynamokv: 1
 name: a-minority-alone
+title: A majority/minority partition
 summary: "A network partition splits the cluster into a majority and a minority. With sloppy quorums, both sides accept writes, and no acknowledged write is lost after the partition heals."
 theme: networks
 until: 10s

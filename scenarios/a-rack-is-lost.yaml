@@ -1,6 +1,7 @@
 # A and B are the only nodes in the east rack.
 dynamokv: 1
 name: a-rack-is-lost
+title: Losing a rack
 summary: "Rack-aware placement puts each replica of a key in a different rack. When an entire rack loses power, every key still has a quorum in the remaining racks."
 theme: nodes
 until: 8s

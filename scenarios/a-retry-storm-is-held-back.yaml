@@ -1,6 +1,7 @@
 # The slowdown is the same as in a-retry-storm, but clients retry at most one operation in ten and back off before each retry.
 dynamokv: 1
 name: a-retry-storm-is-held-back
+title: A retry budget prevents a retry storm
 summary: "A retry budget and backoff prevent a retry storm. After a brief slowdown overloads the nodes, the cluster recovers within seconds."
 theme: load
 until: 22s

@@ -1,5 +1,6 @@
 dynamokv: 1
 name: a-ring-of-majorities
+title: A partition with overlapping majorities
 summary: "In this network partition, each node can reach a different majority of the cluster. The nodes disagree about which members are up, but no acknowledged write is lost."
 theme: networks
 until: 10s

@@ -1,6 +1,7 @@
 # B coordinates these keys, and C is a replica of each one.
 dynamokv: 1
 name: a-slow-disk-hides-behind-the-quorum
+title: A quorum masks a slow disk
 summary: "One slow disk does not slow down quorum writes. With N = 3 and W = 2, the two fast replicas acknowledge each write, so clients do not wait for the slow replica."
 theme: disks
 until: 6s

@@ -1,6 +1,7 @@
 # B is as slow as in a-slow-node. Here, the node that receives a request coordinates it, two of the three replicas form a quorum, and a client retries on the next node after 10 ms.
 dynamokv: 1
 name: a-slow-node-is-gone-around
+title: Short timeouts route around a slow node
 summary: "Short timeouts let clients avoid waiting for a slow node. Clients retry on the next node after 10 ms, which keeps 95th percentile latency low."
 theme: nodes
 until: 20s

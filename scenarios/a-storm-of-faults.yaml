@@ -1,5 +1,6 @@
 dynamokv: 1
 name: a-storm-of-faults
+title: Many random faults at once
 summary: "Random pauses, crashes, link failures, message loss and clock jumps hit the cluster. When the faults end, the replicas converge and no acknowledged write is lost."
 theme: nodes
 until: 14s

@@ -1,5 +1,6 @@
 dynamokv: 1
 name: an-asymmetric-cut
+title: An asymmetric partition
 summary: "An asymmetric network partition blocks messages between two halves of the cluster in one direction only. Requests or their responses are dropped, but no acknowledged write is lost."
 theme: networks
 until: 10s

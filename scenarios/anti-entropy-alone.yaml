@@ -1,6 +1,7 @@
 # Hinted handoff and read repair are off, and no client reads. C receives the missed writes only by comparing Merkle trees with the other replicas.
 dynamokv: 1
 name: anti-entropy-alone
+title: Repair with anti-entropy only
 summary: "Anti-entropy repairs a replica without hinted handoff or read repair. The replica finds the writes that it missed by comparing Merkle trees with the other replicas."
 theme: repair
 until: 6s

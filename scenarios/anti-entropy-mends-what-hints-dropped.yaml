@@ -1,5 +1,6 @@
 dynamokv: 1
 name: anti-entropy-mends-what-hints-dropped
+title: Anti-entropy recovers dropped hints
 summary: "While a replica is down, hint storage fills up and some hints are dropped. Anti-entropy finds the missing writes by comparing Merkle trees, so the replicas still converge."
 theme: repair
 until: 8s

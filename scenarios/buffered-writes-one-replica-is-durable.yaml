@@ -1,5 +1,6 @@
 dynamokv: 1
 name: buffered-writes-one-replica-is-durable
+title: Buffered writes with one durable replica
 summary: "With buffered writes (Dynamo paper, section 6.1), one of the N replicas still writes to disk immediately, so a single node crash loses no acknowledged write."
 theme: disks
 until: 8s

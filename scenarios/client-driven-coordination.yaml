@@ -1,5 +1,6 @@
 dynamokv: 1
 name: client-driven-coordination
+title: Client-driven coordination
 summary: "With client-driven coordination (Dynamo paper, section 6.4), clients send each request directly to the key's first primary replica. This saves a network hop and lowers latency."
 theme: membership
 until: 5s

@@ -1,5 +1,6 @@
 dynamokv: 1
 name: clock-drift-does-not-touch-dotted-versions
+title: Dotted versions tolerate clock drift
 summary: "Dotted versions order writes by causality rather than by timestamp, so clock skew and clock drift do not cause lost writes."
 theme: versions
 until: 8s

@@ -1,6 +1,7 @@
 # cart:alice is stored on B, A and C. Each coordinator reads from a quorum, finds no value, and performs its write.
 dynamokv: 1
 name: create-if-absent-is-no-lock
+title: Create-if-absent is not a lock
 summary: "Two clients send concurrent create-if-absent requests for the same key, and both succeed. Dynamo-style quorums do not provide consensus, so they cannot implement a lock."
 theme: famous
 until: 5s

@@ -1,6 +1,7 @@
 # C is down during the delete and restarts with the old value. The grace period is only one second, but the tombstone is not reaped until C has received it.
 dynamokv: 1
 name: delete-is-not-undone-by-a-replica-that-was-down
+title: A stale replica cannot undo a delete
 summary: "A tombstone is not reaped until every replica has it. A replica that was down during the delete therefore cannot bring the deleted value back."
 theme: famous
 until: 12s

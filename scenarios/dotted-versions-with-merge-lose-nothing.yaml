@@ -1,6 +1,7 @@
 # Five clients add elements to one set. Each client reads the set, merges any siblings, adds an element and writes the set back.
 dynamokv: 1
 name: dotted-versions-with-merge-lose-nothing
+title: Merging siblings loses no writes
 summary: "Five clients concurrently add elements to one set. With dotted versions and client-side merging of siblings, no acknowledged addition is lost."
 theme: versions
 until: 1500ms

@@ -1,6 +1,7 @@
 # A, B and C correspond to Sx, Sy and Sz in figure 3 of the Dynamo paper. D1 and D2 are written through A. D3 (through B) and D4 (through C) both use the context of D2. D5 is written through A and supersedes both.
 dynamokv: 1
 name: figure-three
+title: Figure 3 of the Dynamo paper
 summary: "This scenario reproduces figure 3 of the Dynamo paper. Two writes with the same context become siblings, a read returns both, and a final write reconciles them into one version."
 theme: versions
 until: 5s

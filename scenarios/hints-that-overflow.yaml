@@ -1,6 +1,7 @@
 # The limit is five hints, and older hints are dropped beyond that. With anti-entropy off, nothing repairs the missing writes.
 dynamokv: 1
 name: hints-that-overflow
+title: Hint storage overflows
 summary: "Hint storage is limited. When it overflows, the oldest hints are dropped without failing any client write. Without anti-entropy, the replica that missed those writes stays out of date."
 theme: repair
 until: 8s

@@ -1,5 +1,6 @@
 dynamokv: 1
 name: lost-and-doubled-messages
+title: Dropped and duplicated messages
 summary: "The network drops 2% of messages and duplicates 5%. A duplicate acknowledgement counts only once toward a quorum, so no acknowledged write is lost and no read is stale."
 theme: networks
 until: 8s

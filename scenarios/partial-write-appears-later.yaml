@@ -1,6 +1,7 @@
 # The write needs two acknowledgements but reaches only its coordinator, B, so the client does not get a success response. After the partition heals, the write spreads to every replica.
 dynamokv: 1
 name: partial-write-appears-later
+title: A timed-out write appears later
 summary: "A write that times out has an unknown outcome and may still take effect. Here, the write reaches only one replica but becomes visible to readers after the network partition heals."
 theme: quorums
 until: 8s

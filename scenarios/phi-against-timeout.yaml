@@ -1,6 +1,7 @@
 # Nodes pause briefly and often. They gossip once per second, so a timeout shorter than one second would cause every node to be suspected.
 dynamokv: 1
 name: phi-against-timeout
+title: Phi accrual versus a fixed timeout
 summary: "This sweep compares the phi accrual failure detector with a fixed timeout while nodes pause at random. With either detector, the replicas converge and no acknowledged write is lost."
 theme: nodes
 until: 10s

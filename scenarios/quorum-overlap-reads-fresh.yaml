@@ -1,6 +1,7 @@
 # With strict quorums and R + W > N, every read contacts at least one replica that has the latest acknowledged write.
 dynamokv: 1
 name: quorum-overlap-reads-fresh
+title: Overlapping quorums prevent stale reads
 summary: "With strict quorums and R + W > N, every read quorum overlaps every write quorum. No read misses an acknowledged write, even during a network partition."
 theme: quorums
 seed: 7

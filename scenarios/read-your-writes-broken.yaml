@@ -1,5 +1,6 @@
 dynamokv: 1
 name: read-your-writes-broken
+title: Violating read-your-writes
 summary: "With R = W = 1, read-your-writes and monotonic reads are both violated. A client can miss its own acknowledged write, and a read can return an older value than an earlier read did."
 theme: quorums
 until: 6s

@@ -1,6 +1,7 @@
 # Monotonic writes need more than overlapping quorums. If a client writes twice with the context from one read, the second write does not descend from the first, so the two become siblings.
 dynamokv: 1
 name: session-guarantees-kept
+title: Session guarantees with strict quorums
 summary: "Strict quorums with R + W > N and synchronous read repair guarantee read-your-writes and monotonic reads, but not monotonic writes, because two writes based on one read become siblings."
 theme: quorums
 until: 6s

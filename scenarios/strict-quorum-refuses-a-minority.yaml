@@ -1,5 +1,6 @@
 dynamokv: 1
 name: strict-quorum-refuses-a-minority
+title: A strict quorum rejects requests on the minority side
 summary: "Strict quorums favor consistency over availability. During a network partition, the side with only one replica of a key rejects requests for that key, so no read is stale."
 theme: quorums
 until: 10s

@@ -1,5 +1,6 @@
 dynamokv: 1
 name: swizzle-clog
+title: A series of shifting partitions
 summary: "Nodes are disconnected one at a time and then reconnected in a different order, creating a series of different network partitions. No acknowledged write is lost."
 theme: networks
 until: 10s

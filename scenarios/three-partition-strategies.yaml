@@ -1,5 +1,6 @@
 dynamokv: 1
 name: three-partition-strategies
+title: Three partitioning strategies
 summary: "This sweep compares the three partitioning strategies in the Dynamo paper (section 6.2). Each strategy places keys differently, but clients get the same guarantees."
 theme: membership
 until: 6s

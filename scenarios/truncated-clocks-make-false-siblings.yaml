@@ -1,6 +1,7 @@
 # A restarts between writes, and each incarnation of A gets its own vector clock entry. Once the clock has ten entries, the oldest entry is dropped to make room.
 dynamokv: 1
 name: truncated-clocks-make-false-siblings
+title: Truncated vector clocks create false siblings
 summary: "Truncating a vector clock to ten entries (Dynamo paper, section 4.4) discards causal history. A write then appears concurrent with the version it should supersede, creating a false sibling."
 theme: versions
 until: 7s

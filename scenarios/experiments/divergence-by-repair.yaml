@@ -1,6 +1,7 @@
 # A network partition isolates one replica, and hinted handoff is off. Only read repair and anti-entropy can make the replicas converge.
 dynamokv: 1
 name: divergence-by-repair
+title: Replica divergence by repair mechanism
 summary: "Measures how many keys diverge across replicas during a network partition, and for how long, with read repair, anti-entropy, both or neither."
 until: 20s
 cluster:

@@ -1,6 +1,7 @@
 # A node joins, and the other nodes learn about it only through gossip. A higher fanout costs more messages but spreads the change faster.
 dynamokv: 1
 name: gossip-by-fanout
+title: Gossip traffic by fanout
 summary: "Measures gossip traffic for different fanouts (peers contacted per round) and cluster sizes, and checks that the cluster converges after a node joins."
 until: 10s
 cluster:

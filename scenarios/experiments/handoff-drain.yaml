@@ -1,6 +1,7 @@
 # Read repair and anti-entropy are off, so the node can receive the writes that it missed only through hinted handoff. Clients stop writing before the node comes back.
 dynamokv: 1
 name: handoff-drain
+title: Time to deliver hints
 summary: "Measures how many hints accumulate for a down node and how quickly they are delivered after it recovers, for different key counts and network latencies."
 until: 16s
 cluster:

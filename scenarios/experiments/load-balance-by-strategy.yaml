@@ -1,6 +1,7 @@
 # As in the Dynamo paper (section 6.2), load balance is the mean node load divided by the load of the busiest node. The workload uses many keys, all equally popular.
 dynamokv: 1
 name: load-balance-by-strategy
+title: Load balance by partitioning strategy
 summary: "Measures how evenly the three partitioning strategies in the Dynamo paper (section 6.2) spread load across ten nodes. Giving each node the same number of equal-sized partitions works best."
 until: 10s
 settle: 1s

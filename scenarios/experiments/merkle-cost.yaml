@@ -1,6 +1,7 @@
 # Hinted handoff and read repair are off, and no client reads. Replicas find missed writes only by comparing Merkle trees.
 dynamokv: 1
 name: merkle-cost
+title: Cost of Merkle tree comparisons
 summary: "Measures how many messages Merkle tree comparisons require and how long replicas stay divergent, for different anti-entropy intervals and partitioning strategies."
 until: 16s
 cluster:

@@ -1,6 +1,7 @@
 # A node needs 20 ms per request, so it can serve 50 requests per second. Each client sends a new request as soon as it gets a response, which keeps the cluster saturated.
 dynamokv: 1
 name: throughput-by-nodes
+title: Throughput by cluster size
 summary: "Measures cluster throughput when each node can serve 50 requests per second. Throughput grows with the number of nodes but is limited by the busiest node."
 until: 24s
 settle: 20s # lets queued requests finish so that their messages are counted

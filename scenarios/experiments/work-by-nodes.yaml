@@ -1,6 +1,7 @@
 # Every cluster size gets 200 operations per second. Neither the cost of an operation nor the background traffic per node grows with the size of the cluster.
 dynamokv: 1
 name: work-by-nodes
+title: Message count by cluster size
 summary: "Measures the number of messages per operation and the background traffic per node in clusters of 3 to 300 nodes."
 until: 10s
 settle: 0

@@ -26,6 +26,9 @@ public sealed record ScenarioFile
     /// <summary>What it shows, in a sentence.</summary>
     public string Summary { get; init; } = "";
 
+    /// <summary>The heading to display, or empty to use <see cref="Name"/>.</summary>
+    public string Title { get; init; } = "";
+
     /// <summary>What it is about, in a word: "quorums"; empty: it does not say.</summary>
     public string Theme { get; init; } = "";
 

@@ -19,6 +19,7 @@ public static class ScenarioWriter
         ArgumentNullException.ThrowIfNull(assertion);
         var text = AssertionGrammar.Assertion.Write(assertion with { Id = "x", Expect = Expected.Pass });
         var words = text[(text.IndexOf("id: x", StringComparison.Ordinal) + 5)..].Trim(' ', ',', '}');
-        return AssertionGrammar.Assertion.Describe(assertion) + (words.Length == 0 ? "" : $" ({words})");
+        return AssertionGrammar.Assertion.Describe(assertion).Replace("`", "", StringComparison.Ordinal)
+            + (words.Length == 0 ? "" : $" ({words})");
     }
 }

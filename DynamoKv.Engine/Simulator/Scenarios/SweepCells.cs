@@ -33,7 +33,7 @@ public static class SweepCells
     /// <summary>The most cells.</summary>
     public const int MaxCells = 10_000;
 
-    private static readonly string[] NoSettings = ["dynamokv", "name", "summary", "seed", "repeat", "sweep"];
+    private static readonly string[] NoSettings = ["dynamokv", "name", "title", "summary", "seed", "repeat", "sweep"];
 
     /// <summary>
     /// The cells of a file that was read; one, itself, when it sweeps nothing. The last word varies fastest.

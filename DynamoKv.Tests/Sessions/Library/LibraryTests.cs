@@ -14,6 +14,20 @@ public sealed class LibraryTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
+    [Theory]
+    [InlineData(ScenarioOrigin.BuiltIn, "", "Hot key")]
+    [InlineData(ScenarioOrigin.BuiltIn, "title: A skewed workload", "A skewed workload")]
+    [InlineData(ScenarioOrigin.Mine, "", "hot-key")]
+    [InlineData(ScenarioOrigin.Mine, "title: A skewed workload", "A skewed workload (hot-key)")]
+    public void A_scenario_is_listed_under_its_title_or_its_name(ScenarioOrigin origin, string line, string expected)
+    {
+        var id = origin == ScenarioOrigin.Mine ? ScenarioEntry.MinePrefix + "hot-key" : "hot-key";
+        var reading = ScenarioReader.Read($"dynamokv: 1\nname: hot-key\n{line}\n");
+
+        Assert.Empty(reading.Problems);
+        Assert.Equal(expected, new ScenarioEntry(id, origin, "", "", reading).Title);
+    }
+
     [Fact]
     public void Every_scenario_of_the_repository_comes_with_the_server_and_can_be_run()
     {

@@ -76,11 +76,11 @@ public sealed class LastWriteWinsLoss(int repeats, int adds) : PublishedExperime
         var (losing, keeping, perRun) = (figures.Share(Losing), figures.Share(Keeping), figures.MeanOf(Losing));
         var range = perRun.Count < 2 ? losing.Wilson() : perRun.Interval(); // adds of one run hang together: runs are what is independent
         yield return new ResultRow(
-            "Last-write-wins: fraction of acknowledged additions lost", "0.71", "0.695", ResultText.Number(losing.Share), ResultText.Interval(range), losing.Trials,
+            "Last-write-wins: fraction of acknowledged set additions lost", "0.71", "0.695", ResultText.Number(losing.Share), ResultText.Interval(range), losing.Trials,
             losing.Trials == 0 ? Agreement.Unknown : losing.Share is >= 0.65 and <= 0.75 ? Agreement.Yes : Agreement.No,
             "The expected range is 0.65 to 0.75.");
         yield return new ResultRow(
-            "Dotted versions with client-side merging: fraction of acknowledged additions lost", "", "0", ResultText.Number(keeping.Share), ResultText.Interval(keeping.Wilson()),
+            "Dotted versions with client-side merging: fraction of acknowledged set additions lost", "", "0", ResultText.Number(keeping.Share), ResultText.Interval(keeping.Wilson()),
             keeping.Trials, keeping.Trials == 0 ? Agreement.Unknown : keeping.Hits == 0 ? Agreement.Yes : Agreement.No, "No acknowledged addition should be lost.");
     }
 
@@ -92,7 +92,7 @@ public sealed class LastWriteWinsLoss(int repeats, int adds) : PublishedExperime
         {
             Title = "Updates lost under last-write-wins, by time between read and write",
             XLabel = "Time between read and write (ms)",
-            YLabel = "Fraction of acknowledged additions lost",
+            YLabel = "Fraction of acknowledged set additions lost",
             Lines = [new PlotLine("Last-write-wins", [.. times.Select(time => (time, figures.Share(NameOf(VersionMode.LastWriteWins, time)).Share))])],
         };
     }

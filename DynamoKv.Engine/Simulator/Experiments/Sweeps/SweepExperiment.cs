@@ -40,7 +40,7 @@ public sealed class SweepExperiment : IExperiment
     public string Name => _file.Name;
 
     /// <inheritdoc/>
-    public string Title => _file.Name.Replace('-', ' ');
+    public string Title => _file.Title.Length > 0 ? _file.Title : _file.Name.Replace('-', ' ');
 
     /// <inheritdoc/>
     public string Claim => _file.Summary;

@@ -23,6 +23,8 @@ internal static class ScenarioGrammar
         Of.Of("dynamokv", "Version of the scenario language.", Scalars.Whole(ScenarioFile.Language, ScenarioFile.Language),
             file => file.Version, (file, version) => file with { Version = version }, isRequired: true),
         Of.Of("name", "Name of the scenario.", Name, file => file.Name, (file, name) => file with { Name = name }, isRequired: true),
+        Of.Of("title", "Heading under which the scenarios page lists this scenario. If omitted, the name is used.",
+            Scalars.Text, file => file.Title, (file, title) => file with { Title = title }),
         Of.Of("summary", "One-sentence description of the scenario.", Scalars.Text, file => file.Summary, (file, summary) => file with { Summary = summary }),
         Of.Of("theme", "Category under which the scenarios page lists this scenario, such as `quorums` or `disks`.",
             Name, file => file.Theme, (file, theme) => file with { Theme = theme }),

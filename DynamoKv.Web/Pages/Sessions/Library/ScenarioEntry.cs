@@ -27,8 +27,14 @@ public sealed record ScenarioEntry(string Id, ScenarioOrigin Origin, string Fold
     /// <summary>What it is called.</summary>
     public string Name => Origin == ScenarioOrigin.Mine ? Id[MinePrefix.Length..] : Id;
 
-    /// <summary>Its name in words: "A slow node". What people saved keeps the name that they gave it.</summary>
-    public string Title => Origin == ScenarioOrigin.BuiltIn && Name is [var first, .. var rest] ? $"{char.ToUpperInvariant(first)}{rest.Replace('-', ' ')}" : Name;
+    /// <summary>The heading of its card. A built-in scenario without a title gets one from its name: "A slow node".</summary>
+    public string Title => (Origin, Reading.File?.Title, Name) switch
+    {
+        (ScenarioOrigin.BuiltIn, { Length: > 0 } title, _) => title,
+        (ScenarioOrigin.BuiltIn, _, [var first, .. var rest]) => $"{char.ToUpperInvariant(first)}{rest.Replace('-', ' ')}",
+        (_, { Length: > 0 } title, _) => $"{title} ({Name})", // The name tells copies of one scenario apart.
+        _ => Name,
+    };
 
     /// <summary>
     /// What it is about: the word in its file, or else the folder that it stands in; empty: neither says it.
@@ -44,7 +50,7 @@ public sealed record ScenarioEntry(string Id, ScenarioOrigin Origin, string Fold
     /// <summary>Whether all words that somebody looks for stand in its name, its summary, its theme or its folder.</summary>
     public bool Has(string wanted)
     {
-        var said = $"{Name} {Folder} {Theme} {Reading.File?.Summary}";
+        var said = $"{Name} {Title} {Folder} {Theme} {Reading.File?.Summary}";
         return wanted.Split(' ', StringSplitOptions.RemoveEmptyEntries).All(word => said.Contains(word, StringComparison.OrdinalIgnoreCase));
     }
 }
