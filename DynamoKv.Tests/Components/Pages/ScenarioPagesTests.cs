@@ -28,7 +28,7 @@ public sealed class ScenarioPagesTests : ComponentBench
         var page = Page.Render<ScenariosPage>();
 
         page.Find("input[type=search]").Input("stale partition");
-        Assert.Equal([Stale], Names(page).Intersect([Stale, "Overlapping quorums prevent stale reads"]));
+        Assert.Equal([Stale], Names(page).Intersect([Stale, "An isolated node"]));
 
         Page.Services.GetRequiredService<NavigationManager>().NavigateTo("scenarios?theme=disks");
         page.WaitForAssertion(() => Assert.Empty(Names(page)));
