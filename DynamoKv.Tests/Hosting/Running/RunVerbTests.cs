@@ -230,6 +230,21 @@ public sealed class RunVerbTests : IDisposable
         Assert.Matches(pattern, (await Assert.ThrowsAsync<SettingException>(() => RunFolder.RunAsync("a.yaml", word, value))).Message);
 
     [Fact]
+    public async Task A_new_title_or_summary_does_not_prevent_resuming()
+    {
+        var results = _folder.PathOf("results");
+        await RunFolder.RunAsync(_folder.Add("old.yaml", RunFolder.Sweep), "--out", results, "--repeat", "1");
+        var reworded = RunFolder.Sweep.Replace("summary: \"Two", "title: Read quorums\nsummary: \"Compares two", StringComparison.Ordinal);
+
+        var (code, _, _) = await RunFolder.RunAsync(_folder.Add("new.yaml", reworded), "--out", results, "--repeat", "2", "--resume");
+
+        Assert.Equal((0, 4), (code, File.ReadAllLines(Path.Combine(results, "results.jsonl")).Length));
+        Assert.Equal(SetupOf(RunFolder.Sweep), SetupOf(reworded));
+
+        static string SetupOf(string text) => new SweepExperiment(Engine.Scenarios.ScenarioReader.Require(text)).Setup;
+    }
+
+    [Fact]
     public async Task Results_of_another_version_of_a_scenario_are_not_mixed_in()
     {
         var scenario = _folder.Add("sweep.yaml", RunFolder.Sweep);

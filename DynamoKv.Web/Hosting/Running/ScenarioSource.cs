@@ -25,10 +25,10 @@ internal sealed record ScenarioSource(string Path, byte[] Bytes, ScenarioFile Fi
         Directory.GetFiles(folder, "*.yaml").Select(Read).OfType<ScenarioSource>();
 
     /// <summary>
-    /// Whether both say the same, whatever their comments. Who wants more or other seeds goes on with the runs that are
-    /// there.
+    /// Whether the runs of both scenarios can be combined. Comments, titles, summaries and seeds may differ.
     /// </summary>
     public bool IsSameButForSeeds(ScenarioSource other) => WithoutSeeds(File) == WithoutSeeds(other.File);
 
-    private static string WithoutSeeds(ScenarioFile file) => ScenarioWriter.Write(file with { Seed = 0, Repeat = 1 });
+    private static string WithoutSeeds(ScenarioFile file) =>
+        ScenarioWriter.Write(file with { Title = "", Summary = "", Seed = 0, Repeat = 1 });
 }

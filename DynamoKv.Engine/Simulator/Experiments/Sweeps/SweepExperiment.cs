@@ -49,7 +49,7 @@ public sealed class SweepExperiment : IExperiment
     public string Source => "";
 
     /// <inheritdoc/>
-    public string Setup => ScenarioWriter.Write(_file with { Summary = "" });
+    public string Setup => ScenarioWriter.Write(_file with { Title = "", Summary = "" });
 
     /// <inheritdoc/>
     public ImmutableArray<ExperimentPart> Parts { get; }
