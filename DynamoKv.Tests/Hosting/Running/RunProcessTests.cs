@@ -52,7 +52,7 @@ public sealed class RunProcessTests : IDisposable
         Assert.Matches(@"Events .*: +[\d,]+ per second", output);
         Assert.Matches(@"quorum writes .*: +[\d,]+ per second", output);
         Assert.Matches(@"and checks\): +\d+\.\d\d s", output);
-        Assert.Matches(@"all cores .* one core: +\d+\.\d\d times as fast", output);
+        Assert.Matches(@"all cores.* one core: +\d+\.\d\d times as fast", output);
     }
 
     private static Task<(int Code, string Output, string Errors)> RunAsync(params string[] words) =>
