@@ -41,7 +41,7 @@ public sealed class SqliteCheckpointSchedulerTests : SqliteStoreTestBase
     public void Memtable_flushes_trigger_an_earlier_checkpoint()
     {
         using var store = OpenStore(SmallWalOptions with { FoldAfterRows = 20 });
-        CommitRepeatedly(store, number => store.Write(ToKey($"cart-{number}"), CreateValue("milk")));
+        CommitRepeatedly(store, number => store.Write(ToKey($"cart-{number % 60}"), CreateValue("milk")));
         Assert.InRange(WalPageCount, TablePageLimit, LogPageLimit / 2);
     }
 

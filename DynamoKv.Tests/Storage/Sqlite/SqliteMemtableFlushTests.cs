@@ -235,15 +235,6 @@ public sealed class SqliteMemtableFlushTests : SqliteStoreTestBase
         store.Commit();
     }
 
-    private StoreFiles CopyDatabaseFiles(string folder)
-    {
-        var files = new StoreFiles(folder, NodeA);
-        Directory.CreateDirectory(files.Folder);
-        File.Copy(Files.Database, files.Database, overwrite: true);
-        File.Copy(Files.WriteAheadLog, files.WriteAheadLog, overwrite: true);
-        return files;
-    }
-
     private static long CountLogRows(SqliteReplicaStore store) =>
         store.Connection.QuerySingle<long>("SELECT count(*) FROM log");
 

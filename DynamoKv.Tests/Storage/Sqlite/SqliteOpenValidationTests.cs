@@ -26,7 +26,7 @@ public sealed class SqliteOpenValidationTests : SqliteStoreTestBase
     {
         CommitRows(("cart", "milk"));
         ExecuteSqlDirectly("PRAGMA user_version = 99");
-        Assert.Matches("schema version 99,.*up to 5[.]", AssertOpenIsRejected());
+        Assert.Matches("schema version 99,.*up to 6[.]", AssertOpenIsRejected());
     }
 
     [Fact]

@@ -51,6 +51,16 @@ public abstract class SqliteStoreTestBase : IDisposable
         }
     }
 
+    /// <summary>Copies the files of the open store, as a crash would leave them.</summary>
+    private protected StoreFiles CopyDatabaseFiles(string folder)
+    {
+        var files = new StoreFiles(folder, NodeA);
+        Directory.CreateDirectory(files.Folder);
+        File.Copy(Files.Database, files.Database, overwrite: true);
+        File.Copy(Files.WriteAheadLog, files.WriteAheadLog, overwrite: true);
+        return files;
+    }
+
     private protected void ExecuteSqlDirectly(string sql, object? parameters = null)
     {
         using var connection = new SqliteConnection($"Data Source={Files.Database};Pooling=False");
@@ -67,7 +77,7 @@ public abstract class SqliteStoreTestBase : IDisposable
             PRAGMA application_id = {SqliteSchema.ApplicationId}; PRAGMA user_version = {schema}; PRAGMA journal_mode = WAL;
             {string.Concat(SqliteSchema.Migrations.Take(schema))}
             INSERT INTO store VALUES (1, @node, 1, 1, 1, 0, @weight);
-            INSERT INTO rows VALUES (@key, @sum, 0, @weight, @bytes);
+            INSERT INTO rows (key, checksum, tombstones, bytes, versions) VALUES (@key, @sum, 0, @weight, @bytes);
             """,
             new { node = NodeA.Value, key, bytes, weight, sum = RowCodec.ComputeChecksum(key, bytes) });
     }

@@ -1,20 +1,23 @@
 namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>
-/// Flushes the frozen memtable to the rows table in key order, then truncates the corresponding part of the commit log.
+/// Flushes the frozen memtable in key order, then truncates the corresponding part of the commit log.
 /// Progress takes effect at <see cref="Commit"/>.
 /// </summary>
 /// <remarks>
 /// The log is truncated only from the front, and only after the affected keys are flushed. Replay therefore yields the
 /// same rows after a crash at any point.
 /// </remarks>
-internal sealed class MemtableFlusher(SqliteRowWriter table, SqliteCommitLog log, Memtables memtables, SqliteStoreOptions options)
+internal sealed class MemtableFlusher(FlushedRowWriter table, SqliteCommitLog log, Memtables memtables, SqliteStoreOptions options)
 {
     // Flushing and log truncation must finish before the active memtable reaches these fill ratios.
     private const double FlushDeadlineFillRatio = 0.8, TrimDeadlineFillRatio = 0.95;
 
     // Truncating this many log rows costs about as much as flushing one row.
     private const int TrimmedRowsPerFlushedRow = 10;
+
+    // Bounds a flush step when most keys are skipped or bypass the change buffer.
+    private const int MaxKeysPerBlock = 512;
 
     private FlushProgress _progress, _committedProgress;
     private SortedKeyMerger? _remainingKeys;
@@ -47,7 +50,7 @@ internal sealed class MemtableFlusher(SqliteRowWriter table, SqliteCommitLog log
         }
     }
 
-    /// <summary>Flushes up to the given number of rows, regardless of the write rate.</summary>
+    /// <summary>Flushes about the given number of rows, regardless of the write rate.</summary>
     public void FlushChunk(int limit)
     {
         if (memtables.Frozen is null && memtables.Active.LogRowCount > 0)
@@ -86,6 +89,7 @@ internal sealed class MemtableFlusher(SqliteRowWriter table, SqliteCommitLog log
 
     public void Rollback()
     {
+        table.Rollback();
         _progress = _committedProgress;
         _remainingKeys = memtables.Frozen is { } frozen ? GetKeysAfter(frozen, _committedProgress.LastKey) : null;
     }
@@ -107,11 +111,32 @@ internal sealed class MemtableFlusher(SqliteRowWriter table, SqliteCommitLog log
             }
         }
 
-        while (_progress.FlushedKeys < target && _remainingKeys!.TryGetNext(out var key))
+        var flushedBefore = _progress.FlushedKeys;
+        while (_progress.FlushedKeys < target && _remainingKeys!.TryPeek(out _))
+        {
+            FlushBlock(frozen, _remainingKeys);
+        }
+
+        table.MergeChanges(_progress.FlushedKeys - flushedBefore);
+    }
+
+    // Flushes one key, and if that key starts a block of the change buffer, the other keys of that block.
+    private void FlushBlock(Memtable frozen, SortedKeyMerger keys)
+    {
+        var (block, count, last) = (table.Block, 0, _progress.LastKey);
+        block.Clear();
+        while (keys.TryGetNext(out var key))
         {
             FlushRow(frozen, key);
-            _progress = _progress with { FlushedKeys = _progress.FlushedKeys + 1, LastKey = key };
+            (count, last) = (count + 1, key);
+            if (block.IsEmpty || count == MaxKeysPerBlock || !keys.TryPeek(out var next) || !block.Accepts(next.Bytes))
+            {
+                break;
+            }
         }
+
+        block.Write();
+        _progress = _progress with { FlushedKeys = _progress.FlushedKeys + count, LastKey = last };
     }
 
     // Skip keys that were rewritten in the active memtable. Their newer rows will be flushed later.
@@ -128,7 +153,7 @@ internal sealed class MemtableFlusher(SqliteRowWriter table, SqliteCommitLog log
         }
         else
         {
-            table.Replace(key.Bytes, row.Bytes.Span, row.Weight);
+            table.Add(RawRow.Create(key.Bytes, row.Bytes.Span, row.Weight));
         }
     }
 

@@ -18,6 +18,10 @@ internal readonly ref struct RawRow(ReadOnlySpan<byte> key, ReadOnlySpan<byte> v
 
     public bool HasValidChecksum => RowCodec.ComputeChecksum(Key, Versions) == Checksum;
 
+    public bool IsRemoval => Versions.IsEmpty && HasValidChecksum;
+
+    public RowWeight Weight => Versions.IsEmpty ? default : new RowWeight(1, (int)Tombstones, Bytes);
+
     public static RawRow Create(ReadOnlySpan<byte> key, ReadOnlySpan<byte> versions, RowWeight weight) =>
         new(key, versions, RowCodec.ComputeChecksum(key, versions)) { Tombstones = weight.Tombstones, Bytes = weight.Bytes };
 }

@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>
-/// Packs several commit log rows into one SQLite value to reduce per-row overhead. Each row is prefixed with its
+/// Packs several rows into one SQLite value to reduce per-row overhead. Each row is prefixed with its
 /// checksum, counts and lengths.
 /// </summary>
 internal sealed class RowPack
@@ -41,6 +41,17 @@ internal sealed class RowPack
     }
 
     public void Clear() => (_length, Count) = (0, 0);
+
+    /// <summary>Returns the row that was added when <see cref="Bytes"/> had the given length.</summary>
+    public RawRow GetRow(int offset)
+    {
+        _ = TryParseRow(Bytes[offset..], out var row, out _);
+        return row;
+    }
+
+    /// <summary>Returns only the key of <see cref="GetRow"/>, which makes sorting cheaper.</summary>
+    public ReadOnlySpan<byte> GetKey(int offset) =>
+        _bytes.AsSpan(offset + HeaderBytes, BinaryPrimitives.ReadUInt16LittleEndian(_bytes.AsSpan(offset + 20)));
 
     public static int CountRows(ReadOnlySpan<byte> pack)
     {

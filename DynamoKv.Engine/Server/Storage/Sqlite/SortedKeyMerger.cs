@@ -18,6 +18,9 @@ internal sealed class SortedKeyMerger(RowKey after)
         }
     }
 
+    /// <summary>Returns the next key without consuming it. If runs share a key, it can be a repeat.</summary>
+    public bool TryPeek(out RowKey key) => _heads.TryPeek(out _, out key);
+
     public bool TryGetNext(out RowKey key)
     {
         while (_heads.TryPeek(out var head, out key))

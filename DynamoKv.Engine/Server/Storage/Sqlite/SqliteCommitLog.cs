@@ -102,7 +102,7 @@ internal sealed class SqliteCommitLog(SqliteConnection connection, bool isBounde
     public void TrimTo(long id) => _trim.Bind(1, id).Execute();
 
     /// <summary>Copies a row to the table verbatim, so that a corrupted row stays detectable.</summary>
-    public void CopyRowTo(SqliteRowWriter table, long id)
+    public void CopyRowTo(FlushedRowWriter table, long id)
     {
         try
         {
@@ -111,7 +111,7 @@ internal sealed class SqliteCommitLog(SqliteConnection connection, bool isBounde
             {
                 if (rowId == id)
                 {
-                    table.Put(row);
+                    table.Overwrite(row);
                 }
             }
         }
@@ -206,10 +206,8 @@ internal sealed class SqliteCommitLog(SqliteConnection connection, bool isBounde
             return;
         }
 
-        var isRemoval = entry.Versions.IsEmpty && entry.HasValidChecksum;
-        var isCorrupt = !isRemoval && RowCodec.TryDecode(entry.Key, entry.Versions, entry.Checksum) is null;
-        var weight = entry.Versions.IsEmpty ? default : new RowWeight(1, (int)entry.Tombstones, (int)entry.Bytes);
-        memtable.Put(_codec.ToRowKey(key), new CommitLogRow(id, isCorrupt ? default : entry.Versions.ToArray(), weight) { IsCorrupt = isCorrupt });
+        var isCorrupt = !entry.IsRemoval && RowCodec.TryDecode(entry.Key, entry.Versions, entry.Checksum) is null;
+        memtable.Put(_codec.ToRowKey(key), new CommitLogRow(id, isCorrupt ? default : entry.Versions.ToArray(), entry.Weight) { IsCorrupt = isCorrupt });
         if (isCorrupt)
         {
             corruptKeys.Add(key);

@@ -31,7 +31,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         _incarnation = _committedIncarnation = header.Incarnation;
         _isMarkedClean = header.IsClean != 0;
         _checkpoints = new SqliteCheckpointScheduler(connection, options);
-        _rows = new SqliteRowStore(connection, _checkpoints, options);
+        _rows = new SqliteRowStore(connection, _checkpoints, options, () => _counts);
         _hints = new SqliteHintTable(connection);
         _metadata = new SqliteMetadataTable(connection);
         _begin = new SqliteStatement(connection, "BEGIN IMMEDIATE");
@@ -227,6 +227,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
 
             if (!_isClosed)
             {
+                _rows.ReloadAfterRollback();
                 _hints.ReloadCounts();
             }
         }

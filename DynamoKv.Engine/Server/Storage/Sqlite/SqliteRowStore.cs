@@ -1,10 +1,11 @@
+using DynamoKv.Engine.Storage.Sqlite.Changes;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
 namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>
-/// Appends writes to a commit log and serves them from memtables until they are flushed to the table
+/// Appends writes to a commit log and serves them from memtables until they are flushed
 /// (docs/adr/0020-commit-log-and-memtable.md).
 /// </summary>
 internal sealed class SqliteRowStore : IDisposable
@@ -15,8 +16,11 @@ internal sealed class SqliteRowStore : IDisposable
     private readonly SqliteConnection _connection;
     private readonly CorruptRowTracker _corruptRows = new();
     private readonly Memtables _memtables = new();
-    private readonly SqliteRowReader _reader;
-    private readonly SqliteRowWriter _writer;
+    private readonly SqliteRowReader _tableReader;
+    private readonly SqliteRowWriter _tableWriter;
+    private readonly ChangeBuffer _changes;
+    private readonly FlushedRowReader _reader;
+    private readonly FlushedRowWriter _writer;
     private readonly SqliteCommitLog _log;
     private readonly MemtableFlusher _flusher;
     private readonly RowCodec _codec = new();
@@ -25,12 +29,19 @@ internal sealed class SqliteRowStore : IDisposable
     // True if the last write failed on a full disk. Rows are then removed in place to free space.
     private bool _isDiskFull;
 
-    public SqliteRowStore(SqliteConnection connection, SqliteCheckpointScheduler checkpoints, SqliteStoreOptions options)
+    public SqliteRowStore(
+        SqliteConnection connection,
+        SqliteCheckpointScheduler checkpoints,
+        SqliteStoreOptions options,
+        Func<StoreCounts> getCounts)
     {
         _connection = connection;
         var isBounded = options.MaxPages is not null;
-        _reader = new SqliteRowReader(connection, _corruptRows);
-        _writer = new SqliteRowWriter(connection, checkpoints, isBounded);
+        _tableReader = new SqliteRowReader(connection, _corruptRows);
+        _tableWriter = new SqliteRowWriter(connection, checkpoints, isBounded);
+        _changes = new ChangeBuffer(connection, checkpoints);
+        _reader = new FlushedRowReader(_tableReader, _changes, _corruptRows);
+        _writer = new FlushedRowWriter(_tableWriter, _changes, options, getCounts);
         _log = new SqliteCommitLog(connection, isBounded);
         _flusher = new MemtableFlusher(_writer, _log, _memtables, options);
         _rollback = new SqliteStatement(connection, "ROLLBACK");
@@ -96,10 +107,11 @@ internal sealed class SqliteRowStore : IDisposable
         {
             RemoveInPlace(rowKey);
         }
-        // Bypass the commit log only if it has no older row for the key, which would hide this write.
-        else if (versions.TotalValueBytes >= DirectWriteThresholdBytes && !_memtables.TryGet(rowKey, out _))
+        // Bypass the commit log only if neither it nor the change buffer has an older row that would hide this write.
+        else if (versions.TotalValueBytes >= DirectWriteThresholdBytes
+            && !_memtables.TryGet(rowKey, out _) && !_changes.Contains(rowKey.Bytes))
         {
-            _writer.Replace(rowKey.Bytes, RowCodec.Encode(versions).Span, after);
+            _tableWriter.Apply(RawRow.Create(rowKey.Bytes, RowCodec.Encode(versions).Span, after));
         }
         else
         {
@@ -116,8 +128,7 @@ internal sealed class SqliteRowStore : IDisposable
         var keys = _memtables.GetKeysAfter(start);
         try
         {
-            _reader.BeginScan(start.Bytes);
-            var (hasRow, hasKey) = (_reader.StepScan(), keys.TryGetNext(out var key));
+            var (hasRow, hasKey) = (_reader.BeginScan(start.Bytes), keys.TryGetNext(out var key));
             while (page.Count < limit && (bytes > 0 || page.Count == 0) && (hasRow || hasKey))
             {
                 var order = !hasKey ? -1 : !hasRow ? 1 : _reader.CurrentKey.SequenceCompareTo(key.Bytes);
@@ -150,6 +161,7 @@ internal sealed class SqliteRowStore : IDisposable
     {
         _log.ResetTransactionState();
         _memtables.Commit();
+        _changes.Commit();
         _flusher.Commit();
     }
 
@@ -161,10 +173,14 @@ internal sealed class SqliteRowStore : IDisposable
         _flusher.Rollback();
     }
 
+    /// <summary>Restores the state that is derived from the database. Call after SQLite has rolled back.</summary>
+    public void ReloadAfterRollback() => _changes.ReloadAfterRollback();
+
     public void Dispose()
     {
-        _reader.Dispose();
-        _writer.Dispose();
+        _tableReader.Dispose();
+        _tableWriter.Dispose();
+        _changes.Dispose();
         _log.Dispose();
         _rollback.Dispose();
         ReadLock.Dispose();
@@ -219,7 +235,7 @@ internal sealed class SqliteRowStore : IDisposable
                 memtable.Put(key, new CommitLogRow(known.Id, default, default));
             }
 
-            _writer.Remove(key.Bytes);
+            _writer.Overwrite(RawRow.Create(key.Bytes, [], default));
         }
         catch (SqliteException) when (IsInTransaction)
         {

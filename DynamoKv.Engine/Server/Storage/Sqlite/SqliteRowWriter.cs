@@ -37,24 +37,15 @@ internal sealed class SqliteRowWriter(SqliteConnection connection, SqliteCheckpo
     private readonly SqliteStatement _removeLarge = new(connection, "DELETE FROM long_rows WHERE id = ?1");
     private readonly SqliteStatement _remove = new(connection, "DELETE FROM rows WHERE key = ?1");
 
-    /// <summary>Inserts or replaces a key's row, or removes the row if there are no versions.</summary>
-    public void Replace(ReadOnlySpan<byte> key, ReadOnlySpan<byte> versions, RowWeight weight)
-    {
-        if (versions.IsEmpty)
-        {
-            Remove(key);
-        }
-        else
-        {
-            Put(RawRow.Create(key, versions, weight));
-        }
-    }
-
-    /// <summary>Writes a row verbatim, even if it is corrupted.</summary>
-    public void Put(in RawRow row)
+    /// <summary>Writes a row verbatim, even if it is corrupted. A removal marker deletes the key's row.</summary>
+    public void Apply(in RawRow row)
     {
         checkpoints.RecordTableChange();
-        if (row.Versions.Length >= LargeRowBytes)
+        if (row.IsRemoval)
+        {
+            Remove(row.Key);
+        }
+        else if (row.Versions.Length >= LargeRowBytes)
         {
             PutLargeRow(row);
         }
@@ -65,17 +56,6 @@ internal sealed class SqliteRowWriter(SqliteConnection connection, SqliteCheckpo
         }
     }
 
-    public void Remove(ReadOnlySpan<byte> key)
-    {
-        checkpoints.RecordTableChange();
-        if (_findLargeId.Bind(1, key).ExecuteScalar() is { } id)
-        {
-            _removeLarge.Bind(1, id).Execute();
-        }
-
-        _remove.Bind(1, key).Execute();
-    }
-
     public void Dispose()
     {
         SqliteStatement[] statements = [_upsertInline, _upsertLarge, _linkLargeRow, _findLargeId, _maxLargeId, _removeLarge, _remove];
@@ -83,6 +63,16 @@ internal sealed class SqliteRowWriter(SqliteConnection connection, SqliteCheckpo
         {
             statement.Dispose();
         }
+    }
+
+    private void Remove(ReadOnlySpan<byte> key)
+    {
+        if (_findLargeId.Bind(1, key).ExecuteScalar() is { } id)
+        {
+            _removeLarge.Bind(1, id).Execute();
+        }
+
+        _remove.Bind(1, key).Execute();
     }
 
     // Leaves the database unchanged if the row does not fit.

@@ -92,9 +92,17 @@ internal static class SqliteSchema
         ALTER TABLE rows ADD COLUMN long_row INTEGER;
         """;
 
+    // Each block of the change buffer is a RowPack (docs/adr/0064). Existing rows stay where they are.
+    private const string AddChangeBuffer = """
+        CREATE TABLE changes (
+            id INTEGER PRIMARY KEY,
+            rows BLOB NOT NULL
+        ) STRICT;
+        """;
+
     /// <summary>The migration at index i upgrades the schema from version i to version i + 1.</summary>
     public static IReadOnlyList<string> Migrations { get; } =
-        [CreateTables, AddHintsAndMetadata, AddCommitLog, EnablePackedLogRecords, AddLargeRowTable];
+        [CreateTables, AddHintsAndMetadata, AddCommitLog, EnablePackedLogRecords, AddLargeRowTable, AddChangeBuffer];
 
     public static int CurrentVersion => Migrations.Count;
 
