@@ -23,7 +23,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     /// <summary>The command-line arguments other than the ID and the port.</summary>
     public IReadOnlyList<string> Arguments { get; private set; } = arguments;
 
-    /// <summary>The path of the DynamoKv.Web.dll to run at the next start.</summary>
+    /// <summary>The DynamoKv.Web.dll to run at the next start, or an executable with the same arguments.</summary>
     public string AssemblyPath { get; set; } = DefaultAssemblyPath;
 
     /// <summary>The path of the DynamoKv.Web.dll that was built with this program.</summary>
@@ -34,6 +34,12 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
 
     /// <summary>The CPU to pin the process to at the next start (Linux only), or null for no pinning.</summary>
     public int? PinnedCpu { get; set; }
+
+    /// <summary>How long the node may take to become ready.</summary>
+    public TimeSpan StartTimeout { get; set; } = ProcessTimeout;
+
+    /// <summary>How long a graceful shutdown may take.</summary>
+    public TimeSpan StopTimeout { get; set; } = TimeSpan.FromSeconds(15);
 
     /// <summary>True while the process is running and not paused.</summary>
     public bool IsUp { get; private set; }
@@ -70,7 +76,9 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     {
         // Pin the process at launch, because the runtime reads the CPU count only once.
         string[] pinning = PinnedCpu is { } cpu ? ["taskset", "--cpu-list", $"{cpu}"] : [];
-        string[] command = [.. pinning, "dotnet", AssemblyPath, "node", $"--id={id}", $"--port={ClientAddress.Port}", .. Arguments];
+        string[] host = AssemblyPath.EndsWith(".dll", StringComparison.OrdinalIgnoreCase) ? ["dotnet"] : [];
+        string[] command =
+            [.. pinning, .. host, AssemblyPath, "node", $"--id={id}", $"--port={ClientAddress.Port}", .. Arguments];
         var start = new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true };
         foreach (var (name, value) in EnvironmentVariables)
         {
@@ -100,7 +108,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     {
         IsUp = false;
         await SendSignalAsync("TERM");
-        await _process!.WaitForExitAsync().WaitAsync(TimeSpan.FromSeconds(15));
+        await _process!.WaitForExitAsync().WaitAsync(StopTimeout);
         return _process.ExitCode;
     }
 
@@ -145,7 +153,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
         var watch = Stopwatch.StartNew();
         while (await pollTimer.WaitForNextTickAsync())
         {
-            if (process.HasExited || watch.Elapsed > ProcessTimeout)
+            if (process.HasExited || watch.Elapsed > StartTimeout)
             {
                 throw new InvalidOperationException($"{id} did not become ready ({(process.HasExited ? $"exit code {process.ExitCode}" : "no response")}):\n{_recentOutput}");
             }

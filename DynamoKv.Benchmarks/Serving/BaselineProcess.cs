@@ -3,12 +3,14 @@ using System.Net.Sockets;
 
 namespace DynamoKv.Benchmarks.Serving;
 
-/// <summary>A child process that runs a baseline system for comparison: plain Kestrel, Redis or etcd.</summary>
+/// <summary>A child process that runs a baseline system for comparison: plain Kestrel, Valkey or etcd.</summary>
 internal sealed class BaselineProcess : IDisposable
 {
     private readonly Process _process;
 
     private BaselineProcess(Process process) => _process = process;
+
+    public int ProcessId => _process.Id;
 
     /// <summary>Returns true if the program is on the PATH.</summary>
     public static bool IsInstalled(string program) =>
@@ -16,25 +18,6 @@ internal sealed class BaselineProcess : IDisposable
 
     public static Task<BaselineProcess> StartKestrelAsync(int port) =>
         StartAsync(port, SelfLauncher.CreateStartInfo("bare-server", port.ToString(CultureInfo.InvariantCulture)));
-
-    /// <summary>Starts Redis, configured to call fsync before every response.</summary>
-    public static Task<BaselineProcess> StartRedisAsync(int port, string folder) => StartAsync(
-        port, "redis-server", "--bind", "127.0.0.1", "--port", port.ToString(CultureInfo.InvariantCulture),
-        "--appendonly", "yes", "--appendfsync", "always", "--save", "", "--dir", folder);
-
-    /// <summary>Starts one member of an etcd cluster.</summary>
-    /// <param name="clientPorts">The client port of each member.</param>
-    /// <param name="peerPorts">The peer port of each member.</param>
-    public static Task<BaselineProcess> StartEtcdAsync(int index, int[] clientPorts, int[] peerPorts, string folder)
-    {
-        var client = string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{clientPorts[index]}");
-        var peer = string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{peerPorts[index]}");
-        var all = string.Join(',', peerPorts.Select((port, member) => string.Create(CultureInfo.InvariantCulture, $"m{member}=http://127.0.0.1:{port}")));
-        return StartAsync(
-            clientPorts[index], "etcd", "--name", $"m{index}", "--data-dir", Path.Combine(folder, $"m{index}"), "--listen-client-urls", client,
-            "--advertise-client-urls", client, "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", all,
-            "--log-level", "error");
-    }
 
     public void Dispose()
     {
@@ -47,10 +30,8 @@ internal sealed class BaselineProcess : IDisposable
         _process.Dispose();
     }
 
-    private static Task<BaselineProcess> StartAsync(int port, string program, params string[] arguments) =>
-        StartAsync(port, new ProcessStartInfo(program, arguments));
-
-    private static async Task<BaselineProcess> StartAsync(int port, ProcessStartInfo start)
+    /// <summary>Starts a process and waits until it listens on the port.</summary>
+    public static async Task<BaselineProcess> StartAsync(int port, ProcessStartInfo start)
     {
         (start.RedirectStandardOutput, start.RedirectStandardError) = (true, true);
         var process = Process.Start(start)!;
@@ -61,6 +42,7 @@ internal sealed class BaselineProcess : IDisposable
         {
             if (process.HasExited || attempt > 600)
             {
+                new BaselineProcess(process).Dispose();
                 throw new InvalidOperationException($"{start.FileName} {string.Join(' ', start.ArgumentList)} did not start.");
             }
 

@@ -16,29 +16,19 @@ internal sealed record RatioGoal(double Target, double Minimum);
 /// Measures two systems in alternating rounds, so that background load affects both equally, and prints the results as
 /// a Markdown table.
 /// </summary>
-internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan roundDuration)
+internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan roundDuration, TimeSpan warmUp)
 {
-    /// <summary>
-    /// How long each system runs before its first measurement. A system is slower until tiered compilation finishes,
-    /// and after 30 seconds the JIT can still use 10% of the CPU time.
-    /// </summary>
-    public static readonly TimeSpan WarmUpDuration = TimeSpan.FromSeconds(45);
-
     private readonly List<string> _rowsBelowMinimum = [];
     private readonly HashSet<BenchmarkSubject> _warmedUpSubjects = [];
     private readonly Func<double>? _getCpuStealFraction = OperatingSystem.IsLinux() ? ProcessCpuUsage.StartMeasuringSteal() : null;
+    private bool _hasRows;
 
-    /// <summary>Writes the machine description, the load average and the table header.</summary>
-    public void WriteHeader()
+    /// <summary>Writes the machine description, the rounds and the load average.</summary>
+    public void WriteIntroduction()
     {
         writer.WriteLine(BenchmarkReport.DescribeMachine());
-        writer.WriteLine(
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"Medians of {rounds} alternating rounds of {roundDuration.TotalSeconds:0.#} s per system. Initial load average: {ReadLoadAverage()}"));
-        writer.WriteLine();
-        writer.WriteLine("| Benchmark | Measured | Baseline | Ratio (lowest to highest) | Target | Minimum | Result |");
-        writer.WriteLine("|---|---|---|---|---|---|---|");
+        writer.WriteLine($"{rounds} alternating rounds of {roundDuration.TotalSeconds:0.#} s per system. "
+            + $"Initial load average: {ReadLoadAverage()}");
     }
 
     /// <summary>Lists the results that are below their minimum. Returns true if there are none.</summary>
@@ -68,7 +58,7 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
         }
 
         var verdict = goal is null ? "" : ratio >= goal.Target ? "target met" : ratio >= goal.Minimum ? "above minimum" : "BELOW MINIMUM";
-        writer.WriteLine(string.Create(
+        WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"| {row} | {FormatRounds(subject, subjectRounds)} | {FormatRounds(baseline, baselineRounds)} | {ratio:0.00} ({ratios[0]:0.00} "
             + $"to {ratios[^1]:0.00}) | {goal?.Target:0.##} | {goal?.Minimum:0.##} | {verdict} |"));
@@ -82,11 +72,12 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
             _rowsBelowMinimum.Add(row);
         }
 
-        writer.WriteLine($"| {row} | {result} | | | {target} | | {(meetsTarget ? "target met" : meetsMinimum ? "target missed" : "BELOW MINIMUM")} |");
+        var verdict = meetsTarget ? "target met" : meetsMinimum ? "target missed" : "BELOW MINIMUM";
+        WriteLine($"| {row} | {result} | | | {target} | | {verdict} |");
     }
 
     /// <summary>Writes a row for a result that has no target.</summary>
-    public void WriteRow(string row, string result) => writer.WriteLine($"| {row} | {result} | | | | | |");
+    public void WriteRow(string row, string result) => WriteLine($"| {row} | {result} | | | | | |");
 
     /// <summary>Measures one system and writes a row without a target.</summary>
     public async Task MeasureRowAsync(string row, BenchmarkSubject subject) => WriteRow(row, FormatRounds(subject, await RunRoundsAsync(subject)));
@@ -107,7 +98,21 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
         var (subjectRounds, baselineRounds) = await RunAlternatingRoundsAsync(subject, control);
         var (tail, text) = SummarizeTailLatency(subjectRounds);
         var verdict = tail < maxMilliseconds ? "target met" : "target missed";
-        writer.WriteLine($"| {row} | {text} | {control.Name}: {SummarizeTailLatency(baselineRounds).Text} | | < {maxMilliseconds} ms | | {verdict} |");
+        WriteLine($"| {row} | {text} | {control.Name}: {SummarizeTailLatency(baselineRounds).Text} | | "
+            + $"< {maxMilliseconds} ms | | {verdict} |");
+    }
+
+    private void WriteLine(string row)
+    {
+        if (!_hasRows)
+        {
+            _hasRows = true;
+            writer.WriteLine();
+            writer.WriteLine("| Benchmark | Measured | Baseline | Median ratio (range) | Target | Minimum | Result |");
+            writer.WriteLine("|---|---|---|---|---|---|---|");
+        }
+
+        writer.WriteLine(row);
     }
 
     private static (double Milliseconds, string Text) SummarizeTailLatency(List<LoadRoundResult> rounds)
@@ -147,7 +152,8 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
         return results;
     }
 
-    private Task<LoadRoundResult> WarmUpAsync(BenchmarkSubject subject) => subject.RunRoundAsync(_warmedUpSubjects.Add(subject) ? WarmUpDuration : roundDuration);
+    private Task<LoadRoundResult> WarmUpAsync(BenchmarkSubject subject) =>
+        subject.RunRoundAsync(_warmedUpSubjects.Add(subject) ? warmUp : roundDuration);
 
     private static string FormatRounds(BenchmarkSubject subject, List<LoadRoundResult> rounds)
     {

@@ -52,7 +52,7 @@ internal static class CpuScalingBenchmark
 
     private static BenchmarkSubject CreatePutSubject(RealCluster cluster) =>
         CreateSubjectForAllNodes(
-            cluster, (port, duration) => new HttpLoadGenerator(port, LoadRequests.BuildPut).RunAsync(duration));
+            cluster, (port, duration) => new LoadGenerator(port, LoadRequests.BuildPut).RunAsync(duration));
 
     private static BenchmarkSubject CreateBatchSubject(RealCluster cluster) => CreateSubjectForAllNodes(cluster, PipelinedLoadGenerator.RunBatchAsync);
 

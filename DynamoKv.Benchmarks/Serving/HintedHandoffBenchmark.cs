@@ -7,8 +7,7 @@ namespace DynamoKv.Benchmarks.Serving;
 /// <summary>Measures hinted handoff: the cost of storing hints and the speed of delivering them.</summary>
 internal static class HintedHandoffBenchmark
 {
-    private const int KeyCount = 1_000_000; // Large enough that nearly every put creates a new hint.
-
+    private static readonly KeySequence Keys = new(1_000_000); // So many that nearly every put creates a new hint.
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan HandoffTimeout = TimeSpan.FromMinutes(5);
 
@@ -21,8 +20,8 @@ internal static class HintedHandoffBenchmark
         {
             await table.MeasureRowAsync(
                 "durable: put with one of 4 nodes killed vs. all 4 healthy",
-                CreateSubject("killed", GetFirstNodePort(four), LoadRequests.CreatePutFactory(KeyCount)),
-                CreateSubject("healthy", GetFirstNodePort(healthy), LoadRequests.CreatePutFactory(KeyCount)),
+                CreateSubject("killed", GetFirstNodePort(four), LoadRequests.CreatePutFactory(Keys)),
+                CreateSubject("healthy", GetFirstNodePort(healthy), LoadRequests.CreatePutFactory(Keys)),
                 new RatioGoal(0.8, 0.5));
         }
 

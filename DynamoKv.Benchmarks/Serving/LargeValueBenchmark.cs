@@ -12,9 +12,14 @@ internal static class LargeValueBenchmark
         foreach (var (bytes, keys) in DataSets)
         {
             using var three = await StartClusterAsync(3, folder, $"values-{bytes}", []);
+            var sequence = new KeySequence(keys);
             var label = $"{bytes:N0} B, {keys:N0} keys";
-            await table.MeasureRowAsync($"durable: put of {label}", CreateSubject("three", GetFirstNodePort(three), LoadRequests.CreatePutFactory(keys, bytes)));
-            await table.MeasureRowAsync($"durable: get of {label}", CreateSubject("three", GetFirstNodePort(three), LoadRequests.CreateGetFactory(keys)));
+            await table.MeasureRowAsync(
+                $"durable: put of {label}",
+                CreateSubject("three", GetFirstNodePort(three), LoadRequests.CreatePutFactory(sequence, bytes)));
+            await table.MeasureRowAsync(
+                $"durable: get of {label}",
+                CreateSubject("three", GetFirstNodePort(three), LoadRequests.CreateGetFactory(sequence)));
         }
     }
 }

@@ -14,7 +14,7 @@ internal static class LatencyBreakdownBenchmark
     private static readonly double[] LoadFractions = [0.05, 0.5, 1];
     private static readonly TimeSpan RoundDuration = TimeSpan.FromSeconds(5);
 
-    public static async Task RunAsync(string folder)
+    public static async Task RunAsync(TimeSpan warmUp, string folder)
     {
         Console.WriteLine();
         Console.WriteLine(
@@ -25,19 +25,19 @@ internal static class LatencyBreakdownBenchmark
         Console.WriteLine("|---|---|---|---|---|---|---|---|---|---|---|");
         using (var memory = await StartClusterAsync(3, folder, "tail-memory", InMemorySettings))
         {
-            await MeasureAllLoadsAsync("in memory", memory);
+            await MeasureAllLoadsAsync("in memory", memory, warmUp);
         }
 
         using var durable = await StartClusterAsync(3, folder, "tail-durable", []);
-        await MeasureAllLoadsAsync("durable", durable);
+        await MeasureAllLoadsAsync("durable", durable, warmUp);
         Console.WriteLine();
     }
 
-    private static async Task MeasureAllLoadsAsync(string kind, RealCluster cluster)
+    private static async Task MeasureAllLoadsAsync(string kind, RealCluster cluster, TimeSpan warmUp)
     {
         var baselinePort = FreePorts.FindConsecutive(1)[0];
         using var server = await BaselineProcess.StartKestrelAsync(baselinePort);
-        var full = await CreatePutSubject("three", cluster).RunRoundAsync(ComparisonTable.WarmUpDuration);
+        var full = await CreatePutSubject("three", cluster).RunRoundAsync(warmUp);
         await CreateSubject("bare", baselinePort, LoadRequests.BuildPut).RunRoundAsync(RoundDuration);
         foreach (var share in LoadFractions)
         {
@@ -59,13 +59,14 @@ internal static class LatencyBreakdownBenchmark
         var (getNodeUsage, getOwnUsage, machine) =
                 (ProcessCpuUsage.StartMeasuring([.. cluster.Nodes.Select(node => node.ProcessId)]),
             ProcessCpuUsage.StartMeasuring(Environment.ProcessId), ProcessCpuUsage.GetMachineBusySeconds());
-        var result = await new HttpLoadGenerator(GetFirstNodePort(cluster), LoadRequests.BuildPut).RunAsync(RoundDuration, perSecond);
+        var result = await new LoadGenerator(GetFirstNodePort(cluster), LoadRequests.BuildPut)
+            .RunAsync(RoundDuration, perSecond);
         var share = (ProcessCpuUsage.GetMachineBusySeconds() - machine) / result.DurationSeconds / Environment.ProcessorCount;
         var (tool, ran) = (getOwnUsage(), getNodeUsage());
         (first, all) = ((await ScrapedMetrics.ScrapeAsync(nodes[..1])).Since(first), (await ScrapedMetrics.ScrapeAsync(nodes)).Since(all));
         WriteRow(
             name, result,
-            await new HttpLoadGenerator(baselinePort, LoadRequests.BuildPut).RunAsync(
+            await new LoadGenerator(baselinePort, LoadRequests.BuildPut).RunAsync(
                 RoundDuration, perSecond ?? result.Throughput),
             first, all, ran, tool, share);
     }

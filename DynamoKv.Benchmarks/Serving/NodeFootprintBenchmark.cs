@@ -1,58 +1,62 @@
 using System.Diagnostics;
-using static DynamoKv.Benchmarks.Serving.ServeBenchmarkHelpers;
+using DynamoKv.Benchmarks.Processes;
 
 namespace DynamoKv.Benchmarks.Serving;
 
-/// <summary>Measures the memory usage and startup time of a durable node with a million 100-byte keys.</summary>
+/// <summary>Measures the throughput, memory, disk use and startup time of one durable node with many keys.</summary>
 internal static class NodeFootprintBenchmark
 {
-    private const int KeyCount = 1_000_000;
-    private const int RestartCount = 5;
-    private const double MaxMegabytes = 250;
+    private const int TargetKeyCount = 1_000_000; // The targets apply only to this number of keys.
+    private const double MaxMebibytes = 250;
     private const double MaxStartupSeconds = 3;
 
     // Long enough for an idle node to release unused memory.
     private static readonly TimeSpan IdleDuration = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan LoadAfterRestart = TimeSpan.FromSeconds(10);
 
-    public static async Task RunAsync(ComparisonTable table, string folder)
+    public static async Task RunAsync(ComparisonTable table, ServeOptions options, string folder)
     {
-        using var one = await StartClusterAsync(1, folder, "size", SingleReplicaSettings);
-        var node = one.Nodes[0];
-        var filling = Stopwatch.StartNew();
-        await PipelinedLoadGenerator.PreloadAsync(GetFirstNodePort(one), KeyCount, KeyCount);
-        var rate = string.Create(CultureInfo.InvariantCulture, $"{KeyCount / filling.Elapsed.TotalSeconds:N0} keys/s");
-        table.WriteRow($"durable: one stream of {KeyCount:N0} new keys into one node", rate);
-        WriteMemoryRow($"node memory after writing {KeyCount:N0} keys of 100 B", ReadResidentMegabytes(node.ProcessId));
+        using var store =
+            new DynamoKvStore("one", RealNode.DefaultAssemblyPath, 1, ServeBenchmarkHelpers.SingleReplicaSettings);
+        await store.StartAsync(Path.Combine(folder, "size"));
+        var (keys, watch) = (new KeySequence(options.Keys, IsRandom: true), Stopwatch.StartNew());
+        await store.LoadAsync(keys.Count);
+        table.WriteRow(
+            $"one durable node: load {keys.Count:N0} keys of 100 B",
+            $"{keys.Count / watch.Elapsed.TotalSeconds:N0} keys/s, disk {store.DescribeDiskUse()}");
+        WriteMemoryRow("memory after the load");
         await Task.Delay(IdleDuration);
-        WriteMemoryRow($"node memory {IdleDuration.TotalSeconds:0} s after the last write", ReadResidentMegabytes(node.ProcessId));
-        var seconds = new List<double>();
-        for (var start = 0; start < RestartCount; start++)
+        WriteMemoryRow($"memory {IdleDuration.TotalSeconds:0} s after the last write");
+        foreach (var workload in options.Workloads)
         {
-            await node.TerminateAsync();
-            var watch = Stopwatch.StartNew();
-            await node.StartAsync();
-            seconds.Add(watch.Elapsed.TotalSeconds);
+            var run = new WorkloadRun(store, store.CreateGenerator(workload, keys));
+            await WorkloadRun.MeasureAsync([run], options);
+            table.WriteRow($"{workload}", run.Total.Describe());
         }
 
-        var median = seconds.Order().ElementAt(RestartCount / 2);
-        table.WriteRow(
-            $"startup time with {KeyCount:N0} keys, median of {RestartCount} starts",
-            string.Create(CultureInfo.InvariantCulture, $"{median:0.0} s"), $"< {MaxStartupSeconds} s",
-            median < MaxStartupSeconds);
+        WriteMemoryRow("memory after the workloads");
+        table.WriteRow("disk use after the workloads", store.DescribeDiskUse());
+        var seconds = await store.MeasureStartupSecondsAsync();
+        WriteRow(
+            $"startup time, median of {DynamoKvStore.RestartCount} starts", $"{seconds:0.00} s",
+            $"< {MaxStartupSeconds} s", seconds < MaxStartupSeconds);
         // Applies load so that the measurement includes the Merkle trees.
-        await CreatePutSubject("one", one).RunRoundAsync(TimeSpan.FromSeconds(10));
-        WriteMemoryRow($"node memory under load after a restart with {KeyCount:N0} keys of 100 B", ReadResidentMegabytes(node.ProcessId));
+        await store.CreateGenerator(Workload.Puts, keys).RunAsync(LoadAfterRestart);
+        WriteMemoryRow("memory under load after a restart");
 
-        void WriteMemoryRow(string row, double? megabytes) => table.WriteRow(
-            row, megabytes is { } known ? string.Create(CultureInfo.InvariantCulture, $"{known:0} MiB resident") : "not available on this system",
-            $"< {MaxMegabytes} MiB", megabytes < MaxMegabytes);
-    }
+        void WriteMemoryRow(string row) =>
+            WriteRow(row, store.DescribeMemory(), $"< {MaxMebibytes} MiB", store.GetResidentMebibytes() < MaxMebibytes);
 
-    // Returns null if the operating system does not report the resident set size.
-    private static double? ReadResidentMegabytes(int process)
-    {
-        var status = $"/proc/{process.ToString(CultureInfo.InvariantCulture)}/status";
-        var line = File.Exists(status) ? File.ReadLines(status).FirstOrDefault(one => one.StartsWith("VmRSS:", StringComparison.Ordinal)) : null;
-        return line is null ? null : double.Parse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1], CultureInfo.InvariantCulture) / 1024;
+        void WriteRow(string row, string result, string target, bool meetsTarget)
+        {
+            if (keys.Count == TargetKeyCount)
+            {
+                table.WriteRow(row, result, target, meetsTarget);
+            }
+            else
+            {
+                table.WriteRow(row, result);
+            }
+        }
     }
 }

@@ -54,7 +54,9 @@ internal readonly record struct ProcessCpuUsage(double CpuSeconds, double WaitSe
     {
         var text = File.ReadAllText(GetProcPath(process, "stat"));
         var fields = text[(text.LastIndexOf(')') + 2)..].Split(' '); // The process name may contain any character.
-        return (ParseNumber(fields[11]) + ParseNumber(fields[12])) / TicksPerSecond;
+
+        // Includes child processes that have exited, because Valkey forks to rewrite its log.
+        return fields[11..15].Sum(ParseNumber) / TicksPerSecond;
     });
 
     private static Dictionary<string, (long Waited, long TimeSliceCount)> ReadThreadStatistics(int[] processes)

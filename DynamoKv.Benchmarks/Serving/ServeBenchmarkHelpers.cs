@@ -19,25 +19,15 @@ internal static class ServeBenchmarkHelpers
 
     public static BenchmarkSubject CreateSubject(string name, int port, LoadRequestFactory requests)
     {
-        var load = new HttpLoadGenerator(port, requests);
+        var load = new LoadGenerator(port, requests);
         return new BenchmarkSubject(name, duration => load.RunAsync(duration));
     }
 
-    public static Task PreloadAsync(RealCluster cluster) => new HttpLoadGenerator(GetFirstNodePort(cluster), LoadRequests.BuildPut).PreloadAsync();
+    public static Task PreloadAsync(RealCluster cluster) =>
+        new LoadGenerator(GetFirstNodePort(cluster), LoadRequests.BuildPut).PreloadAsync(LoadRequests.HotKeys.Count);
 
     public static int GetFirstNodePort(RealCluster cluster) => cluster.Nodes[0].ClientAddress.Port;
 
     public static Task<RealCluster> StartClusterAsync(int count, string folder, string name, string[] settings) =>
         RealCluster.StartAsync(count, Path.Combine(folder, name), settings);
-
-    public static bool CheckInstalled(string program)
-    {
-        var isInstalled = BaselineProcess.IsInstalled(program);
-        if (!isInstalled)
-        {
-            Console.WriteLine($"| {program} is not installed. Run DynamoKv.Benchmarks/install-peers.sh to install it. | | | | | | not measured |");
-        }
-
-        return isInstalled;
-    }
 }

@@ -3,7 +3,7 @@ using static DynamoKv.Benchmarks.Serving.ServeBenchmarkHelpers;
 
 namespace DynamoKv.Benchmarks.Serving;
 
-/// <summary>Implements "serve [parts] [--quick]", which benchmarks real nodes against baselines.</summary>
+/// <summary>Implements "serve [parts] [options]", which benchmarks real nodes against baselines.</summary>
 internal static class ServeCommand
 {
     /// <summary>
@@ -15,39 +15,60 @@ internal static class ServeCommand
     /// <summary>The throughput goals for durable batches, as ratios to plain Kestrel.</summary>
     private static readonly RatioGoal DurableBatchGoal = new(150_000 / 35_000.0, 50_000 / 35_000.0);
 
-    private static readonly string[] PartNames = ["memory", "durable", "batch", "peers", "trouble", "hints", "values", "growth", "size", "pinned", "tail"];
-
-    /// <summary>Returns 0 on success, 1 if a result is below its minimum, or 2 for invalid arguments.</summary>
+    /// <summary>
+    /// Returns 0 on success, 1 if a server fails or a result is below its minimum, or 2 for invalid arguments.
+    /// </summary>
     public static async Task<int> RunAsync(string[] arguments)
     {
-        var isQuick = arguments.Contains("--quick", StringComparer.Ordinal);
-        var chosen = arguments.Skip(1).Where(argument => argument != "--quick").ToList();
-        if (chosen.Except(PartNames, StringComparer.Ordinal).Any())
+        ServeOptions options;
+        try
         {
-            await Console.Error.WriteLineAsync($"Usage: serve [<part>...] [--quick]. Available parts: {string.Join(", ", PartNames)}. Use --quick for shorter rounds.");
+            options = ServeOptions.Parse(arguments[1..]);
+        }
+        catch (FormatException error)
+        {
+            await Console.Error.WriteLineAsync($"{error.Message}\n\n{ServeOptions.Usage}");
             return 2;
         }
 
-        var table = new ComparisonTable(Console.Out, isQuick ? 3 : 5, TimeSpan.FromSeconds(isQuick ? 2 : 5));
-        table.WriteHeader();
+        if (options.Baselines?.Select(Baselines.FindProblem).OfType<string>().ToList() is [_, ..] problems)
+        {
+            await Console.Error.WriteLineAsync(string.Join('\n', problems));
+            return 2;
+        }
+
+        try
+        {
+            return await RunPartsAsync(options) ? 0 : 1;
+        }
+        catch (InvalidOperationException error)
+        {
+            await Console.Error.WriteLineAsync(error.Message);
+            return 1;
+        }
+    }
+
+    private static async Task<bool> RunPartsAsync(ServeOptions options)
+    {
+        var table = new ComparisonTable(Console.Out, options.Rounds, options.RoundDuration, options.WarmUp);
+        table.WriteIntroduction();
         var folder = Directory.CreateTempSubdirectory("dynamokv-serve-");
         try
         {
-            foreach (var part in chosen.Count == 0 ? PartNames : [.. chosen])
+            foreach (var part in options.Parts)
             {
                 await (part switch
                 {
+                    "large" => new LargeStoreBenchmark(Console.Out, options).RunAsync(folder.FullName),
                     "memory" => MeasureInMemoryAsync(table, folder.FullName),
                     "durable" => MeasureDurableAsync(table, folder.FullName),
                     "batch" => MeasureBatchAsync(table, folder.FullName),
-                    "peers" => CompareWithEtcdAsync(table, folder.FullName),
                     "trouble" => ReplicaFailureBenchmark.RunAsync(table, folder.FullName),
                     "hints" => HintedHandoffBenchmark.RunAsync(table, folder.FullName),
                     "values" => LargeValueBenchmark.RunAsync(table, folder.FullName),
                     "pinned" => CpuScalingBenchmark.RunAsync(table, folder.FullName),
-                    "tail" => LatencyBreakdownBenchmark.RunAsync(folder.FullName),
-                    "growth" => DataGrowthBenchmark.RunAsync(table, folder.FullName),
-                    _ => NodeFootprintBenchmark.RunAsync(table, folder.FullName),
+                    "tail" => LatencyBreakdownBenchmark.RunAsync(options.WarmUp, folder.FullName),
+                    _ => NodeFootprintBenchmark.RunAsync(table, options, folder.FullName),
                 });
             }
         }
@@ -56,7 +77,7 @@ internal static class ServeCommand
             folder.Delete(recursive: true);
         }
 
-        return table.WriteSummary() ? 0 : 1;
+        return table.WriteSummary();
     }
 
     private static async Task MeasureInMemoryAsync(ComparisonTable table, string folder)
@@ -94,7 +115,10 @@ internal static class ServeCommand
 
         BenchmarkSubject CreateRateLimitedSubject(string name, int port)
         {
-            var load = new HttpLoadGenerator(port, LoadRequests.BuildPut) { RampUpDuration = TimeSpan.FromMilliseconds(200) };
+            var load = new LoadGenerator(port, LoadRequests.BuildPut)
+            {
+                RampUpDuration = TimeSpan.FromMilliseconds(200),
+            };
             return new BenchmarkSubject(name, length => load.RunAsync(length, full.Throughput / 2));
         }
     }
@@ -115,40 +139,5 @@ internal static class ServeCommand
         var synced = CreateBatchSubject(durable);
         await table.MeasureRowAsync("durable: batch stream on 3 nodes", synced, CreateRateEvaluator(150_000, 50_000), ">= 150,000 keys/s, minimum 50,000");
         await table.MeasureRowAsync("durable: batch stream (keys/s) vs. bare Kestrel (puts/s)", synced, barePuts, DurableBatchGoal);
-        if (CheckInstalled("redis-server"))
-        {
-            var port = FreePorts.FindConsecutive(1)[0];
-            using var redis = await BaselineProcess.StartRedisAsync(port, folder);
-            await table.MeasureRowAsync(
-                "durable: batch stream vs. Redis (fsync always, pipeline depth 16)", synced,
-                new BenchmarkSubject("redis", length => PipelinedLoadGenerator.RunRedisAsync(port, length)), new RatioGoal(0.5, 0));
-        }
-    }
-
-    private static async Task CompareWithEtcdAsync(ComparisonTable table, string folder)
-    {
-        if (!CheckInstalled("etcd"))
-        {
-            return;
-        }
-
-        var ports = FreePorts.FindConsecutive(6);
-        var (clients, peers) = (ports[..3], ports[3..]);
-        using var three = await StartClusterAsync(3, folder, "peers-three", []);
-        var members = await Task.WhenAll(Enumerable.Range(0, 3).Select(index => BaselineProcess.StartEtcdAsync(index, clients, peers, folder)));
-        try
-        {
-            await Task.WhenAll(PreloadAsync(three), new HttpLoadGenerator(clients[0], LoadRequests.BuildEtcdPut).PreloadAsync());
-            await table.MeasureRowAsync(
-                "durable: put on 3 nodes vs. etcd", CreatePutSubject("three", three),
-                CreateSubject("etcd", clients[0], LoadRequests.BuildEtcdPut), new RatioGoal(4, 2));
-            await table.MeasureRowAsync(
-                "durable: get with R=2 vs. etcd", CreateGetSubject("three", three),
-                CreateSubject("etcd", clients[0], LoadRequests.BuildEtcdGet), new RatioGoal(4, 2));
-        }
-        finally
-        {
-            Array.ForEach(members, member => member.Dispose());
-        }
     }
 }
