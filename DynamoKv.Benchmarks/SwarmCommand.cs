@@ -7,9 +7,10 @@ namespace DynamoKv.Benchmarks;
 
 /// <summary>
 /// Implements the "swarm" command, which runs randomized simulations for a range of seeds ("--from 1 --count 10000") or
-/// one seed ("--seed 123"). Other options print the log ("--log true") and select a <see cref="SwarmKind"/>.
+/// one seed ("--seed 123"). Other options print the log ("--log true") and select a <see cref="SwarmKind"/> and a
+/// <see cref="SwarmProfile"/>.
 /// </summary>
-internal sealed class SwarmCommand(SwarmKind kind, bool shouldPrintLog)
+internal sealed class SwarmCommand(SwarmKind kind, SwarmProfile profile, bool shouldPrintLog)
 {
     private readonly Lock _lock = new();
     private readonly Coverage _coverage = new();
@@ -22,7 +23,7 @@ internal sealed class SwarmCommand(SwarmKind kind, bool shouldPrintLog)
     /// <summary>Returns 0 if every seed passes, 1 if any seed fails, or 2 for invalid arguments.</summary>
     public static int Run(string[] arguments)
     {
-        var (first, count, shouldPrintLog) = (1UL, 200, false);
+        var (first, count, shouldPrintLog, profile) = (1UL, 200, false, SwarmProfile.Mixed);
         var kinds = new List<SwarmKind>();
         foreach (var pair in arguments.Skip(1).Chunk(2))
         {
@@ -32,13 +33,17 @@ internal sealed class SwarmCommand(SwarmKind kind, bool shouldPrintLog)
                 case ["--log", var value] when bool.TryParse(value, out shouldPrintLog): break;
                 case ["--from", var value] when ulong.TryParse(value, CultureInfo.InvariantCulture, out first): break;
                 case ["--count", var value] when int.TryParse(value, CultureInfo.InvariantCulture, out count): break;
+                case ["--profile", "mixed"]: profile = SwarmProfile.Mixed; break;
+                case ["--profile", "production"]: profile = SwarmProfile.Production; break;
+                case ["--profile", "plain"]: profile = SwarmProfile.Plain; break;
                 case [var name, var value] when ParseKind(name, value) is { } kind: kinds.Add(kind); break;
                 default:
                     return ReportUsageError(
                         "Usage: swarm --from <first seed> --count <n>, or swarm --seed <seed>.\n"
                         + "Optionally add one of: --mode vector_clock (use a different versioning mode), "
                         + "--grows true (add nodes), --loses true (lose nodes permanently), "
-                        + "--bulk true (use bulk puts), --paced true (use small page sizes).");
+                        + "--bulk true (queue requests behind slow disks), --paced true (use small page sizes).\n"
+                        + "--profile selects the protocol features: mixed (default), production or plain.");
             }
         }
 
@@ -47,7 +52,8 @@ internal sealed class SwarmCommand(SwarmKind kind, bool shouldPrintLog)
             : requestedKinds.Length > 1
                 ? ReportUsageError(
                     $"{requestedKinds[0].CommandLineOptions} and {requestedKinds[1].CommandLineOptions} cannot be used together. Specify one at a time.")
-            : new SwarmCommand(requestedKinds.FirstOrDefault(SwarmKind.Default), shouldPrintLog).Run(first, count);
+            : new SwarmCommand(requestedKinds.FirstOrDefault(SwarmKind.Default), profile, shouldPrintLog)
+                .Run(first, count);
     }
 
     private static SwarmKind? ParseKind(string name, string value) => name switch
@@ -90,14 +96,15 @@ internal sealed class SwarmCommand(SwarmKind kind, bool shouldPrintLog)
     {
         try
         {
-            RecordOutcome(kind.RunSeed(seed));
+            RecordOutcome(kind.RunSeed(seed, profile));
         }
         catch (Exception exception) when (exception is InvalidOperationException or ArgumentException or KeyNotFoundException or NullReferenceException or IndexOutOfRangeException)
         {
             lock (_lock)
             {
                 _failureCount++;
-                Console.WriteLine($"Seed {seed} failed: {exception}\nTo reproduce: {kind.FormatReproCommand(seed)}");
+                Console.WriteLine(
+                    $"Seed {seed} failed: {exception}\nTo reproduce: {kind.FormatReproCommand(seed, profile)}");
             }
         }
     }

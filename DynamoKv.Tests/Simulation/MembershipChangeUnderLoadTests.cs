@@ -39,7 +39,10 @@ public sealed class MembershipChangeUnderLoadTests
             ReadRepair = ReadRepairMode.Off,
         },
         Network = new NetworkOptions { Latency = Latency.Uniform(Ms(1), Ms(10)), IsFifo = true },
-        Disk = new DiskOptions { CommitLatency = Latency.Constant(Ms(2)), BatchesRequests = isBulk, SendsBeforeCommit = isBulk },
+        Disk = new DiskOptions { CommitLatency = Latency.Constant(Ms(2)) },
+        Profile = isBulk
+            ? new(ProtocolFeatures.RequestBatching | ProtocolFeatures.BulkPuts | ProtocolFeatures.SendBeforeCommit)
+            : ProtocolProfile.Plain,
         Workload = new WorkloadOptions
         {
             Clients = 40,

@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Node;
 
 /// <summary>
 /// Decides whether the wall clock is reliable enough to remove data, by comparing it with the monotonic clock and with
-/// the clocks of peers (docs/adr/0016). A simulated node has one clock and gets no samples, so it always trusts it.
+/// the clocks of peers (docs/adr/0016). Without samples from peers or a jump, the clock is trusted.
 /// </summary>
 /// <param name="isPeerUp">Reports whether a peer is sending heartbeats.</param>
 internal sealed class ClockMonitor(Func<NodeId, bool> isPeerUp)
@@ -19,6 +19,14 @@ internal sealed class ClockMonitor(Func<NodeId, bool> isPeerUp)
     private TimeSpan _wallClockLead;
     private Instant _now, _wallTime;
     private Instant? _jumpedForwardAt;
+
+    /// <summary>Adds the sender's wall time to a message from which peers sample its clock.</summary>
+    public static Message AddWallTime(Message message, Instant wallTime) => message switch
+    {
+        Message.OfMembership gossip => gossip with { SenderWallTime = wallTime },
+        Message.OfReaping reaping => reaping with { SenderWallTime = wallTime },
+        _ => message,
+    };
 
     /// <summary>Records the time of the current step on both clocks.</summary>
     public void Advance(Instant now, Instant wallTime)

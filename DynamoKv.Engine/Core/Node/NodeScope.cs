@@ -46,7 +46,7 @@ internal sealed class NodeScope(NodeId self, NodeOptions options, RingCatalogue 
 
     public ClockMonitor Clocks => field ??= new ClockMonitor(IsSendingHeartbeats);
 
-    /// <summary>True on a real node, whose clock may have been wrong during this or any earlier start.</summary>
+    /// <summary>True if the node's clock may have been wrong during this or any earlier start.</summary>
     public bool UsesSystemClock { get; set; }
 
     public bool IsReapingSuspended => Options.Reaping is { } reaping && !Clocks.IsReliableFor(reaping.Grace);

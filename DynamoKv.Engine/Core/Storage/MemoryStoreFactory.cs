@@ -17,11 +17,14 @@ public sealed class MemoryStoreFactory : IStoreFactory
     internal bool ValidatesCallerAssumptions { get; init; }
 
     /// <inheritdoc />
-    public IReplicaStore Open(NodeId node)
+    public IReplicaStore Open(NodeId node) => Open(node, KeepsBytes);
+
+    /// <summary>Opens a store. The row format applies only if the node has no data yet.</summary>
+    internal IReplicaStore Open(NodeId node, bool keepsBytes)
     {
         if (!_disks.TryGetValue(node, out var disk))
         {
-            _disks.Add(node, disk = new MemoryDisk { StoresEncodedRows = KeepsBytes });
+            _disks.Add(node, disk = new MemoryDisk { StoresEncodedRows = keepsBytes });
         }
 
         ThrowIfOpen(node, disk);

@@ -45,9 +45,6 @@ internal sealed class HostedIncarnation : IDisposable
             MembershipBootstrapper.InitializeStore(store, options.Founders, nodeOptions.Quorum);
             var random = new DeterministicRandom(BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));
             var node = new DynamoNode(id, nodeOptions, new RingCatalogue(founders: null), store, random) { Counters = counters };
-            node.Scope.ScanThrottle = ScanThrottle.Production;
-            node.Scope.SendsDigests = true;
-            node.Scope.UsesSystemClock = true;
             return new HostedIncarnation(node, store, startedAt);
         }
         catch

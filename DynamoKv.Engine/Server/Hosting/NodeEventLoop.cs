@@ -61,7 +61,7 @@ internal sealed class NodeEventLoop
     /// <param name="onReady">Called once the node accepts inputs.</param>
     public void Run(HostedIncarnation incarnation, Action onReady)
     {
-        incarnation.Node.Scope.IsPeerDisconnecting = _context.Transport.IsAway;
+        ProtocolProfile.Production.ApplyTo(incarnation.Node.Scope, _context.Transport.IsAway);
         Volatile.Write(ref _startCount, _startCount + 1);
         _operationNumbers.Initialize(incarnation.Store, _clock.Now);
         var outbox = BeginBatch(incarnation);
@@ -160,7 +160,8 @@ internal sealed class NodeEventLoop
 
         Volatile.Write(ref _inputCount, _inputCount + count);
         _inputRate.RecordInputs(_clock.Elapsed, count);
-        if (incarnation.Store is { WaitsForDisk: true, IsCommitFree: false } && incarnation.Node.CommitFence == fence)
+        if (incarnation.Store is { WaitsForDisk: true, IsCommitFree: false } && incarnation.Node.CommitFence == fence
+            && ProtocolProfile.Production.Has(ProtocolFeatures.SendBeforeCommit))
         {
             _outputDispatcher.SendRequestsEarly(outbox);
         }

@@ -44,6 +44,10 @@ internal sealed class NodeInputDispatcher
             _batch[index] = default; // Abort treats the inputs left in the array as not started.
             Dispatch(incarnation, input, outbox);
             count += input.InputCount;
+            if (!ProtocolProfile.Production.Has(ProtocolFeatures.RequestBatching))
+            {
+                StepRequests(incarnation, outbox);
+            }
         }
 
         return (count, queueDelay);
@@ -58,9 +62,10 @@ internal sealed class NodeInputDispatcher
         }
 
         var input = _unstartedRequests is [var only] && _forwardedRequests.Count == 0
+            && ProtocolProfile.Production.Has(ProtocolFeatures.SingleRequestBypass)
             ? NodeInput.RequestReceived(only)
             : NodeInput.RequestsReceived(
-                new RequestBatch([.. _unstartedRequests], _context.Transport.KnowsBulk) { Forwarded = [.. _forwardedRequests] });
+                new RequestBatch([.. _unstartedRequests], CanSendBulkPuts) { Forwarded = [.. _forwardedRequests] });
         _forwardedRequests.Clear();
         var startedBefore = incarnation.Node.Scope.StartedRequestCount;
         try
@@ -105,6 +110,9 @@ internal sealed class NodeInputDispatcher
         _inspections.ForEach(inspection => inspection.Fail(new NodeStoppedException(message)));
         _inspections.Clear();
     }
+
+    private bool CanSendBulkPuts(NodeId peer) =>
+        ProtocolProfile.Production.Has(ProtocolFeatures.BulkPuts) && _context.Transport.KnowsBulk(peer);
 
     // A timer never fires ahead of an input that arrived before its due time, so a timely response counts no matter how
     // long it was queued.

@@ -21,9 +21,8 @@ internal sealed class TransitDelayEstimator(HostClock clock)
     public Message AddSendTimestamp(Message message) => message switch
     {
         Message.ForwardedRequest forwarded => forwarded with { SentAt = clock.Now },
-        Message.OfMembership gossip => gossip with { SentAt = clock.Now, SenderWallTime = clock.WallTime },
-        Message.OfReaping reaping => reaping with { SenderWallTime = clock.WallTime },
-        _ => message,
+        Message.OfMembership gossip => ClockMonitor.AddWallTime(gossip with { SentAt = clock.Now }, clock.WallTime),
+        _ => ClockMonitor.AddWallTime(message, clock.WallTime),
     };
 
     /// <summary>Returns a message's delay relative to its sender's baseline, or zero if it has no timestamp.</summary>

@@ -64,6 +64,7 @@ public sealed record ScenarioFile
         Members = Cluster.Members,
         Ring = Cluster.Ring,
         Node = Cluster.Node,
+        Profile = Cluster.Features.ApplyTo(Cluster.Profile),
         Network = Network.ToOptions(Cluster),
         Disk = Cluster.Disk,
         Service = Cluster.Service,
@@ -108,6 +109,10 @@ public sealed record ClusterPart
     public RingOptions Ring { get; init; } = new();
 
     public NodeOptions Node { get; init; } = NodeOptions.Everything;
+
+    internal ProtocolProfile Profile { get; init; } = ProtocolProfile.Plain;
+
+    internal FeatureOverrides Features { get; init; }
 
     public StorageKind Storage { get; init; }
 

@@ -21,6 +21,8 @@ public sealed record Scenario
 
     public NodeOptions Node { get; init; } = new();
 
+    internal ProtocolProfile Profile { get; init; } = ProtocolProfile.Plain;
+
     public NetworkOptions Network { get; init; } = new();
 
     public DiskOptions Disk { get; init; } = new();

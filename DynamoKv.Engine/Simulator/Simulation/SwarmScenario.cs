@@ -15,6 +15,6 @@ public static class SwarmScenario
     /// <summary>The time by which most runs converge. <see cref="SwarmJudge"/> waits longer if needed.</summary>
     public static Instant End { get; } = Instant.After(TimeSpan.FromSeconds(5));
 
-    /// <summary>Generates the scenario for a seed, using dotted version vectors.</summary>
+    /// <summary>Generates the scenario for a seed, using dotted version vectors and the plain protocol.</summary>
     public static Scenario Create(ulong seed) => SwarmPlan.Generate(seed, VersionMode.Dotted).Scenario;
 }

@@ -74,6 +74,8 @@ internal sealed class RandomScenarioGenerator
         MaybeAppendLine(() => $"  storage: {PickRandom("memory", "sqlite")}");
         MaybeAppendLine(() => $"  service: {{ time: {NextLatency()}{PickRandom("", ", queue: 40")} }}");
         MaybeAppendLine(() => $"  disk: {{ latency: {NextLatency()}, max_batch: {1 + NextInt(50)} }}");
+        MaybeAppendLine(() => $"  profile: {PickRandom("plain", "production")}");
+        MaybeAppendLine(() => $"  features: {{ bulk_puts: {NextBoolLiteral()}, row_digests: {NextBoolLiteral()} }}");
     }
 
     private void AppendNetwork()

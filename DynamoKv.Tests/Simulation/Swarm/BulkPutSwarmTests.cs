@@ -17,7 +17,7 @@ public sealed class BulkPutSwarmTests
         var (matches, escaped) = (0, 0);
         for (var seed = 1UL; seed <= SeedCount; seed++)
         {
-            var outcome = SwarmKind.BulkWrites.RunSeed(seed);
+            var outcome = SwarmKind.BulkWrites.RunSeed(seed, SwarmProfile.Mixed);
             var sent = outcome.Log.Select(entry => entry.What).OfType<WorldEvent.MessageSent>();
             responses.AddRange(sent.Select(one => one.Message).OfType<Message.BulkPutAnswered>());
             matches += sent.Count(one => one.Message is Message.ReplicaGetMatched);
@@ -61,14 +61,17 @@ public sealed class BulkPutSwarmTests
         SwarmKind[] kinds = [SwarmKind.Default, SwarmKind.BulkWrites, SwarmKind.Growth, SwarmKind.VectorClocks, SwarmKind.LastWriteWins];
         for (var seed = 1UL; seed <= SeedCount; seed++)
         {
-            var scenario = kinds[(int)seed % kinds.Length].Generate(seed).Scenario;
+            var scenario = kinds[(int)seed % kinds.Length].CreatePlan(seed, SwarmProfile.Mixed).Scenario;
             Assert.Equal((seed, ComputeLogHash(scenario, keepsBytes: false)), (seed, ComputeLogHash(scenario, keepsBytes: true)));
         }
     }
 
     private static string ComputeLogHash(Scenario scenario, bool keepsBytes)
     {
-        using var run = new SimulationRun(scenario, new MemoryStoreFactory { KeepsBytes = keepsBytes }, new RunOptions());
+        var features = scenario.Profile.Features & ~ProtocolFeatures.EncodedRows;
+        using var run = new SimulationRun(
+            scenario with { Profile = scenario.Profile with { Features = features } },
+            new MemoryStoreFactory { KeepsBytes = keepsBytes });
         run.RunUntil(SwarmScenario.Calm);
         return run.LogHash();
     }

@@ -16,7 +16,7 @@ public sealed class ClusterGrowthSwarmTests
         var failures = new List<string>();
         for (var seed = 1UL; seed <= SeedCount; seed++)
         {
-            var outcome = SwarmKind.Growth.RunSeed(seed);
+            var outcome = SwarmKind.Growth.RunSeed(seed, SwarmProfile.Mixed);
             acknowledged += outcome.Verdict.AcknowledgedWrites;
             if (outcome.FailureReport is { } report)
             {

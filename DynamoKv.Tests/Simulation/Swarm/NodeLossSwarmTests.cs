@@ -16,7 +16,7 @@ public sealed class NodeLossSwarmTests
         var failures = new List<string>();
         for (var seed = 1UL; seed <= SeedCount; seed++)
         {
-            var outcome = SwarmKind.NodeLoss.RunSeed(seed);
+            var outcome = SwarmKind.NodeLoss.RunSeed(seed, SwarmProfile.Mixed);
             acknowledged += outcome.Verdict.AcknowledgedWrites;
             if (outcome.FailureReport is { } report)
             {

@@ -14,7 +14,7 @@ public sealed class SmallPageSwarmTests
         var (partialResponses, proposals) = (0, 0);
         for (var seed = 1UL; seed <= 30; seed++)
         {
-            var outcome = SwarmKind.PacedScans.RunSeed(seed);
+            var outcome = SwarmKind.PacedScans.RunSeed(seed, SwarmProfile.Mixed);
             var events = outcome.Log.Select(entry => entry.What).ToList();
             partialResponses += CountRepeatedKeyRequests([.. events.OfType<WorldEvent.MessageSent>().Select(sent => sent.Message).OfType<Message.SwapVersions>()]);
             proposals += events.OfType<TraceEvent.ReapingProposed>().Count();

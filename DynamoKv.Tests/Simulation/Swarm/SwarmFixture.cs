@@ -13,7 +13,7 @@ public sealed class SwarmFixture
     {
         var outcomes = new ConcurrentBag<SwarmOutcome>();
         Parallel.For(1, SeedCount + 1, new ParallelOptions { MaxDegreeOfParallelism = 2 }, seed =>
-            outcomes.Add(SwarmKind.Default.RunSeed((ulong)seed) with { Log = [] }));
+            outcomes.Add(SwarmKind.Default.RunSeed((ulong)seed, SwarmProfile.Mixed) with { Log = [] }));
 
         foreach (var outcome in outcomes.OrderBy(one => one.Seed))
         {

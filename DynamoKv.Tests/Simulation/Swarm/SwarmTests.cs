@@ -17,7 +17,8 @@ public sealed class SwarmTests(SwarmFixture fixture) : IClassFixture<SwarmFixtur
     [InlineData(7002)] // A former member delivered a hint for a key that all other nodes had already reaped.
     // A late hint reached a replica after its range had moved, and the next replica rejected the hint as too old.
     [InlineData(11789)]
-    public void Previously_failing_seed_violates_no_invariant(ulong seed) => Assert.Null(SwarmJudge.Run(seed));
+    public void Previously_failing_seed_violates_no_invariant(ulong seed) =>
+        Assert.Null(SwarmKind.Default.RunSeed(seed, SwarmProfile.Plain).FailureReport);
 
     [Fact]
     public void Random_runs_acknowledge_enough_writes_to_be_meaningful() =>
@@ -32,18 +33,23 @@ public sealed class SwarmTests(SwarmFixture fixture) : IClassFixture<SwarmFixtur
     {
         for (var seed = 1UL; seed <= 25; seed++)
         {
-            var outcome = SwarmKind.VectorClocks.RunSeed(seed);
+            var outcome = SwarmKind.VectorClocks.RunSeed(seed, SwarmProfile.Mixed);
             Assert.True(outcome.Verdict.Holds, outcome.FailureReport);
         }
     }
+
+    [Fact]
+    public void Public_entry_point_reports_nothing_for_a_passing_seed() => Assert.Null(SwarmJudge.Run(1));
 
     [Fact]
     public void Reproduction_command_includes_the_seed() =>
         Assert.Equal("dotnet run --project DynamoKv.Benchmarks -c Release -- swarm --seed 123", SwarmJudge.LineFor(123));
 
     [Fact]
-    public void Reproduction_command_includes_the_version_mode() =>
-        Assert.EndsWith(" swarm --seed 1 --mode vector_clock", SwarmKind.VectorClocks.RunSeed(1).ReproCommand, StringComparison.Ordinal);
+    public void Reproduction_command_includes_the_version_mode_and_the_profile() => Assert.EndsWith(
+        " swarm --seed 1 --mode vector_clock --profile production",
+        SwarmKind.VectorClocks.RunSeed(1, SwarmProfile.Production).ReproCommand,
+        StringComparison.Ordinal);
 
     [Fact]
     public void All_faults_are_healed_before_the_quiet_phase()

@@ -65,7 +65,7 @@ internal static partial class NodeServices
 
     private static IStoreFactory CreateStoreFactory(NodeSettings settings, StorageRecoveryLogger recovery) => settings.DataFolder is { } folder
         ? new SqliteStoreFactory(folder, settings.SqliteOptions) { RecoveryObserver = recovery }
-        : new MemoryStoreFactory { KeepsBytes = true };
+        : new MemoryStoreFactory { KeepsBytes = ProtocolProfile.Production.Has(ProtocolFeatures.EncodedRows) };
 
     private static NodeHost CreateHost(IServiceProvider provider)
     {

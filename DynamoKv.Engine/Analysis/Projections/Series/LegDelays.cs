@@ -31,10 +31,10 @@ public sealed class LegDelays
     {
         var leg = sent.Message switch
         {
-            Message.ReplicaPut => 0,
-            Message.ReplicaPutAcknowledged => 1,
+            Message.ReplicaPut or Message.BulkPut => 0,
+            Message.ReplicaPutAcknowledged or Message.BulkPutAnswered => 1,
             Message.ReplicaGet => 2,
-            Message.ReplicaGetAnswered => 3,
+            Message.ReplicaGetAnswered or Message.ReplicaGetMatched => 3,
             _ => -1,
         };
         if (leg < 0 || sent.ArrivesAt is not { } arrives)

@@ -95,7 +95,7 @@ internal sealed class ClusterSampler(SimulationRun run)
         _backgroundMessages += sent.Message.About is null ? 1 : 0;
         _antiEntropyMessages += sent.Message is Message.OfAntiEntropy ? 1 : 0;
         _gossipMessages += sent.Message is Message.OfMembership ? 1 : 0;
-        if (sent.Message is Message.ReplicaPut or Message.ReplicaGet)
+        if (sent.Message is Message.ReplicaPut or Message.BulkPut or Message.ReplicaGet)
         {
             AddLoad(sent.Receiver);
         }

@@ -6,12 +6,13 @@ namespace DynamoKv.Engine.Simulation.Runtime;
 /// Buffers a node's outputs for a batch of inputs and tracks which input caused each output. The instance is reused
 /// between batches.
 /// </summary>
-internal sealed class NodeInputBatch(bool isTracing, bool batchesRequests)
+internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
 {
     private readonly Outbox _outbox = new(isTracing);
     private readonly List<OutboxBoundary> _stepBoundaries = [];
     private readonly List<ClientRequest> _deferredRequests = [];
     private readonly List<Message.ForwardedRequest> _deferredForwardedRequests = [];
+    private long _lastDeferredCause;
 
     public int StepCount => _stepBoundaries.Count;
 
@@ -21,13 +22,16 @@ internal sealed class NodeInputBatch(bool isTracing, bool batchesRequests)
     /// <summary>Passes an input to the node, or defers a request until <see cref="StepDeferredRequests"/>.</summary>
     public void AddInput(DynamoNode node, in QueuedNodeInput queued, Instant now)
     {
+        var batchesRequests = profile.Has(ProtocolFeatures.RequestBatching);
         if (batchesRequests && queued.Input.What is ClientRequest request)
         {
             _deferredRequests.Add(request);
+            _lastDeferredCause = queued.Cause;
         }
         else if (batchesRequests && queued.Input.What is Message.ForwardedRequest forwarded)
         {
             _deferredForwardedRequests.Add(forwarded);
+            _lastDeferredCause = queued.Cause;
         }
         else
         {
@@ -37,10 +41,19 @@ internal sealed class NodeInputBatch(bool isTracing, bool batchesRequests)
 
     public void StepDeferredRequests(DynamoNode node, Instant now)
     {
-        if (_deferredRequests.Count + _deferredForwardedRequests.Count > 0)
+        var count = _deferredRequests.Count + _deferredForwardedRequests.Count;
+        if (count == 1 && _deferredRequests is [var only] && profile.Has(ProtocolFeatures.SingleRequestBypass))
         {
-            var requests = new RequestBatch([.. _deferredRequests], KnowsBulk: static _ => true) { Forwarded = [.. _deferredForwardedRequests] };
-            Step(node, new QueuedNodeInput(NodeInput.RequestsReceived(requests), Cause: 0), now);
+            Step(node, new QueuedNodeInput(NodeInput.RequestReceived(only), _lastDeferredCause), now);
+        }
+        else if (count > 0)
+        {
+            var requests = new RequestBatch([.. _deferredRequests], _ => profile.Has(ProtocolFeatures.BulkPuts))
+            {
+                Forwarded = [.. _deferredForwardedRequests],
+            };
+            var cause = count == 1 ? _lastDeferredCause : 0; // Several requests have no single cause.
+            Step(node, new QueuedNodeInput(NodeInput.RequestsReceived(requests), cause), now);
         }
     }
 

@@ -19,7 +19,8 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
 
     public bool RequiresService(object? input) =>
         (world.Scenario.Service is not null || _delays.Count > 0 || _currentRequest is not null)
-        && input is ClientRequest or Message.ForwardedRequest or Message.ReplicaGet or Message.ReplicaPut;
+        && input is ClientRequest or Message.ForwardedRequest or Message.ReplicaGet or Message.ReplicaPut
+            or Message.BulkPut;
 
     public void Enqueue(in QueuedNodeInput request)
     {

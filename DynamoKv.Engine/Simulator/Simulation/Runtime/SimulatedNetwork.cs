@@ -149,8 +149,9 @@ internal sealed class SimulatedNetwork
 
     private static Latency? GetLegLatency(NetworkLegs legs, Message message) => message switch
     {
-        Message.ReplicaPut or Message.ReadRepair => legs.Write,
+        Message.ReplicaPut or Message.BulkPut or Message.ReadRepair => legs.Write,
         Message.ReplicaPutAcknowledged or Message.ReplicaPutRefused or Message.ReadRepairAcknowledged => legs.Acknowledgement,
+        Message.BulkPutAnswered => legs.Acknowledgement,
         Message.ReplicaGet => legs.Read,
         Message.ReplicaGetAnswered or Message.ReplicaGetMatched or Message.ReplicaGetRefused => legs.Reply,
         _ => null,

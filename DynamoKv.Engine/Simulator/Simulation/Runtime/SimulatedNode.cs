@@ -10,7 +10,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
 {
     private readonly DeterministicRandom _diskRandom = world.RootRandom.Stream($"disk/{id}");
     private readonly Queue<QueuedNodeInput> _inputQueue = new();
-    private readonly NodeInputBatch _batch = new(world.Log.IsTracing, world.Scenario.Disk.BatchesRequests);
+    private readonly NodeInputBatch _batch = new(world.Log.IsTracing, world.Scenario.Profile);
     private readonly bool _hasCommitLatency = !world.Scenario.Disk.CommitLatency.IsZero;
     private DynamoNode? _node;
     private SimulatedDisk? _disk;
@@ -34,6 +34,8 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
 
     public NodeClock Clock { get; } = new();
 
+    private ProtocolProfile Profile => world.Scenario.Profile;
+
     private bool IsIdle => IsUp && !IsPaused && !_isCommitting;
 
     /// <summary>Returns the node's state, or null if the node is down.</summary>
@@ -44,11 +46,10 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     {
         _incarnation++;
         Clock.Reset();
-        _disk = new SimulatedDisk(world.Stores.Open(id), DiskFaults);
+        _disk = new SimulatedDisk(OpenStore(), DiskFaults);
         var nodeRandom = world.RootRandom.Stream(string.Create(CultureInfo.InvariantCulture, $"node/{id}/{_incarnation}"));
         _node = new DynamoNode(id, world.Scenario.Node, world.GetInitialRings(id), _disk, nodeRandom);
-        _node.Scope.ScanThrottle = world.Scenario.Disk.ScanLimit;
-        _node.Scope.SendsDigests = world.Scenario.Disk.SendsDigests;
+        Profile.ApplyTo(_node.Scope, IsPeerDisconnected);
         Receive(NodeInput.Started, cause);
     }
 
@@ -147,7 +148,10 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     {
         if (world.Nodes.TryFind(outgoing.Receiver, out var receiver))
         {
-            world.Network.Send(position, receiver, ConvertToSimulatedTime(outgoing.Message), world.Now, cause);
+            var message = Profile.Has(ProtocolFeatures.ClockChecks)
+                ? ClockMonitor.AddWallTime(outgoing.Message, world.Now + _clockOffset)
+                : outgoing.Message;
+            world.Network.Send(position, receiver, ConvertToSimulatedTime(message), world.Now, cause);
         }
     }
 
@@ -160,6 +164,16 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
 
     /// <inheritdoc/>
     public void Dispose() => _disk?.Dispose();
+
+    private IReplicaStore OpenStore() =>
+        world.Stores is MemoryStoreFactory memory && Profile.Has(ProtocolFeatures.EncodedRows)
+            ? memory.Open(id, keepsBytes: true)
+            : world.Stores.Open(id);
+
+    // A crash closes the peer's connections, which this node notices unless the link is cut.
+    private bool IsPeerDisconnected(NodeId peer) =>
+        world.Nodes.TryFind(peer, out var other) && !world.Processes[other].IsUp
+        && !world.Network.IsCut(other, position);
 
     private void ProcessQueuedInputs()
     {
@@ -208,7 +222,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         }
 
         _batch.StepDeferredRequests(_node, now);
-        _hasSentBeforeCommit = world.Scenario.Disk.SendsBeforeCommit && _node.CommitFence == fence;
+        _hasSentBeforeCommit = Profile.Has(ProtocolFeatures.SendBeforeCommit) && _node.CommitFence == fence;
     }
 
     // Node clocks can differ, so a forwarded request carries its arrival time in simulated time, and each node converts

@@ -12,6 +12,7 @@ internal static class PacedScanScenarioGenerator
         var random = new SwarmRandom(new DeterministicRandom(seed).Stream("pace"));
         var routine = new ScanLimits(random.Pick([1, 3]), random.Pick([20, 200]));
         var scans = new ScanThrottle(random.Pick([1, 40, 200]), routine, random.NextMilliseconds(1, 20));
-        return plan with { Scenario = plan.Scenario with { Disk = plan.Scenario.Disk with { ScanLimit = scans } } };
+        var profile = new ProtocolProfile(ProtocolFeatures.ScanThrottling) { ScanThrottle = scans };
+        return plan with { Scenario = plan.Scenario with { Profile = profile } };
     }
 }

@@ -4,9 +4,9 @@ namespace DynamoKv.Engine.Simulation.Swarm;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class SwarmJudge
 {
-    /// <summary>Runs the seed's scenario using dotted version vectors.</summary>
+    /// <summary>Runs the seed's scenario with dotted version vectors, as the "swarm" command does.</summary>
     /// <returns>A report of the violations with a command to reproduce them, or null if there are none.</returns>
-    public static string? Run(ulong seed) => SwarmKind.Default.RunSeed(seed).FailureReport;
+    public static string? Run(ulong seed) => SwarmKind.Default.RunSeed(seed, SwarmProfile.Mixed).FailureReport;
 
     public static string LineFor(ulong seed) => $"dotnet run --project DynamoKv.Benchmarks -c Release -- swarm --seed {seed}";
 }

@@ -18,11 +18,23 @@ internal sealed record SwarmKind(string CommandLineOptions, Func<ulong, SwarmPla
 
     public static SwarmKind PacedScans { get; } = new("--paced true", PacedScanScenarioGenerator.Generate);
 
-    public string FormatReproCommand(ulong seed) => $"{SwarmJudge.LineFor(seed)} {CommandLineOptions}".TrimEnd();
-
-    public SwarmOutcome RunSeed(ulong seed)
+    public string FormatReproCommand(ulong seed, SwarmProfile profile)
     {
-        using var run = new SwarmRun(Generate(seed));
-        return run.RunAndCheck(FormatReproCommand(seed));
+        var command = $"{SwarmJudge.LineFor(seed)} {CommandLineOptions}".TrimEnd();
+        return profile switch
+        {
+            SwarmProfile.Production => $"{command} --profile production",
+            SwarmProfile.Plain => $"{command} --profile plain",
+            _ => command,
+        };
+    }
+
+    public SwarmPlan CreatePlan(ulong seed, SwarmProfile profile) => ProfileGenerator.Apply(Generate(seed), profile);
+
+    /// <summary>Runs a seed. The default profile suits a pinned seed; a search for bugs must pass another.</summary>
+    public SwarmOutcome RunSeed(ulong seed, SwarmProfile profile = SwarmProfile.Plain)
+    {
+        using var run = new SwarmRun(CreatePlan(seed, profile));
+        return run.RunAndCheck(FormatReproCommand(seed, profile));
     }
 }

@@ -15,7 +15,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
     private static readonly TimeSpan RoundDuration = TimeSpan.FromMilliseconds(400);
 
     private readonly SimulationRun _run =
-        new(plan.Scenario, new MemoryStoreFactory { ValidatesCallerAssumptions = true, KeepsBytes = plan.Scenario.Disk.BatchesRequests }, new RunOptions { MaxLogEntries = 300_000 });
+        new(plan.Scenario, new MemoryStoreFactory { ValidatesCallerAssumptions = true }, new RunOptions { MaxLogEntries = 300_000 });
     private readonly RunChecker _checker = new(plan.Expectations);
     private readonly Coverage _coverage = new();
     private int _processedEventCount;

@@ -1,0 +1,35 @@
+namespace DynamoKv.Engine.Node;
+
+/// <summary>The features that a host can add to the plain protocol of the Dynamo paper.</summary>
+[Flags]
+internal enum ProtocolFeatures
+{
+    None = 0,
+
+    /// <summary>Queued requests reach the node as one input (docs/adr/0045).</summary>
+    RequestBatching = 1,
+
+    /// <summary>Batched puts with the same replicas share one message (docs/adr/0045).</summary>
+    BulkPuts = 2,
+
+    /// <summary>Replica requests carry the digest of the coordinator's row (docs/adr/0051).</summary>
+    RowDigests = 4,
+
+    /// <summary>In-memory stores keep rows as bytes and decode them on each read, as SQLite stores do.</summary>
+    EncodedRows = 8,
+
+    /// <summary>Requests to other nodes are sent before the sender commits (docs/adr/0054).</summary>
+    SendBeforeCommit = 16,
+
+    /// <summary>Background scans read bounded pages and pause between them (docs/adr/0036).</summary>
+    ScanThrottling = 32,
+
+    /// <summary>A node checks its clock against its peers before it removes old data (docs/adr/0016).</summary>
+    ClockChecks = 64,
+
+    /// <summary>A node does not forward requests to a peer whose connection has closed (docs/adr/0059).</summary>
+    DisconnectDetection = 128,
+
+    /// <summary>A client request that is alone in its batch is processed as if batching were disabled.</summary>
+    SingleRequestBypass = 256,
+}

@@ -1,0 +1,37 @@
+namespace DynamoKv.Engine.Node;
+
+/// <summary>The protocol features that a host runs a node with.</summary>
+/// <remarks>
+/// A host must not enable a protocol feature in any other way, or the simulator no longer tests what real nodes run.
+/// </remarks>
+internal sealed record ProtocolProfile(ProtocolFeatures Features)
+{
+    /// <summary>Every feature, one per element.</summary>
+    public static ImmutableArray<ProtocolFeatures> AllFeatures { get; } =
+        [.. Enum.GetValues<ProtocolFeatures>().Where(feature => feature != ProtocolFeatures.None)];
+
+    /// <summary>The protocol as the Dynamo paper describes it. Lessons and scenarios use it by default.</summary>
+    public static ProtocolProfile Plain { get; } = new(ProtocolFeatures.None);
+
+    /// <summary>The protocol of real nodes.</summary>
+    public static ProtocolProfile Production { get; } = new(
+        ProtocolFeatures.RequestBatching | ProtocolFeatures.BulkPuts | ProtocolFeatures.RowDigests
+        | ProtocolFeatures.EncodedRows | ProtocolFeatures.SendBeforeCommit | ProtocolFeatures.ScanThrottling
+        | ProtocolFeatures.ClockChecks | ProtocolFeatures.DisconnectDetection | ProtocolFeatures.SingleRequestBypass);
+
+    /// <summary>The limits that apply if <see cref="ProtocolFeatures.ScanThrottling"/> is enabled.</summary>
+    public ScanThrottle ScanThrottle { get; init; } = ScanThrottle.Production;
+
+    public bool Has(ProtocolFeatures feature) => (Features & feature) == feature;
+
+    /// <summary>Enables the features that the node itself implements. The host implements the others.</summary>
+    /// <param name="isPeerDisconnecting">The host's view of its connections.</param>
+    public void ApplyTo(NodeScope scope, Func<NodeId, bool> isPeerDisconnecting)
+    {
+        scope.ScanThrottle = Has(ProtocolFeatures.ScanThrottling) ? ScanThrottle : ScanThrottle.Unbounded;
+        scope.SendsDigests = Has(ProtocolFeatures.RowDigests);
+        scope.UsesSystemClock = Has(ProtocolFeatures.ClockChecks);
+        scope.IsPeerDisconnecting =
+            Has(ProtocolFeatures.DisconnectDetection) ? isPeerDisconnecting : static _ => false;
+    }
+}

@@ -1,0 +1,45 @@
+using DynamoKv.Engine.Scenarios.Shapes;
+
+namespace DynamoKv.Engine.Scenarios.Grammar;
+
+/// <summary>Defines the syntax of "cluster.profile" and "cluster.features".</summary>
+internal static class ProfileGrammar
+{
+    public const string ProfileSummary =
+        "Protocol that the nodes run: that of the Dynamo paper (`plain`), or that of real nodes (`production`), "
+        + "which turns on everything in `features`.";
+
+    public const string FeaturesSummary =
+        "Turns individual protocol features on or off. An omitted feature follows `profile`.";
+
+    private static readonly MappingFieldFactory<FeatureOverrides> Fields = new(default(FeatureOverrides));
+
+    public static ScenarioValueCodec<ProtocolProfile> Profile { get; } =
+        ScalarCodecs.Choice(("plain", ProtocolProfile.Plain), ("production", ProtocolProfile.Production));
+
+    public static MappingCodec<FeatureOverrides> Features { get; } = new(
+        "cluster.features", FeaturesSummary, Fields.Defaults,
+        Define("request_batching", ProtocolFeatures.RequestBatching,
+            "Whether a node processes its queued requests together."),
+        Define("bulk_puts", ProtocolFeatures.BulkPuts,
+            "Whether batched puts with the same replicas share one message. Has no effect without `request_batching`."),
+        Define("single_request_bypass", ProtocolFeatures.SingleRequestBypass,
+            "Whether a client request that is alone in its batch is processed as if `request_batching` were off."),
+        Define("row_digests", ProtocolFeatures.RowDigests,
+            "Whether a coordinator sends a digest of its row, so that a replica with the same row need not return it."),
+        Define("encoded_rows", ProtocolFeatures.EncodedRows,
+            "Whether in-memory storage keeps rows as bytes. The choice does not affect simulation results."),
+        Define("send_before_commit", ProtocolFeatures.SendBeforeCommit,
+            "Whether a node's requests still reach its peers if the node crashes during the commit."),
+        Define("scan_throttling", ProtocolFeatures.ScanThrottling,
+            "Whether background scans read bounded pages and pause between them."),
+        Define("clock_checks", ProtocolFeatures.ClockChecks,
+            "Whether a node keeps tombstones and expired hints while its clock disagrees with a peer's clock."),
+        Define("disconnect_detection", ProtocolFeatures.DisconnectDetection,
+            "Whether a node stops forwarding requests to a crashed peer without waiting for a timeout."));
+
+    private static MappingField<FeatureOverrides> Define(string name, ProtocolFeatures feature, string summary) =>
+        Fields.DefineOptional(
+            name, summary, ScalarCodecs.Boolean,
+            overrides => overrides.Find(feature), (overrides, isEnabled) => overrides.With(feature, isEnabled));
+}

@@ -1,0 +1,81 @@
+// Tests which protocol features the random runs enable, and that the runs exercise them.
+using DynamoKv.Engine.Simulation.Swarm;
+
+namespace DynamoKv.Tests.Simulation.Swarm;
+
+public sealed class SwarmProfileTests
+{
+    private static readonly SwarmKind[] Kinds =
+    [
+        SwarmKind.Default, SwarmKind.VectorClocks, SwarmKind.LastWriteWins, SwarmKind.Growth, SwarmKind.NodeLoss,
+        SwarmKind.BulkWrites, SwarmKind.PacedScans,
+    ];
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(25)]
+    [InlineData(60)]
+    public void At_least_half_of_the_runs_of_every_kind_use_the_production_profile(int count) =>
+        Assert.All(Kinds, kind => Assert.InRange(
+            DrawFeatures(kind, SwarmProfile.Mixed, count).Count(IsProduction), (count + 1) / 2, count));
+
+    [Fact]
+    public void Other_runs_draw_each_pair_of_features_in_every_combination()
+    {
+        var draws = DrawFeatures(SwarmKind.Default, SwarmProfile.Mixed, SwarmFixture.SeedCount)
+            .Where(features => !IsProduction(features)).ToList();
+        var pairs = ProtocolProfile.AllFeatures.SelectMany(
+            first => ProtocolProfile.AllFeatures.Where(second => second > first).Select(second => first | second));
+
+        Assert.All(pairs, pair => Assert.Equal(4, draws.CountBy(draw => draw & pair).Count(one => one.Value >= 10)));
+    }
+
+    [Fact]
+    public void Production_profile_can_be_forced_for_every_seed() => Assert.All(
+        Kinds, kind => Assert.Equal(10, DrawFeatures(kind, SwarmProfile.Production, 10).Count(IsProduction)));
+
+    [Fact]
+    public void Profile_changes_nothing_else_in_a_plan()
+    {
+        var plan = SwarmKind.Default.Generate(2);
+        var mixed = ProfileGenerator.Apply(plan, SwarmProfile.Mixed);
+
+        Assert.NotEqual(plan, mixed);
+        Assert.Equal(plan, mixed with { Scenario = mixed.Scenario with { Profile = ProtocolProfile.Plain } });
+        Assert.Equal(plan, ProfileGenerator.Apply(plan, SwarmProfile.Plain));
+    }
+
+    [Slow]
+    [Fact]
+    public void Standard_runs_exercise_the_production_features_and_plain_runs_do_not()
+    {
+        string[] expected = ["bulk put", "clock sample", "digest match", "multi-row bulk put", "send before commit"];
+
+        Assert.Equal(expected, ObserveFeatures(SwarmProfile.Mixed, seeds: 40));
+        Assert.Empty(ObserveFeatures(SwarmProfile.Plain, seeds: 5));
+    }
+
+    private static bool IsProduction(ProtocolFeatures features) => features == ProtocolProfile.Production.Features;
+
+    private static IEnumerable<ProtocolFeatures> DrawFeatures(SwarmKind kind, SwarmProfile profile, int count) =>
+        Enumerable.Range(1, count).Select(seed => kind.CreatePlan((ulong)seed, profile).Scenario.Profile.Features);
+
+    private static string[] ObserveFeatures(SwarmProfile profile, int seeds) =>
+    [
+        .. Enumerable.Range(1, seeds).Select(seed => SwarmKind.Default.RunSeed((ulong)seed, profile).Log)
+            .SelectMany(log => log.Select(entry => NameFeature(entry, log)))
+            .OfType<string>().Distinct().Order(StringComparer.Ordinal),
+    ];
+
+    private static string? NameFeature(LogEntry entry, IReadOnlyList<LogEntry> log) =>
+        (entry.What as WorldEvent.MessageSent)?.Message switch
+        {
+            Message.OfOperation when entry.Cause > 0 && log[(int)entry.Cause - 1].What is WorldEvent.NodeCrashed =>
+                "send before commit",
+            Message.BulkPut { Rows.Length: > 1 } => "multi-row bulk put",
+            Message.BulkPut => "bulk put",
+            Message.ReplicaGetMatched => "digest match",
+            Message.OfMembership gossip when gossip.SenderWallTime != Instant.Zero => "clock sample",
+            _ => null,
+        };
+}
