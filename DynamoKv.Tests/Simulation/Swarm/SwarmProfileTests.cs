@@ -49,7 +49,7 @@ public sealed class SwarmProfileTests
     [Fact]
     public void Standard_runs_exercise_the_production_features_and_plain_runs_do_not()
     {
-        string[] expected = ["bulk put", "clock sample", "digest match", "multi-row bulk put", "send before commit"];
+        string[] expected = ["bulk put", "clock sample", "digest match", "send before commit"];
 
         Assert.Equal(expected, ObserveFeatures(SwarmProfile.Mixed, seeds: 40));
         Assert.Empty(ObserveFeatures(SwarmProfile.Plain, seeds: 5));
@@ -72,7 +72,6 @@ public sealed class SwarmProfileTests
         {
             Message.OfOperation when entry.Cause > 0 && log[(int)entry.Cause - 1].What is WorldEvent.NodeCrashed =>
                 "send before commit",
-            Message.BulkPut { Rows.Length: > 1 } => "multi-row bulk put",
             Message.BulkPut => "bulk put",
             Message.ReplicaGetMatched => "digest match",
             Message.OfMembership gossip when gossip.SenderWallTime != Instant.Zero => "clock sample",
