@@ -1,4 +1,4 @@
-// Measures the trade-off of admission control for background work (Dynamo paper, section 6.5).
+// Tests the trade-off and the fairness of admission control for background work (Dynamo paper, section 6.5).
 using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 
 namespace DynamoKv.Tests.Simulation;
@@ -36,6 +36,50 @@ public sealed class AdmissionControlTests
         Assert.True(with.Duration > without.Duration, $"Handoff time: {with.Duration} with admission control, {without.Duration} without.");
         Assert.True(with.RejectedCount > 0);
     }
+
+    [Fact]
+    public void Anti_entropy_does_not_starve_a_transfer()
+    {
+        using var run = StartRun(CreateContendedScenario(reaping: null));
+        var newcomer = new NodeId("F");
+        run.PutNumberedKeys(30);
+        run.Apply(new StartNodeAction(newcomer));
+        run.RunFor(1_000);
+
+        run.Apply(new JoinAction(newcomer, Tokens: 8));
+        run.RunFor(15_000);
+
+        Assert.NotEmpty(run.GetEvents<TraceEvent.ChangeCompleted>());
+        Assert.NotEmpty(run.Rows(newcomer));
+    }
+
+    [Fact]
+    public void Anti_entropy_does_not_starve_reaping()
+    {
+        using var run = StartRun(CreateContendedScenario(new() { Grace = Ms(500), Every = Ms(730), Settle = Ms(150) }));
+        var via = run.GetCartReplicas()[0];
+        run.PutCart(via);
+        run.RunFor(100);
+
+        var delete = new ClientRequest.Delete(run.NextOperation(via), CartKey, RequestOptions.None, null);
+        run.Apply(new RequestAction(via, delete));
+        run.RunFor(15_000);
+
+        Assert.Equal(3, run.GetEvents<TraceEvent.RowRemoved>().Count(row => row.Reason == RemoveReason.Reaped));
+    }
+
+    // The rate stays at its minimum, and anti-entropy tries often enough to be first for every slice.
+    private static Scenario CreateContendedScenario(ReapingOptions? reaping) => FiveNodeScenario with
+    {
+        Node = new NodeOptions
+        {
+            Admission = new AdmissionOptions { MinSlicesPerSecond = 5, MaxSlicesPerSecond = 5 },
+            AntiEntropy = new AntiEntropyOptions { Every = Ms(10), Leaves = 64 },
+            Gossip = new GossipOptions { Every = Ms(200), Seeds = [new NodeId("A")] },
+            Transfers = new TransferOptions { BatchKeys = 1 },
+            Reaping = reaping,
+        },
+    };
 
     private static HandoffResult RunHandoff(AdmissionOptions? admission)
     {

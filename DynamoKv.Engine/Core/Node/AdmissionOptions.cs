@@ -18,7 +18,7 @@ public sealed record AdmissionOptions
 
     public double MaxSlicesPerSecond { get; init; } = 1_000;
 
-    /// <summary>The initial and minimum rate of background work. The minimum prevents starvation.</summary>
+    /// <summary>The initial and minimum rate of background work. The kinds of work take turns using it.</summary>
     public double MinSlicesPerSecond { get; init; } = 1;
 
     /// <summary>The amount by which each adjustment raises the rate, in slices per second.</summary>

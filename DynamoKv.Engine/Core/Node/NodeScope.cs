@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Background;
+
 namespace DynamoKv.Engine.Node;
 
 /// <summary>Holds the state shared by a node's components, including the current time and outbox.</summary>
@@ -90,10 +92,10 @@ internal sealed class NodeScope(NodeId self, NodeOptions options, RingCatalogue 
     /// Asks permission to do one unit of background work (Dynamo paper, section 6.5). Null if admission control is
     /// disabled.
     /// </summary>
-    public Func<bool>? BackgroundAdmissionCheck { get; set; }
+    public Func<BackgroundWorkKind, bool>? BackgroundAdmissionCheck { get; set; }
 
     /// <summary>Returns true if one unit of background work may run now. Otherwise, retry later.</summary>
-    public bool TryAdmitBackgroundWork() => BackgroundAdmissionCheck is null || BackgroundAdmissionCheck();
+    public bool TryAdmitBackgroundWork(BackgroundWorkKind kind) => BackgroundAdmissionCheck?.Invoke(kind) ?? true;
 
     public void BeginStep(Instant now, Outbox outbox, Instant? wallTime = null)
     {

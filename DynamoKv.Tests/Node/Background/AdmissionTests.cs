@@ -62,10 +62,47 @@ public sealed class AdmissionTests
         var granted = 0;
         for (var millisecond = 0; millisecond < 10_000; millisecond++)
         {
-            granted += pace.TryAcquire(AtSecond(millisecond / 1000.0)) ? 1 : 0;
+            granted += pace.TryAcquire(BackgroundWorkKind.Handoff, AtSecond(millisecond / 1000.0)) ? 1 : 0;
         }
 
         Assert.InRange(granted, 495, 501);
+    }
+
+    [Theory]
+    [InlineData(1, 1, 1, 1)]
+    [InlineData(1, 7, 50, 100)]
+    [InlineData(170, 200, 1, 30)]
+    public void Each_kind_of_work_gets_a_minimum_rate_however_often_the_others_try(params int[] retryMilliseconds)
+    {
+        var granted = CountSlicesIn100Seconds((kind, now) => now % retryMilliseconds[(int)kind] == 0);
+
+        // A turn takes at most four slices (800 ms), plus one retry to join the queue and one to use the slice.
+        Assert.All(granted, (count, kind) => Assert.True(count >= 100_000 / (800 + (2 * retryMilliseconds[kind])) - 1));
+        Assert.InRange(granted.Sum(), 490, 501);
+    }
+
+    [Fact]
+    public void Kind_that_stops_trying_withholds_only_one_slice()
+    {
+        var granted = CountSlicesIn100Seconds((kind, now) => kind == BackgroundWorkKind.Handoff || now == 0);
+
+        Assert.InRange(granted[(int)BackgroundWorkKind.Handoff], 492, 498);
+    }
+
+    private static int[] CountSlicesIn100Seconds(Func<BackgroundWorkKind, int, bool> triesAtMillisecond)
+    {
+        var limiter = new BackgroundRateLimiter(new AdmissionOptions { MinSlicesPerSecond = 5 });
+        var kinds = Enum.GetValues<BackgroundWorkKind>();
+        var granted = new int[kinds.Length];
+        for (var now = 0; now < 100_000; now++)
+        {
+            foreach (var kind in kinds.Where(one => triesAtMillisecond(one, now)))
+            {
+                granted[(int)kind] += limiter.TryAcquire(kind, Instant.After(Ms(now))) ? 1 : 0;
+            }
+        }
+
+        return granted;
     }
 
     private static void AssertNear(double expected, TimeSpan? actual) =>

@@ -116,7 +116,7 @@ public sealed class TransferFaultTests
         var isBusy = true;
         foreach (var member in cluster.Placement.Current.Members)
         {
-            cluster.GetScope(member.Id).BackgroundAdmissionCheck = () => !isBusy;
+            cluster.GetScope(member.Id).BackgroundAdmissionCheck = _ => !isBusy;
         }
 
         cluster.StartRingChange(ring => ring.Join(TransferTestCluster.CreateMember('E'))).RunFor(3);

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Exchanges;
 
 namespace DynamoKv.Engine.Node.AntiEntropy;
@@ -112,7 +113,8 @@ internal sealed class AntiEntropyRole
     {
         _rebuild.FinishIfComplete();
         _scope.Outbox.Schedule(CheckInterval, due);
-        if (!_isPaused && _forestManager.IsReady && _currentExchange is null && SelectNextPeer() is { } peer && _scope.TryAdmitBackgroundWork())
+        if (!_isPaused && _forestManager.IsReady && _currentExchange is null && SelectNextPeer() is { } peer
+            && _scope.TryAdmitBackgroundWork(BackgroundWorkKind.AntiEntropy))
         {
             (_lastPeer, _nextRoutineExchangeAt) = (peer, _scope.Now + _options!.Every);
             StartExchange(new ExchangeParameters(peer, IsDryRun: false, SyncMode.Both, CommandNumber: null));

@@ -21,14 +21,14 @@ internal sealed class BackgroundAdmissionController(NodeScope scope, AdmissionOp
         }
     }
 
-    public bool TryAdmit()
+    public bool TryAdmit(BackgroundWorkKind kind)
     {
         if (scope.Now >= _nextAdjustmentAt)
         {
             AdjustRate();
         }
 
-        var isAdmitted = _rateLimiter.TryAcquire(scope.Now);
+        var isAdmitted = _rateLimiter.TryAcquire(kind, scope.Now);
         _grantedCount += isAdmitted ? 1 : 0;
         _deniedCount += isAdmitted ? 0 : 1;
         return isAdmitted;

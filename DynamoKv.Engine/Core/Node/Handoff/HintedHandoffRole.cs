@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Background;
+
 namespace DynamoKv.Engine.Node.Handoff;
 
 /// <summary>Delivers hints when their target recovers and on a timer (Dynamo paper, section 4.6).</summary>
@@ -136,7 +138,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
                 continue;
             }
 
-            if (!scope.TryAdmitBackgroundWork())
+            if (!scope.TryAdmitBackgroundWork(BackgroundWorkKind.Handoff))
             {
                 ScheduleAdmissionRetry(target, window);
                 return;

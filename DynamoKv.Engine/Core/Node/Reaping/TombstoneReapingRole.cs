@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Background;
+
 namespace DynamoKv.Engine.Node.Reaping;
 
 /// <summary>Permanently removes tombstones past the grace period once all members agree (docs/adr/0014).</summary>
@@ -86,7 +88,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local)
     private void HandleReapingDue(NodeTimer timer)
     {
         AbandonIncompleteVote();
-        if (_round is null && scope.TryAdmitBackgroundWork())
+        if (_round is null && scope.TryAdmitBackgroundWork(BackgroundWorkKind.Reaping))
         {
             Propose(isManual: false);
         }
@@ -126,12 +128,14 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local)
         FinishVoteIfComplete();
     }
 
+    // Admission control admits a round as a whole. If this phase needed its own slice, a busy node could spend every
+    // slice on a first phase and never reap.
     private void StartSecondPhase(long number)
     {
         if (_round is { IsAwaitingSecondPhase: true } round && round.Number == number)
         {
             _round = null;
-            if (scope.Placement is { } placement && round.Epoch == scope.RingEpoch && scope.TryAdmitBackgroundWork())
+            if (scope.Placement is { } placement && round.Epoch == scope.RingEpoch)
             {
                 StartVote(round.AgreedKeys, placement, isSecondPhase: true);
             }

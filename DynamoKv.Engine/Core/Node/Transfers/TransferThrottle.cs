@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Background;
+
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Applies the rate limit, admission control and the pause setting to outgoing transfers.</summary>
@@ -24,7 +26,7 @@ internal sealed class TransferThrottle(NodeScope scope, TransferStateStore state
     /// <summary>Returns the delay before the next batch may be sent, or zero to send it now.</summary>
     public TimeSpan GetSendDelay() =>
         _nextSendAt > scope.Now ? _nextSendAt - scope.Now
-        : scope.TryAdmitBackgroundWork() ? TimeSpan.Zero
+        : scope.TryAdmitBackgroundWork(BackgroundWorkKind.Transfer) ? TimeSpan.Zero
         : Options.BusyWait;
 
     public void RecordSentKeys(int keys)
