@@ -2,25 +2,28 @@ namespace DynamoKv.Engine.Checking.SwarmInvariants;
 
 /// <summary>
 /// Checks that with strict quorums and R + W > N, a read reflects every write that was acknowledged before the read
-/// started, unless a disk has lost data.
+/// started, unless a disk has lost data or one of the <see cref="UnreachableOwnerExemptions"/> applies.
 /// </summary>
 internal sealed class ReadsSeeAcknowledgedWrites(CausalLedger ledger, RunVerdict verdict) : Invariant(ledger, verdict)
 {
-    private readonly Dictionary<OperationId, (WriteSet RequiredWrites, long Line)> _inFlightReads = [];
+    private readonly Dictionary<OperationId, ReadStart> _inFlightReads = [];
+    private readonly UnreachableOwnerExemptions _exemptions = new(ledger);
     private bool _hasLostData;
 
     public override void CheckEvent(LogEntry entry)
     {
         _hasLostData |= Expectations.CanLoseStoredData(entry.What);
+        _exemptions.ProcessEvent(entry);
         switch (entry.What)
         {
             case TraceEvent.RequestEntered { Request: ClientRequest.Get get }:
-                _inFlightReads[get.Operation] = (Ledger.GetKeyHistory(get.Key).AcknowledgedWrites.Clone(), entry.Number);
+                _inFlightReads[get.Operation] = new ReadStart(
+                    Ledger.GetKeyHistory(get.Key).AcknowledgedWrites.Clone(), entry.Number, _exemptions.UnawareMembers);
                 break;
             case TraceEvent.ClientAnswered answered when _inFlightReads.Remove(answered.Response.Operation, out var began):
                 if (answered.Response is ClientResponse.Read read && !_hasLostData && !Expectations.LosesConcurrentWrites)
                 {
-                    CheckRead(read, began.RequiredWrites, (began.Line, entry.Number));
+                    CheckRead(read, began, entry.Number);
                 }
 
                 break;
@@ -29,7 +32,7 @@ internal sealed class ReadsSeeAcknowledgedWrites(CausalLedger ledger, RunVerdict
         }
     }
 
-    private void CheckRead(ClientResponse.Read read, WriteSet requiredWrites, (long Start, long Ended) eventNumbers)
+    private void CheckRead(ClientResponse.Read read, ReadStart began, long endedAt)
     {
         if (!Ledger.TryFindRequest(read.Operation, out var request) || Expectations.GetQuorumRequirement(request, read.Replicas) is not { IsStrict: true } terms)
         {
@@ -41,12 +44,18 @@ internal sealed class ReadsSeeAcknowledgedWrites(CausalLedger ledger, RunVerdict
         returned.UnionWith(history.ReapedWrites);
         foreach (var write in history.Writes)
         {
-            if (Expectations.MustOverlap(write.AcknowledgingQuorum, terms) && requiredWrites.Contains(write.Index) && !returned.Contains(write.Index))
+            if (Expectations.MustOverlap(write.AcknowledgingQuorum, terms)
+                && began.RequiredWrites.Contains(write.Index) && !returned.Contains(write.Index)
+                && !UnreachableOwnerExemptions.IsReadFromOldRing(read.Replicas, write, began.UnawareMembers)
+                && !_exemptions.IsAwaitingHandoff(read.Replicas, write, began.EventNumber))
             {
                 ReportViolation(
                     $"Read {read.Operation} missed {write} on '{history.Key}', which was acknowledged before the read began.",
-                    write.StoredAtEvent, write.AcknowledgedAtEvent, eventNumbers.Start, eventNumbers.Ended);
+                    write.StoredAtEvent, write.AcknowledgedAtEvent, began.EventNumber, endedAt);
             }
         }
     }
+
+    private readonly record struct ReadStart(
+        WriteSet RequiredWrites, long EventNumber, ImmutableDictionary<NodeId, long> UnawareMembers);
 }
