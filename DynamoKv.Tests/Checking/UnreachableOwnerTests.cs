@@ -23,7 +23,7 @@ public sealed class UnreachableOwnerTests : IDisposable
     private readonly NodeId _owner, _peer;
     private readonly NodeId _newcomer = new("F");
 
-    // A join displaces the last replica in the preference list.
+    // The newcomer has enough tokens to displace the last replica in the preference list.
     public UnreachableOwnerTests() => (_peer, _owner) = (_run.GetCartReplicas()[0], _run.GetCartReplicas()[2]);
 
     [Theory]
@@ -201,7 +201,7 @@ public sealed class UnreachableOwnerTests : IDisposable
         _run.RunFor(1_000);
         IsolateOwner();
         Put(_owner, "milk", quorum: 1);
-        _run.Apply(isJoin ? new JoinAction(_newcomer, Tokens: 64) : new LeaveAction(_owner));
+        _run.Apply(isJoin ? new JoinAction(_newcomer, Tokens: 256) : new LeaveAction(_owner));
         _run.RunFor(20_000);
         _run.Apply(new HealAction(Fault));
         for (var round = 0; round < 200 && !_run.GetEvents<TraceEvent.ChangeCompleted>().Any(); round++)
@@ -210,6 +210,7 @@ public sealed class UnreachableOwnerTests : IDisposable
         }
 
         _run.RunFor(1_000); // The change spreads, but the handoff starts only after two seconds.
+        Assert.DoesNotContain(_owner, _run.GetCartReplicas());
         return Get(_peer, quorum: 3);
     }
 
