@@ -22,7 +22,7 @@ internal static class HostBenchmark
 
     private static void Measure(BenchmarkReport report, int nodes, bool isDurable, int puts, int? maxEventsPerKey = null)
     {
-        var options = NodeHostOptions.Default with { MaxEventsOfKey = maxEventsPerKey ?? NodeHostOptions.Default.MaxEventsOfKey, UsesThreadPool = true };
+        var options = NodeHostOptions.Default with { MaxEventsOfKey = maxEventsPerKey ?? NodeHostOptions.Default.MaxEventsOfKey };
         var folder = Directory.CreateTempSubdirectory("dynamokv-benchmark-").FullName;
         try
         {

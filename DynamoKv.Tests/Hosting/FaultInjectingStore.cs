@@ -6,7 +6,6 @@ namespace DynamoKv.Tests.Hosting;
 internal sealed class StoreFaultInjector : IDisposable
 {
     private readonly SemaphoreSlim _commitBlocked = new(0);
-    // A task, because the thread pool adds threads to replace those that block on a task.
     private volatile TaskCompletionSource? _commitGate;
     private volatile Func<bool, Exception?> _getCommitError = _ => null;
 

@@ -1,4 +1,4 @@
-// Tests the limits and batching of the event loop's input queue.
+// Tests the limits, batching and wake-ups of the event loop's input queue.
 using DynamoKv.Engine.Hosting;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
@@ -83,6 +83,61 @@ public sealed class InputQueueTests
         }
 
         Assert.Equal(0, queue.Count);
+    }
+
+    [Theory]
+    [InlineData("message")]
+    [InlineData("frame")]
+    [InlineData("inspection")]
+    public async Task An_input_wakes_a_waiting_reader(string kind)
+    {
+        var queue = CreateOpenQueue(maxMessages: 1_000);
+        var woken = await StartWaitingReaderAsync(queue);
+
+        Assert.True(kind switch
+        {
+            "message" => queue.TryAdd(Node2, new Message.Ping()),
+            "frame" => queue.TryAdd(Node2, new FakeMessageFrame(500)),
+            _ => queue.TryAdd(new PendingInspection<int>(_ => 0)),
+        });
+
+        await WithTimeout(woken);
+    }
+
+    [Fact]
+    public async Task A_wake_request_wakes_a_waiting_reader()
+    {
+        var queue = CreateOpenQueue(maxMessages: 1);
+        var woken = await StartWaitingReaderAsync(queue);
+
+        queue.WakeReader();
+
+        await WithTimeout(woken);
+    }
+
+    [Fact]
+    public async Task A_wake_request_is_kept_until_the_reader_waits()
+    {
+        var queue = CreateOpenQueue(maxMessages: 1);
+
+        queue.WakeReader();
+
+        await WithTimeout(Task.Run(queue.WaitForInput, TestContext.Current.CancellationToken));
+    }
+
+    /// <summary>Starts a reader and waits until it blocks. The inner task completes when the reader wakes.</summary>
+    private static async Task<Task> StartWaitingReaderAsync(InputQueue queue)
+    {
+        var woken = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var reader = new Thread(() =>
+        {
+            queue.WaitForInput();
+            woken.SetResult();
+        });
+        reader.IsBackground = true;
+        reader.Start();
+        await WaitUntilAsync(() => reader.ThreadState.HasFlag(ThreadState.WaitSleepJoin), "the reader waits");
+        return woken.Task;
     }
 
     private static InputQueue CreateOpenQueue(int maxMessages, long maxBytes = long.MaxValue)

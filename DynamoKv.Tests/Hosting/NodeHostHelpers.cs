@@ -28,7 +28,6 @@ internal static class NodeHostHelpers
     public static NodeHostOptions WithFounders(params NodeId[] founders) => new()
     {
         Founders = [.. founders.Select(id => new Founder(new RingMember(id, 8), $"http://{id}"))],
-        UsesThreadPool = true,
         FirstRetry = TimeSpan.FromMilliseconds(1),
         LongestRetry = TimeSpan.FromMilliseconds(20),
     };

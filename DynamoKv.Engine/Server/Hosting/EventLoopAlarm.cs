@@ -18,20 +18,17 @@ internal sealed class EventLoopAlarm : IDisposable
     /// <summary>Blocks until an input arrives or the optional deadline passes. May return early.</summary>
     public void SleepUntil(TimeSpan? deadline)
     {
-        if (TrySet(deadline))
+        if (deadline is not { } at || TrySet(at))
         {
             _queue.WaitForInput();
         }
     }
 
-    /// <summary>Ensures that the loop wakes by the deadline. Returns false if the deadline has passed.</summary>
-    public bool TrySet(TimeSpan? deadline)
-    {
-        if (deadline is not { } at)
-        {
-            return true;
-        }
+    public void Dispose() => _timer.Dispose();
 
+    /// <summary>Ensures that the loop wakes by the given time. Returns false if that time has passed.</summary>
+    private bool TrySet(TimeSpan at)
+    {
         // Keep a timer that is due sooner, because waking early is cheaper than resetting the timer before every sleep.
         _clock.Read();
         if (at > _clock.Elapsed && (!_isSet || at < _dueAt))
@@ -45,8 +42,6 @@ internal sealed class EventLoopAlarm : IDisposable
 
         return at > _clock.Elapsed;
     }
-
-    public void Dispose() => _timer.Dispose();
 
     private void OnTimer()
     {

@@ -1,4 +1,3 @@
-using System.Runtime.ExceptionServices;
 using System.Security.Cryptography;
 
 namespace DynamoKv.Engine.Hosting;
@@ -29,9 +28,6 @@ internal sealed class HostedIncarnation : IDisposable
 
     /// <summary>The N, R and W values that were last published to other threads.</summary>
     public Quorum? PublishedQuorum { get; set; }
-
-    /// <summary>An exception thrown on a helper thread. The node's thread rethrows it to end the incarnation.</summary>
-    public ExceptionDispatchInfo? HelperFailure { get; set; }
 
     /// <summary>Opens the store and creates a node on it, without starting the node.</summary>
     /// <param name="counters">The counters carried over from earlier incarnations.</param>

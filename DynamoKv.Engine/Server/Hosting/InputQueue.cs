@@ -7,27 +7,13 @@ namespace DynamoKv.Engine.Hosting;
 /// queue starts closed.
 /// </summary>
 /// <param name="maxBytes">The limit on unread frame bytes. A single frame may exceed the limit.</param>
-/// <param name="scheduleHelper">
-/// Schedules a helper thread for a short input instead of waking the reader. The helper must call
-/// <see cref="TryAcquireForHelper"/>. Null disables helpers.
-/// </param>
-internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, TimeProvider time, Action? scheduleHelper = null)
+internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, TimeProvider time)
 {
     private readonly object _gate = new(); // System.Threading.Lock does not support Wait and Pulse.
     private QueuedInput[] _ringBuffer = new QueuedInput[Math.Min(1_024, maxWork + maxMessages)];
     private int _headIndex, _usedSlots, _messageCount, _workItemCount;
     private long _frameBytes;
     private bool _isOpen, _isWakeRequested;
-    private QueueOwner _owner = QueueOwner.Reader;
-
-    /// <summary>The thread that may dequeue inputs. The reader sleeps while it does not own the queue.</summary>
-    private enum QueueOwner
-    {
-        Reader,
-        None,
-        HelperScheduled,
-        Helper,
-    }
 
     public int Count => Volatile.Read(ref _messageCount) + Volatile.Read(ref _workItemCount);
 
@@ -42,13 +28,6 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
             }
         }
     }
-
-    private bool ShouldWakeReader => _owner switch
-    {
-        QueueOwner.None => _isWakeRequested || _usedSlots > 0,
-        QueueOwner.HelperScheduled => _isWakeRequested, // A late helper must not delay timers.
-        _ => false,
-    };
 
     public void Open()
     {
@@ -97,7 +76,6 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
                 Add(new QueuedInput(default, null, null, requests[added]) { ArrivalTimestamp = at });
             }
 
-            HandOffToReader();
             return added;
         }
     }
@@ -121,18 +99,17 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
         }
     }
 
-    /// <summary>Blocks the reader until it is woken or has input that no helper thread will process.</summary>
+    /// <summary>Blocks the reader until the queue has input or <see cref="WakeReader"/> is called.</summary>
     public void WaitForInput()
     {
         lock (_gate)
         {
-            _owner = QueueOwner.None;
-            while (!ShouldWakeReader)
+            while (_usedSlots == 0 && !_isWakeRequested)
             {
                 Monitor.Wait(_gate);
             }
 
-            (_owner, _isWakeRequested) = (QueueOwner.Reader, false);
+            _isWakeRequested = false;
         }
     }
 
@@ -142,35 +119,7 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
         lock (_gate)
         {
             _isWakeRequested = true;
-            SignalReaderIfNeeded();
-        }
-    }
-
-    /// <summary>
-    /// Gives a helper thread ownership of the queue until <see cref="ReleaseFromHelper"/>. Returns false if the helper
-    /// is not needed.
-    /// </summary>
-    public bool TryAcquireForHelper()
-    {
-        lock (_gate)
-        {
-            if (_owner != QueueOwner.HelperScheduled || _isWakeRequested)
-            {
-                return false;
-            }
-
-            _owner = QueueOwner.Helper;
-            return true;
-        }
-    }
-
-    /// <summary>Returns ownership of the queue, and any remaining inputs, from a helper thread to the reader.</summary>
-    public void ReleaseFromHelper()
-    {
-        lock (_gate)
-        {
-            _owner = QueueOwner.None;
-            SignalReaderIfNeeded();
+            Monitor.Pulse(_gate);
         }
     }
 
@@ -183,42 +132,13 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
                 return false;
             }
 
-            var isIdle = _owner == QueueOwner.None && !ShouldWakeReader;
             Add(input with { ArrivalTimestamp = time.GetTimestamp() });
-            if (!input.IsShortRunning || scheduleHelper is null)
-            {
-                HandOffToReader();
-                return true;
-            }
-
-            if (!isIdle)
-            {
-                return true; // A consumer is already running or scheduled.
-            }
-
-            _owner = QueueOwner.HelperScheduled;
+            return true;
         }
-
-        scheduleHelper();
-        return true;
     }
 
     private bool HasCapacityFor(in QueuedInput input) => input.Work is not null ? _workItemCount < maxWork
         : _messageCount + input.InputCount <= maxMessages && (input.Frame is null || _frameBytes == 0 || _frameBytes + input.Frame.Bytes <= maxBytes);
-
-    private void HandOffToReader()
-    {
-        _isWakeRequested |= _owner == QueueOwner.HelperScheduled;
-        SignalReaderIfNeeded();
-    }
-
-    private void SignalReaderIfNeeded()
-    {
-        if (ShouldWakeReader)
-        {
-            Monitor.Pulse(_gate);
-        }
-    }
 
     private void Add(in QueuedInput input)
     {
@@ -233,6 +153,10 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
         _messageCount += input.MessageCount;
         _frameBytes += input.Frame?.Bytes ?? 0;
         _workItemCount += input.Work is null ? 0 : 1;
+        if (_usedSlots == 1)
+        {
+            Monitor.Pulse(_gate); // The reader waits only while the queue is empty.
+        }
     }
 
     private QueuedInput DequeueOne()

@@ -1,11 +1,8 @@
-using System.Runtime.ExceptionServices;
-
 namespace DynamoKv.Engine.Hosting;
 
 /// <summary>
 /// The event loop of a real node. The loop passes a batch of inputs to the node, commits once, and only then releases
-/// the outputs. While the node's thread sleeps, a helper on the thread pool may process a short batch instead
-/// (docs/adr/0036). <see cref="InputQueue"/> ensures that the thread and the helper never run at the same time.
+/// the outputs. It runs on the node's own thread.
 /// </summary>
 internal sealed class NodeEventLoop
 {
@@ -22,7 +19,6 @@ internal sealed class NodeEventLoop
     private readonly NodeOutputDispatcher _outputDispatcher;
     private readonly OperationNumberAllocator _operationNumbers = new();
     private readonly InputRateMonitor _inputRate = new();
-    private HostedIncarnation? _currentIncarnation;
     private (TimeSpan At, long InputCount) _lastIdleCheck;
     private long _batchCount, _inputCount, _commitTicks, _startCount;
     private int _timerCount;
@@ -46,17 +42,6 @@ internal sealed class NodeEventLoop
         Lives = Volatile.Read(ref _startCount),
     };
 
-    /// <summary>A helper may block on a commit, so the pool needs a second thread to keep reading sockets.</summary>
-    public static bool CanUseThreadPool()
-    {
-        ThreadPool.GetMinThreads(out var workers, out _);
-        return workers > 1;
-    }
-
-    /// <summary>Queues the helper behind other thread pool work, so that more requests can join its batch.</summary>
-    public void ScheduleHelper() =>
-        ThreadPool.UnsafeQueueUserWorkItem(static loop => loop.RunHelper(), this, preferLocal: false);
-
     /// <summary>Runs a node until the host stops. Any exception from the node or its store ends the run.</summary>
     /// <param name="onReady">Called once the node accepts inputs.</param>
     public void Run(HostedIncarnation incarnation, Action onReady)
@@ -67,17 +52,9 @@ internal sealed class NodeEventLoop
         var outbox = BeginBatch(incarnation);
         incarnation.Node.Step(NodeInput.Started, _clock.Now, _clock.WallTime, outbox);
         CommitAndRelease(incarnation, outbox, inputCount: 1, queueDelay: TimeSpan.Zero);
-        _currentIncarnation = incarnation;
-        try
-        {
-            _inbox.Queue.Open();
-            onReady();
-            ProcessUntilDrained(incarnation);
-        }
-        finally
-        {
-            _currentIncarnation = null;
-        }
+        _inbox.Queue.Open();
+        onReady();
+        ProcessUntilDrained(incarnation);
     }
 
     /// <inheritdoc cref="NodeInputDispatcher.Abort"/>
@@ -110,35 +87,7 @@ internal sealed class NodeEventLoop
                 MaintainStoreIfIdle(incarnation.Store);
                 var (nextTimer, nextDrainCheck) = (incarnation.Timers.NextDueAt, drain?.NextCheckAt);
                 _alarm.SleepUntil(nextDrainCheck < nextTimer ? nextDrainCheck : nextTimer ?? nextDrainCheck);
-                incarnation.HelperFailure?.Throw();
             }
-        }
-    }
-
-    private void RunHelper()
-    {
-        if (!_inbox.Queue.TryAcquireForHelper())
-        {
-            return;
-        }
-
-        var incarnation = _currentIncarnation!;
-        try
-        {
-            TryProcessBatch(incarnation);
-            if (_inbox.IsStopping || !_alarm.TrySet(incarnation.Timers.NextDueAt))
-            {
-                _inbox.Queue.WakeReader();
-            }
-        }
-        catch (Exception failure)
-        {
-            incarnation.HelperFailure = ExceptionDispatchInfo.Capture(failure);
-            _inbox.Queue.WakeReader();
-        }
-        finally
-        {
-            _inbox.Queue.ReleaseFromHelper();
         }
     }
 

@@ -36,10 +36,7 @@ public sealed class NodeHost : INodeHost, IDisposable
 
         (Id, _nodeOptions, _options, _storeFactory, _time) = (id, behaviour, options, stores, time ?? TimeProvider.System);
         _clock = new HostClock(_time);
-        Action? scheduleHelper = options.UsesThreadPool && NodeEventLoop.CanUseThreadPool()
-            ? () => _loop!.ScheduleHelper()
-            : null;
-        _inbox = new NodeInbox(id, options, _time, scheduleHelper);
+        _inbox = new NodeInbox(id, options, _time);
         _alarm = new EventLoopAlarm(_time, _clock, _inbox.Queue);
         _traceRecorder = new NodeTraceRecorder(options, _clock);
         _membershipPublisher = new MembershipPublisher(id, behaviour);

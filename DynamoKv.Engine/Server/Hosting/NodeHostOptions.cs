@@ -45,10 +45,8 @@ public sealed record NodeHostOptions
     /// <summary>How long the input rate must stay low before the store runs maintenance.</summary>
     public TimeSpan IdleAfter { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>
-    /// True to reduce latency by running short batches on the thread pool while the node's thread sleeps. The store and
-    /// listeners are then called from varying threads, but never concurrently.
-    /// </summary>
+    /// <summary>Has no effect and is kept for compatibility. A node always runs on its own thread.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public bool UsesThreadPool { get; init; }
 
     /// <summary>The founding members, used if the store has no membership. Empty for a joining node.</summary>

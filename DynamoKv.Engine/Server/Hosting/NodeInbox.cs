@@ -6,14 +6,14 @@ namespace DynamoKv.Engine.Hosting;
 /// Admission control for a real node. It queues requests, commands and messages for the event loop, and rejects them
 /// when the node is overloaded, unavailable or stopping. Thread-safe.
 /// </summary>
-internal sealed class NodeInbox(NodeId id, NodeHostOptions options, TimeProvider time, Action? scheduleHelper)
+internal sealed class NodeInbox(NodeId id, NodeHostOptions options, TimeProvider time)
 {
     private volatile string? _unavailableReason = $"{id} is starting.";
     private volatile bool _isStopping;
     private long _rejectedRequests, _droppedMessages;
 
     public InputQueue Queue { get; } =
-        new(options.MaxWaitingRequests, options.MaxWaitingMessages, options.MaxWaitingBytes, time, scheduleHelper);
+        new(options.MaxWaitingRequests, options.MaxWaitingMessages, options.MaxWaitingBytes, time);
 
     public PendingRequestTable Pending { get; } = new(options.MaxOpenRequests, options.MaxOpenCommands);
 

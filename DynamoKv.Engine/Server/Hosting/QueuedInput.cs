@@ -6,7 +6,6 @@ namespace DynamoKv.Engine.Hosting;
 internal readonly record struct QueuedInput(NodeId Sender, Message? Message, IReceivedMessages? Frame, IHostWorkItem? Work)
 {
     private const int EstimatedRowBytes = 256;
-    private const int MaxShortRunningWeight = 64;
 
     public long ArrivalTimestamp { get; init; }
 
@@ -16,7 +15,4 @@ internal readonly record struct QueuedInput(NodeId Sender, Message? Message, IRe
     public int Weight => Frame is null ? 1 : Math.Max(Frame.Count, Frame.Bytes / EstimatedRowBytes);
 
     public int MessageCount => Work is null ? InputCount : 0;
-
-    /// <summary>True for a single request or a small frame. Commands and inspections may be slow.</summary>
-    public bool IsShortRunning => Work is (null or PendingRequest) && Weight <= MaxShortRunningWeight;
 }

@@ -19,7 +19,6 @@ public sealed class NodeSettingsTests
         var node = ReadSettings(("port", "8081"));
 
         Assert.Equal(("node-1", "http://127.0.0.1:8081"), (node.Id.Value, node.Address));
-        Assert.True(node.HostOptions.UsesThreadPool);
         Assert.Equal("node-1 http://127.0.0.1:8081", string.Join(",", node.HostOptions.Founders.Select(one => $"{one.Member.Id} {one.Address}")));
         Assert.True(node.SyncsEveryCommit && node.DataFolder!.EndsWith("nodes", StringComparison.Ordinal));
     }

@@ -28,7 +28,6 @@ internal static partial class NodeSettingsFactory
             CanJoin = cluster.Join,
             HostOptions = new NodeHostOptions
             {
-                UsesThreadPool = true,
                 MaxWaitingRequests = settings.Limits.MaxWaitingRequests,
                 MaxWaitingMessages = settings.Limits.MaxWaitingMessages,
                 MaxOpenRequests = settings.Limits.MaxOpenRequests,
