@@ -6,7 +6,6 @@ namespace DynamoKv.Engine.Hosting;
 /// </summary>
 internal sealed class NodeEventLoop
 {
-    private const int YieldBacklogThreshold = 32;
     private const int MaxIdleInputs = 64; // High enough that a small cluster's gossip traffic still counts as idle.
 
     private readonly EventLoopContext _context;
@@ -18,7 +17,6 @@ internal sealed class NodeEventLoop
     private readonly NodeInputDispatcher _inputDispatcher;
     private readonly NodeOutputDispatcher _outputDispatcher;
     private readonly OperationNumberAllocator _operationNumbers = new();
-    private readonly InputRateMonitor _inputRate = new();
     private (TimeSpan At, long InputCount) _lastIdleCheck;
     private long _batchCount, _inputCount, _commitTicks, _startCount;
     private int _timerCount;
@@ -77,11 +75,6 @@ internal sealed class NodeEventLoop
                 }
             }
 
-            if (_inputRate.IsRateHigh && _inbox.Queue.Count < YieldBacklogThreshold)
-            {
-                Thread.Yield();
-            }
-
             if (!TryProcessBatch(incarnation))
             {
                 MaintainStoreIfIdle(incarnation.Store);
@@ -108,7 +101,6 @@ internal sealed class NodeEventLoop
         }
 
         Volatile.Write(ref _inputCount, _inputCount + count);
-        _inputRate.RecordInputs(_clock.Elapsed, count);
         if (incarnation.Store is { WaitsForDisk: true, IsCommitFree: false } && incarnation.Node.CommitFence == fence
             && ProtocolProfile.Production.Has(ProtocolFeatures.SendBeforeCommit))
         {
