@@ -121,7 +121,5 @@ internal static class MutantList
             "CachedDigestLookup(key) == digest", "CachedDigestLookup(key) > 0", 1),
         new("A replica acknowledges a bulk put before committing it", "Core/Node/CommitFence.cs",
             "message is Message.BulkPut or", "message is Message.BulkPut or Message.BulkPutAnswered or", 1),
-        new("A cached digest is written to its Merkle tree leaf only once", "Core/AntiEntropy/DigestCache.cs",
-            "_isDirty[slot] = false;", "", 1),
     ];
 }

@@ -44,16 +44,15 @@ public sealed class RingPositionTests
     }
 
     [Fact]
-    public void Batch_lookup_handles_more_keys_than_the_cache_holds()
+    public void Position_cache_handles_more_keys_than_it_holds()
     {
         var (one, other) = KeyHashCollision.Find();
-        var (cache, random, positions) = (new PositionCache(), new DeterministicRandom(60), new RingPosition[32]);
+        var (cache, random) = (new PositionCache(), new DeterministicRandom(60));
         for (var turn = 0; turn < 3_000; turn++)
         {
             Key[] keys = [one, other, one, .. Enumerable.Range(3, 29).Select(_ => Key.Of($"{random.NextInt32(25_000)}"))];
-            cache.GetPosition(keys, positions);
 
-            Assert.Equal(keys.Select(RingPosition.OfKey), positions);
+            Assert.Equal(keys.Select(RingPosition.OfKey), keys.Select(cache.GetPosition));
         }
     }
 }

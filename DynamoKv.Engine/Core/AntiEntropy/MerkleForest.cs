@@ -8,7 +8,6 @@ public sealed class MerkleForest
 {
     private readonly PositionIndex _rangeEnds;
     private readonly MerkleTree[] _trees;
-    private DigestCache? _digestCache;
 
     /// <summary>
     /// Creates empty trees. The leaf count of each tree is proportional to its range's share of the ring, rounded up to
@@ -38,25 +37,13 @@ public sealed class MerkleForest
     /// <summary>The replicated ranges, sorted by end position. Tree n covers range n.</summary>
     public ImmutableArray<RingRange> Ranges { get; }
 
-    /// <summary>
-    /// The trees in range order. Reading this property applies cached digest updates, so read it again after each
-    /// write.
-    /// </summary>
-    public IReadOnlyList<MerkleTree> Trees
-    {
-        get
-        {
-            _digestCache?.WriteBack(TreeSelector);
-            return _trees;
-        }
-    }
+    /// <summary>The trees in range order.</summary>
+    public IReadOnlyList<MerkleTree> Trees => _trees;
 
     public long KeyCount => Trees.Sum(tree => (long)tree.KeyCount);
 
     /// <summary>A counter that is incremented whenever a tree changes.</summary>
     public long Version { get; private set; }
-
-    private Func<RingPosition, MerkleTree> TreeSelector => field ??= position => _trees[IndexOf(position)];
 
     /// <summary>
     /// Sets the digest of a key, or removes the key if the digest is 0. Returns false if the digest is unchanged or no
@@ -64,7 +51,8 @@ public sealed class MerkleForest
     /// </summary>
     public bool Set(RingPosition position, Key key, ulong digest)
     {
-        var isChanged = _digestCache?.TrySet(position, key, digest) ?? SetInTree(position, key, digest);
+        var index = IndexOf(position);
+        var isChanged = index >= 0 && _trees[index].Set(position, key, digest);
         Version += isChanged ? 1 : 0;
         return isChanged;
     }
@@ -84,68 +72,7 @@ public sealed class MerkleForest
 
     /// <summary>Returns the digest of a key, 0 if the key is absent, or null if no tree covers its position.</summary>
     internal ulong? GetDigest(RingPosition position, Key key) =>
-        _digestCache?.GetDigest(position, key) ?? (IndexOf(position) is var index and >= 0 ? _trees[index].GetDigest(position, key) : null);
-
-    /// <summary>
-    /// Prefetches the data needed to update a batch of keys (see <see cref="CpuCachePrefetch"/>). The first call enables the
-    /// digest cache, after which a tree is updated only when <see cref="Trees"/> is read.
-    /// </summary>
-    internal void Prefetch(ReadOnlySpan<Key> keys, ReadOnlySpan<RingPosition> positions)
-    {
-        _digestCache ??= new DigestCache();
-        if (_digestCache.NeedsResize)
-        {
-            _digestCache.WriteBack(TreeSelector);
-        }
-
-        _digestCache.Prefetch(keys);
-        Span<RingPosition> missing = stackalloc RingPosition[keys.Length];
-        var count = 0;
-        for (var index = 0; index < keys.Length; index++)
-        {
-            if (_digestCache.GetDigest(positions[index], keys[index]) is null)
-            {
-                missing[count++] = positions[index];
-            }
-        }
-
-        PrefetchLeaves(missing[..count]);
-    }
-
-    private bool SetInTree(RingPosition position, Key key, ulong digest)
-    {
-        var index = IndexOf(position);
-        if (index < 0)
-        {
-            return false;
-        }
-
-        _digestCache?.Add(position, key, digest);
-        return _trees[index].Set(position, key, digest);
-    }
-
-    private void PrefetchLeaves(ReadOnlySpan<RingPosition> positions)
-    {
-        Span<(int Tree, int Leaf)> leafAddresses = stackalloc (int, int)[positions.Length];
-        var count = 0;
-        foreach (var position in positions)
-        {
-            if (IndexOf(position) is var tree and >= 0)
-            {
-                leafAddresses[count++] = (tree, _trees[tree].LeafOf(position));
-            }
-        }
-
-        foreach (var (tree, leaf) in leafAddresses[..count])
-        {
-            _trees[tree].PrefetchLeaf(leaf);
-        }
-
-        foreach (var (tree, leaf) in leafAddresses[..count])
-        {
-            _trees[tree].PrefetchKeys(leaf);
-        }
-    }
+        IndexOf(position) is var index and >= 0 ? _trees[index].GetDigest(position, key) : null;
 
     private static int ComputeDepth(RingRange range, int leaves)
     {

@@ -77,8 +77,6 @@ internal struct MerkleLeaf
         return [.. keys];
     }
 
-    public readonly void Prefetch(ByteChainPool chains) => chains.Prefetch(_chainId);
-
     // Short keys get a smaller buffer, because zeroing stack memory takes time.
     private static int GetKeyBufferSize(Key key) => key.Text.Length <= ShortKeyLength ? ShortKeyLength * 3 : Key.MaxBytes;
 

@@ -110,24 +110,6 @@ public sealed class MerkleTree
     internal ulong GetDigest(RingPosition position, Key key) =>
         _leaves.Length > 0 ? _leaves[GetBucketIndex(position)].GetDigest(_chainPool, key) : 0;
 
-    /// <summary>Prefetches a leaf and its parent's stale flag into the CPU cache.</summary>
-    internal void PrefetchLeaf(int leaf)
-    {
-        if (_leaves.Length > 0)
-        {
-            CpuCachePrefetch.Touch(_leaves[leaf - LeafCount].Count);
-            CpuCachePrefetch.Touch(_isStale[leaf >> 1] ? 1 : 0);
-        }
-    }
-
-    internal void PrefetchKeys(int leaf)
-    {
-        if (_leaves.Length > 0)
-        {
-            _leaves[leaf - LeafCount].Prefetch(_chainPool);
-        }
-    }
-
     private MerkleNode Walk(int node, int levels)
     {
         var level = GetLevel(node);

@@ -48,7 +48,7 @@ public sealed class DynamoNode
         _scope.BackgroundAdmissionCheck = _admissionController is null ? null : _admissionController.TryAdmit;
         var responses = new ResponseRouter(_scope, _admissionController);
         _coordinator = new Coordinator(_scope, _localReplica, hints, _peerProber, responses);
-        _router = new RequestRouter(_scope, _localReplica, _coordinator, _peerProber, responses);
+        _router = new RequestRouter(_scope, _coordinator, _peerProber, responses);
         _peerProber.PeerRecovered = _handoff.OnPeerRecovered;
         hints.HintStored = _handoff.OnHintStored;
         _antiEntropy = new AntiEntropyRole(_scope, _localReplica);

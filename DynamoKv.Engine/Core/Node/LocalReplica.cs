@@ -5,8 +5,6 @@ namespace DynamoKv.Engine.Node;
 /// <summary>Reads and writes the rows that this node stores, through the optional write buffer.</summary>
 internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 {
-    public const int PrefetchBatchSize = 32;
-
     private readonly VersionRules _versionRules = scope.Options.VersionRules;
     // The keys whose rows are damaged and not yet rewritten. Never enumerated.
     private readonly HashSet<Key> _damagedKeys = [];
@@ -23,9 +21,6 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 
     /// <summary>Called when a damaged row is detected, at most once until the row is rewritten.</summary>
     public Action<Key>? DamagedRowDetected { get; set; }
-
-    /// <summary>Called with the keys that are about to be written and their ring positions.</summary>
-    public Action<ReadOnlySpan<Key>, ReadOnlySpan<RingPosition>>? PrefetchRequested { get; set; }
 
     /// <summary>
     /// Looks up a row's digest in memory. The result is 0 for a missing or damaged row, or null if a disk read is
@@ -65,12 +60,6 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 
     /// <summary>Flushes the write buffer. Returns false if the disk is full and some rows remain buffered.</summary>
     public bool Flush() => _buffer.Flush(FlushReason.Scan);
-
-    public void Prefetch(ReadOnlySpan<Key> keys, ReadOnlySpan<RingPosition> positions)
-    {
-        store.Prefetch(keys);
-        PrefetchRequested?.Invoke(keys, positions);
-    }
 
     /// <summary>Returns a key's versions, or null if the row is damaged and must be treated as missing.</summary>
     public SiblingSet? Read(Key key)

@@ -8,9 +8,6 @@ namespace DynamoKv.Engine.Node;
 /// </remarks>
 internal sealed class ReplicaRole(NodeScope scope, LocalReplica local, HintManager hints, HintedHandoffRole handoff)
 {
-    private readonly Key[] _prefetchKeys = new Key[LocalReplica.PrefetchBatchSize];
-    private readonly RingPosition[] _prefetchPositions = new RingPosition[LocalReplica.PrefetchBatchSize];
-
     public void Handle(Message.ReplicaPut message, NodeId sender)
     {
         scope.Outbox.Send(sender, StoreOrReject(message, sender) is { } reason
@@ -56,14 +53,8 @@ internal sealed class ReplicaRole(NodeScope scope, LocalReplica local, HintManag
     private ImmutableArray<RefusedRow> StoreBulkRows(NodeId entry, ReadOnlySpan<BulkRow> rows)
     {
         ImmutableArray<RefusedRow> refused = [];
-        for (var index = 0; index < rows.Length; index++)
+        foreach (var (number, key, position, versions, replaces) in rows)
         {
-            if (index % LocalReplica.PrefetchBatchSize == 0)
-            {
-                Prefetch(rows[index..Math.Min(rows.Length, index + LocalReplica.PrefetchBatchSize)]);
-            }
-
-            var (number, key, position, versions, replaces) = rows[index];
             scope.RingCatalog.Positions.SetLastLookup(key, position);
             if (!local.Merge(new OperationId(entry, number), key, versions, StoreReason.Replicated, replaces: replaces))
             {
@@ -72,16 +63,6 @@ internal sealed class ReplicaRole(NodeScope scope, LocalReplica local, HintManag
         }
 
         return refused;
-    }
-
-    private void Prefetch(ReadOnlySpan<BulkRow> rows)
-    {
-        for (var index = 0; index < rows.Length; index++)
-        {
-            (_prefetchKeys[index], _prefetchPositions[index]) = (rows[index].Key, rows[index].Position);
-        }
-
-        local.Prefetch(_prefetchKeys.AsSpan(0, rows.Length), _prefetchPositions.AsSpan(0, rows.Length));
     }
 
     private RefusalReason? StoreOrReject(Message.ReplicaPut message, NodeId sender)

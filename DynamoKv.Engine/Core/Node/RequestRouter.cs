@@ -6,29 +6,23 @@ namespace DynamoKv.Engine.Node;
 /// forwards it once to the first reachable primary replica.
 /// </remarks>
 internal sealed class RequestRouter(
-    NodeScope scope, LocalReplica local, Coordinator coordinator, PeerProber peers, ResponseRouter responses)
+    NodeScope scope, Coordinator coordinator, PeerProber peers, ResponseRouter responses)
 {
     private readonly DeterministicRandom _random = scope.Random.Stream("coordinator");
-    private readonly Key[] _prefetchKeys = new Key[LocalReplica.PrefetchBatchSize];
-    private readonly RingPosition[] _prefetchPositions = new RingPosition[LocalReplica.PrefetchBatchSize];
 
     public RequestForwarder Forwarder { get; } = new(scope, peers, responses);
 
     public void Handle(RequestBatch batch)
     {
-        var (forwarded, requests) = (batch.Forwarded, batch.Requests);
-        var forwardedRequests = ImmutableArray.CreateRange(forwarded, static message => message.Request);
-        for (var index = 0; index < forwarded.Length; index++)
+        foreach (var message in batch.Forwarded)
         {
-            PrepareBatchedRequest(forwardedRequests.AsSpan(), index);
-            peers.RecordMessageFrom(forwarded[index].Operation.Entry);
-            Handle(forwarded[index], forwarded[index].Operation.Entry, batch.KnowsBulk);
+            peers.RecordMessageFrom(message.Operation.Entry);
+            Handle(message, message.Operation.Entry, batch.KnowsBulk);
         }
 
-        for (var index = 0; index < requests.Length; index++)
+        foreach (var request in batch.Requests)
         {
-            PrepareBatchedRequest(requests.AsSpan(), index);
-            Handle(requests[index], batch.KnowsBulk);
+            Handle(request, batch.KnowsBulk);
         }
 
         coordinator.SendBulkWrites();
@@ -93,30 +87,6 @@ internal sealed class RequestRouter(
         {
             coordinator.Start(request, entry);
         }
-    }
-
-    private void PrepareBatchedRequest(ReadOnlySpan<ClientRequest> requests, int index)
-    {
-        if (index % LocalReplica.PrefetchBatchSize == 0)
-        {
-            Prefetch(requests[index..Math.Min(requests.Length, index + LocalReplica.PrefetchBatchSize)]);
-        }
-
-        scope.RingCatalog.Positions.SetLastLookup(requests[index].Key, _prefetchPositions[index % LocalReplica.PrefetchBatchSize]);
-    }
-
-    private void Prefetch(ReadOnlySpan<ClientRequest> requests)
-    {
-        for (var index = 0; index < requests.Length; index++)
-        {
-            _prefetchKeys[index] = requests[index].Key;
-            // Prefetch the value, which another thread wrote and so is not in this core's cache.
-            CpuCachePrefetch.TouchPrefix(requests[index] is ClientRequest.Put put ? put.Content.Value.Span : []);
-        }
-
-        var keys = _prefetchKeys.AsSpan(0, requests.Length);
-        scope.RingCatalog.Positions.GetPosition(keys, _prefetchPositions);
-        local.Prefetch(keys, _prefetchPositions.AsSpan(0, keys.Length));
     }
 
     // A duplicate request may arrive after the operation has timed out or the node has restarted. Executing it again

@@ -89,8 +89,6 @@ internal sealed class ByteChainPool
         }
     }
 
-    public void Prefetch(int chain) => CpuCachePrefetch.TouchPrefix(chain == EmptyChain ? [] : GetChunk(chain));
-
     private Span<byte> GetChunk(int number) =>
         _blocks[(number - 1) / ChunksPerBlock].AsSpan((number - 1) % ChunksPerBlock * ChunkBytes, ChunkBytes);
 

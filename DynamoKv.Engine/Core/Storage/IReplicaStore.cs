@@ -51,7 +51,8 @@ public interface IReplicaStore : IDisposable
     /// </summary>
     ReadOnlySpan<byte> Peek(Key key) => [];
 
-    /// <summary>Prefetches in-memory rows into the CPU cache. Changes nothing and never reads the disk.</summary>
+    /// <summary>Does nothing. Nodes no longer call this method, which exists only for compatibility.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     void Prefetch(ReadOnlySpan<Key> keys)
     {
     }

@@ -8,7 +8,7 @@ internal sealed class MemoryDisk
     public bool StoresEncodedRows { get; init; }
 
     /// <summary>Only the open store may modify the rows, and it must call OnKeyAdded and OnKeyRemoved.</summary>
-    public MemoryRowTable Rows { get; } = new();
+    public Dictionary<Key, MemoryRow> Rows { get; } = [];
 
     public MemoryHintStore Hints { get; } = new();
 

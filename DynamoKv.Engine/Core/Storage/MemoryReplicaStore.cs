@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace DynamoKv.Engine.Storage;
 
 /// <summary>An in-memory replica store that rolls back uncommitted changes when it is closed.</summary>
@@ -45,21 +47,22 @@ internal sealed class MemoryReplicaStore : IReplicaStore
     public StoredRow Read(Key key)
     {
         ObjectDisposedException.ThrowIf(_isClosed, this);
-        return _disk.Rows[key] is { Exists: true } row
+        return _disk.Rows.TryGetValue(key, out var row)
             ? new StoredRow(RowState.Present, row.Versions)
             : new StoredRow(RowState.Missing, SiblingSet.Empty);
     }
 
     public StoredRow Read(Key key, Func<Key, bool> mayHold) =>
-        ValidatesCallerAssumptions && _disk.Rows[key].Exists && !mayHold(key) ? throw CreateUnexpectedRowException(key) : Read(key);
+        ValidatesCallerAssumptions && _disk.Rows.ContainsKey(key) && !mayHold(key)
+            ? throw CreateUnexpectedRowException(key)
+            : Read(key);
 
-    public ReadOnlySpan<byte> Peek(Key key) => _disk.StoresEncodedRows ? _disk.Rows[key].Bytes : [];
-
-    public void Prefetch(ReadOnlySpan<Key> keys) => _disk.Rows.Prefetch(keys);
+    public ReadOnlySpan<byte> Peek(Key key) => _disk.StoresEncodedRows ? _disk.Rows.GetValueOrDefault(key).Bytes : [];
 
     public void Assume(Key key, long valueBytes)
     {
-        if (ValidatesCallerAssumptions && _disk.Rows[key].Weight != RowWeight.ForLiveValue(key, valueBytes))
+        if (ValidatesCallerAssumptions
+            && _disk.Rows.GetValueOrDefault(key).Weight != RowWeight.ForLiveValue(key, valueBytes))
         {
             throw new InvalidOperationException($"Node {Node} expected a live row of {valueBytes} bytes for key '{key}', but the store has no such row.");
         }
@@ -180,8 +183,8 @@ internal sealed class MemoryReplicaStore : IReplicaStore
 
     private ref MemoryRow GetOrAddRowRef(Key key)
     {
-        ref var place = ref _disk.Rows.GetOrAddRowRef(key, out var isNew);
-        if (isNew)
+        ref var place = ref CollectionsMarshal.GetValueRefOrAddDefault(_disk.Rows, key, out var exists);
+        if (!exists)
         {
             _disk.OnKeyAdded(key);
         }

@@ -9,9 +9,6 @@ internal readonly record struct MemoryRow(object? Content, RowWeight Weight, int
     // Above this size, copying the row on every read costs more than allocating a new array on every write.
     private const int MaxInPlaceBytes = 1024;
 
-    /// <summary>False for the default value, which represents a missing row.</summary>
-    public bool Exists => Content is not null;
-
     public SiblingSet Versions =>
         Content as SiblingSet ?? SiblingSet.FromTrustedBytes(OwnedLength > 0 ? ((byte[])Content!)[..OwnedLength] : (byte[])Content!);
 

@@ -33,8 +33,6 @@ internal sealed class ChaosStore(IReplicaStore inner, ChaosDisk disk) : IReplica
 
     public ReadOnlySpan<byte> Peek(Key key) => inner.Peek(key);
 
-    public void Prefetch(ReadOnlySpan<Key> keys) => inner.Prefetch(keys);
-
     public void Assume(Key key, long valueBytes) => inner.Assume(key, valueBytes);
 
     public void Write(Key key, SiblingSet versions) => inner.Write(key, versions);

@@ -37,7 +37,6 @@ internal sealed class MerkleForestManager(NodeScope scope, LocalReplica local, A
     public void OnStarted()
     {
         local.RowChanged += UpdateDigest;
-        local.PrefetchRequested += (keys, positions) => Forest.Prefetch(keys, positions);
         local.CachedDigestLookup = key => IsReady ? Forest.GetDigest(scope.GetRingPosition(key), key) : null;
         local.DamagedRowDetected += key => Forest.Set(scope.GetRingPosition(key), key, 0);
         scope.Outbox.Schedule(options.ScrubEvery, new NodeTimer.ScrubRows());

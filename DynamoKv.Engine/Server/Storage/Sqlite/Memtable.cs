@@ -55,9 +55,6 @@ internal sealed class Memtable
         return offset != RowArena.NullOffset;
     }
 
-    /// <inheritdoc cref="RowIndex.Prefetch"/>
-    public Span<int> Prefetch(Span<int> hashes) => _index.Prefetch(hashes);
-
     /// <summary>Adds a row from the open transaction or from log replay.</summary>
     public void Put(RowKey key, in CommitLogRow row)
     {

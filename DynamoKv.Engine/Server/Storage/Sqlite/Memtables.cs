@@ -16,18 +16,6 @@ internal sealed class Memtables
     public bool TryGet(RowKey key, out CommitLogRow row) =>
         Active.TryGet(key, out row) || (Frozen is { } frozen && frozen.TryGet(key, out row));
 
-    public void Prefetch(ReadOnlySpan<Key> keys)
-    {
-        Span<int> hashes = stackalloc int[Math.Min(keys.Length, CpuCachePrefetch.MaxKeysPerBatch)];
-        for (var index = 0; index < hashes.Length; index++)
-        {
-            hashes[index] = keys[index].GetHashCode();
-        }
-
-        var missing = Active.Prefetch(hashes);
-        Frozen?.Prefetch(missing);
-    }
-
     /// <summary>Returns the distinct keys after the given key, in order.</summary>
     public SortedKeyMerger GetKeysAfter(RowKey after)
     {

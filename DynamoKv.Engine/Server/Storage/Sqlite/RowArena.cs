@@ -86,8 +86,6 @@ internal sealed class RowArena
         return new CommitLogRow(header.Id, versions, new RowWeight(header.Keys, header.Tombstones, header.Weight)) { IsCorrupt = header.IsDamaged };
     }
 
-    public void Prefetch(int offset) => CpuCachePrefetch.TouchPrefix(GetSpan(offset));
-
     public void Commit()
     {
         _committed = _end;

@@ -28,38 +28,6 @@ internal sealed class RowIndex(RowArena arena)
         return isNew;
     }
 
-    /// <summary>Prefetches the slots and then the rows for the given key hashes into the CPU cache.</summary>
-    /// <returns>The hashes that have no row. The result overwrites the input span.</returns>
-    public Span<int> Prefetch(Span<int> hashes)
-    {
-        var (slots, mask) = (_slots, _slots.Length - 1);
-        foreach (var hash in hashes)
-        {
-            CpuCachePrefetch.Touch(slots[hash & mask].Hash);
-        }
-
-        Span<int> offsets = stackalloc int[hashes.Length];
-        var (found, missing) = (0, 0);
-        foreach (var hash in hashes)
-        {
-            if (slots[Probe(hash, hash)].Place is var offset and not RowArena.NullOffset)
-            {
-                offsets[found++] = offset;
-            }
-            else
-            {
-                hashes[missing++] = hash;
-            }
-        }
-
-        foreach (var offset in offsets[..found])
-        {
-            arena.Prefetch(offset);
-        }
-
-        return hashes[..missing];
-    }
-
     public void Clear()
     {
         Array.Clear(_slots);

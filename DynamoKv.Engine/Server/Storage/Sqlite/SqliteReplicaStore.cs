@@ -101,8 +101,6 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         return row.Bytes.Span;
     }
 
-    public void Prefetch(ReadOnlySpan<Key> keys) => _rows.Prefetch(keys);
-
     public void Assume(Key key, long valueBytes) => _lastRowWeight = (key, RowWeight.ForLiveValue(key, valueBytes));
 
     public void Write(Key key, SiblingSet versions)

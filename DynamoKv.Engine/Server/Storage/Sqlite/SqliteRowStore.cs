@@ -86,8 +86,6 @@ internal sealed class SqliteRowStore : IDisposable
     /// <summary>Gets a key's row from the memtables without reading the table.</summary>
     public bool TryPeek(Key key, out CommitLogRow row) => _memtables.TryGet(_codec.ToRowKey(key), out row);
 
-    public void Prefetch(ReadOnlySpan<Key> keys) => _memtables.Prefetch(keys);
-
     public RowWeight GetWeight(Key key)
     {
         var rowKey = _codec.ToRowKey(key);
