@@ -38,16 +38,6 @@ public sealed class VarintTests
     public void TryRead_returns_zero_for_input_that_needs_the_slow_path(string bytes) =>
         Assert.Equal(0, Varint.TryRead(Convert.FromHexString(bytes), out _));
 
-    [Fact]
-    public void Valid_varint_of_any_length_can_be_read_or_skipped() =>
-        Gen.Select(NumberGenerator, Gen.Byte.Array[0, 3]).Sample(
-            (number, rest) =>
-            {
-                var written = EncodeByteByByte(number);
-                return Varint.ReadUnchecked([.. written, .. rest]) == number && Varint.FindEnd([0xFF, .. written, .. rest], 1) == written.Length + 1;
-            },
-            iter: PropertyIterations.Default);
-
     private static byte[] EncodeByteByByte(ulong number) =>
         number < 0x80 ? [(byte)number] : [(byte)(number | 0x80), .. EncodeByteByByte(number >> 7)];
 }

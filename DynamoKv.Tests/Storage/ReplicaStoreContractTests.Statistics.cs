@@ -42,7 +42,6 @@ public abstract partial class ReplicaStoreContractTests
             lost.Commit();
             foreach (var value in new[] { "one", "2", "3", new string('4', 99), new string('5', 99) })
             {
-                lost.Peek(ToKey("k"));
                 lost.Write(ToKey("k"), CreateValue(value));
                 Assert.Equal(1 + value.Length, lost.Statistics.Bytes);
             }

@@ -135,7 +135,6 @@ public sealed class ReplicaStoreModelTests
         {
             var listed = rows.Find(row => row.Key == key).Value ?? SiblingSet.Empty;
             Assert.Equal(listed, store.Read(key).Versions);
-            Assert.True(store.Peek(key) is var peeked && (peeked.IsEmpty || peeked.SequenceEqual(listed.Encode())), $"A peek at '{key}' returned a different row.");
         }
 
         return Describe(rows, store.Statistics);

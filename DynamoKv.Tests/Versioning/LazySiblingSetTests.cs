@@ -56,22 +56,6 @@ public sealed class LazySiblingSetTests
             iter: PropertyIterations.Fuzz);
 
     [Fact]
-    public void Comparing_encoded_versions_distinguishes_actors_with_a_common_prefix()
-    {
-        var numbers = OneOfValues(1L, 127, 128, 129, 1 << 14, long.MaxValue);
-        var dots = Gen.Select(OneOfValues("n", "n1", "n10"), numbers, numbers, (node, life, counter) => new Dot(new VersionActor(new NodeId(node), life), counter));
-        Gen.Select(dots, dots.Array[0, 12], dots, OneOfValues(0L, 1_000_000)).Sample(
-            (own, seen, dot, time) =>
-            {
-                var past = seen.Aggregate(VectorClock.Empty, (clock, dot) => clock.Including(dot, new Instant(time)));
-                Assert.True(SiblingSetFormat.EncodeSingleValue(own, past, default, Instant.Zero, WriteContent.None).TryReadSingleVersion(out var newer));
-                Assert.True(SiblingSetFormat.EncodeSingleValue(dot, VectorClock.Empty, default, Instant.Zero, WriteContent.None).TryReadSingleVersion(out var older));
-                Assert.Equal(past.Covers(dot), newer.HasSeen(older));
-            },
-            iter: PropertyIterations.Default);
-    }
-
-    [Fact]
     public void Blind_put_supersedes_a_lazily_decoded_version() =>
         SingleVersionSetGenerator.Sample(
             held => Assert.Equal(held.Context, VersionRules.For(VersionMode.Dotted).Put(ToLazySet(held), null, TestVersions.CreateDot("Z", 1)).Siblings.Single().Past),
@@ -96,7 +80,6 @@ public sealed class LazySiblingSetTests
             {
                 SiblingSet PutOver(SiblingSet set) =>
                     VersionRules.For(VersionMode.Dotted).Put(set, null, content, isTombstone: false, TestVersions.CreateDot("Z", 1), TestVersions.AtSecond(1));
-                Assert.True(PutOver(ToLazySet(held)).TryReadSingleVersion(out _));
                 Assert.Equal(PutOver(held).Encode(), PutOver(ToLazySet(held)).Encode());
                 Assert.Equal(DescribeResult(() => PutOver(held)), DescribeResult(() => PutOver(ToLazySet(held))));
             },

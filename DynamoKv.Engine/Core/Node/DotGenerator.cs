@@ -36,12 +36,6 @@ internal sealed class DotGenerator(NodeScope scope, IReplicaStore store)
     public Dot NextDot(Key key, VectorClock? context, SiblingSet stored)
     {
         _needsNewIncarnation |= _lastDotByUnstoredKey.TryGetValue(key, out var last) && !(context ?? stored.Context).Covers(last);
-        return NextDot();
-    }
-
-    /// <summary>Returns the dot for a new write. <see cref="HasUnstoredWrite"/> must be false for the key.</summary>
-    public Dot NextDot()
-    {
         if (_needsNewIncarnation)
         {
             StartIncarnation();
@@ -49,8 +43,6 @@ internal sealed class DotGenerator(NodeScope scope, IReplicaStore store)
 
         return new Dot(new VersionActor(scope.Self, Incarnation), ++_lastCounter);
     }
-
-    public bool HasUnstoredWrite(Key key) => _lastDotByUnstoredKey.ContainsKey(key);
 
     /// <summary>Records a dot issued for a key that this node does not store.</summary>
     /// <remarks>

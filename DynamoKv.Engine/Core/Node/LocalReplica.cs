@@ -37,22 +37,6 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     // The store calls this filter before it reads from disk.
     private Func<Key, bool> DiskReadFilter => field ??= key => LastReadMissedCache = CachedDigestLookup(key) != 0;
 
-    /// <summary>
-    /// Fast path that creates a version without decoding the old one. Returns null, without consuming a dot, unless the
-    /// row is in memory and has a single version.
-    /// </summary>
-    public CreatedVersion? TryCreateVersionWithoutRead(Key key, WriteIntent write)
-    {
-        if (!TryPeek(key, out var stored) || DotGenerator.HasUnstoredWrite(key) || store.HintsOf(key).Count > 0
-            || !DottedVersionVectorRules.IsSimpleOverwrite(stored, write.Context, write.IsTombstone))
-        {
-            return null;
-        }
-
-        var dot = DotGenerator.NextDot();
-        return new CreatedVersion(DottedVersionVectorRules.EncodeOverwrite(stored, write.Context, write.Content, dot, scope.WallTime), dot, Replaces: default);
-    }
-
     /// <summary>Flushes the write buffer and returns the undamaged rows after a key.</summary>
     public ScannedPage Scan(Key? after, ScanLimits size) => Flush()
         ? ScannedPage.Create(store.Scan(after, size.Rows, size.Bytes), size)
@@ -100,11 +84,6 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
         if (!_buffer.IsEnabled && HasDigest(key, replaces.Digest))
         {
             store.Assume(key, replaces.ValueBytes);
-            return Replace(operation, key, versions, reason);
-        }
-
-        if (TryPeek(key, out var older) && DottedVersionVectorRules.DefinitelySupersedes(versions, older))
-        {
             return Replace(operation, key, versions, reason);
         }
 
@@ -158,9 +137,6 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 
         return true;
     }
-
-    private bool TryPeek(Key key, out SingleVersionView version) =>
-        SingleVersionView.TryRead(_versionRules is DottedVersionVectorRules && !_buffer.IsEnabled ? store.Peek(key) : [], out version);
 
     private bool TryWrite(OperationId? operation, Key key, SiblingSet versions)
     {

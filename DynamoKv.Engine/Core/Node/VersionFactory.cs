@@ -20,7 +20,7 @@ internal sealed class VersionFactory(
     /// <param name="operation">The request's operation, or another operation with the same replicas and quorum.</param>
     public CreatedVersion? CreateAndStore(ClientRequest request, CoordinatedOperation operation, WriteIntent write)
     {
-        var created = local.TryCreateVersionWithoutRead(request.Key, write) ?? ReadAndCreateVersion(request, operation, write);
+        var created = ReadAndCreateVersion(request, operation, write);
         if (created is var (versions, dot, _) && !StoreLocally(request, operation, versions, dot))
         {
             // Never replicate a version that the coordinator failed to store, because later contexts would appear to

@@ -65,31 +65,6 @@ internal static class Varint
 
     public static long FromZigZag(ulong encoded) => (long)(encoded >> 1) ^ -(long)(encoded & 1);
 
-    /// <summary>Returns the offset just past a varint that is known to be complete.</summary>
-    public static int FindEnd(ReadOnlySpan<byte> bytes, int at)
-    {
-        while (bytes[at] >= 0x80)
-        {
-            at++;
-        }
-
-        return at + 1;
-    }
-
-    /// <summary>Reads a varint that is known to be complete.</summary>
-    public static ulong ReadUnchecked(ReadOnlySpan<byte> from)
-    {
-        var value = 0UL;
-        for (var at = 0; ; at++)
-        {
-            value |= (from[at] & 0x7FUL) << (7 * at);
-            if (from[at] < 0x80)
-            {
-                return value;
-            }
-        }
-    }
-
     /// <summary>
     /// Reads a varint of up to eight bytes and returns its length. Returns 0 if fewer than eight bytes are available,
     /// or the varint is longer or not minimally encoded.

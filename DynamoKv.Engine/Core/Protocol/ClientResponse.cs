@@ -45,14 +45,8 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
         public CausalContext Context =>
             new(Versions.Count == 1 ? Versions.Context : GetSafeContext(NewVersion), Coordinator);
 
-        /// <summary>Writes <see cref="Context"/> as ASCII text, usually without allocating the context.</summary>
-        public void EncodeContext(IBufferWriter<byte> to)
-        {
-            if (!(Versions.TryReadSingleVersion(out var sole) && CausalContext.TryEncode(sole, Coordinator, to)))
-            {
-                Context.Encode(to);
-            }
-        }
+        /// <summary>Writes <see cref="Context"/> as ASCII text without allocating a string.</summary>
+        public void EncodeContext(IBufferWriter<byte> to) => Context.Encode(to);
 
         private VectorClock GetSafeContext(Sibling? newVersion) => newVersion is null ? Versions.Context : CoversNoOtherSibling(newVersion) ? newVersion.Clock : newVersion.Past;
 

@@ -46,9 +46,9 @@ public interface IReplicaStore : IDisposable
     StoredRow Read(Key key, Func<Key, bool> mayHold) => Read(key);
 
     /// <summary>
-    /// Returns a row's encoded bytes if the row is in memory and intact. The span is valid until the next write or
-    /// commit. If it is empty, call <see cref="Read(Key)"/> instead.
+    /// Returns an empty span. This method exists only for compatibility, so call <see cref="Read(Key)"/> instead.
     /// </summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     ReadOnlySpan<byte> Peek(Key key) => [];
 
     /// <summary>Does nothing. Nodes no longer call this method, which exists only for compatibility.</summary>

@@ -57,8 +57,6 @@ internal sealed class MemoryReplicaStore : IReplicaStore
             ? throw CreateUnexpectedRowException(key)
             : Read(key);
 
-    public ReadOnlySpan<byte> Peek(Key key) => _disk.StoresEncodedRows ? _disk.Rows.GetValueOrDefault(key).Bytes : [];
-
     public void Assume(Key key, long valueBytes)
     {
         if (ValidatesCallerAssumptions

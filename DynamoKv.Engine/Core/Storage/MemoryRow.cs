@@ -12,9 +12,6 @@ internal readonly record struct MemoryRow(object? Content, RowWeight Weight, int
     public SiblingSet Versions =>
         Content as SiblingSet ?? SiblingSet.FromTrustedBytes(OwnedLength > 0 ? ((byte[])Content!)[..OwnedLength] : (byte[])Content!);
 
-    /// <summary>The encoded versions, or an empty span if the row holds decoded objects.</summary>
-    public ReadOnlySpan<byte> Bytes => Content is byte[] bytes ? bytes.AsSpan(0, OwnedLength > 0 ? OwnedLength : bytes.Length) : [];
-
     /// <summary>
     /// Returns a row with the new bytes. A small row reuses the existing buffer if the bytes fill at least half of it,
     /// because allocating on every write would dominate garbage collection time (docs/adr/0036).

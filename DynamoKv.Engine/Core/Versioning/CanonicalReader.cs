@@ -57,20 +57,6 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> bytes, string subject)
 
     public Dot ReadDot() => new(ReadActor(), ReadInt64(1, "the counter of a dot"));
 
-    /// <summary>Returns true if the next vector clock includes the dot, reading no further than necessary.</summary>
-    public bool ClockCovers(Dot dot)
-    {
-        for (var (left, hasTimes) = ReadClockHeader(int.MaxValue); left > 0; left--)
-        {
-            if (ReadClockEntry(hasTimes) is var entry && entry.Actor == dot.Actor)
-            {
-                return entry.Counter >= dot.Counter;
-            }
-        }
-
-        return false;
-    }
-
     public VectorClock ReadClock(int maxEntries)
     {
         var start = _position;

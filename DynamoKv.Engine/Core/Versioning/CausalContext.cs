@@ -24,7 +24,9 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
 
     private const string RecoveryAdvice = "Read the key again and use the context from that response.";
 
-    private int MaxEncodedSize => GetMaxEncodedSize(Clock.Count);
+    private int MaxEncodedSize =>
+        1 + CanonicalWriter.MaxNodeBytes + CanonicalWriter.MaxVarintBytes
+        + (Clock.Count * CanonicalWriter.MaxEntryBytes);
 
     /// <summary>Encodes the context as text for a client.</summary>
     /// <exception cref="InvalidOperationException">The clock exceeds <see cref="MaxEntries"/>.</exception>
@@ -33,7 +35,11 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
 
     /// <summary>Writes the encoded context as ASCII without allocating a string.</summary>
     /// <exception cref="InvalidOperationException">The clock exceeds <see cref="MaxEntries"/>.</exception>
-    public void Encode(IBufferWriter<byte> to) => WriteBase64Url(Write(MaxEncodedSize <= MaxStackBytes ? stackalloc byte[MaxEncodedSize] : new byte[MaxEncodedSize]), to);
+    public void Encode(IBufferWriter<byte> to)
+    {
+        var bytes = Write(MaxEncodedSize <= MaxStackBytes ? stackalloc byte[MaxEncodedSize] : new byte[MaxEncodedSize]);
+        to.Advance(Base64Url.EncodeToUtf8(bytes, to.GetSpan(Base64Url.GetEncodedLength(bytes.Length))));
+    }
 
     /// <summary>Decodes a context from a client. On failure, the error explains how to recover.</summary>
     public static bool TryDecode(
@@ -54,34 +60,6 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
         return context is not null;
     }
 
-    /// <summary>Returns false, and writes nothing, if the version's clock is too large to encode.</summary>
-    internal static bool TryEncode(SingleVersionView seen, NodeId fastestReplica, IBufferWriter<byte> to)
-    {
-        var maxSize = GetMaxEncodedSize(seen.MaxClockEntries);
-        if (maxSize > MaxStackBytes)
-        {
-            return false;
-        }
-
-        var writer = WriteHeader(stackalloc byte[maxSize], fastestReplica);
-        seen.WriteClock(ref writer);
-        WriteBase64Url(writer.WrittenSpan, to);
-        return true;
-    }
-
-    private static int GetMaxEncodedSize(int entryCount) => 1 + CanonicalWriter.MaxNodeBytes + CanonicalWriter.MaxVarintBytes + (entryCount * CanonicalWriter.MaxEntryBytes);
-
-    private static void WriteBase64Url(ReadOnlySpan<byte> bytes, IBufferWriter<byte> to) =>
-        to.Advance(Base64Url.EncodeToUtf8(bytes, to.GetSpan(Base64Url.GetEncodedLength(bytes.Length))));
-
-    private static CanonicalWriter WriteHeader(Span<byte> buffer, NodeId? fastestReplica)
-    {
-        var writer = new CanonicalWriter(buffer);
-        writer.WriteByte(FormatVersion);
-        writer.WriteShortAscii(fastestReplica?.Value ?? "");
-        return writer;
-    }
-
     private ReadOnlySpan<byte> Write(Span<byte> buffer)
     {
         if (Clock.Count > MaxEntries)
@@ -90,7 +68,9 @@ public sealed record CausalContext(VectorClock Clock, NodeId? FastestReplica)
                 $"A context can hold at most {MaxEntries} vector clock entries, but this one has {Clock.Count}.");
         }
 
-        var writer = WriteHeader(buffer, FastestReplica);
+        var writer = new CanonicalWriter(buffer);
+        writer.WriteByte(FormatVersion);
+        writer.WriteShortAscii(FastestReplica?.Value ?? "");
         writer.WriteClock(Clock);
         return writer.WrittenSpan;
     }

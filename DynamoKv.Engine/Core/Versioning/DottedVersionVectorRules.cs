@@ -12,11 +12,6 @@ internal sealed class DottedVersionVectorRules : VersionRules
     public override SiblingSet Put(
         SiblingSet current, VectorClock? context, WriteContent content, bool isTombstone, Dot dot, Instant now)
     {
-        if (current.TryReadSingleVersion(out var stored) && IsSimpleOverwrite(stored, context, isTombstone))
-        {
-            return EncodeOverwrite(stored, context, content, dot, now); // Avoids decoding the stored set.
-        }
-
         var past = context is null ? current.Context : RemoveTimestamps(context);
         var version = Sibling.Create(dot, past, content, isTombstone, now);
         var kept = ReferenceEquals(past, current.Context) ? 0 : CountConcurrentSiblings(current, past);
@@ -24,19 +19,7 @@ internal sealed class DottedVersionVectorRules : VersionRules
     }
 
     public override SiblingSet Merge(SiblingSet left, SiblingSet right) =>
-        left.TryReadSingleVersion(out var stored) && DefinitelySupersedes(right, stored) ? right : SiblingMerge.Merge(left, right, Supersedes);
-
-    /// <summary>Returns true if a put writes a value that supersedes the only stored version.</summary>
-    public static bool IsSimpleOverwrite(SingleVersionView stored, VectorClock? context, bool isTombstone) =>
-        !isTombstone && (context is null || context.Covers(stored.Dot));
-
-    public static SiblingSet EncodeOverwrite(SingleVersionView stored, VectorClock? context, WriteContent content, Dot dot, Instant now) =>
-        SiblingSetFormat.EncodeSingleValue(dot, context is null ? null : RemoveTimestamps(context), stored, now, content);
-
-    /// <summary>Returns true if the newer set supersedes the older version, or false if a merge must decide.</summary>
-    public static bool DefinitelySupersedes(SiblingSet newer, SingleVersionView older) => newer.TryReadSingleVersion(out var sole)
-        ? sole.HasSeen(older) && !older.HasSeen(sole)
-        : newer.Span is [var only] && only.Past.Covers(older.Dot) && !older.HasSeen(only.Dot);
+        SiblingMerge.Merge(left, right, Supersedes);
 
     private static int CountConcurrentSiblings(SiblingSet current, VectorClock past)
     {

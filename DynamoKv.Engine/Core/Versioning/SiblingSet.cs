@@ -168,26 +168,11 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     internal bool HasSameEncodedBytes(SiblingSet other) =>
         _bytes is { } bytes && other._bytes is { } others && bytes.AsSpan().SequenceEqual(others);
 
-    /// <summary>
-    /// Reads the set's only version without decoding it. Returns false if the set is already decoded or does not have
-    /// exactly one version.
-    /// </summary>
-    internal bool TryReadSingleVersion(out SingleVersionView single)
-    {
-        single = default;
-        return _siblings is null && SingleVersionView.TryRead(_bytes, out single);
-    }
-
     // Two threads may both decode the set, which is harmless because the results are equal.
     private Sibling[] DecodedSiblings => _siblings ??= SiblingSetFormat.DecodeSiblings(_bytes!);
 
     private VectorClock MergeClocks()
     {
-        if (TryReadSingleVersion(out var single))
-        {
-            return single.DecodeClock();
-        }
-
         var context = VectorClock.Empty;
         foreach (var sibling in DecodedSiblings)
         {

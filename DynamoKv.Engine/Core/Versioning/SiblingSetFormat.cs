@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Versioning;
 /// The canonical encoding of a sibling set: a format number and a sibling count, followed by each sibling's dot, causal
 /// history, <see cref="VersionAttributes"/> and length-prefixed value.
 /// </summary>
-internal static partial class SiblingSetFormat
+internal static class SiblingSetFormat
 {
     /// <summary>Increment this whenever the layout changes. Data in any other version is rejected.</summary>
     public const byte FormatVersion = 1;
@@ -71,15 +71,35 @@ internal static partial class SiblingSetFormat
         var maxSize = 1 + CanonicalWriter.MaxVarintBytes;
         foreach (var sibling in set.Span)
         {
-            maxSize = checked(maxSize + GetMaxHeaderSize(sibling.Past.Count, VersionAttributes.From(sibling)) + sibling.Value.Length);
+            maxSize = checked(maxSize + GetMaxHeaderSize(sibling) + sibling.Value.Length);
         }
 
         return maxSize;
     }
 
     // The header is everything before the value: the dot, the clock, the attributes and the value length.
-    private static int GetMaxHeaderSize(int entryCount, in VersionAttributes attributes) =>
-        ((1 + entryCount) * CanonicalWriter.MaxEntryBytes) + (2 * CanonicalWriter.MaxVarintBytes) + attributes.MaxEncodedSize;
+    private static int GetMaxHeaderSize(Sibling sibling) =>
+        ((1 + sibling.Past.Count) * CanonicalWriter.MaxEntryBytes) + (2 * CanonicalWriter.MaxVarintBytes)
+        + VersionAttributes.From(sibling).MaxEncodedSize;
+
+    /// <summary>Returns the value's length, or null unless the bytes encode exactly one valid live version.</summary>
+    private static int? TryGetSingleValueLength(ReadOnlySpan<byte> bytes)
+    {
+        var reader = new CanonicalReader(bytes, ErrorSubject);
+        if (ReadCount(ref reader) != 1)
+        {
+            return null;
+        }
+
+        reader.ReadDot();
+        if (!reader.TrySkipClock())
+        {
+            return null;
+        }
+
+        var isValue = !VersionAttributes.Read(ref reader).IsTombstone;
+        return isValue && reader.ReadInt64(0, "the length of a value") == reader.Remaining ? reader.Remaining : null;
+    }
 
     private static long ReadCount(ref CanonicalReader reader)
     {

@@ -91,18 +91,6 @@ public sealed partial class VectorClock : IEquatable<VectorClock>
         return hash;
     }
 
-    /// <summary>Like <see cref="Including"/>, but may mutate the clock, which must not be shared.</summary>
-    internal VectorClock IncludingInPlace(Dot dot)
-    {
-        if (IndexOf(dot.Actor) is var index && (index < 0 || _entries[index].Counter >= dot.Counter))
-        {
-            return Including(dot);
-        }
-
-        _entries[index] = new ClockEntry(dot.Actor, dot.Counter);
-        return this;
-    }
-
     internal static VectorClock FromSorted(ClockEntry[] sorted) => sorted.Length == 0 ? Empty : new(sorted);
 
     internal static void ValidateDot(Dot dot, string parameter)

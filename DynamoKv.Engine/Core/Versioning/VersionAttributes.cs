@@ -19,9 +19,6 @@ internal readonly record struct VersionAttributes(Instant WrittenAt, bool IsTomb
     public static VersionAttributes From(Sibling version) =>
         new(version.WrittenAt, version.IsTombstone, version.ExpiresAt, version.ContentType, version.Metadata);
 
-    public static VersionAttributes From(WriteContent content, Instant now) =>
-        new(now, IsTombstone: false, now + content.TimeToLive, content.ContentType, content.Metadata);
-
     public static VersionAttributes Read(ref CanonicalReader reader)
     {
         var writtenAt = reader.ReadInstant("the timestamp of a version");

@@ -31,8 +31,6 @@ internal sealed class ChaosStore(IReplicaStore inner, ChaosDisk disk) : IReplica
 
     public StoredRow Read(Key key, Func<Key, bool> mayHold) => inner.Read(key, mayHold);
 
-    public ReadOnlySpan<byte> Peek(Key key) => inner.Peek(key);
-
     public void Assume(Key key, long valueBytes) => inner.Assume(key, valueBytes);
 
     public void Write(Key key, SiblingSet versions) => inner.Write(key, versions);

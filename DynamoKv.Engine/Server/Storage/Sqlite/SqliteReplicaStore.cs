@@ -89,18 +89,6 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         }
     }
 
-    public ReadOnlySpan<byte> Peek(Key key)
-    {
-        ThrowIfUnusable();
-        if (!_rows.TryPeek(key, out var row))
-        {
-            return [];
-        }
-
-        _lastRowWeight = (key, row.Weight);
-        return row.Bytes.Span;
-    }
-
     public void Assume(Key key, long valueBytes) => _lastRowWeight = (key, RowWeight.ForLiveValue(key, valueBytes));
 
     public void Write(Key key, SiblingSet versions)

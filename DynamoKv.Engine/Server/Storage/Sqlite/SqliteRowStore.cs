@@ -83,9 +83,6 @@ internal sealed class SqliteRowStore : IDisposable
             : new StoredRow(versions.IsEmpty ? RowState.Missing : RowState.Present, versions);
     }
 
-    /// <summary>Gets a key's row from the memtables without reading the table.</summary>
-    public bool TryPeek(Key key, out CommitLogRow row) => _memtables.TryGet(_codec.ToRowKey(key), out row);
-
     public RowWeight GetWeight(Key key)
     {
         var rowKey = _codec.ToRowKey(key);

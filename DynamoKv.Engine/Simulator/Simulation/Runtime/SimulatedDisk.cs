@@ -51,9 +51,6 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults) : IR
     public StoredRow Read(Key key, Func<Key, bool> mayHold) => faults.HasCorruptRows ? Read(key) : inner.Read(key, mayHold);
 
     /// <inheritdoc/>
-    public ReadOnlySpan<byte> Peek(Key key) => faults.HasCorruptRows ? [] : inner.Peek(key);
-
-    /// <inheritdoc/>
     public void Assume(Key key, long valueBytes) => inner.Assume(key, valueBytes);
 
     /// <inheritdoc/>
