@@ -9,8 +9,7 @@ namespace DynamoKv.Web.Hosting;
 
 /// <summary>
 /// Handles simple puts and gets before routing, because routing costs more than such a request (docs/adr/0036). All
-/// other requests, including invalid ones, go through the normal pipeline. Both paths use the same handlers and return
-/// the same responses.
+/// other requests go through the normal pipeline. Both paths use the same handlers and return the same responses.
 /// </summary>
 internal sealed class DataFastPath(RequestDelegate next, IRunRegistry runs, AccessTokens tokens, TimeProvider time)
 {
@@ -29,7 +28,7 @@ internal sealed class DataFastPath(RequestDelegate next, IRunRegistry runs, Acce
         return request.Method switch
         {
             "GET" when TryGetUnescapedKey(context) is { } key && IsAuthorized(context, AccessScope.Read) => GetAsync(context, key),
-            "PUT" when FastPathPutBody.IsEligible(request) && TryGetUnescapedKey(context) is { } key && IsAuthorized(context, AccessScope.Write) => PutAsync(context, key),
+            "PUT" when IsUnconditional(request.Headers) && TryGetUnescapedKey(context) is { } key && IsAuthorized(context, AccessScope.Write) => PutAsync(context, key),
             _ => next(context),
         };
     }
@@ -48,15 +47,18 @@ internal sealed class DataFastPath(RequestDelegate next, IRunRegistry runs, Acce
 
     private async Task PutAsync(HttpContext context, Key key)
     {
-        if (TryCreateRequestContext(context, key) is not { } call || await FastPathPutBody.ReadAsync(context) is not { } body)
+        if (TryCreateRequestContext(context, key) is not { } call)
         {
             await next(context);
             return;
         }
 
-        var result = await DataEndpoints.WriteAsync(call, Engine.Protocol.RequestOptions.None, body.Content, body.Context);
+        var result = await DataEndpoints.PutAsync(call);
         await result.ExecuteAsync(context);
     }
+
+    private static bool IsUnconditional(IHeaderDictionary headers) =>
+        headers.IfNoneMatch.Count + headers.IfMatch.Count + headers.IfUnmodifiedSince.Count == 0;
 
     private ApiRequestContext? TryCreateRequestContext(HttpContext context, Key key) =>
         runs.Find(RunRegistry.MainName) is { } session and not RestoringRun ? ApiRequestContext.CreateForMainRun(context, runs, time, session, key) : null;
@@ -72,7 +74,7 @@ internal sealed class DataFastPath(RequestDelegate next, IRunRegistry runs, Acce
             : null;
     }
 
-    /// <summary>The fast path never rejects a request. Unauthorized ones go to the normal pipeline.</summary>
+    /// <summary>Unauthorized requests go to the normal pipeline, which logs and rejects them.</summary>
     private bool IsAuthorized(HttpContext context, AccessScope scope) =>
         tokens.IsAuthenticationDisabled || (tokens.Authenticate(context.Request) is { } token && token.Scopes.HasFlag(scope));
 }

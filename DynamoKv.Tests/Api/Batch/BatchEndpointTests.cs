@@ -75,6 +75,8 @@ public sealed class BatchEndpointTests(SharedServer server)
     [InlineData("not json", "must be a JSON object")]
     [InlineData("null", "must be a JSON object")]
     [InlineData("[]", "must be a JSON object")]
+    [InlineData("""{"op":"get","key":"k"}x""", "must be a JSON object")]
+    [InlineData("""{"op":"get","key":"k",}""", "must be a JSON object")]
     [InlineData("""{"op":"put","key":"k","value":"1","op":"get"}""", "'op' appears more than once")]
     [InlineData("""{"op":"get","key":"k","nonsense":1}""", "must be a JSON object")]
     [InlineData("""{"op":"get","key":7}""", "must be a JSON object")]

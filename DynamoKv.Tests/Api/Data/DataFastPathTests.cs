@@ -115,7 +115,7 @@ public sealed class DataFastPathTests(SharedServer server, AuthenticatedServer a
     [Theory]
     [InlineData("GET", "/api/v1/data/plain", null, true)]
     [InlineData("PUT", "/api/v1/data/plain", """{"value": "v"}""", true)]
-    [InlineData("PUT", "/api/v1/data/plain", """{"value": "v", "ttl_seconds": 9}""", false)]
+    [InlineData("PUT", "/api/v1/data/plain?w=1", """{"value": "v"}""", false)]
     [InlineData("GET", "/api/v1/data/plain?r=1", null, false)]
     [InlineData("GET", "/api/v1/data/not%20plain", null, false)]
     [InlineData("GET", "/api/v1/data/a/b", null, false)]

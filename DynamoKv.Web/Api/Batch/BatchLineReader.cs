@@ -16,11 +16,6 @@ internal sealed class BatchLineReader(AccessScope scopes, Action<AccessScope> on
     public PendingBatchOperation Read(ReadOnlyMemory<byte>? bytes)
     {
         var size = bytes?.Length ?? 0;
-        if (bytes is { } plain && FastPathBatchLineParser.TryParse(plain.Span) is { } line)
-        {
-            return Authorize(line, size);
-        }
-
         BatchLineRequest? request = null;
         try
         {

@@ -67,7 +67,7 @@ internal static class DataEndpoints
             .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance).RequireAuthorization(AccessPolicies.Write);
     }
 
-    private static async Task<IResult> PutAsync(ApiRequestContext call)
+    public static async Task<IResult> PutAsync(ApiRequestContext call)
     {
         var options = ParseWriteOptions(call);
         var conditions = Preconditions.Parse(call.Http.Request.Headers);
@@ -81,13 +81,6 @@ internal static class DataEndpoints
         return failure is null
             ? DataResults.FromPut(call, response, content, message)
             : DataResults.PreconditionFailed(call, response.GivenContext(), failure);
-    }
-
-    public static async Task<IResult> WriteAsync(ApiRequestContext call, RequestOptions options, WriteContent content, CausalContext? context)
-    {
-        var response = await call.Client.SubmitAsync(
-            new ClientRequest.Put(default, call.Key, options, content, context, OnlyIfAbsent: false), call.CancellationToken);
-        return DataResults.FromPut(call, response, content);
     }
 
     public static async Task<IResult> ReadAsync(ApiRequestContext call, RequestOptions options, bool isRaw)

@@ -4,7 +4,7 @@ namespace DynamoKv.Web.Api.Data;
 internal static class DataResults
 {
     /// <summary>Creates the response to a put. The message is an optional warning for the client.</summary>
-    public static IResult FromPut(ApiRequestContext call, ClientResponse response, WriteContent content, string? message = null)
+    public static IResult FromPut(ApiRequestContext call, ClientResponse response, WriteContent content, string? message)
     {
         if (response is not ClientResponse.Written written)
         {

@@ -7,9 +7,6 @@ internal static class RequestBodyDecoder
 {
     private const string Utf8Name = "utf-8";
 
-    public static bool HasEncodingOrRangeHeaders(IHeaderDictionary headers) =>
-        headers.ContentEncoding.Count + headers.ContentRange.Count + headers.TransferEncoding.Count > 0;
-
     public static Stream OpenRaw(HttpRequest request)
     {
         var headers = request.Headers;
