@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Tests.Hosting;
 using DynamoKv.Tests.Hosting.Telemetry;
 using DynamoKv.Web.Hosting.Networking;
@@ -58,6 +59,24 @@ public sealed class EncryptedLinkTests : IDisposable
         Assert.All([outsider, member], node =>
             // Both nodes log the rejection.
             Assert.Contains(node.Notices, notice => notice.Kind == TransportNoticeKind.CalleeRefused));
+    }
+
+    [Fact]
+    public async Task A_trusted_certificate_does_not_replace_the_cluster_secret()
+    {
+        await using var member = await StartAsync("node-1", _authority);
+        await using var outsider = await TransportTestNode.StartAsync(TransportTestNode.CreateOptions("node-2") with
+        {
+            Certificates = _authority.IssueAndLoad("node-2"),
+            Secrets = ClusterSecrets.Of("the secret of another cluster"),
+        });
+        TransportTestNode.ShareAddresses(member, outsider);
+
+        outsider.Send(member.Id, 1);
+
+        await TransportTestNode.WaitUntilAsync(() => !outsider.Notices.IsEmpty, "the outsider is rejected");
+        Assert.Matches("^node-1 .*authenticate node-2.*cluster secret", outsider.Notices.First().Sentence);
+        Assert.Equal(0, member.Inbox.Count);
     }
 
     [Fact]

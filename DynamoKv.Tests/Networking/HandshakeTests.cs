@@ -1,9 +1,10 @@
 // Tests authentication and version negotiation in the node-to-node handshake.
-using System.IO.Pipelines;
+using System.Collections.Concurrent;
+using System.Net;
 using DynamoKv.Engine.Networking;
-using DynamoKv.Engine.Networking.Connections;
 using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Engine.Networking.Wire;
+using DynamoKv.Web.Hosting.Networking;
 using Grpc.Core;
 
 namespace DynamoKv.Tests.Networking;
@@ -202,15 +203,21 @@ public sealed class HandshakeTests
     [Fact]
     public async Task Caller_that_disconnects_early_is_not_reported_as_a_security_event()
     {
-        await using var callee = await TransportTestNode.StartAsync("callee");
-        var (input, output) = (new Pipe(), new Pipe());
-        await input.Writer.WriteAsync(FrameConnection.Preface, TestContext.Current.CancellationToken);
-        await input.Writer.CompleteAsync();
+        var notices = new ConcurrentQueue<TransportNotice>();
+        var options = TransportTestNode.CreateOptions(CalleeId.Value) with { Noticed = notices.Enqueue };
+        await using var callee = new GrpcTransport(options, new RecordingMessageReceiver(), new FakePeerRpcHandler());
+        var hello = RawFrameClient.CreateIdentity("caller").CreateHello(ConnectionPurpose.Messages, CalleeId);
 
-        Assert.True(await callee.Transport.TryServeAsync(new DuplexPipe(input.Reader, output.Writer), TestContext.Current.CancellationToken));
+        // Stopping the listener waits until the callee has handled the disconnect.
+        await using (var listener = await NodeListener.StartAsync(callee, new IPEndPoint(IPAddress.Loopback, 0)))
+        {
+            using var caller = new RawFrameClient(listener.Address);
+            await caller.SendAsync(FrameField.Hello, hello.Encode());
+            await caller.ReceiveAsync(FrameField.Challenge);
+        }
 
-        Assert.Empty(callee.Notices);
-        Assert.Equal(0, callee.Transport.Snapshot().CallersRefused);
+        Assert.Empty(notices);
+        Assert.Equal(0, callee.Snapshot().CallersRefused);
     }
 
     private static byte[] EncodeEnvelope(Message message)
@@ -218,6 +225,4 @@ public sealed class HandshakeTests
         var frame = EnvelopeCodecTests.EncodeFrame(message);
         return new WireReader(frame, new WireSkipCounters()).ReadByteArray(FrameField.Envelopes);
     }
-
-    private sealed record DuplexPipe(PipeReader Input, PipeWriter Output) : IDuplexPipe;
 }

@@ -73,10 +73,10 @@ public sealed class PeerLinkComponentTests
         var queue = CreateQueue();
         var waiting = queue.WaitAsync();
         Assert.False(waiting.IsCompleted);
-        queue.SignalConsumer(runInline: true);
+        queue.SignalConsumer();
         queue.TryEnqueue(new Message.Ping());
         Assert.False(waiting.IsCompleted);
-        queue.SignalConsumer(runInline: true);
+        queue.SignalConsumer();
         Assert.True(waiting.IsCompleted);
         queue.Clear();
 

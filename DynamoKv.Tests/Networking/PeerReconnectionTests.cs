@@ -2,6 +2,7 @@
 using System.Net;
 using System.Net.Sockets;
 using DynamoKv.Engine.Networking;
+using DynamoKv.Tests.Hosting;
 using DynamoKv.Web.Hosting.Networking;
 
 namespace DynamoKv.Tests.Networking;
@@ -126,6 +127,45 @@ public sealed class PeerReconnectionTests
         Assert.Equal(1, a.GetPeerMetrics(b.Id).Connections);
     }
 
+    [Fact]
+    public async Task A_peers_bulk_put_support_is_known_only_while_it_is_connected()
+    {
+        await using var a = await TransportTestNode.StartAsync("a");
+        var b = await TransportTestNode.StartAsync("b");
+        TransportTestNode.ShareAddresses(a, b);
+        Assert.False(a.Transport.KnowsBulk(b.Id));
+
+        await a.SendUntilReceivedAsync(b);
+        Assert.True(a.Transport.KnowsBulk(b.Id));
+        await b.DisposeAsync();
+        await TransportTestNode.WaitUntilAsync(() => !a.Transport.KnowsBulk(b.Id), "bulk support is forgotten");
+    }
+
+    [Fact]
+    public async Task Shutdown_does_not_wait_for_a_frozen_peer_to_close_its_connection()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        await using var a = await TransportTestNode.StartAsync("a");
+        var b = await TransportTestNode.StartAsync("b");
+        using var relay = new TcpListener(IPAddress.Loopback, 0);
+        relay.Start();
+        a.Transport.SetMembers([(b.Id, $"http://{relay.LocalEndpoint}")]);
+        a.Send(b.Id, 1);
+        using var fromA = await NodeHostHelpers.WithTimeout(relay.AcceptTcpClientAsync(cancellation).AsTask());
+        using var toB = new TcpClient();
+        await toB.ConnectAsync(IPAddress.Loopback, b.Listener.Port, cancellation);
+        using var freeze = new CancellationTokenSource();
+        var forwarding = Task.WhenAll(
+            fromA.GetStream().CopyToAsync(toB.GetStream(), freeze.Token),
+            toB.GetStream().CopyToAsync(fromA.GetStream(), freeze.Token));
+        await b.Inbox.NextAsync();
+
+        await freeze.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => forwarding);
+
+        await NodeHostHelpers.WithTimeout(b.DisposeAsync().AsTask());
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -140,6 +180,7 @@ public sealed class PeerReconnectionTests
         {
             Assert.True(b.Transport.AnnounceStop());
             await TransportTestNode.WaitUntilAsync(() => a.Transport.IsAway(b.Id), "the shutdown announcement arrives");
+            Assert.Equal(LinkState.Connected, a.GetPeerMetrics(b.Id).State);
             await a.SendUntilReceivedAsync(b);
         }
 

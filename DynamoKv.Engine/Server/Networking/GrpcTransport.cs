@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.IO.Pipelines;
 using System.Security.Cryptography;
 using DynamoKv.Engine.Networking.Faults;
@@ -8,9 +9,9 @@ using Grpc.Core;
 namespace DynamoKv.Engine.Networking;
 
 /// <summary>
-/// Carries messages and RPCs between the nodes of a real cluster (docs/adr/0015). Each peer gets one stream of batched
-/// messages, which starts with a handshake in which both sides prove that they know the cluster secret. The stream uses
-/// a dedicated connection if the peer supports one (docs/adr/0044), and gRPC otherwise. RPCs use gRPC. Thread-safe.
+/// Carries messages and RPCs between the nodes of a real cluster over gRPC (docs/adr/0015). Each peer gets one stream
+/// of batched messages, which starts with a handshake in which both sides prove that they know the cluster secret.
+/// Thread-safe.
 /// </summary>
 /// <remarks>
 /// A web server must host <see cref="Service"/> at the address passed to <see cref="Advertise"/>. The transport
@@ -132,16 +133,12 @@ public sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, 
         _rpcClient.IdentifyAsync(address, _peers.Addresses.Find(caller), cancellation);
 
     /// <summary>
-    /// Serves a peer connection that carries frames without HTTP/2, until the connection closes. If the web server
-    /// never calls this method, the same frames arrive through <see cref="Service"/>.
+    /// Exists for compatibility. Returns false without consuming input, so the web server passes every connection to
+    /// <see cref="Service"/>.
     /// </summary>
-    /// <param name="connection">A new connection to the node port, after the TLS handshake if there is one.</param>
-    /// <param name="closing">Canceled when the web server stops.</param>
-    /// <returns>False if the connection uses another protocol. In that case, no input was consumed.</returns>
-    /// <exception cref="OperationCanceledException">The peer sent nothing in time, or the server stopped.</exception>
-    /// <exception cref="IOException">The peer disconnected.</exception>
-    public Task<bool> TryServeAsync(IDuplexPipe connection, CancellationToken closing) =>
-        _inbound.TryServeAsync(connection, closing);
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    [SuppressMessage("Performance", "CA1822", Justification = "Released as an instance method.")]
+    public Task<bool> TryServeAsync(IDuplexPipe connection, CancellationToken closing) => Task.FromResult(false);
 
     public TransportSnapshot Snapshot() => _context.Monitor.Snapshot(GetPeerMetrics, Faults);
 

@@ -1,5 +1,3 @@
-using System.IO.Pipelines;
-using DynamoKv.Engine.Networking.Connections;
 using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Engine.Networking.Links;
 using DynamoKv.Engine.Networking.Wire;
@@ -19,34 +17,6 @@ internal sealed class InboundConnections(
 
     /// <summary>Sends a GoAway frame on every current and future message stream (docs/adr/0059).</summary>
     public void AnnounceStop() => _stopping.TrySetResult();
-
-    /// <inheritdoc cref="GrpcTransport.TryServeAsync"/>
-    public async Task<bool> TryServeAsync(IDuplexPipe connection, CancellationToken closing)
-    {
-        using (var opening = new LinkedTimeout(context.Options.ConnectWithin, context.Time, closing))
-        {
-            if (!await FrameConnection.TryAcceptAsync(connection, opening.Token).ConfigureAwait(false))
-            {
-                return false;
-            }
-        }
-
-        using var frames =
-            new FrameConnection(connection.Input, connection.Output, context.Options.PingAfter, context.Time);
-        var status = Status.DefaultSuccess;
-        try
-        {
-            await ServeAsync(frames, frames, closing).ConfigureAwait(false);
-        }
-        catch (RpcException error)
-        {
-            status = error.Status;
-        }
-
-        using var timeout = new LinkedTimeout(context.Options.StopWithin, context.Time, closing);
-        await frames.TryCloseGracefullyAsync(status, timeout.Token).ConfigureAwait(false);
-        return true;
-    }
 
     public async Task ServeAsync(
         IAsyncStreamReader<WireFrame> input, IServerStreamWriter<WireFrame> output, CancellationToken cancellation)

@@ -1,25 +1,28 @@
 using System.Net;
+using System.Net.Security;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Hosting.Configuration;
 using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
-using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace DynamoKv.Web.Hosting.Networking;
 
 /// <summary>
-/// A dedicated web server for node-to-node traffic over HTTP/2 or raw framed connections (docs/adr/0044). The UI and
-/// API cannot share this port, because a port without TLS cannot serve both HTTP/1.1 and HTTP/2 (docs/adr/0015).
+/// A dedicated web server for gRPC traffic between nodes. The UI and API cannot share this port, because a port without
+/// TLS cannot serve both HTTP/1.1 and HTTP/2 (docs/adr/0015).
 /// </summary>
 public sealed partial class NodeListener : IAsyncDisposable
 {
     private const int MaxConnections = 2_048;
     private const int StreamWindowBytes = 1 << 20;
+
+    // The transport has already ended every call, but a frozen peer never closes its HTTP/2 connection.
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(1);
 
     private readonly WebApplication _app;
 
@@ -68,7 +71,8 @@ public sealed partial class NodeListener : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await _app.StopAsync();
+        using var timeout = new CancellationTokenSource(StopTimeout);
+        await _app.StopAsync(timeout.Token);
         await _app.DisposeAsync();
     }
 
@@ -96,29 +100,16 @@ public sealed partial class NodeListener : IAsyncDisposable
                     ClientCertificateMode = ClientCertificateMode.RequireCertificate,
                     ClientCertificateValidation = (certificate, _, _) => certificates.IsOfCluster(certificate),
                 });
+                listen.Use((connection, next) => HasNegotiatedHttp2(connection) ? next() : Task.CompletedTask);
             }
-
-            listen.Use(http => connection => ServeAsync(connection, transport, http));
         });
     }
 
-    private static async Task ServeAsync(ConnectionContext connection, GrpcTransport transport, ConnectionDelegate http)
-    {
-        try
-        {
-            var lifetime = connection.Features.GetRequiredFeature<IConnectionLifetimeNotificationFeature>();
-            if (await transport.TryServeAsync(connection.Transport, lifetime.ConnectionClosedRequested))
-            {
-                return;
-            }
-        }
-        catch (Exception error) when (error is OperationCanceledException or IOException)
-        {
-            return; // The connection closed before its protocol was detected.
-        }
-
-        await http(connection);
-    }
+    // Kestrel logs an error for each TLS connection that did not negotiate HTTP/2. Older nodes open such a connection
+    // before they fall back to gRPC, and so do TLS health checks, so the listener closes it silently.
+    private static bool HasNegotiatedHttp2(ConnectionContext connection) =>
+        connection.Features.Get<ITlsApplicationProtocolFeature>() is { } tls
+        && tls.ApplicationProtocol.Span.SequenceEqual(SslApplicationProtocol.Http2.Protocol.Span);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Listening for node-to-node traffic on {Address}")]
     private static partial void Listens(ILogger log, string address);

@@ -30,7 +30,7 @@ internal static class PeerChannelFactory
         });
     }
 
-    public static SslClientAuthenticationOptions CreateTlsOptions(TransportOptions options) =>
+    private static SslClientAuthenticationOptions CreateTlsOptions(TransportOptions options) =>
         options.Certificates is not { } certificates ? new() : new()
         {
             LocalCertificateSelectionCallback = (_, _, _, _, _) => certificates.Own,

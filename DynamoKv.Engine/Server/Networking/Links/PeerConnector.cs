@@ -1,5 +1,4 @@
 // The connector that opens authenticated peer connections, and the connection type that it returns.
-using DynamoKv.Engine.Networking.Connections;
 using DynamoKv.Engine.Networking.Handshakes;
 using Grpc.Core;
 using Grpc.Net.Client;
@@ -26,14 +25,11 @@ internal sealed class PeerConnector(LocalNodeIdentity self, AddressBook addressB
         using var timeout = new CancellationTokenSource(options.ConnectWithin, time);
         // Disposing the timeout source stops its timer.
         var lifetime = CancellationTokenSource.CreateLinkedTokenSource(cancellation, timeout.Token);
-        GrpcChannel? channel = null;
+        var channel = PeerChannelFactory.CreateChannel(normalized, options);
         try
         {
-            var call = purpose == ConnectionPurpose.Messages
-                ? await FrameConnector.TryConnectAsync(normalized, options, time, lifetime.Token).ConfigureAwait(false)
-                : null;
-            call ??= (channel = PeerChannelFactory.CreateChannel(normalized, options)).CreateCallInvoker()
-                .AsyncDuplexStreamingCall(NodeGrpcService.ConverseMethod, null, new CallOptions(cancellationToken: lifetime.Token));
+            var call = channel.CreateCallInvoker().AsyncDuplexStreamingCall(
+                NodeGrpcService.ConverseMethod, null, new CallOptions(cancellationToken: lifetime.Token));
             var stream = await AuthenticatedPeerStream
                 .HandshakeAsync(call, self, purpose, receiver, () => addressBook.All, lifetime.Token).ConfigureAwait(false);
             if (purpose != ConnectionPurpose.Probe)
@@ -45,7 +41,7 @@ internal sealed class PeerConnector(LocalNodeIdentity self, AddressBook addressB
         }
         catch (Exception error)
         {
-            channel?.Dispose();
+            channel.Dispose();
             lifetime.Dispose();
             if (timeout.IsCancellationRequested && !cancellation.IsCancellationRequested)
             {
@@ -98,15 +94,15 @@ internal sealed class PeerConnector(LocalNodeIdentity self, AddressBook addressB
 }
 
 /// <summary>Owns an authenticated peer stream, its gRPC channel and its cancellation source.</summary>
-internal sealed class OutgoingPeerConnection(GrpcChannel? channel, AuthenticatedPeerStream stream, CancellationTokenSource lifetime)
-    : IDisposable
+internal sealed class OutgoingPeerConnection(
+    GrpcChannel channel, AuthenticatedPeerStream stream, CancellationTokenSource lifetime) : IDisposable
 {
     public AuthenticatedPeerStream Stream => stream;
 
     public void Dispose()
     {
         stream.Dispose();
-        channel?.Dispose();
+        channel.Dispose();
         lifetime.Dispose();
     }
 }

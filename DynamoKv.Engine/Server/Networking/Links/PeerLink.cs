@@ -51,7 +51,7 @@ internal sealed class PeerLink : IAsyncDisposable
     public void Send(Message message)
     {
         Post(message);
-        _queue.SignalConsumer();
+        Flush();
     }
 
     /// <summary>Queues a message, which is sent no later than the next <see cref="Flush"/>.</summary>
@@ -67,8 +67,8 @@ internal sealed class PeerLink : IAsyncDisposable
         }
     }
 
-    /// <summary>Sends as many queued messages as possible on the calling thread without blocking.</summary>
-    public void Flush() => _queue.SignalConsumer(runInline: true);
+    /// <summary>Starts sending the queued messages without blocking.</summary>
+    public void Flush() => _queue.SignalConsumer();
 
     /// <summary>Ends the reconnect backoff because the peer made contact or changed its address.</summary>
     /// <param name="startedAt">The start time of the peer's process.</param>
@@ -101,8 +101,6 @@ internal sealed class PeerLink : IAsyncDisposable
         while (!_isStopping)
         {
             await _queue.WaitAsync().ConfigureAwait(false);
-            // Never connect on the node's event loop.
-            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             if (_queue.Count > 0 && !_lifetime.IsCancellationRequested && !await TryRunConnectionAsync().ConfigureAwait(false) && !_isStopping)
             {
                 await WaitForBackoffAsync().ConfigureAwait(false);

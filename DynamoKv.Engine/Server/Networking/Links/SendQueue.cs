@@ -59,8 +59,7 @@ internal sealed class SendQueue(int maxMessages, long maxBytes, int targetFrameB
     }
 
     /// <summary>Resumes the consumer if any messages are queued.</summary>
-    /// <param name="runInline">True to run the consumer on the calling thread, which avoids a thread switch.</param>
-    public void SignalConsumer(bool runInline = false)
+    public void SignalConsumer()
     {
         if (Count == 0)
         {
@@ -73,14 +72,7 @@ internal sealed class SendQueue(int maxMessages, long maxBytes, int targetFrameB
             (waiter, _waiter) = (_waiter, null);
         }
 
-        if (runInline)
-        {
-            waiter?.TrySetResult();
-        }
-        else
-        {
-            ResumeOnThreadPool(waiter);
-        }
+        waiter?.TrySetResult();
     }
 
     /// <summary>Takes all queued frames in exchange for an empty list. Returns false if the queue was empty.</summary>
@@ -135,7 +127,7 @@ internal sealed class SendQueue(int maxMessages, long maxBytes, int targetFrameB
                 return Task.CompletedTask;
             }
 
-            _waiter ??= new TaskCompletionSource();
+            _waiter ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             return _waiter.Task;
         }
     }
@@ -150,15 +142,7 @@ internal sealed class SendQueue(int maxMessages, long maxBytes, int targetFrameB
             _isWakeRequested = waiter is null; // A consumer that is about to wait must not miss the signal.
         }
 
-        ResumeOnThreadPool(waiter);
-    }
-
-    private static void ResumeOnThreadPool(TaskCompletionSource? waiter)
-    {
-        if (waiter is not null)
-        {
-            ThreadPool.UnsafeQueueUserWorkItem(static waiter => waiter.TrySetResult(), waiter, preferLocal: false);
-        }
+        waiter?.TrySetResult();
     }
 
     private OutgoingFrame StartFrame()

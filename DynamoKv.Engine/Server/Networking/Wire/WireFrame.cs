@@ -15,16 +15,6 @@ internal sealed class WireFrame : IDisposable
 
     public ReadOnlySpan<byte> Bytes => _bytes.AsSpan(_start, _length);
 
-    public ReadOnlyMemory<byte> Memory => _bytes.AsMemory(_start, _length);
-
-    /// <summary>Creates a frame with a pooled buffer for the caller to fill. The frame must be disposed.</summary>
-    public static WireFrame Rent(int length, out Memory<byte> buffer)
-    {
-        var bytes = ArrayPool<byte>.Shared.Rent(Math.Max(1, length));
-        buffer = bytes.AsMemory(0, length);
-        return new WireFrame(bytes, 0, length, isPooled: true);
-    }
-
     /// <summary>Wraps existing bytes, which must not change until the frame is sent.</summary>
     public static WireFrame Create(ReadOnlyMemory<byte> bytes) =>
         System.Runtime.InteropServices.MemoryMarshal.TryGetArray(bytes, out var array)
@@ -58,8 +48,8 @@ internal sealed class WireFrame : IDisposable
 
     private static WireFrame Deserialize(DeserializationContext context)
     {
-        var frame = Rent(context.PayloadLength, out var buffer);
-        context.PayloadAsReadOnlySequence().CopyTo(buffer.Span);
-        return frame;
+        var bytes = ArrayPool<byte>.Shared.Rent(Math.Max(1, context.PayloadLength));
+        context.PayloadAsReadOnlySequence().CopyTo(bytes);
+        return new WireFrame(bytes, 0, context.PayloadLength, isPooled: true);
     }
 }
