@@ -18,9 +18,6 @@ COPY --from=build /app ./
 ENV ASPNETCORE_URLS=http://0.0.0.0:8080 \
     ASPNETCORE_HTTP_PORTS= \
     DOTNET_EnableDiagnostics=0 \
-    DOTNET_GCWriteBarrier=3 \
-    DOTNET_GCGen1MaxBudget=0x600000 \
-    DOTNET_JitHostMaxSlabCache=0 \
     DynamoKv__Storage__Folder=/data
 RUN mkdir /data && chown "$APP_UID" /data
 VOLUME /data

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
-using DynamoKv.Web.Cli.Cluster;
 
 namespace DynamoKv.Benchmarks.Processes;
 
@@ -84,8 +83,6 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
         {
             start.Environment[name] = value;
         }
-
-        LocalCluster.TuneRuntime(start);
 
         _process?.Dispose();
         _process = Process.Start(start)!;

@@ -57,17 +57,6 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
         }
     }
 
-    /// <summary>
-    /// Tunes the .NET runtime for a long-running node (docs/adr/0036): selects the cheapest GC write barrier, collects
-    /// short-lived objects early and disables the JIT's memory cache. Existing environment variables take precedence.
-    /// </summary>
-    internal static void TuneRuntime(ProcessStartInfo start)
-    {
-        start.Environment.TryAdd("DOTNET_GCWriteBarrier", "3");
-        start.Environment.TryAdd("DOTNET_GCGen1MaxBudget", "0x600000");
-        start.Environment.TryAdd("DOTNET_JitHostMaxSlabCache", "0");
-    }
-
     private string GetNodeUrl(int number) => $"http://127.0.0.1:{FirstPort + number - 1}";
 
     private static void HandleStopSignal(PosixSignalContext signal, CancellationTokenSource stop)
@@ -190,7 +179,6 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
         };
         start.Environment.Remove(CommandLine.NodeIdVariable);
         start.Environment.Remove("PORT");
-        TuneRuntime(start);
         if (!isAppHost)
         {
             start.ArgumentList.Add(assembly);
