@@ -44,7 +44,7 @@ public sealed record SqliteStoreOptions
     public long JournalLimitBytes { get; init; } = 64 << 20;
 
     /// <summary>The maximum size of SQLite's page cache, in KiB.</summary>
-    public int CacheKibibytes { get; init; } = 8 << 10;
+    public int CacheKibibytes { get; init; } = 16 << 10;
 
     /// <summary>
     /// The commit log row count at which an incremental flush starts. At most twice this many rows, plus one commit,
