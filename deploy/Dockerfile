@@ -5,6 +5,7 @@ WORKDIR /source
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props .editorconfig appsettings.json ./
 COPY docs/glossary.md docs/
 COPY scenarios/ scenarios/
+COPY DynamoKv.Client/ DynamoKv.Client/
 COPY DynamoKv.Engine/ DynamoKv.Engine/
 COPY DynamoKv.Web/ DynamoKv.Web/
 # To record the source commit in the image, pass --build-arg COMMIT=$(git rev-parse HEAD)

@@ -1,0 +1,28 @@
+using System.Security.Cryptography.X509Certificates;
+
+namespace DynamoKv.Client;
+
+/// <summary>Configures a <see cref="DynamoKvClient"/>. The client copies the settings when it is created.</summary>
+public sealed class DynamoKvClientOptions
+{
+    /// <summary>The addresses of one or more nodes, or of a load balancer. An address may include a path.</summary>
+    public IList<Uri> Nodes { get; } = [];
+
+    /// <summary>The access token, if the cluster requires one.</summary>
+    public string? Token { get; set; }
+
+    /// <summary>Certificate authorities to trust instead of those of the operating system.</summary>
+    public X509Certificate2Collection TrustedRoots { get; } = [];
+
+    /// <summary>How long to wait for a connection. A request that times out here was not sent.</summary>
+    public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>How long to wait for one attempt of a request, including its connection.</summary>
+    public TimeSpan AttemptTimeout { get; set; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>The settings for retries and failover.</summary>
+    public ClientRetryOptions Retry { get; } = new();
+
+    /// <summary>The clock for timeouts and backoff.</summary>
+    public TimeProvider TimeProvider { get; set; } = TimeProvider.System;
+}

@@ -1,0 +1,21 @@
+namespace DynamoKv.Client;
+
+/// <summary>An error from DynamoKv or from the network. If a write throws it, the write was not applied.</summary>
+/// <param name="error">The cause.</param>
+/// <param name="message">What failed, why, and what to do next.</param>
+/// <param name="innerException">The underlying exception, if any.</param>
+public sealed class DynamoKvException(DynamoKvError error, string message, Exception? innerException = null)
+    : Exception(message, innerException)
+{
+    /// <summary>The cause.</summary>
+    public DynamoKvError Error { get; } = error;
+
+    /// <summary>The address to which the request was sent, if any.</summary>
+    public Uri? Node { get; init; }
+
+    /// <summary>The HTTP status, or null if there was no response.</summary>
+    public int? Status { get; init; }
+
+    /// <summary>How long the server asked the client to wait before retrying, if it did.</summary>
+    public TimeSpan? RetryAfter { get; init; }
+}

@@ -1,0 +1,12 @@
+namespace DynamoKv.Client;
+
+/// <summary>One live version of a key.</summary>
+/// <param name="Value">The value. Its <see cref="BinaryData.MediaType"/> is the stored content type.</param>
+public sealed record StoredSibling(BinaryData Value)
+{
+    /// <summary>The time of the write on its coordinator's clock, or null if a batch did not report it.</summary>
+    public DateTimeOffset? WrittenAt { get; init; }
+
+    /// <summary>The time at which the value expires, or null if it has no TTL or a batch did not report it.</summary>
+    public DateTimeOffset? ExpiresAt { get; init; }
+}

@@ -1,0 +1,22 @@
+namespace DynamoKv.Client.Transport;
+
+/// <summary>Makes exactly one attempt of a request on one node, without retries.</summary>
+/// <remarks>
+/// A write throws <see cref="DynamoKvException"/> only if it was certainly not applied, and otherwise returns
+/// <see cref="WriteOutcome.Unknown"/>. Cancellation throws <see cref="OperationCanceledException"/>.
+/// </remarks>
+internal interface INodeTransport
+{
+    Task<GetResult> GetAsync(Uri node, string key, GetOptions? options, CancellationToken cancellationToken);
+
+    /// <summary>Puts the value, or deletes the key if the value is null.</summary>
+    Task<WriteResponse> WriteAsync(
+        Uri node, KeyContext context, BinaryData? value, WriteOptions? options, CancellationToken cancellationToken);
+
+    /// <summary>Returns one page of keys. Throws if too few nodes responded for the page to be complete.</summary>
+    Task<ListedKeys> ListKeysAsync(Uri node, string? prefix, string? cursor, CancellationToken cancellationToken);
+
+    /// <summary>Returns one result per operation, even if the response was cut short.</summary>
+    Task<IReadOnlyList<BatchResult>> BatchAsync(
+        Uri node, IReadOnlyList<BatchOperation> operations, CancellationToken cancellationToken);
+}

@@ -1,0 +1,17 @@
+namespace DynamoKv.Client;
+
+/// <summary>Options for <see cref="IDynamoKvClient.UpdateAsync"/>.</summary>
+public sealed record UpdateOptions
+{
+    /// <summary>Options for the read.</summary>
+    public GetOptions? Read { get; init; }
+
+    /// <summary>Options for the write.</summary>
+    public WriteOptions? Write { get; init; }
+
+    /// <summary>
+    /// Declares that applying the change twice has the same effect as applying it once. The client then repeats the
+    /// whole update after an unknown outcome. Default: false.
+    /// </summary>
+    public bool IsIdempotent { get; init; }
+}

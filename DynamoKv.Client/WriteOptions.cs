@@ -1,0 +1,22 @@
+namespace DynamoKv.Client;
+
+/// <summary>Options for one put or delete.</summary>
+public sealed record WriteOptions
+{
+    /// <summary>W, the number of replicas that must store the write. Default: the cluster's setting.</summary>
+    public int? WriteQuorum { get; init; }
+
+    /// <summary>
+    /// Whether fallback nodes count toward W. Set it to false for a strict quorum. Default: the cluster's setting.
+    /// </summary>
+    public bool? SloppyQuorum { get; init; }
+
+    /// <summary>How long a put's value lives, rounded up to whole seconds. Default: forever.</summary>
+    public TimeSpan? TimeToLive { get; init; }
+
+    /// <summary>Writes only if the key still has this <see cref="GetResult.ETag"/>. This is not a lock.</summary>
+    public string? IfMatch { get; init; }
+
+    /// <summary>Writes only if the key has no live value.</summary>
+    public bool IfAbsent { get; init; }
+}

@@ -1,0 +1,15 @@
+namespace DynamoKv.Client;
+
+/// <summary>The result of a put, delete or update. Always check <see cref="Outcome"/>.</summary>
+/// <param name="Outcome">What happened to the write.</param>
+public sealed record WriteResponse(WriteOutcome Outcome)
+{
+    /// <summary>The context for the next write to the key. Null unless the write was applied.</summary>
+    public KeyContext? Context { get; init; }
+
+    /// <summary>The tag of the new version, or null if the key has siblings or the server did not report one.</summary>
+    public string? ETag { get; init; }
+
+    /// <summary>The error that made the outcome unknown. Null for other outcomes.</summary>
+    public DynamoKvException? Cause { get; init; }
+}
