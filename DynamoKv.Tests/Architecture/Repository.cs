@@ -3,7 +3,8 @@ namespace DynamoKv.Tests.Architecture;
 /// <summary>Locates the repository root and reads its source files.</summary>
 internal static class Repository
 {
-    private static readonly string[] Projects = ["DynamoKv.Engine", "DynamoKv.Web", "DynamoKv.Tests", "DynamoKv.Benchmarks"];
+    private static readonly string[] Projects =
+        ["DynamoKv.Client", "DynamoKv.Engine", "DynamoKv.Web", "DynamoKv.Tests", "DynamoKv.Benchmarks"];
     private static readonly string[] Extensions = [".cs", ".razor", ".js", ".css"];
 
     /// <summary>The nearest folder above the test binaries that contains DynamoKv.sln.</summary>

@@ -17,7 +17,7 @@ public sealed class DockerFileTests
     {
         var copied = GetArguments("COPY").Where(rest => !rest.StartsWith("--from", StringComparison.Ordinal)).SelectMany(rest => rest.Split(' ')[..^1]).ToList();
         ProblemAssert.None(copied.Where(path => !File.Exists(Repository.GetPath(path)) && !Directory.Exists(Repository.GetPath(path))));
-        string[] needed = ["Directory.Build.props", "Directory.Packages.props", "DynamoKv.Engine/", "DynamoKv.Web/",
+        string[] needed = ["Directory.Build.props", "Directory.Packages.props", "DynamoKv.Client/", "DynamoKv.Engine/", "DynamoKv.Web/",
             .. GetExternalIncludes("DynamoKv.Engine"), .. GetExternalIncludes("DynamoKv.Web")];
         ProblemAssert.None(needed.Where(path => !copied.Any(from => path == from || (from.EndsWith('/') && path.StartsWith(from, StringComparison.Ordinal)))));
     }
