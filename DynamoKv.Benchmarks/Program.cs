@@ -1,5 +1,6 @@
 using DynamoKv.Benchmarks;
 using DynamoKv.Benchmarks.Classrooms;
+using DynamoKv.Benchmarks.ClientCost;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Benchmarks.Serving;
 using DynamoKv.Benchmarks.Soak;
@@ -28,6 +29,11 @@ if (args is ["torn-wal", ..])
 if (args is ["serve", ..])
 {
     return await ServeCommand.RunAsync(args); // Compares real nodes under load with baseline servers.
+}
+
+if (args is ["client", ..])
+{
+    return await ClientCostCommand.RunAsync(args); // Compares the client's CPU time with a bare HttpClient's.
 }
 
 if (args is ["bare-server", var port])
@@ -89,7 +95,7 @@ var selected = args is ["all"] ? [.. benchmarks.Keys] : args;
 if (selected.Length == 0 || selected.Any(name => !benchmarks.ContainsKey(name)))
 {
     Console.Error.WriteLine($"Specify one or more benchmarks ({string.Join(", ", benchmarks.Keys)}) or 'all'. "
-        + "Other commands: hashes, swarm, staleness, processes, soak, torn-wal, serve, classroom, browsers.");
+        + "Other commands: hashes, swarm, staleness, processes, soak, torn-wal, serve, client, classroom, browsers.");
     return 1;
 }
 
