@@ -21,6 +21,7 @@ namespace DynamoKv.Web.Api;
 public static class ApiEndpoints
 {
     private const string Root = "/api/v1";
+    private const string RunPattern = "/runs/{run}";
 
     internal static void AddApi(this IServiceCollection services, int maxWebSocketReaders, TimeSpan idleTimeout, int maxBatchLines, SpoolSpace spool)
     {
@@ -29,6 +30,7 @@ public static class ApiEndpoints
         services.AddSingleton(spool);
         services.AddOpenApi("v1", options =>
         {
+            OpenApiOperationNames.Configure(options);
             OpenApiDocumentSetup.Configure(options);
             OpenApiSecurity.Configure(options);
         });
@@ -67,15 +69,14 @@ public static class ApiEndpoints
         ExperimentEndpoints.Map(main.MapGroup("").WithMetadata(SkipsCatchUp.Instance));
         BackupEndpoints.Map(main);
         main.MapApi("GET", "/resources", RiakServerEndpoints.ListResources)
-            .Describe<Dictionary<string, string>>(
-                "List API resources",
+            .Describe<Dictionary<string, string>>(ApiTag.Cluster, "listResources", "List API resources",
                 "Returns a description of the server, along with the resource paths that Riak clients expect. All "
                 + "values are strings. GET / returns the same response to clients that accept only JSON.", 400);
-        var runGroup = main.MapGroup("/runs/{run}");
-        MapRunScopedEndpoints(runGroup);
-        RunEndpoints.MapSingleRun(runGroup);
+        var perRunCopies = main.MapGroup(RunPattern).WithMetadata(PerRunCopy.Instance);
+        MapRunScopedEndpoints(perRunCopies);
+        RunEndpoints.MapSingleRun(main.MapGroup(RunPattern));
         GossipEndpoints.Map(routes);
-        GossipEndpoints.Map(runGroup);
+        GossipEndpoints.Map(perRunCopies);
         HealthEndpoints.Map(routes);
         routes.MapRiak();
         routes.MapGet("/ws", (HttpContext http, WebSocketConnectionHandler readers) => readers.AcceptAsync(http))

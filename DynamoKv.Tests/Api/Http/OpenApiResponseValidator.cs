@@ -59,13 +59,13 @@ public sealed class OpenApiResponseValidator
             return $"{where}: the document knows only {string.Join(", ", responses.Select(one => one.Key))}.";
         }
 
-        if (method == HttpMethod.Head || reply.Body.Length == 0)
+        if (method == HttpMethod.Head || reply.Body.Length == 0 || IsRawValue(target, reply))
         {
             return null;
         }
 
         var types = documented["content"]?.AsObject();
-        if (reply.MediaType is null || types is null || !(types.TryGetPropertyValue(reply.MediaType, out var type) || types.TryGetPropertyValue("*/*", out type)))
+        if (reply.MediaType is null || types is null || !types.TryGetPropertyValue(reply.MediaType, out var type))
         {
             return $"{where}: the document knows only {string.Join(", ", types?.Select(one => one.Key) ?? [])}.";
         }
@@ -77,6 +77,10 @@ public sealed class OpenApiResponseValidator
             ? $"{where}: {violation}"
             : null;
     }
+
+    // A raw read returns the stored bytes with their own content type, which the document describes only in prose.
+    private static bool IsRawValue(string target, BufferedResponse reply) =>
+        reply.Status == 200 && target.Split('?', '&').Contains("raw=true", StringComparer.OrdinalIgnoreCase);
 
     private static string[] GetJsonPayloads(BufferedResponse reply) => reply.MediaType switch
     {

@@ -21,6 +21,7 @@ public sealed class OpenApiResponseValidatorTests
     [InlineData("/api/v1/data/a/b?r=1", 200, "application/json", """{"value": "milk"}""")]
     [InlineData("/api/v1/data/a", 503, "application/problem+json", """{"error": "Ask later."}""")]
     [InlineData("/api/v1/log", 200, "application/x-ndjson", "{\"value\": \"a\"}\n{\"value\": \"b\"}\n")]
+    [InlineData("/api/v1/data/a?r=1&raw=true", 200, "text/plain", "milk")]
     [InlineData("/pages", 200, "text/html", "<p>not of the document</p>")]
     public void Accepts_a_response_that_matches_the_document(string path, int status, string type, string body) => Assert.Null(FindViolation(path, status, type, body));
 
@@ -28,6 +29,7 @@ public sealed class OpenApiResponseValidatorTests
     [InlineData("/api/v1/data/a", 201, "application/json", """{"value": "milk"}""", "knows only 200, default")]
     [InlineData("/api/v1/data/a", 200, "text/plain", "milk", "knows only application/json")]
     [InlineData("/api/v1/data/a", 200, "application/json", """{"value": 1}""", "/value")]
+    [InlineData("/api/v1/data/a?raw=false", 200, "text/plain", "milk", "knows only application/json")]
     [InlineData("/api/v1/data/a", 200, "application/json", "{}", "value")]
     [InlineData("/api/v1/data/a", 200, "application/json", """{"value": "milk", "more": 1}""", "/more")]
     [InlineData("/api/v1/data/a", 404, "application/problem+json", """{"detail": "no"}""", "error")]

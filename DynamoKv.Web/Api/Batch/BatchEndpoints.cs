@@ -1,6 +1,5 @@
 using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Api.Http.OpenApi;
-using DynamoKv.Web.Api.ImportExport;
 
 namespace DynamoKv.Web.Api.Batch;
 
@@ -9,8 +8,7 @@ internal static class BatchEndpoints
 {
     public static void Map(IEndpointRouteBuilder routes) =>
         routes.MapApi("POST", "/data:batch", call => new BatchStreamResult(call), ApiQueryParameters.ViaNode)
-            .DescribeNdjson<BatchAnswer>(
-                "Run a batch of operations",
+            .DescribeNdjson<BatchAnswer>(ApiTag.Data, "runBatch", "Run a batch of operations",
                 "Send one JSON object per line, with \"op\" (put, get or delete) and \"key\". Depending on the "
                 + "operation, a line can also contain \"value\", \"context\", \"encoding\", \"content_type\", "
                 + "\"ttl_seconds\", \"if_match\" and \"if_none_match\". The server streams one response line per "
@@ -21,9 +19,11 @@ internal static class BatchEndpoints
                 + "operations on the same key run in order. A line can be up to 4 MiB long, and a batch can have any "
                 + "number of lines.",
                 400, 404, 415)
-            .WithMetadata(SkipsSnapshotRefresh.Instance, new RequestBodyMetadata(
-                true, ImportExportEndpoints.NdjsonContentType, ("op", ApiValueKind.Text), ("key", ApiValueKind.Text), ("value", ApiValueKind.Text), ("context", ApiValueKind.Text),
+            .WithMetadata(SkipsSnapshotRefresh.Instance, RequestBodyMetadata.Ndjson(
+                ("op", ApiValueKind.Text), ("key", ApiValueKind.Text), ("value", ApiValueKind.Text),
+                ("context", ApiValueKind.Text),
                 ("encoding", ApiValueKind.Text), ("content_type", ApiValueKind.Text), ("ttl_seconds", ApiValueKind.Number),
-                ("if_match", ApiValueKind.Text), ("if_none_match", ApiValueKind.Text)))
+                ("if_match", ApiValueKind.Text), ("if_none_match", ApiValueKind.Text))
+                .WithRequiredFields("op", "key"))
             .RequireAuthorization(AccessPolicies.ReadOrWrite);
 }

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Projections;
+using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.Runs;
 using DynamoKv.Web.UI.Sessions.Hosting;
 using DynamoKv.Web.UI.Sessions.Monitoring;
@@ -18,21 +19,21 @@ internal static class ClusterEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/status", GetStatusAsync, ApiQueryParameters.QueriedNode)
-            .Describe<StatusAnswer>("Get node status",
+            .Describe<StatusAnswer>(ApiTag.Cluster, "getNodeStatus", "Get node status",
                 "Returns the node's state, storage statistics and replication status.", 400, 404);
         routes.MapApi("GET", "/ring", call => JsonBodyResult.Create(GetRing(call)))
-            .Describe<RingAnswer>("Get the ring",
+            .Describe<RingAnswer>(ApiTag.Cluster, "getRing", "Get the ring",
                 "Returns the nodes in the cluster and their virtual nodes, which are sorted by ring position.", 400, 404);
         routes.MapApi("GET", "/storage", GetStorageAsync, ApiQueryParameters.QueriedNode)
-            .Describe<StorageAnswer>("Get node storage statistics",
+            .Describe<StorageAnswer>(ApiTag.Cluster, "getStorageStatistics", "Get node storage statistics",
                 "Returns the node's storage statistics and its first 1,000 live keys. On a node with more than "
                 + "1,000 keys, key_count can be too high, because it also counts expired values that have not been "
                 + "reaped yet.", 400, 404);
         routes.MapApi("GET", "/cluster", call => JsonBodyResult.Create(GetCluster(call)), ApiQueryParameters.QueriedNode)
-            .Describe<ClusterAnswer>("Get cluster state",
+            .Describe<ClusterAnswer>(ApiTag.Cluster, "getCluster", "Get cluster state",
                 "Returns the ring, the nodes, the members that are joining or leaving, and the transfers in progress.", 400, 404);
         routes.MapApi("GET", "/info", call => JsonBodyResult.Create(GetInfo(call)))
-            .Describe<InfoAnswer>("Get server information",
+            .Describe<InfoAnswer>(ApiTag.Cluster, "getServerInfo", "Get server information",
                 "Returns the server's version and features. No access token is required, because a joining node uses "
                 + "this route to discover the node-to-node port.", 400, 404)
             .WithMetadata(SkipsSnapshotRefresh.Instance, SkipsCatchUp.Instance).AllowAnonymous();

@@ -9,31 +9,34 @@ internal static class GossipEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/gossip/members", GetMembers, ApiQueryParameters.QueriedNode)
-            .Describe<GossipMembersAnswer>("Get a node's view of the membership",
+            .Describe<GossipMembersAnswer>(ApiTag.Gossip, "listGossipMembers", "Get a node's view of the membership",
                 "Returns the state of each member as seen by the queried node. Each node runs its own failure "
                 + "detector, so two nodes may report different states for the same member.",
                 400, 404, 503);
         routes.MapApi("GET", "/gossip/status", GetStatus, ApiQueryParameters.QueriedNode)
-            .Describe<GossipStatusAnswer>("Get a node's gossip status",
+            .Describe<GossipStatusAnswer>(ApiTag.Gossip, "getGossipStatus", "Get a node's gossip status",
                 "Returns the gossip settings and the number of members that the node considers alive, suspected or dead.",
                 400, 404, 503);
         routes.MapApi("GET", "/gossip/rumors", call => JsonBodyResult.Create(GossipRumorFinder.FindRumors(call)))
             .Describe<RumorsAnswer>(
-                "List membership changes that are still propagating",
+                ApiTag.Gossip, "listGossipRumors", "List membership changes that are still propagating",
                 "Returns the membership changes that have not yet reached every running node.", 400, 404);
         routes.MapApi("POST", "/gossip/join", JoinAsync, ApiQueryParameters.PlannerNode)
-            .Describe<MembershipAnswer>("Add a node immediately",
+            .Describe<MembershipAnswer>(ApiTag.Gossip, "addNode", "Add a node immediately",
                 "Adds a node to the cluster in one step. This is equivalent to POST cluster/join followed by POST "
                 + "cluster/commit. Gossip propagates the change.",
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(RequestBodyMetadata.Required(
-                ("node_id", ApiValueKind.Text), ("address", ApiValueKind.Text), ("tokens", ApiValueKind.Number), ("rack", ApiValueKind.Text)));
+                ("node_id", ApiValueKind.Text), ("address", ApiValueKind.Text), ("tokens", ApiValueKind.Number),
+                ("rack", ApiValueKind.Text))
+                .WithRequiredFields("node_id", "address"));
         routes.MapApi("POST", "/gossip/leave", LeaveAsync, ApiQueryParameters.PlannerNode)
-            .Describe<MembershipAnswer>("Decommission a node immediately",
+            .Describe<MembershipAnswer>(ApiTag.Gossip, "decommissionNode", "Decommission a node immediately",
                 "Decommissions a node in one step. This is equivalent to POST cluster/leave followed by POST "
                 + "cluster/commit. Gossip propagates the change.",
                 400, 404, 409, 415, 503, 504)
-            .WithMetadata(RequestBodyMetadata.Required(("node_id", ApiValueKind.Text)));
+            .WithMetadata(RequestBodyMetadata.Required(("node_id", ApiValueKind.Text))
+                .WithRequiredFields("node_id"));
     }
 
     private static NodeSnapshot GetNodeSnapshot(ApiRequestContext call)

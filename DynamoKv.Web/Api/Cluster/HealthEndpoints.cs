@@ -1,3 +1,4 @@
+using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.Runs;
 using DynamoKv.Web.UI.Sessions.Hosting;
 
@@ -9,11 +10,11 @@ internal static class HealthEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         MapProbe(routes, "/health/live", (time, _) => Task.FromResult<IResult>(JsonBodyResult.Create(new HealthAnswer("live", UnixTime.Now(time)))))
-            .Describe<HealthAnswer>("Check liveness", "Returns 200 whenever the server is able to respond.", 400);
+            .Describe<HealthAnswer>(ApiTag.Health, "getLiveness", "Check liveness",
+                "Returns 200 whenever the server is able to respond.", 400);
         var readiness = new Lazy<IReadinessCheck>(routes.ServiceProvider.GetRequiredService<IReadinessCheck>);
         MapProbe(routes, "/health/ready", (time, cancellation) => CheckReadinessAsync(readiness.Value, time, cancellation))
-            .Describe<HealthAnswer>(
-                "Check readiness",
+            .Describe<HealthAnswer>(ApiTag.Health, "getReadiness", "Check readiness",
                 "Returns 503 with the reason if the main run has stopped permanently, or if the node is "
                 + "starting, not operational or not a member of a cluster. Otherwise, returns 200. The 200 response "
                 + "includes a message if too few members are up for the default read or write quorum, if a replica "

@@ -13,8 +13,7 @@ internal static class LostMemberEndpoints
 
     public static void Map(IEndpointRouteBuilder routes) =>
         routes.MapApi("POST", "/cluster/forget", ForgetAsync, ApiQueryParameters.PlannerNode)
-            .Describe<MembershipAnswer>(
-                "Remove or replace a lost member",
+            .Describe<MembershipAnswer>(ApiTag.Membership, "forgetMember", "Remove or replace a lost member",
                 "Set both \"node_id\" and \"confirm\" to the name of the lost member. To replace the member, also "
                 + "set \"by\" and \"address\" to the name and address of the new node, and optionally set \"tokens\" "
                 + "and \"rack\". The removal or replacement is committed immediately, even if another membership "
@@ -23,7 +22,8 @@ internal static class LostMemberEndpoints
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(RequestBodyMetadata.Required(
                 ("node_id", ApiValueKind.Text), ("confirm", ApiValueKind.Text), ("by", ApiValueKind.Text),
-                ("address", ApiValueKind.Text), ("tokens", ApiValueKind.Number), ("rack", ApiValueKind.Text)));
+                ("address", ApiValueKind.Text), ("tokens", ApiValueKind.Number), ("rack", ApiValueKind.Text))
+                .WithRequiredFields("node_id", "confirm"));
 
     private static async Task<IResult> ForgetAsync(ApiRequestContext call)
     {

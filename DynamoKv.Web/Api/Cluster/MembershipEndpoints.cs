@@ -14,29 +14,31 @@ internal static class MembershipEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("POST", "/cluster/join", JoinAsync, ApiQueryParameters.PlannerNode)
-            .Describe<MembershipAnswer>(
-                "Plan a join",
+            .Describe<MembershipAnswer>(ApiTag.Membership, "planJoin", "Plan a join",
                 "Plans the addition of a new node to the cluster. The fields \"node_id\" and \"address\" are "
                 + "required, and \"tokens\" and \"rack\" are optional. By default, the new node gets the same number "
                 + "of ring tokens as an existing member. In a simulation, this request also starts the node." + StagedChangeNote,
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(RequestBodyMetadata.Required(
-                ("node_id", ApiValueKind.Text), ("address", ApiValueKind.Text), ("tokens", ApiValueKind.Number), ("rack", ApiValueKind.Text)));
+                ("node_id", ApiValueKind.Text), ("address", ApiValueKind.Text), ("tokens", ApiValueKind.Number),
+                ("rack", ApiValueKind.Text))
+                .WithRequiredFields("node_id", "address"));
         routes.MapApi("POST", "/cluster/leave", LeaveAsync, ApiQueryParameters.PlannerNode)
-            .Describe<MembershipAnswer>("Plan a leave",
+            .Describe<MembershipAnswer>(ApiTag.Membership, "planLeave", "Plan a leave",
                 "Plans the decommissioning of the member specified by \"node_id\". The member transfers its keys to "
                 + "other members before it leaves." + StagedChangeNote, 400, 404, 409, 415, 503, 504)
-            .WithMetadata(RequestBodyMetadata.Required(("node_id", ApiValueKind.Text)));
+            .WithMetadata(RequestBodyMetadata.Required(("node_id", ApiValueKind.Text))
+                .WithRequiredFields("node_id"));
         routes.MapApi("POST", "/cluster/plan", GetPlanAsync, ApiQueryParameters.PlannerNode)
-            .Describe<PlanAnswer>("Show the plan",
+            .Describe<PlanAnswer>(ApiTag.Membership, "getPlan", "Show the plan",
                 "Returns each node's share of the ring before and after the planned change, and the data that would move.",
                 400, 404, 409, 503, 504);
         routes.MapApi("POST", "/cluster/commit", call => SendToPlannerAsync(call, new NodeCommand.CommitPlan(default)), ApiQueryParameters.PlannerNode)
-            .Describe<MembershipAnswer>("Commit the plan",
+            .Describe<MembershipAnswer>(ApiTag.Membership, "commitPlan", "Commit the plan",
                 "Applies all planned membership and quorum changes. If the plan cannot be applied, nothing changes, "
                 + "and the response is 409 with the reason.", 400, 404, 409, 503, 504);
         routes.MapApi("POST", "/cluster/clear", ClearAsync, ApiQueryParameters.PlannerNode)
-            .Describe<MembershipAnswer>("Clear the plan",
+            .Describe<MembershipAnswer>(ApiTag.Membership, "clearPlan", "Clear the plan",
                 "Discards the planned changes without applying them. Without 'via', the plans on all members are cleared.",
                 400, 404, 409, 503, 504);
     }

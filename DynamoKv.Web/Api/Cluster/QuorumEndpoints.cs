@@ -12,12 +12,11 @@ internal static class QuorumEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/cluster/quorum", call => JsonBodyResult.Create(GetQuorum(call)), ApiQueryParameters.QueriedNode)
-            .Describe<QuorumAnswer>("Get N, R and W",
+            .Describe<QuorumAnswer>(ApiTag.Membership, "getQuorum", "Get N, R and W",
                 "Returns the replication factor and quorums, which are cluster-wide settings. The values in a "
                 + "node's own configuration are used only when that node creates a new cluster.", 400, 404);
         routes.MapApi("POST", "/cluster/quorum", StageChangeAsync, ApiQueryParameters.PlannerNode)
-            .Describe<MembershipAnswer>(
-                "Plan a change to N, R and W",
+            .Describe<MembershipAnswer>(ApiTag.Membership, "planQuorumChange", "Plan a change to N, R and W",
                 "Send any of the fields \"n\", \"r\", \"w\", \"pr\" and \"pw\". Omitted fields keep their current "
                 + "values. If the change adds replicas, data is transferred to them in the same way as when a member "
                 + "joins. The change takes effect only after POST cluster/commit.",

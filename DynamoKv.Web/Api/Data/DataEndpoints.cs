@@ -17,13 +17,17 @@ internal static class DataEndpoints
     private const string RawContentType = "application/octet-stream";
     private const int MaxContentTypeLength = 255;
 
+    private static readonly RequestBodyMetadata PutBody = RequestBodyMetadata
+        .Required(("value", ApiValueKind.Text), ("context", ApiValueKind.Text), ("ttl_seconds", ApiValueKind.Number))
+        .WithRequiredFields("value")
+        .OrContentType(RawContentType);
+
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi(
             "PUT", KeyRoutePattern, PutAsync,
             ApiQueryParameters.WriteQuorum, ApiQueryParameters.PrimaryWriteQuorum, ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout, ApiQueryParameters.ViaNode, ApiQueryParameters.TimeToLive)
-            .Describe<PutAnswer>(
-                "Write a value",
+            .Describe<PutAnswer>(ApiTag.Data, "putValue", "Write a value",
                 "Send a JSON body with \"value\" and, optionally, \"context\" and \"ttl_seconds\". With any other "
                 + "content type, the whole body is the value, and the context goes in the X-Dynamo-Context header. A "
                 + "write without a context is a blind write, which supersedes the versions stored on its coordinator. "
@@ -34,11 +38,12 @@ internal static class DataEndpoints
                 + "\"message\". A simulation also warns there if the TTL exceeds the time that can pass between two "
                 + "requests.",
                 400, 409, 412, 413, 415, 503, 504)
+            .WithMetadata(PutBody)
             .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance).RequireAuthorization(AccessPolicies.Write);
         routes.MapApi(
             "GET", KeyRoutePattern, GetAsync, ApiQueryParameters.ReadQuorum, ApiQueryParameters.PrimaryReadQuorum,
             ApiQueryParameters.Timeout, ApiQueryParameters.RawValue, ApiQueryParameters.ViaNode)
-            .Describe<GetAnswer>("Read a value",
+            .Describe<GetAnswer>(ApiTag.Data, "getValue", "Read a value",
                 "Returns the value and its context. If the key has concurrent versions, returns 300 with all "
                 + "siblings. A 404 response also returns a context, in the X-Dynamo-Context header. If the key has a "
                 + "tombstone, the body contains the context as well. With raw=true, returns the raw bytes of the "
@@ -47,11 +52,14 @@ internal static class DataEndpoints
                 400, 404, 409, 412, 503, 504)
             .ProducesResponse<GetAnswer>(StatusCodes.Status300MultipleChoices, "application/json")
             .Produces(StatusCodes.Status304NotModified)
-            .WithMetadata(new AlternativeContentTypes("*/*"), SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance);
+            // The raw=true response is described only in prose. OpenAPI cannot tie a media type to a query parameter,
+            // so listing one here would make generated clients type every read as either JSON or bytes.
+            .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance);
         routes.MapApi(
             "HEAD", KeyRoutePattern, GetAsync, ApiQueryParameters.ReadQuorum, ApiQueryParameters.PrimaryReadQuorum,
             ApiQueryParameters.Timeout, ApiQueryParameters.RawValue, ApiQueryParameters.ViaNode)
-            .Describe<GetAnswer>("Read a value's headers", "Same as GET, but returns no body.", 400, 404, 409, 412, 503, 504)
+            .Describe<GetAnswer>(ApiTag.Data, "getValue", "Read a value's headers",
+                "Same as GET, but returns no body.", 400, 404, 409, 412, 503, 504)
             .ProducesResponse<GetAnswer>(StatusCodes.Status300MultipleChoices, "application/json")
             .Produces(StatusCodes.Status304NotModified)
             .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance);
@@ -59,11 +67,12 @@ internal static class DataEndpoints
             "DELETE", KeyRoutePattern, DeleteAsync, ApiQueryParameters.WriteQuorum,
             ApiQueryParameters.PrimaryWriteQuorum, ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout,
             ApiQueryParameters.ViaNode)
-            .Describe<DeleteAnswer>("Delete a value",
+            .Describe<DeleteAnswer>(ApiTag.Data, "deleteValue", "Delete a value",
                 "Deletes the versions returned by an earlier read. Send the context from that read in the "
                 + "X-Dynamo-Context header. Without a context, the server reads the key first and deletes exactly the "
                 + "versions that it finds. With If-Match, the delete succeeds only if the ETag matches the stored "
                 + "version.", 400, 404, 409, 412, 415, 503, 504)
+            .WithMetadata(RequestBodyMetadata.Optional(("context", ApiValueKind.Text)))
             .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance).RequireAuthorization(AccessPolicies.Write);
     }
 

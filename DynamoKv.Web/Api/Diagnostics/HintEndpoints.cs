@@ -11,12 +11,12 @@ internal static class HintEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/hints", ListHintsAsync, ApiQueryParameters.HintHolder)
-            .Describe<HintsAnswer>("List hints",
+            .Describe<HintsAnswer>(ApiTag.Repair, "listHints", "List hints",
                 "Returns hints, grouped by the node that stores them and by the node that they are intended for. "
                 + "Includes all nodes unless you specify 'via'. Hinted handoff is described in the Dynamo paper "
                 + "(section 4.6).", 400, 404);
         routes.MapApi("POST", "/hints/deliver", DeliverAsync).Describe<DeliverAnswer>(
-            "Deliver hints now",
+            ApiTag.Repair, "deliverHints", "Deliver hints now",
             "Starts hint delivery. The optional field \"node_id\" selects the node that stores the hints, and "
             + "\"target_node_id\" selects their target. By default, every running node delivers all its hints. A hint "
             + "is deleted only after its target acknowledges it.",

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Cluster;
+using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.UI.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Diagnostics;
@@ -10,13 +11,14 @@ internal static class KeyPlacementEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/keys", ListKeysAsync, ApiQueryParameters.Prefix, ApiQueryParameters.Limit, ApiQueryParameters.Cursor)
-            .Describe<KeysAnswer>("List keys", "Returns one page of live keys, sorted by their UTF-8 bytes.", 400, 404);
+            .Describe<KeysAnswer>(ApiTag.Data, "listKeys", "List keys",
+                "Returns one page of live keys, sorted by their UTF-8 bytes.", 400, 404);
         routes.MapApi("GET", "/keys/{key}/preference-list", GetPreferenceList)
-            .Describe<PreferenceListAnswer>("Get a key's preference list",
+            .Describe<PreferenceListAnswer>(ApiTag.Diagnostics, "getPreferenceList", "Get a key's preference list",
                 "Returns the nodes in ring order from the key's position: first the primary replicas, then the fallback nodes.",
                 400, 404);
         routes.MapApi("GET", "/keys/{key}/replicas", GetReplicasAsync)
-            .Describe<ReplicasAnswer>("Inspect a key's replicas",
+            .Describe<ReplicasAnswer>(ApiTag.Diagnostics, "getReplicas", "Inspect a key's replicas",
                 "Returns the versions of the key that each node stores, without performing a quorum read. Expired "
                 + "values are shown as deleted.", 400, 404);
     }

@@ -13,27 +13,31 @@ internal static class MerkleEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/merkle-tree", GetTreeAsync, ApiQueryParameters.Range, ApiQueryParameters.Depth, ApiQueryParameters.QueriedNode)
-            .Describe<MerkleAnswer>("Get a Merkle tree",
+            .Describe<MerkleAnswer>(ApiTag.Repair, "getMerkleTree", "Get a Merkle tree",
                 "Returns the node's Merkle tree for one range of the ring. By default, the range with the most keys "
                 + "is used.", 400, 404, 503);
         routes.MapApi("GET", "/merkle-tree/compare/{target_node}", CompareAsync, ApiQueryParameters.Range, ApiQueryParameters.Depth, ApiQueryParameters.QueriedNode)
-            .Describe<MerkleComparisonAnswer>("Compare the Merkle trees of two nodes",
+            .Describe<MerkleComparisonAnswer>(
+                ApiTag.Repair, "compareMerkleTrees", "Compare the Merkle trees of two nodes",
                 "Compares the Merkle trees of the queried node (see 'via') with those of the target node. No data "
                 + "is changed.",
                 400, 404, 409, 503, 504);
         routes.MapApi("POST", "/merkle-tree/sync", SyncAsync, ApiQueryParameters.QueriedNode)
-            .Describe<SyncAnswer>("Synchronize two nodes",
+            .Describe<SyncAnswer>(ApiTag.Repair, "syncNodes", "Synchronize two nodes",
                 "Runs anti-entropy between the queried node (see 'via') and the node specified by "
                 + "\"target_node_id\". The optional field \"sync_mode\" is pull, push or bidirectional (the default). "
                 + "Set \"dry_run\" to true to report the differences without changing any data.", 400, 404, 409, 415, 503, 504)
             .WithMetadata(RequestBodyMetadata.Required(
-                ("target_node_id", ApiValueKind.Text), ("dry_run", ApiValueKind.Flag), ("sync_mode", ApiValueKind.Text)));
+                ("target_node_id", ApiValueKind.Text), ("dry_run", ApiValueKind.Flag), ("sync_mode", ApiValueKind.Text))
+                .WithRequiredFields("target_node_id"));
         routes.MapApi("POST", "/vector-clock/sync", SyncClocksAsync, ApiQueryParameters.QueriedNode)
-            .Describe<ClockSyncAnswer>("Exchange versions between two nodes",
+            .Describe<ClockSyncAnswer>(ApiTag.Repair, "exchangeVersions", "Exchange versions between two nodes",
                 "Exchanges versions between the queried node (see 'via') and the node specified by "
                 + "\"target_node_id\", so that both have the same versions of their shared keys. Set \"dry_run\" to "
                 + "true to report the differences without changing any data.", 400, 404, 409, 415, 503, 504)
-            .WithMetadata(RequestBodyMetadata.Required(("target_node_id", ApiValueKind.Text), ("dry_run", ApiValueKind.Flag)));
+            .WithMetadata(RequestBodyMetadata.Required(
+                ("target_node_id", ApiValueKind.Text), ("dry_run", ApiValueKind.Flag))
+                .WithRequiredFields("target_node_id"));
     }
 
     private static async Task<IResult> GetTreeAsync(ApiRequestContext call)

@@ -1,4 +1,5 @@
 using DynamoKv.Web.Api.Events;
+using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.Runs;
 using DynamoKv.Web.UI.Sessions.Queries;
 
@@ -17,11 +18,11 @@ internal static class VectorClockEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/vector-clock", GetClockAsync, ApiQueryParameters.QueriedNode)
-            .Describe<ClockAnswer>("Get a node's vector clock",
+            .Describe<ClockAnswer>(ApiTag.Diagnostics, "getVectorClock", "Get a node's vector clock",
                 "Returns a vector clock that merges the clocks of all keys on the node, the node's most recent "
                 + "events, and the keys that have siblings. On a real node, only the first 10,000 keys are examined.", 400, 404);
         routes.MapApi("GET", "/vector-clock/compare/{target_node}", CompareAsync, ApiQueryParameters.QueriedNode).Describe<ClockComparisonAnswer>(
-            "Compare the vector clocks of two nodes",
+            ApiTag.Diagnostics, "compareVectorClocks", "Compare the vector clocks of two nodes",
             "Compares the source node with the target node. The source is the node specified by 'via', or by "
             + "default the first node that is up. Returns 503 if the two nodes cannot reach each other.", 400, 404, 503);
     }

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Projections.Entries;
 using DynamoKv.Web.Api.Diagnostics;
+using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.Runs;
 
 namespace DynamoKv.Web.Api.Events;
@@ -17,8 +18,7 @@ internal static class EventEndpoints
 
     public static void Map(IEndpointRouteBuilder routes) =>
         routes.MapApi("GET", "/events", ListEventsAsync, ApiQueryParameters.EventKey, ApiQueryParameters.Limit, ApiQueryParameters.Cursor, ApiQueryParameters.QueriedNode)
-            .Describe<EventsAnswer>(
-                "List recent events",
+            .Describe<EventsAnswer>(ApiTag.Diagnostics, "listEvents", "List recent events",
                 "Returns the most recent events in chronological order. Use next_cursor to fetch older events. On a "
                 + "real cluster, the list can be incomplete, because only recent events are retained and members "
                 + "report all their events only while a client is watching the cluster. However, members always "

@@ -19,7 +19,7 @@ internal static class FaultEndpoints
         }
 
         routes.MapApi("POST", "/faults", InjectAsync).DescribeCreated<FaultCreatedAnswer>(
-            "Inject a fault",
+            ApiTag.Faults, "injectFault", "Inject a fault",
             "A simulation accepts any fault that is valid in the 'faults' section of a scenario (see "
             + "docs/scenario-language.md). Examples: {\"for\": \"10s\", \"crash\": {\"node\": \"primary(cart)\"}}, "
             + "{\"partition\": {\"shape\": \"halves\"}}, {\"disk\": {\"node\": \"random(1)\", \"bitflip\": {\"keys\": "
@@ -33,15 +33,17 @@ internal static class FaultEndpoints
             + "\"50ms\"}}. The fields 'id' and 'for' are optional. A real node applies the fault only to itself, and "
             + "the fault expires after the duration in 'for' (default: 60s, maximum: 10m).",
             400, 404, 409, 415, 503)
-            .WithMetadata(RequestBodyMetadata.Required([.. FaultReading.Words.Select(word => (word, ApiValueKind.Text))]), SkipsSnapshotRefresh.Instance)
+            .WithMetadata(
+                new RequestBodyMetadata(IsRequired: true, "application/json", FaultRequestSchema.Create),
+                SkipsSnapshotRefresh.Instance)
             .RequireAuthorization(AccessPolicies.Chaos);
         routes.MapApi("GET", "/faults", call => JsonBodyResult.Create(new FaultsAnswer([.. GetFaultRegistry(call).GetActiveFaults(call.Session).Select(ToFaultInfo)], call.UnixTimeNow)))
-            .Describe<FaultsAnswer>("List active faults",
+            .Describe<FaultsAnswer>(ApiTag.Faults, "listFaults", "List active faults",
                 "Returns the active faults, sorted by ID. In a simulation, scheduled faults are also included. If "
                 + "expires_at is null, the fault lasts until it is healed.", 400, 404)
             .WithMetadata(SkipsSnapshotRefresh.Instance).RequireAuthorization(AccessPolicies.Chaos);
         routes.MapApi("DELETE", "/faults/{id}", HealFault)
-            .Describe<FaultHealedAnswer>("Heal a fault",
+            .Describe<FaultHealedAnswer>(ApiTag.Faults, "healFault", "Heal a fault",
                 "Stops the fault and cancels any of its effects that are scheduled for later. A simulation advances "
                 + "until any node that the heal restarts is up, and then responds. Returns 404 if no active fault has "
                 + "this ID.",

@@ -34,7 +34,8 @@ internal static class ApiQueryParameters
         "ttl_seconds", ApiValueKind.Number,
         "The time to live in seconds (1 to 315360000). By default, the value does not expire.");
     public static readonly QueryParameter RawValue = new("raw", ApiValueKind.Flag,
-        "If true, returns the raw bytes of the value as a download, with its stored content type.");
+        "If true, returns the raw bytes of the value as a download, with its stored content type, instead of "
+        + "the JSON response. In a generated client, read the response body as bytes.");
     public static readonly QueryParameter Prefix = new("prefix", ApiValueKind.Text,
         "Returns only keys that start with this prefix (case-sensitive).");
     public static readonly QueryParameter AllowPartial = new("partial", ApiValueKind.Flag,

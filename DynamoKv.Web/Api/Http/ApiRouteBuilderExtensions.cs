@@ -1,5 +1,6 @@
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Http.Authorization;
+using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.ImportExport;
 
 namespace DynamoKv.Web.Api.Http;
@@ -18,22 +19,36 @@ internal static class ApiRouteBuilderExtensions
         this IEndpointRouteBuilder routes, string method, string pattern, Func<ApiRequestContext, IResult> handler, params QueryParameter[] parameters) =>
         routes.MapApi(method, pattern, call => Task.FromResult(handler(call)), parameters);
 
-    /// <summary>Adds OpenAPI metadata for a route's 200 JSON response and its error statuses.</summary>
-    public static RouteHandlerBuilder Describe<TResponse>(this RouteHandlerBuilder route, string summary, string description, params int[] errorStatuses) =>
-        route.Describe(summary, description, errorStatuses).ProducesResponse<TResponse>(StatusCodes.Status200OK, "application/json");
+    /// <summary>
+    /// Adds OpenAPI metadata for a route's 200 JSON response and its error statuses. The operation ID becomes a method
+    /// name in generated clients, so it must not change after a release.
+    /// </summary>
+    public static RouteHandlerBuilder Describe<TResponse>(
+        this RouteHandlerBuilder route, ApiTag tag, string operationId, string summary, string description,
+        params int[] errorStatuses) =>
+        route.Describe(tag, operationId, summary, description, errorStatuses)
+            .ProducesResponse<TResponse>(StatusCodes.Status200OK, "application/json");
 
-    public static RouteHandlerBuilder DescribeNdjson<TLine>(this RouteHandlerBuilder route, string summary, string description, params int[] errorStatuses) =>
-        route.Describe(summary, description, errorStatuses).ProducesResponse<TLine>(StatusCodes.Status200OK, ImportExportEndpoints.NdjsonContentType);
+    public static RouteHandlerBuilder DescribeNdjson<TLine>(
+        this RouteHandlerBuilder route, ApiTag tag, string operationId, string summary, string description,
+        params int[] errorStatuses) =>
+        route.Describe(tag, operationId, summary, description, errorStatuses)
+            .ProducesResponse<TLine>(StatusCodes.Status200OK, ImportExportEndpoints.NdjsonContentType);
 
-    public static RouteHandlerBuilder DescribeCreated<TResponse>(this RouteHandlerBuilder route, string summary, string description, params int[] errorStatuses) =>
-        route.Describe(summary, description, errorStatuses).ProducesResponse<TResponse>(StatusCodes.Status201Created, "application/json");
+    public static RouteHandlerBuilder DescribeCreated<TResponse>(
+        this RouteHandlerBuilder route, ApiTag tag, string operationId, string summary, string description,
+        params int[] errorStatuses) =>
+        route.Describe(tag, operationId, summary, description, errorStatuses)
+            .ProducesResponse<TResponse>(StatusCodes.Status201Created, "application/json");
 
     public static RouteHandlerBuilder ProducesResponse<TResponse>(this RouteHandlerBuilder route, int status, string contentType) =>
         route.Produces<TResponse>(status, contentType);
 
-    private static RouteHandlerBuilder Describe(this RouteHandlerBuilder route, string summary, string description, int[] errorStatuses)
+    private static RouteHandlerBuilder Describe(
+        this RouteHandlerBuilder route, ApiTag tag, string operationId, string summary, string description,
+        int[] errorStatuses)
     {
-        route.WithSummary(summary).WithDescription(description);
+        route.WithMetadata(new ApiOperationName(tag, operationId)).WithSummary(summary).WithDescription(description);
         foreach (var status in errorStatuses)
         {
             route.Produces<ProblemAnswer>(status, ProblemResults.ContentType);

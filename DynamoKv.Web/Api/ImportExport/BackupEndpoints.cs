@@ -2,6 +2,7 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Api.Http.Authorization;
+using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.UI.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Api.ImportExport;
@@ -10,13 +11,13 @@ namespace DynamoKv.Web.Api.ImportExport;
 internal static class BackupEndpoints
 {
     public static void Map(IEndpointRouteBuilder routes) => routes.MapApi("GET", "/backup", HandleBackup)
-        .DescribeNdjson<BackupHeader>(
-            "Back up this node",
+        .DescribeNdjson<BackupHeader>(ApiTag.Backup, "backUpNode", "Back up this node",
             "Streams the node's stored data, including versions and tombstones. The first line is a header with a "
             + "timestamp, each following line contains one stored row and its checksum, and the last line contains "
             + "the row count and a digest. Hints are not included, because their target nodes can get the data from "
             + "other replicas.", 400, 409, 503)
         .WithMetadata(SkipsSnapshotRefresh.Instance)
+        .WithMetadata(new AlternativeResponseSchemas(typeof(BackupRowLine), typeof(BackupFooterLine)))
         .RequireAuthorization(AccessPolicies.Admin);
 
     private static BackupStreamResult HandleBackup(ApiRequestContext call) => new(
@@ -28,6 +29,12 @@ internal static class BackupEndpoints
 
 /// <summary>The header line of a backup.</summary>
 internal sealed record BackupHeader(int DynamokvBackup, string Node, long Incarnation, long Keys, long Timestamp);
+
+/// <summary>A stored row in a backup. The versions are in the node's binary format, encoded as base64.</summary>
+internal sealed record BackupRowLine(string Key, string Versions, string Checksum);
+
+/// <summary>The last line of a backup. A backup without this line is truncated.</summary>
+internal sealed record BackupFooterLine(long Rows, string Digest);
 
 /// <summary>Streams a backup one page at a time to bound memory use. Pages are read on the node's event loop.</summary>
 internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBackupObserver? observer) : IResult

@@ -26,23 +26,22 @@ internal static class ImportExportEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/export", ExportStreamResult.Create, ApiQueryParameters.Prefix, ApiQueryParameters.AllowPartial)
-            .DescribeNdjson<ExportedKey>("Export all live data",
+            .DescribeNdjson<ExportedKey>(ApiTag.Backup, "exportData", "Export all live data",
                 "Streams one JSON object per key, in key order, merged from all members. If a member is not "
                 + "responding, keys could be missing, so the request fails with 503 unless you specify partial=true. "
                 + "The X-Dynamo-Coverage header reports how many members responded. The X-Dynamo-Hints header reports "
                 + "the number of undelivered hints, which are not included in the export.", 400, 404, 503, 504)
             .WithMetadata(new AlternativeResponseSchemas(typeof(ExportErrorLine)));
         routes.MapApi("POST", "/import", call => new ImportStreamResult(call), ApiQueryParameters.Overwrite)
-            .DescribeNdjson<ImportSummary>(
-                "Import data",
+            .DescribeNdjson<ImportSummary>(ApiTag.Backup, "importData", "Import data",
                 "Imports lines in the export format. By default, every line is written, even if the key has been "
                 + "updated or deleted since the export. The 'replaced' field of the summary counts those keys. With "
                 + "overwrite=false, a line is skipped if the cluster already has its value, or if the key was updated "
                 + "or deleted after the exported value was written. An invalid line does not affect the others. The "
                 + "response has one line per error, followed by a summary line.", 400, 404, 409, 415, 503)
-            .WithMetadata(SkipsSnapshotRefresh.Instance, new AlternativeResponseSchemas(typeof(ImportProblem)), new RequestBodyMetadata(
-                true, NdjsonContentType, ("key", ApiValueKind.Text), ("value", ApiValueKind.Text), ("siblings", ApiValueKind.Text),
-                ("context", ApiValueKind.Text), ("exported_at", ApiValueKind.Decimal)))
+            .WithMetadata(
+                SkipsSnapshotRefresh.Instance, new AlternativeResponseSchemas(typeof(ImportProblem)),
+                new RequestBodyMetadata(IsRequired: true, NdjsonContentType, ImportLineSchema.Create))
             .RequireAuthorization(AccessPolicies.Write);
     }
 }

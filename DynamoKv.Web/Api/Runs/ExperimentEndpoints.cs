@@ -15,13 +15,12 @@ internal static class ExperimentEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/experiments", ListExperiments)
-            .Describe<ExperimentsAnswer>("List experiments",
+            .Describe<ExperimentsAnswer>(ApiTag.Experiments, "listExperiments", "List experiments",
                 "Returns all experiments, newest first. The 'published' field lists the published results that you "
                 + "can reproduce by name. Experiments require the simulator, so a real cluster returns 409.", 400, 409)
             .WithMetadata(SkipsSnapshotRefresh.Instance);
         routes.MapApi("POST", "/experiments", StartAsync)
-            .DescribeCreated<ExperimentCreatedAnswer>(
-                "Start an experiment",
+            .DescribeCreated<ExperimentCreatedAnswer>(ApiTag.Experiments, "startExperiment", "Start an experiment",
                 "To reproduce a published result, send {\"name\": \"figure-3\", \"size\": \"quick\"}. The size is "
                 + "quick or full. To run a scenario's sweep and repeats, send the scenario as application/json or "
                 + "application/yaml, or send {\"scenario\": \"scenario text\", \"seed\": n}. Every cell (combination "
@@ -33,24 +32,23 @@ internal static class ExperimentEndpoints
                 SkipsSnapshotRefresh.Instance,
                 RequestBodyMetadata.Required(
                     ("name", ApiValueKind.Text), ("size", ApiValueKind.Text), ("scenario", ApiValueKind.Text),
-                    ("seed", ApiValueKind.Number)));
+                    ("seed", ApiValueKind.Number)).OrScenarioFile());
         routes.MapApi("GET", "/experiments/{number}", call => JsonBodyResult.Create(ToResponse(call, GetStoredExperiment(call))))
-            .Describe<ExperimentAnswer>("Get an experiment",
+            .Describe<ExperimentAnswer>(ApiTag.Experiments, "getExperiment", "Get an experiment",
                 "Returns the experiment's progress, speed and estimated time remaining.", 400, 404, 409)
             .WithMetadata(SkipsSnapshotRefresh.Instance);
         routes.MapApi("POST", "/experiments/{number}/control", ControlAsync)
-            .Describe<ExperimentAnswer>(
-                "Cancel or resume an experiment",
+            .Describe<ExperimentAnswer>(ApiTag.Experiments, "controlExperiment", "Cancel or resume an experiment",
                 "{\"action\": \"cancel\"} stops the experiment and keeps its completed parts. {\"action\": "
                 + "\"resume\"} runs the remaining parts.", 400, 404, 409, 415)
-            .WithMetadata(SkipsSnapshotRefresh.Instance, RequestBodyMetadata.Required(("action", ApiValueKind.Text)));
+            .WithMetadata(SkipsSnapshotRefresh.Instance, RequestBodyMetadata.Required(("action", ApiValueKind.Text))
+                .WithRequiredFields("action"));
         routes.MapApi("GET", "/experiments/{number}/result", call => JsonBodyResult.Create(GetResults(call).Document))
-            .Describe<ReportDocument>("Get experiment results",
+            .Describe<ReportDocument>(ApiTag.Experiments, "getExperimentResults", "Get experiment results",
                 "Returns the results so far: measured and reference values, sweep cells and plot data.", 400, 404, 409)
             .WithMetadata(SkipsSnapshotRefresh.Instance);
         routes.MapApi("GET", "/experiments/{number}/export/{kind}", ExportResults)
-            .Describe<ReportDocument>(
-                "Export experiment results",
+            .Describe<ReportDocument>(ApiTag.Experiments, "exportExperimentResults", "Export experiment results",
                 "The csv format has one row per metric, and the json format is the same as the response from GET "
                 + "/api/v1/experiments/{number}/result. For a sweep, the csv file contains two tables. Sweep tables "
                 + "are also available separately: runs (one row per run), means (one row per cell) and verdicts (the "
@@ -58,7 +56,7 @@ internal static class ExperimentEndpoints
                 400, 404, 409)
             .WithMetadata(SkipsSnapshotRefresh.Instance, new AlternativeContentTypes("text/csv"));
         routes.MapApi("DELETE", "/experiments/{number}", DeleteExperiment)
-            .Describe<ExperimentDeletedAnswer>("Delete an experiment",
+            .Describe<ExperimentDeletedAnswer>(ApiTag.Experiments, "deleteExperiment", "Delete an experiment",
                 "Stops the experiment and permanently deletes its results from the archive.", 400, 404, 409)
             .WithMetadata(SkipsSnapshotRefresh.Instance);
     }

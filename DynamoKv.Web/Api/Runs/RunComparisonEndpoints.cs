@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Simulation.Logging;
+using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.UI.Sessions.Archive;
 using DynamoKv.Web.UI.Sessions.Comparisons;
 using DynamoKv.Web.UI.Sessions.Registry;
@@ -14,8 +15,7 @@ internal static class RunComparisonEndpoints
     private static readonly QueryParameter SecondRunParameter = new("b", ApiValueKind.Text, "The name of the second run.");
 
     public static void Map(IEndpointRouteBuilder routes) => routes.MapApi("GET", "/compare", CompareAsync, FirstRunParameter, SecondRunParameter)
-        .Describe<RunComparisonAnswer>(
-            "Compare two runs",
+        .Describe<RunComparisonAnswer>(ApiTag.Runs, "compareRuns", "Compare two runs",
             "Returns the first event at which the event logs of the two runs differ, and the metrics and verdicts "
             + "of both runs so far. To compare a run that is stored in the archive, first open it with POST "
             + "/api/v1/runs/{run}/control.",

@@ -24,12 +24,11 @@ internal static class RunEndpoints
     {
         routes.MapApi("GET", "/runs", call =>
                 JsonBodyResult.Create(RunDtoMapper.BuildRunList(call.Http.Request, call.Runs)))
-            .Describe<RunsAnswer>("List runs",
+            .Describe<RunsAnswer>(ApiTag.Runs, "listRuns", "List runs",
                 "Returns the shared run 'main' and all other open runs. The 'stored' field lists the stored runs that "
                 + "are not open, newest first.", 400);
         routes.MapApi("POST", "/runs", CreateAsync, SeedParameter, PlayParameter, ClockParameter)
-            .DescribeCreated<RunCreatedAnswer>(
-                "Start a run",
+            .DescribeCreated<RunCreatedAnswer>(ApiTag.Runs, "startRun", "Start a run",
                 "With no body, starts a new run of the built-in demo cluster. Send {\"seed\": n} to choose its "
                 + "seed. To run a scenario, send the scenario as application/json or application/yaml, or send "
                 + "{\"scenario\": \"scenario text\", \"seed\": n}. With \"play\": \"to_end\" or ?play=to_end, the "
@@ -40,7 +39,7 @@ internal static class RunEndpoints
                 SkipsCatchUp.Instance,
                 RequestBodyMetadata.Optional(
                     ("seed", ApiValueKind.Number), ("scenario", ApiValueKind.Text), ("play", ApiValueKind.Text),
-                    ("clock", ApiValueKind.Text)));
+                    ("clock", ApiValueKind.Text)).OrScenarioFile());
     }
 
     public static void MapSingleRun(IEndpointRouteBuilder routes)
@@ -48,11 +47,11 @@ internal static class RunEndpoints
         routes.MapApi("GET", "", call => call.StoredRun is { } stored
                 ? JsonBodyResult.Create(RunDtoMapper.ToDto(call.Http.Request, stored))
                 : JsonBodyResult.Create(RunDtoMapper.ToDto(call.Http.Request, call.Session)))
-            .Describe<RunAnswer>("Get a run",
+            .Describe<RunAnswer>(ApiTag.Runs, "getRun", "Get a run",
                 "Returns the current state of an open run, or the saved summary of a stored run such as stored-17.", 400, 404)
             .WithMetadata(SupportsStoredRuns.Instance, new AlternativeResponseSchemas(typeof(StoredRunAnswer)));
         routes.MapApi("POST", "/control", ControlAsync).Describe<RunAnswer>(
-            "Control a run",
+            ApiTag.Runs, "controlRun", "Control a run",
             "Set \"action\" to play (resume), pause, step (advance to the next event), speed, seek or fork. "
             + "{\"action\": \"speed\", \"speed\": n} sets the speed to n simulated seconds per second. {\"action\": "
             + "\"seek\", \"to\": n} advances the run to n simulated seconds. {\"action\": \"fork\", \"event\": n} "
@@ -64,10 +63,10 @@ internal static class RunEndpoints
                 SupportsStoredRuns.Instance,
                 RequestBodyMetadata.Required(
                     ("action", ApiValueKind.Text), ("speed", ApiValueKind.Decimal), ("to", ApiValueKind.Decimal),
-                    ("event", ApiValueKind.Number)));
+                    ("event", ApiValueKind.Number))
+                .WithRequiredFields("action"));
         routes.MapApi("DELETE", "", DeleteAsync)
-            .Describe<RunDeletedAnswer>(
-                "Delete a run",
+            .Describe<RunDeletedAnswer>(ApiTag.Runs, "deleteRun", "Delete a run",
                 "Closes the run if it is open, and permanently deletes it from the archive. Returns 409 for the "
                 + "shared run 'main' and for runs that belong to a classroom session.", 400, 404, 409, 503)
             .WithMetadata(SupportsStoredRuns.Instance);

@@ -19,18 +19,17 @@ internal static class RunReportEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/log", GetLog, FromParameter, ToParameter)
-            .DescribeNdjson<LogLineAnswer>("Get a run's event log",
+            .DescribeNdjson<LogLineAnswer>(ApiTag.Runs, "getRunLog", "Get a run's event log",
                 "Streams one JSON object per event, in the canonical format from which the log hash is computed. "
                 + "For a run that is stored in the archive, returns only the events that were saved with the run.", 400, 404)
             .WithMetadata(SupportsStoredRuns.Instance);
         routes.MapApi("GET", "/verdicts", GetVerdictsAsync)
-            .Describe<VerdictsAnswer>("Get a run's verdicts",
+            .Describe<VerdictsAnswer>(ApiTag.Runs, "getRunVerdicts", "Get a run's verdicts",
                 "Returns the current verdict for each assertion in the run's scenario. Each verdict is pass, fail "
                 + "or unknown.", 400, 404)
             .WithMetadata(SupportsStoredRuns.Instance);
         routes.MapApi("GET", "/export/{format}", Export)
-            .DescribeNdjson<LogLineAnswer>(
-                "Export a run",
+            .DescribeNdjson<LogLineAnswer>(ApiTag.Runs, "exportRun", "Export a run",
                 "The log format is the event log. The scenario format is a YAML file that reproduces the run exactly, "
                 + "including all user actions. The shiviz format is for the ShiViz visualization tool. The html "
                 + "format is a standalone replay that works offline.", 400, 404, 409)

@@ -16,8 +16,9 @@ internal static partial class OpenApiDocumentSetup
     private const string DocumentDescription =
         "A Dynamo-style key-value cluster. On a real node, routes under /api/v1 apply to the node's cluster. In the "
         + "simulator, they apply to the shared run 'main'. To address another run, use the same routes under "
-        + "/api/v1/runs/{run}. Timestamps are in Unix seconds, except that times within a simulated run (of siblings, "
-        + "events and nodes) are in simulated seconds since the run started. Errors are returned as RFC 9457 problem "
+        + "/api/v1/runs/{run}, whose operation IDs end in InRun. Timestamps are in Unix seconds, except that times "
+        + "within a simulated run (of siblings, events and nodes) are in simulated seconds since the run started. "
+        + "Errors are returned as RFC 9457 problem "
         + "details, with a message in the \"error\" field. Limits: 1 MiB per value, 1,024 bytes per key, 4 MiB per "
         + "request body, 16 levels of JSON nesting, 4 KiB per request line, 16 KiB of headers, 1,000 connections and "
         + "100 WebSocket clients. The WebSocket at /ws streams the state and operations of the run 'main'. In "
@@ -68,7 +69,7 @@ internal static partial class OpenApiDocumentSetup
                     In = ParameterLocation.Path,
                     Required = true,
                     Description = DescribeRouteParameter(name),
-                    Schema = CreateStringSchema(),
+                    Schema = ApiSchemas.Create(name == "number" ? ApiValueKind.Number : ApiValueKind.Text),
                 });
             }
         }
@@ -78,12 +79,23 @@ internal static partial class OpenApiDocumentSetup
             operation.Parameters.Add(CreateQueryParameter(accepted));
         }
 
-        if (context.Description.ActionDescriptor.EndpointMetadata.OfType<SupportsPreconditions>().Any())
+        var method = context.Description.HttpMethod;
+        var metadata = context.Description.ActionDescriptor.EndpointMetadata;
+        if (metadata.OfType<SupportsPreconditions>().Any())
         {
-            AddPreconditionHeaders(operation, isWrite: context.Description.HttpMethod is "PUT" or "DELETE");
+            var isWrite = method is "PUT" or "DELETE";
+            AddPreconditionHeaders(operation, isWrite);
+            if (isWrite)
+            {
+                AddWriteHeaders(operation, isPut: method == "PUT");
+            }
         }
 
-        AddBody(operation, context.Description.HttpMethod, context.Description.ActionDescriptor.EndpointMetadata.OfType<RequestBodyMetadata>().FirstOrDefault());
+        if (metadata.OfType<RequestBodyMetadata>().FirstOrDefault() is { } body)
+        {
+            var id = metadata.OfType<ApiOperationName>().Single().Id;
+            operation.RequestBody = CreateRequestBody(body, id, context.Document!);
+        }
     }
 
     // Properties that are omitted when null are not required. Log entries allow extra, event-specific fields.
@@ -129,14 +141,20 @@ internal static partial class OpenApiDocumentSetup
             };
         }
 
+        if (metadata.OfType<SupportsPreconditions>().Any() && context.Description.HttpMethod is "GET" or "HEAD")
+        {
+            ((OpenApiResponse)responses["404"]).Headers =
+                new Dictionary<string, IOpenApiHeader> { [DataEndpoints.ContextHeader] = CreateContextHeader() };
+        }
+
         if (responses.TryGetValue("400", out var problem))
         {
-            responses["default"] = new OpenApiResponse { Description = "Any other error.", Content = problem.Content };
+            responses["default"] = CreateDefaultResponse(problem, responses.GetValueOrDefault("300"));
         }
 
         foreach (var type in metadata.OfType<AlternativeContentTypes>().SelectMany(others => others.ContentTypes))
         {
-            responses["200"].Content![type] = new OpenApiMediaType();
+            responses["200"].Content![type] = new OpenApiMediaType { Schema = ApiSchemas.CreateFile(type) };
         }
 
         foreach (var schemaType in metadata.OfType<AlternativeResponseSchemas>().SelectMany(others => others.SchemaTypes))
@@ -144,7 +162,27 @@ internal static partial class OpenApiDocumentSetup
             var described = responses["200"].Content!.Values.First();
             described.Schema = new OpenApiSchema { AnyOf = [described.Schema!, await context.GetOrCreateSchemaAsync(schemaType, cancellationToken: cancellation)] };
         }
+
+        if (context.Description.HttpMethod == "HEAD")
+        {
+            foreach (var response in responses.Values.Cast<OpenApiResponse>())
+            {
+                response.Content = null;
+            }
+        }
     }
+
+    // Clients such as openapi-fetch report status 300 as an error, but take the error's type only from the 4xx, 5xx
+    // and default responses. Without the siblings here, an application could not read them without a cast.
+    private static OpenApiResponse CreateDefaultResponse(IOpenApiResponse problem, IOpenApiResponse? siblings) =>
+        siblings is null
+            ? new OpenApiResponse { Description = "Any other error.", Content = problem.Content }
+            : new OpenApiResponse
+            {
+                Description = "Any other error. The application/json body is the 300 response, repeated here for "
+                    + "clients that treat every status other than 2xx as an error.",
+                Content = problem.Content!.Concat(siblings.Content!).ToDictionary(),
+            };
 
     private static void AddVersionHeaders(OpenApiResponse response) => response.Headers = new Dictionary<string, IOpenApiHeader>
     {
@@ -160,12 +198,14 @@ internal static partial class OpenApiDocumentSetup
                 "The time at which the newest version was written.",
             Schema = CreateStringSchema()
         },
-        [DataEndpoints.ContextHeader] = new OpenApiHeader
-        {
-            Description =
-                "The causal context of this read. Send it with your next write to supersede the versions that you read.",
-            Schema = CreateStringSchema()
-        },
+        [DataEndpoints.ContextHeader] = CreateContextHeader(),
+    };
+
+    private static OpenApiHeader CreateContextHeader() => new()
+    {
+        Description =
+            "The causal context of this read. Send it with your next write to supersede the versions that you read.",
+        Schema = CreateStringSchema(),
     };
 
     private static void AddPreconditionHeaders(OpenApiOperation operation, bool isWrite)
@@ -185,32 +225,34 @@ internal static partial class OpenApiDocumentSetup
                 "The Last-Modified time from an earlier read. The response is 304 if the key has not been written since then."));
     }
 
-    private static void AddBody(OpenApiOperation operation, string? method, RequestBodyMetadata? bodyMetadata)
+    private static void AddWriteHeaders(OpenApiOperation operation, bool isPut)
     {
-        if (method == "PUT")
+        operation.Parameters!.Add(CreateHeaderParameter(DataEndpoints.ContextHeader,
+            $"The context from an earlier read. The {(isPut ? "write" : "delete")} supersedes the versions returned "
+            + "by that read."));
+        if (isPut)
         {
-            operation.Parameters!.Add(CreateHeaderParameter(DataEndpoints.ContextHeader,
-                "The context from an earlier read. The write supersedes the versions returned by that read."));
             operation.Parameters.Add(CreateHeaderParameter("Content-Encoding",
-                $"The compression format of the request body ({ContentCoding.SupportedEncodings}). The server decompresses the "
-                + "body before storing the value."));
-            operation.RequestBody = CreateRequestBody(
-                CreateObjectSchema(
-                    ("value", CreateStringSchema()), ("context", CreateStringSchema()),
-                    ("ttl_seconds", CreateSchema(ApiValueKind.Number))),
-                isRequired: true);
-            operation.RequestBody.Content!["application/octet-stream"] = new OpenApiMediaType();
+                $"The compression format of the request body ({ContentCoding.SupportedEncodings}). The server "
+                + "decompresses the body before storing the value."));
         }
-        else if (method == "DELETE" && operation.Parameters!.Any(parameter => parameter.Name == "key"))
+    }
+
+    // The schema is a named component, so that a route and its per-run copy share one type in generated clients.
+    private static OpenApiRequestBody CreateRequestBody(RequestBodyMetadata body, string id, OpenApiDocument document)
+    {
+        var name = $"{char.ToUpperInvariant(id[0])}{id[1..]}Request";
+        document.AddComponent<IOpenApiSchema>(name, body.CreateSchema());
+        var content = new Dictionary<string, OpenApiMediaType>
         {
-            operation.Parameters!.Add(CreateHeaderParameter(DataEndpoints.ContextHeader,
-                "The context from an earlier read. The delete supersedes the versions returned by that read."));
-        }
-        else if (bodyMetadata is not null)
+            [body.ContentType] = new() { Schema = new OpenApiSchemaReference(name, document) },
+        };
+        if (body.AlternativeContentType is { } type)
         {
-            operation.RequestBody = CreateRequestBody(
-                CreateObjectSchema([.. bodyMetadata.Properties.Select(property => (property.Name, CreateSchema(property.Kind)))]), bodyMetadata.IsRequired, bodyMetadata.ContentType);
+            content[type] = new OpenApiMediaType { Schema = ApiSchemas.CreateFile(type) };
         }
+
+        return new OpenApiRequestBody { Required = body.IsRequired, Content = content };
     }
 
     private static OpenApiParameter CreateQueryParameter(QueryParameter accepted) => new()
@@ -218,36 +260,13 @@ internal static partial class OpenApiDocumentSetup
         Name = accepted.Name,
         In = ParameterLocation.Query,
         Description = accepted.Description,
-        Schema = CreateSchema(accepted.Kind),
-    };
-
-    private static OpenApiSchema CreateSchema(ApiValueKind kind) => new()
-    {
-        Type = kind switch
-        {
-            ApiValueKind.Number => JsonSchemaType.Integer,
-            ApiValueKind.Decimal => JsonSchemaType.Number,
-            ApiValueKind.Flag => JsonSchemaType.Boolean,
-            _ => JsonSchemaType.String,
-        },
+        Schema = ApiSchemas.Create(accepted.Kind),
     };
 
     private static OpenApiParameter CreateHeaderParameter(string name, string description) =>
         new() { Name = name, In = ParameterLocation.Header, Description = description, Schema = CreateStringSchema() };
 
-    private static OpenApiRequestBody CreateRequestBody(OpenApiSchema schema, bool isRequired, string contentType = "application/json") => new()
-    {
-        Required = isRequired,
-        Content = new Dictionary<string, OpenApiMediaType> { [contentType] = new() { Schema = schema } },
-    };
-
-    private static OpenApiSchema CreateObjectSchema(params (string Name, OpenApiSchema Schema)[] properties) => new()
-    {
-        Type = JsonSchemaType.Object,
-        Properties = properties.ToDictionary(property => property.Name, IOpenApiSchema (property) => property.Schema),
-    };
-
-    private static OpenApiSchema CreateStringSchema() => new() { Type = JsonSchemaType.String };
+    private static OpenApiSchema CreateStringSchema() => ApiSchemas.Create(ApiValueKind.Text);
 
     private static string DescribeRouteParameter(string name) => name switch
     {
