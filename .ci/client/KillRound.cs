@@ -18,7 +18,7 @@ internal sealed class KillRound : IDisposable
     {
         (_cluster, _name) = (cluster, name);
         _writers = [.. Enumerable.Range(1, WriterCount).Select(
-            number => new Writer($"client-{number}", cluster.Addresses, CounterKey, SetKey, _expected))];
+            number => new Writer($"client-{number}", CreateOptions(number), CounterKey, SetKey, _expected))];
     }
 
     private string CounterKey => $"{_name}/counter";
@@ -50,6 +50,23 @@ internal sealed class KillRound : IDisposable
         {
             writer.Dispose();
         }
+    }
+
+    private DynamoKvClientOptions CreateOptions(int writerNumber)
+    {
+        var options = new DynamoKvClientOptions();
+        foreach (var address in _cluster.Addresses)
+        {
+            options.Nodes.Add(address);
+        }
+
+        // Retries hide almost every kill, so half of the clients do not retry, and see unknown and failed changes.
+        if (writerNumber % 2 == 0)
+        {
+            options.Retry.MaxAttempts = 1;
+        }
+
+        return options;
     }
 
     private async Task<int> KillUnderLoadAsync(IEnumerable<LocalNode> victims, CancellationToken cancellationToken)

@@ -17,9 +17,9 @@ internal sealed class Writer : IDisposable
     private readonly SharedSet _set;
     private int _applied;
 
-    public Writer(string name, Uri[] nodes, string counterKey, string setKey, ExpectedState expected)
+    public Writer(string name, DynamoKvClientOptions options, string counterKey, string setKey, ExpectedState expected)
     {
-        (_name, _expected, _client) = (name, expected, new DynamoKvClient(nodes));
+        (_name, _expected, _client) = (name, expected, new DynamoKvClient(options));
         (_counter, _set) = (new SharedCounter(_client, counterKey), new SharedSet(_client, setKey));
     }
 
