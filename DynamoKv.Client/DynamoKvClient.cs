@@ -1,0 +1,178 @@
+using System.Runtime.CompilerServices;
+using DynamoKv.Client.Retries;
+using DynamoKv.Client.Transport;
+
+namespace DynamoKv.Client;
+
+/// <summary>A DynamoKv client that fails over between nodes and retries the requests that are safe to retry.</summary>
+/// <remarks>
+/// Create one client per cluster and share it, because it holds the connections, the health of the nodes and the
+/// retry budget. It reports traces to the activity source <c>DynamoKv.Client</c>, without keys, values or tokens.
+/// </remarks>
+public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
+{
+    private readonly INodeTransport _transport;
+    private readonly RetryRunner _runner;
+    private readonly HttpClient? _ownedHttpClient;
+    private volatile bool _isDisposed;
+
+    /// <summary>Creates a client with the default options.</summary>
+    /// <param name="nodes">The addresses of one or more nodes, or of a load balancer.</param>
+    /// <exception cref="ArgumentException">An address is invalid, or there is none.</exception>
+    public DynamoKvClient(params Uri[] nodes)
+        : this(CreateOptions(nodes))
+    {
+    }
+
+    /// <summary>Creates a client that manages its own connections.</summary>
+    /// <exception cref="ArgumentException">An option is invalid.</exception>
+    public DynamoKvClient(DynamoKvClientOptions options)
+    {
+        var settings = ClientSettingsValidator.ValidateAndCopy(options);
+        _ownedHttpClient = new HttpClient(HttpHandlerFactory.Create(settings)) { Timeout = Timeout.InfiniteTimeSpan };
+        _transport = new HttpNodeTransport(_ownedHttpClient, settings);
+        _runner = new RetryRunner(settings, SystemRandom);
+    }
+
+    /// <summary>Creates a client that sends its requests through an existing <see cref="HttpClient"/>.</summary>
+    /// <param name="options">
+    /// The options. The handler of <paramref name="httpClient"/> replaces
+    /// <see cref="DynamoKvClientOptions.TrustedRoots"/> and <see cref="DynamoKvClientOptions.ConnectTimeout"/>.
+    /// </param>
+    /// <param name="httpClient">
+    /// The HTTP client, which the caller disposes. It must not retry requests, or a write could be applied twice.
+    /// </param>
+    /// <exception cref="ArgumentException">An option is invalid.</exception>
+    public DynamoKvClient(DynamoKvClientOptions options, HttpClient httpClient)
+    {
+        ArgumentNullException.ThrowIfNull(httpClient);
+        var settings = ClientSettingsValidator.ValidateAndCopy(options);
+        _transport = new HttpNodeTransport(httpClient, settings);
+        _runner = new RetryRunner(settings, SystemRandom);
+    }
+
+    internal DynamoKvClient(DynamoKvClientOptions options, INodeTransport transport, Random random)
+    {
+        _transport = transport;
+        _runner = new RetryRunner(ClientSettingsValidator.ValidateAndCopy(options), random);
+    }
+
+    // Jitter must differ between processes, so a real client has no fixed seed.
+    private static Random SystemRandom => Random.Shared;
+
+    /// <inheritdoc/>
+    public Task<GetResult> GetAsync(
+        string key, GetOptions? options = null, CancellationToken cancellationToken = default)
+    {
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        OperationValidator.ValidateRead(key, options);
+        var call = new RetriedCall<GetResult>("get", (node, token) => _transport.GetAsync(node, key, options, token));
+        return _runner.RunAsync(call, cancellationToken);
+    }
+
+    /// <inheritdoc/>
+    public Task<WriteResponse> PutAsync(
+        KeyContext context,
+        BinaryData value,
+        WriteOptions? options = null,
+        CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(value);
+        return WriteAsync(context, value, options, cancellationToken);
+    }
+
+    /// <inheritdoc/>
+    public Task<WriteResponse> DeleteAsync(
+        KeyContext context, WriteOptions? options = null, CancellationToken cancellationToken = default) =>
+        WriteAsync(context, null, options, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<WriteResponse> UpdateAsync(
+        string key,
+        Func<BinaryData?, BinaryData> change,
+        Func<IReadOnlyList<BinaryData>, BinaryData> merge,
+        UpdateOptions? options = null,
+        CancellationToken cancellationToken = default)
+    {
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        ArgumentNullException.ThrowIfNull(change);
+        ArgumentNullException.ThrowIfNull(merge);
+        OperationValidator.ValidateRead(key, options?.Read);
+        OperationValidator.ValidateWriteOptions(options?.Write, isDelete: false);
+        return new KeyUpdater(this, _runner.Policy, key, change, merge, options).RunAsync(cancellationToken);
+    }
+
+    /// <inheritdoc/>
+    public IAsyncEnumerable<string> ListKeysAsync(string? prefix = null, CancellationToken cancellationToken = default)
+    {
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        OperationValidator.ValidateUnicode(prefix, nameof(prefix));
+        return ListPagesAsync(prefix, cancellationToken);
+    }
+
+    /// <inheritdoc/>
+    public Task<IReadOnlyList<BatchResult>> BatchAsync(
+        IReadOnlyList<BatchOperation> operations, CancellationToken cancellationToken = default)
+    {
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        OperationValidator.ValidateBatch(operations);
+        return new ChunkedBatch(_transport, _runner, [.. operations]).RunAsync(cancellationToken);
+    }
+
+    /// <summary>Closes the client's connections, unless the caller supplied the <see cref="HttpClient"/>.</summary>
+    public void Dispose()
+    {
+        _isDisposed = true;
+        _ownedHttpClient?.Dispose();
+    }
+
+    private static DynamoKvClientOptions CreateOptions(Uri[] nodes)
+    {
+        ArgumentNullException.ThrowIfNull(nodes);
+        var options = new DynamoKvClientOptions();
+        Array.ForEach(nodes, options.Nodes.Add);
+        return options;
+    }
+
+    private Task<WriteResponse> WriteAsync(
+        KeyContext context, BinaryData? value, WriteOptions? options, CancellationToken cancellationToken)
+    {
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        OperationValidator.ValidateWrite(context, options, isDelete: value is null);
+        var call = new RetriedCall<WriteResponse>(
+            value is null ? "delete" : "put",
+            (node, token) => _transport.WriteAsync(node, context, value, options, token))
+        {
+            OnTimeout = static cause => new WriteResponse(WriteOutcome.Unknown) { Cause = cause },
+            FindUnknownCause = static response => response.Cause,
+        };
+        return _runner.RunAsync(call, cancellationToken);
+    }
+
+    private async IAsyncEnumerable<string> ListPagesAsync(
+        string? prefix, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        string? cursor = null;
+        do
+        {
+            var call = new RetriedCall<ListedKeys>(
+                "list_keys", (node, token) => _transport.ListKeysAsync(node, prefix, cursor, token));
+            var page = await _runner.RunAsync(call, cancellationToken);
+            if (cursor is not null && page.NextCursor == cursor)
+            {
+                throw new DynamoKvException(
+                    DynamoKvError.UnexpectedResponse,
+                    "The key listing returned the same page twice. Check that no proxy ignores the query string.");
+            }
+
+            foreach (var key in page.Keys)
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                yield return key;
+            }
+
+            cursor = page.NextCursor;
+        }
+        while (cursor is not null);
+    }
+}

@@ -1,0 +1,76 @@
+namespace DynamoKv.Client.Retries;
+
+/// <summary>Runs one update, and repeats it after an unknown outcome if the change is idempotent.</summary>
+internal sealed class KeyUpdater(
+    IDynamoKvClient client,
+    BackoffPolicy policy,
+    string key,
+    Func<BinaryData?, BinaryData> change,
+    Func<IReadOnlyList<BinaryData>, BinaryData> merge,
+    UpdateOptions? options)
+{
+    public async Task<WriteResponse> RunAsync(CancellationToken cancellationToken)
+    {
+        using var activity = ClientTracing.Start("update");
+        try
+        {
+            var response = await ReadAndWriteAsync(cancellationToken);
+            if (response.Outcome == WriteOutcome.Unknown && options is { IsIdempotent: true })
+            {
+                response = await RepeatAsync(response, cancellationToken);
+            }
+
+            ClientTracing.RecordUnknownOutcome(activity, response.Cause);
+            return response;
+        }
+        catch (Exception error) when (activity is not null)
+        {
+            ClientTracing.RecordError(activity, error);
+            throw;
+        }
+    }
+
+    // The first write may have been applied, so only a success can replace its unknown outcome. A later error or
+    // failed condition describes only the later write.
+    private async Task<WriteResponse> RepeatAsync(WriteResponse unknown, CancellationToken cancellationToken)
+    {
+        for (var attempts = 1; attempts < policy.MaxAttempts; attempts++)
+        {
+            var required = unknown.Cause?.RetryAfter is { Ticks: > 0 } wait ? wait : TimeSpan.Zero;
+            if (required > policy.MaxDelay || !policy.Budget.TrySpend())
+            {
+                break;
+            }
+
+            await policy.WaitAsync(policy.NextDelay(attempts - 1, required), cancellationToken);
+            WriteResponse response;
+            try
+            {
+                response = await ReadAndWriteAsync(cancellationToken);
+            }
+            catch (DynamoKvException)
+            {
+                break;
+            }
+
+            if (response.Outcome != WriteOutcome.Unknown)
+            {
+                return response.Outcome == WriteOutcome.Applied ? response : unknown;
+            }
+
+            unknown = response;
+        }
+
+        return unknown;
+    }
+
+    private async Task<WriteResponse> ReadAndWriteAsync(CancellationToken cancellationToken)
+    {
+        var read = await client.GetAsync(key, options?.Read, cancellationToken);
+        var current = read.Resolve(siblings => merge(siblings)
+            ?? throw new InvalidOperationException("The merge function returned null. It must return a value."));
+        var changed = change(current)
+            ?? throw new InvalidOperationException("The change function returned null. To delete, use DeleteAsync.");
+        return await client.PutAsync(read.Context, changed, options?.Write, cancellationToken);
+    }
+}

@@ -1,0 +1,96 @@
+using System.Diagnostics;
+using System.Runtime.ExceptionServices;
+
+namespace DynamoKv.Client.Retries;
+
+/// <summary>Runs the attempts of a request, with timeouts, failover and backoff.</summary>
+/// <remarks>
+/// Only an attempt that throws is repeated. A write that may have been applied returns, so it is never sent twice.
+/// Every await resumes on the caller's synchronization context, which lets a simulator run this code.
+/// </remarks>
+internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
+{
+    private readonly NodeRotation _nodes = new([.. options.Nodes], options.TimeProvider, random.NextDouble());
+
+    public BackoffPolicy Policy { get; } = new(options.Retry, options.TimeProvider, random);
+
+    public async Task<T> RunAsync<T>(RetriedCall<T> call, CancellationToken cancellationToken)
+    {
+        using var activity = ClientTracing.Start(call.Name, call.BatchSize);
+        try
+        {
+            FailoverPlan? plan = null;
+            var node = _nodes.Choose();
+            while (true)
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                ClientTracing.RecordAttempt(activity, _nodes[node], plan?.Failures ?? 0);
+                try
+                {
+                    var result = await AttemptAsync(call, _nodes[node], cancellationToken);
+                    RecordResult(node, call.FindUnknownCause?.Invoke(result), activity);
+                    return result;
+                }
+                catch (DynamoKvException error) when (!RetryableErrors.AllowsFailover(error))
+                {
+                    _nodes.MarkHealthy(node);
+                    throw;
+                }
+                catch (DynamoKvException error)
+                {
+                    _nodes.MarkFailed(node, error.RetryAfter);
+                    plan ??= new FailoverPlan(_nodes, Policy, options.TimeProvider);
+                    if (!plan.TryContinue(node, error, out node, out var delay))
+                    {
+                        ExceptionDispatchInfo.Throw(plan.SummarizeErrors());
+                    }
+
+                    await Policy.WaitAsync(delay, cancellationToken);
+                }
+            }
+        }
+        catch (Exception error) when (activity is not null)
+        {
+            ClientTracing.RecordError(activity, error);
+            throw;
+        }
+    }
+
+    private async Task<T> AttemptAsync<T>(RetriedCall<T> call, Uri node, CancellationToken cancellationToken)
+    {
+        using var timeout = new CancellationTokenSource(options.AttemptTimeout, options.TimeProvider);
+        using var link = cancellationToken.UnsafeRegister(
+            static source => ((CancellationTokenSource)source!).Cancel(), timeout);
+        try
+        {
+            return await call.SendAsync(node, timeout.Token);
+        }
+        catch (OperationCanceledException canceled)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var seconds = options.AttemptTimeout.TotalSeconds.ToString(CultureInfo.InvariantCulture);
+            var reason = timeout.IsCancellationRequested
+                ? $"{node} did not respond within {seconds} s."
+                : $"The HttpClient timed out or was disposed before {node} responded.";
+            var advice = call.OnTimeout is null
+                ? "Check the node, or increase the timeout."
+                : "A write may have been applied, so read the key before you write it again.";
+            var error = new DynamoKvException(DynamoKvError.Timeout, $"{reason} {advice}", canceled) { Node = node };
+            return call.OnTimeout is { } toUnknownOutcome ? toUnknownOutcome(error) : throw error;
+        }
+    }
+
+    private void RecordResult(int node, DynamoKvException? unknownCause, Activity? activity)
+    {
+        if (unknownCause is null)
+        {
+            _nodes.MarkHealthy(node);
+            Policy.Budget.RecordSuccess();
+        }
+        else
+        {
+            _nodes.MarkFailed(node, unknownCause.RetryAfter);
+            ClientTracing.RecordUnknownOutcome(activity, unknownCause);
+        }
+    }
+}

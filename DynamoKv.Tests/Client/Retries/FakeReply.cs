@@ -1,0 +1,33 @@
+using DynamoKv.Client;
+
+namespace DynamoKv.Tests.Client.Retries;
+
+/// <summary>How a scripted node handles one attempt.</summary>
+internal sealed record FakeReply
+{
+    public static FakeReply Success { get; } = new();
+
+    public static FakeReply Hang { get; } = new() { Hangs = true };
+
+    public static FakeReply Unknown { get; } = new() { Outcome = WriteOutcome.Unknown };
+
+    public static FakeReply ConditionFailed { get; } = new() { Outcome = WriteOutcome.ConditionFailed };
+
+    public static FakeReply Unreachable { get; } = Fail(DynamoKvError.Unreachable);
+
+    public static FakeReply Unavailable { get; } = Fail(DynamoKvError.Unavailable, 503);
+
+    public WriteOutcome Outcome { get; init; } = WriteOutcome.Applied;
+
+    public bool Hangs { get; init; }
+
+    public DynamoKvError? Error { get; init; }
+
+    public int? Status { get; init; }
+
+    public TimeSpan? RetryAfter { get; init; }
+
+    public bool MayApply => Error is null && Outcome is WriteOutcome.Applied or WriteOutcome.Unknown;
+
+    public static FakeReply Fail(DynamoKvError error, int? status = null) => new() { Error = error, Status = status };
+}
