@@ -1,3 +1,5 @@
+using DynamoKv.Web.Api.Data;
+
 namespace DynamoKv.Web.Hosting;
 
 /// <summary>
@@ -26,7 +28,7 @@ internal static class ShutdownGuard
     {
         if (stopping.IsCancellationRequested)
         {
-            await ProblemResults.Create(StatusCodes.Status503ServiceUnavailable, ShutdownMessage, time).ExecuteAsync(context);
+            await UnappliedWrite.Reject(context.Request, ShutdownMessage, time).ExecuteAsync(context);
             return;
         }
 

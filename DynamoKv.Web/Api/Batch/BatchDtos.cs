@@ -37,6 +37,12 @@ internal sealed record BatchAnswer(
     public string? Etag { get; init; }
 
     public string? Error { get; init; }
+
+    /// <summary>
+    /// "no" if a write that failed with a 5xx status was not applied and never will be. Otherwise, the field is
+    /// omitted, and the outcome of such a write is unknown.
+    /// </summary>
+    public string? Applied { get; init; }
 }
 
 /// <summary>Source-generated JSON serialization for batch lines.</summary>

@@ -57,6 +57,7 @@ internal static class BatchResponseFactory
         {
             Error = error,
             Context = response.GivenContext()?.Encode(),
+            Applied = line.Kind == OperationKind.Get ? null : UnappliedWrite.GetField(response),
         };
     }
 }

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Runtime.ExceptionServices;
+using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Http.Bodies;
 
 namespace DynamoKv.Web.Api.Batch;
@@ -71,6 +72,9 @@ internal sealed class BatchResponseWriter(PipeWriter output, ReadSizeEstimator s
         }
 
         var (status, error) = ApiErrorMiddleware.MapException(exception);
-        return BatchResponseFactory.CreateError(line.OperationName, line.Key.Text, status, error);
+        return BatchResponseFactory.CreateError(line.OperationName, line.Key.Text, status, error) with
+        {
+            Applied = line.Kind == OperationKind.Get ? null : UnappliedWrite.GetField(exception),
+        };
     }
 }

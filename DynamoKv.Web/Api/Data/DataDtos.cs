@@ -67,6 +67,13 @@ internal sealed record ProblemAnswer(string Type, string Title, int Status, stri
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Context { get; init; }
 
+    /// <summary>
+    /// "no" if a write that failed with a 5xx status was not applied and never will be. Otherwise, the field is
+    /// omitted, and the outcome of such a write is unknown.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Applied { get; init; }
+
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public WriteResult? ReplicationResult { get; init; }
 

@@ -52,9 +52,9 @@ internal static class DataResults
             call, 409,
             $"The key has {many.Count} siblings, and the limit is {many.Limit}. Read the key, merge the siblings, "
             + "and write the result with the context from that read.", many.Context.Encode()),
-        ClientResponse.Refused refused when PassingRefusal.Is(refused) => WithRetryAfter(call, CreateProblem(call, 503, MapFailure(refused).Error)),
+        ClientResponse.Refused refused when PassingRefusal.Is(refused) => CreateRejection(call, refused),
         ClientResponse.Refused refused => CreateProblem(call, 400, MapFailure(refused).Error),
-        ClientResponse.Overloaded overloaded => WithRetryAfter(call, CreateProblem(call, 503, MapFailure(overloaded).Error)),
+        ClientResponse.Overloaded overloaded => CreateRejection(call, overloaded),
         ClientResponse.QuorumMissed missed => WithRetryAfter(call, CreateQuorumError(call, missed)),
         ClientResponse.TimedOut timedOut => CreateTimeoutError(call, timedOut),
         _ => throw new InvalidOperationException($"No HTTP response is defined for {response.GetType().Name}."),
@@ -93,11 +93,24 @@ internal static class DataResults
 
     public static IReadOnlyList<string> GetContactedNodes(ClientResponse response) => ApiDtoMapper.ToNodeNames(response.Replicas.Asked);
 
+    private static IResult CreateRejection(ApiRequestContext call, ClientResponse response)
+    {
+        var problem = ProblemResults.CreateDetails(503, MapFailure(response).Error, call.Time);
+        problem = WithApplied(call, problem, response) with { Key = call.Key.Text };
+        return WithRetryAfter(call, ProblemResults.Create(problem));
+    }
+
+    private static ProblemAnswer WithApplied(ApiRequestContext call, ProblemAnswer problem, ClientResponse response) =>
+        UnappliedWrite.IsWrite(call.Http.Request)
+            ? problem with { Applied = UnappliedWrite.GetField(response) }
+            : problem;
+
     private static JsonBodyResult CreateQuorumError(ApiRequestContext call, ClientResponse.QuorumMissed missed)
     {
         var visibilityWarning = missed.MayBeSeen ? " At least one replica stored the write, so a later read may return it." : "";
         var problem = ProblemResults.CreateDetails(503,
             $"The {FormatOperationKind(missed.Kind)} quorum was not reached. {DescribeReplicaResponses(missed.Replicas)}{visibilityWarning}", call.Time);
+        problem = WithApplied(call, problem, missed);
         return ProblemResults.Create(WithParticipants(call, problem, missed.Kind, missed.Replicas));
     }
 
@@ -109,6 +122,7 @@ internal static class DataResults
                 + "writing again.";
         var problem = ProblemResults.CreateDetails(504,
             $"No quorum was reached within {timedOut.Waited.TotalMilliseconds:N0} ms. {DescribeReplicaResponses(timedOut.Replicas)} {advice}", call.Time);
+        problem = WithApplied(call, problem, timedOut);
         return ProblemResults.Create(WithParticipants(call, problem, timedOut.Kind, timedOut.Replicas));
     }
 

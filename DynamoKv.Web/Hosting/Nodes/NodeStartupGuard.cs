@@ -1,3 +1,4 @@
+using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Riak;
 
 namespace DynamoKv.Web.Hosting.Nodes;
@@ -24,7 +25,7 @@ internal static class NodeStartupGuard
     {
         context.Response.Headers.RetryAfter = "1";
         return ApiErrorMiddleware.IsApiPath(context.Request.Path)
-            ? ProblemResults.Create(StatusCodes.Status503ServiceUnavailable, reason, time).ExecuteAsync(context)
+            ? UnappliedWrite.Reject(context.Request, reason, time).ExecuteAsync(context)
             : RiakTextResponse.WriteAsync(context, StatusCodes.Status503ServiceUnavailable, reason + "\n");
     }
 }

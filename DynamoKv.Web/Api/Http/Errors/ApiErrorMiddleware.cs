@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Riak;
 using DynamoKv.Web.UI.Sessions.Experiments;
@@ -24,6 +25,17 @@ internal sealed class ApiErrorMiddleware(RequestDelegate next, TimeProvider time
     /// <inheritdoc/>
     protected override Task WriteErrorAsync(HttpContext context, int status, string message) =>
         ProblemResults.Create(status, message, time).ExecuteAsync(context);
+
+    /// <inheritdoc/>
+    protected override Task WriteExceptionAsync(HttpContext context, Exception exception, int status, string message)
+    {
+        // Other routes, such as imports, may have applied some writes before the exception.
+        var isKeyWrite = UnappliedWrite.IsWrite(context.Request)
+            && context.GetEndpoint()?.Metadata.GetMetadata<SupportsPreconditions>() is not null;
+        var applied = isKeyWrite ? UnappliedWrite.GetField(exception) : null;
+        return ProblemResults.Create(ProblemResults.CreateDetails(status, message, time) with { Applied = applied })
+            .ExecuteAsync(context);
+    }
 
     /// <summary>Returns true if the exception maps to a status other than 500 Internal Server Error.</summary>
     public static bool IsExpected(Exception exception) => MapException(exception).Status != StatusCodes.Status500InternalServerError;

@@ -27,6 +27,9 @@ internal abstract partial class ErrorMiddlewareBase(ILogger log)
 
     protected abstract Task WriteErrorAsync(HttpContext context, int status, string message);
 
+    protected virtual Task WriteExceptionAsync(HttpContext context, Exception exception, int status, string message) =>
+        WriteErrorAsync(context, status, message);
+
     private Task HandleExceptionAsync(HttpContext context, Exception exception)
     {
         var (status, message) = GetStatusAndMessage(exception);
@@ -40,7 +43,7 @@ internal abstract partial class ErrorMiddlewareBase(ILogger log)
             context.Response.Headers.RetryAfter = Math.Ceiling(delay.TotalSeconds).ToString("F0", CultureInfo.InvariantCulture);
         }
 
-        return WriteErrorAsync(context, status, message);
+        return WriteExceptionAsync(context, exception, status, message);
     }
 
     /// <summary>Returns the Retry-After delay, or null if a retry cannot succeed without user action.</summary>
