@@ -1,0 +1,49 @@
+using DynamoKv.Client.Retries;
+using DynamoKv.Client.Transport;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Options;
+
+namespace DynamoKv.Client;
+
+/// <summary>Registers the client for dependency injection.</summary>
+public static class DynamoKvServiceCollectionExtensions
+{
+    private const string HttpClientName = "DynamoKv";
+
+    /// <summary>
+    /// Registers <see cref="IDynamoKvClient"/> as a singleton, so that all requests share one retry budget. The client
+    /// uses the container's <see cref="TimeProvider"/>, if there is one.
+    /// </summary>
+    /// <remarks>
+    /// Do not add a handler that retries, hedges or times out requests, because the client does that itself. If a
+    /// handler tries to send a write twice, the client blocks the second attempt and reports an unknown outcome. It
+    /// cannot do so if the handler copies or buffers the request body, and it may then report an applied write as
+    /// failed. The factory's request logging is off because URLs contain keys. <c>AddDefaultLogger</c> turns it on.
+    /// </remarks>
+    /// <param name="services">The service collection.</param>
+    /// <param name="configure">Sets the node addresses and other options.</param>
+    /// <returns>The builder of the underlying <see cref="HttpClient"/>.</returns>
+    public static IHttpClientBuilder AddDynamoKvClient(
+        this IServiceCollection services, Action<DynamoKvClientOptions> configure)
+    {
+        ArgumentNullException.ThrowIfNull(services);
+        ArgumentNullException.ThrowIfNull(configure);
+        services.AddOptions<DynamoKvClientOptions>()
+            .Configure<IServiceProvider>((options, provider) =>
+                options.TimeProvider = provider.GetService<TimeProvider>() ?? options.TimeProvider)
+            .Configure(configure);
+        services.TryAddSingleton(provider => new DynamoKvClient(
+            GetOptions(provider), provider.GetRequiredService<IHttpClientFactory>().CreateClient(HttpClientName)));
+        services.TryAddSingleton<IDynamoKvClient>(provider => provider.GetRequiredService<DynamoKvClient>());
+
+        // The handler renews its own connections, so the factory does not need to replace it.
+        return services.AddHttpClient(HttpClientName, http => http.Timeout = Timeout.InfiniteTimeSpan)
+            .ConfigurePrimaryHttpMessageHandler(provider => HttpHandlerFactory.Create(GetOptions(provider)))
+            .SetHandlerLifetime(Timeout.InfiniteTimeSpan)
+            .RemoveAllLoggers();
+    }
+
+    private static DynamoKvClientOptions GetOptions(IServiceProvider provider) =>
+        ClientSettingsValidator.ValidateAndCopy(provider.GetRequiredService<IOptions<DynamoKvClientOptions>>().Value);
+}

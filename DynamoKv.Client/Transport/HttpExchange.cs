@@ -1,0 +1,89 @@
+using System.Buffers;
+
+namespace DynamoKv.Client.Transport;
+
+/// <summary>One HTTP request and as much of its response as arrived. The body is held in a pooled buffer.</summary>
+internal sealed class HttpExchange(Uri node, TimeProvider time) : IDisposable
+{
+    private const int MinBufferBytes = 4 * 1024;
+    private const int MaxInitialBufferBytes = 4 * 1024 * 1024;
+    private const int MaxBodyBytes = 1024 * 1024 * 1024;
+
+    private HttpResponseMessage? _response;
+    private byte[] _buffer = [];
+    private int _length;
+
+    public Uri Node => node;
+
+    public int? Status => (int?)_response?.StatusCode;
+
+    public ReadOnlySpan<byte> Body => _buffer.AsSpan(0, _length);
+
+    /// <summary>The reason why the response is missing or incomplete, or null if all of it arrived.</summary>
+    public Exception? Failure { get; private set; }
+
+    /// <summary>True if connecting failed, and no earlier or later attempt can have sent the request body.</summary>
+    public bool IsUnsent { get; private set; }
+
+    public TimeSpan? RetryAfter => _response?.Headers.RetryAfter switch
+    {
+        { Delta: { } delay } => delay,
+        { Date: { } date } => TimeSpan.FromTicks(Math.Max(0, (date - time.GetUtcNow()).Ticks)),
+        _ => null,
+    };
+
+    /// <summary>Sends the request. Network errors are stored in <see cref="Failure"/> instead of thrown.</summary>
+    public async Task RunAsync(HttpClient http, HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        var content = request.Content as SendOnceContent;
+        try
+        {
+            _response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken)
+                .ConfigureAwait(false);
+            var stream = await _response.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false);
+            var expected = Math.Min(_response.Content.Headers.ContentLength ?? 0, MaxInitialBufferBytes);
+            _buffer = ArrayPool<byte>.Shared.Rent(Math.Max((int)expected + 1, MinBufferBytes));
+            while (await stream.ReadAsync(GetFreeSpace(), cancellationToken).ConfigureAwait(false) is > 0 and var count)
+            {
+                _length += count;
+            }
+        }
+        catch (Exception error) when (error is not ObjectDisposedException)
+        {
+            // An application's handlers can throw any exception, even after the request was sent.
+            cancellationToken.ThrowIfCancellationRequested();
+            Failure = error;
+            IsUnsent = content?.TryClaim() != false && _response is null && ExchangeErrors.IsConnectFailure(error);
+        }
+    }
+
+    public string? GetHeader(string name) =>
+        _response is not null && _response.Headers.NonValidated.TryGetValues(name, out var values)
+            ? values.ToString()
+            : null;
+
+    /// <summary>Returns the fields of the body, or null if it is incomplete or malformed.</summary>
+    public ResponseFields? ParseBody() => Failure is null ? ResponseFields.Parse(Body, isBatchLine: false) : null;
+
+    public void Dispose()
+    {
+        _response?.Dispose();
+        ArrayPool<byte>.Shared.Return(_buffer);
+        (_buffer, _length) = ([], 0);
+    }
+
+    private Memory<byte> GetFreeSpace()
+    {
+        if (_length == _buffer.Length)
+        {
+            var larger = _length < MaxBodyBytes
+                ? ArrayPool<byte>.Shared.Rent(_length * 2)
+                : throw new HttpIOException(HttpRequestError.ConfigurationLimitExceeded, "The response exceeds 1 GiB.");
+            Body.CopyTo(larger);
+            ArrayPool<byte>.Shared.Return(_buffer);
+            _buffer = larger;
+        }
+
+        return _buffer.AsMemory(_length);
+    }
+}

@@ -1,0 +1,50 @@
+using System.Runtime.CompilerServices;
+
+namespace DynamoKv.Client.Transport;
+
+/// <summary>Sends requests to the HTTP API. The caller limits the time of each attempt by canceling it.</summary>
+internal sealed class HttpNodeTransport(HttpClient http, DynamoKvClientOptions options) : INodeTransport
+{
+    private readonly string? _authorization = string.IsNullOrEmpty(options.Token) ? null : $"Bearer {options.Token}";
+    private readonly TimeProvider _time = options.TimeProvider;
+    private readonly ConditionalWeakTable<Uri, string> _apiRoots = [];
+
+    public Task<GetResult> GetAsync(Uri node, string key, GetOptions? options, CancellationToken cancellationToken) =>
+        SendAsync(
+            node,
+            root => NodeRequests.CreateGet(root, key, options),
+            exchange => NodeResults.ToRead(exchange, key),
+            cancellationToken);
+
+    public Task<WriteResponse> WriteAsync(
+        Uri node, KeyContext context, BinaryData? value, WriteOptions? options, CancellationToken cancellationToken) =>
+        SendAsync(
+            node,
+            root => NodeRequests.CreateWrite(root, context, value, options),
+            exchange => NodeResults.ToWrite(exchange, context.Key, isDelete: value is null),
+            cancellationToken);
+
+    public Task<ListedKeys> ListKeysAsync(
+        Uri node, string? prefix, string? cursor, CancellationToken cancellationToken) => SendAsync(
+            node, root => NodeRequests.CreateListing(root, prefix, cursor), NodeResults.ToListing, cancellationToken);
+
+    public Task<IReadOnlyList<BatchResult>> BatchAsync(
+        Uri node, IReadOnlyList<BatchOperation> operations, CancellationToken cancellationToken) => SendAsync(
+            node,
+            root => NodeRequests.CreateBatch(root, operations),
+            exchange => NodeResults.ToBatch(exchange, operations),
+            cancellationToken);
+
+    private async Task<T> SendAsync<T>(
+        Uri node,
+        Func<string, HttpRequestMessage> createRequest,
+        Func<HttpExchange, T> toResult,
+        CancellationToken cancellationToken)
+    {
+        using var request = createRequest(_apiRoots.GetValue(node, NodeRequests.GetApiRoot));
+        NodeRequests.AddHeader(request, "Authorization", _authorization, "access token");
+        using var exchange = new HttpExchange(node, _time);
+        await exchange.RunAsync(http, request, cancellationToken).ConfigureAwait(false);
+        return toResult(exchange);
+    }
+}
