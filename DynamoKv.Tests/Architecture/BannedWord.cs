@@ -17,7 +17,11 @@ internal sealed record BannedWord(string Pattern, string Folder, string Extensio
         new(@"\bTask\.Delay\b", "DynamoKv.Tests", "", "advance simulated time, or wait for the condition"),
         new(@"\bWaitForTimeoutAsync\b", "DynamoKv.Tests", "", "wait for the expected page content"),
         new(@"\[(Fact|Theory)\(.*\bSkip\s*=", "DynamoKv.Tests", "", "fix the test or delete it"),
-        new(@"\bRandom\.Shared\b|\bnew Random\(", "", ".cs", "use DynamoKv.Engine.Primitives.DeterministicRandom"),
+        new(@"\bRandom\.Shared\b|\bnew Random\(", "", ".cs", "use DynamoKv.Engine.Primitives.DeterministicRandom")
+        {
+            // The client cannot use the engine. Its public constructors supply the randomness for everything else.
+            ExemptPath = "DynamoKv.Client/DynamoKvClient.cs",
+        },
         new(@"\bMath\.random\(", "", ".js", "derive page content from the event log"),
         new(@"\bConsole\.Write", "DynamoKv.Engine", "", "trace through the outbox; a host decides what to print"),
         new(@"\bConsole\.Write", "DynamoKv.Web", "", "log through ILogger"),
@@ -28,10 +32,15 @@ internal sealed record BannedWord(string Pattern, string Folder, string Extensio
         new(@"(src|href|url\(|@import)\s*=?\s*[""'(]?https?://", "DynamoKv.Web", "", "the app works offline: ship the file"),
     ];
 
+    /// <summary>The one file in which the pattern is allowed, if any.</summary>
+    public string? ExemptPath { get; init; }
+
     /// <summary>Returns "path:line: 'match': advice" for each line that matches the pattern.</summary>
     public IEnumerable<string> FindViolations(SourceFile file)
     {
-        if ((Folder.Length > 0 && !file.IsIn(Folder)) || (Extension.Length > 0 && file.Extension != Extension))
+        if (file.Path == ExemptPath
+            || (Folder.Length > 0 && !file.IsIn(Folder))
+            || (Extension.Length > 0 && file.Extension != Extension))
         {
             yield break;
         }
