@@ -43,8 +43,8 @@ public interface IDynamoKvClient
     IAsyncEnumerable<string> ListKeysAsync(string? prefix = null, CancellationToken cancellationToken = default);
 
     /// <summary>
-    /// Runs operations in one request, and returns one result per operation, in order. Operations on the same key run
-    /// in order, but a batch is not a transaction, so check each result.
+    /// Runs operations in a few large requests, and returns one result per operation, in order. Operations on the same
+    /// key run in order, but a batch is not a transaction, so check each result.
     /// </summary>
     /// <exception cref="DynamoKvException">No operation of the batch was applied.</exception>
     Task<IReadOnlyList<BatchResult>> BatchAsync(
