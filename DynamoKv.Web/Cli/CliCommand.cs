@@ -22,6 +22,9 @@ internal abstract class CliCommand : Command
 
     protected string HelpHint => SpellingSuggestions.FormatHelpHint(FullName);
 
+    /// <summary>Returns true if everything after the argument is positional, even if it starts with '-'.</summary>
+    public virtual bool EndsOptions(string argument) => false;
+
     /// <summary>
     /// Rewrites arguments into an unambiguous form: options first, as --name=value, then "--" and the positional
     /// arguments. Otherwise, the parser would treat a misspelled option as a positional argument, and use the next
@@ -34,6 +37,12 @@ internal abstract class CliCommand : Command
         var remaining = new Queue<string>(arguments);
         while (remaining.TryDequeue(out var argument))
         {
+            if (EndsOptions(argument))
+            {
+                positionals.AddRange(remaining);
+                break;
+            }
+
             var separator = argument.IndexOf('=', StringComparison.Ordinal);
             var name = separator > 0 ? argument[..separator] : argument;
             var value = separator > 0 ? argument[(separator + 1)..] : null;

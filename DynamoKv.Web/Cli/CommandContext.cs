@@ -11,6 +11,9 @@ internal sealed class CommandContext : InvocationConfiguration
     /// <summary>Returns the value of an environment variable, or null if it is not set.</summary>
     public required Func<string, string?> GetEnvironmentVariable { get; init; }
 
+    /// <inheritdoc cref="ParsedCommandLine.Streams"/>
+    public StandardStreams Streams { get; init; } = StandardStreams.OfProcess;
+
     /// <summary>Returns the context that <see cref="ParsedCommandLine.InvokeAsync"/> attached to a result.</summary>
     public static CommandContext FromParseResult(ParseResult result) => (CommandContext)result.InvocationConfiguration;
 }

@@ -71,7 +71,7 @@ internal static class CommandLine
             return Parse(root, path); // 'help' and 'version' ignore their arguments.
         }
 
-        return rest.Any(IsHelpOption)
+        return rest.TakeWhile(argument => !target.EndsOptions(argument)).Any(IsHelpOption)
             ? Parse(root, [.. path, "--help"])
             : target.Validate(root.Parse([.. path, .. target.Normalize(rest)], ParserSettings), rest);
     }

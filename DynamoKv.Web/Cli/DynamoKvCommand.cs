@@ -5,6 +5,7 @@ using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Cli.Bench;
 using DynamoKv.Web.Cli.Check;
 using DynamoKv.Web.Cli.Cluster;
+using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Cli.Experiment;
 using DynamoKv.Web.Cli.Merge;
 using DynamoKv.Web.Cli.Provisioning;
@@ -41,6 +42,10 @@ internal sealed class DynamoKvCommand : RootCommand
 
         Add(new StartNodeCommand());
         Add(new StartClusterCommand());
+        Add(new PutCommand());
+        Add(new GetCommand());
+        Add(new DeleteCommand());
+        Add(new KeysCommand());
         Add(new RunCommand());
         Add(new CheckCommand());
         Add(new MergeCommand());

@@ -6,6 +6,9 @@ namespace DynamoKv.Web.Cli;
 /// <param name="Arguments">The settings of a server command, or else the arguments after the command name.</param>
 internal sealed record ParsedCommandLine(ParseResult Result, IReadOnlyList<string> Arguments)
 {
+    /// <summary>The streams for commands that read or print bytes.</summary>
+    public StandardStreams Streams { get; init; } = StandardStreams.OfProcess;
+
     /// <summary>Runs the command and returns its exit code. Exceptions propagate to the caller.</summary>
     public Task<int> InvokeAsync(
         TextWriter output,
@@ -17,6 +20,7 @@ internal sealed record ParsedCommandLine(ParseResult Result, IReadOnlyList<strin
         {
             Arguments = Arguments,
             GetEnvironmentVariable = environment ?? Environment.GetEnvironmentVariable,
+            Streams = Streams,
             Output = output,
             Error = errors,
             EnableDefaultExceptionHandler = false,

@@ -37,18 +37,10 @@ internal sealed class AdminClient : IDisposable
         _options = options ?? AdminConnectionOptions.Default;
         _token = token;
         var text = url ?? DefaultUrl;
-        if (!Uri.TryCreate(text, UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https") || address.UserInfo.Length > 0)
-        {
-            throw new SettingException(
-                $"Invalid value '{RedactCredentials(text)}' for --url. Expected a URL such as {DefaultUrl}.");
-        }
-
-        // A path is the server's base path behind a reverse proxy, unless it is a route or page such as /cluster.
-        var basePath = ReservedPaths.Contains(address.AbsolutePath) ? "" : address.AbsolutePath;
-        Url = address.GetLeftPart(UriPartial.Authority) + basePath.TrimEnd('/');
+        Url = NormalizeUrl(text, text);
         _httpClient = new HttpClient(_options.CreateHandler())
         {
-            BaseAddress = address,
+            BaseAddress = new Uri(Url),
             Timeout = Timeout.InfiniteTimeSpan, // Only non-streaming requests have a timeout.
         };
         if (!string.IsNullOrEmpty(token))
@@ -60,6 +52,23 @@ internal sealed class AdminClient : IDisposable
     }
 
     public string Url { get; }
+
+    /// <summary>Validates a server's URL, and returns its authority and base path.</summary>
+    /// <param name="optionValue">The whole value of --url, for the error message.</param>
+    public static string NormalizeUrl(string url, string optionValue)
+    {
+        if (!Uri.TryCreate(url, UriKind.Absolute, out var address)
+            || address.Scheme is not ("http" or "https")
+            || address.UserInfo.Length > 0)
+        {
+            throw new SettingException(
+                $"Invalid value '{RedactCredentials(optionValue)}' for --url. Expected a URL such as {DefaultUrl}.");
+        }
+
+        // A path is the server's base path behind a reverse proxy, unless it is a route or page such as /cluster.
+        var basePath = ReservedPaths.Contains(address.AbsolutePath) ? "" : address.AbsolutePath;
+        return address.GetLeftPart(UriPartial.Authority) + basePath.TrimEnd('/');
+    }
 
     /// <summary>Creates a client for another server with the same token. The caller must dispose it.</summary>
     public AdminClient WithUrl(string url) => new(url, _token, _options);

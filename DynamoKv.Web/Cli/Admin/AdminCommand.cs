@@ -84,7 +84,7 @@ internal sealed class AdminCommand : CliCommand
         new($"Unknown option '{name}'. {SuggestCorrection(name)}");
 
     // The token cannot be passed as an argument, because other users of the machine can read a process's arguments.
-    private static string? ReadToken(Dictionary<string, string> options, CommandContext context)
+    public static string? ReadToken(Dictionary<string, string> options, CommandContext context)
     {
         try
         {

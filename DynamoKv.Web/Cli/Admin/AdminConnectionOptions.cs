@@ -13,6 +13,8 @@ internal sealed record AdminConnectionOptions(TimeSpan Timeout, X509Certificate2
 
     public static AdminConnectionOptions Default { get; } = new(AdminClient.DefaultTimeout, TrustedRoots: null);
 
+    public TimeSpan ConnectTimeout => Timeout < MaxConnectTimeout ? Timeout : MaxConnectTimeout;
+
     /// <summary>Parses the --timeout and --ca options.</summary>
     public static AdminConnectionOptions Parse(IReadOnlyDictionary<string, string> options) => new(
         options.TryGetValue("timeout", out var text) ? ParseTimeout(text) : Default.Timeout,
@@ -26,7 +28,7 @@ internal sealed record AdminConnectionOptions(TimeSpan Timeout, X509Certificate2
             AllowAutoRedirect = false,
             UseProxy = false,
             UseCookies = false,
-            ConnectTimeout = Timeout < MaxConnectTimeout ? Timeout : MaxConnectTimeout,
+            ConnectTimeout = ConnectTimeout,
         };
         if (TrustedRoots is not null)
         {

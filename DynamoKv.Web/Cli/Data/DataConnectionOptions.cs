@@ -1,0 +1,73 @@
+using System.CommandLine;
+using DynamoKv.Client;
+using DynamoKv.Web.Cli.Admin;
+using DynamoKv.Web.Hosting.Configuration;
+
+namespace DynamoKv.Web.Cli.Data;
+
+/// <summary>The options that select a cluster. They have the same defaults as those of the admin commands.</summary>
+internal sealed class DataConnectionOptions
+{
+    private const int RetriesAfterTryingEveryNode = 2;
+
+    private readonly Dictionary<string, string> _values;
+
+    public DataConnectionOptions(ParseResult result) => _values = CreateOptions()
+        .Where(option => result.GetValue<string>(option.Name) is not null)
+        .ToDictionary(option => option.Name[2..], option => result.GetRequiredValue<string>(option.Name));
+
+    /// <summary>The arguments with which another command connects in the same way.</summary>
+    public IEnumerable<string> Arguments => _values.Select(option => $"--{option.Key}={option.Value}");
+
+    public static Option[] CreateOptions() =>
+    [
+        CliOptions.CreateString("--url", "value",
+            $"URL of a server, or several URLs separated by commas. Default: {AdminClient.DefaultUrl}."),
+        .. AdminCommand.CreateCommonOptions().Where(option => option.Name is "--token-file" or "--ca"),
+        CliOptions.CreateString("--timeout", "value", "Time to wait for each attempt, in seconds. Default: 30."),
+    ];
+
+    /// <exception cref="SettingException">An option is invalid, or a file cannot be read.</exception>
+    public DynamoKvClient CreateClient(CommandContext context)
+    {
+        var connection = AdminConnectionOptions.Parse(_values);
+        var options = new DynamoKvClientOptions
+        {
+            Token = AdminCommand.ReadToken(_values, context) is { Length: > 0 } token ? token : null,
+            AttemptTimeout = connection.Timeout,
+            ConnectTimeout = connection.ConnectTimeout,
+        };
+        if (options.Token?.Any(character => character is < ' ' or > '~') == true)
+        {
+            throw new SettingException("The access token contains invalid characters.");
+        }
+
+        var urls = _values.GetValueOrDefault("url", AdminClient.DefaultUrl);
+        foreach (var url in urls.Split(',', StringSplitOptions.TrimEntries))
+        {
+            options.Nodes.Add(new Uri(AdminClient.NormalizeUrl(url, urls)));
+        }
+
+        options.TrustedRoots.AddRange(connection.TrustedRoots ?? []);
+        options.Retry.MaxAttempts = options.Nodes.Count + RetriesAfterTryingEveryNode;
+        try
+        {
+            return new DynamoKvClient(options);
+        }
+        catch (ArgumentException invalid)
+        {
+            throw new SettingException(invalid.Message, invalid);
+        }
+    }
+
+    /// <summary>Describes an error. The library's message knows no command-line options, so this adds a hint.</summary>
+    public string Describe(DynamoKvException error) => DataText.EscapeInvisible(error.Message) + error.Error switch
+    {
+        DynamoKvError.Unauthenticated => " Provide the access token with --token-file <file> or the "
+            + $"{AdminClient.TokenEnvironmentVariable} environment variable.",
+        DynamoKvError.Tls => " To trust a private CA, use --ca <file>.",
+        DynamoKvError.Unreachable when !_values.ContainsKey("url") =>
+            " Select a server with --url. For the simulator, use --url http://localhost:8080.",
+        _ => "",
+    };
+}

@@ -1,0 +1,11 @@
+namespace DynamoKv.Web.Cli;
+
+/// <summary>Standard input and output as bytes, for data that must not pass through a text encoding.</summary>
+/// <param name="OpenInput">Opens standard input. The caller disposes the stream.</param>
+/// <param name="OpenOutput">Opens standard output. The caller disposes the stream.</param>
+/// <param name="IsTerminal">Returns true if standard output is a terminal.</param>
+internal sealed record StandardStreams(Func<Stream> OpenInput, Func<Stream> OpenOutput, Func<bool> IsTerminal)
+{
+    public static StandardStreams OfProcess { get; } =
+        new(Console.OpenStandardInput, Console.OpenStandardOutput, () => !Console.IsOutputRedirected);
+}
