@@ -1,0 +1,24 @@
+using System.Security.Cryptography;
+
+namespace DynamoKv.Client.Mergeable;
+
+/// <summary>Creates and validates actor IDs. They are ASCII so that every language sorts them the same way.</summary>
+internal static class ActorIds
+{
+    public const string Rule = "An actor ID must have 1 to 64 ASCII letters, digits, hyphens or underscores.";
+
+    private const int MaxLength = 64;
+    private const int RandomLength = 24;
+
+    public static bool IsValid(string actor) =>
+        actor.Length is > 0 and <= MaxLength && actor.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_');
+
+    public static string Validate(string actor)
+    {
+        ArgumentNullException.ThrowIfNull(actor);
+        return IsValid(actor) ? actor : throw new ArgumentException(Rule, nameof(actor));
+    }
+
+    public static string ValidateOrCreate(string? actor) =>
+        actor is null ? RandomNumberGenerator.GetHexString(RandomLength, lowercase: true) : Validate(actor);
+}

@@ -1,0 +1,119 @@
+using System.Buffers;
+using System.Text.Json;
+
+namespace DynamoKv.Client.Mergeable;
+
+/// <summary>An immutable set of strings in which an add wins over a concurrent remove.</summary>
+/// <remarks>
+/// Each add has a dot, which is an actor and a sequence number. A dot that the version vector includes but no element
+/// has was removed, so the set needs no tombstones. To store a set in a key, use <see cref="SharedSet"/>.
+/// </remarks>
+public sealed class ObservedRemoveSet : IMergeableState<ObservedRemoveSet>
+{
+    private const string TypeTag = "or-set/1";
+
+    private readonly ActorCounts _seen;
+    private readonly ImmutableSortedDictionary<string, ActorCounts> _dots;
+
+    private ObservedRemoveSet(ActorCounts seen, ImmutableSortedDictionary<string, ActorCounts> dots) =>
+        (_seen, _dots) = (seen, dots);
+
+    /// <summary>The set that no actor has changed.</summary>
+    public static ObservedRemoveSet Empty { get; } =
+        new(ActorCounts.Empty, ImmutableSortedDictionary.Create<string, ActorCounts>(StringComparer.Ordinal));
+
+    /// <summary>The elements, in ordinal order.</summary>
+    public IReadOnlySet<string> Elements => field ??= _dots.Keys.ToImmutableSortedSet(StringComparer.Ordinal);
+
+    /// <summary>Parses the JSON that <see cref="ToJson"/> returns.</summary>
+    /// <exception cref="InvalidDataException">The data is not a set.</exception>
+    public static ObservedRemoveSet FromJson(BinaryData json) =>
+        MergeableJson.Read(json, TypeTag, ["seen", "elements"], Read);
+
+    /// <summary>Returns true if the set contains the element. The comparison is ordinal.</summary>
+    public bool Contains(string element)
+    {
+        ArgumentNullException.ThrowIfNull(element);
+        return _dots.ContainsKey(element);
+    }
+
+    /// <summary>Returns a set with an element added.</summary>
+    /// <param name="actor">The writer's ID. This set must include all of that actor's earlier changes.</param>
+    /// <param name="element">Any valid Unicode string.</param>
+    public ObservedRemoveSet Add(string actor, string element)
+    {
+        ActorIds.Validate(actor);
+        ValidateElement(element);
+        var next = checked(_seen[actor] + 1);
+        return new(_seen.With(actor, next), _dots.SetItem(element, ActorCounts.Empty.With(actor, next)));
+    }
+
+    /// <summary>Returns a set without the element. Adds that this set has not observed survive a merge.</summary>
+    public ObservedRemoveSet Remove(string element)
+    {
+        ArgumentNullException.ThrowIfNull(element);
+        return new(_seen, _dots.Remove(element));
+    }
+
+    /// <summary>Returns a set that includes the adds and removes of both sets.</summary>
+    public ObservedRemoveSet Merge(ObservedRemoveSet other)
+    {
+        ArgumentNullException.ThrowIfNull(other);
+        var merged = Empty._dots.ToBuilder();
+        foreach (var element in _dots.Keys.Union(other._dots.Keys))
+        {
+            var dots = GetSurvivingDots(element, other).Max(other.GetSurvivingDots(element, this));
+            if (!dots.IsEmpty)
+            {
+                merged.Add(element, dots);
+            }
+        }
+
+        return new(_seen.Max(other._seen), merged.ToImmutable());
+    }
+
+    /// <summary>Returns the set in its stored format.</summary>
+    public BinaryData ToJson() => MergeableJson.Write(TypeTag, writer =>
+    {
+        _seen.Write(writer, "seen");
+        writer.WriteStartObject("elements");
+        foreach (var (element, dots) in _dots)
+        {
+            dots.Write(writer, element);
+        }
+
+        writer.WriteEndObject();
+    });
+
+    /// <summary>Rejects unpaired surrogates, which would turn into a different element in UTF-8.</summary>
+    internal static void ValidateElement(string element)
+    {
+        ArgumentNullException.ThrowIfNull(element);
+        for (var rest = element.AsSpan(); !rest.IsEmpty;)
+        {
+            rest = Rune.DecodeFromUtf16(rest, out _, out var length) == OperationStatus.Done
+                ? rest[length..]
+                : throw new ArgumentException("The element contains an unpaired surrogate.", nameof(element));
+        }
+    }
+
+    private static ObservedRemoveSet Read(JsonElement root)
+    {
+        var seen = ActorCounts.Read(root.GetProperty("seen"));
+        var elements = Empty._dots.ToBuilder();
+        foreach (var element in root.GetProperty("elements").EnumerateObject())
+        {
+            var dots = ActorCounts.Read(element.Value);
+            MergeableJson.Require(
+                !dots.IsEmpty && seen.Dominates(dots), "Each element must have dots, and 'seen' must include them.");
+            elements.Add(element.Name, dots);
+        }
+
+        return new(seen, elements.ToImmutable());
+    }
+
+    private ActorCounts GetDots(string element) => _dots.TryGetValue(element, out var dots) ? dots : ActorCounts.Empty;
+
+    private ActorCounts GetSurvivingDots(string element, ObservedRemoveSet other) => GetDots(element)
+        .Filter((actor, number) => number > other._seen[actor] || number == other.GetDots(element)[actor]);
+}

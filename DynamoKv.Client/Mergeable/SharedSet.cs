@@ -1,0 +1,53 @@
+namespace DynamoKv.Client.Mergeable;
+
+/// <summary>A handle to an <see cref="ObservedRemoveSet"/> in a key. An add wins over a concurrent remove.</summary>
+/// <remarks>
+/// A handle is safe for concurrent use. Keep one per key, because each handle that adds enlarges the stored value.
+/// A change that returns <see cref="WriteOutcome.Unknown"/> or is canceled stays pending. Do not repeat the change.
+/// Call <see cref="FlushAsync"/> instead, or let the next change write it.
+/// </remarks>
+public sealed class SharedSet
+{
+    private readonly MergeableHandle<ObservedRemoveSet> _handle;
+    private readonly string _actor;
+
+    /// <summary>Creates a handle. This sends no request.</summary>
+    /// <param name="client">The client that reads and writes the key.</param>
+    /// <param name="key">The key that stores the set.</param>
+    /// <param name="actor">An ID that no other handle has ever used for this key. Default: a random ID.</param>
+    public SharedSet(IDynamoKvClient client, string key, string? actor = null)
+    {
+        _handle = new(client, key, ObservedRemoveSet.Empty, ObservedRemoveSet.FromJson);
+        _actor = ActorIds.ValidateOrCreate(actor);
+    }
+
+    /// <summary>Adds an element, which can be any valid Unicode string.</summary>
+    /// <exception cref="DynamoKvException">The change was discarded and never takes effect.</exception>
+    /// <exception cref="InvalidDataException">The key contains something other than a set.</exception>
+    public Task<WriteResponse> AddAsync(string element, CancellationToken cancellationToken = default)
+    {
+        ObservedRemoveSet.ValidateElement(element);
+        return _handle.ChangeAsync(set => set.Add(_actor, element), cancellationToken);
+    }
+
+    /// <summary>Reads the set and removes an element. An add that this handle has not observed survives.</summary>
+    /// <exception cref="DynamoKvException">The change was discarded and never takes effect.</exception>
+    /// <exception cref="InvalidDataException">The key contains something other than a set.</exception>
+    public Task<WriteResponse> RemoveAsync(string element, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(element);
+        return _handle.ChangeAsync(set => set.Remove(element), cancellationToken);
+    }
+
+    /// <summary>Writes the pending changes, if there are any.</summary>
+    /// <returns>Applied if no change is pending anymore. Otherwise Unknown, with the error as its cause.</returns>
+    /// <exception cref="InvalidDataException">The key contains something other than a set.</exception>
+    public Task<WriteResponse> FlushAsync(CancellationToken cancellationToken = default) =>
+        _handle.FlushAsync(cancellationToken);
+
+    /// <summary>Reads the elements, including this handle's pending changes. A missing key is an empty set.</summary>
+    /// <exception cref="DynamoKvException">The read failed.</exception>
+    /// <exception cref="InvalidDataException">The key contains something other than a set.</exception>
+    public async Task<IReadOnlySet<string>> GetAsync(CancellationToken cancellationToken = default) =>
+        (await _handle.GetAsync(cancellationToken)).Elements;
+}

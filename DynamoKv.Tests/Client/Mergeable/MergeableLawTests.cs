@@ -1,0 +1,66 @@
+// Checks the merge laws on states that three actors can reach by changing their copies and merging each other's.
+using CsCheck;
+using DynamoKv.Client.Mergeable;
+
+namespace DynamoKv.Tests.Client.Mergeable;
+
+public sealed class MergeableLawTests
+{
+    private const int Cases = 500;
+
+    private static readonly string[] Actors = ["a", "b", "c"];
+    private static readonly string[] Items = ["milk", "", "é\"\n😀"];
+
+    [Fact]
+    public void Counter_merge_is_commutative_associative_and_idempotent() =>
+        Reachable(PnCounter.Empty, (counter, actor, n) => counter.Add(actor, (n - 2) * ((1L << 53) + 1)))
+            .Sample(states => AssertLaws(states, PnCounter.FromJson), iter: Cases);
+
+    [Fact]
+    public void Set_merge_is_commutative_associative_and_idempotent() =>
+        Reachable(
+                ObservedRemoveSet.Empty,
+                (set, actor, n) => n < 3 ? set.Add(actor, Items[n]) : set.Remove(Items[n - 3]))
+            .Sample(states => AssertLaws(states, ObservedRemoveSet.FromJson), iter: Cases);
+
+    [Fact]
+    public void Register_merge_is_commutative_associative_and_idempotent() =>
+        Reachable(
+                new LastWriteWinsRegister<int>(),
+                (register, actor, n) => register.Set(actor, n, DateTimeOffset.UnixEpoch.AddSeconds(n % 2)))
+            .Sample(states => AssertLaws(states, json => LastWriteWinsRegister<int>.FromJson(json)), iter: Cases);
+
+    private static Gen<T[]> Reachable<T>(T empty, Func<T, string, int, T> change)
+        where T : IMergeableState<T>
+    {
+        var step = Gen.Select(Gen.Int[0, 2], Gen.Bool, Gen.Int[0, 5], Gen.Int[0, 999]);
+        return Gen.Select(step.Array[0, 30], Gen.Int[0, 999].Array[3], (steps, picks) =>
+        {
+            T[] copies = [empty, empty, empty];
+            List<T> history = [empty];
+            foreach (var (actor, isChange, argument, source) in steps)
+            {
+                copies[actor] = isChange
+                    ? change(copies[actor], Actors[actor], argument)
+                    : copies[actor].Merge(history[source % history.Count]);
+                history.Add(copies[actor]);
+            }
+
+            return picks.Select(pick => history[pick % history.Count]).ToArray();
+        });
+    }
+
+    private static void AssertLaws<T>(T[] states, Func<BinaryData, T> parse)
+        where T : IMergeableState<T>
+    {
+        var (a, b, c) = (states[0], states[1], states[2]);
+        AssertSameState(a.Merge(b), b.Merge(a));
+        AssertSameState(a.Merge(b).Merge(c), a.Merge(b.Merge(c)));
+        AssertSameState(a, a.Merge(a));
+        AssertSameState(a.Merge(b), a.Merge(b).Merge(b));
+        AssertSameState(a.Merge(b), parse(a.ToJson()).Merge(parse(b.ToJson())));
+
+        static void AssertSameState(T left, T right) =>
+            Assert.Equal(left.ToJson().ToString(), right.ToJson().ToString());
+    }
+}
