@@ -86,7 +86,7 @@ internal static class MutantList
         new("A transfer ends after its first batch", "Core/Node/Transfers/TransferReceiver.cs",
             "var progress = stream.Progress.After(batch);", "var progress = stream.Progress.After(batch with { IsLast = true });", 100),
         new("Transferred rows overwrite local versions instead of being merged", "Core/Node/Transfers/TransferReceiver.cs",
-            "local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)", "local.Replace(null, row.Key, row.Versions, StoreReason.Transferred)", 24),
+            "local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)", "local.Replace(null, row.Key, row.Versions, StoreReason.Transferred)", 29),
     ];
 
     private static Mutant[] ReapingAndBufferingMutants() =>
