@@ -5,6 +5,14 @@ using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Tests.Cli.Admin;
 
+/// <summary>Disables parallel test execution, because exporting a 13 MiB row can time out under load.</summary>
+[CollectionDefinition(Name, DisableParallelization = true)]
+public sealed class ClusterExportCollection
+{
+    public const string Name = "cluster exports";
+}
+
+[Collection(ClusterExportCollection.Name)]
 public sealed class ClusterExportTests
 {
     [Fact]
