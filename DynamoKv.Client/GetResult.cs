@@ -1,6 +1,6 @@
 namespace DynamoKv.Client;
 
-/// <summary>The result of a read. A key can have several concurrent values, so there is no single value.</summary>
+/// <summary>The result of a read, with every concurrent value of the key.</summary>
 /// <param name="Context">The context for the next write, even if the key does not exist.</param>
 /// <param name="Siblings">The live versions. Deleted and expired versions are omitted.</param>
 public sealed record GetResult(KeyContext Context, IReadOnlyList<StoredSibling> Siblings)

@@ -88,7 +88,7 @@ internal static class OperationValidator
         if (options is { WriteQuorum: not null } or { SloppyQuorum: not null })
         {
             throw new ArgumentException(
-                "Batches use the cluster's quorums. Remove WriteQuorum and SloppyQuorum, or send the write by itself.");
+                "Batches use the cluster's quorums. Remove WriteQuorum and SloppyQuorum, or send the write separately.");
         }
     }
 }
