@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Net.Sockets;
 
 namespace ClientCheck;
 
@@ -67,7 +68,7 @@ internal sealed class LocalNode(string tool, string id, Uri address, string[] op
             await http.GetStringAsync(new Uri(address, "/health/ready"), cancellationToken);
             return null;
         }
-        catch (HttpRequestException exception)
+        catch (Exception exception) when (exception is HttpRequestException or SocketException)
         {
             return $"{id} is not ready: {exception.Message}";
         }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Text.Json;
 using DynamoKv.Engine.Checking.Histories;
 
@@ -212,5 +213,6 @@ internal sealed class ChaosClient(RealCluster cluster, string name, Deterministi
     // own write, which is needed to detect false siblings.
     private static string? NormalizeContext(string? context) => CausalContext.TryDecode(context, out var known, out _) ? (known with { FastestReplica = null }).Encode() : null;
 
-    private static bool IsTransportFailure(Exception exception) => exception is HttpRequestException or TaskCanceledException or IOException or JsonException;
+    private static bool IsTransportFailure(Exception exception) =>
+        exception is HttpRequestException or SocketException or TaskCanceledException or IOException or JsonException;
 }

@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Text.Json;
 
 namespace DynamoKv.Benchmarks.Processes;
@@ -41,7 +42,7 @@ internal static class ReplicaApiInspector
             var replicaDots = body.GetProperty("replicas").EnumerateArray().Where(replica => !IsHint(replica)).Select(FormatDots).ToList();
             return replicaDots.Count > 0 && replicaDots.TrueForAll(dots => dots == replicaDots[0]);
         }
-        catch (Exception exception) when (exception is HttpRequestException or TaskCanceledException or JsonException or KeyNotFoundException)
+        catch (Exception exception) when (exception is HttpRequestException or SocketException or TaskCanceledException or JsonException or KeyNotFoundException)
         {
             return false;
         }

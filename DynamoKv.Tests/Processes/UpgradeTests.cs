@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Cli;
@@ -146,7 +147,7 @@ public sealed class UpgradeTests : IDisposable
 
             return isDone;
         }
-        catch (HttpRequestException)
+        catch (Exception error) when (error is HttpRequestException or SocketException)
         {
             return false; // The node is shutting down.
         }

@@ -141,7 +141,7 @@ public sealed class NodeProcessTests : IDisposable
                     responseBody = await response.Content.ReadAsStringAsync();
                     return response.StatusCode == status;
                 }
-                catch (HttpRequestException)
+                catch (Exception error) when (error is HttpRequestException or SocketException)
                 {
                     return false;
                 }

@@ -1,6 +1,7 @@
 // The HTTP client that the admin commands use, and the exceptions that it throws.
 using System.Net;
 using System.Net.Http.Headers;
+using System.Net.Sockets;
 using System.Text.Json;
 using DynamoKv.Web.Hosting.Configuration;
 
@@ -142,7 +143,7 @@ internal sealed class AdminClient : IDisposable
         {
             throw new ServerUnreachableException($"{Url} did not respond within {_options.Timeout.TotalSeconds:0.#} s.");
         }
-        catch (Exception error) when (error is HttpRequestException or IOException)
+        catch (Exception error) when (error is HttpRequestException or IOException or SocketException)
         {
             throw new ServerUnreachableException(
                 $"Cannot connect to {Url}: {(error.InnerException ?? error).Message.TrimEnd('.')}.{GetConnectionHint(error)}");

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net.Sockets;
 using System.Reflection;
 using System.Runtime.InteropServices;
 using DynamoKv.Web.Hosting;
@@ -121,7 +122,7 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
                 : body.Contains(NodeReadiness.FormerMemberPhrase, StringComparison.Ordinal) ? false
                 : null;
         }
-        catch (HttpRequestException)
+        catch (Exception error) when (error is HttpRequestException or SocketException)
         {
             return null; // The node is not listening yet.
         }

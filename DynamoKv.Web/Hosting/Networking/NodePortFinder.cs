@@ -97,6 +97,10 @@ public sealed class NodePortFinder : IDisposable
         {
             return (null, DescribeRequestError(server, failure.HttpRequestError));
         }
+        catch (SocketException)
+        {
+            return (null, DescribeRequestError(server, HttpRequestError.ConnectionError));
+        }
         catch (Exception failure) when (failure is JsonException or InvalidOperationException or TaskCanceledException && !cancellation.IsCancellationRequested)
         {
             return (null, null);
