@@ -33,7 +33,8 @@ internal static class LayeringRules
             Layers =
             [
                 ["Engine.Simulation"], ["Engine.Scenarios.Text", "Engine.Experiments"], ["Engine.Scenarios"], ["Engine.Scenarios.Running"], ["Engine.Scenarios.Reports"],
-                ["Engine.Experiments.Plans"], ["Engine.Experiments.Sweeps"], ["Engine.Experiments.Published", "Engine.Lessons"],
+                ["Engine.Experiments.Plans"], ["Engine.Experiments.Sweeps"], ["Engine.RunRecords"], ["Engine.Hunting"],
+                ["Engine.Experiments.Published", "Engine.Lessons", "Engine.Testing"],
             ],
         },
         new("DynamoKv.Engine/Server", "DynamoKv.Engine/Core")

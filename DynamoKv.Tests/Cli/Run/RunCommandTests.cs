@@ -3,10 +3,10 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Sessions.Export;
 
 namespace DynamoKv.Tests.Cli.Run;
 

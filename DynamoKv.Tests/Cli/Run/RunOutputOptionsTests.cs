@@ -1,8 +1,8 @@
 // Tests which files are saved for each run in a results folder.
 using System.IO.Compression;
 using System.Security.Cryptography;
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Web.Cli.Run;
-using DynamoKv.Web.UI.Sessions.Export;
 
 namespace DynamoKv.Tests.Cli.Run;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Recorded;
-using DynamoKv.Web.UI.Sessions.Export;
+using DynamoKv.Engine.RunRecords;
 
 namespace DynamoKv.Web.Cli.Check;
 

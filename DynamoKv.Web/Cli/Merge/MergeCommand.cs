@@ -1,8 +1,8 @@
 using System.CommandLine;
 using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Sessions.Export;
 
 namespace DynamoKv.Web.Cli.Merge;
 

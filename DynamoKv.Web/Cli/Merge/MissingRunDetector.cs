@@ -1,6 +1,6 @@
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Cli.Run;
-using DynamoKv.Web.UI.Sessions.Export;
 
 namespace DynamoKv.Web.Cli.Merge;
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Scenarios.Running;
@@ -8,7 +9,6 @@ using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Sessions.Export;
 
 namespace DynamoKv.Web.Cli.Run;
 

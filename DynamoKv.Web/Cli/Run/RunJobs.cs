@@ -1,9 +1,9 @@
 // Expands scenarios into individual runs, one per sweep cell and seed.
 using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Sessions.Export;
 
 namespace DynamoKv.Web.Cli.Run;
 

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Sessions.Export;
+using DynamoKv.Engine.RunRecords;
 
 namespace DynamoKv.Web.Cli.Run;
 

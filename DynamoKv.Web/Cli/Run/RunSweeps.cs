@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Sessions.Export;
 
 namespace DynamoKv.Web.Cli.Run;
 

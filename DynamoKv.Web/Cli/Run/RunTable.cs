@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Sweeps;
-using DynamoKv.Web.UI.Sessions.Export;
+using DynamoKv.Engine.RunRecords;
 
 namespace DynamoKv.Web.Cli.Run;
 

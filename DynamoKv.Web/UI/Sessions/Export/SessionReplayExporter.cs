@@ -1,3 +1,5 @@
+using DynamoKv.Engine.RunRecords;
+
 namespace DynamoKv.Web.UI.Sessions.Export;
 
 /// <summary>Exports an open simulated run as a self-contained HTML replay.</summary>

@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.UI.Sessions.Export;
+namespace DynamoKv.Engine.RunRecords;
 
 /// <summary>The static HTML, CSS and JavaScript of the exported replay page.</summary>
 internal static class ReplayTemplate

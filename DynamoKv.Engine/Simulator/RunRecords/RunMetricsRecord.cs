@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Experiments.Sweeps;
 
-namespace DynamoKv.Web.UI.Sessions.Export;
+namespace DynamoKv.Engine.RunRecords;
 
 /// <summary>The parts of a <see cref="SweepRun"/> that the rest of a <see cref="RunRecord"/> lacks.</summary>
 internal sealed record RunMetricsRecord(

@@ -1,9 +1,9 @@
 // Tests which events a replay keeps when the run is too long to show in full.
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
-using DynamoKv.Web.UI.Sessions.Export;
 
-namespace DynamoKv.Tests.UI.Sessions;
+namespace DynamoKv.Tests.RunRecords;
 
 public sealed class ReplayTimelineTests
 {

@@ -1,7 +1,8 @@
 // Selects the frames of an HTML replay from a run's event log.
+using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios.Running;
 
-namespace DynamoKv.Web.UI.Sessions.Export;
+namespace DynamoKv.Engine.RunRecords;
 
 /// <summary>One step of a replay: a caption and the cluster state at that event.</summary>
 /// <param name="IsAfterGap">True if the captions just before this frame were omitted.</param>

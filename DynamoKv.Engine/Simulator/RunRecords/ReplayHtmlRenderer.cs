@@ -1,9 +1,10 @@
-using System.Net;
 using System.Text.Json;
+using System.Web;
+using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Scenarios.Running;
 
-namespace DynamoKv.Web.UI.Sessions.Export;
+namespace DynamoKv.Engine.RunRecords;
 
 /// <summary>Renders a run as a self-contained, offline HTML page with verdicts, plots and an animated replay.</summary>
 internal static class ReplayHtmlRenderer
@@ -153,5 +154,5 @@ internal static class ReplayHtmlRenderer
         json.WriteEndArray();
     }
 
-    private static string HtmlEncode(string text) => WebUtility.HtmlEncode(text);
+    private static string HtmlEncode(string text) => HttpUtility.HtmlEncode(text);
 }

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios.Running;
 
-namespace DynamoKv.Web.UI.Sessions.Export;
+namespace DynamoKv.Engine.RunRecords;
 
 /// <summary>The result of one run, stored as a line of results.jsonl.</summary>
 /// <param name="Cell">The sweep parameters, such as "r = 1, w = 2", or empty if the scenario has no sweep.</param>
