@@ -57,6 +57,9 @@ public sealed record ScenarioFile
     /// <summary>The parameters to vary. Every combination runs with the same seeds.</summary>
     public ImmutableArray<SweepAxis> Sweep { get; init; } = [];
 
+    /// <summary>The limits on the faults that a hunt generates, or null for the defaults.</summary>
+    internal HuntPart? Hunt { get; init; }
+
     public Scenario ToScenario(ulong? seed = null) => new()
     {
         Name = Name,

@@ -1,0 +1,22 @@
+namespace DynamoKv.Engine.Scenarios;
+
+/// <summary>A kind of fault that a hunt can generate.</summary>
+internal enum HuntFaultKind
+{
+    /// <summary>A crash that keeps the disk, followed by a restart.</summary>
+    Crash,
+
+    Pause,
+
+    Partition,
+
+    /// <summary>A link that delays, loses or duplicates messages.</summary>
+    Link,
+
+    DiskLoss,
+
+    Clock,
+
+    /// <summary>A node joins or leaves.</summary>
+    Membership,
+}
