@@ -1,3 +1,4 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Riak;
 
@@ -27,7 +28,7 @@ internal static class BatchResponseFactory
             return new BatchAnswer(line.OperationName, line.Key.Text, StatusCodes.Status300MultipleChoices)
             {
                 Siblings = ApiDtoMapper.ToSiblingInfos(versions),
-                Etag = VersionHeaders.GetUnquotedETag(versions),
+                Etag = VersionTags.GetUnquotedETag(versions),
                 Context = read.Context.Encode(),
             };
         }
@@ -39,7 +40,7 @@ internal static class BatchResponseFactory
             Encoding = encoding,
             ContentType = versions.Siblings[0].ContentType,
             ContentEncoding = RiakMetadata.GetContentEncoding(versions.Siblings[0]),
-            Etag = VersionHeaders.GetUnquotedETag(versions),
+            Etag = VersionTags.GetUnquotedETag(versions),
             Context = read.Context.Encode(),
         };
     }
@@ -52,7 +53,7 @@ internal static class BatchResponseFactory
 
     private static BatchAnswer CreateError(BatchLine line, ClientResponse response)
     {
-        var (status, error) = DataResults.MapFailure(response);
+        var (status, error) = FailedResponses.Describe(response);
         return new BatchAnswer(line.OperationName, line.Key.Text, status)
         {
             Error = error,

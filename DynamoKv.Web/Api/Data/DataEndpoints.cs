@@ -1,4 +1,5 @@
 using System.Text.Json;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.OpenApi;
@@ -15,7 +16,6 @@ internal static class DataEndpoints
 
     private const string KeyRoutePattern = "/data/{key}";
     private const string RawContentType = "application/octet-stream";
-    private const int MaxContentTypeLength = 255;
 
     private static readonly RequestBodyMetadata PutBody = RequestBodyMetadata
         .Required(("value", ApiValueKind.Text), ("context", ApiValueKind.Text), ("ttl_seconds", ApiValueKind.Number))
@@ -121,11 +121,9 @@ internal static class DataEndpoints
     private static RequestOptions ParseWriteOptions(ApiRequestContext call)
     {
         var isSloppy = call.Query.GetOptionalFlag(ApiQueryParameters.Sloppy.Name);
-        if (isSloppy == true && call.Session.Options.Handoff is null)
+        if (WriteLimits.FindSloppyProblem(isSloppy, call.Session.Options) is { } problem)
         {
-            throw ApiException.BadRequest(
-                "Cannot use sloppy=true, because hinted handoff is disabled in this cluster. Omit the parameter to "
-                + "write only to the key's primary replicas.");
+            throw ApiException.BadRequest(problem);
         }
 
         return new RequestOptions(
@@ -216,28 +214,12 @@ internal static class DataEndpoints
         return ValidateTimeToLive(ttl.ValueKind == JsonValueKind.Number && ttl.TryGetInt64(out var seconds) ? seconds : 0);
     }
 
-    public static TimeSpan ValidateTimeToLive(long seconds)
-    {
-        var maxSeconds = (long)WriteContent.MaxTimeToLive.TotalSeconds;
-        return seconds >= 1 && seconds <= maxSeconds
-            ? TimeSpan.FromSeconds(seconds)
-            : throw ApiException.BadRequest(
-                $"ttl_seconds must be an integer from 1 to {maxSeconds} (ten years). Omit it if the value should not expire.");
-    }
+    public static TimeSpan ValidateTimeToLive(long seconds) => WriteLimits.FindTimeToLiveProblem(seconds) is { } problem
+        ? throw ApiException.BadRequest(problem)
+        : TimeSpan.FromSeconds(seconds);
 
     private static string GetContentType(HttpRequest request) => ValidateContentType(request.ContentType ?? RawContentType);
 
-    public static string ValidateContentType(string type)
-    {
-        if (type.Length > MaxContentTypeLength)
-        {
-            throw ApiException.BadRequest(
-                $"The content type is {type.Length} characters long. The limit is {MaxContentTypeLength}.");
-        }
-
-        return WriteContent.IsContentType(type)
-            ? type
-            : throw ApiException.BadRequest(
-                "The content type must contain only printable ASCII characters. Use a media type such as image/png.");
-    }
+    public static string ValidateContentType(string type) =>
+        WriteLimits.FindContentTypeProblem(type) is { } problem ? throw ApiException.BadRequest(problem) : type;
 }

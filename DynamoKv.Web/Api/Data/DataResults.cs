@@ -1,3 +1,5 @@
+using DynamoKv.Engine.DataApi;
+
 namespace DynamoKv.Web.Api.Data;
 
 /// <summary>Converts the engine's responses for key operations to HTTP responses.</summary>
@@ -13,11 +15,9 @@ internal static class DataResults
 
         var (value, encoding) = ApiDtoMapper.EncodeValue(content.Value);
         var context = written.Context.Encode();
-        if (written is { Versions.Count: 1, NewVersion: not null })
+        if (VersionTags.GetWrittenETag(written) is { } tag)
         {
-            // Omit the ETag if the key has siblings. A write that used the ETag would supersede siblings that the
-            // client never read.
-            call.Http.Response.Headers.ETag = VersionHeaders.GetETag(written.Versions);
+            call.Http.Response.Headers.ETag = tag;
         }
 
         return WithContextHeader(call, context, JsonBodyResult.Create(new PutAnswer(
@@ -53,25 +53,10 @@ internal static class DataResults
             $"The key has {many.Count} siblings, and the limit is {many.Limit}. Read the key, merge the siblings, "
             + "and write the result with the context from that read.", many.Context.Encode()),
         ClientResponse.Refused refused when PassingRefusal.Is(refused) => CreateRejection(call, refused),
-        ClientResponse.Refused refused => CreateProblem(call, 400, MapFailure(refused).Error),
+        ClientResponse.Refused refused => CreateProblem(call, 400, FailedResponses.Describe(refused).Error),
         ClientResponse.Overloaded overloaded => CreateRejection(call, overloaded),
         ClientResponse.QuorumMissed missed => WithRetryAfter(call, CreateQuorumError(call, missed)),
         ClientResponse.TimedOut timedOut => CreateTimeoutError(call, timedOut),
-        _ => throw new InvalidOperationException($"No HTTP response is defined for {response.GetType().Name}."),
-    };
-
-    public static (int Status, string Error) MapFailure(ClientResponse response) => response switch
-    {
-        ClientResponse.AlreadyExists => (412, "The key already exists."),
-        ClientResponse.Changed => (412, "The stored version does not satisfy the precondition."),
-        ClientResponse.TooManySiblings many => (409, $"The key has {many.Count} siblings, and the limit is {many.Limit}."),
-        ClientResponse.Refused refused => (PassingRefusal.Is(refused) ? 503 : 400, LoggedText.ForDisplay(refused.Reason)),
-        ClientResponse.Overloaded overloaded => (503,
-            $"Node {overloaded.Coordinator} is overloaded, with {overloaded.Limit:N0} operations in progress. Retry in a moment."),
-        ClientResponse.QuorumMissed missed => (503, $"The {FormatOperationKind(missed.Kind)} quorum was not reached. {DescribeReplicaResponses(missed.Replicas)}"),
-        ClientResponse.TimedOut timedOut => (504,
-            $"No quorum was reached within {timedOut.Waited.TotalMilliseconds:N0} ms. "
-            + $"{(timedOut.Kind == OperationKind.Get ? "The read failed." : "The outcome of the write is unknown.")}"),
         _ => throw new InvalidOperationException($"No HTTP response is defined for {response.GetType().Name}."),
     };
 
@@ -95,7 +80,7 @@ internal static class DataResults
 
     private static IResult CreateRejection(ApiRequestContext call, ClientResponse response)
     {
-        var problem = ProblemResults.CreateDetails(503, MapFailure(response).Error, call.Time);
+        var problem = ProblemResults.CreateDetails(503, FailedResponses.Describe(response).Error, call.Time);
         problem = WithApplied(call, problem, response) with { Key = call.Key.Text };
         return WithRetryAfter(call, ProblemResults.Create(problem));
     }
@@ -108,8 +93,8 @@ internal static class DataResults
     private static JsonBodyResult CreateQuorumError(ApiRequestContext call, ClientResponse.QuorumMissed missed)
     {
         var visibilityWarning = missed.MayBeSeen ? " At least one replica stored the write, so a later read may return it." : "";
-        var problem = ProblemResults.CreateDetails(503,
-            $"The {FormatOperationKind(missed.Kind)} quorum was not reached. {DescribeReplicaResponses(missed.Replicas)}{visibilityWarning}", call.Time);
+        var problem = ProblemResults.CreateDetails(
+            503, FailedResponses.Describe(missed).Error + visibilityWarning, call.Time);
         problem = WithApplied(call, problem, missed);
         return ProblemResults.Create(WithParticipants(call, problem, missed.Kind, missed.Replicas));
     }
@@ -121,7 +106,8 @@ internal static class DataResults
             : "The outcome of the write is unknown, and a later read may or may not return it. Read the key before "
                 + "writing again.";
         var problem = ProblemResults.CreateDetails(504,
-            $"No quorum was reached within {timedOut.Waited.TotalMilliseconds:N0} ms. {DescribeReplicaResponses(timedOut.Replicas)} {advice}", call.Time);
+            $"No quorum was reached within {timedOut.Waited.TotalMilliseconds:N0} ms. "
+            + $"{FailedResponses.DescribeReplicaResponses(timedOut.Replicas)} {advice}", call.Time);
         problem = WithApplied(call, problem, timedOut);
         return ProblemResults.Create(WithParticipants(call, problem, timedOut.Kind, timedOut.Replicas));
     }
@@ -130,46 +116,6 @@ internal static class DataResults
         kind == OperationKind.Get
             ? problem with { Key = call.Key.Text, ReadResult = ApiDtoMapper.ToReadResult(replicas, false, []) }
             : problem with { Key = call.Key.Text, ReplicationResult = ApiDtoMapper.ToWriteResult(call.Key, replicas, false) };
-
-    private static string DescribeReplicaResponses(Participation replicas)
-    {
-        if (replicas.Asked.Length < replicas.Required && !replicas.Asked.IsEmpty)
-        {
-            return $"The quorum requires {replicas.Required} nodes, but only {string.Join(", ", replicas.Asked)} can store the key. "
-                + "Start more nodes, or use a smaller r or w.";
-        }
-
-        if (replicas.LacksOwn)
-        {
-            var fallbackNodes = string.Join(", ", replicas.Hinted.Select(fallback => fallback.Holder));
-            return $"Too few primary replicas responded. Responses received: {replicas.Succeeded.Length}, including those "
-                + $"from fallback nodes ({fallbackNodes}).";
-        }
-
-        if (replicas is { Required: > 0, Succeeded: [], Failed: [], Silent: [_, ..] unreachable } && unreachable.Length < replicas.Asked.Length)
-        {
-            return $"The request was not sent to any replica, because the quorum is {replicas.Required} and "
-                + $"{string.Join(", ", unreachable)} cannot be reached. Retry later, or use a smaller r or w.";
-        }
-
-        if (replicas is { Required: > 0, Silent: [_, ..] needed } && replicas.Succeeded.Length >= replicas.Required)
-        {
-            return "While the membership or N, R and W are changing, both the old and the new replicas must reach a "
-                + $"quorum. Responses received: {replicas.Succeeded.Length}. No response from "
-                + $"{string.Join(", ", needed)}.";
-        }
-
-        // Without a coordinator, the required number of responses is unknown.
-        var parts = new[]
-        {
-            replicas.Required == 0 ? "" : $"Received {replicas.Succeeded.Length} of {replicas.Required} required responses.",
-            replicas.Silent.IsEmpty ? "" : $"No response from {string.Join(", ", replicas.Silent)}.",
-            replicas.Failed.IsEmpty ? "" : $"The request failed on {string.Join(", ", replicas.Failed)}.",
-        }.Where(part => part.Length > 0).ToList();
-        return parts.Count == 0 ? "No replica responded." : string.Join(' ', parts);
-    }
-
-    private static string FormatOperationKind(OperationKind kind) => kind == OperationKind.Get ? "read" : "write";
 
     private static JsonBodyResult CreateProblem(ApiRequestContext call, int status, string error, string? context = null)
     {

@@ -1,18 +1,13 @@
+using DynamoKv.Engine.DataApi;
 using Microsoft.Extensions.Primitives;
 using Microsoft.Net.Http.Headers;
 
 namespace DynamoKv.Web.Api.Data;
 
 /// <summary>Parses and evaluates HTTP conditional request headers (RFC 9110, section 13).</summary>
-internal sealed record Preconditions
+internal sealed record Preconditions(WriteConditions ForWrites)
 {
-    private EntityTagCondition? IfMatch { get; init; }
-
-    private EntityTagCondition? IfNoneMatch { get; init; }
-
     private DateTimeOffset? IfModifiedSince { get; init; }
-
-    private DateTimeOffset? IfUnmodifiedSince { get; init; }
 
     /// <summary>
     /// Parses the conditional headers, or returns null if none are present. An invalid date is ignored, as RFC 9110
@@ -22,14 +17,18 @@ internal sealed record Preconditions
     public static Preconditions? Parse(IHeaderDictionary headers)
     {
         var (match, noneMatch, modified, unmodified) = (headers.IfMatch, headers.IfNoneMatch, headers.IfModifiedSince, headers.IfUnmodifiedSince);
-        return match.Count + noneMatch.Count + modified.Count + unmodified.Count == 0 ? null : new Preconditions
+        if (match.Count + noneMatch.Count + modified.Count + unmodified.Count == 0)
         {
-            IfMatch = EntityTagCondition.Parse(match, HeaderNames.IfMatch),
-            IfNoneMatch = EntityTagCondition.Parse(noneMatch, HeaderNames.IfNoneMatch),
-            // An ETag condition takes precedence over a date condition.
-            IfModifiedSince = noneMatch.Count == 0 ? ParseDate(modified) : null,
-            IfUnmodifiedSince = match.Count == 0 ? ParseDate(unmodified) : null,
+            return null;
+        }
+
+        // An ETag condition takes precedence over a date condition.
+        var forWrites = new WriteConditions(
+            ParseTags(match, HeaderNames.IfMatch), ParseTags(noneMatch, HeaderNames.IfNoneMatch))
+        {
+            IfUnmodifiedSince = match.Count == 0 ? ParseDate(unmodified)?.ToUnixTimeSeconds() : null,
         };
+        return new Preconditions(forWrites) { IfModifiedSince = noneMatch.Count == 0 ? ParseDate(modified) : null };
     }
 
     /// <summary>Rejects a conditional write to a resource that has no ETag.</summary>
@@ -46,60 +45,39 @@ internal sealed record Preconditions
     }
 
     /// <summary>Parses the preconditions of a batch line, or returns null if the line has none.</summary>
-    public static Preconditions? Parse(string? match, string? noneMatch) => match is null && noneMatch is null ? null : new Preconditions
-    {
-        IfMatch = EntityTagCondition.Parse(match, "if_match"),
-        IfNoneMatch = EntityTagCondition.Parse(noneMatch, "if_none_match"),
-        Messages = PreconditionMessages.ForBatchLines,
-    };
+    public static Preconditions? Parse(string? match, string? noneMatch) => match is null && noneMatch is null
+        ? null
+        : new Preconditions(new WriteConditions(ParseTags(match, "if_match"), ParseTags(noneMatch, "if_none_match"))
+        {
+            Messages = PreconditionMessages.ForBatchLines,
+        });
 
-    public PreconditionMessages Messages { get; private init; } = PreconditionMessages.ForHeaders;
+    public bool AppliesToWrites => ForWrites is not { IfMatch: null, IfNoneMatch: null, IfUnmodifiedSince: null };
 
-    public bool AppliesToWrites => IfMatch is not null || IfNoneMatch is not null || IfUnmodifiedSince is not null;
-
-    /// <summary>
-    /// True if the only condition is "the key has no live value", which the coordinator can check without a separate
-    /// read.
-    /// </summary>
-    public bool IsOnlyIfAbsent => IfNoneMatch is { IsWildcard: true } && IfMatch is null && IfUnmodifiedSince is null;
-
-    public bool HasSpecificETags => IfMatch is { IsWildcard: false };
+    public bool HasSpecificETags => ForWrites.HasSpecificETags;
 
     /// <summary>Returns true if the stored version satisfies the preconditions for a write.</summary>
-    /// <param name="tag">The stored version's quoted ETag, or null if the key has no live value.</param>
-    /// <param name="lastModified">The write time of the stored version.</param>
     public bool AllowsWrite(string? tag, DateTimeOffset lastModified) =>
-        IsUnchanged(tag, lastModified) && !(tag is not null && IfNoneMatch?.Matches(tag, isStrong: false) == true);
-
-    /// <summary>Explains why the stored version does not satisfy the preconditions, and what to send instead.</summary>
-    public string DescribeFailure(string? tag, DateTimeOffset lastModified)
-    {
-        if (tag is null)
-        {
-            return Messages.KeyMissing;
-        }
-
-        if (!IsUnchanged(tag, lastModified))
-        {
-            return IfMatch is null ? Messages.Modified
-                : IfMatch.Matches(tag, isStrong: false) ? Messages.WeakTag
-                : Messages.StaleTag;
-        }
-
-        return IfMatch is not null ? Messages.Contradictory
-            : IfNoneMatch is { IsWildcard: true } ? Messages.KeyExists
-            : Messages.ExcludedTag;
-    }
+        ForWrites.AllowsWrite(tag, lastModified.ToUnixTimeSeconds());
 
     /// <summary>Returns the status for a conditional read of an existing value: 200, 304 or 412.</summary>
     public int GetReadStatus(string tag, DateTimeOffset lastModified) =>
-        !IsUnchanged(tag, lastModified) ? StatusCodes.Status412PreconditionFailed
-        : IfNoneMatch?.Matches(tag, isStrong: false) ?? (IfModifiedSince is { } since && lastModified <= since) ? StatusCodes.Status304NotModified
+        !ForWrites.IsUnchanged(tag, lastModified.ToUnixTimeSeconds()) ? StatusCodes.Status412PreconditionFailed
+        : ForWrites.IfNoneMatch?.Matches(tag, isStrong: false) ?? lastModified <= IfModifiedSince
+            ? StatusCodes.Status304NotModified
         : StatusCodes.Status200OK;
 
-    private bool IsUnchanged(string? tag, DateTimeOffset lastModified) =>
-        (IfMatch is null || (tag is not null && IfMatch.Matches(tag, isStrong: true)))
-        && !(tag is not null && IfUnmodifiedSince is { } since && lastModified > since);
+    private static EntityTagCondition? ParseTags(StringValues values, string name)
+    {
+        if (values.Count == 0)
+        {
+            return null;
+        }
+
+        var text = string.Join(',', values.AsEnumerable()).Trim();
+        return EntityTagCondition.Parse(text) ?? throw ApiException.BadRequest(
+            EntityTagCondition.DescribeMalformed($"{name} value '{InputExcerpt.Truncate(text)}'"));
+    }
 
     private static DateTimeOffset? ParseDate(StringValues header) =>
         header.Count == 1 && HeaderUtilities.TryParseDate(header.ToString(), out var date) ? date : null;

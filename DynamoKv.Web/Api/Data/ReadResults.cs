@@ -1,3 +1,4 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api.Riak;
 using Microsoft.Net.Http.Headers;
 
@@ -21,7 +22,8 @@ internal static class ReadResults
             return DataResults.WithContextHeader(call, missingKeyContext, DataResults.NotFound(call, read.Versions.IsEmpty ? null : missingKeyContext));
         }
 
-        var (tag, lastModified) = (VersionHeaders.GetETag(read.Versions), VersionHeaders.GetLastModified(read.Versions));
+        var tag = VersionTags.GetETag(read.Versions);
+        var lastModified = HttpDateConverter.FromInstant(VersionTags.GetLastWriteTime(read.Versions));
         call.Http.Response.Headers.ETag = tag;
         call.Http.Response.Headers.LastModified = HeaderUtilities.FormatDate(lastModified);
         var isConflict = read.Versions.Siblings.Length > 1;

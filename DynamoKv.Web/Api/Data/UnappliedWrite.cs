@@ -1,3 +1,4 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Hosting;
 
 namespace DynamoKv.Web.Api.Data;
@@ -11,16 +12,7 @@ internal static class UnappliedWrite
     private const string No = "no";
 
     /// <summary>Returns the field for the engine's response to a write, or null to omit it.</summary>
-    public static string? GetField(ClientResponse response) => response switch
-    {
-        ClientResponse.Overloaded or ClientResponse.QuorumMissed { MayBeSeen: false } => No,
-        // A conditional write is not submitted if the read that checks its condition fails.
-        ClientResponse.TimedOut { Kind: OperationKind.Get } => No,
-        // A ring mismatch does not qualify. It precedes deduplication, so a duplicate of the request may still run.
-        ClientResponse.Refused refused when refused.Reason == PassingRefusal.FormatNotInCluster(refused.Coordinator) =>
-            No,
-        _ => null,
-    };
+    public static string? GetField(ClientResponse response) => FailedResponses.IsUnapplied(response) ? No : null;
 
     /// <summary>Returns the field for an exception from a write to a single key, or null to omit it.</summary>
     public static string? GetField(Exception exception) =>

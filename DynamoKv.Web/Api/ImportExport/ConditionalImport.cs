@@ -1,5 +1,5 @@
 // An import mode that preserves the writes and deletes made in the cluster since the export.
-using DynamoKv.Web.Api.Data;
+using DynamoKv.Engine.DataApi;
 
 namespace DynamoKv.Web.Api.ImportExport;
 
@@ -105,7 +105,7 @@ internal sealed class ConditionalImport(ApiRequestContext call)
 
     private static ApiException CreateError(ClientResponse response)
     {
-        var (status, error) = DataResults.MapFailure(response);
+        var (status, error) = FailedResponses.Describe(response);
         return new ApiException(status, error);
     }
 }

@@ -1,6 +1,6 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Api.Batch;
-using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Http.Bodies;
 
 namespace DynamoKv.Web.Api.ImportExport;
@@ -102,7 +102,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
                 new ClientRequest.Put(default, line.Key, RequestOptions.None, content, context, OnlyIfAbsent: false), call.CancellationToken);
             if (response is not ClientResponse.Written written)
             {
-                var (status, error) = DataResults.MapFailure(response);
+                var (status, error) = FailedResponses.Describe(response);
                 throw new ApiException(status, error);
             }
 

@@ -1,13 +1,14 @@
 using System.Buffers;
 using System.Text.Json;
 using System.Text.Unicode;
+using DynamoKv.Engine.DataApi;
 
 namespace DynamoKv.Web.Api.Http.Bodies;
 
 /// <summary>Reads and parses request bodies, and enforces their size and format limits.</summary>
 internal static class RequestBody
 {
-    public const int MaxValueBytes = 1024 * 1024;
+    public const int MaxValueBytes = WriteLimits.MaxValueBytes;
 
     /// <summary>The body size limit, which exceeds the value size limit to allow for JSON escaping.</summary>
     public const int MaxBodyBytes = 4 * 1024 * 1024;
@@ -77,10 +78,9 @@ internal static class RequestBody
 
     public static void ValidateValueSize(long bytes)
     {
-        if (bytes > MaxValueBytes)
+        if (WriteLimits.FindSizeProblem(bytes) is { } problem)
         {
-            throw new ApiException(StatusCodes.Status413PayloadTooLarge,
-                $"The value is {bytes:N0} bytes long. The limit is {MaxValueBytes:N0} bytes (1 MiB).");
+            throw new ApiException(StatusCodes.Status413PayloadTooLarge, problem);
         }
     }
 

@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.Api.Data;
+namespace DynamoKv.Engine.DataApi;
 
 /// <summary>
 /// The messages for failed preconditions. Each cause has its own advice, because retrying with a new ETag helps only

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using Microsoft.Extensions.Primitives;
 
-namespace DynamoKv.Web.Api.Data;
+namespace DynamoKv.Engine.DataApi;
 
 /// <summary>A parsed If-Match or If-None-Match header (RFC 9110, sections 13.1.1 and 13.1.2).</summary>
 /// <param name="IsWildcard">True for *, which matches any live version.</param>
@@ -9,17 +8,12 @@ namespace DynamoKv.Web.Api.Data;
 internal sealed partial record EntityTagCondition(bool IsWildcard, IReadOnlyList<(bool IsWeak, string Tag)> Tags)
 {
     /// <summary>
-    /// Parses the header, or returns null if it is absent. Unquoted ETags are accepted because some clients send them.
+    /// Parses a list of ETags, or returns null if it is malformed. Unquoted ETags are accepted because some clients
+    /// send them.
     /// </summary>
-    /// <exception cref="ApiException">The header is not a list of ETags.</exception>
-    public static EntityTagCondition? Parse(StringValues values, string name)
+    public static EntityTagCondition? Parse(string text)
     {
-        if (values.Count == 0)
-        {
-            return null;
-        }
-
-        var text = string.Join(',', values.AsEnumerable()).Trim();
+        text = text.Trim();
         if (text == "*")
         {
             return new EntityTagCondition(true, []);
@@ -28,10 +22,12 @@ internal sealed partial record EntityTagCondition(bool IsWildcard, IReadOnlyList
         var list = TagListRegex().Match(text);
         return list.Success
             ? new EntityTagCondition(false, [.. list.Groups["tag"].Captures.Select(tag => ParseTag(tag.Value))])
-            : throw ApiException.BadRequest(
-                $"Invalid {name} value '{InputExcerpt.Truncate(text)}'. Send a quoted ETag from an earlier read, a comma-separated "
-                + "list of ETags, or *.");
+            : null;
     }
+
+    /// <summary>Describes a value that <see cref="Parse"/> rejected. The subject names the header or field.</summary>
+    public static string DescribeMalformed(string subject) =>
+        $"Invalid {subject}. Send a quoted ETag from an earlier read, a comma-separated list of ETags, or *.";
 
     /// <summary>Returns true if the header matches the stored ETag.</summary>
     /// <param name="current">The stored version's strong ETag, including quotes.</param>

@@ -1,0 +1,81 @@
+namespace DynamoKv.Engine.DataApi;
+
+/// <summary>Decides how the data API reports a response that is not a success.</summary>
+internal static class FailedResponses
+{
+    /// <summary>Returns the HTTP status and a short message.</summary>
+    public static (int Status, string Error) Describe(ClientResponse response) => response switch
+    {
+        ClientResponse.AlreadyExists => (412, "The key already exists."),
+        ClientResponse.Changed => (412, "The stored version does not satisfy the precondition."),
+        ClientResponse.TooManySiblings many =>
+            (409, $"The key has {many.Count} siblings, and the limit is {many.Limit}."),
+        ClientResponse.Refused refused =>
+            (PassingRefusal.Is(refused) ? 503 : 400, LoggedText.ForDisplay(refused.Reason)),
+        ClientResponse.Overloaded overloaded => (503,
+            $"Node {overloaded.Coordinator} is overloaded, with {overloaded.Limit:N0} operations in progress. "
+            + "Retry in a moment."),
+        ClientResponse.QuorumMissed missed => (503,
+            $"The {(missed.Kind == OperationKind.Get ? "read" : "write")} quorum was not reached. "
+            + DescribeReplicaResponses(missed.Replicas)),
+        ClientResponse.TimedOut timedOut => (504,
+            $"No quorum was reached within {timedOut.Waited.TotalMilliseconds:N0} ms. "
+            + (timedOut.Kind == OperationKind.Get ? "The read failed." : "The outcome of the write is unknown.")),
+        _ => throw new InvalidOperationException($"No HTTP response is defined for {response.GetType().Name}."),
+    };
+
+    /// <summary>
+    /// Returns true if a write that failed with a 5xx status was not applied and never will be. Clients repeat such a
+    /// write.
+    /// </summary>
+    public static bool IsUnapplied(ClientResponse response) => response switch
+    {
+        ClientResponse.Overloaded or ClientResponse.QuorumMissed { MayBeSeen: false } => true,
+        // A conditional write is not submitted if the read that checks its condition fails.
+        ClientResponse.TimedOut { Kind: OperationKind.Get } => true,
+        // A ring mismatch does not qualify. It precedes deduplication, so a duplicate of the request may still run.
+        ClientResponse.Refused refused => refused.Reason == PassingRefusal.FormatNotInCluster(refused.Coordinator),
+        _ => false,
+    };
+
+    public static string DescribeReplicaResponses(Participation replicas)
+    {
+        if (replicas.Asked.Length < replicas.Required && !replicas.Asked.IsEmpty)
+        {
+            return $"The quorum requires {replicas.Required} nodes, but only {string.Join(", ", replicas.Asked)} can "
+                + "store the key. Start more nodes, or use a smaller r or w.";
+        }
+
+        if (replicas.LacksOwn)
+        {
+            var fallbackNodes = string.Join(", ", replicas.Hinted.Select(fallback => fallback.Holder));
+            return $"Too few primary replicas responded. Responses received: {replicas.Succeeded.Length}, including "
+                + $"those from fallback nodes ({fallbackNodes}).";
+        }
+
+        if (replicas is { Required: > 0, Succeeded: [], Failed: [], Silent: [_, ..] unreachable }
+            && unreachable.Length < replicas.Asked.Length)
+        {
+            return $"The request was not sent to any replica, because the quorum is {replicas.Required} and "
+                + $"{string.Join(", ", unreachable)} cannot be reached. Retry later, or use a smaller r or w.";
+        }
+
+        if (replicas is { Required: > 0, Silent: [_, ..] needed } && replicas.Succeeded.Length >= replicas.Required)
+        {
+            return "While the membership or N, R and W are changing, both the old and the new replicas must reach a "
+                + $"quorum. Responses received: {replicas.Succeeded.Length}. No response from "
+                + $"{string.Join(", ", needed)}.";
+        }
+
+        // Without a coordinator, the required number of responses is unknown.
+        var parts = new[]
+        {
+            replicas.Required == 0
+                ? ""
+                : $"Received {replicas.Succeeded.Length} of {replicas.Required} required responses.",
+            replicas.Silent.IsEmpty ? "" : $"No response from {string.Join(", ", replicas.Silent)}.",
+            replicas.Failed.IsEmpty ? "" : $"The request failed on {string.Join(", ", replicas.Failed)}.",
+        }.Where(part => part.Length > 0).ToList();
+        return parts.Count == 0 ? "No replica responded." : string.Join(' ', parts);
+    }
+}
