@@ -7,9 +7,9 @@ namespace DynamoKv.Client.Transport;
 internal static class NodeRequests
 {
     public const string ContextHeader = "X-Dynamo-Context";
+    public const int KeysPerPage = 1_000;
 
     private const string ApiPath = "/api/v1";
-    private const int KeysPerPage = 1_000;
 
     // Canonicalization would remove the keys "." and "..".
     private static readonly UriCreationOptions ExactPath = new()
@@ -125,7 +125,7 @@ internal static class NodeRequests
 
     private static HttpRequestMessage Create(HttpMethod method, string url) => new(method, new Uri(url, in ExactPath));
 
-    private static long? GetTtlSeconds(WriteOptions? options) =>
+    public static long? GetTtlSeconds(WriteOptions? options) =>
         options?.TimeToLive is { } ttl ? (long)Math.Ceiling(ttl.TotalSeconds) : null;
 
     private static string AddParameter(string query, string name, long? value) =>
@@ -134,7 +134,7 @@ internal static class NodeRequests
     private static string AddParameter(string query, string name, string? value) =>
         value is null ? query : $"{query}{(query.Length == 0 ? '?' : '&')}{name}={value}";
 
-    private static string EscapeKey(string key) => key.Contains('\0', StringComparison.Ordinal)
+    public static string EscapeKey(string key) => key.Contains('\0', StringComparison.Ordinal)
         ? throw Invalid("The key contains U+0000, which a URL cannot contain. Use a batch for this key.")
         : Escape(key, "key");
 
@@ -154,7 +154,7 @@ internal static class NodeRequests
         return text;
     }
 
-    private static string RequireHeaderText(string text, string subject) =>
+    public static string RequireHeaderText(string text, string subject) =>
         text.Length == 0 || text.AsSpan().ContainsAnyExceptInRange(' ', '~')
             ? throw Invalid($"The {subject} must be printable ASCII and not empty. Check it for line breaks.")
             : text;

@@ -42,9 +42,11 @@ internal static class NodeResults
 
         return have >= need
             ? new ListedKeys(keys, fields.NextCursor)
-            : throw ExchangeErrors.Create(exchange, DynamoKvError.Unavailable,
-                $"could not list all keys, because only {have} of {need} nodes responded. Retry when all are up.");
+            : throw ExchangeErrors.Create(exchange, DynamoKvError.Unavailable, DescribeIncompleteListing(have, need));
     }
+
+    public static string DescribeIncompleteListing(int responded, int needed) =>
+        $"could not list all keys, because only {responded} of {needed} nodes responded. Retry when all are up.";
 
     public static IReadOnlyList<BatchResult> ToBatch(HttpExchange exchange, IReadOnlyList<BatchOperation> operations)
     {
@@ -77,7 +79,8 @@ internal static class NodeResults
         return results;
     }
 
-    private static BatchResult? MatchLine(Uri node, ResponseFields line, BatchOperation operation)
+    /// <summary>Returns the result of one operation, or null if the fields are not a response to it.</summary>
+    public static BatchResult? MatchLine(Uri node, ResponseFields line, BatchOperation operation)
     {
         if (operation is BatchOperation.Get)
         {
@@ -137,7 +140,7 @@ internal static class NodeResults
     private static bool IsRejection(ResponseFields error) =>
         error is { IsUnapplied: true } or { Status: < 500 and not 409 } or { Status: 409, Context: not null };
 
-    private static BatchResult Fail(BatchOperation operation, DynamoKvException error, bool isCertain) =>
+    public static BatchResult Fail(BatchOperation operation, DynamoKvException error, bool isCertain) =>
         isCertain || operation is BatchOperation.Get
             ? new BatchResult { Error = error }
             : new BatchResult { Write = Unknown(error) };

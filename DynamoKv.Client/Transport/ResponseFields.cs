@@ -5,23 +5,23 @@ namespace DynamoKv.Client.Transport;
 /// <summary>The fields that the client uses from a response body or a batch line. Other fields are skipped.</summary>
 internal sealed class ResponseFields
 {
-    public string? Key { get; private set; }
+    public string? Key { get; set; }
 
-    public string? Context { get; private set; }
+    public string? Context { get; set; }
 
-    public string? ETag { get; private set; }
+    public string? ETag { get; set; }
 
-    public int? Status { get; private set; }
+    public int? Status { get; set; }
 
-    public string? Error { get; private set; }
+    public string? Error { get; set; }
 
     public string? Detail { get; private set; }
 
     /// <summary>True if the server guarantees that the write was not applied and never will be.</summary>
-    public bool IsUnapplied { get; private set; }
+    public bool IsUnapplied { get; set; }
 
     /// <summary>The live versions, or null if the response has no versions.</summary>
-    public List<StoredSibling>? Siblings { get; private set; }
+    public List<StoredSibling>? Siblings { get; set; }
 
     public List<string>? Keys { get; private set; }
 

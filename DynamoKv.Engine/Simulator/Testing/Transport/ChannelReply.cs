@@ -1,0 +1,20 @@
+namespace DynamoKv.Engine.Testing.Transport;
+
+/// <summary>What a simulated client receives for one request.</summary>
+internal abstract record ChannelReply
+{
+    /// <summary>The node responded to a get, put or delete.</summary>
+    public sealed record Responded(ClientResponse Response) : ChannelReply;
+
+    /// <summary>The node responded to a scan.</summary>
+    /// <param name="RowsByNode">The stored rows of each member that is running and that the node can reach.</param>
+    /// <param name="MemberCount">The number of members, including those that did not respond.</param>
+    public sealed record Scanned(
+        IReadOnlyList<IReadOnlyList<KeyValuePair<Key, SiblingSet>>> RowsByNode, int MemberCount) : ChannelReply;
+
+    /// <summary>No connection could be opened, so the node certainly did not receive the request.</summary>
+    public sealed record ConnectionRefused : ChannelReply;
+
+    /// <summary>The connection closed before the response arrived. The node may have executed the request.</summary>
+    public sealed record ConnectionBroken : ChannelReply;
+}

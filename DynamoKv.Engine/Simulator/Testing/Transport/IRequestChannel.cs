@@ -1,0 +1,26 @@
+namespace DynamoKv.Engine.Testing.Transport;
+
+/// <summary>The connections from simulated clients to simulated nodes. Used only on the simulation's thread.</summary>
+internal interface IRequestChannel
+{
+    /// <summary>Every node that has an address.</summary>
+    ImmutableArray<NodeId> Nodes { get; }
+
+    /// <summary>The settings of the nodes, with the quorum that is currently active.</summary>
+    NodeOptions Options { get; }
+
+    /// <summary>The current simulated time, which determines whether a listed value has expired.</summary>
+    Instant Now { get; }
+
+    /// <summary>Sends one request to one node. If no reply ever comes, only cancellation completes the task.</summary>
+    /// <param name="isConditionCheck">
+    /// True for the read that a server performs before a conditional write. That read never crosses the client's
+    /// connection, so it does not count as one of the client's requests, and its response cannot be lost by a fault.
+    /// </param>
+    /// <remarks>Cancellation stops the wait. A request that was already sent can still be applied.</remarks>
+    Task<ChannelReply> SendAsync(
+        string client, NodeId node, ClientRequest request, bool isConditionCheck, CancellationToken cancellationToken);
+
+    /// <summary>Asks one node for the rows of every member. The reply is never a <c>Responded</c>.</summary>
+    Task<ChannelReply> ScanAsync(string client, NodeId node, CancellationToken cancellationToken);
+}

@@ -1,0 +1,70 @@
+using DynamoKv.Client;
+using DynamoKv.Client.Transport;
+using DynamoKv.Engine.DataApi;
+
+namespace DynamoKv.Engine.Testing.Transport;
+
+/// <summary>Converts a client's operation to an engine request, and rejects the input that a server rejects.</summary>
+/// <remarks>Invalid input throws the <see cref="DynamoKvException"/> that the server's response would cause.</remarks>
+internal sealed class OperationParser(Uri address, NodeOptions cluster)
+{
+    public ClientRequest.Get ParseGet(string key, GetOptions? options) =>
+        new(default, ParseKey(key), new RequestOptions(Read: ParseQuorum("r", options?.ReadQuorum)));
+
+    /// <summary>Parses a put, or a delete if the value is null.</summary>
+    public ClientRequest ParseWrite(
+        string key, string? token, BinaryData? value, string contentType, WriteOptions? options)
+    {
+        var parsedKey = ParseKey(key);
+        Require(WriteLimits.FindSloppyProblem(options?.SloppyQuorum, cluster));
+        var quorum = new RequestOptions(Write: ParseQuorum("w", options?.WriteQuorum), IsSloppy: options?.SloppyQuorum);
+        return value is null
+            ? new ClientRequest.Delete(default, parsedKey, quorum, ParseContext(token))
+            : new ClientRequest.Put(
+                default, parsedKey, quorum, ParseContent(value, contentType, options), ParseContext(token), false);
+    }
+
+    public WriteConditions? ParseConditions(WriteOptions? options) => options switch
+    {
+        { IfMatch: { } tags } => new WriteConditions(
+            EntityTagCondition.Parse(tags) ?? throw Reject(EntityTagCondition.DescribeMalformed("If-Match value")),
+            IfNoneMatch: null),
+        { IfAbsent: true } => new WriteConditions(IfMatch: null, EntityTagCondition.Parse("*")),
+        _ => null,
+    };
+
+    private Key ParseKey(string text) => Key.TryCreate(text, out var key, out var error) ? key : throw Reject(error);
+
+    private int? ParseQuorum(string name, int? count) => count > cluster.Quorum.N
+        ? throw Reject($"The query parameter '{name}' must be an integer from 1 to {cluster.Quorum.N}, not '{count}'.")
+        : count;
+
+    private CausalContext? ParseContext(string? token) => token is null ? null
+        : CausalContext.TryDecode(token, out var context, out var error) ? context
+        : throw Reject(error);
+
+    private WriteContent ParseContent(BinaryData value, string contentType, WriteOptions? options)
+    {
+        var seconds = NodeRequests.GetTtlSeconds(options);
+        Require(seconds is null ? null : WriteLimits.FindTimeToLiveProblem(seconds.Value));
+        Require(WriteLimits.FindSizeProblem(value.Length), status: 413);
+        Require(WriteLimits.FindContentTypeProblem(contentType));
+
+        // The nodes keep these bytes, and the caller may reuse its buffer.
+        return new WriteContent(value.ToArray(), contentType)
+        {
+            TimeToLive = seconds is null ? null : TimeSpan.FromSeconds(seconds.Value),
+        };
+    }
+
+    private void Require(string? problem, int status = 400)
+    {
+        if (problem is not null)
+        {
+            throw Reject(problem, status);
+        }
+    }
+
+    private DynamoKvException Reject(string problem, int status = 400) =>
+        ExchangeErrors.FromServer(address, new ResponseFields { Status = status, Error = problem }, retryAfter: null);
+}

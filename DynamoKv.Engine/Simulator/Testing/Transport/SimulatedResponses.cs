@@ -1,0 +1,81 @@
+using DynamoKv.Client;
+using DynamoKv.Client.Transport;
+using DynamoKv.Engine.DataApi;
+
+namespace DynamoKv.Engine.Testing.Transport;
+
+/// <summary>
+/// Converts engine responses to the fields of the server's response, which the client's own rules then classify.
+/// </summary>
+internal static class SimulatedResponses
+{
+    public static BatchResult ToResult(Uri address, BatchOperation operation, ClientResponse response, bool isInBatch)
+    {
+        var fields = response switch
+        {
+            ClientResponse.Read read => FromRead(read, isInBatch),
+            ClientResponse.Stored stored => new ResponseFields { Status = 200, Context = stored.Context.Encode() },
+            ClientResponse.NothingToDelete nothing => NotFound(nothing.Context),
+            _ => FromFailure(response),
+        };
+        fields.Key = operation.Key;
+        var result = NodeResults.MatchLine(address, fields, operation) ?? throw new InvalidOperationException(
+            $"Node {response.Coordinator} answered a {operation.GetType().Name} with {response.GetType().Name}.");
+        return response is ClientResponse.Written written && !isInBatch
+            ? new BatchResult { Write = result.Write! with { ETag = VersionTags.GetWrittenETag(written) } }
+            : result;
+    }
+
+    public static DynamoKvException Unreachable(Uri address) =>
+        CreateError(address, DynamoKvError.Unreachable, "is unreachable: The connection was refused.");
+
+    public static DynamoKvException ConnectionLost(Uri address) => CreateError(
+        address, DynamoKvError.ConnectionLost, "did not send a complete response: The connection was closed.");
+
+    private static DynamoKvException CreateError(Uri address, DynamoKvError error, string predicate) =>
+        new(error, $"{ExchangeErrors.FormatAddress(address)} {predicate}") { Node = address };
+
+    private static ResponseFields FromRead(ClientResponse.Read read, bool isInBatch)
+    {
+        var versions = read.Versions;
+        if (!versions.HasLiveValue)
+        {
+            return NotFound(isInBatch && versions.IsEmpty ? null : read.Context);
+        }
+
+        // A batch line reports times only for siblings.
+        var hasTimes = !isInBatch || versions.Count > 1;
+        return new ResponseFields
+        {
+            Status = versions.Count > 1 ? 300 : 200,
+            Context = read.Context.Encode(),
+            ETag = VersionTags.GetETag(versions),
+            Siblings = [.. versions.Siblings.Where(one => !one.IsTombstone).Select(one => ToSibling(one, hasTimes))],
+        };
+    }
+
+    private static ResponseFields NotFound(CausalContext? context) =>
+        new() { Status = 404, Error = "Key not found", Context = context?.Encode() };
+
+    private static ResponseFields FromFailure(ClientResponse response)
+    {
+        var (status, error) = FailedResponses.Describe(response);
+        return new ResponseFields
+        {
+            Status = status,
+            Error = error,
+            Context = response.GivenContext()?.Encode(),
+            IsUnapplied = FailedResponses.IsUnapplied(response),
+        };
+    }
+
+    private static StoredSibling ToSibling(Sibling sibling, bool hasTimes) =>
+        new(new BinaryData(sibling.Value, ValueMediaTypes.FromStored(sibling.ContentType)))
+        {
+            WrittenAt = hasTimes ? ToDate(sibling.WrittenAt) : null,
+            ExpiresAt = hasTimes && sibling.ExpiresAt is { } expiresAt ? ToDate(expiresAt) : null,
+        };
+
+    private static DateTimeOffset ToDate(Instant instant) =>
+        DateTimeOffset.UnixEpoch.AddTicks(instant.Microseconds * TimeSpan.TicksPerMicrosecond);
+}
