@@ -1,0 +1,152 @@
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Assertions;
+using DynamoKv.Engine.Scenarios.Running;
+using static DynamoKv.Engine.Hunting.StoryText;
+
+namespace DynamoKv.Engine.Hunting;
+
+/// <summary>Tells a failure as a few lines of plain English that end with the violation.</summary>
+internal static class FailureStory
+{
+    /// <summary>The maximum number of lines. A longer story keeps the lines that matter most.</summary>
+    public const int MaxLines = 16;
+
+    private const int MaxIntroducedKeys = 2;
+
+    /// <summary>The reasons to keep a line in an abbreviated story, from the weakest to the strongest.</summary>
+    private enum Relevance
+    {
+        OtherKey,
+        SameKey,
+        Fault,
+        Culprit,
+    }
+
+    /// <summary>The time after which a response counts as slow.</summary>
+    public static TimeSpan LongWait { get; } = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>Runs the failure's scenario and describes the run.</summary>
+    public static ImmutableArray<StoryLine> Tell(HuntFailure failure)
+    {
+        var (file, verdict) = failure;
+        using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory());
+        runner.Advance(runner.End.SinceStart);
+        var run = new RecordedRun(runner.Run);
+        var culprits = run.GetCulprits(verdict).ToHashSet(ReferenceEqualityComparer.Instance);
+        var keys = run.GetCulprits(verdict).Select(request => request.Key)
+            .Concat(run.GetEvidence(verdict).Select(entry => EventSubject.KeyOf(entry.What)).OfType<Key>())
+            .ToHashSet();
+        var faults = FaultStory.Describe(run.Events);
+        var end = GetViolationTime(failure, run) ?? runner.End;
+        Line[] lines =
+        [
+            .. faults.Select(fault => new Line(fault.Entry, fault.Text, Relevance.Fault)),
+            .. DescribeRequests(file, run, [.. faults.Select(fault => fault.Entry.Number)], request =>
+                culprits.Contains(request) ? Relevance.Culprit
+                : keys.Contains(request.Key) ? Relevance.SameKey
+                : Relevance.OtherKey),
+            .. DescribeDiscardedData(run, keys),
+        ];
+        StoryLine[] introduction = [.. Introduce(file, keys.Count > 0 ? keys : run.Requests.Select(one => one.Key))];
+        return
+        [
+            .. introduction,
+            .. Abbreviate([.. lines.Where(line => line.Entry.At <= end)], MaxLines - introduction.Length - 1),
+            new StoryLine(end.SinceStart, ViolationText.Describe(verdict, run)),
+        ];
+    }
+
+    /// <summary>Describes when each fault in a log starts and ends.</summary>
+    public static ImmutableArray<StoryLine> DescribeFaults(IReadOnlyList<LogEntry> log) =>
+        [.. FaultStory.Describe(log).Select(line => new StoryLine(line.Entry.At.SinceStart, line.Text))];
+
+    /// <summary>Returns numbered lines with aligned times and no final line break.</summary>
+    public static string Format(IEnumerable<StoryLine> lines)
+    {
+        StoryLine[] all = [.. lines];
+        var numberWidth = $"{all.Length}.".Length;
+        var timeWidth = all.Select(line => FormatTime(line.At).Length).DefaultIfEmpty().Max();
+
+        // Keys and client names come from users, and a control character could break the list or steer a terminal.
+        return string.Join('\n', all.Select((line, index) =>
+            $"{$"{index + 1}.".PadLeft(numberWidth)} {FormatTime(line.At).PadLeft(timeWidth)}  "
+            + string.Concat(line.Text.Select(character => char.IsControl(character) ? ' ' : character))));
+    }
+
+    // Returns null if the violation is found only at the end of the run.
+    private static Instant? GetViolationTime(HuntFailure failure, RecordedRun run) =>
+        failure.Scenario.Assertions.First(assertion => assertion.Id == failure.Verdict.Id) switch
+        {
+            Assertion.HintsDrained drained => Instant.After(drained.By),
+            Assertion.NoLostWrites or Assertion.NoResurrection or Assertion.SetComplete or Assertion.Converged
+                or Assertion.MerkleEqual or Assertion.Durable or Assertion.Eventually => null,
+            _ => run.GetEvidence(failure.Verdict)
+                .Concat(run.GetCulprits(failure.Verdict).Select(request => request.Ended ?? request.Sent))
+                .Max(entry => (Instant?)entry.At),
+        };
+
+    private static IEnumerable<StoryLine> Introduce(ScenarioFile file, IEnumerable<Key> keys)
+    {
+        var (ring, quorum) = (HashRing.Build(file.Cluster.Members, file.Cluster.Ring), file.Cluster.Node.Quorum);
+        var placements = keys.Distinct().Order().Take(MaxIntroducedKeys).Select(key =>
+            $"The replicas of {Quote(key)} are {List(ring.PreferenceListOf(key, quorum.N).Sort())}.");
+        if (string.Join(' ', placements) is { Length: > 0 } text)
+        {
+            var request = file.Workload?.Request ?? RequestOptions.None;
+            var sizes = $"R = {request.Read ?? quorum.R} and W = {request.Write ?? quorum.W}";
+            yield return new StoryLine(TimeSpan.Zero, $"{text} The quorums are {sizes}.");
+        }
+    }
+
+    // A request gets a second line for its result only if the order of events would otherwise be unclear.
+    private static IEnumerable<Line> DescribeRequests(
+        ScenarioFile file, RecordedRun run, long[] faultEvents, Func<RecordedRequest, Relevance> getRelevance)
+    {
+        var story = new RequestStory(file);
+        foreach (var (index, request) in run.Requests.Index())
+        {
+            var nextFault = faultEvents.ElementAtOrDefault(~Array.BinarySearch(faultEvents, request.Sent.Number));
+            var nextRequest = run.Requests.ElementAtOrDefault(index + 1)?.Sent.Number;
+            if (request.Ended is { } ended
+                && ((nextFault > 0 && nextFault < ended.Number)
+                    || (nextRequest < ended.Number && ended.At - request.Sent.At >= LongWait)))
+            {
+                yield return new Line(request.Sent, story.DescribeStart(request), getRelevance(request));
+                yield return new Line(ended, story.DescribeEnd(request), getRelevance(request));
+            }
+            else
+            {
+                yield return new Line(request.Sent, story.DescribeWhole(request), getRelevance(request));
+            }
+        }
+    }
+
+    private static IEnumerable<Line> DescribeDiscardedData(RecordedRun run, HashSet<Key> keys) =>
+        from entry in run.Events
+        let text = entry.What switch
+        {
+            TraceEvent.HintDropped hint when keys.Contains(hint.Key) =>
+                $"Node {entry.Node} drops its hint of {Quote(hint.Key)} for {hint.Target} without delivering it.",
+            TraceEvent.RowRemoved { Reason: RemoveReason.Reaped } row when keys.Contains(row.Key) =>
+                $"Node {entry.Node} reaps the tombstone of {Quote(row.Key)}.",
+            _ => null,
+        }
+        where text is not null
+        select new Line(entry, text, Relevance.SameKey);
+
+    private static IEnumerable<StoryLine> Abbreviate(Line[] lines, int limit)
+    {
+        Line[] ranked = [.. lines.OrderByDescending(line => (line.Relevance, line.Entry.Number))];
+        var kept = ranked.Length <= limit ? ranked : ranked[..(limit - 1)];
+        if (ranked[kept.Length..].MinBy(line => line.Entry.Number) is { } firstOmitted)
+        {
+            var count = (ranked.Length - kept.Length).ToString("N0", CultureInfo.InvariantCulture);
+            kept = [.. kept, firstOmitted with { Text = $"({count} other events are omitted from here on.)" }];
+        }
+
+        return kept.OrderBy(line => line.Entry.Number)
+            .Select(line => new StoryLine(line.Entry.At.SinceStart, line.Text));
+    }
+
+    private sealed record Line(LogEntry Entry, string Text, Relevance Relevance);
+}
