@@ -36,11 +36,18 @@ internal static class FailureStory
         var keys = run.GetCulprits(verdict).Select(request => request.Key)
             .Concat(run.GetEvidence(verdict).Select(entry => EventSubject.KeyOf(entry.What)).OfType<Key>())
             .ToHashSet();
-        var faults = FaultStory.Describe(run.Events);
-        var end = GetViolationTime(failure, run) ?? runner.End;
+        var assertion = file.Assertions.First(one => one.Id == verdict.Id);
+        var end = GetViolationTime(assertion, verdict, run) ?? runner.End;
+
+        // All faults end at 'until'. That is part of the story only if the violation comes later.
+        var faults = FaultStory.Describe(run.Events)
+            .Where(fault => fault.Entry.At <= end && (fault.Entry.At < end || end.SinceStart != file.Until))
+            .ToArray();
         Line[] lines =
         [
-            .. faults.Select(fault => new Line(fault.Entry, fault.Text, Relevance.Fault)),
+            // Faults get priority for only half of the lines, so that they cannot displace every request.
+            .. faults.Select((fault, index) => new Line(
+                fault.Entry, fault.Text, faults.Length - index <= MaxLines / 2 ? Relevance.Fault : Relevance.SameKey)),
             .. DescribeRequests(file, run, [.. faults.Select(fault => fault.Entry.Number)], request =>
                 culprits.Contains(request) ? Relevance.Culprit
                 : keys.Contains(request.Key) ? Relevance.SameKey
@@ -52,7 +59,7 @@ internal static class FailureStory
         [
             .. introduction,
             .. Abbreviate([.. lines.Where(line => line.Entry.At <= end)], MaxLines - introduction.Length - 1),
-            new StoryLine(end.SinceStart, ViolationText.Describe(verdict, run)),
+            new StoryLine(end.SinceStart, ViolationText.Describe(assertion, verdict, run)),
         ];
     }
 
@@ -74,14 +81,14 @@ internal static class FailureStory
     }
 
     // Returns null if the violation is found only at the end of the run.
-    private static Instant? GetViolationTime(HuntFailure failure, RecordedRun run) =>
-        failure.Scenario.Assertions.First(assertion => assertion.Id == failure.Verdict.Id) switch
+    private static Instant? GetViolationTime(Assertion assertion, AssertionVerdict verdict, RecordedRun run) =>
+        assertion switch
         {
             Assertion.HintsDrained drained => Instant.After(drained.By),
             Assertion.NoLostWrites or Assertion.NoResurrection or Assertion.SetComplete or Assertion.Converged
                 or Assertion.MerkleEqual or Assertion.Durable or Assertion.Eventually => null,
-            _ => run.GetEvidence(failure.Verdict)
-                .Concat(run.GetCulprits(failure.Verdict).Select(request => request.Ended ?? request.Sent))
+            _ => run.GetEvidence(verdict)
+                .Concat(run.GetCulprits(verdict).Select(request => request.Ended ?? request.Sent))
                 .Max(entry => (Instant?)entry.At),
         };
 
@@ -94,7 +101,8 @@ internal static class FailureStory
         {
             var request = file.Workload?.Request ?? RequestOptions.None;
             var sizes = $"R = {request.Read ?? quorum.R} and W = {request.Write ?? quorum.W}";
-            yield return new StoryLine(TimeSpan.Zero, $"{text} The quorums are {sizes}.");
+            var mode = file.Cluster.Node.VersionMode == VersionMode.LastWriteWins ? ", and the last write wins" : "";
+            yield return new StoryLine(TimeSpan.Zero, $"{text} The quorums are {sizes}{mode}.");
         }
     }
 
@@ -141,7 +149,7 @@ internal static class FailureStory
         if (ranked[kept.Length..].MinBy(line => line.Entry.Number) is { } firstOmitted)
         {
             var count = (ranked.Length - kept.Length).ToString("N0", CultureInfo.InvariantCulture);
-            kept = [.. kept, firstOmitted with { Text = $"({count} other events are omitted from here on.)" }];
+            kept = [.. kept, firstOmitted with { Text = $"({count} less relevant events are omitted.)" }];
         }
 
         return kept.OrderBy(line => line.Entry.Number)

@@ -41,7 +41,7 @@ internal static class FaultSimplifier
         PlannedAction.Clock clock =>
         [
             .. clock.DriftPpm == 0 ? [] : new[] { clock with { DriftPpm = 0 } },
-            .. RoundValues.Near(clock.Offset).Select(offset => clock with { Offset = offset }),
+            .. RoundDown(clock.Offset).Select(offset => clock with { Offset = offset }),
         ],
         _ => [],
     };
@@ -74,8 +74,12 @@ internal static class FaultSimplifier
     }
 
     private static IEnumerable<Latency> SimplifyDelay(Latency delay) => delay is ConstantLatency constant
-        ? RoundValues.Near(constant.Value).Where(time => time > TimeSpan.Zero).Select(Latency.Constant)
+        ? RoundDown(constant.Value).Select(Latency.Constant)
         : [RoundValues.ToConstant(delay)];
+
+    // Rounding up would make the fault more severe, which could cause a failure of its own.
+    private static IEnumerable<TimeSpan> RoundDown(TimeSpan amount) =>
+        RoundValues.Near(amount).Where(time => time != TimeSpan.Zero && time.Duration() < amount.Duration());
 
     private static IEnumerable<PlannedFault> RoundTimes(PlannedFault fault)
     {

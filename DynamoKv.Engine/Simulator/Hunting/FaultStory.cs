@@ -9,6 +9,7 @@ internal sealed partial class FaultStory
 {
     private readonly List<(LogEntry Entry, string Text)> _lines = [];
     private readonly Dictionary<string, string> _endings = [];
+    private readonly Dictionary<string, (NodeId Node, string Singular, string Plural)> _nodeEndings = [];
     private readonly HashSet<string> _membershipLines = [];
     private readonly List<NodeId> _lastNodes = [];
     private string _lastVerb = "";
@@ -48,6 +49,12 @@ internal sealed partial class FaultStory
             case WorldEvent.NodeResumed resumed:
                 AddNodeLine(entry, resumed.Node, "resumes", "resume");
                 break;
+            case WorldEvent.FaultInjected fault when NodeFault().Match(fault.Description) is { Success: true } match:
+                StartNodeFault(entry, fault.Fault, match.Groups);
+                break;
+            case WorldEvent.FaultHealed healed when _nodeEndings.Remove(healed.Fault, out var ending):
+                AddNodeLine(entry, ending.Node, ending.Singular, ending.Plural);
+                break;
             default:
                 if (DescribeOther(entry) is { } text)
                 {
@@ -57,6 +64,21 @@ internal sealed partial class FaultStory
 
                 break;
         }
+    }
+
+    private void StartNodeFault(LogEntry entry, string fault, GroupCollection parts)
+    {
+        var node = new NodeId(parts["node"].Value);
+        if (!parts["unit"].Success)
+        {
+            AddNodeLine(entry, node, "runs out of disk space", "run out of disk space");
+            _nodeEndings[fault] = (node, "has disk space again", "have disk space again");
+            return;
+        }
+
+        var delay = $"{parts["amount"]} {parts["unit"]} per {(parts["disk"].Success ? "disk write" : "request")}";
+        AddNodeLine(entry, node, $"slows down by {delay}", $"slow down by {delay}");
+        _nodeEndings[fault] = (node, "is back to normal speed", "are back to normal speed");
     }
 
     // Nodes that do the same thing at the same time share a line.
@@ -134,6 +156,11 @@ internal sealed partial class FaultStory
         var effects = words[(words.IndexOf('(', StringComparison.Ordinal) + 1)..].TrimEnd(')');
         return ($"{subject} degrades: {effects}.", $"{subject} is back to normal.");
     }
+
+    // These patterns match logged descriptions, which never change because they are part of the log hash.
+    [GeneratedRegex(@"^a (full disk at (?<node>\S+)$|slow (node|(?<disk>disk at)) (?<node>\S+): "
+        + @"(\{ dist: constant, value: )?(?<amount>[0-9.]+)(?<unit>m?s)\b)")]
+    private static partial Regex NodeFault();
 
     [GeneratedRegex(@"^a wrong clock at (?<node>\S+): (?<behind>-)?(?<amount>[0-9.]+)(?<unit>m?s)$")]
     private static partial Regex ClockOffset();

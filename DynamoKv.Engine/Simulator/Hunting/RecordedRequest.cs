@@ -20,6 +20,9 @@ internal sealed record RecordedRequest(
     /// <summary>The number of the event in which a node received the request, or -1 if no node did.</summary>
     public long EnteredAt { get; set; } = -1;
 
+    /// <summary>The nodes that stored the write in a memory buffer instead of on disk.</summary>
+    public ImmutableArray<NodeId> BufferedOn { get; set; } = [];
+
     /// <summary>The response that the node sent, even if the client did not receive it.</summary>
     public ClientResponse? Response { get; set; }
 

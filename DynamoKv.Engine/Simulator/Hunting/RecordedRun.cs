@@ -67,6 +67,9 @@ internal sealed class RecordedRun
                     ?? Add(new RecordedRequest(entry, request.Operation, request.Kind, request.Key, entry.At));
                 (entered.Request, entered.EnteredAt) = (request, entry.Number);
                 break;
+            case TraceEvent.VersionsStored { IsBuffered: true, Operation: { } write } when Find(write) is { } buffered:
+                buffered.BufferedOn = buffered.BufferedOn.Add(entry.Node!.Value);
+                break;
             case TraceEvent.ClientAnswered { Response: var response } when Find(response.Operation) is { } answered:
                 answered.Response ??= response;
                 answered.Ended ??= answered.Client is null ? entry : null;

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Simulation.Clients;
 using static DynamoKv.Engine.Hunting.StoryText;
 
@@ -32,12 +33,11 @@ internal sealed class RequestStory(ScenarioFile file)
             _ when request.Attempt > 1 => $"retries the {GetNoun(request)}",
             (OperationKind.Get, _) => $"reads {key}",
             (OperationKind.Delete, _) => $"deletes {key}",
-            (_, ClientRequest.Put { OnlyIfAbsent: true } put) =>
-                $"writes {FormatValue(put.Content.Value)} to {key}, if it is absent,",
             (_, ClientRequest.Put put) => $"writes {FormatValue(put.Content.Value)} to {key}",
             _ => $"writes to {key}",
         };
-        return $"{request.Client ?? "A client"} {action}{(request.Operation is { } sent ? $" via {sent.Entry}" : "")}";
+        return $"{request.Client ?? "A client"} {action}{(request.Operation is { } sent ? $" via {sent.Entry}" : "")}"
+            + (request.Request is ClientRequest.Put { OnlyIfAbsent: true } ? " (only if the key is absent)" : "");
     }
 
     private string DescribeResult(RecordedRequest request) => (request.Ended?.What, request.Response) switch
@@ -52,12 +52,15 @@ internal sealed class RequestStory(ScenarioFile file)
         (null, _) or (_, null) => "never gets a response",
         (_, ClientResponse.Read read) => $"returns {DescribeRead(request, read)}",
         (_, ClientResponse.Stored stored) =>
-            $"is acknowledged by {ListReplicas(stored.Replicas)}{DescribeWait(request)}{DescribeConflict(stored)}",
+            $"is acknowledged by {ListReplicas(stored.Replicas)}{DescribeWait(request)}"
+                + $"{DescribeBuffering(request, stored)}{DescribeConflict(stored)}",
         (_, ClientResponse.NothingToDelete nothing) => $"finds nothing to delete on {ListReplicas(nothing.Replicas)}",
         (_, ClientResponse.AlreadyExists) => "is rejected, because the key has a value",
         (_, ClientResponse.Changed) => "is rejected, because the value has changed",
         (_, ClientResponse.TooManySiblings) => "is rejected, because the key has too many siblings",
         (_, ClientResponse.QuorumMissed missed) => $"fails{DescribeWait(request)}{DescribeShortfall(missed.Replicas)}",
+        (_, ClientResponse.TimedOut { Replicas.Required: 0 } late) =>
+            $"is forwarded to {late.Coordinator}, which does not respond, and times out{DescribeWait(request)}",
         (_, ClientResponse.TimedOut late) => $"times out{DescribeWait(request)}{DescribeShortfall(late.Replicas)}",
         (_, ClientResponse.Refused refused) => $"is rejected: {LoggedText.ForDisplay(refused.Reason).TrimEnd('.')}",
         _ => "is rejected, because the node is overloaded",
@@ -74,15 +77,18 @@ internal sealed class RequestStory(ScenarioFile file)
         List(GetLiveValues(stored.Versions.Siblings.Where(sibling => sibling.Dot != stored.Dot))) switch
         {
             "" => "",
-            var kept when stored.NewVersion is null => $", but {kept} has a later timestamp and wins",
-            var kept => $", and {stored.Coordinator} also keeps {kept}",
+            var kept when stored.NewVersion is null => $". However, {kept} has a later timestamp and wins",
+            var kept => $". Its context does not cover {kept}, so the values become siblings",
         };
+
+    private static string DescribeBuffering(RecordedRequest request, ClientResponse.Stored stored) =>
+        stored.Replicas.Succeeded.All(request.BufferedOn.Contains) ? ", but so far it is only in memory" : "";
 
     // A wait is mentioned only if it is long enough to matter, or if the assertion is about latency.
     private string DescribeWait(RecordedRequest request)
     {
         var wait = request.Ended!.At - request.Sent.At;
-        return wait >= FailureStory.LongWait || file.Assertions is [Scenarios.Assertions.Assertion.Latency]
+        return wait >= FailureStory.LongWait || file.Assertions is [Assertion.Latency]
             ? $" after {FormatDuration(wait)}"
             : "";
     }
@@ -91,8 +97,8 @@ internal sealed class RequestStory(ScenarioFile file)
     {
         { Required: 0 } => "",
         { LacksOwn: true } => ", because too few primary replicas respond",
-        { Succeeded.IsEmpty: true } => $", because it needs {replicas.Required} "
-            + $"{(replicas.Required == 1 ? "replica" : "replicas")} and cannot reach enough",
+        { Succeeded.IsEmpty: true, Failed.IsEmpty: false } => $", because of an error on {List(replicas.Failed)}",
+        { Succeeded.IsEmpty: true } => ", because too few replicas are reachable",
         _ => $", because it needs {replicas.Required} replicas and succeeds only on {ListReplicas(replicas)}",
     };
 

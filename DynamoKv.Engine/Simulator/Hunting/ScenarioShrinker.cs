@@ -12,7 +12,7 @@ namespace DynamoKv.Engine.Hunting;
 internal static class ScenarioShrinker
 {
     /// <summary>The work limit, which is roughly the number of simulated events and steps in all runs.</summary>
-    public const long MaxWork = 20_000_000;
+    public const long MaxWork = 8_000_000;
 
     /// <summary>The maximum number of generated operations that are converted to a script.</summary>
     public const int MaxScriptSteps = 2_000;

@@ -17,7 +17,7 @@ internal static class ScenarioSize
 
     /// <summary>Returns text such as "1 fault, 2 operations" or "3 faults, generated load".</summary>
     public static string Describe(ScenarioFile file, string separator = ", ") =>
-        FormatCount(CountFaults(file), "fault", "faults")
+        (CountFaults(file) is > 0 and var faults ? FormatCount(faults, "fault", "faults") : "no faults")
         + separator
         + (CountOperations(file) is { } count ? FormatCount(count, "operation", "operations") : "generated load");
 

@@ -36,17 +36,24 @@ internal static partial class ViolationText
         _ => "An assertion fails.",
     };
 
-    public static string Describe(AssertionVerdict verdict, RecordedRun run)
+    public static string Describe(Assertion assertion, AssertionVerdict verdict, RecordedRun run)
     {
         var clients = run.Requests.Where(request => request.Operation is not null)
             .ToLookup(request => $"{request.Operation}", request => request.Client);
         var sentence = OperationName().Replace(Clutter().Replace(verdict.Sentence, ""), match =>
         {
             var (kind, value) = (match.Groups["kind"].Value.ToLowerInvariant(), match.Groups["value"]);
-            var owner = clients[match.Groups["id"].Value].FirstOrDefault() is { } client ? $"{client}'s"
+            var owner = match.Groups["owner"].Success ? match.Groups["owner"].Value
+                : clients[match.Groups["id"].Value].FirstOrDefault() is { } client ? $"{client}'s"
                 : char.IsUpper(match.Value[0]) ? "The" : "the";
             return $"{owner} {(kind == "put" ? "write" : kind)}{(value.Success ? $" of {value}" : "")}";
         });
+        if (assertion is Assertion.Siblings siblings)
+        {
+            sentence = sentence.Replace(
+                "the most of any read", $"but the limit is {siblings.Max}", StringComparison.Ordinal);
+        }
+
         return $"Violation of '{verdict.Id}' ({verdict.Kind}): {Milliseconds().Replace(sentence, FormatTime)}";
     }
 
@@ -56,11 +63,14 @@ internal static partial class ViolationText
         return match.Groups["at"].Success ? $"at {StoryText.FormatTime(time)}" : StoryText.FormatDuration(time);
     }
 
-    // The story already shows the faults, and event numbers mean nothing without the log.
-    [GeneratedRegex(@" \(events? [0-9, ]+\)| Active faults? at the time: .*$")]
+    // Event numbers mean nothing without the log, and the story already shows the rest.
+    [GeneratedRegex(@" \(events? [0-9, ]+\)| Active faults? at the time: .*$"
+        + @"| The element was visible for [0-9.]+ ms[^.]*\."
+        + @"|^1 of [0-9,]+ reads? was stale \([0-9.]+%\), above the limit of 0%\. ")]
     private static partial Regex Clutter();
 
-    [GeneratedRegex(@"\b(?<kind>[Rr]ead|[Pp]ut|[Dd]elete|[Aa]dd) (?<id>[\w-]+#[0-9]+)( \((?<value>'.*?')\))?")]
+    [GeneratedRegex(@"((?<owner>\S+'s( own)?) )?\b(?<kind>[Rr]ead|[Pp]ut|[Dd]elete|[Aa]dd) (?<id>[\w-]+#[0-9]+)"
+        + @"( \((?<value>'.*?')\))?( by \S+(?= returned| on ))?")]
     private static partial Regex OperationName();
 
     [GeneratedRegex(@"(?<at>\bat )?(?<![\w'])(?<ms>[0-9][0-9,]{0,14}\.[0-9]{1,3}) ms\b")]
