@@ -19,6 +19,9 @@ internal static class ActorIds
         return IsValid(actor) ? actor : throw new ArgumentException(Rule, nameof(actor));
     }
 
-    public static string ValidateOrCreate(string? actor) =>
-        actor is null ? RandomNumberGenerator.GetHexString(RandomLength, lowercase: true) : Validate(actor);
+    public static string ValidateOrCreate(string? actor) => actor is null ? Create() : Validate(actor);
+
+    private static string Create() =>
+        ISimulationContext.Current?.ActorRandom.GetHexString(RandomLength, lowercase: true)
+        ?? RandomNumberGenerator.GetHexString(RandomLength, lowercase: true);
 }

@@ -31,7 +31,7 @@ public sealed class SharedRegister<T>
     {
         _empty = new(serializerOptions);
         _handle = new(client, key, _empty, json => LastWriteWinsRegister<T>.FromJson(json, serializerOptions));
-        _timeProvider = timeProvider ?? TimeProvider.System;
+        _timeProvider = timeProvider ?? ISimulationContext.Current?.Time ?? TimeProvider.System;
         _actor = ActorIds.ValidateOrCreate(actor);
     }
 
