@@ -1,0 +1,91 @@
+using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Simulation.Runtime;
+
+namespace DynamoKv.Engine.Testing.Runtime;
+
+/// <summary>Keeps the test's node and network faults active, whatever the planned faults do in the meantime.</summary>
+internal sealed class HeldFaults
+{
+    private const string PartitionName = "test-partition";
+
+    private readonly SimulationWorld _engine;
+    private readonly List<ScenarioAction> _nodeFaults = [];
+    private bool _isPlanOverdue;
+
+    /// <param name="engine">The simulated cluster.</param>
+    /// <param name="planEnd">The time at which the planned faults end.</param>
+    public HeldFaults(SimulationWorld engine, Instant planEnd)
+    {
+        _engine = engine;
+        ScheduledCallback.Schedule(engine, planEnd.SinceStart, () => _isPlanOverdue = true);
+    }
+
+    public void Crash(NodeId node)
+    {
+        _nodeFaults.Remove(new PauseAction(node));
+        Hold(new CrashAction(node, CrashLoss.Memory));
+    }
+
+    public void Restart(NodeId node)
+    {
+        _nodeFaults.Remove(new CrashAction(node, CrashLoss.Memory));
+        ApplyIfPossible(new RestartAction(node));
+    }
+
+    public void Pause(NodeId node) => Hold(new PauseAction(node));
+
+    public void Resume(NodeId node)
+    {
+        _nodeFaults.Remove(new PauseAction(node));
+        ApplyIfPossible(new ResumeAction(node));
+    }
+
+    public void Partition(ImmutableArray<ImmutableArray<NodeId>> groups)
+    {
+        HealPartition();
+        _engine.Apply(new PartitionAction(PartitionName, groups));
+    }
+
+    public void HealPartition() => ApplyIfPossible(new HealAction(PartitionName));
+
+    /// <summary>Ends the test's faults and the planned faults, including those that have not started.</summary>
+    public void EndAll()
+    {
+        _nodeFaults.Clear();
+        _isPlanOverdue = false;
+        _engine.FaultScheduler.Run(default);
+    }
+
+    /// <summary>Reapplies a fault that the end of a planned fault has undone, and ends the plan when due.</summary>
+    public void Enforce()
+    {
+        foreach (var fault in _nodeFaults)
+        {
+            ApplyIfPossible(fault);
+        }
+
+        // The engine can only end all faults at once, so this waits until the test holds none.
+        if (_isPlanOverdue && _nodeFaults.Count == 0 && !_engine.Faults.IsActive(PartitionName))
+        {
+            EndAll();
+        }
+    }
+
+    private void Hold(ScenarioAction fault)
+    {
+        if (!_nodeFaults.Contains(fault))
+        {
+            _nodeFaults.Add(fault);
+        }
+
+        ApplyIfPossible(fault);
+    }
+
+    private void ApplyIfPossible(ScenarioAction action)
+    {
+        if (ScenarioActionValidator.ValidateCurrentState(action, _engine) is null)
+        {
+            _engine.Apply(action);
+        }
+    }
+}

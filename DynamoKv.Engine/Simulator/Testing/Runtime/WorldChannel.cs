@@ -1,0 +1,240 @@
+using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Testing.Transport;
+
+namespace DynamoKv.Engine.Testing.Runtime;
+
+/// <summary>Carries requests and responses between the test's clients and the nodes, and applies faults.</summary>
+internal sealed class WorldChannel(
+    SimulationWorld engine, WorldScheduler scheduler, WorldJournal journal, ClientFaultTable faults) : IRequestChannel
+{
+    // A failure takes time even without client latency. Otherwise, a retry loop would stop the clock during an outage.
+    private static readonly TimeSpan FailureDelay = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan PausedScanInterval = TimeSpan.FromMilliseconds(100);
+
+    // The requests that can still take effect, in the order in which they were sent.
+    private readonly List<WorldConnection> _unfinished = [];
+    private int _waitingClients;
+    private int _downNodes;
+
+    public ImmutableArray<NodeId> Nodes { get; } = [.. engine.Scenario.Members.Select(member => member.Id)];
+
+    public NodeOptions Options => engine.Scenario.Node with { Quorum = SettleCheck.GetPlacement(engine).Quorum };
+
+    public Instant Now => engine.Now;
+
+    public int RequestCount { get; private set; }
+
+    public bool HasWaitingClients => _waitingClients > 0;
+
+    /// <summary>Returns true if one of the first <paramref name="count"/> requests can still take effect.</summary>
+    public bool HasUnfinishedRequests(int count) => _unfinished is [var oldest, ..] && oldest.Number <= count;
+
+    public Task<ChannelReply> SendAsync(
+        string client, NodeId node, ClientRequest request, bool isConditionCheck, CancellationToken cancellationToken)
+        => OpenAsync(client, node, request, isAttempt: !isConditionCheck, cancellationToken);
+
+    public Task<ChannelReply> ScanAsync(string client, NodeId node, CancellationToken cancellationToken) =>
+        OpenAsync(client, node, request: null, isAttempt: false, cancellationToken);
+
+    /// <summary>Delivers new responses, and breaks the connections to nodes that have just crashed.</summary>
+    public void Poll()
+    {
+        foreach (var response in engine.Clients.DrainResponses())
+        {
+            Receive(response);
+        }
+
+        var wereDown = _downNodes;
+        _downNodes = engine.Processes.Count(static node => !node.IsUp);
+        if (_downNodes > wereDown)
+        {
+            BreakConnections();
+        }
+    }
+
+    /// <summary>Breaks the open connections to crashed or disconnected nodes.</summary>
+    public void BreakConnections()
+    {
+        for (var index = 0; index < _unfinished.Count; index++)
+        {
+            var connection = _unfinished[index];
+            if (connection.IsAccepted && !CanConnect(connection))
+            {
+                Break(connection);
+                if (!engine.GetProcess(connection.Node).IsUp)
+                {
+                    _unfinished.RemoveAt(index--);
+                }
+            }
+        }
+    }
+
+    private Task<ChannelReply> OpenAsync(
+        string client, NodeId node, ClientRequest? request, bool isAttempt, CancellationToken cancellationToken)
+    {
+        if (!scheduler.TryEnter())
+        {
+            return new TaskCompletionSource<ChannelReply>().Task;
+        }
+
+        if (cancellationToken.IsCancellationRequested)
+        {
+            return Task.FromCanceled<ChannelReply>(cancellationToken);
+        }
+
+        var connection = new WorldConnection(++RequestCount, client, node);
+        if (request is not null)
+        {
+            connection.Request = request with { Operation = engine.Clients.PeekNextOperationId(engine.Nodes[node]) };
+            engine.Clients.ReserveOperationId(connection.Request.Operation);
+            connection.Attempt = isAttempt ? journal.Begin(client, connection.Request) : null;
+        }
+
+        _unfinished.Add(connection);
+        _waitingClients++;
+        connection.Cancellation = cancellationToken.UnsafeRegister((_, token) => Abandon(connection, token), null);
+        ScheduledCallback.Schedule(engine, engine.Clients.SampleClientLatency(node), () => Connect(connection));
+        return connection.Reply.Task;
+    }
+
+    private bool CanConnect(WorldConnection connection) =>
+        engine.GetProcess(connection.Node).IsUp && !faults.IsDisconnected(connection.Client, connection.Node);
+
+    private void Connect(WorldConnection connection)
+    {
+        var fault = connection.Attempt is { } index ? faults.FindPlanned(journal[index]) : null;
+        connection.IsAccepted = CanConnect(connection);
+        if (!connection.IsAccepted)
+        {
+            Fail(connection, AttemptOutcome.Refused, new ChannelReply.ConnectionRefused());
+        }
+        else if (fault is { Kind: ClientFaultKind.DropRequest })
+        {
+            Note($"The network drops {Describe(connection)}.");
+            Fail(connection, AttemptOutcome.ConnectionLost, new ChannelReply.ConnectionBroken());
+        }
+        else if (fault is { Kind: ClientFaultKind.DelayRequest })
+        {
+            Note($"The network delays {Describe(connection)} by {ScenarioValueFormatter.FormatDuration(fault.Delay)}.");
+            ScheduledCallback.Schedule(engine, fault.Delay, () => Deliver(connection));
+        }
+        else
+        {
+            Deliver(connection);
+        }
+    }
+
+    private void Deliver(WorldConnection connection)
+    {
+        if (!_unfinished.Contains(connection))
+        {
+            return; // The node crashed while the request was delayed.
+        }
+
+        if (connection.Request is not { } request)
+        {
+            Scan(connection);
+        }
+        else if (engine.GetProcess(connection.Node).HasCapacityFor(request))
+        {
+            engine.Clients.DeliverRequest(request);
+        }
+        else
+        {
+            Fail(connection, AttemptOutcome.Refused, new ChannelReply.ConnectionRefused());
+        }
+    }
+
+    private void Scan(WorldConnection connection)
+    {
+        if (engine.GetProcess(connection.Node).IsPaused)
+        {
+            ScheduledCallback.Schedule(engine, PausedScanInterval, () => Deliver(connection));
+            return;
+        }
+
+        var (entry, members) = (engine.Nodes[connection.Node], SettleCheck.GetPlacement(engine).Current.Members);
+        var rows = members
+            .Select(member => engine.Nodes[member.Id])
+            .Where(node => engine.Processes[node] is { IsUp: true, IsPaused: false }
+                && (node == entry || !(engine.Network.IsCut(entry, node) || engine.Network.IsCut(node, entry))))
+            .Select(node => engine.Processes[node].ReadRows());
+        _unfinished.Remove(connection);
+        Complete(connection, AttemptOutcome.Succeeded, new ChannelReply.Scanned([.. rows], members.Length));
+    }
+
+    private void Receive(ClientResponse response)
+    {
+        if (_unfinished.Find(one => one.Request?.Operation == response.Operation) is not { } connection)
+        {
+            return;
+        }
+
+        _unfinished.Remove(connection);
+        if (connection.Attempt is { } index)
+        {
+            journal.RecordResponse(index, response);
+            if (connection.IsClientWaiting && faults.TakeResponseLoss(journal[index]))
+            {
+                Note($"The network loses the response to {Describe(connection)}.");
+                Break(connection);
+            }
+        }
+
+        var isDone = ClientOutcomeClassifier.Classify(response) == ClientOutcome.Done;
+        var outcome = isDone ? AttemptOutcome.Succeeded : AttemptOutcome.Failed;
+        Complete(connection, outcome, new ChannelReply.Responded(response));
+    }
+
+    private void Fail(WorldConnection connection, AttemptOutcome outcome, ChannelReply reply)
+    {
+        _unfinished.Remove(connection);
+        var delay = FailureDelay + engine.Clients.SampleClientLatency(connection.Node);
+        ScheduledCallback.Schedule(engine, delay, () => Complete(connection, outcome, reply));
+    }
+
+    private void Break(WorldConnection connection) =>
+        Complete(connection, AttemptOutcome.ConnectionLost, new ChannelReply.ConnectionBroken());
+
+    // The reply is posted, so the test's code never runs in the middle of an event or of another call to the world.
+    private void Complete(WorldConnection connection, AttemptOutcome outcome, ChannelReply reply)
+    {
+        if (TryStopWaiting(connection, outcome))
+        {
+            scheduler.Post(() => connection.Reply.SetResult(reply));
+        }
+    }
+
+    private void Abandon(WorldConnection connection, CancellationToken token)
+    {
+        if (scheduler.CheckThread("a real timer or another thread canceled one of its requests")
+            && TryStopWaiting(connection, AttemptOutcome.Abandoned))
+        {
+            scheduler.Post(() => connection.Reply.SetCanceled(token));
+        }
+    }
+
+    private bool TryStopWaiting(WorldConnection connection, AttemptOutcome outcome)
+    {
+        if (!connection.IsClientWaiting)
+        {
+            return false;
+        }
+
+        connection.IsClientWaiting = false;
+        connection.Cancellation.Unregister();
+        _waitingClients--;
+        if (connection.Attempt is { } index)
+        {
+            journal.End(index, outcome);
+        }
+
+        return true;
+    }
+
+    private void Note(string text) => journal.AddNote(WorldNoteKind.ClientFault, text);
+
+    private static string Describe(WorldConnection connection) =>
+        $"{connection.Client}'s {connection.Request!.Kind.ToString().ToLowerInvariant()} of '{connection.Request.Key}'";
+}

@@ -1,0 +1,55 @@
+using DynamoKv.Engine.Simulation.Runtime;
+
+namespace DynamoKv.Engine.Testing.Runtime;
+
+/// <summary>Records the attempts and notes of a run, and writes the attempts to the event log.</summary>
+internal sealed class WorldJournal(SimulationWorld engine)
+{
+    private readonly List<ClientAttempt> _attempts = [];
+    private readonly List<WorldNote> _notes = [];
+    private readonly Dictionary<string, int> _attemptCounts = new(StringComparer.Ordinal);
+
+    public ImmutableArray<ClientAttempt> Attempts => [.. _attempts];
+
+    public ImmutableArray<WorldNote> Notes => [.. _notes];
+
+    public ClientAttempt this[int index] => _attempts[index];
+
+    public void AddNote(WorldNoteKind kind, string text) =>
+        _notes.Add(new WorldNote(engine.Now.SinceStart, kind, text, _attempts.Count));
+
+    /// <summary>Records that a client sent a request, and returns the index of the attempt.</summary>
+    public int Begin(string client, ClientRequest request)
+    {
+        var (operation, now) = (request.Operation, engine.Now);
+        _attempts.Add(new ClientAttempt(client, operation.Entry.Value, request.Kind, request.Key.Text, now.SinceStart)
+        {
+            Number = _attemptCounts[client] = _attemptCounts.GetValueOrDefault(client) + 1,
+            Request = request,
+        });
+        Log(new WorldEvent.ClientAsked(client, operation.ToString(), operation, request.Kind, request.Key, 1, now));
+        return _attempts.Count - 1;
+    }
+
+    public void RecordResponse(int index, ClientResponse response) =>
+        _attempts[index] = _attempts[index] with { Response = response };
+
+    public void End(int index, AttemptOutcome outcome)
+    {
+        var attempt = _attempts[index] = _attempts[index] with { Outcome = outcome, EndedAt = engine.Now.SinceStart };
+        var (client, operation) = (attempt.Client, attempt.Request!.Operation);
+        ClientLoss? loss = outcome switch
+        {
+            AttemptOutcome.Refused => ClientLoss.NotTaken,
+            AttemptOutcome.ConnectionLost => ClientLoss.ConnectionBroken,
+            AttemptOutcome.Abandoned => ClientLoss.WaitedTooLong,
+            _ => null,
+        };
+        Log(loss is { } reason
+            ? new WorldEvent.ClientLeft(client, operation.ToString(), operation, reason)
+            : new WorldEvent.ClientHeard(
+                client, operation.ToString(), operation, ClientOutcomeClassifier.Classify(attempt.Response!)));
+    }
+
+    private void Log(WorldEvent worldEvent) => engine.Log.Add(engine.Now, null, 0, worldEvent);
+}

@@ -1,0 +1,139 @@
+using DynamoKv.Engine.Simulation.Runtime;
+
+namespace DynamoKv.Engine.Testing.Runtime;
+
+/// <summary>The event loop of one run. Simulated time advances only when none of the test's code is ready.</summary>
+internal sealed class WorldRun
+{
+    private readonly WorldHeartbeat _heartbeat;
+    private readonly WorldLimits _limits;
+    private Exception? _exception;
+    private WorldProblem? _problem;
+    private TimeSpan? _settledAt;
+    private bool _hasEnded;
+
+    public WorldRun(SimulationWorld engine, WorldCase worldCase, WorldHeartbeat heartbeat, WorldLimits limits)
+    {
+        (Engine, _heartbeat, _limits) = (engine, heartbeat, limits);
+        Scheduler = new WorldScheduler(engine);
+        Journal = new WorldJournal(engine);
+        ClientFaults = new ClientFaultTable(worldCase.ClientFaults);
+        Channel = new WorldChannel(engine, Scheduler, Journal, ClientFaults);
+        ClusterFaults = new HeldFaults(engine, Instant.After(worldCase.File.Until));
+    }
+
+    public SimulationWorld Engine { get; }
+
+    public WorldScheduler Scheduler { get; }
+
+    public WorldJournal Journal { get; }
+
+    public ClientFaultTable ClientFaults { get; }
+
+    public WorldChannel Channel { get; }
+
+    public HeldFaults ClusterFaults { get; }
+
+    public WorldRunResult Execute(Func<SimulatedWorld, Task> test)
+    {
+        Scheduler.Own(() =>
+        {
+            Scheduler.Post(() => _ = RunTestAsync(test));
+            for (var steps = 0L; !_hasEnded && _problem is null && Scheduler.Escape is null; steps++)
+            {
+                _heartbeat.Beat();
+                _problem = FindExceededLimit(steps);
+                if (_problem is null)
+                {
+                    Step();
+                }
+            }
+        });
+
+        var problem = Scheduler.Escape ?? _problem;
+        return new(_exception, problem, Engine.Now.SinceStart, Journal.Attempts, Journal.Notes, Engine.Log.Entries)
+        {
+            SettledAt = _settledAt,
+            Run = new([.. Engine.Processes.Select(node => node.Id)], [.. Engine.FaultScheduler.UnstartedFaultNames]),
+        };
+    }
+
+    public async Task SettleAsync()
+    {
+        var (start, requests) = (Engine.Now, Channel.RequestCount);
+        _settledAt ??= start.SinceStart;
+        Journal.AddNote(WorldNoteKind.Settle, "The test ends all faults and waits for the replicas to converge.");
+        ClientFaults.EndAll();
+        ClusterFaults.EndAll();
+        Channel.Poll();
+        while (true)
+        {
+            await Scheduler.Time.DelayAsync(SettleCheck.GetInterval(Engine.Now - start));
+            var obstacle = Channel.HasUnfinishedRequests(requests)
+                ? "A request is still in progress."
+                : SettleCheck.FindObstacle(Engine);
+            if (obstacle is null)
+            {
+                return;
+            }
+
+            if (Engine.Now - start >= _limits.MaxSettle)
+            {
+                _problem = WorldProblems.NotSettled(_limits.MaxSettle, obstacle);
+            }
+        }
+    }
+
+    private async Task RunTestAsync(Func<SimulatedWorld, Task> test)
+    {
+        try
+        {
+            await (test(new SimulatedWorld(this))
+                ?? throw new InvalidOperationException("The test returned null. It must return a task."));
+        }
+        catch (Exception exception)
+        {
+            _exception = exception;
+        }
+
+        // Callbacks that are already queued run first, because one of them may carry an unhandled exception.
+        Scheduler.Post(() => _hasEnded = true);
+    }
+
+    private void Step()
+    {
+        if (Scheduler.HasCallbacks)
+        {
+            RunCallback();
+        }
+        else if ((Scheduler.Time.HasActiveTimers || Channel.HasWaitingClients) && Engine.Step())
+        {
+            ClusterFaults.Enforce();
+            Channel.Poll();
+        }
+        else
+        {
+            Scheduler.WaitForEscape(_limits.EscapeWait, _heartbeat);
+            _problem = WorldProblems.Deadlock(Engine.Now.SinceStart);
+        }
+    }
+
+    private void RunCallback()
+    {
+        try
+        {
+            Scheduler.RunNext();
+        }
+        catch (Exception exception)
+        {
+            _exception ??= WorldProblems.Unhandled(exception);
+            _hasEnded = true;
+        }
+    }
+
+    private WorldProblem? FindExceededLimit(long steps) =>
+        Channel.RequestCount > _limits.MaxRequests ? WorldProblems.TooManyRequests(_limits.MaxRequests)
+        : Engine.Now.SinceStart > _limits.MaxElapsed ? WorldProblems.TooLong(_limits.MaxElapsed)
+        : steps >= _limits.MaxSteps ? WorldProblems.TooManySteps(_limits.MaxSteps, Engine.Now.SinceStart)
+        : null;
+}

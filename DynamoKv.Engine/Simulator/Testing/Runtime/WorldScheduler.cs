@@ -1,0 +1,131 @@
+using DynamoKv.Client.Mergeable;
+using DynamoKv.Engine.Simulation.Runtime;
+
+namespace DynamoKv.Engine.Testing.Runtime;
+
+/// <summary>Queues a test's continuations for one thread, and detects code that runs on any other thread.</summary>
+/// <remarks>
+/// An escape is recorded on the other thread before the escaped code starts, or before its result is delivered, so a
+/// test cannot await escaped code without being detected. Escaped code is never given an exception, which could crash
+/// the process. Its calls have no effect, and its tasks never complete.
+/// </remarks>
+internal sealed class WorldScheduler : SynchronizationContext, ISimulationContext
+{
+    private const int MaxThreadPoolPolls = 200;
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
+
+    // Flows with the execution context into tasks, threads and timers, and reports its arrival there.
+    private static readonly AsyncLocal<WorldScheduler?> Ambient = new(
+        static change => change.CurrentValue?.CheckThread("its code ran on another thread"));
+
+    private readonly Queue<(SendOrPostCallback Callback, object? State, ExecutionContext? Context)> _callbacks = new();
+    private readonly TaskCompletionSource<WorldProblem> _escape = new();
+    private readonly int _threadId = Environment.CurrentManagedThreadId;
+    private volatile bool _isOver;
+
+    public WorldScheduler(SimulationWorld engine)
+    {
+        Time = new VirtualTimeProvider(engine, this);
+        ActorRandom = new SeededRandom(engine.RootRandom.Stream("test/actors"), this);
+    }
+
+    public VirtualTimeProvider Time { get; }
+
+    public Random ActorRandom { get; }
+
+    /// <summary>The first escape that was detected, or null.</summary>
+    public WorldProblem? Escape => _escape.Task.IsCompleted ? _escape.Task.Result : null;
+
+    public bool HasCallbacks => _callbacks.Count > 0;
+
+    public bool IsOver => _isOver;
+
+    /// <summary>True on the run's thread while the run lasts.</summary>
+    public bool IsInside => !_isOver && Environment.CurrentManagedThreadId == _threadId;
+
+    TimeProvider ISimulationContext.Time => Time;
+
+    /// <summary>Runs the event loop with this scheduler installed, and then ends the run.</summary>
+    public void Own(Action loop)
+    {
+        var (outerContext, outerScheduler) = (Current, Ambient.Value);
+        SetSynchronizationContext(this);
+        Ambient.Value = this;
+        try
+        {
+            loop();
+        }
+        finally
+        {
+            _isOver = true;
+            _callbacks.Clear();
+            Ambient.Value = outerScheduler;
+            SetSynchronizationContext(outerContext);
+        }
+    }
+
+    /// <summary>Guards an entry into the world. Returns false for escaped code, which must change nothing.</summary>
+    /// <exception cref="InvalidOperationException">The run is over, and the caller did not escape from it.</exception>
+    public bool TryEnter() =>
+        CheckThread("it used the world or a client from another thread")
+        || (_isOver && Escape is null && Ambient.Value != this ? throw WorldProblems.UsedAfterRun() : false);
+
+    /// <summary>Returns <see cref="IsInside"/>, and records an escape if the run is active on another thread.</summary>
+    public bool CheckThread(string evidence)
+    {
+        if (!_isOver && Environment.CurrentManagedThreadId != _threadId)
+        {
+            _escape.TrySetResult(WorldProblems.Escape(evidence));
+        }
+
+        return IsInside;
+    }
+
+    public override void Post(SendOrPostCallback d, object? state) => Post(d, state, ExecutionContext.Capture());
+
+    public void Post(Action action) => Post(static state => ((Action)state!)(), action);
+
+    public void Post(SendOrPostCallback callback, object? state, ExecutionContext? context)
+    {
+        if (CheckThread("it awaited a task that a real timer, real I/O or another thread completed"))
+        {
+            _callbacks.Enqueue((callback, state, context));
+        }
+    }
+
+    public override void Send(SendOrPostCallback d, object? state)
+    {
+        if (CheckThread("another thread called its synchronization context"))
+        {
+            d(state);
+        }
+    }
+
+    public override SynchronizationContext CreateCopy() => this;
+
+    /// <summary>Runs the oldest callback. Changes that it makes to the thread's contexts are undone.</summary>
+    public void RunNext()
+    {
+        var (callback, state, context) = _callbacks.Dequeue();
+        ExecutionContext.Run(context ?? ExecutionContext.Capture()!, callback.Invoke, state);
+    }
+
+    /// <summary>Gives escaped code a bounded real time to appear. Returns as soon as it does.</summary>
+    public void WaitForEscape(TimeSpan wait, WorldHeartbeat heartbeat)
+    {
+        // On a busy machine, the wait begins only when the thread pool has reached the work that was queued earlier.
+        var probe = new TaskCompletionSource();
+        ThreadPool.UnsafeQueueUserWorkItem(static probe => probe.SetResult(), probe, preferLocal: false);
+        Task[] signals = [_escape.Task, probe.Task];
+        for (var polls = 0; polls < MaxThreadPoolPolls && Task.WaitAny(signals, PollInterval) < 0; polls++)
+        {
+            heartbeat.Beat();
+        }
+
+        for (var waited = TimeSpan.Zero; waited < wait && !_escape.Task.Wait(PollInterval); waited += PollInterval)
+        {
+            heartbeat.Beat();
+        }
+    }
+}

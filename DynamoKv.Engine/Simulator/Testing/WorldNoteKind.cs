@@ -1,0 +1,14 @@
+namespace DynamoKv.Engine.Testing;
+
+/// <summary>The sources of a <see cref="WorldNote"/>. None of them duplicates a fault in the event log.</summary>
+internal enum WorldNoteKind
+{
+    /// <summary>The test called <see cref="SimulatedWorld.Note"/>.</summary>
+    Test,
+
+    /// <summary>A planned or hand-injected fault affected a client.</summary>
+    ClientFault,
+
+    /// <summary>The test called <see cref="SimulatedWorld.SettleAsync"/>.</summary>
+    Settle,
+}

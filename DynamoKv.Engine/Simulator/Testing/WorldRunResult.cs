@@ -1,0 +1,33 @@
+using DynamoKv.Engine.Simulation.Logging;
+
+namespace DynamoKv.Engine.Testing;
+
+/// <summary>The record of one run of a test.</summary>
+/// <param name="Exception">What the test or one of its callbacks threw, or null if nothing was thrown.</param>
+/// <param name="Problem">Why the run could not finish, or null. It takes precedence over the exception.</param>
+/// <param name="Elapsed">The simulated time at which the run ended.</param>
+/// <param name="Attempts">The requests of all clients, in the order in which they were sent.</param>
+/// <param name="Notes">The test's notes, the faults that it injected by hand, and the client faults, in order.</param>
+/// <param name="Log">The event log, which includes the node and network faults that were injected by hand.</param>
+internal sealed record WorldRunResult(
+    Exception? Exception,
+    WorldProblem? Problem,
+    TimeSpan Elapsed,
+    ImmutableArray<ClientAttempt> Attempts,
+    ImmutableArray<WorldNote> Notes,
+    IReadOnlyList<LogEntry> Log)
+{
+    public bool HasPassed => Exception is null && Problem is null;
+
+    /// <summary>The time at which the test first called <see cref="SimulatedWorld.SettleAsync"/>, if it did.</summary>
+    public TimeSpan? SettledAt { get; init; }
+
+    public required WorldCluster Run { get; init; }
+
+    /// <summary>Returns a hash of the event log. Two runs that made the same requests have the same hash.</summary>
+    public string ComputeFingerprint()
+    {
+        using var hasher = new LogHasher(Log);
+        return hasher.ComputeHash();
+    }
+}

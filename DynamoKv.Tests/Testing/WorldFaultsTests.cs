@@ -1,0 +1,160 @@
+using DynamoKv.Client;
+using DynamoKv.Engine.Testing;
+using static DynamoKv.Tests.Testing.WorldTestRuns;
+
+namespace DynamoKv.Tests.Testing;
+
+/// <summary>Tests hand-injected and planned faults, as a real client observes them.</summary>
+public sealed class WorldFaultsTests
+{
+    [Fact]
+    public void A_write_is_applied_although_its_response_is_lost()
+    {
+        var result = Pass(async world =>
+        {
+            var ann = world.Client("ann");
+            world.Faults.LoseNextResponse("ann");
+
+            Assert.Equal(WriteOutcome.Unknown, await ann.WriteAsync("milk"));
+            Assert.Equal("milk", await ann.ReadAsync());
+        });
+
+        Assert.Equal(
+            [AttemptOutcome.ConnectionLost, AttemptOutcome.Succeeded], result.Attempts.Select(one => one.Outcome));
+        Assert.IsType<ClientResponse.Written>(result.Attempts[0].Response);
+    }
+
+    [Theory]
+    [InlineData(nameof(ClientFaultKind.DropRequest), "", "")]
+    [InlineData(nameof(ClientFaultKind.LoseResponse), "milk", "milk")]
+    [InlineData(nameof(ClientFaultKind.DelayRequest), "", "milk")]
+    public void A_planned_client_fault_leaves_the_outcome_unknown(string kind, string atFirst, string inTheEnd)
+    {
+        var fault = new ClientFault("ann", 2, Enum.Parse<ClientFaultKind>(kind), Seconds(20));
+
+        var result = Pass(
+            async world =>
+            {
+                var ann = world.Client("ann");
+                await ann.ReadAsync();
+                Assert.Equal(WriteOutcome.Unknown, await ann.WriteAsync("milk"));
+                Assert.Equal(atFirst, await ann.ReadAsync());
+                await world.SettleAsync();
+                Assert.Equal(inTheEnd, await ann.ReadAsync());
+            },
+            Calm with { ClientFaults = [fault] });
+
+        Assert.Single(result.Notes, note => note.Kind == WorldNoteKind.ClientFault);
+    }
+
+    [Fact]
+    public void The_client_fails_over_to_the_node_that_it_can_reach() => Pass(async world =>
+    {
+        var ann = world.Client("ann");
+        world.Faults.Disconnect("ann", "A", "B", "D", "E");
+
+        await Task.WhenAll(ann.WriteAsync("eggs"), ann.WriteAsync("milk"));
+
+        Assert.Contains(world.Attempts, attempt => attempt.Outcome == AttemptOutcome.Refused);
+        var accepted = world.Attempts.Where(attempt => attempt.Outcome != AttemptOutcome.Refused);
+        Assert.Equal(["C", "C"], accepted.Select(attempt => attempt.Node));
+    });
+
+    [Fact]
+    public void A_disconnected_client_reaches_no_node_until_the_network_heals() => Pass(async world =>
+    {
+        var ann = world.Client("ann");
+        world.Faults.Disconnect("ann");
+        var error = await Assert.ThrowsAsync<DynamoKvException>(() => ann.ReadAsync());
+        Assert.Equal(DynamoKvError.Unreachable, error.Error);
+
+        world.Faults.Heal();
+
+        Assert.Equal(WriteOutcome.Applied, await ann.WriteAsync("milk"));
+    });
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_crash_breaks_the_connections_to_the_node(bool isPlanned) => Pass(
+        async world =>
+        {
+            var write = world.Pin("ann", "A").WriteAsync("milk");
+            await world.DelayAsync(Seconds(0.0005));
+            if (!isPlanned)
+            {
+                world.Faults.Crash("A");
+                world.Faults.Restart("A");
+            }
+
+            Assert.Equal(WriteOutcome.Unknown, await write);
+            Assert.Equal(AttemptOutcome.ConnectionLost, Assert.Single(world.Attempts).Outcome);
+        },
+        isPlanned ? WithFaults(PlanCrash("A", 0.0005, 1)) : Calm);
+
+    [Fact]
+    public void A_paused_node_applies_a_write_after_the_client_has_timed_out() => Pass(async world =>
+    {
+        var node = world.ReplicasOf("k")[0];
+        var ann = world.Pin("ann", node, timeout: 0.5);
+        world.Faults.Pause(node);
+        Assert.Equal(WriteOutcome.Unknown, await ann.WriteAsync("milk"));
+        Assert.Equal((AttemptOutcome.Abandoned, Seconds(0.5)), (world.Attempts[0].Outcome, world.Elapsed));
+
+        world.Faults.Resume(node);
+
+        Assert.Equal("milk", await ann.ReadAsync());
+    });
+
+    [Fact]
+    public void The_nodes_that_a_partition_omits_form_one_more_group() => Pass(async world =>
+    {
+        var ann = world.Pin("ann", "A");
+        world.Faults.Partition(["A"]);
+        await Assert.ThrowsAsync<DynamoKvException>(() => ann.ReadAsync());
+        await Assert.ThrowsAsync<DynamoKvException>(
+            () => ann.ListKeysAsync(null, NoToken).ToListAsync(NoToken).AsTask());
+        Assert.Equal(WriteOutcome.Applied, await world.Pin("bob", "B").WriteAsync("milk"));
+
+        world.Faults.Heal();
+        await world.DelayAsync(Seconds(15));
+
+        Assert.Equal("milk", await ann.ReadAsync());
+        Assert.Equal(["k"], await ann.ListKeysAsync(null, NoToken).ToListAsync(NoToken));
+    });
+
+    [Fact]
+    public void A_fault_of_the_test_outlasts_the_planned_faults()
+    {
+        var worldCase = WithFaults(PlanCrash("A", 0, 1), PlanCrash("B", 0));
+
+        Pass(
+            async world =>
+            {
+                await world.DelayAsync(Seconds(0.5));
+                world.Faults.Crash("A");
+                await world.DelayAsync(Seconds(5));
+                await Assert.ThrowsAsync<DynamoKvException>(() => world.Pin("ann", "A").ReadAsync());
+                Assert.Equal(AttemptOutcome.Refused, world.Attempts[0].Outcome);
+
+                world.Faults.Restart("A");
+
+                Assert.Equal("", await world.Pin("bob", "B").ReadAsync());
+            },
+            worldCase with { File = worldCase.File with { Until = Seconds(2) } });
+    }
+
+    [Fact]
+    public void Unknown_names_and_impossible_partitions_are_rejected() => Pass(world =>
+    {
+        var faults = world.Faults;
+        Assert.Contains("A, B, C, D, E", Reject(() => faults.Crash("Z")), StringComparison.Ordinal);
+        Assert.Contains("no client 'ann'", Reject(() => faults.LoseNextResponse("ann")), StringComparison.Ordinal);
+        Assert.Contains("more than once", Reject(() => faults.Partition(["A"], ["A", "B"])), StringComparison.Ordinal);
+        Assert.Contains("two groups", Reject(() => faults.Partition(world.Nodes)), StringComparison.Ordinal);
+        Assert.Contains("two groups", Reject(() => faults.Partition(["A"], [])), StringComparison.Ordinal);
+        return Task.CompletedTask;
+
+        static string Reject(Action action) => Assert.Throws<ArgumentException>(action).Message;
+    });
+}
