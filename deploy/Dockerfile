@@ -5,6 +5,7 @@ WORKDIR /source
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props .editorconfig appsettings.json ./
 COPY docs/glossary.md docs/
 COPY scenarios/ scenarios/
+COPY exercises/ exercises/
 COPY DynamoKv.Client/ DynamoKv.Client/
 COPY DynamoKv.Engine/ DynamoKv.Engine/
 COPY DynamoKv.Web/ DynamoKv.Web/
