@@ -59,7 +59,7 @@ internal static class ScenarioReference
     private static readonly string[] SectionTitles =
     [
         "scenario", "cluster", "network", "workload", "workload.request", "workload.script", "background", "faults",
-        "faults.on", "by_hand", "by_hand.command",
+        "faults.on", "by_hand", "by_hand.command", "hunt",
     ];
 
     private static readonly string[] SharedFieldGroups =

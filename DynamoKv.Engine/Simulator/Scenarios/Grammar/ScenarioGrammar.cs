@@ -50,7 +50,9 @@ internal static class ScenarioGrammar
         ScenarioFields.Define("repeat", "Number of times to run the scenario, using consecutive seeds.",
             ScalarCodecs.Integer(1, ScenarioFile.MaxRepeat), file => file.Repeat, (file, repeat) => file with { Repeat = repeat }),
         ScenarioFields.Define("sweep", "Fields to vary, such as `faults.ahead.clock.offset: [1s, 5s]`. Refer to list items by ID or position. Every combination of values runs with the same seeds.",
-            new SweepCodec(), file => file.Sweep, (file, sweep) => file with { Sweep = sweep }))
+            new SweepCodec(), file => file.Sweep, (file, sweep) => file with { Sweep = sweep }),
+        ScenarioFields.Define<HuntPart>("hunt", "Limits on the faults that `dynamokv hunt` generates.",
+            HuntGrammar.Hunt, file => file.Hunt!, (file, hunt) => file with { Hunt = hunt }))
     {
         IsBlock = true,
         Validator = Validate,

@@ -1,0 +1,40 @@
+using DynamoKv.Engine.Scenarios.Shapes;
+
+namespace DynamoKv.Engine.Scenarios.Grammar;
+
+/// <summary>Defines the syntax of the "hunt" section, which limits the faults that a hunt generates.</summary>
+internal static class HuntGrammar
+{
+    private static readonly MappingFieldFactory<HuntPart> Fields = new(new HuntPart());
+
+    public static ScenarioValueCodec<HuntFaultKind> FaultKind { get; } = ScalarCodecs.Choice(
+        ("crash", HuntFaultKind.Crash), ("pause", HuntFaultKind.Pause), ("partition", HuntFaultKind.Partition),
+        ("link", HuntFaultKind.Link), ("disk_loss", HuntFaultKind.DiskLoss), ("clock", HuntFaultKind.Clock),
+        ("membership", HuntFaultKind.Membership));
+
+    public static MappingCodec<HuntPart> Hunt { get; } = new(
+        "hunt",
+        "A hunt replaces the scenario's faults with generated ones. Ordinary runs ignore this section.",
+        Fields.Defaults,
+        Fields.Define(
+            "faults",
+            "Kinds of fault to generate. A `crash` keeps the disk, and `disk_loss` is a crash that erases it. "
+                + "A `link` fault delays, drops or duplicates messages. `membership` adds and removes nodes.",
+            new ListCodec<HuntFaultKind>(FaultKind),
+            hunt => hunt.Faults, (hunt, kinds) => hunt with { Faults = kinds }),
+        Fields.Define(
+            "max_concurrent",
+            "Maximum number of faults that are active at the same time. "
+                + "Each crashed or paused node counts as one fault.",
+            ScalarCodecs.Integer(1, HuntPart.FaultLimit),
+            hunt => hunt.MaxConcurrent, (hunt, count) => hunt with { MaxConcurrent = count }),
+        Fields.Define(
+            "max_faults", "Maximum number of faults in one run.", ScalarCodecs.Integer(1, HuntPart.FaultLimit),
+            hunt => hunt.MaxFaults, (hunt, count) => hunt with { MaxFaults = count }))
+    {
+        IsBlock = true,
+        Validator = hunt => hunt.Faults.IsEmpty
+            ? "The list of faults is empty. Name at least one kind, such as 'crash', or omit 'faults'."
+            : null,
+    };
+}
