@@ -16,10 +16,9 @@ internal static class ReplayHtmlRenderer
 
     public static string Render(RunRecord record, string summary, IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log, RunOutcome outcome)
     {
-        var page = new StringBuilder(ReplayTemplate.HeadHtml);
         var title = $"{record.Scenario}{(record.Cell.Length == 0 ? "" : $" ({record.Cell})")}, seed {record.Seed}";
-        page.Replace("{{title}}", HtmlEncode(title));
-        page.Append(CultureInfo.InvariantCulture, $"<h1>{HtmlEncode(title)}</h1>\n<p class=\"summary\">{HtmlEncode(summary)}</p>\n<p>{HtmlEncode(FormatRunSummary(record))}</p>\n");
+        var page = BeginPage(title, summary);
+        page.Append(CultureInfo.InvariantCulture, $"<p>{HtmlEncode(FormatRunSummary(record))}</p>\n");
         page.Append(ReplayTemplate.PlayerHtml);
         page.Append("<h2>Verdicts</h2>\n<table><thead><tr><th scope=\"col\">Assertion<th scope=\"col\">Verdict<th scope=\"col\">Expected<th scope=\"col\">Reason</thead><tbody>\n");
         foreach (var verdict in record.Verdicts)
@@ -31,13 +30,54 @@ internal static class ReplayHtmlRenderer
 
         page.Append("</tbody></table>\n<h2>Plots</h2>\n<div class=\"plots\">")
             .Append(RunPlots.Latency(outcome).ToSvg()).Append(RunPlots.Throughput(outcome).ToSvg()).Append("</div>\n");
-        page.Append("<script>const replay=")
-            .Append(SerializeFrames(nodes, ReplayTimeline.FromLog(nodes, log, outcome)))
-            .Append(";\n")
-            .Append(ReplayTemplate.PlayerScript)
-            .Append("</script>\n</body></html>\n");
-        return page.ToString();
+        return EndPage(page, nodes, ReplayTimeline.FromLog(nodes, log, outcome));
     }
+
+    /// <summary>Renders a run in which an application's test failed. Each story line links to its event.</summary>
+    /// <param name="failure">The exception that the test threw, as text.</param>
+    /// <param name="reproduction">The C# statement that repeats the run.</param>
+    public static string RenderFailedTest(
+        string summary,
+        string failure,
+        IReadOnlyList<(TimeSpan At, string Text)> story,
+        string reproduction,
+        IReadOnlyCollection<NodeId> nodes,
+        IReadOnlyList<LogEntry> log)
+    {
+        const string Preformatted = "<pre style=\"white-space:pre-wrap\">";
+        var page = BeginPage("Failed test", summary);
+        page.Append(Preformatted).Append(HtmlEncode(failure)).Append("</pre>\n<h2>What happened</h2>\n<ol>\n");
+        var (events, position) = (new List<long>(), 0);
+        foreach (var (at, text) in story)
+        {
+            while (position < log.Count - 1 && log[position].At.SinceStart < at)
+            {
+                position++;
+            }
+
+            events.Add(position + 1);
+            page.Append(CultureInfo.InvariantCulture, $"<li><a href=\"#{position + 1}\" data-line=\"{position + 1}\">")
+                .Append(CultureInfo.InvariantCulture, $"{at.TotalSeconds:0.000} s</a> {HtmlEncode(text)}\n");
+        }
+
+        page.Append("</ol>\n").Append(ReplayTemplate.PlayerHtml).Append("<h2>Reproduce this run</h2>\n");
+        page.Append(Preformatted).Append(HtmlEncode(reproduction)).Append("</pre>\n");
+        return EndPage(page, nodes, ReplayTimeline.FromLog(nodes, log, events));
+    }
+
+    private static StringBuilder BeginPage(string title, string summary) => new StringBuilder(ReplayTemplate.HeadHtml)
+        .Replace("{{title}}", HtmlEncode(title))
+        .Append(CultureInfo.InvariantCulture, $"<h1>{HtmlEncode(title)}</h1>\n")
+        .Append(CultureInfo.InvariantCulture, $"<p class=\"summary\">{HtmlEncode(summary)}</p>\n");
+
+    private static string EndPage(
+        StringBuilder page, IReadOnlyCollection<NodeId> nodes, ReplayTimeline timeline) => page
+        .Append("<script>const replay=")
+        .Append(SerializeFrames(nodes, timeline))
+        .Append(";\n")
+        .Append(ReplayTemplate.PlayerScript)
+        .Append("</script>\n</body></html>\n")
+        .ToString();
 
     private static string FormatRunSummary(RunRecord record) => string.Create(
         CultureInfo.InvariantCulture,

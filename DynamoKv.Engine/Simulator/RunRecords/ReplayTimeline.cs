@@ -20,9 +20,15 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
     private const int ContextEventsBefore = 150;
     private const int ContextEventsAfter = 30;
 
-    public static ReplayTimeline FromLog(IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log, RunOutcome outcome)
+    public static ReplayTimeline FromLog(
+        IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log, RunOutcome outcome) => FromLog(
+        nodes, log, outcome.Verdicts.SelectMany(one => one.Lines).Concat(outcome.Faults.Select(one => one.Line)));
+
+    /// <param name="importantEvents">The numbers of the events that a long log must keep.</param>
+    public static ReplayTimeline FromLog(
+        IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log, IEnumerable<long> importantEvents)
     {
-        long[] keyEvents = [.. outcome.Verdicts.SelectMany(verdict => verdict.Lines).Concat(outcome.Faults.Select(fault => fault.Line)).Distinct().Order()];
+        long[] keyEvents = [.. importantEvents.Distinct().Order()];
         List<(Caption Caption, ClusterSnapshot Seen, int Place)> leadingFrames = [], contextFrames = [];
         var (snapshot, captions, next) = (ClusterSnapshot.Before(nodes), 0, 0);
         foreach (var entry in log)
