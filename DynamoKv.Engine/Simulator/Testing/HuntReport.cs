@@ -1,0 +1,39 @@
+namespace DynamoKv.Engine.Testing;
+
+/// <summary>What a hunt tried without finding a failure. Other runs may still fail.</summary>
+public sealed class HuntReport
+{
+    internal HuntReport()
+    {
+    }
+
+    /// <summary>The seed from which the runs were derived.</summary>
+    public ulong Seed { get; internal init; }
+
+    /// <summary>The number of runs, including the first one, which has no generated faults.</summary>
+    public int Runs { get; internal init; }
+
+    /// <summary>The number of requests that clients sent, including retries.</summary>
+    public long Requests { get; internal init; }
+
+    /// <summary>
+    /// How often each kind of generated fault occurred, such as "crash" or "lost response". A fault that was due after
+    /// the test had settled the world or finished is not counted.
+    /// </summary>
+    public IReadOnlyDictionary<string, long> Faults { get; internal init; } = ImmutableDictionary<string, long>.Empty;
+
+    /// <summary>The real time that the hunt took.</summary>
+    public TimeSpan Elapsed { get; internal init; }
+
+    /// <summary>Describes the hunt in two sentences, for a test's output.</summary>
+    public override string ToString()
+    {
+        var faults = Faults.Count == 0
+            ? "none"
+            : string.Join(", ", Faults.Select(one => FormattableString.Invariant($"{one.Key} {one.Value:N0}")));
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"No failure found in {CountedNoun.Format(Runs, "run")} with {CountedNoun.Format(Requests, "request")} "
+            + $"(seed {Seed}, {Elapsed.TotalSeconds:0.0} s). Faults that occurred: {faults}.");
+    }
+}

@@ -1,0 +1,142 @@
+namespace DynamoKv.Engine.Testing.Search;
+
+/// <summary>Carries out one call to <see cref="Simulate"/>: it searches, shrinks, confirms and reports.</summary>
+internal sealed class TestHunt
+{
+    // A test that fails by the toss of a real coin passes this many replays once in a million hunts.
+    private const int Confirmations = 20;
+
+    // A long run is replayed less often, but at least once.
+    private const int MaxConfirmationEvents = 1_000_000;
+
+    private readonly Func<SimulatedWorld, Task> _test;
+    private readonly TestSettings _settings;
+    private readonly TimeProvider _time;
+    private readonly RunWatchdog _watchdog;
+    private readonly CancellationToken _cancellationToken;
+    private readonly WorldCase _plain;
+
+    public TestHunt(SimulateOptions options, Func<SimulatedWorld, Task> test, TestProcess process)
+    {
+        ArgumentNullException.ThrowIfNull(test);
+        _test = test;
+        _settings = TestSettings.From(options, process);
+        _time = process.Time;
+        _watchdog = new RunWatchdog(test, options.BlockTimeout, process);
+        _cancellationToken = options.CancellationToken;
+        _plain = new WorldCase(_settings.File, []);
+    }
+
+    public Task<HuntReport> HuntAsync() => _watchdog.StartAsync(Hunt);
+
+    public Task RunOnceAsync() => _watchdog.StartAsync(() =>
+    {
+        var result = Execute(_plain, run: 1);
+        return result.HasPassed ? result : throw Report(Confirm(new FailedRun(_plain, result, 1, "The test failed")));
+    });
+
+    public Task ReplayAsync(WorldCase worldCase) => _watchdog.StartAsync(() =>
+    {
+        var result = Execute(worldCase, run: 1);
+        return result.HasPassed ? result : throw Report(new FailedRun(worldCase, result, 1, "The replay failed"));
+    });
+
+    private static SimulationMisuseException DoesNotReplay(FailedRun failure, string observation) => new(
+        $"""
+        {failure.Headline}, but {observation}. This is not reported as a finding, because it does not replay.
+
+        The test depends on something outside the simulator. The likely causes are:
+          - State that outlives a run, such as a static field or a captured variable. Create it inside the test.
+          - DateTime.Now, Stopwatch or TimeProvider.System. Use world.Time.
+          - Guid.NewGuid() or a Random that the test creates. Use world.Random.
+
+        The failure was:
+        {FailureReport.DescribeCause(failure.Result)}
+        """,
+        failure.Result.Exception);
+
+    private HuntReport Hunt()
+    {
+        var started = _time.GetTimestamp();
+        var coverage = new FaultCoverage();
+        WorldCaseGenerator? generator = null;
+        for (var done = 0; done < _settings.Runs; done++)
+        {
+            var run = done + 1;
+            var worldCase = generator?.Generate(run) ?? _plain;
+            var result = Execute(worldCase, run);
+            generator ??= new WorldCaseGenerator(_settings.File, result);
+            if (!result.HasPassed)
+            {
+                var headline = FormattableString.Invariant(
+                    $"The test failed in run {run:N0} of {_settings.Runs:N0} (seed {_settings.File.Seed})");
+                throw Report(Confirm(Shrink(new FailedRun(worldCase, result, run, headline), generator.Requests)));
+            }
+
+            coverage.Add(worldCase, result);
+        }
+
+        return coverage.ToReport(_settings.File.Seed, _time.GetElapsedTime(started));
+    }
+
+    private WorldRunResult Execute(WorldCase worldCase, int run)
+    {
+        _cancellationToken.ThrowIfCancellationRequested();
+        var result = _watchdog.Execute(worldCase);
+        return result.Problem is { Kind: not WorldProblemKind.Limit } problem
+            ? throw new SimulationMisuseException(
+                FailureReport.DescribeMisuse(problem, worldCase, result, run), result.Exception)
+            : result;
+    }
+
+    private FailedRun Shrink(FailedRun failure, IReadOnlyList<ClientAttempt> requests)
+    {
+        // State that accumulates makes every later run fail, which would look like a failure without faults.
+        if (failure.Run > 1 && !_watchdog.Execute(_plain).HasPassed)
+        {
+            throw DoesNotReplay(failure, "run 1, which had passed, failed when it was repeated");
+        }
+
+        var signature = FailureSignature.Of(failure.Result, _test);
+        var shrinker = new WorldCaseShrinker(
+            _settings.File,
+            requests,
+            _watchdog.Execute,
+            result => FailureSignature.Of(result, _test) == signature,
+            _cancellationToken);
+        var (minimal, result) = shrinker.Shrink(failure.Case, failure.Result);
+        return failure with
+        {
+            Case = minimal,
+            Result = result,
+            HasVariedLatency = minimal.File.Network != _settings.File.Network,
+            IsPartlyShrunk = shrinker.HasStoppedEarly,
+        };
+    }
+
+    private FailedRun Confirm(FailedRun failure)
+    {
+        // Replaying the parsed text also confirms the line that the message prints.
+        var printed = WorldCaseText.Parse(WorldCaseText.Format(failure.Case));
+        var signature = FailureSignature.Of(failure.Result, _test);
+        var cause = FailureReport.DescribeCause(failure.Result);
+        var replay = failure.Result;
+        var count = Math.Clamp(MaxConfirmationEvents / WorldCaseShrinker.EstimateEvents(replay), 1, Confirmations);
+        for (; count > 0; count--)
+        {
+            // The JIT can change a stack trace by inlining, so the same message also counts as the same failure.
+            replay = _watchdog.Execute(printed);
+            if (replay.HasPassed
+                || (FailureSignature.Of(replay, _test) != signature && FailureReport.DescribeCause(replay) != cause))
+            {
+                var outcome = replay.HasPassed ? "passed" : "failed in a different way";
+                throw DoesNotReplay(failure, $"it {outcome} when the run was repeated with the same seed and faults");
+            }
+        }
+
+        return failure with { HasVaryingData = replay.ComputeFingerprint() != failure.Result.ComputeFingerprint() };
+    }
+
+    private SimulationFailedException Report(FailedRun failure) =>
+        FailureReport.Create(failure, _settings.OutputFolder, _test.Method.Name);
+}

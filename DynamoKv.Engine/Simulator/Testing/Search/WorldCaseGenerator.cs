@@ -1,0 +1,141 @@
+using DynamoKv.Engine.Hunting;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Simulation.Planning;
+
+namespace DynamoKv.Engine.Testing.Search;
+
+/// <summary>Generates the runs of a hunt, with faults aimed at what the test did in a run without faults.</summary>
+internal sealed class WorldCaseGenerator
+{
+    private const int MaxClientFaults = 4;
+    private const int MaxBurst = 8;
+
+    private static readonly TimeSpan MinWindow = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan DefaultAttemptTimeout = new Client.DynamoKvClientOptions().AttemptTimeout;
+    private static readonly NetworkOptions DefaultNetwork = new();
+
+    // The means stay close to the default of 1 ms, so that the request times of the first run remain good targets.
+    private static readonly Latency[] Latencies =
+    [
+        DefaultNetwork.Latency,
+        Latency.Uniform(TimeSpan.FromMicroseconds(100), TimeSpan.FromMilliseconds(2)),
+        Latency.Exponential(TimeSpan.FromMilliseconds(1)),
+        Latency.Lognormal(TimeSpan.FromMicroseconds(500), sigma: 1.5),
+    ];
+
+    private readonly ScenarioFile _file;
+    private readonly FaultTargets _targets;
+    private readonly ClientAttempt[] _requests;
+    private readonly ClientAttempt[] _writes;
+
+    /// <param name="first">The run of <paramref name="file"/> without faults.</param>
+    public WorldCaseGenerator(ScenarioFile file, WorldRunResult first)
+    {
+        var end = first.SettledAt ?? first.Elapsed;
+        _file = file;
+        _requests = [.. first.Attempts.Where(attempt => first.SettledAt is null || attempt.SentAt < end)];
+        _writes = [.. _requests.Where(attempt => attempt.Operation != OperationKind.Get)];
+        _targets = new FaultTargets(
+            TimeSpan.FromMilliseconds((long)Math.Max(end.TotalMilliseconds * 1.5, MinWindow.TotalMilliseconds)),
+            [.. _requests.Select(attempt => attempt.Key).Distinct().Where(key => key.Length > 0).Select(Key.Of)],
+            [.. _requests.Select(attempt => attempt.SentAt).Distinct()]);
+    }
+
+    /// <summary>The requests of the first run that faults can affect.</summary>
+    public IReadOnlyList<ClientAttempt> Requests => _requests;
+
+    /// <summary>Returns a case that depends only on the seed, the first run and the number of the run.</summary>
+    public WorldCase Generate(int run)
+    {
+        var random = new DeterministicRandom(_file.Seed).Stream(FormattableString.Invariant($"run {run}"));
+        var file = _file with { Seed = random.NextUInt64() >> 32, Network = VaryLatencies(random) };
+
+        // One kind of fault can hide the bugs that another kind exposes, so most runs leave some kinds out.
+        var (hasNodeFaults, hasClientFaults) = random.NextInt32(10) switch
+        {
+            0 => (false, false),
+            < 4 => (true, false),
+            < 7 => (false, true),
+            _ => (true, true),
+        };
+        return new WorldCase(
+            hasNodeFaults ? AddNodeFaults(file, run, random) : file,
+            hasClientFaults && _requests.Length > 0 ? GenerateClientFaults(random) : []);
+    }
+
+    private static T Pick<T>(IReadOnlyList<T> items, DeterministicRandom random) =>
+        items[random.NextInt32(items.Count)];
+
+    private static TimeSpan UpTo(TimeSpan limit, DeterministicRandom random) =>
+        TimeSpan.FromMilliseconds(1 + (long)(limit.TotalMilliseconds * random.NextDouble()));
+
+    // Inserts time at one instant: active faults last longer, later ones are postponed, and no new overlaps arise.
+    private static PlannedFault Stretch(PlannedFault fault, Instant pivot, TimeSpan extra) => fault.Start switch
+    {
+        FaultStart.At { Time: var start } when start > pivot => fault with { Start = new FaultStart.At(start + extra) },
+        FaultStart.At { Time: var start } when fault.For is { } length && start + length <= pivot => fault,
+        _ => fault with { For = fault.For + extra },
+    };
+
+    private NetworkPart VaryLatencies(DeterministicRandom random)
+    {
+        var network = _file.Network.Options;
+        if (network.Latency != DefaultNetwork.Latency || network.Client != DefaultNetwork.Client)
+        {
+            return _file.Network;
+        }
+
+        // A client that is faster than the replicas sees stale reads, so half of the runs have no client latency.
+        var client = random.NextBool(0.5) ? network.Client : Latency.Exponential(TimeSpan.FromMicroseconds(500));
+        return _file.Network with { Options = network with { Latency = Pick(Latencies, random), Client = client } };
+    }
+
+    // A test often lasts a few milliseconds, but timeouts take seconds. The faults are placed within the test's own
+    // duration, so that they hit it, and some are then stretched past a timeout.
+    private ScenarioFile AddNodeFaults(ScenarioFile file, int run, DeterministicRandom random)
+    {
+        var limits = FaultScheduleGenerator.LimitsForRun(file.Hunt ?? new HuntPart(), run);
+        var faults = FaultScheduleGenerator.Generate(file.Cluster, limits, _targets, random);
+        if (faults.IsEmpty || random.NextBool(0.3))
+        {
+            return file with { Faults = faults, Until = _targets.Until };
+        }
+
+        var timeout = random.NextBool(0.7) ? file.Cluster.Node.RequestTimeout : DefaultAttemptTimeout;
+        var extra = UpTo(timeout * 3, random);
+        var pivot = Pick(faults, random).EarliestStart ?? Instant.Zero;
+        return file with
+        {
+            Faults = [.. faults.Select(fault => Stretch(fault, pivot, extra))],
+            Until = _targets.Until + extra,
+        };
+    }
+
+    private ImmutableArray<ClientFault> GenerateClientFaults(DeterministicRandom random)
+    {
+        var allKinds = Enum.GetValues<ClientFaultKind>();
+        ClientFaultKind[] kinds = [.. allKinds.Where(_ => random.NextBool(0.5)).DefaultIfEmpty(Pick(allKinds, random))];
+        var faults = new List<ClientFault>();
+        for (var left = 1 + random.NextInt32(MaxClientFaults); left > 0; left--)
+        {
+            // Retries shift the numbers of later requests, and a burst outlasts a limited number of retries.
+            var target = Pick(_writes.Length > 0 && random.NextBool(0.6) ? _writes : _requests, random);
+            var first = target.Number + (random.NextBool(0.3) ? 1 + random.NextInt32(3) : 0);
+            var count = random.NextBool(0.8) ? 1 : Pick([2, 3, MaxBurst], random);
+            var kind = Pick(kinds, random);
+            var delay = kind == ClientFaultKind.DelayRequest ? GenerateDelay(random) : TimeSpan.Zero;
+            faults.AddRange(Enumerable.Range(first, count).Select(n => new ClientFault(target.Client, n, kind, delay)));
+        }
+
+        return [.. faults.DistinctBy(fault => (fault.Client, fault.Request))];
+    }
+
+    // Other clients overtake a request after a short delay. After a delay past the timeout, its own retry does.
+    private TimeSpan GenerateDelay(DeterministicRandom random)
+    {
+        var jitter = UpTo(random.NextBool(0.5) ? _targets.Until : TimeSpan.FromSeconds(2), random);
+        var delay = random.NextBool(0.6) ? DefaultAttemptTimeout + jitter : jitter;
+        return delay < Latency.Longest ? delay : DefaultAttemptTimeout;
+    }
+}

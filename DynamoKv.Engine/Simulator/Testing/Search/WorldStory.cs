@@ -1,0 +1,120 @@
+using System.Text.Unicode;
+using DynamoKv.Engine.Hunting;
+
+namespace DynamoKv.Engine.Testing.Search;
+
+/// <summary>Tells what happened in a run of a test: its requests, its faults and its notes.</summary>
+internal static class WorldStory
+{
+    private const int MaxValueLength = 60;
+    private const int MaxNoteLength = 200;
+    private const int MaxSiblings = 3;
+
+    /// <summary>Returns the lines in order. A long story keeps its start, its end and its unusual lines.</summary>
+    /// <param name="maxLines">The most lines to keep, not counting those that mark an omission.</param>
+    public static ImmutableArray<StoryLine> Tell(WorldRunResult result, int maxLines)
+    {
+        // At the same instant, node faults come first, and a note precedes the requests that were sent after it.
+        var faults = FailureStory.DescribeFaults(result.Log).Select(line => (Line: line, Order: -1, IsUnusual: true));
+        var notes = result.Notes.Select(note => (
+            Line: new StoryLine(note.At, note.Kind == WorldNoteKind.Test ? $"Note: {Clean(note.Text, MaxNoteLength)}"
+                : Clean(note.Text, MaxNoteLength)),
+            Order: 2 * note.AttemptsBefore,
+            IsUnusual: note.Kind != WorldNoteKind.Test));
+        var requests = result.Attempts.Select((attempt, index) => (
+            Line: new StoryLine(attempt.SentAt, Describe(attempt)),
+            Order: (2 * index) + 1,
+            IsUnusual: attempt.Outcome != AttemptOutcome.Succeeded));
+        var all = faults.Concat(notes).Concat(requests).OrderBy(one => one.Line.At).ThenBy(one => one.Order).ToArray();
+
+        var kept = Enumerable.Range(0, all.Length)
+            .OrderBy(index => index < maxLines / 6 || index >= all.Length - (maxLines / 3) ? 0
+                : all[index].IsUnusual ? 1
+                : 2)
+            .Take(maxLines)
+            .Order();
+        var (story, next) = (ImmutableArray.CreateBuilder<StoryLine>(), 0);
+        foreach (var index in kept)
+        {
+            if (index > next)
+            {
+                var omission = all[next].Line with { Text = $"({index - next} lines omitted)" };
+                story.Add(index == next + 1 ? all[next].Line : omission);
+            }
+
+            story.Add(all[index].Line);
+            next = index + 1;
+        }
+
+        return story.ToImmutable();
+    }
+
+    private static string Describe(ClientAttempt attempt)
+    {
+        var key = $"'{Clean(attempt.Key, MaxValueLength)}'";
+        var action = attempt.Request switch
+        {
+            ClientRequest.Put put => $"writes {DescribeValue(put.Content.Value)} to {key}",
+            ClientRequest.Delete => $"deletes {key}",
+            _ => $"reads {key}",
+        };
+        return $"{Clean(attempt.Client, MaxValueLength)} {action} via {attempt.Node}{DescribeOutcome(attempt)}.";
+    }
+
+    private static string DescribeOutcome(ClientAttempt attempt)
+    {
+        var effect = attempt.Response is ClientResponse.Stored ? ". The write is applied anyway" : "";
+        return attempt.Outcome switch
+        {
+            AttemptOutcome.Pending => " and is still waiting",
+            AttemptOutcome.Refused => ", but cannot connect",
+            AttemptOutcome.ConnectionLost => $", but the connection breaks{effect}",
+            AttemptOutcome.Abandoned => $", but gives up waiting{effect}",
+            _ => DescribeResponse(attempt.Response),
+        };
+    }
+
+    private static string DescribeResponse(ClientResponse? response) => response switch
+    {
+        ClientResponse.Read read => $" and gets {DescribeSiblings(read.Versions)}",
+        ClientResponse.Written { Versions.LiveCount: > 1 and var count } => $", which leaves {count} siblings",
+        ClientResponse.Deleted { Versions.LiveCount: > 0 } => ", but a concurrent value remains",
+        ClientResponse.NothingToDelete => ", but finds nothing to delete",
+        ClientResponse.AlreadyExists => ", but the key already exists",
+        ClientResponse.Changed => ", but the key has changed",
+        ClientResponse.TooManySiblings => ", but the key has too many siblings",
+        ClientResponse.QuorumMissed { MayBeSeen: true } => ", but the quorum is missed. The write may take effect",
+        ClientResponse.QuorumMissed => ", but the quorum is missed",
+        ClientResponse.TimedOut { Kind: OperationKind.Get } => ", but the quorum times out",
+        ClientResponse.TimedOut => ", but the quorum times out. The write may take effect",
+        ClientResponse.Overloaded => ", but the node is overloaded",
+        ClientResponse.Refused refused => $", but is rejected: {LoggedText.ForDisplay(refused.Reason).TrimEnd('.')}",
+        _ => "",
+    };
+
+    private static string DescribeSiblings(SiblingSet versions)
+    {
+        string[] values = [.. versions.Siblings.Where(one => !one.IsTombstone).Select(one => DescribeValue(one.Value))];
+        return values switch
+        {
+            [] => "nothing",
+            [var only] => only,
+            [var first, var second] => $"2 siblings, {first} and {second}",
+            _ => $"{values.Length} siblings: {string.Join(", ", values.Take(MaxSiblings))}"
+                + (values.Length > MaxSiblings ? " and more" : ""),
+        };
+    }
+
+    private static string DescribeValue(ReadOnlyMemory<byte> value) =>
+        value.IsEmpty ? "an empty value"
+        : Utf8.IsValid(value.Span) ? Clean(Encoding.UTF8.GetString(value.Span), MaxValueLength)
+        : $"{CountedNoun.Format(value.Length, "byte")} of binary data";
+
+    // Keeps the application's text on one line, and keeps its control characters out of the terminal.
+    private static string Clean(string text, int maxLength)
+    {
+        var start = text.EnumerateRunes().Take(maxLength + 1).ToArray();
+        var shown = start.Take(maxLength).Select(rune => Rune.IsControl(rune) ? $"\\u{rune.Value:x4}" : $"{rune}");
+        return string.Concat(shown) + (start.Length > maxLength ? "..." : "");
+    }
+}

@@ -1,0 +1,65 @@
+using DynamoKv.Engine.Testing;
+using DynamoKv.Engine.Testing.Search;
+
+namespace DynamoKv.Tests.Testing.Search;
+
+/// <summary>Tests the strings that reproduce a failure.</summary>
+public sealed class WorldCaseTextTests
+{
+    private const string Version1 =
+        "v1.ktRsq2NkTszLY2JqeL_TRL04NTXFSsGcKzmntLgktciKS0EhLz8ltdhKoVohOb80r8RKwVihlgsA";
+
+    private static readonly WorldCase Plain = new(TestSettings.ParseSections(null, []), []);
+
+    [Fact]
+    public void Generated_cases_run_the_same_after_a_round_trip()
+    {
+        var file = TestSettings.ParseSections(
+            "cluster: { nodes: { count: 4 } }\n"
+            + "hunt: { faults: [crash, pause, partition, link, disk_loss, clock, membership] }",
+            ["cluster", "hunt"]);
+        var generator = new WorldCaseGenerator(file, Execute(new WorldCase(file, [])));
+
+        Assert.All(Enumerable.Range(300, 15).Select(generator.Generate), generated => Assert.Equal(
+            Execute(generated).ComputeFingerprint(),
+            Execute(WorldCaseText.Parse(WorldCaseText.Format(generated))).ComputeFingerprint()));
+    }
+
+    [Fact]
+    public void Reads_a_case_of_version_1()
+    {
+        var (file, faults) = WorldCaseText.Parse(Version1);
+
+        Assert.Equal([new ClientFault("ann", 2, ClientFaultKind.DelayRequest, TimeSpan.FromSeconds(11))], faults);
+        Assert.Equal((7UL, 3), (file.Seed, file.Cluster.Nodes.Length));
+    }
+
+    [Fact]
+    public void Rejects_every_truncated_case() => Assert.All(
+        Enumerable.Range(0, Version1.Length),
+        length => Assert.Throws<FormatException>(() => WorldCaseText.Parse(Version1[..length])));
+
+    [Fact]
+    public void Rejects_a_changed_character() => AssertRejected($"{Version1[..12]}_{Version1[13..]}", "damaged");
+
+    [Fact]
+    public void Rejects_an_unknown_version() => AssertRejected($"v2{Version1[2..]}", "newer version");
+
+    [Fact]
+    public void Rejects_an_invalid_fault() => AssertRejected(
+        WorldCaseText.Format(Plain with { ClientFaults = [new("ann", 0, ClientFaultKind.DropRequest)] }), "damaged");
+
+    [Fact]
+    public void Rejects_a_case_that_expands_past_the_limit()
+    {
+        var fault = new ClientFault(new string('a', WorldCaseText.MaxBodyBytes), 1, ClientFaultKind.DropRequest);
+
+        AssertRejected(WorldCaseText.Format(Plain with { ClientFaults = [fault] }), "damaged");
+    }
+
+    private static WorldRunResult Execute(WorldCase worldCase) =>
+        WorldRunner.Execute(worldCase, HuntedPrograms.UnionCart);
+
+    private static void AssertRejected(string text, string reason) => Assert.Contains(
+        reason, Assert.Throws<FormatException>(() => WorldCaseText.Parse(text)).Message, StringComparison.Ordinal);
+}
