@@ -1,5 +1,6 @@
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Hunting;
 using DynamoKv.Web.UI.Scenarios;
 using DynamoKv.Web.UI.Sessions.Access;
 using DynamoKv.Web.UI.Sessions.Hosting;
@@ -55,6 +56,9 @@ public static class PageServices
         services.AddScoped<ScenarioDraftCache>();
         services.AddScoped<BrowserUrlSync>();
         services.AddScoped<BrowserPresence>();
+        services.TryAddSingleton(_ => new HuntGate(HuntGate.DefaultSlots));
+        services.AddScoped<PageHuntRunner>();
+        services.AddScoped<FailureOpener>();
         return services;
     }
 

@@ -141,6 +141,17 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         watched.AssertNoErrors();
     }
 
+    [Fact]
+    public async Task A_hunt_in_the_browser_opens_the_shrunk_run_at_the_violation()
+    {
+        await using var watched = await OpenAsync("/scenarios/new/edit");
+
+        await HuntDialogDriver.FindFailureAsync(watched.Page);
+        await HuntDialogDriver.OpenFailureAsync(watched.Page);
+
+        watched.AssertNoErrors();
+    }
+
     private async Task<MonitoredBrowserPage> OpenAsync(string path, BrowserNewContextOptions? options = null)
     {
         var startTimestamp = Stopwatch.GetTimestamp();

@@ -166,7 +166,7 @@ public sealed partial class WorkbenchPageTests : ComponentTestBase
     public void The_overflow_menu_closes_on_escape_or_after_a_command()
     {
         var page = Open("/lab/main");
-        Assert.Equal(5, page.FindAll(".lab-acts button").Count(button => button.Closest("[hidden]") is null));
+        Assert.Equal(6, page.FindAll(".lab-acts button").Count(button => button.Closest("[hidden]") is null));
 
         page.Find("[aria-controls=lab-more]").Click();
         Assert.False(page.Find("#lab-more").HasAttribute("hidden"));

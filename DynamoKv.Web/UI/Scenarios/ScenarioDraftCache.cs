@@ -11,9 +11,11 @@ public sealed class ScenarioDraftCache
 
     private readonly List<(string Id, ScenarioDraft Draft)> _drafts = [];
 
+    public ScenarioDraft? Find(string id) => _drafts.FirstOrDefault(one => one.Id == id).Draft;
+
     public ScenarioDraft GetOrCreate(string id, Func<string> text)
     {
-        var found = _drafts.FirstOrDefault(one => one.Id == id).Draft ?? new ScenarioDraft(text());
+        var found = Find(id) ?? new ScenarioDraft(text());
         Remove(id);
         _drafts.Add((id, found));
         _drafts.RemoveRange(0, Math.Max(0, _drafts.Count - MaxCount));

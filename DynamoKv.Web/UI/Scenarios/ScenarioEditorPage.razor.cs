@@ -21,6 +21,7 @@ public sealed partial class ScenarioEditorPage
     private string? _loadedId;
     private string? _errorMessage;
     private bool _canReplaceExisting;
+    private bool _isDraftOnly;
 
     [Parameter]
     public string Id { get; set; } = NewScenarioId;
@@ -53,7 +54,10 @@ public sealed partial class ScenarioEditorPage
 
     private string Heading => Id == NewScenarioId ? EditorText.Title : TextTemplate.Format(EditorText.TitleOf, Draft.FormModel?.Name ?? Id);
 
-    private string Introduction => Id == NewScenarioId || Id.StartsWith(ScenarioEntry.UserSavedPrefix, StringComparison.Ordinal) ? EditorText.Lead : EditorText.CopyLead;
+    private string Introduction =>
+        Id == NewScenarioId || _isDraftOnly || Id.StartsWith(ScenarioEntry.UserSavedPrefix, StringComparison.Ordinal)
+            ? EditorText.Lead
+            : EditorText.CopyLead;
 
     private string? FirstProblem => Draft.ParseResult.Problems is [var first, ..] ? $"{TextTemplate.Format(EditorText.Line, first.At.Line)}: {first.Reason}" : null;
 
@@ -76,7 +80,8 @@ public sealed partial class ScenarioEditorPage
         _loadedId = Id;
         _errorMessage = null;
         var text = Id == NewScenarioId ? NewScenarioTemplate.Text : Library.Find(Id)?.Text ?? GenerateScenarioText(Id);
-        _draft = text is null ? null : Drafts.GetOrCreate(Id, () => text);
+        _isDraftOnly = text is null; // Such as the minimal scenario of a hunt.
+        _draft = text is null ? Drafts.Find(Id) : Drafts.GetOrCreate(Id, () => text);
     }
 
     // Generates the text for the demo or a lesson scenario, which has no file. The scenario is identified by the run's

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Sessions.Registry;
@@ -48,6 +49,9 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
 
     /// <summary>The key to show while none is selected. In a class, only the teacher chooses keys.</summary>
     private Key? DefaultKey => Class is null ? _exampleKey.SelectKey(State.Snapshot) : null;
+
+    /// <summary>A real cluster has no scenario to hunt in, and opening a failure would leave a class.</summary>
+    private bool CanHunt => Class is null && Session.Scenario is not null && Permissions.NewRunsDisabledReason is null;
 
     private WorkbenchUrl Moment =>
         new(Run, Branch, State.Cursor, _views.VisibleViews, Selection with { Key = Selection.Key ?? DefaultKey });
@@ -119,6 +123,7 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
         Workspace.Run.Show((Branch is null ? null : Runs.Find(Branch)) ?? Runs.Find(Run), RequestedEvent);
         _missingRun.Update(Run, Branch);
         _views.ReadQuery(ViewsQuery, SelectionQuery, KeyQuery);
+        _views.CounterexampleVerdict = Failures.TakeViolation(Run) ?? _views.CounterexampleVerdict;
         _predictions.ContinueInDisplayedRun();
     }
 
@@ -134,6 +139,10 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
     private void NavigateToClassRun(string run, long eventNumber, Selection selection) =>
         Workspace.Url.NavigateTo(
             new WorkbenchUrl(run, null, eventNumber, _views.VisibleViews, selection) { ClassroomCode = Class }.Format());
+
+    // The Lab shows a single run of a scenario, even if its file has a sweep.
+    private ScenarioFile? GetScenarioToHunt() =>
+        Session.Scenario is { } file ? file with { Seed = Session.Seed ?? file.Seed, Sweep = [], Repeat = 1 } : null;
 
     private void Fork()
     {

@@ -1,0 +1,63 @@
+using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Hunting;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.UI.Workbench.Views;
+
+namespace DynamoKv.Web.UI.Hunting;
+
+/// <summary>Opens the failure that a hunt found in the Lab or the editor. There is one instance per tab.</summary>
+internal sealed class FailureOpener(
+    AuthorizedRunRegistry registry, PageRunTracker runs, ScenarioDraftCache drafts, NavigationManager navigation)
+{
+    private readonly Dictionary<string, PageHuntResult> _resultsByRun = [];
+    private (string Run, AssertionVerdict? Verdict) _violationToShow;
+    private int _draftCount;
+
+    /// <summary>Returns the hunt that produced a run, or null if this tab did not open the run from a hunt.</summary>
+    public PageHuntResult? FindResult(string run) => _resultsByRun.GetValueOrDefault(run);
+
+    /// <summary>Returns the verdict to highlight in a run that was just opened. Later calls return null.</summary>
+    public AssertionVerdict? TakeViolation(string run)
+    {
+        var verdict = _violationToShow.Run == run ? _violationToShow.Verdict : null;
+        _violationToShow = verdict is null ? _violationToShow : default;
+        return verdict;
+    }
+
+    /// <summary>Runs the smallest failure to its end, and shows it in the Lab, paused at the violation.</summary>
+    /// <exception cref="RunLimitException">Too many runs are open.</exception>
+    public async Task OpenInLabAsync(PageHuntResult result, CancellationToken cancellation)
+    {
+        var (file, monitor) = (result.Hunt.Minimal!.Scenario, new ReplayMonitor(_ => { }, cancellation));
+        var run = await runs.OpenAsync(
+            () => Task.Run(() => registry.CreateAtEvent(file, long.MaxValue, monitor), cancellation));
+        var verdicts = await run.CheckAssertionsAsync(null, cancellation);
+        var verdict = verdicts.FirstOrDefault(one => one is { Outcome: VerdictOutcome.Fail, Lines.IsEmpty: false });
+        cancellation.ThrowIfCancellationRequested();
+
+        foreach (var closed in _resultsByRun.Keys.Where(name => registry.Find(name) is null).ToArray())
+        {
+            _resultsByRun.Remove(closed);
+        }
+
+        _resultsByRun[run.Name] = result;
+        _violationToShow = (run.Name, verdict);
+
+        // A verdict about the final state may cite no event, so the run then opens at its end.
+        var violation = verdict?.Lines.Max() ?? run.Current.Playback.LastEvent;
+        navigation.NavigateTo(new WorkbenchUrl(run.Name, null, violation, [ViewKind.Flow], Selection.None).Format());
+    }
+
+    /// <summary>Opens the scenario as a new draft, so that the user's other drafts are kept.</summary>
+    public void OpenInEditor(HuntFailure failure)
+    {
+        var id = TextTemplate.Format("minimal-{0}", ++_draftCount);
+        drafts.GetOrCreate(id, () => "").Import(ScenarioWriter.Write(failure.Scenario));
+        navigation.NavigateTo(TextTemplate.Format("scenarios/{0}/edit", id));
+    }
+}

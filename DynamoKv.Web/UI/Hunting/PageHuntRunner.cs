@@ -1,0 +1,113 @@
+using DynamoKv.Engine.Hunting;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.UI.Shared.Layout;
+
+namespace DynamoKv.Web.UI.Hunting;
+
+/// <summary>
+/// Runs hunts for a browser tab within the server's limits. A hunt uses one core and yields regularly, so it also
+/// suits WebAssembly. It stops if the browser disconnects or the user signs out.
+/// </summary>
+internal sealed class PageHuntRunner(
+    HuntGate gate, IVisitorAccessor visitor, BrowserPresence presence, TimeProvider time,
+    SimulationOptions? limits = null)
+{
+    /// <summary>The most events in a run without faults, which bounds the memory that a hunt needs.</summary>
+    public const int MaxEventsPerRun = 500_000;
+
+    private const int StepsPerSlice = 2_000;
+
+    private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(250);
+
+    private readonly SimulationOptions _limits = limits ?? new SimulationOptions();
+
+    /// <summary>Each phase has its own limit, so that a failure that is found late is still shrunk.</summary>
+    public static TimeSpan PhaseTimeLimit { get; } = TimeSpan.FromSeconds(60);
+
+    /// <summary>True if a new hunt has to wait for other hunts to finish.</summary>
+    public bool MustWait => gate.IsFull;
+
+    /// <summary>Hunts for a failure. After the search has started, cancellation returns the best result.</summary>
+    /// <param name="progress">Called on any thread, at each new phase and a few times per second.</param>
+    /// <exception cref="ArgumentException">The scenario cannot be hunted. The message is for the user.</exception>
+    /// <exception cref="ScopeMissingException">The user may not create runs.</exception>
+    /// <exception cref="OperationCanceledException">The hunt was stopped before the search started.</exception>
+    public async Task<PageHuntResult> RunAsync(
+        ScenarioFile file, HuntOptions options, Action<HuntProgress> progress, CancellationToken cancellation)
+    {
+        visitor.Current.RequireScopes(AccessScope.Admin);
+        if ((ScenarioHunt.FindProblem(file, options) ?? FindClusterProblem(file)) is { } problem)
+        {
+            throw new ArgumentException(problem);
+        }
+
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation, visitor.SignOutToken);
+        using var slot = await gate.EnterAsync(stop.Token);
+        return await Task.Run(() => HuntAsync(file, options, progress, stop.Token), stop.Token);
+    }
+
+    private string? FindClusterProblem(ScenarioFile file) => file.Cluster.Nodes.Length > _limits.MaxNodes
+        ? TextTemplate.Format(HuntText.TooManyNodes, file.Cluster.Nodes.Length, _limits.MaxNodes)
+        : null;
+
+    private async Task<PageHuntResult> HuntAsync(
+        ScenarioFile file, HuntOptions options, Action<HuntProgress> progress, CancellationToken cancellation)
+    {
+        using var deadline = new CancellationTokenSource(PhaseTimeLimit, time);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation, deadline.Token);
+        var (slicer, phase, reportedAt) = (new TimeSlicer(), HuntPhase.Searching, time.GetTimestamp());
+        options = options with { Parallelism = 1, Time = time, Yield = YieldAsync };
+
+        progress(new HuntProgress(phase, 0, TimeSpan.Zero, null, ""));
+        await RequireSmallRunAsync(file, YieldAsync, stop.Token);
+        var hunt = await ScenarioHunt.RunAsync(file, options, Report, stop.Token);
+        var reachedTimeLimit = hunt.CanceledIn is not null && deadline.IsCancellationRequested;
+        return new PageHuntResult(hunt, hunt.Minimal is { } found ? FailureStory.Tell(found) : [], reachedTimeLimit);
+
+        async ValueTask YieldAsync(CancellationToken token)
+        {
+            if (!presence.IsConnected)
+            {
+                await stop.CancelAsync();
+            }
+
+            await slicer.YieldIfDueAsync(token);
+        }
+
+        void Report(HuntProgress current)
+        {
+            if (current.Phase != phase)
+            {
+                deadline.CancelAfter(PhaseTimeLimit);
+            }
+            else if (time.GetElapsedTime(reportedAt) < ProgressInterval)
+            {
+                return;
+            }
+
+            (phase, reportedAt) = (current.Phase, time.GetTimestamp());
+            progress(current);
+        }
+    }
+
+    // The size of a run cannot be read from its scenario, so this simulates the run once.
+    private async Task RequireSmallRunAsync(
+        ScenarioFile file, Func<CancellationToken, ValueTask> yield, CancellationToken cancellation)
+    {
+        var maxEvents = Math.Min(MaxEventsPerRun, _limits.MaxLogEntries);
+        using var runner = new ScenarioRunner(file with { Faults = [] }, file.Seed, new MemoryStoreFactory());
+        for (var isRunning = true; isRunning;)
+        {
+            await yield(cancellation);
+            cancellation.ThrowIfCancellationRequested();
+            isRunning = runner.Run.RunUntil(runner.End, StepsPerSlice) == StepsPerSlice;
+            if (runner.Run.Log.Count > maxEvents)
+            {
+                throw new ArgumentException(TextTemplate.Format(HuntText.TooManyEvents, maxEvents));
+            }
+        }
+    }
+}
