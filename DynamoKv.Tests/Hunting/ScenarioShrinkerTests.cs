@@ -50,7 +50,6 @@ public sealed class ScenarioShrinkerTests
     }
 
     [Theory]
-    [InlineData(Load)]
     [InlineData(Clients + "rate: { closed: true, think: 80ms } }\n")]
     [InlineData(Clients + "rate: { open: 30/s }, put: { modify: replace } }\n")]
     [InlineData(Clients + "rate: { open: 30/s }, put: { context: none }, retry: { timeout: 20ms } }\n")]

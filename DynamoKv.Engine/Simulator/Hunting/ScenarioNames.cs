@@ -13,7 +13,18 @@ internal static partial class ScenarioNames
 
     /// <summary>The renamings. Each is tested separately, because names seed random choices and break ties.</summary>
     public static ImmutableArray<Func<ScenarioFile, ScenarioFile>> Renamings { get; } =
-        [RenameFaults, RenameSteps, RenameClients, RenameValues];
+        [SortNodes, RenameFaults, RenameSteps, RenameClients, RenameValues];
+
+    private static ScenarioFile SortNodes(ScenarioFile file) => file with
+    {
+        Faults =
+        [
+            .. file.Faults.Select(fault => FaultSelectors.Map(fault, selector =>
+                FaultSelectors.GetNames(selector) is { Length: > 1 } nodes
+                    ? NodeSelector.Named(nodes.Sort())
+                    : selector)),
+        ],
+    };
 
     private static ScenarioFile RenameFaults(ScenarioFile file)
     {

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Assertions;
+using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Hunting;
@@ -7,6 +8,12 @@ namespace DynamoKv.Engine.Hunting;
 /// <summary>Proposes scenarios with fewer nodes, keys and clients.</summary>
 internal static class ScenarioParticipants
 {
+    private static readonly TimeSpan MinMergedGap = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Returns true if the scenario's only assertion is about availability or latency.</summary>
+    public static bool MeasuresService(ScenarioFile file) =>
+        file.Assertions is [Assertion.Available or Assertion.Latency or Assertion.Recovered or Assertion.NoWorse];
+
     public static IEnumerable<ScenarioFile> Reduce(ScenarioFile file) =>
         MergeKeys(file).Concat(MergeClients(file)).Concat(SendToReplicas(file)).Concat(RemoveNodes(file));
 
@@ -17,15 +24,20 @@ internal static class ScenarioParticipants
             file, step => step.Ask.Key == key ? step with { Ask = step.Ask with { Key = keys[0] } } : step));
     }
 
-    // A client runs one operation at a time, so merging clients would add queueing delay to a measured latency.
+    // A client runs one operation at a time, so merging clients could add queueing delay or hide a race.
     private static IEnumerable<ScenarioFile> MergeClients(ScenarioFile file)
     {
-        string[] clients = [.. ScriptEditor.GetScript(file).Select(step => step.Client).Distinct()];
+        var clients = ScriptEditor.GetScript(file).GroupBy(step => step.Client).ToArray();
         return MeasuresService(file) ? [] :
             from client in clients.Index()
             from earlier in clients.Take(client.Index)
+            where !client.Item.Any(step => earlier.Any(other => AreClose(step.Start, other.Start)))
             select ScriptEditor.MapSteps(
-                file, step => step.Client == client.Item ? step with { Client = earlier } : step);
+                file, step => step.Client == client.Item.Key ? step with { Client = earlier.Key } : step);
+
+        static bool AreClose(ScriptStart left, ScriptStart right) =>
+            (left, right) is (ScriptStart.At one, ScriptStart.At two)
+            && (one.Time - two.Time).Duration() < MinMergedGap;
     }
 
     // A request that goes straight to a replica needs no forwarding, and its former entry node may become removable.
@@ -61,7 +73,4 @@ internal static class ScenarioParticipants
         },
         Faults = [.. file.Faults.Select(fault => FaultSelectors.Map(fault, one => FaultSelectors.Without(one, node)))],
     };
-
-    private static bool MeasuresService(ScenarioFile file) =>
-        file.Assertions is [Assertion.Available or Assertion.Latency or Assertion.Recovered or Assertion.NoWorse];
 }

@@ -89,10 +89,15 @@ internal static class ScenarioShrinker
             }
 
             await RepeatAsync(session, SimplifyFaults);
-            await RenameAsync(session);
             if (!needsAllOperations)
             {
                 await SimplifyWorkloadAsync(session);
+            }
+
+            // Names come last, so that they are numbered without gaps.
+            if (ScenarioWriter.Write(session.File) == lastText)
+            {
+                await RenameAsync(session);
             }
         }
 
@@ -174,10 +179,17 @@ internal static class ScenarioShrinker
             && await session.TrySeedsAsync(ScriptEditor.WithScript(session.File, ScriptEditor.Keep(script, kept))));
     }
 
-    private static IEnumerable<ScenarioFile> SimplifyFaults(ScenarioFile file) =>
-        from fault in file.Faults.Index()
-        from simpler in FaultSimplifier.SimplifyEffect(fault.Item)
-        select file with { Faults = file.Faults.SetItem(fault.Index, simpler) };
+    private static IEnumerable<ScenarioFile> SimplifyFaults(ScenarioFile file)
+    {
+        // A fault without an end is one line less to read, but its length alone could violate a timing assertion.
+        var canExtend = !ScenarioParticipants.MeasuresService(file)
+            && file.Assertions is not [Assertion.HintsDrained or Assertion.NobodySuspects];
+        return
+            from fault in file.Faults.Index()
+            from simpler in FaultSimplifier.SimplifyEffect(fault.Item)
+                .Concat(canExtend && fault.Item.For is not null ? [fault.Item with { For = null }] : [])
+            select file with { Faults = file.Faults.SetItem(fault.Index, simpler) };
+    }
 
     private static async Task RenameAsync(ShrinkSession session)
     {

@@ -38,13 +38,15 @@ internal static partial class ViolationText
 
     public static string Describe(Assertion assertion, AssertionVerdict verdict, RecordedRun run)
     {
-        var clients = run.Requests.Where(request => request.Operation is not null)
-            .ToLookup(request => $"{request.Operation}", request => request.Client);
+        var requests = run.Requests.ToLookup(request => $"{request.Operation}");
         var sentence = OperationName().Replace(Clutter().Replace(verdict.Sentence, ""), match =>
         {
-            var (kind, value) = (match.Groups["kind"].Value.ToLowerInvariant(), match.Groups["value"]);
+            var (request, value) = (requests[match.Groups["id"].Value].FirstOrDefault(), match.Groups["value"]);
+
+            // A history records a delete that found no value as a read.
+            var kind = request?.Kind == OperationKind.Delete ? "delete" : match.Groups["kind"].Value.ToLowerInvariant();
             var owner = match.Groups["owner"].Success ? match.Groups["owner"].Value
-                : clients[match.Groups["id"].Value].FirstOrDefault() is { } client ? $"{client}'s"
+                : request?.Client is { } client ? $"{client}'s"
                 : char.IsUpper(match.Value[0]) ? "The" : "the";
             return $"{owner} {(kind == "put" ? "write" : kind)}{(value.Success ? $" of {value}" : "")}";
         });
