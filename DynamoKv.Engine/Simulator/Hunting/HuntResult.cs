@@ -44,5 +44,15 @@ internal sealed record HuntCoverage(
 /// <param name="Name">The change in words, such as "Strict quorum".</param>
 /// <param name="Settings">The change as scenario fields, such as "cluster.quorum.sloppy: false".</param>
 /// <param name="Runs">The number of runs, up to and including the first failing run.</param>
-/// <param name="Survived">True if the assertion failed in none of the runs.</param>
-internal sealed record RemedyResult(string Name, string Settings, long Runs, bool Survived);
+/// <param name="Survived">True if the assertion failed in none of the runs, and enough runs had a verdict.</param>
+internal sealed record RemedyResult(string Name, string Settings, long Runs, bool Survived)
+{
+    /// <summary>True if the failure that was already found still occurs, so the search was not repeated.</summary>
+    public bool FailsKnownCase { get; init; }
+
+    /// <summary>True if no run failed, but too few runs had a verdict to say that the remedy survived.</summary>
+    public bool IsInconclusive { get; init; }
+
+    /// <summary>The number of runs in which the verdict of the assertion was unknown.</summary>
+    public long UnknownRuns { get; init; }
+}

@@ -1,0 +1,136 @@
+using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Hunting.Remedies;
+using DynamoKv.Engine.Scenarios;
+
+namespace DynamoKv.Engine.Hunting;
+
+/// <summary>Tests whether the usual changes to a configuration prevent a failure that a hunt found.</summary>
+internal static class RemedyTrials
+{
+    /// <summary>How many times longer a remedy's search should be than the search that found the failure.</summary>
+    private const int SearchLengthFactor = 10;
+
+    /// <summary>
+    /// Tries each remedy on the known failures, and repeats the search with each remedy that prevents them. If the
+    /// hunt has a duration, all trials together take at most that long. Cancellation returns the completed trials.
+    /// </summary>
+    public static async Task<ImmutableArray<RemedyResult>> RunAsync(
+        ScenarioFile file,
+        HuntFailure original,
+        HuntFailure minimal,
+        HuntCoverage search,
+        HuntOptions options,
+        Action<HuntProgress>? progress,
+        CancellationToken cancellationToken)
+    {
+        var assertion = file.Assertions.Single(candidate => candidate.Id == original.Verdict.Id);
+        var remedies = RemedyCatalog.Choose(file, assertion);
+        var results = new RemedyResult?[remedies.Length];
+        var trialOptions = options with
+        {
+            Runs = GetRunBudget(search.Runs, options),
+            Duration = null,
+            Seed = search.Seed,
+            Assertion = assertion.Id,
+        };
+        HuntFailure[] known = [minimal, original];
+        var started = options.Time.GetTimestamp();
+        var completedRuns = 0L;
+        try
+        {
+            for (var index = 0; index < remedies.Length; index++)
+            {
+                Report(remedies[index], 0, null);
+                results[index] = await TryKnownCasesAsync(remedies[index], known, options, cancellationToken);
+            }
+
+            int[] pending = [.. Enumerable.Range(0, remedies.Length).Where(index => results[index] is null)];
+            foreach (var (position, index) in pending.Index())
+            {
+                var remedy = remedies[index];
+                var timeLeft = options.Duration - options.Time.GetElapsedTime(started);
+                var trial = await SearchAsync(
+                    remedy.Apply(file),
+                    trialOptions,
+                    timeLeft / (pending.Length - position),
+                    step => Report(remedy, step.Runs, (position + step.Fraction) / pending.Length),
+                    cancellationToken);
+                completedRuns += trial.Coverage.Runs;
+                results[index] = Evaluate(remedy, trial, search.Runs);
+            }
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // The completed trials are still valid.
+        }
+
+        return [.. results.OfType<RemedyResult>()];
+
+        void Report(Remedy remedy, long runs, double? fraction)
+        {
+            var elapsed = options.Time.GetElapsedTime(started);
+            fraction = elapsed / options.Duration is { } spent && spent > fraction ? Math.Min(spent, 1) : fraction;
+            progress?.Invoke(new(HuntPhase.TryingRemedies, completedRuns + runs, elapsed, fraction, remedy.Name));
+        }
+    }
+
+    /// <summary>Returns the maximum number of runs in one remedy's search.</summary>
+    internal static long GetRunBudget(long runsToFailure, HuntOptions options)
+    {
+        var budget = Math.Max(HuntOptions.DefaultRuns, SearchLengthFactor * runsToFailure);
+        return options.Duration is null ? Math.Min(budget, options.Runs) : budget;
+    }
+
+    /// <summary>
+    /// Decides whether a remedy survived. A search without a failure is no evidence if it was shorter than the search
+    /// that found the failure, or if the remedy left the assertion with nothing to check in most runs.
+    /// </summary>
+    internal static RemedyResult Evaluate(Remedy remedy, SearchResult trial, long runsToFailure)
+    {
+        var runs = trial.Coverage.Runs;
+        var unknownRuns = trial.Coverage.Assertions.Sum(assertion => assertion.UnknownRuns);
+        var isInconclusive = trial.Failure is null && (runs < runsToFailure || unknownRuns > runs / 2);
+        return new RemedyResult(remedy.Name, remedy.Settings, runs, Survived: trial.Failure is null && !isInconclusive)
+        {
+            IsInconclusive = isInconclusive,
+            UnknownRuns = unknownRuns,
+        };
+    }
+
+    /// <summary>Returns the result of the trial if a known failure still occurs, or else null.</summary>
+    private static async Task<RemedyResult?> TryKnownCasesAsync(
+        Remedy remedy, HuntFailure[] failures, HuntOptions options, CancellationToken cancellationToken)
+    {
+        foreach (var (index, failure) in failures.Index())
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var outcome = await HuntRunner.RunAsync(remedy.Apply(failure.Scenario), options, cancellationToken);
+            if (outcome.Verdicts.Single(verdict => verdict.Id == failure.Verdict.Id).Outcome == VerdictOutcome.Fail)
+            {
+                return new RemedyResult(remedy.Name, remedy.Settings, index + 1, false) { FailsKnownCase = true };
+            }
+        }
+
+        return null;
+    }
+
+    // The time limit is a cancellation, because HuntOptions.Duration would lift the limit on the number of runs.
+    private static async Task<SearchResult> SearchAsync(
+        ScenarioFile file,
+        HuntOptions options,
+        TimeSpan? timeLimit,
+        Action<HuntProgress> progress,
+        CancellationToken cancellationToken)
+    {
+        var delay = timeLimit < TimeSpan.Zero ? TimeSpan.Zero : timeLimit ?? Timeout.InfiniteTimeSpan;
+        using var timeout = new CancellationTokenSource(delay, options.Time);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        var result = await FailureSearch.RunAsync(file, options, progress, stop.Token);
+        if (result is { WasCanceled: true, Failure: null })
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+
+        return result;
+    }
+}
