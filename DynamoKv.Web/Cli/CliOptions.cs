@@ -1,4 +1,6 @@
 using System.CommandLine;
+using DynamoKv.Engine.Scenarios.Shapes;
+using DynamoKv.Engine.Scenarios.Text;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli;
@@ -6,6 +8,9 @@ namespace DynamoKv.Web.Cli;
 /// <summary>Creates command-line options. An option can be repeated, in which case the last value is used.</summary>
 internal static class CliOptions
 {
+    // Longer numbers could overflow while they are converted to microseconds.
+    private const int MaxDurationLength = 16;
+
     public static Option<bool> CreateFlag(string name, string description) =>
         new(name) { Description = description, Arity = ArgumentArity.Zero };
 
@@ -14,6 +19,11 @@ internal static class CliOptions
 
     public static Option<int?> CreatePositiveInteger(string name, int max, string description) =>
         Create<int?>(name, "n", description, text => ParseInteger(name, text, 1, max));
+
+    public static Option<ulong?> CreateSeed(string description) => Create<ulong?>("--seed", "n", description, text =>
+        ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed)
+            ? seed
+            : throw CreateInvalidValueError("--seed", text, "a non-negative integer"));
 
     /// <summary>
     /// Creates an option that accepts one of a fixed set of values, which shell completion also offers.
@@ -62,6 +72,15 @@ internal static class CliOptions
         && value >= min && value <= max
             ? value
             : throw CreateInvalidValueError(name, text, $"an integer from {min} to {max}");
+
+    /// <summary>Parses a number of seconds, or a duration as in a scenario file. Returns null if invalid.</summary>
+    public static TimeSpan? ParsePositiveDuration(string text)
+    {
+        var scope = new ScenarioParseContext();
+        var scalar = new TextNode.Scalar(default, text is [.., >= '0' and <= '9'] ? text + "s" : text);
+        var duration = text.Length <= MaxDurationLength ? ScalarCodecs.Duration.Parse(scalar, scope) : TimeSpan.Zero;
+        return scope.ErrorCount == 0 && duration > TimeSpan.Zero ? duration : null;
+    }
 
     public static SettingException CreateInvalidValueError(string name, string text, string expected) =>
         new($"Invalid value '{text}' for {name}. Expected {expected}.");

@@ -14,7 +14,7 @@ internal sealed class RunCommand : OfflineCommand
     };
 
     private readonly Option<ulong?> _seedOption =
-        CliOptions.Create("--seed", "n", "First seed. Default: the value in the scenario file.", ParseSeed);
+        CliOptions.CreateSeed("First seed. Default: the value in the scenario file.");
 
     private readonly Option<int?> _repeatOption =
         CliOptions.CreatePositiveInteger("--repeat", 1_000_000, "Number of seeds to run. Default: the value in the scenario file.");
@@ -97,11 +97,6 @@ internal sealed class RunCommand : OfflineCommand
             result.GetValue(_metricsOption) ?? SweepExperiment.UsualFigures);
         return new ScenarioBatchRunner(arguments, context).RunAsync(cancellationToken);
     }
-
-    private static ulong? ParseSeed(string text) =>
-        ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed)
-            ? seed
-            : throw CliOptions.CreateInvalidValueError("--seed", text, "a non-negative integer");
 
     private static (int, int)? ParseShard(string text) =>
         text.Split('/') is [var first, var second]
