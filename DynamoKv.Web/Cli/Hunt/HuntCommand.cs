@@ -1,0 +1,166 @@
+using System.CommandLine;
+using System.Runtime.InteropServices;
+using DynamoKv.Engine.Hunting;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Web.Cli.Data;
+using DynamoKv.Web.Hosting.Configuration;
+
+namespace DynamoKv.Web.Cli.Hunt;
+
+/// <summary>The 'hunt' command, which searches for faults that violate a scenario's assertions.</summary>
+internal sealed class HuntCommand : OfflineCommand
+{
+    private const int MaxRuns = 1_000_000_000;
+
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(7);
+
+    private readonly Argument<string> _scenarioArgument = new("scenario") { Description = "Scenario file." };
+
+    private readonly Option<int?> _runsOption = CliOptions.CreatePositiveInteger(
+        "--runs", MaxRuns, $"Maximum number of runs in the search. Default: {HuntOptions.DefaultRuns}.");
+
+    private readonly Option<TimeSpan?> _durationOption = CliOptions.Create<TimeSpan?>(
+        "--for", "duration", "Search for this long instead, such as 30s or 10m.", text => ParseDuration(text));
+
+    private readonly Option<ulong?> _seedOption =
+        CliOptions.CreateSeed("Seed of the search. Default: the value in the scenario file.");
+
+    private readonly Option<int?> _parallelismOption = CliOptions.CreatePositiveInteger(
+        "--parallel", MaxParallelism, "Number of runs to execute in parallel. Default: the number of processors.");
+
+    private readonly Option<string> _folderOption = CliOptions.Create(
+        "--out",
+        "folder",
+        "Folder for the failing scenario and its replay. Default: hunt-<scenario name>.",
+        text => text.Length > 0 ? text : throw CliOptions.CreateInvalidValueError("--out", text, "a folder"));
+
+    private readonly Option<string> _assertionOption = CliOptions.CreateString(
+        "--assert", "id", "Check only this assertion. Default: every assertion without 'expect: any'.");
+
+    private readonly Option<bool> _noRemediesOption =
+        CliOptions.CreateFlag("--no-remedies", "Do not test which changes to the configuration prevent the failure.");
+
+    public HuntCommand()
+        : base("hunt", "Search for faults that violate a scenario's assertions, and shrink the failure.")
+    {
+        Add(_scenarioArgument);
+        AddOptions(
+            _runsOption, _durationOption, _seedOption, _parallelismOption, _folderOption, _assertionOption,
+            _noRemediesOption);
+    }
+
+    public override string HelpNotes => """
+        The hunt keeps the scenario's cluster, workload and assertions, and replaces its faults with random ones.
+        Press Ctrl+C to stop and keep the best result so far.
+
+        Exit codes:
+          0   No failure was found. A failure may still exist.
+          1   A failure was found.
+          2   The input is invalid, or no assertion could be checked.
+        """;
+
+    public override ParsedCommandLine Validate(ParseResult result, string[] arguments)
+    {
+        var parsed = base.Validate(result, arguments);
+        return result.GetValue(_runsOption) is not null && result.GetValue(_durationOption) is not null
+            ? throw new SettingException("Options --runs and --for both limit the search. Specify only one of them.")
+            : parsed;
+    }
+
+    protected override string FormatArgumentCountError(ParseResult result) =>
+        $"The 'hunt' command requires exactly one scenario file. {HelpHint}";
+
+    protected override async Task<int> ExecuteAsync(
+        ParseResult result, CommandContext context, CancellationToken cancellationToken)
+    {
+        var path = result.GetRequiredValue(_scenarioArgument);
+        var options = new HuntOptions
+        {
+            Runs = result.GetValue(_runsOption) ?? HuntOptions.DefaultRuns,
+            Duration = result.GetValue(_durationOption),
+            Seed = result.GetValue(_seedOption),
+            Parallelism = result.GetValue(_parallelismOption) ?? Math.Min(Environment.ProcessorCount, MaxParallelism),
+            Assertion = result.GetValue(_assertionOption),
+            TriesRemedies = !result.GetValue(_noRemediesOption),
+        };
+        var file = ReadScenario(path, options);
+        using var folder = HuntFolder.Open(result.GetValue(_folderOption) ?? $"hunt-{file.Name}", path);
+        if (folder.PreviousResults is { } previous)
+        {
+            await context.Error.WriteLineAsync(
+                $"Moved the results of an earlier hunt to {DataText.EscapeInvisible(previous)}.");
+        }
+
+        // The first signal ends the hunt, which then saves its result. A second signal stops the process immediately.
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, HandleSignal);
+        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, HandleSignal);
+        var isTerminal = ReferenceEquals(context.Error, Console.Error) && !Console.IsErrorRedirected;
+        var progress = new HuntProgressPrinter(context.Error, isTerminal, options.Time);
+        var hunt = await ScenarioHunt.RunAsync(file, options, progress.Report, stop.Token);
+        progress.ClearLine();
+        return await ReportAsync(hunt, new HuntTextReport(hunt, options, path), folder, context);
+
+        void HandleSignal(PosixSignalContext signal)
+        {
+            signal.Cancel = !stop.IsCancellationRequested;
+            _ = stop.CancelAsync();
+        }
+    }
+
+    private static async Task<int> ReportAsync(
+        HuntResult hunt, HuntTextReport report, HuntFolder folder, CommandContext context)
+    {
+        if (hunt is not { Original: { } original, Minimal: { } minimal })
+        {
+            await PrintAsync(context.Output, report.DescribeNoFailure());
+            return HuntSummary.HasCheckedAnything(hunt.Coverage) ? ExitCodes.Success : ExitCodes.Inconclusive;
+        }
+
+        var problem = folder.Save(original, minimal);
+        await PrintAsync(context.Output, report.DescribeFailure(minimal));
+        await (problem is null
+            ? PrintAsync(context.Output, report.DescribeNextSteps(folder))
+            : PrintAsync(context.Error, [problem]));
+        return ExitCodes.Failure;
+    }
+
+    private static async Task PrintAsync(TextWriter writer, IEnumerable<string> lines)
+    {
+        foreach (var line in lines)
+        {
+            await writer.WriteLineAsync(DataText.EscapeInvisible(line));
+        }
+    }
+
+    private static ScenarioFile ReadScenario(string path, HuntOptions options)
+    {
+        if (!File.Exists(path))
+        {
+            throw CreateInputError(Directory.Exists(path)
+                ? $"'{path}' is a folder. The 'hunt' command requires one scenario file."
+                : $"The file '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
+        }
+
+        try
+        {
+            var (file, problems) = ScenarioReader.Read(File.ReadAllBytes(path));
+            return file is null ? throw CreateInputError(problems.Select(problem => $"{path}: {problem}"))
+                : ScenarioHunt.FindProblem(file, options) is { } reason ? throw CreateInputError($"{path}: {reason}")
+                : file;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw CreateInputError($"Cannot read '{path}': {error.Message}");
+        }
+    }
+
+    private static SettingException CreateInputError(params IEnumerable<string> lines) =>
+        new(string.Join(Environment.NewLine, lines.Select(DataText.EscapeInvisible)));
+
+    private static TimeSpan ParseDuration(string text) =>
+        CliOptions.ParsePositiveDuration(text) is { } duration && duration <= MaxDuration
+            ? duration
+            : throw CliOptions.CreateInvalidValueError(
+                "--for", text, "a positive duration such as 30s, 10m or 2h, up to 7d");
+}

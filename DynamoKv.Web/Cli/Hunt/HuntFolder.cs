@@ -1,0 +1,136 @@
+using DynamoKv.Engine.Hunting;
+using DynamoKv.Engine.RunRecords;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Engine.Storage.Files;
+using DynamoKv.Web.Cli.Data;
+using DynamoKv.Web.Hosting.Configuration;
+
+namespace DynamoKv.Web.Cli.Hunt;
+
+/// <summary>The folder that receives the failure that a hunt finds.</summary>
+internal sealed class HuntFolder : IDisposable
+{
+    private readonly string _path;
+    private readonly bool _isNew;
+
+    private HuntFolder(string path)
+    {
+        _path = path;
+        _isNew = !Directory.Exists(path);
+    }
+
+    public string MinimalPath => Path.Combine(_path, "minimal.yaml");
+
+    public string OriginalPath => Path.Combine(_path, "original.yaml");
+
+    public string ReplayPath => Path.Combine(_path, "replay.html");
+
+    /// <summary>The subfolder to which an earlier hunt's files were moved, or null if there were none.</summary>
+    public string? PreviousResults { get; private set; }
+
+    private string[] ResultPaths => [MinimalPath, OriginalPath, ReplayPath];
+
+    /// <summary>
+    /// Checks that the folder is writable, and moves an earlier hunt's files aside, so that they cannot be mistaken
+    /// for this hunt's result even if the process is killed.
+    /// </summary>
+    /// <exception cref="SettingException">The folder is not writable, or a result would replace the input.</exception>
+    public static HuntFolder Open(string path, string inputPath)
+    {
+        var folder = new HuntFolder(path);
+        try
+        {
+            folder.Prepare(inputPath);
+            return folder;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw new SettingException(DataText.EscapeInvisible(folder.DescribeWriteError(error)));
+        }
+    }
+
+    /// <summary>Writes the scenarios and the replay page. Returns an error message, or null on success.</summary>
+    public string? Save(HuntFailure original, HuntFailure minimal)
+    {
+        try
+        {
+            Directory.CreateDirectory(_path);
+            AtomicFile.Write(MinimalPath, ScenarioWriter.Write(minimal.Scenario));
+            AtomicFile.Write(OriginalPath, ScenarioWriter.Write(original.Scenario));
+            AtomicFile.Write(ReplayPath, RenderReplay(minimal.Scenario));
+            return null;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return DescribeWriteError(error);
+        }
+    }
+
+    /// <summary>Removes the folder if this hunt created it and saved nothing.</summary>
+    public void Dispose()
+    {
+        if (_isNew && Directory.Exists(_path) && !Directory.EnumerateFileSystemEntries(_path).Any())
+        {
+            Directory.Delete(_path);
+        }
+    }
+
+    private static string RenderReplay(ScenarioFile file)
+    {
+        using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory());
+        runner.Advance(runner.End.SinceStart);
+        var outcome = runner.Judge();
+        var record = RunRecord.FromOutcome(file.Name, "", outcome);
+        return ReplayHtmlRenderer.Render(record, file.Summary, runner.Run.Nodes, runner.Run.Log, outcome);
+    }
+
+    /// <summary>Returns the full path of an existing file or folder, with every symbolic link resolved.</summary>
+    private static string ResolveLinks(string path)
+    {
+        var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+        if (Path.GetDirectoryName(full) is not { } parent)
+        {
+            return full;
+        }
+
+        var entry = new FileInfo(Path.Combine(ResolveLinks(parent), Path.GetFileName(full)));
+        return entry.LinkTarget is null
+            ? entry.FullName
+            : ResolveLinks(entry.ResolveLinkTarget(returnFinalTarget: true)!.FullName);
+    }
+
+    private void Prepare(string inputPath)
+    {
+        string[] earlier = [.. ResultPaths.Where(File.Exists)];
+        var comparison = OperatingSystem.IsLinux() ? StringComparison.Ordinal : StringComparison.OrdinalIgnoreCase;
+        if (earlier.Any(result => ResolveLinks(result).Equals(ResolveLinks(inputPath), comparison)))
+        {
+            throw new IOException($"The result would replace the input file '{inputPath}'.");
+        }
+
+        if (ResultPaths.FirstOrDefault(Directory.Exists) is { } taken)
+        {
+            throw new IOException($"'{taken}' is a folder.");
+        }
+
+        Directory.CreateDirectory(_path);
+        File.Create(Path.Combine(_path, Path.GetRandomFileName()), 1, FileOptions.DeleteOnClose).Dispose();
+        if (earlier.Length == 0)
+        {
+            return;
+        }
+
+        PreviousResults = Enumerable.Range(1, int.MaxValue)
+            .Select(number => Path.Combine(_path, $"previous-{number}"))
+            .First(candidate => !Path.Exists(candidate));
+        Directory.CreateDirectory(PreviousResults);
+        foreach (var result in earlier)
+        {
+            AtomicFile.Rename(result, Path.Combine(PreviousResults, Path.GetFileName(result)));
+        }
+    }
+
+    private string DescribeWriteError(Exception error) =>
+        $"Cannot write to the folder '{_path}': {error.Message.TrimEnd('.')}. Choose another folder with --out.";
+}

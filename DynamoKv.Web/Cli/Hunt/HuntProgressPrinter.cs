@@ -1,0 +1,68 @@
+using DynamoKv.Engine.Hunting;
+
+namespace DynamoKv.Web.Cli.Hunt;
+
+/// <summary>
+/// Prints a hunt's progress. On a terminal, one line is updated in place; otherwise lines are printed periodically.
+/// </summary>
+internal sealed class HuntProgressPrinter(TextWriter output, bool isTerminal, TimeProvider time)
+{
+    // A line that wraps cannot be updated in place.
+    private const int MaxTerminalLineLength = 79;
+
+    private readonly TimeSpan _interval = isTerminal ? TimeSpan.FromMilliseconds(250) : TimeSpan.FromSeconds(5);
+    private long _lastPrinted = time.GetTimestamp();
+
+    public void Report(HuntProgress progress)
+    {
+        if (time.GetElapsedTime(_lastPrinted) < _interval)
+        {
+            return;
+        }
+
+        _lastPrinted = time.GetTimestamp();
+        var text = Format(progress);
+        if (isTerminal)
+        {
+            output.Write($"\r{text[..Math.Min(text.Length, MaxTerminalLineLength)]}\e[K");
+        }
+        else
+        {
+            output.WriteLine(text);
+        }
+    }
+
+    public void ClearLine()
+    {
+        if (isTerminal)
+        {
+            output.Write("\r\e[K");
+        }
+    }
+
+    /// <summary>Formats a line such as "Searching: 240 runs, 120 per second, 7 s left".</summary>
+    internal static string Format(HuntProgress progress)
+    {
+        var phase = progress.Phase switch
+        {
+            HuntPhase.Searching => "Searching",
+            HuntPhase.Shrinking => "Shrinking",
+            _ => "Trying remedies",
+        };
+        var seconds = progress.Elapsed.TotalSeconds;
+        var rate = seconds > 0 ? progress.Runs / seconds : 0;
+        var left = progress.Fraction is > 0 and var done ? $", {FormatSeconds(seconds * (1 - done) / done)} left" : "";
+        var detail = progress.Detail.Length == 0 ? "" : $" ({progress.Detail})";
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{phase}: {progress.Runs:N0} {(progress.Runs == 1 ? "run" : "runs")}, "
+            + $"{Math.Round(rate, rate < 10 ? 1 : 0):#,0.#} per second{left}{detail}");
+    }
+
+    private static string FormatSeconds(double seconds) => seconds switch
+    {
+        < 120 => string.Create(CultureInfo.InvariantCulture, $"{Math.Ceiling(seconds):0} s"),
+        < 7_200 => string.Create(CultureInfo.InvariantCulture, $"{seconds / 60:0} min"),
+        _ => string.Create(CultureInfo.InvariantCulture, $"{seconds / 3_600:N0} h"),
+    };
+}

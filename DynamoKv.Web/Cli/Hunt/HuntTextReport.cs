@@ -1,0 +1,78 @@
+using DynamoKv.Engine.Hunting;
+using DynamoKv.Web.Cli.Data;
+
+namespace DynamoKv.Web.Cli.Hunt;
+
+/// <summary>Lays out the result of a hunt as lines of text.</summary>
+internal sealed class HuntTextReport(HuntResult result, HuntOptions options, string inputPath)
+{
+    public IEnumerable<string> DescribeNoFailure() =>
+    [
+        HuntSummary.Headline(result),
+        HuntSummary.DescribeCoverage(result.Coverage),
+        .. result.Notes,
+        "",
+        HuntSummary.HasCheckedAnything(result.Coverage) || result.Coverage.Runs == 0
+            ? $"To search further: {FormatHuntCommand(unchecked(result.Coverage.Seed + 1))} --for 10m"
+            : $"To see why the verdicts are unknown: dynamokv run {FormatPath(inputPath)}",
+    ];
+
+    public IEnumerable<string> DescribeFailure(HuntFailure minimal) =>
+    [
+        HuntSummary.Headline(result),
+        "",
+        .. FailureStory.Format(FailureStory.Tell(minimal)).TrimEnd().ReplaceLineEndings("\n").Split('\n'),
+        "",
+        HuntSummary.DescribeShrinking(result)!,
+        .. result.Notes,
+        .. DescribeIncompleteWork(),
+        .. DescribeRemedies(),
+    ];
+
+    public IEnumerable<string> DescribeNextSteps(HuntFolder folder) =>
+    [
+        "",
+        $"Watch the failure:    {folder.ReplayPath}",
+        $"Reproduce it:         dynamokv run {FormatPath(folder.MinimalPath)}",
+        $"Before shrinking:     dynamokv run {FormatPath(folder.OriginalPath)}",
+        $"After a change, run:  {FormatHuntCommand(result.Coverage.Seed)}{FormatBudget()}",
+    ];
+
+    private static string FormatPath(string path) => DataText.QuoteForShell(path.StartsWith('-') ? $"./{path}" : path);
+
+    private IEnumerable<string> DescribeIncompleteWork() => result switch
+    {
+        { CanceledIn: HuntPhase.Shrinking } => ["The hunt was stopped while shrinking. A smaller failure may exist."],
+        { CanceledIn: HuntPhase.TryingRemedies } => ["The hunt was stopped before it had tried every remedy."],
+        { IsFullyShrunk: false } => ["Shrinking did not complete, so a smaller failure may exist."],
+        _ => [],
+    };
+
+    private IEnumerable<string> DescribeRemedies()
+    {
+        if (result.Remedies.IsEmpty)
+        {
+            return options.TriesRemedies && result.CanceledIn is null
+                ? ["", "None of the usual remedies applies to this assertion and configuration."]
+                : [];
+        }
+
+        return
+        [
+            "",
+            "Remedies:",
+            .. result.Remedies.OrderByDescending(remedy => remedy.Survived)
+                .Select(remedy => $"  {HuntSummary.DescribeRemedy(remedy)}"),
+        ];
+    }
+
+    private string FormatHuntCommand(ulong seed) =>
+        string.Create(CultureInfo.InvariantCulture, $"dynamokv hunt {FormatPath(inputPath)} --seed {seed}")
+        + (options.Assertion is { } id ? $" --assert {DataText.QuoteForShell(id)}" : "");
+
+    // The repeated hunt must be long enough to reach the run that failed.
+    private string FormatBudget() =>
+        RemedyTrials.GetRunBudget(result.Coverage.Runs, options) is > HuntOptions.DefaultRuns and var runs
+            ? string.Create(CultureInfo.InvariantCulture, $" --runs {runs}")
+            : "";
+}
