@@ -1,6 +1,8 @@
 using DynamoKv.Benchmarks;
 using DynamoKv.Benchmarks.Classrooms;
 using DynamoKv.Benchmarks.ClientCost;
+using DynamoKv.Benchmarks.Exercises;
+using DynamoKv.Benchmarks.Hunting;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Benchmarks.Serving;
 using DynamoKv.Benchmarks.Soak;
@@ -68,6 +70,16 @@ if (args is ["staleness", ..])
     return StalenessCommand.Run(args); // Compares simulated staleness with the model and published results.
 }
 
+if (args is ["hunt", .. var huntArguments])
+{
+    return await HuntBenchmark.RunAsync(huntArguments); // Measures the speed, memory use and results of hunts.
+}
+
+if (args is ["exercises", ..])
+{
+    return await ExercisesBenchmark.RunAsync(args); // Runs the exercises' checks on right and wrong solutions.
+}
+
 if (args is ["run-row", var isTracing])
 {
     // Runs one configuration of the "run" benchmark in a child process.
@@ -95,7 +107,8 @@ var selected = args is ["all"] ? [.. benchmarks.Keys] : args;
 if (selected.Length == 0 || selected.Any(name => !benchmarks.ContainsKey(name)))
 {
     Console.Error.WriteLine($"Specify one or more benchmarks ({string.Join(", ", benchmarks.Keys)}) or 'all'. "
-        + "Other commands: hashes, swarm, staleness, processes, soak, torn-wal, serve, client, classroom, browsers.");
+        + "Other commands: hashes, swarm, staleness, hunt, processes, soak, torn-wal, "
+        + "serve, client, classroom, browsers, exercises.");
     return 1;
 }
 
