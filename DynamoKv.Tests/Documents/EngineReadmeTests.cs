@@ -1,36 +1,44 @@
-// Checks that the sample test in the engine's README compiles, passes and detects failures.
+// Checks that the sample tests in the engine's README compile, pass and detect failures.
 using System.Reflection;
 using System.Runtime.Loader;
-using System.Text.RegularExpressions;
 using DynamoKv.Tests.Architecture;
+using DynamoKv.Tests.Client.Examples;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
 namespace DynamoKv.Tests.Documents;
 
-public sealed partial class EngineReadmeTests
+public sealed class EngineReadmeTests
 {
-    private const string ImplicitUsings = "global using System; global using System.Collections.Generic; global using System.Linq;";
+    private const string ImplicitUsings =
+        "global using System; global using System.Collections.Generic; global using System.Linq; "
+        + "global using System.Threading.Tasks;";
 
-    private static string SampleCode => Assert.Single(CodeBlockRegex().Matches(File.ReadAllText(Repository.GetPath("DynamoKv.Engine/README.md")))).Groups[1].Value;
+    private static string[] Samples => ManualCodeBlocks.Read("DynamoKv.Engine/README.md", "csharp");
 
     [Fact]
-    public void Readme_sample_test_passes() => CompileAndRun(SampleCode);
-
-    [Fact]
-    public void Readme_sample_test_fails_on_an_unexpected_verdict()
+    public async Task Readme_sample_tests_pass()
     {
-        var wrong = SampleCode.Replace("kind: no_lost_acked_writes", "kind: no_lost_acked_writes, expect: fail", StringComparison.Ordinal);
-        Assert.NotEqual(SampleCode, wrong);
-        Assert.IsAssignableFrom<Xunit.Sdk.XunitException>(Assert.Throws<TargetInvocationException>(() => CompileAndRun(wrong)).InnerException);
+        Assert.Equal(2, Samples.Length); // .ci/packages expects the same number of tests.
+        await CompileAndRunAsync(Samples);
+    }
+
+    [Fact]
+    public async Task Readme_sample_test_fails_on_an_unexpected_verdict()
+    {
+        const string assertion = "kind: no_lost_acked_writes";
+        var wrong = Samples[0].Replace(assertion, assertion + ", expect: fail", StringComparison.Ordinal);
+        Assert.NotEqual(Samples[0], wrong);
+        var error = await Assert.ThrowsAsync<TargetInvocationException>(() => CompileAndRunAsync(wrong));
+        Assert.IsAssignableFrom<Xunit.Sdk.XunitException>(error.InnerException);
     }
 
     // Compiles the code as an external project would: with implicit usings and public types only.
-    private static void CompileAndRun(string code)
+    private static async Task CompileAndRunAsync(params string[] files)
     {
         var compilation = CSharpCompilation.Create(
             "SomebodyElses.Tests",
-            [CSharpSyntaxTree.ParseText(ImplicitUsings), CSharpSyntaxTree.ParseText(code)],
+            files.Append(ImplicitUsings).Select(code => CSharpSyntaxTree.ParseText(code)),
             ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator).Select(path => MetadataReference.CreateFromFile(path)),
             new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary));
         using var image = new MemoryStream();
@@ -42,10 +50,7 @@ public sealed partial class EngineReadmeTests
         Assert.NotEmpty(tests);
         foreach (var test in tests)
         {
-            test.Invoke(Activator.CreateInstance(test.DeclaringType!), null);
+            await (test.Invoke(Activator.CreateInstance(test.DeclaringType!), null) as Task ?? Task.CompletedTask);
         }
     }
-
-    [GeneratedRegex("```csharp\n(.*?)```", RegexOptions.Singleline)]
-    private static partial Regex CodeBlockRegex();
 }
