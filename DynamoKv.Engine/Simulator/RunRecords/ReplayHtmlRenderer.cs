@@ -176,7 +176,8 @@ internal static class ReplayHtmlRenderer
     private static string FormatValue(SiblingSet versions) => versions.Siblings switch
     {
         [{ IsTombstone: true }] => "deleted",
-        [var one] when one.ContentType.StartsWith("text/", StringComparison.Ordinal) => Truncate(one.ValueAsText()),
+        [var one] when one.ContentType.StartsWith("text/", StringComparison.Ordinal)
+            || one.ContentType.Contains("json", StringComparison.Ordinal) => Truncate(one.ValueAsText()),
         [_] => "non-text",
         _ => $"{versions.Siblings.Length} versions",
     };

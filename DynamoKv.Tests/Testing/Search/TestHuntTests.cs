@@ -62,6 +62,8 @@ public sealed class TestHuntTests : IDisposable
         Assert.InRange(failure.Story.Split('\n').Length, 5, 10);
         Assert.Contains($"Simulate.ReplayAsync(\"{failure.Case}\", test);", failure.Message, StringComparison.Ordinal);
         Assert.Equal(failure.Story, replayed.Story);
+        Assert.DoesNotContain(
+            "non-text", await File.ReadAllTextAsync(failure.ReplayPath!, TestContext.Current.CancellationToken));
         await Simulate.ReplayAsync(failure.Case, HuntedPrograms.UnionCart, _folder.Path);
     }
 
