@@ -54,6 +54,8 @@ internal sealed record Preconditions(WriteConditions ForWrites)
 
     public bool AppliesToWrites => ForWrites is not { IfMatch: null, IfNoneMatch: null, IfUnmodifiedSince: null };
 
+    public bool IsOnlyIfAbsent => ForWrites.IsOnlyIfAbsent;
+
     public bool HasSpecificETags => ForWrites.HasSpecificETags;
 
     /// <summary>Returns true if the stored version satisfies the preconditions for a write.</summary>
