@@ -14,6 +14,7 @@ public sealed class HuntCommandTests : IDisposable
         settle: 500ms
         cluster: { nodes: { count: 3 }, quorum: { r: 1, w: 1, sloppy: false }, anti_entropy: off }
         network: { latency: 1ms }
+        hunt: { faults: [partition] }
         workload:
           script:
             - { at: 100ms, id: w1, client: ann, put: { key: cart, value: milk } }

@@ -51,7 +51,12 @@ internal sealed class HuntProgressPrinter(TextWriter output, bool isTerminal, Ti
         };
         var seconds = progress.Elapsed.TotalSeconds;
         var rate = seconds > 0 ? progress.Runs / seconds : 0;
-        var left = progress.Fraction is > 0 and var done ? $", {FormatSeconds(seconds * (1 - done) / done)} left" : "";
+
+        // The estimate assumes that every remedy needs its whole budget, but most fail early.
+        var bound = progress.Phase == HuntPhase.TryingRemedies ? "up to " : "";
+        var left = progress.Fraction is > 0 and var done
+            ? $", {bound}{FormatSeconds(seconds * (1 - done) / done)} left"
+            : "";
         var detail = progress.Detail.Length == 0 ? "" : $" ({progress.Detail})";
         return string.Create(
             CultureInfo.InvariantCulture,
