@@ -17,6 +17,7 @@ public sealed class EngineReadmeTests
     private static string[] Samples => ManualCodeBlocks.Read("DynamoKv.Engine/README.md", "csharp");
 
     [Fact]
+    [Slow]
     public async Task Readme_sample_tests_pass()
     {
         Assert.Equal(2, Samples.Length); // .ci/packages expects the same number of tests.

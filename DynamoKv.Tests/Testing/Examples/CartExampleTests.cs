@@ -6,6 +6,7 @@ using DynamoKv.Tests.Client.Examples;
 namespace DynamoKv.Tests.Testing.Examples;
 
 /// <summary>Runs the examples of the page "Testing your code".</summary>
+[Slow]
 public sealed class CartExampleTests(ExampleServer server) : IClassFixture<ExampleServer>
 {
     private const string Page = "docs/testing-your-code.md";

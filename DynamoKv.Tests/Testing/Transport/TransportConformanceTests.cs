@@ -5,6 +5,7 @@ using DynamoKv.Tests.Client.Examples;
 namespace DynamoKv.Tests.Testing.Transport;
 
 /// <summary>Runs the same client operations over HTTP and in the simulator, and expects the same results.</summary>
+[Slow]
 public sealed class TransportConformanceTests(ExampleServer server) : IClassFixture<ExampleServer>
 {
     private const int MaxValueBytes = 1024 * 1024;
