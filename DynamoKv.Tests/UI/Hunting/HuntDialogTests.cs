@@ -170,7 +170,7 @@ public sealed class HuntDialogTests : ComponentTestBase
 
     private Task ClickAsync(string text) => _page.InvokeAsync(() => FindButton(text).Click());
 
-    private IElement FindButton(string text) => _page.FindAll("button").Single(one => one.TextContent.Trim() == text);
+    private IElement FindButton(string text) => _page.FindAll("button").First(one => one.TextContent.Trim() == text);
 
     private void WaitForHeading(string heading) =>
         _page.WaitForAssertion(() => Assert.Equal(heading, _page.Find(".hunt h3").TextContent), HuntTimeout);

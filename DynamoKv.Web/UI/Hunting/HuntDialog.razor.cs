@@ -143,14 +143,14 @@ public sealed partial class HuntDialog : IDisposable
 
     private void Cancel() => _search?.Cancel();
 
-    private void Close() => Dialog.Close();
+    private void Close() => Dialog.Cancel();
 
     private void ChooseAgain() => (_stage, _result, _problem, _totalRuns) = (Stage.Choosing, null, null, 0);
 
     private void Edit()
     {
         Opener.OpenInEditor(Failure!);
-        Close();
+        Dialog.Close();
     }
 
     private async Task OpenAsync()
@@ -172,7 +172,7 @@ public sealed partial class HuntDialog : IDisposable
 
         if (_problem is null)
         {
-            Close();
+            Dialog.Close();
         }
     }
 
