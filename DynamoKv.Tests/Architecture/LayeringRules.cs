@@ -62,7 +62,7 @@ internal static class LayeringRules
         },
         new("DynamoKv.Web", "DynamoKv.Engine/Core", "DynamoKv.Engine/Analysis", "DynamoKv.Engine/Simulator", "DynamoKv.Engine/Server", "DynamoKv.Web/UI", "DynamoKv.Web")
         {
-            Layers = [["Web.Hosting"]],
+            Layers = [["Web.Hosting"], ["Web.RealRuns"]],
         },
         new("DynamoKv.Web", "DynamoKv.Engine/Core", "DynamoKv.Engine/Analysis", "DynamoKv.Engine/Simulator", "DynamoKv.Engine/Server", "DynamoKv.Web/UI", "DynamoKv.Web")
         {
