@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Benchmarks.Processes;
 

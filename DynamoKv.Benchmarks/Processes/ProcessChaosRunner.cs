@@ -1,3 +1,5 @@
+using DynamoKv.Web.RealRuns.Processes;
+
 namespace DynamoKv.Benchmarks.Processes;
 
 /// <summary>

@@ -1,3 +1,5 @@
+using DynamoKv.Web.RealRuns.Processes;
+
 namespace DynamoKv.Benchmarks.Processes;
 
 /// <summary>Implements the "processes" command, which runs a chaos test on three local nodes.</summary>

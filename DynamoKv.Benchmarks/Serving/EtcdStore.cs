@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using DynamoKv.Benchmarks.Processes;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Benchmarks.Serving;
 

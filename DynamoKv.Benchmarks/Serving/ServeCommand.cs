@@ -1,4 +1,4 @@
-using DynamoKv.Benchmarks.Processes;
+using DynamoKv.Web.RealRuns.Processes;
 using static DynamoKv.Benchmarks.Serving.ServeBenchmarkHelpers;
 
 namespace DynamoKv.Benchmarks.Serving;

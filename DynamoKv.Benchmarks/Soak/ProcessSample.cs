@@ -1,4 +1,4 @@
-using DynamoKv.Benchmarks.Processes;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Benchmarks.Soak;
 

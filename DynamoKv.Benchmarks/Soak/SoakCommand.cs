@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using DynamoKv.Benchmarks.Processes;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Benchmarks.Soak;
 

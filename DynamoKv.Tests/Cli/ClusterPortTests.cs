@@ -1,10 +1,10 @@
 // Tests that the 'cluster' command validates all ports before it starts the first node.
 using System.Net;
 using System.Net.Sockets;
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Cli.Cluster;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Tests.Cli;
 

@@ -1,6 +1,6 @@
 // Tests node processes that change address or start with an invalid configuration.
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Tests.Processes;
 

@@ -2,6 +2,7 @@
 using System.Diagnostics;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Tests.Processes;
 

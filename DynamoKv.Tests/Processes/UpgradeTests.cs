@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net.Http.Json;
 using System.Net.Sockets;
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Cli;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Tests.Processes;
 

@@ -1,9 +1,9 @@
 // Tests backing up a three-node cluster in which two members are unavailable.
 using System.Text.Json.Nodes;
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting;
+using DynamoKv.Web.RealRuns.Processes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;

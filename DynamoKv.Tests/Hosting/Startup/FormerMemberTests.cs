@@ -1,8 +1,8 @@
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Tests.Processes;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting.Nodes;
+using DynamoKv.Web.RealRuns.Processes;
 using DynamoKv.Web.UI.Sessions.Hosting;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 

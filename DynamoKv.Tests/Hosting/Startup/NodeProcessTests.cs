@@ -3,9 +3,9 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Net.WebSockets;
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Processes;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Web.RealRuns.Processes;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting.Startup;

@@ -2,9 +2,9 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Text.Json;
 using Dapper;
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting;
+using DynamoKv.Web.RealRuns.Processes;
 using Microsoft.Data.Sqlite;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 

@@ -1,8 +1,8 @@
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Tests.Processes;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting;
+using DynamoKv.Web.RealRuns.Processes;
 using Microsoft.Data.Sqlite;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 

@@ -1,13 +1,13 @@
 // Tests common startup problems: a mismatched private key, the wrong URL scheme, and a shutdown during startup.
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Tests.Cli.Admin;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.RealRuns.Processes;
 using Microsoft.Extensions.DependencyInjection;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 

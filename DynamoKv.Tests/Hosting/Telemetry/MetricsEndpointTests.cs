@@ -1,6 +1,5 @@
 // Tests the /metrics endpoint and telemetry of a real node and of the simulator.
 using System.Diagnostics;
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Hosting.Security;
@@ -10,6 +9,7 @@ using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Telemetry;
+using DynamoKv.Web.RealRuns.Processes;
 using DynamoKv.Web.UI.Sessions.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,9 +1,9 @@
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Telemetry;
+using DynamoKv.Web.RealRuns.Processes;
 using DynamoKv.Web.UI.Sessions.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace DynamoKv.Benchmarks.Processes;
+namespace DynamoKv.Web.RealRuns.Processes;
 
 /// <summary>Finds unused TCP ports on this machine.</summary>
 public static class FreePorts

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 
-namespace DynamoKv.Benchmarks.Processes;
+namespace DynamoKv.Web.RealRuns.Processes;
 
 /// <summary>Controls a real node that runs as a separate process.</summary>
 /// <param name="id">The node ID.</param>

@@ -1,4 +1,4 @@
-namespace DynamoKv.Benchmarks.Processes;
+namespace DynamoKv.Web.RealRuns.Processes;
 
 /// <summary>A bounded buffer that keeps the most recent lines of text. Thread-safe.</summary>
 internal sealed class RecentLineBuffer(int capacity)

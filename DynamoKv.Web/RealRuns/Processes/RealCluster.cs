@@ -1,4 +1,4 @@
-namespace DynamoKv.Benchmarks.Processes;
+namespace DynamoKv.Web.RealRuns.Processes;
 
 /// <summary>A cluster of real node processes on this machine.</summary>
 public sealed class RealCluster : IDisposable
