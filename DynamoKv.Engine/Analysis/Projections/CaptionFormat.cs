@@ -65,7 +65,8 @@ internal static class CaptionFormat
             return CaptionTemplates.EmptyValue;
         }
 
-        if (!contentType.StartsWith("text/", StringComparison.Ordinal))
+        if (!contentType.StartsWith("text/", StringComparison.Ordinal)
+            && !contentType.StartsWith("application/json", StringComparison.Ordinal))
         {
             return value.Length == 1 ? CaptionTemplates.OneByte : FillTemplate(CaptionTemplates.ManyBytes, value.Length);
         }
