@@ -3,7 +3,6 @@
 namespace DynamoKv.Engine.Protocol;
 
 /// <summary>The type of a client operation.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum OperationKind
 {
     Get,
