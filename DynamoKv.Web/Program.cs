@@ -1,5 +1,7 @@
 using DynamoKv.Web.Hosting;
+using DynamoKv.Web.RealRuns.Processes;
 
+ParentProcessLink.AttachIfRequested();
 using var console = Utf8Console.Enable();
 return await DynamoKvServer.RunAsync(args);
 

@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using System.Net.Sockets;
-using System.Reflection;
 using System.Runtime.InteropServices;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Nodes;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Web.Cli.Cluster;
 
@@ -140,13 +140,11 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
 
     private Process StartNode(int number, ClusterPorts ports, ClusterOutput log)
     {
-        var start = CreateStartInfo();
         // The last --node-port argument takes precedence, so this one overrides the port in the shared settings.
-        foreach (var argument in BuildNodeArguments(number).Append($"--node-port={ports.GetPeerPort(number)}"))
-        {
-            start.ArgumentList.Add(argument);
-        }
-
+        var peerPort = $"--node-port={ports.GetPeerPort(number)}";
+        var start = ProgramStartInfo.Create([.. BuildNodeArguments(number), peerPort]);
+        start.Environment.Remove(CommandLine.NodeIdVariable);
+        start.Environment.Remove("PORT");
         var process = new Process { StartInfo = start };
         void ForwardOutput(object sender, DataReceivedEventArgs line)
         {
@@ -162,30 +160,6 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
         return process;
-    }
-
-    // A child process runs this same program, either through its executable (which may have any name) or through
-    // "dotnet".
-    private static ProcessStartInfo CreateStartInfo()
-    {
-        var assembly = Path.Combine(AppContext.BaseDirectory, typeof(LocalCluster).Assembly.GetName().Name + ".dll");
-        var isDotnet = Path.GetFileNameWithoutExtension(Environment.ProcessPath) == "dotnet";
-        var isAppHost = !isDotnet && Assembly.GetEntryAssembly() == typeof(LocalCluster).Assembly;
-        var start = new ProcessStartInfo(isAppHost || isDotnet ? Environment.ProcessPath! : "dotnet")
-        {
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        start.Environment.Remove(CommandLine.NodeIdVariable);
-        start.Environment.Remove("PORT");
-        if (!isAppHost)
-        {
-            start.ArgumentList.Add(assembly);
-        }
-
-        return start;
     }
 
     private static async Task WaitForNodesToExitAsync(List<Process> nodes, CancellationToken stop)

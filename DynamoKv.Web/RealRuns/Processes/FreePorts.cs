@@ -37,7 +37,9 @@ public static class FreePorts
             }
         }
 
-        throw new InvalidOperationException($"Cannot find {count} consecutive free ports between {FirstPort} and {LastPort}. Stop the programs that are using these ports.");
+        throw new InvalidOperationException(
+            $"Cannot find {count} consecutive free ports between {FirstPort} and {LastPort}. "
+            + "Stop the programs that are using these ports.");
     }
 
     private static bool IsFree(int port)

@@ -14,16 +14,21 @@ public sealed class RealCluster : IDisposable
     /// Starts a cluster and waits until every node is ready. Additional settings are passed as command-line options,
     /// such as --DynamoKv:Quorum:N=1.
     /// </summary>
-    public static Task<RealCluster> StartAsync(int count, string folder, params string[] settings) => Create(count, folder, settings).StartAsync();
+    public static Task<RealCluster> StartAsync(int count, string folder, params string[] settings) =>
+        Create(count, folder, settings).StartAsync();
 
     public static RealCluster Create(int count, string folder, params string[] settings)
     {
         var ports = FreePorts.FindConsecutive(count * 2);
-        var founders = string.Join(',', Enumerable.Range(0, count).Select(index => $"node-{index + 1}=http://127.0.0.1:{ports[index]}"));
+        var founders = string.Join(
+            ',', Enumerable.Range(0, count).Select(index => $"node-{index + 1}=http://127.0.0.1:{ports[index]}"));
         return new RealCluster(
             [.. Enumerable.Range(0, count).Select(index => new RealNode(
                 $"node-{index + 1}", ports[index],
-                [$"--founders={founders}", $"--node-port={ports[count + index]}", $"--data={folder}", "--Logging:LogLevel:Default=Warning", .. settings]))],
+                [
+                    $"--founders={founders}", $"--node-port={ports[count + index]}", $"--data={folder}",
+                    "--Logging:LogLevel:Default=Warning", .. settings,
+                ]))],
             folder);
     }
 

@@ -49,7 +49,8 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     public string RecentOutput => _recentOutput.ToString();
 
     /// <summary>Changes the client port and adds arguments, effective at the next start.</summary>
-    public void ChangePort(int newPort, params string[] extraArguments) => (ClientAddress, Arguments) = (BuildAddress(newPort), [.. Arguments, .. extraArguments]);
+    public void ChangePort(int newPort, params string[] extraArguments) =>
+        (ClientAddress, Arguments) = (BuildAddress(newPort), [.. Arguments, .. extraArguments]);
 
     /// <summary>Starts the process and waits until the node is ready.</summary>
     /// <exception cref="InvalidOperationException">
@@ -78,7 +79,11 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
         string[] host = AssemblyPath.EndsWith(".dll", StringComparison.OrdinalIgnoreCase) ? ["dotnet"] : [];
         string[] command =
             [.. pinning, .. host, AssemblyPath, "node", $"--id={id}", $"--port={ClientAddress.Port}", .. Arguments];
-        var start = new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo(command[0], command[1..])
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         foreach (var (name, value) in EnvironmentVariables)
         {
             start.Environment[name] = value;
@@ -104,23 +109,25 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     public async Task<int> TerminateAsync()
     {
         IsUp = false;
-        await SendSignalAsync("TERM");
+        ProcessSignals.Terminate(_process!);
         await _process!.WaitForExitAsync().WaitAsync(StopTimeout);
         return _process.ExitCode;
     }
 
     /// <summary>Suspends the process (SIGSTOP).</summary>
-    public async Task PauseAsync()
+    public Task PauseAsync()
     {
         IsUp = false;
-        await SendSignalAsync("STOP");
+        ProcessSignals.Pause(_process!);
+        return Task.CompletedTask;
     }
 
     /// <summary>Resumes the suspended process (SIGCONT).</summary>
-    public async Task ResumeAsync()
+    public Task ResumeAsync()
     {
-        await SendSignalAsync("CONT");
+        ProcessSignals.Resume(_process!);
         IsUp = true;
+        return Task.CompletedTask;
     }
 
     /// <inheritdoc/>
@@ -135,13 +142,8 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
         _process?.Dispose();
     }
 
-    private static Uri BuildAddress(int port) => new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}"));
-
-    private async Task SendSignalAsync(string signal)
-    {
-        using var kill = Process.Start("kill", [$"-{signal}", _process!.Id.ToString(CultureInfo.InvariantCulture)]);
-        await kill.WaitForExitAsync().WaitAsync(ProcessTimeout);
-    }
+    private static Uri BuildAddress(int port) =>
+        new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}"));
 
     private async Task WaitUntilReadyAsync(Process process)
     {
@@ -152,7 +154,8 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
         {
             if (process.HasExited || watch.Elapsed > StartTimeout)
             {
-                throw new InvalidOperationException($"{id} did not become ready ({(process.HasExited ? $"exit code {process.ExitCode}" : "no response")}):\n{_recentOutput}");
+                var cause = process.HasExited ? $"exit code {process.ExitCode}" : "no response";
+                throw new InvalidOperationException($"{id} did not become ready ({cause}):\n{_recentOutput}");
             }
 
             if (await IsReadyAsync(client))
