@@ -22,4 +22,7 @@ public sealed record RunOptions
 
     /// <summary>Creates an observer for the run and for each fork and replay. Null means no observer.</summary>
     public Func<SimulationRun, IRunWatch>? Watch { get; init; }
+
+    /// <summary>Receives the concrete actions that faults and manual actions resolve to.</summary>
+    internal IActionObserver? ActionObserver { get; init; }
 }

@@ -15,6 +15,9 @@ internal sealed class EventLog(NodeTable nodes, bool isTracing, bool hasListener
     /// <summary>Called for every event. The listener may schedule actions but must not run them directly.</summary>
     public Action<long, NodeId?, TraceEvent>? Listener { get; set; }
 
+    /// <summary>Receives the events passed to <see cref="Add"/>, but does not enable tracing.</summary>
+    public IActionObserver? Observer { get; set; }
+
     /// <summary>The stored events. Event n is at index n - 1.</summary>
     public LogEntries Entries => _entries;
 
@@ -26,6 +29,7 @@ internal sealed class EventLog(NodeTable nodes, bool isTracing, bool hasListener
             _entries.Add(at, node, cause, traceEvent);
         }
 
+        Observer?.OnEvent(at, node, traceEvent);
         Listener?.Invoke(_entries.Count, node, traceEvent);
         return _entries.Count;
     }

@@ -20,6 +20,7 @@ internal sealed class SimulationWorld : IDisposable
         Membership = new SimulatedMembership(this);
         Nodes = new NodeTable(scenario.Members);
         Log = new EventLog(Nodes, options.IsTracing, hasListener: FaultScheduler.RequiresEventListener(scenario));
+        Log.Observer = options.ActionObserver;
         Network = new SimulatedNetwork(scenario.Network, Nodes, Queue, Log, RootRandom);
         Faults = new ActiveFaultRegistry(this);
         Processes = [.. scenario.Members.Select((member, position) => new SimulatedNode(this, position, member.Id))];
@@ -126,6 +127,8 @@ internal sealed class SimulationWorld : IDisposable
             case FaultAction fault: Faults.Inject(fault); break;
             default: throw new InvalidOperationException($"The simulator does not support the action type {action.GetType().Name}.");
         }
+
+        Options.ActionObserver?.OnApplied(Now, action);
     }
 
     /// <inheritdoc/>
