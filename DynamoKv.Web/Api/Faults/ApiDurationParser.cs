@@ -7,7 +7,7 @@ internal static partial class ApiDurationParser
 {
     public const string FormatDescription = "a duration such as \"300ms\", \"15s\", \"10m\" or \"1h\"";
 
-    private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(366);
+    public static readonly TimeSpan MaxDuration = TimeSpan.FromDays(366);
 
     public static TimeSpan Parse(string property, string text)
     {

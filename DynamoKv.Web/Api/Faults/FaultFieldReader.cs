@@ -1,5 +1,9 @@
 using System.Text.Json;
+using DynamoKv.Engine.Scenarios.Grammar;
+using DynamoKv.Engine.Scenarios.Shapes;
+using DynamoKv.Engine.Scenarios.Text;
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Simulation.Latencies;
 
 namespace DynamoKv.Web.Api.Faults;
 
@@ -7,6 +11,12 @@ namespace DynamoKv.Web.Api.Faults;
 internal sealed class FaultFieldReader(string kind, JsonElement json)
 {
     private const int MaxNodes = 100;
+
+    private const string DelayDescription =
+        "a duration such as \"300ms\", or a distribution such as {\"dist\": \"exponential\", \"mean\": \"30ms\"}";
+
+    /// <summary>The longest delay that a fault adds. Larger samples of a distribution are capped.</summary>
+    public static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(1);
 
     public FaultFieldReader AllowOnly(params string[] allowed)
     {
@@ -56,13 +66,17 @@ internal sealed class FaultFieldReader(string kind, JsonElement json)
         _ => throw CreateInvalidFieldError(name, ApiDurationParser.FormatDescription),
     };
 
-    /// <summary>Reads a delay written as "300ms" or {"dist": "constant", "value": "300ms"}.</summary>
+    /// <summary>Reads a delay written as "300ms" or as a distribution of the scenario language.</summary>
     public Latency? GetDelay(string name)
     {
-        var delay = GetField(name) is { ValueKind: JsonValueKind.Object } dist ? ParseConstantDistribution(name, dist) : GetDuration(name);
-        return delay is null ? null
-            : delay >= TimeSpan.Zero && delay <= TimeSpan.FromMinutes(1) ? Latency.Constant(delay.Value)
-            : throw CreateInvalidFieldError(name, "between 0s and 1m");
+        if (GetField(name) is { ValueKind: JsonValueKind.Object } distribution)
+        {
+            return distribution.TryGetProperty("dist", out var type) && type.ToString() == "constant"
+                ? CreateConstantDelay(name, ParseConstantDistribution(name, distribution))
+                : ParseDistribution(name, distribution);
+        }
+
+        return GetDuration(name) is { } delay ? CreateConstantDelay(name, delay) : null;
     }
 
     public double? GetNumber(string name, double low, double high) => GetField(name) switch
@@ -93,12 +107,34 @@ internal sealed class FaultFieldReader(string kind, JsonElement json)
         _ => throw CreateInvalidFieldError(name, "true or false"),
     };
 
-    private TimeSpan ParseConstantDistribution(string name, JsonElement dist)
+    private Latency CreateConstantDelay(string name, TimeSpan delay) => delay >= TimeSpan.Zero && delay <= MaxDelay
+        ? Latency.Constant(delay)
+        : throw CreateInvalidFieldError(name, "between 0s and 1m");
+
+    private TimeSpan ParseConstantDistribution(string name, JsonElement dist) =>
+        new FaultFieldReader($"{kind}.{name}", dist).AllowOnly("dist", "value").GetDuration("value")
+        ?? throw CreateInvalidFieldError(name, DelayDescription);
+
+    private Latency ParseDistribution(string name, JsonElement dist)
     {
-        var inner = new FaultFieldReader($"{kind}.{name}", dist).AllowOnly("dist", "value");
-        return inner.GetField("dist") is { ValueKind: JsonValueKind.String } distribution && distribution.ValueEquals("constant") && inner.GetDuration("value") is { } value
-            ? value
-            : throw CreateInvalidFieldError(name, "a duration such as \"300ms\", or {\"dist\": \"constant\", \"value\": \"300ms\"}");
+        string reason;
+        try
+        {
+            var scope = new ScenarioParseContext();
+            var delay = LatencyGrammar.Latency.Parse(YamlText.Parse(dist.GetRawText()), scope);
+            if (scope.ErrorCount == 0)
+            {
+                return delay is ConstantLatency constant ? CreateConstantDelay(name, constant.Value) : delay;
+            }
+
+            reason = scope.Problems[0].Reason;
+        }
+        catch (TextException error)
+        {
+            reason = error.Message;
+        }
+
+        throw ApiException.BadRequest($"The field '{kind}.{name}' must be {DelayDescription}. {reason}");
     }
 
     private NodeId ParseNodeId(string name, JsonElement value) =>

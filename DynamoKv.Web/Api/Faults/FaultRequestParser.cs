@@ -9,6 +9,8 @@ namespace DynamoKv.Web.Api.Faults;
 /// <summary>Parses a JSON fault request for a real node. The caller must check that its nodes exist.</summary>
 internal static partial class FaultRequestParser
 {
+    public const int MaxDriftPpm = 100_000;
+
     private const int MaxGroups = 10;
     private const int MaxNodes = 100;
 
@@ -78,7 +80,7 @@ internal static partial class FaultRequestParser
     private static ClockAction ParseClockFault(string id, FaultFieldReader fields)
     {
         var offset = fields.GetDuration("offset") ?? TimeSpan.Zero;
-        var drift = fields.GetNumber("drift_ppm", -100_000, 100_000) ?? 0;
+        var drift = fields.GetNumber("drift_ppm", -MaxDriftPpm, MaxDriftPpm) ?? 0;
         return offset != TimeSpan.Zero || drift != 0
             ? new ClockAction(id, fields.GetRequiredNode("node"), offset, drift)
             : throw ApiException.BadRequest("A clock fault requires a nonzero 'offset' or 'drift_ppm' value.");
