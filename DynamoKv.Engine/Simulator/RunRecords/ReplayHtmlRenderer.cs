@@ -19,6 +19,16 @@ internal static class ReplayHtmlRenderer
         var title = $"{record.Scenario}{(record.Cell.Length == 0 ? "" : $" ({record.Cell})")}, seed {record.Seed}";
         var page = BeginPage(title, summary);
         page.Append(CultureInfo.InvariantCulture, $"<p>{HtmlEncode(FormatRunSummary(record))}</p>\n");
+        if (record.Real is { OverloadedBecause: { } overload })
+        {
+            page.Append("<p><b class=\"bad\">Overloaded.</b> ").Append(HtmlEncode(overload)).Append("</p>\n");
+        }
+
+        if (record is { Real.Interrupted: true, StoppedBecause: { } interruption })
+        {
+            page.Append("<p><b class=\"bad\">Interrupted.</b> ").Append(HtmlEncode(interruption)).Append("</p>\n");
+        }
+
         page.Append(ReplayTemplate.PlayerHtml);
         page.Append("<h2>Verdicts</h2>\n<table><thead><tr><th scope=\"col\">Assertion<th scope=\"col\">Verdict<th scope=\"col\">Expected<th scope=\"col\">Reason</thead><tbody>\n");
         foreach (var verdict in record.Verdicts)
@@ -81,7 +91,8 @@ internal static class ReplayHtmlRenderer
 
     private static string FormatRunSummary(RunRecord record) => string.Create(
         CultureInfo.InvariantCulture,
-        $"{record.VirtualSeconds:0.###} s of simulated time, {record.LogLines:N0} events. "
+        $"{record.VirtualSeconds:0.###} s {(record.Real is null ? "of simulated time" : "on real processes")}, "
+        + $"{record.LogLines:N0} events. "
         + $"Operations: {record.Figures.Done:N0} succeeded, {record.Figures.Failed:N0} failed, {record.Figures.Unknown:N0} with unknown outcome. Log hash: {record.Hash}.");
 
     private static string RenderVerdict(VerdictRecord verdict) => verdict.AsExpected switch

@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.RunRecords;
 
 /// <summary>The result of one run, stored as a line of results.jsonl.</summary>
 /// <param name="Cell">The sweep parameters, such as "r = 1, w = 2", or empty if the scenario has no sweep.</param>
-/// <param name="Hash">The log hash, which is the same for the same scenario, seed and engine version.</param>
+/// <param name="Hash">The log hash. A simulation has the same one for the same scenario, seed and version.</param>
 /// <param name="AsExpected">Whether every assertion had its expected outcome, or null if unknown.</param>
 internal sealed record RunRecord(
     string Scenario, string Cell, ulong Seed, string Hash, bool? AsExpected, double VirtualSeconds, long Steps, long LogLines, RunFigures Figures,
@@ -25,6 +25,10 @@ internal sealed record RunRecord(
 
     /// <summary>The value of every metric, or null in older records.</summary>
     public RunMetricsRecord? Metrics { get; init; }
+
+    /// <summary>How well a run on real processes kept its schedule, or null for a simulated run.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RealRunRecord? Real { get; init; }
 
     [JsonIgnore]
     public (string, string, ulong) Key => (Scenario, Cell, Seed);

@@ -1,0 +1,131 @@
+using DynamoKv.Engine.RunRecords;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Web.RealRuns.Evidence;
+using DynamoKv.Web.RealRuns.Faults;
+using DynamoKv.Web.RealRuns.Processes;
+using DynamoKv.Web.RealRuns.Workloads;
+
+namespace DynamoKv.Web.RealRuns;
+
+/// <summary>Runs a scenario once on real processes, and evaluates what was observed.</summary>
+internal static class RealScenarioRunner
+{
+    public const string CanceledMessage = "The run was interrupted.";
+
+    /// <summary>Returns a message for everything that prevents a real run of a scenario without a sweep.</summary>
+    public static ImmutableArray<string> FindProblems(ScenarioFile file)
+    {
+        List<string> problems = [.. RealRunSupport.FindProblems(file).Union(RealWorkloadDriver.FindProblems(file))];
+        try
+        {
+            // Free memory changes, so it is checked only when the nodes start.
+            new MachineCapacity(Environment.ProcessorCount, long.MaxValue).EnsureFits(file.Cluster.Nodes.Length);
+        }
+        catch (RealRunException tooLarge)
+        {
+            problems.Add(tooLarge.Message);
+        }
+
+        return [.. problems];
+    }
+
+    /// <summary>
+    /// Starts the nodes, drives the workload and the faults, and stops the nodes. A cancellation or an error after time
+    /// zero does not throw. It ends the run, which is then marked as interrupted.
+    /// </summary>
+    /// <param name="file">A scenario without a sweep, in which <see cref="FindProblems"/> finds no problem.</param>
+    /// <param name="onAdvanced">Receives the scenario time many times per second.</param>
+    /// <exception cref="RealRunException">The run could not start. Nothing is left running.</exception>
+    public static Task<RealRunResult> RunAsync(
+        ScenarioFile file, ulong seed, Action<TimeSpan>? onAdvanced, CancellationToken cancellationToken) =>
+        RunAsync(file, seed, onAdvanced, inspect: null, cancellationToken);
+
+    /// <summary>Also lets the caller read the stopped cluster's files before they are deleted.</summary>
+    public static async Task<RealRunResult> RunAsync(
+        ScenarioFile file, ulong seed, Action<TimeSpan>? onAdvanced,
+        Action<IScenarioCluster, RealRunClock, RealRunObservations>? inspect, CancellationToken cancellationToken)
+    {
+        // Planning simulates the scenario, which can take long and cannot be canceled.
+        var timeline = await Task.Run(() => FaultTimeline.Resolve(file, seed), cancellationToken)
+            .WaitAsync(cancellationToken);
+        await using var cluster =
+            await ScenarioCluster.StartAsync(file, seed, timeline.ExpectedStarts, cancellationToken);
+        var clock = new RealRunClock(TimeProvider.System);
+        var faults = new RealFaultDriver(cluster, timeline, clock);
+        using var workload = new RealWorkloadDriver(file, seed, cluster, timeline.ClientCuts, clock);
+        if (await SuperviseAsync(cluster.Failure, [workload.WarmUpAsync, faults.WarmUpAsync], cancellationToken)
+            is { } problem)
+        {
+            throw new RealRunException(problem);
+        }
+
+        var monitor = new MachineLoadMonitor(clock, CpuTimes.Read);
+        var (until, plannedEnd) = (Instant.After(file.Until), Instant.After(ScenarioRunner.EndOf(file)));
+        GC.Collect(); // Otherwise, the garbage of the previous run would stall this one.
+        clock.Start();
+        var interruption = await SuperviseAsync(
+            cluster.Failure,
+            [faults.RunAsync, workload.RunAsync, token => monitor.RunAsync(until, plannedEnd, onAdvanced, token)],
+            cancellationToken);
+        var end = clock.Now;
+        await cluster.StopAsync();
+
+        var observations = new RealRunObservations
+        {
+            File = file,
+            Seed = seed,
+            End = end,
+            Nodes = ObservedNode.ReadAll(cluster, clock),
+            Attempts = workload.Attempts,
+            Faults = faults.Applied,
+            PlannedFaultEnds = timeline.FaultEnds,
+            UnstartedFaults = timeline.UnstartedFaults,
+            InterruptedBecause = interruption,
+        };
+        inspect?.Invoke(cluster, clock, observations);
+        var result = RealRunEvaluator.Evaluate(observations);
+        var schedule = MeasureSchedule(workload, faults, monitor) with { Interrupted = interruption is not null };
+        return result with { Record = OverloadRules.Apply(result.Record, file, schedule) };
+    }
+
+    /// <summary>
+    /// Runs activities together until all have completed, and returns null. If one of them or the cluster fails, or on
+    /// cancellation, cancels the others, waits for them, and returns the reason.
+    /// </summary>
+    internal static async Task<string?> SuperviseAsync(
+        Task clusterFailure, Func<CancellationToken, Task>[] activities, CancellationToken cancellationToken)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        List<Task> running = [.. activities.Select(start => Task.Run(() => start(stop.Token), stop.Token))];
+        while (running.Count > 0)
+        {
+            var ended = await Task.WhenAny([clusterFailure, .. running]);
+            if (!ended.IsCompletedSuccessfully)
+            {
+                await stop.CancelAsync();
+                await Task.WhenAll(running).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+                // A node's exit also makes requests fail, so it is the better explanation.
+                return (clusterFailure.Exception ?? ended.Exception)?.InnerException switch
+                {
+                    _ when cancellationToken.IsCancellationRequested => CanceledMessage,
+                    RealRunException known => known.Message,
+                    var other => $"The run failed unexpectedly. {other?.GetType().Name} {other?.Message}".TrimEnd(),
+                };
+            }
+
+            running.Remove(ended);
+        }
+
+        return null;
+    }
+
+    private static RealRunRecord MeasureSchedule(
+        RealWorkloadDriver workload, RealFaultDriver faults, MachineLoadMonitor monitor) => new(
+        SendLagP99Ms: Math.Round(workload.Lateness.P99.TotalMilliseconds, 1),
+        FaultLagMs: Math.Round(
+            faults.Applied.Select(fault => fault.Lateness).Append(default).Max().TotalMilliseconds, 1),
+        LongestStallMs: Math.Round(monitor.LongestStall.TotalMilliseconds, 1),
+        CpuShare: monitor.CpuShare is { } share ? Math.Round(share, 3) : null);
+}
