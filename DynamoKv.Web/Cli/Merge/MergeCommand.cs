@@ -29,6 +29,7 @@ internal sealed class MergeCommand : OfflineCommand
 
     public override string HelpNotes => """
         A run that appears in more than one folder must have identical results in each.
+        Real and simulated runs cannot be merged.
 
         Exit codes:
           0   Every assertion had the expected result.
@@ -76,7 +77,8 @@ internal sealed class MergeCommand : OfflineCommand
         }
 
         metrics = SweepMetricsOption.Resolve(metrics, scenarios.Values.Select(source => source.File));
-        var existing = ResultsFolder.Open(target, [.. scenarios.Values], resumes: true, new RunOutputOptions());
+        var isReal = records.Values.First().Real is not null;
+        var existing = ResultsFolder.Open(target, [.. scenarios.Values], resumes: true, new RunOutputOptions(), isReal);
         foreach (var record in existing.ExistingRuns)
         {
             AddOrVerify(records, record, target);
@@ -85,6 +87,10 @@ internal sealed class MergeCommand : OfflineCommand
         var measured = scenarios.Values.Select(source => CreateManifestEntry(source, target, records.Values));
         var manifest = ResultsManifest.Start(
             target, "merge", context.Arguments, measured, TimeProvider.System, folders);
+        if (isReal)
+        {
+            manifest.MarkAsReal();
+        }
 
         CopyRuns(folders, target);
         ResultsFolder.WriteSummary(target, [.. records.Values], metrics);
@@ -128,6 +134,13 @@ internal sealed class MergeCommand : OfflineCommand
     private static void AddOrVerify(
         Dictionary<(string, string, ulong), RunRecord> records, RunRecord record, string folder)
     {
+        if (records.Values.FirstOrDefault() is { } first && (first.Real is null) != (record.Real is null))
+        {
+            throw new SettingException(
+                $"Cannot merge the {(record.Real is null ? "simulated" : "real")} runs in '{folder}' with "
+                + $"{(first.Real is null ? "simulated" : "real")} runs. Use 'dynamokv compare' to compare them.");
+        }
+
         if (records.TryAdd(record.Key, record))
         {
             return;
@@ -142,7 +155,9 @@ internal sealed class MergeCommand : OfflineCommand
         {
             throw new SettingException(
                 $"The scenario '{record.Scenario}' with seed {record.Seed} has a different result "
-                + $"in '{folder}'. The folders were produced by different versions of DynamoKv.");
+                + $"in '{folder}'. " + (record.Real is null
+                    ? "The folders were produced by different versions of DynamoKv."
+                    : "Real runs never repeat exactly, so give each folder its own seeds with --seed or --shard."));
         }
 
         records[record.Key] = known.Metrics is null ? record : known;

@@ -9,6 +9,8 @@ using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.RealRuns.Evidence;
+using DynamoKv.Web.UI.Sessions.Recordings;
 
 namespace DynamoKv.Web.Cli.Run;
 
@@ -48,29 +50,42 @@ internal sealed class ResultsFolder
 
     /// <summary>Opens a results folder for the given scenarios.</summary>
     /// <exception cref="SettingException">The folder contains conflicting results or is not writable.</exception>
-    public static ResultsFolder Open(string folder, IReadOnlyList<ScenarioSource> scenarios, bool resumes, RunOutputOptions outputOptions)
+    public static ResultsFolder Open(
+        string folder, IReadOnlyList<ScenarioSource> scenarios, bool resumes, RunOutputOptions outputOptions,
+        bool isReal = false)
     {
         WritableFolder.Prepare(folder, "--out");
-        var results = Path.Combine(folder, ResultsFileName);
-        if (File.Exists(results) && !resumes)
-        {
-            throw new SettingException(
-                $"The folder '{folder}' already contains results. "
-                + "Add --resume to continue from them, or choose a different folder.");
-        }
-
+        var records = ReadCompatibleRecords(folder, resumes, isReal);
         foreach (var scenario in scenarios)
         {
             SaveScenario(scenario, Path.Combine(folder, scenario.FileName));
         }
 
-        var records = ReadRecords(folder);
+        var results = Path.Combine(folder, ResultsFileName);
         if (File.Exists(results))
         {
             AtomicFile.Write(results, FormatRecords(records)); // Drops any partial line left by a killed process.
         }
 
         return new ResultsFolder(folder, records, outputOptions, [.. scenarios.Select(scenario => scenario.File)]);
+    }
+
+    /// <summary>Reads the runs that a folder already contains.</summary>
+    /// <exception cref="SettingException">The command may not add its runs to them.</exception>
+    public static IReadOnlyList<RunRecord> ReadCompatibleRecords(string folder, bool resumes, bool isReal)
+    {
+        var records = ReadRecords(folder);
+        if (records.Any(record => record.Real is not null != isReal))
+        {
+            throw new SettingException(
+                $"The folder '{folder}' contains {(isReal ? "simulated" : "real")} runs. "
+                + "Real and simulated runs cannot share a folder. Choose a different --out folder, "
+                + "and use 'dynamokv compare' to compare the two.");
+        }
+
+        return resumes || !File.Exists(Path.Combine(folder, ResultsFileName)) ? records : throw new SettingException(
+            $"The folder '{folder}' already contains results. "
+            + "Add --resume to continue from them, or choose a different folder.");
     }
 
     /// <summary>Verifies that a resumed command starts at the same seed as the existing runs.</summary>
@@ -119,8 +134,16 @@ internal sealed class ResultsFolder
             : [];
     }
 
-    /// <summary>Returns false if the run's history file is required but missing, so the run must be repeated.</summary>
-    public bool HasRequiredFiles(RunRecord record) => !_outputOptions.KeepsAllHistories || File.Exists(Path.Combine(_folder, "runs", GetRunFolderName(record), HistoryFileName));
+    /// <summary>
+    /// Returns false if a run must be repeated: its history is required but missing, or it is a real run that did not
+    /// complete on schedule. A real run with an unexpected result is never repeated, so that its evidence stays.
+    /// </summary>
+    public bool IsComplete(RunRecord record) => record.Real is { } real
+        ? record.AsExpected == false || (real.IsValid && HasHistory(record))
+        : !_outputOptions.KeepsAllHistories || HasHistory(record);
+
+    private bool HasHistory(RunRecord record) =>
+        File.Exists(Path.Combine(_folder, "runs", GetRunFolderName(record), HistoryFileName));
 
     /// <summary>Records a completed run.</summary>
     /// <param name="isFirst">True for a sweep cell's first seed, whose full output is kept.</param>
@@ -128,13 +151,41 @@ internal sealed class ResultsFolder
     {
         if (isFirst || (record.AsExpected != true && TryRetainUnexpectedRun(record)))
         {
-            WriteFullOutput(record, runner, outcome);
+            WriteFullOutput(record, runner.File, runner.Run.Nodes, runner.Run.Log, outcome);
         }
         else if (_outputOptions.KeepsAllHistories)
         {
             WriteHistory(CreateRunFolder(record), record, runner.File, outcome);
         }
 
+        AppendRecord(record);
+    }
+
+    /// <summary>Records a real run with its full output. An earlier attempt moves to the "replaced" folder.</summary>
+    public void AddRealRun(RunRecord record, ScenarioFile file, RealRunResult run)
+    {
+        var name = GetRunFolderName(record);
+        if (Path.Combine(_folder, "runs", name) is var earlier && Directory.Exists(earlier))
+        {
+            var replaced = Directory.CreateDirectory(Path.Combine(_folder, "replaced")).FullName;
+            Directory.Move(earlier, FindUnusedPath(replaced, name));
+        }
+
+        // The record comes first, so that the verdicts survive if the log fills the disk.
+        AppendRecord(record);
+        WriteFullOutput(record, file, run.Nodes, run.Log, run.Outcome);
+        var recording = new RunRecording(file with { Seed = record.Seed, Repeat = 1 }, record, run.Outcome, run.Log);
+        AtomicFile.Write(
+            Path.Combine(CreateRunFolder(record), RunRecording.FileName),
+            stream => recording.Write(stream, RecordingLimits.Default));
+    }
+
+    private static string FindUnusedPath(string folder, string name) => Enumerable.Range(1, int.MaxValue)
+        .Select(number => Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"{name}-{number}")))
+        .First(path => !Path.Exists(path));
+
+    private void AppendRecord(RunRecord record)
+    {
         lock (_gate)
         {
             File.AppendAllText(Path.Combine(_folder, ResultsFileName), record.ToJsonLine() + "\n");
@@ -176,9 +227,7 @@ internal sealed class ResultsFolder
     /// <summary>Moves a scenario's records and run folders to a new subfolder, and returns that subfolder.</summary>
     public static string SetAside(string folder, string scenario)
     {
-        var target = Enumerable.Range(1, int.MaxValue)
-            .Select(number => Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"before-{number}")))
-            .First(path => !Path.Exists(path));
+        var target = FindUnusedPath(folder, "before");
         var records = ReadRecords(folder).ToLookup(record => record.Scenario == scenario);
         Directory.CreateDirectory(Path.Combine(target, "runs"));
         AtomicFile.Write(Path.Combine(target, ResultsFileName), FormatRecords(records[true]));
@@ -197,22 +246,23 @@ internal sealed class ResultsFolder
     private static string FormatRecords(IEnumerable<RunRecord> records) =>
         string.Concat(records.Select(record => record.ToJsonLine() + "\n"));
 
-    private void WriteFullOutput(RunRecord record, ScenarioRunner runner, RunOutcome outcome)
+    private void WriteFullOutput(
+        RunRecord record, ScenarioFile file, IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> events,
+        RunOutcome outcome)
     {
-        var run = runner.Run;
         var folder = CreateRunFolder(record);
+        WriteHistory(folder, record, file, outcome);
         _outputOptions.WriteLog(folder, "log.jsonl", log =>
         {
-            foreach (var entry in run.Log)
+            foreach (var entry in events)
             {
                 log.WriteLine(LogLine.Format(entry));
             }
         });
-        _outputOptions.WriteLog(folder, "shiviz.log", log => ShivizLog.Write(run.Log, log));
-        WriteHistory(folder, record, runner.File, outcome);
+        _outputOptions.WriteLog(folder, "shiviz.log", log => ShivizLog.Write(events, log));
         WriteFile(folder, "latency.svg", RunPlots.Latency(outcome).ToSvg());
         WriteFile(folder, "throughput.svg", RunPlots.Throughput(outcome).ToSvg());
-        WriteFile(folder, ReplayFileName, ReplayHtmlRenderer.Render(record, runner.File.Summary, run.Nodes, run.Log, outcome));
+        WriteFile(folder, ReplayFileName, ReplayHtmlRenderer.Render(record, file.Summary, nodes, events, outcome));
     }
 
     private string CreateRunFolder(RunRecord record) => Directory.CreateDirectory(Path.Combine(_folder, "runs", GetRunFolderName(record))).FullName;
@@ -231,7 +281,7 @@ internal sealed class ResultsFolder
         WriteFile(folder, "verdicts.json", verdicts.ToJsonString());
     }
 
-    // These files can be reproduced from the seed, so they are written without waiting for an fsync.
+    // A batch can write thousands of these files, so they are written without waiting for an fsync.
     private static void WriteFile(string folder, string name, string content)
     {
         using var text = new StreamWriter(Path.Combine(folder, name)); // UTF-8 without a byte order mark

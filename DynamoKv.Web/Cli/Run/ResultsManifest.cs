@@ -91,6 +91,13 @@ internal sealed class ResultsManifest
         Write();
     }
 
+    /// <summary>Records that the folder's runs used real processes.</summary>
+    public void MarkAsReal()
+    {
+        _document["real"] = true;
+        Write();
+    }
+
     /// <summary>Returns the runs requested by a folder's last command, or null if none were recorded.</summary>
     public static RequestedRuns? ReadRequestedRuns(string folder)
     {

@@ -19,4 +19,11 @@ internal sealed record RunArguments(
     string? Cell,
     bool Resume,
     RunOutputOptions FilesToKeep,
-    ImmutableArray<string> Metrics);
+    ImmutableArray<string> Metrics)
+{
+    /// <summary>Whether the nodes run as real processes.</summary>
+    public bool IsReal { get; init; }
+
+    /// <summary>Whether latencies are first measured on real processes.</summary>
+    public bool Calibrates { get; init; }
+}

@@ -42,11 +42,19 @@ internal sealed class RunCommand : OfflineCommand
     private readonly Option<(int, int)?> _shardOption = CliOptions.Create("--shard", "i/n",
         "Run only shard i of n. Use 'dynamokv merge' to combine the results folders.", ParseShard);
 
+    private readonly Option<bool> _realOption = CliOptions.CreateFlag("--real",
+        "Run the nodes as real processes on this machine, one run at a time, instead of simulating them.");
+
+    private readonly Option<bool> _calibrateOption = CliOptions.CreateFlag("--calibrate",
+        "Measure network and disk latencies on real processes first, and simulate with them. "
+        + "With --real, only save them in the --out folder, for 'dynamokv compare'.");
+
     public RunCommand()
         : base("run", "Run scenarios without a browser and check their assertions.")
     {
         Add(_scenariosArgument);
         AddOptions(_seedOption, _repeatOption, _cellOption, _outputFolderOption, _filesToKeepOption, _logFormatOption, _resumeOption, _metricsOption, _parallelismOption, _shardOption);
+        AddOptions(_realOption, _calibrateOption);
     }
 
     public override string HelpNotes => """
@@ -54,11 +62,13 @@ internal sealed class RunCommand : OfflineCommand
           0   Every assertion had the expected result.
           1   At least one assertion did not have the expected result.
           2   A result is unknown, or the scenarios could not be run.
+              With --real, also if the machine was overloaded or a run was interrupted.
         """;
 
     public override ParsedCommandLine Validate(ParseResult result, string[] arguments)
     {
         var parsed = base.Validate(result, arguments);
+        ValidateRealOptions(result);
         if (result.GetValue(_outputFolderOption) is not null)
         {
             return parsed;
@@ -94,8 +104,41 @@ internal sealed class RunCommand : OfflineCommand
             new RunOutputOptions(
                 KeepsAllHistories: result.GetValue(_filesToKeepOption) is not null,
                 RunOutputOptions.ParseLogFormat(result.GetValue(_logFormatOption) ?? "plain").GetValueOrDefault()),
-            result.GetValue(_metricsOption) ?? SweepExperiment.UsualFigures);
+            result.GetValue(_metricsOption) ?? SweepExperiment.UsualFigures)
+        {
+            IsReal = result.GetValue(_realOption),
+            Calibrates = result.GetValue(_calibrateOption),
+        };
         return new ScenarioBatchRunner(arguments, context).RunAsync(cancellationToken);
+    }
+
+    private void ValidateRealOptions(ParseResult result)
+    {
+        var isReal = result.GetValue(_realOption);
+        if (isReal && result.GetValue(_parallelismOption) > 1)
+        {
+            throw new SettingException(
+                "Real runs execute one at a time, because they would slow each other down. Remove --parallel.");
+        }
+
+        if (!result.GetValue(_calibrateOption))
+        {
+            return;
+        }
+
+        if (result.GetValue(_resumeOption) || result.GetValue(_shardOption) is not null)
+        {
+            throw new SettingException(
+                "Option --calibrate cannot be combined with --resume or --shard, because each calibration measures "
+                + "different latencies. Remove --calibrate"
+                + (isReal ? "." : ", and run the calibrated.yaml that an earlier calibration saved."));
+        }
+
+        if (isReal && result.GetValue(_outputFolderOption) is null)
+        {
+            throw new SettingException(
+                "With --real, option --calibrate requires --out, where it saves the calibrated scenario.");
+        }
     }
 
     private static (int, int)? ParseShard(string text) =>

@@ -11,7 +11,7 @@ internal enum RunLogFormat
 
     Gzip,
 
-    /// <summary>Logs are not saved. Rerunning with the same seed reproduces them.</summary>
+    /// <summary>Logs are not saved. The same seed reproduces the log of a simulated run.</summary>
     None,
 }
 

@@ -4,7 +4,8 @@ namespace DynamoKv.Web.Cli.Run;
 
 /// <summary>
 /// Decides which runs keep their full output: the first run in each sweep cell, and the first ten other runs with
-/// unexpected results. The selection is deterministic, because it does not depend on completion order.
+/// unexpected results. The selection is deterministic, because it does not depend on completion order. Real runs cannot
+/// be reproduced, so they always keep their full output.
 /// </summary>
 internal static class RunOutputRetention
 {
@@ -19,7 +20,8 @@ internal static class RunOutputRetention
     public static ImmutableArray<RunRecord> SelectExcess(RunSweeps order, IReadOnlyCollection<RunRecord> records)
     {
         var firstSeeds = records.GroupBy(record => record.Scenario).ToDictionary(runs => runs.Key, runs => runs.Min(run => run.Seed));
-        var unexpected = records.Where(record => record.AsExpected != true && record.Seed != firstSeeds[record.Scenario]);
+        var unexpected = records.Where(record =>
+            record is { Real: null, AsExpected: not true } && record.Seed != firstSeeds[record.Scenario]);
         return [.. order.Sort(unexpected).Skip(MaxUnexpectedRuns)];
     }
 

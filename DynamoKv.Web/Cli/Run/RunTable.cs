@@ -13,7 +13,7 @@ internal static class RunTable
 
     /// <summary>
     /// Formats one row per run in a deterministic order. The fixed columns are followed by the swept parameters, the
-    /// remaining metrics, and the assertions that failed.
+    /// remaining metrics, and the assertions that failed. Real runs end with <see cref="RealRunTable.CsvColumns"/>.
     /// </summary>
     public static string ToCsv(IEnumerable<RunRecord> records, RunSweeps sweeps)
     {
@@ -22,8 +22,10 @@ internal static class RunTable
         var fixedColumns = CsvHeader.Split(',');
         var metrics = SweepTables.GetMetricColumns(reports).Where(one => !fixedColumns.Contains(one.Column)).ToArray();
         var verdictColumns = SweepTables.GetVerdictColumns(reports);
+        var realColumns = cells.Any(cell => cell.Runs[0].Real is not null) ? RealRunTable.CsvColumns : [];
         var text = new StringBuilder(Csv.Row("\n", [
-            .. fixedColumns, .. sweeps.Columns, .. metrics.Select(metric => metric.Column), .. verdictColumns]));
+            .. fixedColumns, .. sweeps.Columns, .. metrics.Select(metric => metric.Column), .. verdictColumns,
+            .. realColumns]));
         foreach (var (_, runs, report) in cells)
         {
             var values = metrics.Select(metric => (report.Find(metric.Name)?.PerSeed ?? [])
@@ -34,7 +36,8 @@ internal static class RunTable
                 text.Append(Csv.Row("\n", [
                     .. FormatFixedFields(run), .. sweeps.GetColumnValues(run),
                     .. values.Select(bySeed => SweepTables.FormatNumber(bySeed.GetValueOrDefault(run.Seed))),
-                    .. SweepTables.ListAssertions(verdicts[run.Seed]).Take(verdictColumns.Length)]));
+                    .. SweepTables.ListAssertions(verdicts[run.Seed]).Take(verdictColumns.Length),
+                    .. RealRunTable.FormatCsvFields(run.Real)]));
             }
         }
 
@@ -76,7 +79,8 @@ internal static class RunTable
         ];
         var widths = Enumerable.Range(0, rows[0].Length).Select(column => rows.Max(row => row[column].Length)).ToArray();
         return string.Concat(rows.Select(row => string.Join("  ", row.Select((cell, column) => column == 0 ? cell.PadRight(widths[column]) : cell.PadLeft(widths[column]))) + "\n"))
-            + AssertionTable.Format("Scenario", cells.Select(cell => (cell.Title, cell.Report)));
+            + AssertionTable.Format("Scenario", cells.Select(cell => (cell.Title, cell.Report)))
+            + RealRunTable.Format([.. cells.Select(cell => (cell.Title, cell.Runs))]);
     }
 
     private static string[] BuildCellRow(string title, RunRecord[] runs, SweepCellReport cell)
@@ -102,7 +106,8 @@ internal static class RunTable
 
     private static string FormatCount(int count) => count.ToString("N0", CultureInfo.InvariantCulture);
 
-    private static string FormatPercent(double share) => string.Create(CultureInfo.InvariantCulture, $"{share * 100:0.##}%");
+    public static string FormatPercent(double share) =>
+        string.Create(CultureInfo.InvariantCulture, $"{share * 100:0.##}%");
 
     private static string FormatAsExpected(bool? asExpected) => asExpected switch { true => "yes", false => "no", null => "unknown" };
 }

@@ -3,6 +3,8 @@ using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.RealRuns;
+using DynamoKv.Web.RealRuns.Evidence;
 
 namespace DynamoKv.Web.Cli.Run;
 
@@ -14,6 +16,14 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
         "Some runs were stored by an older version, so some of their metrics are missing. "
         + "To measure them, run the scenario again with a different --out folder.";
 
+    private readonly RealRunPreparation _preparation = new(arguments, context.Error);
+
+    /// <summary>Executes one run on real processes.</summary>
+    public Func<ScenarioFile, ulong, Action<TimeSpan>?, CancellationToken, Task<RealRunResult>> RunReal { get; init; } =
+        RealScenarioRunner.RunAsync;
+
+    private bool IsTerminal => ReferenceEquals(context.Error, Console.Error) && !Console.IsErrorRedirected;
+
     /// <summary>Runs the scenarios and returns the exit code.</summary>
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
@@ -22,32 +32,66 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             return ExitCodes.Inconclusive;
         }
 
+        RunJobs.ValidateCellName(sources.Select(source => source.File), arguments.Cell);
+        var metrics = SweepMetricsOption.Resolve(arguments.Metrics, sources.Select(source => source.File));
+        _preparation.PrintNotes(arguments.IsReal ? sources : []);
+        if (!arguments.Calibrates)
+        {
+            return await RunAsync(sources, metrics, cancellationToken);
+        }
+
+        return await _preparation.CalibrateAsync(sources, cancellationToken) is { } calibrated
+            ? await RunAsync([calibrated], metrics, cancellationToken)
+            : ExitCodes.Inconclusive;
+    }
+
+    private async Task<int> RunAsync(
+        IReadOnlyList<ScenarioSource> sources, ImmutableArray<string> metrics, CancellationToken cancellationToken)
+    {
         ScenarioFile[] scenarios = [.. sources.Select(source => source.File)];
-        RunJobs.ValidateCellName(scenarios, arguments.Cell);
-        var metrics = SweepMetricsOption.Resolve(arguments.Metrics, scenarios);
         if (arguments is { Resume: true, OutputFolder: { } existing })
         {
             ResultsFolder.ValidateFirstSeeds(existing, scenarios);
         }
 
         var path = arguments.OutputFolder;
-        var folder = path is null ? null : ResultsFolder.Open(path, sources, arguments.Resume, arguments.FilesToKeep);
+        var folder = path is null
+            ? null
+            : ResultsFolder.Open(path, sources, arguments.Resume, arguments.FilesToKeep, arguments.IsReal);
         var measured = sources.Select(ManifestScenario.FromSource);
         var manifest =
             path is null ? null : ResultsManifest.Start(path, "run", context.Arguments, measured, TimeProvider.System);
         manifest?.RecordShardAndCell(arguments.Shard, arguments.Cell);
+        if (arguments.IsReal)
+        {
+            manifest?.MarkAsReal();
+        }
+
         var kept = folder?.ExistingRuns ?? [];
-        var jobs = GetPendingJobs(scenarios, [.. kept.Where(record => folder!.HasRequiredFiles(record))]);
+        var jobs = GetPendingJobs(scenarios, [.. kept.Where(record => folder!.IsComplete(record))]);
         var pending = jobs.Select(job => job.Key).ToHashSet();
         var records = new ConcurrentBag<RunRecord>(kept.Where(record => !pending.Contains(record.Key)));
-        await RunJobsAsync(jobs, folder, records, cancellationToken);
-        if (arguments.OutputFolder is not null)
+        var isComplete = await RunJobsAsync(jobs, folder, records, cancellationToken);
+
+        // A run that was due to be repeated keeps its record if the batch ended before it.
+        RunRecord[] results = [.. records.UnionBy(kept, record => record.Key)];
+        if (!isComplete && results.Length == 0)
         {
-            ResultsFolder.WriteSummary(
-                arguments.OutputFolder, [.. records], metrics, arguments.FilesToKeep.KeepsAllHistories);
+            return ExitCodes.Inconclusive;
+        }
+
+        if (path is not null)
+        {
+            ResultsFolder.WriteSummary(path, results, metrics, arguments.FilesToKeep.KeepsAllHistories);
             manifest!.Complete();
         }
 
+        var exitCode = await ReportAsync(scenarios, results);
+        return exitCode == ExitCodes.Success && !isComplete ? ExitCodes.Inconclusive : exitCode;
+    }
+
+    private async Task<int> ReportAsync(ScenarioFile[] scenarios, RunRecord[] records)
+    {
         var sweeps = new RunSweeps(scenarios, records);
         await PrintResultsAsync(records, sweeps, context.Output);
         if (records.Any(record => record.Metrics is null))
@@ -60,15 +104,23 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             await context.Error.WriteLineAsync(DescribeSavedFiles(RunOutputRetention.SelectExcess(sweeps, records).Length));
         }
 
-        return GetExitCode([.. records]);
+        if (records.Any(record => record.Real is { Overloaded: true }))
+        {
+            await context.Error.WriteLineAsync(
+                "An overloaded run is not a result. Stop other programs, or use fewer nodes or a lower request rate."
+                + (arguments.OutputFolder is null ? "" : " Add --resume to repeat the overloaded runs."));
+        }
+
+        return GetExitCode(records);
     }
 
     private string DescribeSavedFiles(int unsaved)
     {
         if (arguments.OutputFolder is not { } results)
         {
-            return
-                "Add '--out results' to save the event log, which contains "
+            return arguments.IsReal
+                ? "The event log of a real run cannot be reproduced. Add '--out results' to save the logs of new runs."
+                : "Add '--out results' to save the event log, which contains "
                 + "the events cited above, and an HTML replay of the run.";
         }
 
@@ -104,6 +156,11 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
                 await output.WriteLineAsync($"  Stopped: {reason}");
             }
 
+            if (record.Real is { OverloadedBecause: { } overload })
+            {
+                await output.WriteLineAsync($"  Overloaded: {overload}");
+            }
+
             if (record.IdleSteps is { } idle)
             {
                 await output.WriteLineAsync($"  {idle}");
@@ -112,8 +169,9 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             foreach (var verdict in record.Verdicts.Where(verdict => verdict.AsExpected != true || records.Count == 1))
             {
                 var expected = verdict.Expected == "any" ? "no expected result" : $"expected: {verdict.Expected}";
+                var doubt = record.Real is { IsValid: false } && verdict.AsExpected is null ? ", not counted" : "";
                 await output.WriteLineAsync(
-                    $"  {verdict.Id} {verdict.Kind}: {verdict.Outcome} ({expected}). {verdict.Sentence}");
+                    $"  {verdict.Id} {verdict.Kind}: {verdict.Outcome} ({expected}{doubt}). {verdict.Sentence}");
             }
         }
 
@@ -160,7 +218,8 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             throw new SettingException($"Two scenarios are named '{duplicate.Key}'. Rename one of them.");
         }
 
-        return scenarios.Count == files.Length && files.Length > 0 ? scenarios : null;
+        var isSupported = !arguments.IsReal || _preparation.CheckSupport(scenarios);
+        return isSupported && scenarios.Count == files.Length && files.Length > 0 ? scenarios : null;
     }
 
     private List<RunJob> GetPendingJobs(IReadOnlyList<ScenarioFile> scenarios, IReadOnlyList<RunRecord> kept)
@@ -174,12 +233,18 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
         ];
     }
 
-    private async Task RunJobsAsync(
+    // Returns false if the batch ended early.
+    private async Task<bool> RunJobsAsync(
         List<RunJob> jobs, ResultsFolder? folder, ConcurrentBag<RunRecord> records, CancellationToken cancellationToken)
     {
+        if (arguments.IsReal)
+        {
+            return await new RealJobRunner(context.Error, IsTerminal, RunReal)
+                .RunAsync(jobs, folder, records, cancellationToken);
+        }
+
         var duration = jobs.Aggregate(TimeSpan.Zero, (sum, job) => sum + ScenarioRunner.EndOf(job.Cell.File));
-        var isTerminal = ReferenceEquals(context.Error, Console.Error) && !Console.IsErrorRedirected;
-        var progress = new RunProgressReporter(context.Error, isTerminal, jobs.Count, duration);
+        var progress = new RunProgressReporter(context.Error, IsTerminal, jobs.Count, duration);
         var options =
             new ParallelOptions { MaxDegreeOfParallelism = arguments.MaxParallelism, CancellationToken = cancellationToken };
         await Parallel.ForEachAsync(jobs, options, (job, token) =>
@@ -189,5 +254,6 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             return ValueTask.CompletedTask;
         });
         progress.ClearLine();
+        return true;
     }
 }

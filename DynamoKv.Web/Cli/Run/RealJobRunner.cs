@@ -1,0 +1,84 @@
+using System.Collections.Concurrent;
+using DynamoKv.Engine.RunRecords;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Web.RealRuns;
+using DynamoKv.Web.RealRuns.Evidence;
+
+namespace DynamoKv.Web.Cli.Run;
+
+/// <summary>Executes runs on real processes, one at a time, and reports their progress.</summary>
+/// <param name="isTerminal">Whether the scenario time can be shown on a line that is updated in place.</param>
+/// <param name="execute">Executes one run, as <see cref="RealScenarioRunner"/> does.</param>
+internal sealed class RealJobRunner(
+    TextWriter errors, bool isTerminal,
+    Func<ScenarioFile, ulong, Action<TimeSpan>?, CancellationToken, Task<RealRunResult>> execute)
+{
+    /// <summary>Returns false if Ctrl+C or an error ended the batch early. The reason has then been printed.</summary>
+    public async Task<bool> RunAsync(
+        IReadOnlyList<RunJob> jobs, ResultsFolder? folder, ConcurrentBag<RunRecord> records,
+        CancellationToken cancellationToken)
+    {
+        using var stop = new StopSignals(cancellationToken);
+        foreach (var (index, job) in jobs.Index())
+        {
+            var cell = job.Cell.Title.Length == 0 ? "" : $" ({job.Cell.Title})";
+            await errors.WriteLineAsync(string.Create(
+                CultureInfo.InvariantCulture,
+                $"Real run {index + 1:N0} of {jobs.Count:N0}: {job.File.Name}{cell}, seed {job.Seed}, "
+                + $"{ScenarioRunner.EndOf(job.Cell.File).TotalSeconds:0.###} s after the nodes have started."));
+            if (await TryRunAsync(job, folder, records, stop.Token) is { } reason)
+            {
+                await errors.WriteLineAsync(folder is null
+                    ? reason
+                    : $"{reason} The results so far were kept. Add --resume to continue.");
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    // Returns the reason to end the batch, or null to continue.
+    private async Task<string?> TryRunAsync(
+        RunJob job, ResultsFolder? folder, ConcurrentBag<RunRecord> records, CancellationToken cancellationToken)
+    {
+        RealRunResult result;
+        try
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            result = await execute(job.Cell.File, job.Seed, isTerminal ? ShowTime() : null, cancellationToken);
+        }
+        catch (Exception failure) when (failure is RealRunException or OperationCanceledException)
+        {
+            return cancellationToken.IsCancellationRequested ? RealScenarioRunner.CanceledMessage : failure.Message;
+        }
+        finally
+        {
+            await errors.WriteAsync(isTerminal ? "\r\e[K" : "");
+        }
+
+        var record = result.Record with { Scenario = job.File.Name, Cell = job.Cell.Title };
+        records.Add(record);
+        folder?.AddRealRun(record, job.Cell.File, result);
+        if (record.Real is { OverloadedBecause: { } overload })
+        {
+            await errors.WriteLineAsync($"  Overloaded: {overload}");
+        }
+
+        return record.Real is { Interrupted: true } ? record.StoppedBecause : null;
+    }
+
+    private Action<TimeSpan> ShowTime()
+    {
+        var shown = -1;
+        return time =>
+        {
+            if ((int)time.TotalSeconds > shown)
+            {
+                shown = (int)time.TotalSeconds;
+                errors.Write(string.Create(CultureInfo.InvariantCulture, $"\r  {shown:N0} s\e[K"));
+            }
+        };
+    }
+}
