@@ -5,6 +5,7 @@ using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Cli.Bench;
 using DynamoKv.Web.Cli.Check;
 using DynamoKv.Web.Cli.Cluster;
+using DynamoKv.Web.Cli.Compare;
 using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Cli.Exercises;
 using DynamoKv.Web.Cli.Experiment;
@@ -49,6 +50,7 @@ internal sealed class DynamoKvCommand : RootCommand
         Add(new DeleteCommand());
         Add(new KeysCommand());
         Add(new RunCommand());
+        Add(new CompareCommand());
         Add(new HuntCommand());
         Add(new CheckCommand());
         Add(new MergeCommand());
