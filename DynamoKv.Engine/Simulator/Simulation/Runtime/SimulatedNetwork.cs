@@ -3,10 +3,7 @@ using DynamoKv.Engine.Simulation.Logging;
 
 namespace DynamoKv.Engine.Simulation.Runtime;
 
-/// <summary>
-/// Simulates message delivery between nodes. Each link has separate random streams for normal behavior and for faults,
-/// so a fault does not change any other random values.
-/// </summary>
+/// <summary>Simulates message delivery between nodes.</summary>
 internal sealed class SimulatedNetwork
 {
     private const int NodeIndexBits = 20; // Bits reserved for a node index; far more than the largest cluster needs.
@@ -16,10 +13,9 @@ internal sealed class SimulatedNetwork
     private readonly EventLog _log;
     private readonly NodeTable _nodes;
     private readonly DeterministicRandom _rootRandom;
-    private readonly Dictionary<long, LinkRandomStreams> _linkStreams = [];
+    private readonly Dictionary<long, LinkModel> _linkModels = [];
     private readonly List<INetworkRule> _rules = [];
     private readonly Dictionary<(int Sender, int Receiver), LinkLatency> _links = [];
-    private readonly Dictionary<(int Sender, int Receiver), long> _lastArrivals = [];
     private long _lastMessageNumber;
 
     public SimulatedNetwork(NetworkOptions options, NodeTable nodes, EventQueue queue, EventLog log, DeterministicRandom root)
@@ -62,23 +58,18 @@ internal sealed class SimulatedNetwork
         }
 
         var number = ++_lastMessageNumber;
-        var random = GetLinkStreams(sender, receiver);
-        var isLost = _options.Loss > 0 && random.Baseline.NextBool(_options.Loss);
-        var latency = SampleLatency(sender, receiver, message, random.Baseline);
-        var isDuplicated = _options.Duplicate > 0 && random.Baseline.NextBool(_options.Duplicate);
-        var decision = EvaluateRules(sender, receiver, random.Faults);
-        if (isLost || decision.Action == DeliveryAction.Drop)
+        var link = GetLinkModel(sender, receiver);
+        var (original, copy) = link.DrawArrivals(message, now, EvaluateRules(sender, receiver, link.FaultRandom));
+        if (original is not { } arrival)
         {
             LogLoss(number, sender, receiver, message, now, cause);
             return;
         }
 
-        var arrival = EnforceFifoOrder(sender, receiver, now + decision.Delay + latency);
         var entry = LogSent(number, sender, receiver, message, now, cause, arrival);
         ScheduleDelivery(sender, receiver, message, number, entry, arrival);
-        if (isDuplicated || decision.Action == DeliveryAction.Duplicate)
+        if (copy is { } due)
         {
-            var due = now + decision.Delay + SampleLatency(sender, receiver, message, random.Duplicates);
             SendCopy(sender, receiver, message, number, now, due, entry);
         }
     }
@@ -94,16 +85,11 @@ internal sealed class SimulatedNetwork
         ScheduleDelivery(message.Sender, message.Node, (Message)message.Payload!, copy, entry, arrival);
     }
 
-    private LinkRandomStreams GetLinkStreams(int sender, int receiver)
+    private LinkModel GetLinkModel(int sender, int receiver)
     {
         var pair = ((long)sender << NodeIndexBits) | (uint)receiver;
-        return _linkStreams.TryGetValue(pair, out var random) ? random : _linkStreams[pair] = CreateLinkStreams(sender, receiver);
-    }
-
-    private LinkRandomStreams CreateLinkStreams(int sender, int receiver)
-    {
-        var link = _rootRandom.Stream($"network/{_nodes[sender]}/{_nodes[receiver]}");
-        return new LinkRandomStreams(link.Stream("weather"), link.Stream("copies"), link.Stream("faults"));
+        return _linkModels.TryGetValue(pair, out var link) ? link : _linkModels[pair] = new LinkModel(
+            _options, _nodes[sender], _nodes[receiver], _links.GetValueOrDefault((sender, receiver)), _rootRandom);
     }
 
     private DeliveryDecision EvaluateRules(int sender, int receiver, DeterministicRandom random)
@@ -120,10 +106,9 @@ internal sealed class SimulatedNetwork
         return default;
     }
 
-    private void SendCopy(int sender, int receiver, Message message, long number, Instant now, Instant due, long sentEntry)
+    private void SendCopy(int sender, int receiver, Message message, long number, Instant now, Instant arrival, long sentEntry)
     {
         var copy = ++_lastMessageNumber;
-        var arrival = EnforceFifoOrder(sender, receiver, due);
         var entry = _log.IsTracing
             ? _log.Add(now, null, sentEntry, new WorldEvent.MessageDuplicated(number, copy, arrival))
             : 0;
@@ -132,43 +117,6 @@ internal sealed class SimulatedNetwork
 
     private void ScheduleDelivery(int sender, int receiver, Message message, long number, long cause, Instant arrival) =>
         _queue.Enqueue(new ScheduledEvent(arrival.Microseconds, EventClass.Delivery, receiver, sender, number, cause, message));
-
-    private TimeSpan SampleLatency(int sender, int receiver, Message message, DeterministicRandom random)
-    {
-        if (_links.Count == 0 || !_links.TryGetValue((sender, receiver), out var link))
-        {
-            return GetLatencyDistribution(message).Draw(random);
-        }
-
-        var latency = (link.Latency ?? GetLatencyDistribution(message)).Draw(random);
-        return link.Added is null ? latency : latency + link.Added.Draw(random);
-    }
-
-    private Latency GetLatencyDistribution(Message message) =>
-        _options.Legs is { } legs ? GetLegLatency(legs, message) ?? _options.Latency : _options.Latency;
-
-    private static Latency? GetLegLatency(NetworkLegs legs, Message message) => message switch
-    {
-        Message.ReplicaPut or Message.BulkPut or Message.ReadRepair => legs.Write,
-        Message.ReplicaPutAcknowledged or Message.ReplicaPutRefused or Message.ReadRepairAcknowledged => legs.Acknowledgement,
-        Message.BulkPutAnswered => legs.Acknowledgement,
-        Message.ReplicaGet => legs.Read,
-        Message.ReplicaGetAnswered or Message.ReplicaGetMatched or Message.ReplicaGetRefused => legs.Reply,
-        _ => null,
-    };
-
-    private Instant EnforceFifoOrder(int sender, int receiver, Instant arrival)
-    {
-        if (!_options.IsFifo)
-        {
-            return arrival;
-        }
-
-        var last = _lastArrivals.GetValueOrDefault((sender, receiver));
-        arrival = new Instant(Math.Max(arrival.Microseconds, last));
-        _lastArrivals[(sender, receiver)] = arrival.Microseconds;
-        return arrival;
-    }
 
     private long LogSent(long number, int sender, int receiver, Message message, Instant now, long cause, Instant? arrival) =>
         _log.IsTracing ? _log.AddMessageSent(now, cause, number, sender, receiver, message, arrival) : 0;
@@ -184,6 +132,4 @@ internal sealed class SimulatedNetwork
         var reason = IsCut(sender, receiver) ? DropReason.Partition : DropReason.Loss;
         _log.Add(now, null, entry, new WorldEvent.MessageDropped(number, _nodes[sender], _nodes[receiver], reason));
     }
-
-    private sealed record LinkRandomStreams(DeterministicRandom Baseline, DeterministicRandom Duplicates, DeterministicRandom Faults);
 }
