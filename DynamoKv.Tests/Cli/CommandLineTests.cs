@@ -154,7 +154,8 @@ public sealed class CommandLineTests
 
             Assert.Contains($"dynamokv {path} ", help, StringComparison.Ordinal);
             Assert.Contains("Exit codes:", help, StringComparison.Ordinal);
-            Assert.All(command.Options, option => Assert.Contains($"  {option.Name} ", help, StringComparison.Ordinal));
+            Assert.All(command.Options, option =>
+                Assert.Equal(!option.Hidden, help.Contains($"  {option.Name} ", StringComparison.Ordinal)));
         }
     }
 

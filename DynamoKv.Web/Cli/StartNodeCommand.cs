@@ -1,5 +1,6 @@
 using System.CommandLine;
 using DynamoKv.Web.Hosting;
+using DynamoKv.Web.Hosting.ScenarioNodes;
 
 namespace DynamoKv.Web.Cli;
 
@@ -11,6 +12,12 @@ internal sealed class StartNodeCommand : ServerCommand
         + "The node also listens for node-to-node traffic on this host.")
     {
         NamesInOtherDatabases = ["--bind", "--bind-address"],
+    };
+
+    private readonly SettingOption _scenarioOption = new(
+        ScenarioNodeArguments.OptionName, "scenario-node", "Run as a node of 'dynamokv run --real'.")
+    {
+        Hidden = true,
     };
 
     public StartNodeCommand()
@@ -27,6 +34,7 @@ internal sealed class StartNodeCommand : ServerCommand
             NamesInOtherDatabases = ["--http-port", "--listen-port"],
         },
         _listenOption,
+        _scenarioOption,
         CreateNodePortOption("Port for node-to-node traffic. Default: the HTTP port plus 1000."),
         new SettingOption("--seeds", SectionPrefix + "Cluster:Seeds",
             "Comma-separated URLs of existing members to join through, such as http://127.0.0.1:8081. "
@@ -104,5 +112,8 @@ internal sealed class StartNodeCommand : ServerCommand
 
     protected override Task<int> RunAsync(
         ParseResult result, CommandContext context, CancellationToken cancellationToken) =>
-        DynamoKvServer.ServeAsync([.. context.Arguments]);
+        result.GetValue(_scenarioOption) is { } scenario
+            ? ScenarioNodeProcess.RunAsync(
+                ScenarioNodeArguments.Parse(scenario), Console.In, context.Output, context.Error)
+            : DynamoKvServer.ServeAsync([.. context.Arguments]);
 }

@@ -31,7 +31,7 @@ public static class DynamoKvServer
     // Simulation data is deleted when the process exits, so it does not need to survive a power failure.
     private static readonly SqliteStoreOptions SimulationStoreOptions = SqliteStoreOptions.Default with { Durability = SqliteDurability.Normal };
 
-    private const string HostLogCategory = "Microsoft.Extensions.Hosting.Internal.Host";
+    internal const string HostLogCategory = "Microsoft.Extensions.Hosting.Internal.Host";
     private const string LifetimeLogCategory = "Microsoft.Hosting.Lifetime";
 
     public static async Task<int> RunAsync(string[] arguments)

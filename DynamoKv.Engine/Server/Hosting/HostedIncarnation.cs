@@ -40,7 +40,10 @@ internal sealed class HostedIncarnation : IDisposable
             VerifyFreeSpace(store);
             MembershipBootstrapper.InitializeStore(store, options.Founders, nodeOptions.Quorum);
             var random = new DeterministicRandom(BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));
-            var node = new DynamoNode(id, nodeOptions, new RingCatalogue(founders: null), store, random) { Counters = counters };
+            var node = new DynamoNode(id, nodeOptions, RingCatalogue.With(options.Ring), store, random)
+            {
+                Counters = counters,
+            };
             return new HostedIncarnation(node, store, startedAt);
         }
         catch

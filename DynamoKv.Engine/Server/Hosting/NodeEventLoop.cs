@@ -44,7 +44,7 @@ internal sealed class NodeEventLoop
     /// <param name="onReady">Called once the node accepts inputs.</param>
     public void Run(HostedIncarnation incarnation, Action onReady)
     {
-        ProtocolProfile.Production.ApplyTo(incarnation.Node.Scope, _context.Transport.IsAway);
+        _context.Options.Profile.ApplyTo(incarnation.Node.Scope, _context.Transport.IsAway);
         Volatile.Write(ref _startCount, _startCount + 1);
         _operationNumbers.Initialize(incarnation.Store, _clock.Now);
         var outbox = BeginBatch(incarnation);
@@ -102,7 +102,7 @@ internal sealed class NodeEventLoop
 
         Volatile.Write(ref _inputCount, _inputCount + count);
         if (incarnation.Store is { WaitsForDisk: true, IsCommitFree: false } && incarnation.Node.CommitFence == fence
-            && ProtocolProfile.Production.Has(ProtocolFeatures.SendBeforeCommit))
+            && _context.Options.Profile.Has(ProtocolFeatures.SendBeforeCommit))
         {
             _outputDispatcher.SendRequestsEarly(outbox);
         }

@@ -1,6 +1,6 @@
 namespace DynamoKv.Engine.Hosting;
 
-/// <summary>Resource limits and startup settings for a real node. These options do not affect the protocol.</summary>
+/// <summary>Resource limits and startup settings for a real node. No public option affects the protocol.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeHostOptions
 {
@@ -51,4 +51,10 @@ public sealed record NodeHostOptions
 
     /// <summary>The founding members, used if the store has no membership. Empty for a joining node.</summary>
     public ImmutableArray<Founder> Founders { get; init; } = [];
+
+    /// <summary>Differs from the production profile only in a real run of a scenario.</summary>
+    internal ProtocolProfile Profile { get; init; } = ProtocolProfile.Production;
+
+    /// <summary>Differs from the default only in a real run of a scenario. All members must agree on it.</summary>
+    internal RingOptions Ring { get; init; } = new();
 }

@@ -44,7 +44,7 @@ internal sealed class NodeInputDispatcher
             _batch[index] = default; // Abort treats the inputs left in the array as not started.
             Dispatch(incarnation, input, outbox);
             count += input.InputCount;
-            if (!ProtocolProfile.Production.Has(ProtocolFeatures.RequestBatching))
+            if (!_context.Options.Profile.Has(ProtocolFeatures.RequestBatching))
             {
                 StepRequests(incarnation, outbox);
             }
@@ -62,7 +62,7 @@ internal sealed class NodeInputDispatcher
         }
 
         var input = _unstartedRequests is [var only] && _forwardedRequests.Count == 0
-            && ProtocolProfile.Production.Has(ProtocolFeatures.SingleRequestBypass)
+            && _context.Options.Profile.Has(ProtocolFeatures.SingleRequestBypass)
             ? NodeInput.RequestReceived(only)
             : NodeInput.RequestsReceived(
                 new RequestBatch([.. _unstartedRequests], CanSendBulkPuts) { Forwarded = [.. _forwardedRequests] });
@@ -112,7 +112,7 @@ internal sealed class NodeInputDispatcher
     }
 
     private bool CanSendBulkPuts(NodeId peer) =>
-        ProtocolProfile.Production.Has(ProtocolFeatures.BulkPuts) && _context.Transport.KnowsBulk(peer);
+        _context.Options.Profile.Has(ProtocolFeatures.BulkPuts) && _context.Transport.KnowsBulk(peer);
 
     // A timer never fires ahead of an input that arrived before its due time, so a timely response counts no matter how
     // long it was queued.

@@ -1,21 +1,26 @@
+using DynamoKv.Engine.Simulation;
+
 namespace DynamoKv.Web.Hosting.Chaos;
 
 /// <summary>Injects slow-disk and full-disk faults into store commits. Thread-safe.</summary>
-internal sealed class ChaosDisk : IDisposable
+internal sealed class ChaosDisk : ICommitInterceptor, IDisposable
 {
     private readonly ManualResetEventSlim _neverSignaled = new(initialState: false);
     private ImmutableList<ActiveDiskFault> _faults = [];
 
-    private sealed class ActiveDiskFault(TimeSpan? delay)
+    private sealed class ActiveDiskFault(Latency? delay)
     {
-        public TimeSpan? Delay => delay; // Null means that the disk is full.
+        public Latency? Delay => delay; // Null means that the disk is full.
     }
+
+    /// <summary>Draws the delays. Only the thread that commits may use it.</summary>
+    public DeterministicRandom Random { get; init; } = new(0);
 
     /// <summary>Makes commits fail as if the disk were full. Returns an action that heals the fault.</summary>
     public Action InjectDiskFull() => AddFault(new ActiveDiskFault(null));
 
     /// <summary>Delays every commit. Returns an action that heals the fault.</summary>
-    public Action InjectDelay(TimeSpan delay) => AddFault(new ActiveDiskFault(delay));
+    public Action InjectDelay(Latency delay) => AddFault(new ActiveDiskFault(delay));
 
     /// <summary>Applies the active faults. Call this method before each commit.</summary>
     /// <exception cref="StoreFullException">A full-disk fault is active.</exception>
@@ -29,8 +34,14 @@ internal sealed class ChaosDisk : IDisposable
                     "The disk is full because of an injected fault. Heal the fault or wait for it to expire.");
             }
 
-            _neverSignaled.Wait(delay);
+            _neverSignaled.Wait(NodeFaultRegistry.DrawDelay(delay, Random));
         }
+    }
+
+    public void Commit(IReplicaStore store)
+    {
+        BeforeCommit();
+        store.Commit();
     }
 
     public void Dispose() => _neverSignaled.Dispose();

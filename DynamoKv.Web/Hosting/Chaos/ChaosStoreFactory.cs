@@ -3,7 +3,7 @@
 namespace DynamoKv.Web.Hosting.Chaos;
 
 /// <summary>Opens replica stores that are subject to injected disk faults.</summary>
-internal sealed class ChaosStoreFactory(IStoreFactory inner, ChaosDisk disk) : IStoreFactory
+internal sealed class ChaosStoreFactory(IStoreFactory inner, ICommitInterceptor disk) : IStoreFactory
 {
     public IReplicaStore Open(NodeId node) => new ChaosStore(inner.Open(node), disk);
 
@@ -13,7 +13,7 @@ internal sealed class ChaosStoreFactory(IStoreFactory inner, ChaosDisk disk) : I
 }
 
 /// <summary>A replica store decorator that applies injected disk faults before each commit.</summary>
-internal sealed class ChaosStore(IReplicaStore inner, ChaosDisk disk) : IReplicaStore
+internal sealed class ChaosStore(IReplicaStore inner, ICommitInterceptor disk) : IReplicaStore
 {
     public NodeId Node => inner.Node;
 
@@ -24,6 +24,8 @@ internal sealed class ChaosStore(IReplicaStore inner, ChaosDisk disk) : IReplica
     public StoreStatistics Statistics => inner.Statistics;
 
     public IReadOnlyList<HintTarget> HintTargets => inner.HintTargets;
+
+    public bool IsCommitFree => disk.IsCommitFree(inner);
 
     public long BeginIncarnation(long atLeast) => inner.BeginIncarnation(atLeast);
 
@@ -55,11 +57,7 @@ internal sealed class ChaosStore(IReplicaStore inner, ChaosDisk disk) : IReplica
 
     public void WriteNote(string name, ReadOnlyMemory<byte>? content) => inner.WriteNote(name, content);
 
-    public void Commit()
-    {
-        disk.BeforeCommit();
-        inner.Commit();
-    }
+    public void Commit() => disk.Commit(inner);
 
     public void Tidy() => inner.Tidy();
 

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Networking.Faults;
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Simulation.Latencies;
 
 namespace DynamoKv.Web.Hosting.Chaos;
 
@@ -53,7 +54,10 @@ internal static class LinkFaultTranslator
         var faults = new List<LinkFault>();
         if (!link.Delay.IsZero)
         {
-            faults.Add(new LinkFault(LinkFaultKind.Delay, peer, directions, Delay: NodeFaultRegistry.GetConstantDelay(link.Delay)));
+            var fault = new LinkFault(LinkFaultKind.Delay, peer, directions);
+            faults.Add(link.Delay is ConstantLatency constant
+                ? fault with { Delay = constant.Value }
+                : fault with { DrawDelay = random => NodeFaultRegistry.DrawDelay(link.Delay, random) });
         }
 
         if (link.Loss > 0)

@@ -1,6 +1,8 @@
 using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Web.Api.Faults;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Hosting.ScenarioNodes;
 using DynamoKv.Web.Hosting.Security;
 
 namespace DynamoKv.Web.Hosting.Chaos;
@@ -9,7 +11,9 @@ namespace DynamoKv.Web.Hosting.Chaos;
 /// Injects faults into the local real node and expires them automatically. The start and end of each fault are written
 /// to the security log. Faults are held in memory, so a restart heals them all.
 /// </summary>
-internal sealed class NodeFaultRegistry(NodeSettings settings, Lazy<GrpcTransport> transport, ChaosDisk disk, ChaosTimeProvider clock, TimeProvider time, ILoggerFactory logs)
+internal sealed class NodeFaultRegistry(
+    NodeSettings settings, Lazy<GrpcTransport> transport, ChaosDisk disk, ChaosTimeProvider clock, TimeProvider time,
+    ILoggerFactory logs, ScenarioLinks? scenarioLinks = null)
     : IFaultRegistry, INodeFaultInjector, IDisposable
 {
     public const int MaxActiveFaults = 50;
@@ -86,7 +90,9 @@ internal sealed class NodeFaultRegistry(NodeSettings settings, Lazy<GrpcTranspor
         }
     }
 
-    public static TimeSpan GetConstantDelay(Latency delay) => delay.Draw(new DeterministicRandom(0));
+    /// <summary>Draws the delay of a link or disk fault, capped at the longest delay that the API accepts.</summary>
+    public static TimeSpan DrawDelay(Latency delay, DeterministicRandom random) =>
+        TimeSpan.FromTicks(Math.Min(delay.Draw(random).Ticks, FaultFieldReader.MaxDelay.Ticks));
 
     private void EnsureCanAddFault(string id)
     {
@@ -108,7 +114,8 @@ internal sealed class NodeFaultRegistry(NodeSettings settings, Lazy<GrpcTranspor
     {
         ClockAction skew when EnsureLocalNode(skew.Node, fault) => clock.AddSkew(skew.Offset, skew.DriftPpm),
         FullDiskAction full when EnsureLocalNode(full.Node, fault) => disk.InjectDiskFull(),
-        SlowDiskAction slow when EnsureLocalNode(slow.Node, fault) => disk.InjectDelay(GetConstantDelay(slow.Delay)),
+        SlowDiskAction slow when EnsureLocalNode(slow.Node, fault) => disk.InjectDelay(slow.Delay),
+        LinkAction link when link.Sender == settings.Id && scenarioLinks is not null => scenarioLinks.AddFault(link),
         _ => ApplyLinkFaults(fault, duration, isShared),
     };
 

@@ -91,7 +91,7 @@ internal static partial class NodeServices
                 }
             },
             EventTime = time is ChaosTimeProvider ? provider.GetRequiredService<TimeProvider>() : null,
-            Watch = provider.GetRequiredService<IHostWatch>(),
+            Watch = provider.GetService<IHostWatch>(),
             CommandCompleted = membership.OnCommandCompleted,
             Failed = failure => LifeEnded(log, settings.Id.Value, failure.Message, failure is StoreFullException or StoreRefusedException ? null : failure),
             Recovered = () => Recovered(log, settings.Id.Value),

@@ -34,7 +34,11 @@ public enum LinkDirections
 /// <param name="Delay">The added delay. Applies only to <see cref="LinkFaultKind.Delay"/>.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LinkFault(
-    LinkFaultKind Kind, NodeId? Peer = null, LinkDirections Directions = LinkDirections.Both, double Probability = 1, TimeSpan Delay = default);
+    LinkFaultKind Kind, NodeId? Peer = null, LinkDirections Directions = LinkDirections.Both, double Probability = 1, TimeSpan Delay = default)
+{
+    /// <summary>Draws a delay for each message, and replaces <see cref="Delay"/> if set.</summary>
+    internal Func<DeterministicRandom, TimeSpan>? DrawDelay { get; init; }
+}
 
 /// <summary>An injected link fault that has not yet expired.</summary>
 /// <param name="EndsAfter">The time remaining until the fault expires.</param>

@@ -93,7 +93,7 @@ public sealed class LinkFaults(TimeProvider time, ulong seed, Action<TransportNo
             switch (fault.Kind)
             {
                 case LinkFaultKind.Duplicate: copies = 2; break;
-                case LinkFaultKind.Delay: delay += fault.Delay; break;
+                case LinkFaultKind.Delay: delay += DrawDelay(fault); break;
                 default: return new LinkFaultEffect(0, TimeSpan.Zero);
             }
         }
@@ -113,7 +113,8 @@ public sealed class LinkFaults(TimeProvider time, ulong seed, Action<TransportNo
             throw new ArgumentException("The fault probability must be between 0 and 1.", nameof(fault));
         }
 
-        if (fault.Kind == LinkFaultKind.Delay && (fault.Delay <= TimeSpan.Zero || fault.Delay > TimeSpan.FromMinutes(1)))
+        if (fault is { Kind: LinkFaultKind.Delay, DrawDelay: null }
+            && (fault.Delay <= TimeSpan.Zero || fault.Delay > TimeSpan.FromMinutes(1)))
         {
             throw new ArgumentException("The message delay must be greater than zero and at most one minute.", nameof(fault));
         }
@@ -121,6 +122,14 @@ public sealed class LinkFaults(TimeProvider time, ulong seed, Action<TransportNo
 
     private static bool AppliesTo(LinkFault fault, NodeId peer, LinkDirections direction) =>
         (fault.Directions & direction) != 0 && (fault.Peer is null || fault.Peer == peer);
+
+    private TimeSpan DrawDelay(LinkFault fault)
+    {
+        lock (_gate)
+        {
+            return fault.DrawDelay?.Invoke(_random) ?? fault.Delay;
+        }
+    }
 
     private bool ShouldTrigger(LinkFault fault)
     {

@@ -1,0 +1,10 @@
+namespace DynamoKv.Web.Hosting.Chaos;
+
+/// <summary>Performs the commits of a <see cref="ChaosStore"/>, and may delay them or make them fail.</summary>
+internal interface ICommitInterceptor
+{
+    /// <inheritdoc cref="IReplicaStore.IsCommitFree"/>
+    bool IsCommitFree(IReplicaStore store) => false;
+
+    void Commit(IReplicaStore store);
+}
