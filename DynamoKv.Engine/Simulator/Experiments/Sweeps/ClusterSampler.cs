@@ -1,11 +1,15 @@
 using DynamoKv.Engine.Scenarios.Running;
-using DynamoKv.Engine.Simulation;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
 
 /// <summary>Counts a run's messages, divergent keys and hints, reading each log event once.</summary>
-internal sealed class ClusterSampler(SimulationRun run)
+internal sealed class ClusterSampler(IObservedCluster run)
 {
+    public const string HintsKeptMetric = "hints kept";
+
+    private const string AntiEntropyMetric = "anti-entropy messages";
+    private const string GossipMetric = "gossip messages";
+
     private readonly Dictionary<NodeId, long> _loads = [];
     private readonly HashSet<Key> _divergentKeys = [];
     private readonly HashSet<Key> _changedKeys = [];
@@ -21,6 +25,13 @@ internal sealed class ClusterSampler(SimulationRun run)
     private long _gossipMessages;
     private long _hintsKept;
 
+    /// <summary>The metrics that need every message, which only the log of a simulation has.</summary>
+    public static ImmutableArray<string> MessageMetrics { get; } =
+    [
+        AntiEntropyMetric, GossipMetric, SweepMetrics.BackgroundMessageRate, SweepMetrics.MessagesPerOperation,
+        SweepMetrics.LoadBalance,
+    ];
+
     public Instant? LastHintDeliveryTime { get; private set; }
 
     public int PendingHints => run.Nodes.Sum(node => run.Hints(node).Count);
@@ -34,9 +45,9 @@ internal sealed class ClusterSampler(SimulationRun run)
 
     public void Sample()
     {
-        for (; _nextEventIndex < run.Log.Count; _nextEventIndex++)
+        for (var log = run.Log; _nextEventIndex < log.Count; _nextEventIndex++)
         {
-            Count(run.Log[_nextEventIndex]);
+            Count(log[_nextEventIndex]);
         }
 
         CompareReplicas();
@@ -49,9 +60,9 @@ internal sealed class ClusterSampler(SimulationRun run)
     public void AddMetrics(SortedDictionary<string, double> metrics)
     {
         metrics.Add(SweepMetrics.Divergence, _divergenceSum);
-        metrics.Add("anti-entropy messages", _antiEntropyMessages);
-        metrics.Add("gossip messages", _gossipMessages);
-        metrics.Add("hints kept", _hintsKept);
+        metrics.Add(AntiEntropyMetric, _antiEntropyMessages);
+        metrics.Add(GossipMetric, _gossipMessages);
+        metrics.Add(HintsKeptMetric, _hintsKept);
         var nodeCount = run.Nodes.Union(_loads.Keys).Count();
         if (run.Now.SinceStart.TotalSeconds is > 0 and var seconds)
         {

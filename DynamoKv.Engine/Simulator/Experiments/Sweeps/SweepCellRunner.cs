@@ -12,7 +12,8 @@ internal static class SweepCellRunner
 
     public const string PendingHintsSeries = "hints that wait";
 
-    private static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(1);
+    /// <summary>How often the divergent keys and pending hints are counted.</summary>
+    public static TimeSpan SampleInterval { get; } = TimeSpan.FromSeconds(1);
 
     public static SweepRun Run(ScenarioFile file, ulong seed, CancellationToken stop)
     {
@@ -25,7 +26,7 @@ internal static class SweepCellRunner
     public static (RunOutcome Outcome, RunFigures Figures, SweepRun Metrics) Run(
         ScenarioRunner runner, Action<TimeSpan>? onAdvanced, CancellationToken stop)
     {
-        var sampler = new ClusterSampler(runner.Run);
+        var sampler = new ClusterSampler(new ObservedSimulation(runner.Run));
         while (!runner.IsOver)
         {
             stop.ThrowIfCancellationRequested();
@@ -36,6 +37,13 @@ internal static class SweepCellRunner
         }
 
         var outcome = runner.Judge();
+        var (figures, metrics) = Measure(outcome, sampler);
+        return (outcome, figures, metrics);
+    }
+
+    /// <summary>Computes the metrics of a finished run, which the sampler has followed from its start.</summary>
+    public static (RunFigures Figures, SweepRun Metrics) Measure(RunOutcome outcome, ClusterSampler sampler)
+    {
         var figures = RunFigures.Of(outcome.History);
         var run = new SweepRun(
             outcome.IsAsExpected, RunCells.GetAveragedMetrics(figures), RunCells.GetProportions(figures),
@@ -52,7 +60,7 @@ internal static class SweepCellRunner
             MeasureHintDrainTime(sampler, outcome) with { Metric = SweepMetrics.HintDrainTime },
             .. outcome.Verdicts.Select(verdict => verdict.Measured!),
         ];
-        return (outcome, figures, measurements.Aggregate(run, AddMeasurement));
+        return (figures, measurements.Aggregate(run, AddMeasurement));
     }
 
     private static SweepRun AddMeasurement(SweepRun run, Measurement measured)

@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Scenarios.Running;
 
 /// <summary>Observes node state for time-dependent assertions, without modifying the run.</summary>
 /// <param name="measuresConvergence">True to track convergence even if no assertion needs it.</param>
-internal sealed class AssertionMonitor(ScenarioFile file, SimulationRun run, bool measuresConvergence = false)
+internal sealed class AssertionMonitor(ScenarioFile file, IObservedCluster run, bool measuresConvergence = false)
     : IInstantWatch
 {
     /// <summary>How often the state that an "eventually" assertion expects is checked.</summary>
@@ -111,7 +111,7 @@ internal sealed class AssertionMonitor(ScenarioFile file, SimulationRun run, boo
     {
         foreach (var drained in file.Assertions.OfType<Assertion.HintsDrained>().Where(drained => Instant.After(drained.By) == run.Now))
         {
-            var disks = StoreInspector.CaptureState(run);
+            var disks = StoreInspector.CaptureDisks(run);
             var count = disks.Nodes.Sum(node => node.Hints.Count);
             _hintsAtDeadline[drained.Id] = (count, StoreInspector.FindUndeliveredHint(disks));
         }
@@ -137,11 +137,11 @@ internal sealed class AssertionMonitor(ScenarioFile file, SimulationRun run, boo
     private void ReadNewEvents(bool isSample)
     {
         var faultEventCount = _activity.FaultEventCount;
-        _activity.ProcessNewEvents(run.Entries, _backlog);
+        _activity.ProcessNewEvents(run, _backlog);
         var haveFaultsChanged = _activity.FaultEventCount != faultEventCount;
         if (haveFaultsChanged || isSample)
         {
-            IsFaultFree = run.ActiveFaults.IsEmpty && run.Nodes.All(node => run.IsUp(node) && !run.IsPaused(node));
+            IsFaultFree = run.IsFaultFree;
         }
 
         if (haveFaultsChanged || !IsFaultFree)

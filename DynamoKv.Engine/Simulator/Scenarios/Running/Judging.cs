@@ -90,7 +90,8 @@ public sealed class Judging
 
         if (_entriesRead == _snapshot.Log.Count)
         {
-            _evidence = RunEvidence.Collect(_file, _snapshot, _monitor, _historyReader.ToHistory(), _faultTracker.Windows(_snapshot.Now));
+            var history = _snapshot.RecordedHistory ?? _historyReader.ToHistory();
+            _evidence = RunEvidence.Collect(_file, _snapshot, _monitor, history, _faultTracker.Windows(_snapshot.Now));
         }
     }
 

@@ -1,5 +1,3 @@
-using DynamoKv.Engine.Simulation.Logging;
-
 namespace DynamoKv.Engine.Scenarios.Running;
 
 /// <summary>Scans a log incrementally for the latest fault and client write.</summary>
@@ -27,11 +25,11 @@ internal sealed class LastActivityTracker(IReadOnlyCollection<Key> keys)
         return copy;
     }
 
-    public void ProcessNewEvents(LogEntries log, ReplicationBacklog? backlog)
+    public void ProcessNewEvents(IObservedCluster run, ReplicationBacklog? backlog)
     {
-        for (; _nextEventIndex < log.Count; _nextEventIndex++)
+        for (var log = run.Log; _nextEventIndex < log.Count; _nextEventIndex++)
         {
-            if (!log.IsTraffic(_nextEventIndex))
+            if (!run.IsTraffic(_nextEventIndex))
             {
                 var entry = log[_nextEventIndex];
                 ProcessEvent(entry);

@@ -1,5 +1,3 @@
-using DynamoKv.Engine.Simulation;
-
 namespace DynamoKv.Engine.Scenarios.Running;
 
 /// <summary>
@@ -15,10 +13,10 @@ internal sealed class ReplicationBacklog
     private readonly List<Key> _changedKeys = [];
     private bool _mustCheckAllKeys = true;
 
-    private ReplicationBacklog(VersionRules rules, SortedDictionary<Key, SiblingSet> keys, SimulationRun run) =>
+    private ReplicationBacklog(VersionRules rules, SortedDictionary<Key, SiblingSet> keys, IObservedCluster run) =>
         (_rules, _pendingKeys, _pendingHints) = (rules, keys, CollectHints(run));
 
-    public static ReplicationBacklog Capture(SimulationRun run)
+    public static ReplicationBacklog Capture(IObservedCluster run)
     {
         var rules = run.Scenario.Node.VersionRules;
         var held = new SortedDictionary<Key, SiblingSet>();
@@ -45,7 +43,7 @@ internal sealed class ReplicationBacklog
     }
 
     /// <summary>Removes the keys that are now replicated or superseded. Returns true if nothing remains.</summary>
-    public bool Drain(SimulationRun run)
+    public bool Drain(IObservedCluster run)
     {
         foreach (var key in _mustCheckAllKeys ? [.. _pendingKeys.Keys] : _changedKeys)
         {
@@ -61,7 +59,7 @@ internal sealed class ReplicationBacklog
     }
 
     /// <summary>Describes the first remaining item, or returns null if the backlog is empty.</summary>
-    public Divergence? DescribeFirst(SimulationRun run)
+    public Divergence? DescribeFirst(IObservedCluster run)
     {
         foreach (var (key, held) in _pendingKeys)
         {
@@ -79,11 +77,11 @@ internal sealed class ReplicationBacklog
     private static Divergence DescribePendingHint((NodeId Keeper, NodeId Target, Key Key) hint) =>
         new($"{hint.Keeper} still held a hint for {hint.Target} (key '{hint.Key}') that was stored before the last fault ended.", hint.Key, [hint.Keeper]);
 
-    private static HashSet<(NodeId Keeper, NodeId Target, Key Key)> CollectHints(SimulationRun run) =>
+    private static HashSet<(NodeId Keeper, NodeId Target, Key Key)> CollectHints(IObservedCluster run) =>
         [.. run.Nodes.SelectMany(node => run.Hints(node).Select(hint => (node, hint.Target, hint.Key)))];
 
     // Identical replicas count as caught up, even if they have all removed the version.
-    private NodeId? FindLaggingReplica(SimulationRun run, Key key, SiblingSet versions)
+    private NodeId? FindLaggingReplica(IObservedCluster run, Key key, SiblingSet versions)
     {
         NodeId? lagging = null;
         SiblingSet? first = null;

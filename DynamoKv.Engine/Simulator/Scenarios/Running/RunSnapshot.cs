@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Checking;
+using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
 
@@ -30,6 +31,9 @@ internal sealed record RunSnapshot
     public required FinalState StoredState { get; init; }
 
     public required IReadOnlyDictionary<string, Instant?> FaultEndTimes { get; init; }
+
+    /// <summary>The history that the clients of a real run recorded, or null to read it from the log.</summary>
+    public History? RecordedHistory { get; init; }
 
     /// <summary>Captures a snapshot. The cost is similar to reading every simulated disk.</summary>
     public static RunSnapshot Capture(SimulationRun run) => Capture(run, new LogPrefix(run.Entries, run.Entries.Count));

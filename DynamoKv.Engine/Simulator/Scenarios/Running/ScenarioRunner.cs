@@ -45,7 +45,7 @@ public sealed class ScenarioRunner : IDisposable
 
     /// <summary>Returns the options with a monitor that records the state needed to check the assertions.</summary>
     public static RunOptions Watched(ScenarioFile file, RunOptions options) =>
-        options with { Watch = run => new AssertionMonitor(file, run) };
+        options with { Watch = run => new AssertionMonitor(file, new ObservedSimulation(run)) };
 
     public ScenarioFile File => _file;
 
@@ -79,7 +79,7 @@ public sealed class ScenarioRunner : IDisposable
         var options = new RunOptions
         {
             MaxLogEntries = MaxLogEntries,
-            Watch = run => new AssertionMonitor(file, run, measuresConvergence: true),
+            Watch = run => new AssertionMonitor(file, new ObservedSimulation(run), measuresConvergence: true),
         };
 
         // The in-memory store produces the same events as SQLite.

@@ -1,5 +1,3 @@
-using DynamoKv.Engine.Simulation;
-
 namespace DynamoKv.Engine.Scenarios.Running;
 
 /// <summary>Identifies the log events that change what a node has on disk.</summary>
@@ -27,12 +25,12 @@ internal static class StorageEvents
     };
 
     /// <summary>Returns the time of the last matching event at or after a given time, or null if none.</summary>
-    public static Instant? FindLast(SimulationRun run, Instant since, Func<LogEntry, bool> matches)
+    public static Instant? FindLast(IObservedCluster run, Instant since, Func<LogEntry, bool> matches)
     {
-        var log = run.Entries;
+        var log = run.Log;
         for (var index = log.Count - 1; index >= 0; index--)
         {
-            if (log.IsTraffic(index))
+            if (run.IsTraffic(index))
             {
                 continue;
             }

@@ -6,31 +6,35 @@ namespace DynamoKv.Engine.Scenarios.Running;
 /// <summary>Inspects node data by reading the stores directly rather than the event log.</summary>
 internal static class StoreInspector
 {
-    public static FinalState CaptureState(SimulationRun run) => new(
+    public static FinalState CaptureState(SimulationRun run) =>
+        CaptureDisks(new ObservedSimulation(run)) with { MerkleRoots = CollectMerkleRoots(run) };
+
+    /// <summary>Returns the rows and hints of the nodes that are up, without Merkle roots.</summary>
+    public static FinalState CaptureDisks(IObservedCluster run) => new(
         [.. run.Nodes.Where(run.IsUp).Select(node => new DiskState(node, run.Rows(node), run.Hints(node)))],
-        CapturePrimaryLookup(run), CollectMerkleRoots(run), IsConverging: true);
+        CapturePrimaryLookup(run), MerkleRoots: [], IsConverging: true);
 
     // Captures the current ring, so that later membership changes do not affect the result.
-    private static Func<Key, ImmutableArray<NodeId>> CapturePrimaryLookup(SimulationRun run)
+    private static Func<Key, ImmutableArray<NodeId>> CapturePrimaryLookup(IObservedCluster run)
     {
         var (ring, replicationFactor) = (run.Ring, run.Scenario.Node.Quorum.N);
         return key => ring.PreferenceListOf(key, replicationFactor);
     }
 
-    public static ImmutableArray<NodeId> GetPrimaryReplicas(SimulationRun run, Key key) =>
+    public static ImmutableArray<NodeId> GetPrimaryReplicas(IObservedCluster run, Key key) =>
         run.Ring.PreferenceListOf(key, run.Quorum.N);
 
     public static ImmutableArray<Key> GetSortedKeys(FinalState disks) =>
         [.. disks.Nodes.SelectMany(node => node.Rows.Select(row => row.Key).Concat(node.Hints.Select(hint => hint.Key))).Distinct().Order()];
 
     /// <summary>Returns true if the node holds a version of the key that is neither deleted nor expired.</summary>
-    public static bool HasLiveValue(SimulationRun run, NodeId node, Key key) =>
+    public static bool HasLiveValue(IObservedCluster run, NodeId node, Key key) =>
         run.Nodes.Contains(node) && run.ReadRow(node, key).AsOf(run.Now).HasLiveValue;
 
     /// <summary>Returns the first sign that the replicas have not converged, or null if there is none.</summary>
-    public static Divergence? FindDivergence(SimulationRun run)
+    public static Divergence? FindDivergence(IObservedCluster run)
     {
-        var disks = CaptureState(run);
+        var disks = CaptureDisks(run);
         var rows = disks.Nodes.ToDictionary(node => node.Node);
         foreach (var key in GetSortedKeys(disks))
         {

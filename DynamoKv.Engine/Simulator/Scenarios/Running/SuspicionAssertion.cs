@@ -27,11 +27,19 @@ internal static class SuspicionAssertion
                 first.EventNumber);
         }
 
-        return evidence.Log.Any(entry => entry.What is WorldEvent.MessageSent sent && sent.Receiver == node && window.Contains(entry.At))
+        return evidence.Log.Any(entry => IsMessageFor(node, entry.What) && window.Contains(entry.At))
             ? AssertionEvaluator.CreateVerdict(assertion, "nobody_suspects", VerdictOutcome.Pass, $"No other node marked {node} as unreachable.")
             : AssertionEvaluator.CreateVerdict(assertion, "nobody_suspects", VerdictOutcome.Unknown,
                 $"No messages were sent to {node}{(window == TimeWindow.Always ? "" : " in the time window")}, so no node could have suspected it.");
     }
+
+    // The log of a real cluster has only the messages whose effect was observed. A round trip includes a request.
+    private static bool IsMessageFor(NodeId node, TraceEvent what) => what switch
+    {
+        WorldEvent.MessageSent sent => sent.Receiver == node,
+        WorldEvent.MessageSeen seen => (seen.What == SeenMessage.RoundTrip ? seen.Node : seen.Receiver) == node,
+        _ => false,
+    };
 
     // A crash clears all suspicions held by the crashed node.
     private static IEnumerable<Suspicion> FindSuspicions(IEnumerable<LogEntry> log, NodeId node)
