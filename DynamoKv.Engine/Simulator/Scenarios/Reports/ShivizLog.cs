@@ -21,7 +21,7 @@ public static class ShivizLog
         {
             if (GetHost(entry) is { } host)
             {
-                target.Write($"{DescribeEvent(entry)}\n{host.Value} {clocks.RecordHostEvent(host, entry.What)}\n");
+                target.Write($"{DescribeEvent(entry)}\n{host.Value} {clocks.RecordHostEvent(host, entry)}\n");
             }
             else
             {
@@ -43,6 +43,7 @@ public static class ShivizLog
         WorldEvent.MessageDropped => null,
         WorldEvent.MessageSent sent => sent.Sender,
         WorldEvent.MessageDelivered delivered => delivered.Receiver,
+        WorldEvent.MessageSeen seen => seen.Receiver,
         WorldEvent.NodeCrashed crashed => crashed.Node,
         WorldEvent.NodeRestarted restarted => restarted.Node,
         WorldEvent.NodePaused paused => paused.Node,
@@ -58,6 +59,7 @@ public static class ShivizLog
         {
             WorldEvent.MessageSent sent => $"sends {sent.Message.GetType().Name} to {sent.Receiver}",
             WorldEvent.MessageDelivered delivered => $"receives message {delivered.Number.ToString(CultureInfo.InvariantCulture)} from {delivered.Sender}",
+            WorldEvent.MessageSeen seen => $"receives {seen.What} from {seen.Node}",
             _ => entry.What.GetType().Name,
         });
         if (entry.What is not WorldEvent && EventSubject.OwnerOf(entry.What) is { } other)
