@@ -1,12 +1,11 @@
-using DynamoKv.Web.UI.Sessions.Queries;
-
 namespace DynamoKv.Web.Live.Tracing;
 
 /// <summary>
 /// Appends trace events to the log, together with the messages inferred from matching send and receive events. Tracks
 /// only the most recent operations. Not thread-safe.
 /// </summary>
-internal sealed class FlowTracer(ClusterEventLog log)
+/// <param name="append">Appends an event with its time, node and cause to the log, and returns the entry.</param>
+internal sealed class FlowTracer(Func<Instant, NodeId?, long, TraceEvent, LogEntry> append)
 {
     private const int MaxTrackedOperations = 2_000;
     private readonly Dictionary<OperationId, OperationFlow> _flows = [];
@@ -18,13 +17,14 @@ internal sealed class FlowTracer(ClusterEventLog log)
     {
         if (EventSubject.OperationOf(traceEvent.Event) is not { } operation)
         {
-            log.Add(traceEvent.At, traceEvent.Node, 0, traceEvent.Event);
+            append(traceEvent.At, traceEvent.Node, 0, traceEvent.Event);
             return;
         }
 
         var flow = GetOrCreateFlow(operation);
         var message = flow.InferMessage(traceEvent) is { } inferred ? AppendMessage(operation, traceEvent, inferred) : 0;
-        var entry = log.Add(traceEvent.At, traceEvent.Node, message != 0 ? message : flow.LastEntryNumber, traceEvent.Event);
+        var cause = message != 0 ? message : flow.LastEntryNumber;
+        var entry = append(traceEvent.At, traceEvent.Node, cause, traceEvent.Event);
         flow.RecordEvent(traceEvent, entry);
     }
 
@@ -32,7 +32,7 @@ internal sealed class FlowTracer(ClusterEventLog log)
     {
         var sentAt = message.Origin.At < traceEvent.At ? message.Origin.At : traceEvent.At;
         var what = new WorldEvent.MessageSeen(++_messageCount, message.Sender, traceEvent.Node, operation, message.Kind, sentAt);
-        return log.Add(traceEvent.At, message.Sender, message.Origin.EntryNumber, what).Number;
+        return append(traceEvent.At, message.Sender, message.Origin.EntryNumber, what).Number;
     }
 
     private OperationFlow GetOrCreateFlow(OperationId operation)

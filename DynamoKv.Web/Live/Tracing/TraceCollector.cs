@@ -16,7 +16,7 @@ internal sealed class TraceCollector(
 
     private readonly SortedDictionary<NodeId, MemberTraceSubscription> _subscriptions = [];
     private readonly TraceReorderBuffer _reorderBuffer = new(options.MaxLogEntries);
-    private readonly FlowTracer _flowTracer = new(events.Log);
+    private readonly FlowTracer _flowTracer = new(events.Log.Add);
     private bool _isStarted;
 
     public void Start()
