@@ -92,10 +92,11 @@ public sealed class RunSetComparisonTests
     [Fact]
     public void First_disagreement_is_in_the_lowest_seed_that_has_one()
     {
+        var runs = CreateRuns("pass pass pass");
+
         var comparison = RunSetComparison.Compare(
-            CreateRuns("pass pass pass") with { FindHistory = _ => CreateReads("milk", "eggs") },
-            CreateRuns("pass pass pass") with { FindHistory = run =>
-                CreateReads("milk", run.Seed == 0 ? "eggs" : "ham") });
+            runs with { FindHistory = _ => CreateReads("milk", "eggs") },
+            runs with { FindHistory = run => CreateReads("milk", run.Seed == 0 ? "eggs" : "ham") });
 
         var first = comparison.FirstDisagreement!;
         Assert.Equal((1UL, 0UL), (first.Seed, comparison.PlottedSeed));

@@ -54,8 +54,7 @@ internal sealed class MeasuredLatencies
         var byLink = _samples.Messages.ToLookup(one => linkOfPair[(one.Sender, one.Receiver)].LastOrDefault(-1));
         return new NetworkPart
         {
-            Options = MeasureDefaultLinks(options, [.. byLink[-1]])
-                with { Client = ToDistribution(_samples.ClientDelays) },
+            Options = MeasureOptions(options, [.. byLink[-1]]),
             Links = [.. links.Select((link, index) => MeasureLink(link, index, byLink[index]))],
         };
     }
@@ -67,7 +66,7 @@ internal sealed class MeasuredLatencies
             ? link with { Latency = latency, Added = null }
             : link;
 
-    private NetworkOptions MeasureDefaultLinks(NetworkOptions options, MessageTransit[] messages)
+    private NetworkOptions MeasureOptions(NetworkOptions options, MessageTransit[] messages)
     {
         var own = options.Legs ?? new NetworkLegs();
         Latency?[] ownByLeg = [own.Write, own.Acknowledgement, own.Read, own.Reply];
@@ -79,6 +78,7 @@ internal sealed class MeasuredLatencies
         return options with
         {
             Latency = TryMeasure("network.latency", usingDefault) ?? options.Latency,
+            Client = ToDistribution(_samples.ClientDelays),
             Legs = new NetworkLegs
             {
                 Write = MeasureLeg(MessageLeg.Write, "write", commit),
