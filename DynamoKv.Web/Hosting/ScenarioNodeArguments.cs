@@ -7,7 +7,7 @@ namespace DynamoKv.Web.Hosting;
 /// <summary>
 /// The command line of a node in a real run of a scenario. The node listens on 127.0.0.1 only, needs no access token,
 /// accepts faults, and stops when its standard input closes. It ignores Ctrl+C, which its parent handles, and all
-/// settings from files and the environment. It serves the API, but no pages and no metrics.
+/// settings from files and the environment. It serves only the data, cluster, fault and health routes.
 /// </summary>
 /// <remarks>
 /// <para>

@@ -31,6 +31,7 @@ public sealed class ScenarioNodeProcessTests : IDisposable
     }
 
     [Fact]
+    [Slow]
     public async Task Node_at_the_start_gate_leaves_no_files_and_exits_with_its_parent()
     {
         Assert.Equal(0, await RunAsync(_node with { WaitsAtStartGate = true }));

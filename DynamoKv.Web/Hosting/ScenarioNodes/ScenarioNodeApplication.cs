@@ -3,6 +3,10 @@ using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Web.Api;
+using DynamoKv.Web.Api.Batch;
+using DynamoKv.Web.Api.Cluster;
+using DynamoKv.Web.Api.Data;
+using DynamoKv.Web.Api.Faults;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Hosting.Chaos;
 using DynamoKv.Web.Hosting.Configuration;
@@ -15,8 +19,8 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 namespace DynamoKv.Web.Hosting.ScenarioNodes;
 
 /// <summary>
-/// Builds the server of a scenario node: the production node and API, with the scenario's network and disk, and
-/// without pages or telemetry.
+/// Builds the server of a scenario node: the production node with the scenario's network and disk, and only the parts
+/// of the API that a real run calls.
 /// </summary>
 internal static class ScenarioNodeApplication
 {
@@ -53,8 +57,21 @@ internal static class ScenarioNodeApplication
         app.UseApi();
         app.UseRouting();
         app.UseAccessControl();
-        app.MapApi();
+        MapEndpoints(app);
         return app;
+    }
+
+    // Building the routes of the whole API would take most of the time that a restart needs.
+    private static void MapEndpoints(WebApplication app)
+    {
+        var api = app.MapGroup("/api/v1");
+        DataEndpoints.Map(api);
+        BatchEndpoints.Map(api);
+        ClusterEndpoints.Map(api);
+        MembershipEndpoints.Map(api);
+        FaultEndpoints.Map(api);
+        GossipEndpoints.Map(app);
+        HealthEndpoints.Map(app);
     }
 
     private static void AddApiServices(IServiceCollection services, ServerOptions options, string dataFolder)

@@ -78,7 +78,7 @@ internal static class ScenarioNodeRehearsal
             (HttpMethod.Get, KeyPath, null),
             (HttpMethod.Get, KeyPath + "?r=2", null),
             (HttpMethod.Delete, KeyPath, null),
-            (HttpMethod.Get, "/api/v1/cluster", null),
+            (HttpMethod.Get, "/gossip/members", null),
             (HttpMethod.Post, "/api/v1/faults", """{"id":"f","partition":{"groups":[["first"],["second"]]}}"""),
             (HttpMethod.Delete, "/api/v1/faults/f", null),
         ];
