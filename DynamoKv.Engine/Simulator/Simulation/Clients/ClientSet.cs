@@ -14,8 +14,13 @@ public static class ClientSet
     public static WriteContent Merge(SiblingSet versions, string added)
     {
         ArgumentNullException.ThrowIfNull(versions);
+        return MergeSiblings(versions.Siblings, added);
+    }
+
+    internal static WriteContent MergeSiblings(ImmutableArray<Sibling> siblings, string added)
+    {
         var elements = new SortedSet<string>(StringComparer.Ordinal) { added };
-        foreach (var sibling in versions.Siblings)
+        foreach (var sibling in siblings)
         {
             if (!sibling.IsTombstone)
             {

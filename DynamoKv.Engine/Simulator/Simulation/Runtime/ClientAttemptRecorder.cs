@@ -29,7 +29,7 @@ internal sealed class ClientAttemptRecorder(int limit)
         return _records.Count - 1;
     }
 
-    public void RecordResponse(int index, ClientResponse response, ClientOutcome outcome, Instant now)
+    public void RecordResponse(int index, in ClientReply reply, Instant now)
     {
         if (index < 0)
         {
@@ -39,9 +39,9 @@ internal sealed class ClientAttemptRecorder(int limit)
         _records[index] = _records[index] with
         {
             Returned = now,
-            Outcome = outcome,
-            Written = response is ClientResponse.Stored stored ? stored.Dot : null,
-            Shown = response is ClientResponse.Read read ? [.. read.Versions.Siblings.Select(sibling => sibling.Dot)] : default,
+            Outcome = reply.Outcome,
+            Written = reply.Written,
+            Shown = reply.IsRead ? [.. reply.Siblings.Select(sibling => sibling.Dot)] : default,
         };
     }
 

@@ -2,30 +2,19 @@ using DynamoKv.Engine.Simulation.Events;
 
 namespace DynamoKv.Engine.Simulation.Runtime;
 
-/// <summary>Delays requests and responses between clients and nodes, using a random stream per node.</summary>
+/// <summary>Delays requests and responses between clients and nodes.</summary>
 internal sealed class ClientLink(SimulationWorld world, ClientRouter router)
 {
-    private readonly Latency _latency = world.Scenario.Network.Client;
-    private readonly List<DeterministicRandom> _randomByNode = [];
+    private readonly ClientLatencySampler _latency = new(world.Scenario.Network.Client, world.Nodes, world.RootRandom);
 
     public void Send(ClientRequest request) => ScheduleDelivery(request.Operation.Entry, new RequestDelivery(router, request));
 
     public void Send(ClientResponse response) => ScheduleDelivery(response.Operation.Entry, new ResponseDelivery(router, response));
 
-    public TimeSpan SampleLatency(NodeId node) => _latency.Draw(GetRandomStream(world.Nodes[node]));
+    public TimeSpan SampleLatency(NodeId node) => _latency.Sample(node);
 
     private void ScheduleDelivery(NodeId node, IScheduledTask task) =>
         world.Queue.Enqueue(new ScheduledEvent((world.Now + SampleLatency(node)).Microseconds, EventClass.ClientDelivery, Payload: task));
-
-    private DeterministicRandom GetRandomStream(int node)
-    {
-        while (_randomByNode.Count <= node)
-        {
-            _randomByNode.Add(world.RootRandom.Stream($"network/clients/{world.Nodes[_randomByNode.Count]}"));
-        }
-
-        return _randomByNode[node];
-    }
 
     private sealed class RequestDelivery(ClientRouter router, ClientRequest request) : IScheduledTask
     {

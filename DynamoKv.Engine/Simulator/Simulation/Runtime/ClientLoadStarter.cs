@@ -9,34 +9,34 @@ namespace DynamoKv.Engine.Simulation.Runtime;
 internal static class ClientLoadStarter
 {
     /// <summary>Schedules the first arrival (open loop) or each client's first operation (closed loop).</summary>
-    public static void Start(SimulationWorld world, NamedClientPool clients, ClientLoad load)
+    public static void Start(IClientHost host, NamedClientPool clients, ClientLoad load)
     {
-        var random = world.RootRandom.Stream("clients");
-        var generator = new OperationGenerator(world, clients, load);
+        var random = host.RootRandom.Stream("clients");
+        var generator = new OperationGenerator(host, clients, load);
         if (load.Pace is ClientPace.Open open)
         {
-            new OpenLoopScheduler(world, clients, load, open, generator, random).ScheduleNext(load.Start);
+            new OpenLoopScheduler(host, clients, load, open, generator, random).ScheduleNext(load.Start);
             return;
         }
 
         var think = ((ClientPace.Closed)load.Pace).Think;
         foreach (var session in clients.Sessions)
         {
-            session.LoopScheduler = new ClosedLoopScheduler(world, clients, load, think, generator, session, random.Stream(session.Name));
+            session.LoopScheduler = new ClosedLoopScheduler(host, clients, load, think, generator, session, random.Stream(session.Name));
             session.LoopScheduler.ScheduleNext(load.Start);
         }
     }
 }
 
 /// <summary>Generates operations, drawing random values in a fixed order that faults cannot change.</summary>
-internal sealed class OperationGenerator(SimulationWorld world, NamedClientPool clients, ClientLoad load)
+internal sealed class OperationGenerator(IClientHost host, NamedClientPool clients, ClientLoad load)
 {
     private readonly KeyPicker _keys = new(load.Keys);
-    private readonly int _initialNodeCount = world.Nodes.Count;
+    private readonly int _initialNodeCount = host.Nodes.Count;
     private readonly ScriptContext _context = load.Puts == PutMode.LastRead ? new ScriptContext.LastRead() : new ScriptContext.None();
     private readonly long[] _operationCounts = new long[load.Clients + 1];
 
-    public LogicalOperation Generate(ClientSession session, int number, DeterministicRandom random)
+    public LogicalOperation Generate(ClientSession session, int number, DeterministicRandom random, Instant due)
     {
         var key = _keys.Pick(random);
         var share = random.NextDouble();
@@ -44,7 +44,7 @@ internal sealed class OperationGenerator(SimulationWorld world, NamedClientPool 
         var sequence = ++_operationCounts[number];
         var name = string.Create(CultureInfo.InvariantCulture, $"{session.Name}-{sequence}");
         var definition = CreateOperationDefinition(key, share, name, sequence);
-        return new LogicalOperation(clients.PeekNextOperationNumber(), name, definition, world.Now, first, clients.Options.Request);
+        return new LogicalOperation(clients.PeekNextOperationNumber(), name, definition, due, first, clients.Options.Request);
     }
 
     private ScriptAsk CreateOperationDefinition(Key key, double share, string name, long sequence)
@@ -100,7 +100,7 @@ internal sealed class KeyPicker
 
 /// <summary>Schedules the operations of an open-loop workload at the configured rate.</summary>
 internal sealed class OpenLoopScheduler(
-    SimulationWorld world, NamedClientPool clients, ClientLoad load, ClientPace.Open pace, OperationGenerator generator, DeterministicRandom random) : IScheduledTask
+    IClientHost host, NamedClientPool clients, ClientLoad load, ClientPace.Open pace, OperationGenerator generator, DeterministicRandom random) : IScheduledTask
 {
     private const double MicrosecondsPerSecond = 1_000_000;
 
@@ -112,8 +112,9 @@ internal sealed class OpenLoopScheduler(
     {
         var number = random.NextInt32(load.Clients);
         var session = clients.Sessions[number];
-        var operation = generator.Generate(session, number, random);
-        ScheduleNext(world.Now);
+        var arrival = new Instant(due.Time); // A real run may be late, which must not shift later arrivals.
+        var operation = generator.Generate(session, number, random, arrival);
+        ScheduleNext(arrival);
         clients.EnqueueOperation(session, operation);
     }
 
@@ -126,7 +127,7 @@ internal sealed class OpenLoopScheduler(
 
         if (load.Stop is not { } stop || next < stop)
         {
-            world.Queue.Enqueue(new ScheduledEvent(next.Microseconds, EventClass.Client, Payload: this));
+            host.Queue.Enqueue(new ScheduledEvent(next.Microseconds, EventClass.Client, Payload: this));
         }
     }
 
@@ -151,7 +152,7 @@ internal sealed class OpenLoopScheduler(
 
 /// <summary>Schedules a client's next operation after the previous response and a think time.</summary>
 internal sealed class ClosedLoopScheduler(
-    SimulationWorld world, NamedClientPool clients, ClientLoad load, Latency think, OperationGenerator generator, ClientSession session, DeterministicRandom random) : IScheduledTask
+    IClientHost host, NamedClientPool clients, ClientLoad load, Latency think, OperationGenerator generator, ClientSession session, DeterministicRandom random) : IScheduledTask
 {
     /// <summary>The minimum delay before the next operation when no node accepted the request.</summary>
     public static readonly TimeSpan UnavailableDelay = TimeSpan.FromMilliseconds(10);
@@ -160,7 +161,8 @@ internal sealed class ClosedLoopScheduler(
     private static readonly TimeSpan MinThinkTime = TimeSpan.FromMicroseconds(1);
 
     /// <inheritdoc/>
-    public void Run(in ScheduledEvent due) => clients.EnqueueOperation(session, generator.Generate(session, session.Index, random));
+    public void Run(in ScheduledEvent due) =>
+        clients.EnqueueOperation(session, generator.Generate(session, session.Index, random, new Instant(due.Time)));
 
     public void ScheduleNext(Instant from)
     {
@@ -168,7 +170,7 @@ internal sealed class ClosedLoopScheduler(
         var next = from + (thinkTime > MinThinkTime ? thinkTime : MinThinkTime);
         if (load.Stop is not { } stop || next < stop)
         {
-            world.Queue.Enqueue(new ScheduledEvent(next.Microseconds, EventClass.Client, Payload: this));
+            host.Queue.Enqueue(new ScheduledEvent(next.Microseconds, EventClass.Client, Payload: this));
         }
     }
 }

@@ -10,4 +10,8 @@ internal static class ClientOutcomeClassifier
         ClientResponse.TimedOut { Kind: not OperationKind.Get } => ClientOutcome.Unknown,
         _ => ClientOutcome.NotDone,
     };
+
+    /// <summary>Classifies an attempt for which the client stopped waiting.</summary>
+    public static ClientOutcome ClassifyLoss(OperationKind kind, ClientLoss reason) =>
+        reason == ClientLoss.NotTaken || kind == OperationKind.Get ? ClientOutcome.NotDone : ClientOutcome.Unknown;
 }

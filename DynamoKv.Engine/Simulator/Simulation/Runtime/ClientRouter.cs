@@ -28,7 +28,9 @@ internal sealed class ClientRouter
         _cuts = new ClientCutTracker(this);
         _link = world.Scenario.Network.Client.IsZero ? null : new ClientLink(world, this);
         _workload = world.Scenario.Workload is { } options ? new WorkloadClients(world, this, options) : null;
-        _namedClients = world.Scenario.Clients is { } clients ? new NamedClientPool(world, this, clients) : null;
+        _namedClients = world.Scenario.Clients is { } clients
+            ? new NamedClientPool(new SimulatedClientHost(world, this), clients, world.Options.MaxClientRecords)
+            : null;
     }
 
     public void AddNode(NodeId node)

@@ -6,7 +6,7 @@ namespace DynamoKv.Engine.Simulation.Runtime;
 /// <summary>Runs each script step at its scheduled time or when the step it depends on completes.</summary>
 internal sealed class ClientScriptRunner
 {
-    private readonly SimulationWorld _world;
+    private readonly IClientHost _host;
     private readonly NamedClientPool _clients;
     private readonly ImmutableArray<ScriptStep> _steps;
     private readonly int _initialNodeCount;
@@ -14,10 +14,10 @@ internal sealed class ClientScriptRunner
     private readonly Dictionary<string, NodeId> _coordinators = [];
     private readonly Dictionary<string, DeterministicRandom> _randomByStep = [];
 
-    public ClientScriptRunner(SimulationWorld world, NamedClientPool clients, ImmutableArray<ScriptStep> steps)
+    public ClientScriptRunner(IClientHost host, NamedClientPool clients, ImmutableArray<ScriptStep> steps)
     {
-        (_world, _clients, _steps, _initialNodeCount) = (world, clients, steps, world.Nodes.Count);
-        var random = world.RootRandom.Stream("script");
+        (_host, _clients, _steps, _initialNodeCount) = (host, clients, steps, host.Nodes.Count);
+        var random = host.RootRandom.Stream("script");
         foreach (var step in steps)
         {
             clients.GetOrAddSession(step.Client);
@@ -43,44 +43,44 @@ internal sealed class ClientScriptRunner
         }
     }
 
-    public void OnStepCompleted(ScriptStep step, ClientOutcome outcome, ClientResponse? response)
+    public void OnStepCompleted(ScriptStep step, ClientOutcome outcome, ClientReply? reply)
     {
-        if (response?.GivenContext() is { } context)
+        if (reply?.Context is { } context)
         {
             _contexts[step.Id] = context;
         }
 
-        if (response is not null)
+        if (reply is { } received)
         {
-            _coordinators[step.Id] = response.Coordinator;
+            _coordinators[step.Id] = received.Coordinator;
         }
 
         foreach (var next in _steps)
         {
             if (next.Start is ScriptStart.After after && after.Step == step.Id && MatchesOutcome(after.End, outcome))
             {
-                ScheduleStep(next, _world.Now + after.Delay);
+                ScheduleStep(next, _host.Now + after.Delay);
             }
         }
     }
 
-    private void RunStep(ScriptStep step)
+    private void RunStep(ScriptStep step, Instant due)
     {
         var drawn = _randomByStep[step.Id].NextInt32(_initialNodeCount);
-        var first = step.Via is { } via ? _world.Nodes[via] : drawn;
+        var first = step.Via is { } via ? _host.Nodes[via] : drawn;
         var options = step.Options ?? _clients.Options.Request;
-        var operation = new LogicalOperation(_clients.PeekNextOperationNumber(), step.Id, step.Ask, _world.Now, first, options) { Step = step };
+        var operation = new LogicalOperation(_clients.PeekNextOperationNumber(), step.Id, step.Ask, due, first, options) { Step = step };
         _clients.EnqueueOperation(_clients.GetOrAddSession(step.Client), operation);
     }
 
     private void ScheduleStep(ScriptStep step, Instant at) =>
-        _world.Queue.Enqueue(new ScheduledEvent(at.Microseconds, EventClass.Client, Payload: new RunStepTask(this, step)));
+        _host.Queue.Enqueue(new ScheduledEvent(at.Microseconds, EventClass.Client, Payload: new RunStepTask(this, step)));
 
     private static bool MatchesOutcome(StepEnd end, ClientOutcome outcome) =>
         end == StepEnd.Done || (end == StepEnd.Ok) == (outcome == ClientOutcome.Done);
 
     private sealed class RunStepTask(ClientScriptRunner script, ScriptStep step) : IScheduledTask
     {
-        public void Run(in ScheduledEvent due) => script.RunStep(step);
+        public void Run(in ScheduledEvent due) => script.RunStep(step, new Instant(due.Time));
     }
 }

@@ -23,9 +23,9 @@ internal sealed partial class ClientSession
             return;
         }
 
-        _inFlightRequest = request with { Operation = clients.Router.PeekNextOperationId(entry) };
+        _inFlightRequest = request with { Operation = host.PeekNextOperationId(entry) };
         _recordIndex = RecordAttempt(_inFlightRequest, _inFlightRequest.Operation);
-        if (world.Log.IsTracing)
+        if (host.IsTracing)
         {
             LogRequestSent(_inFlightRequest);
         }
@@ -35,20 +35,20 @@ internal sealed partial class ClientSession
             ScheduleEvent(TimeoutEvent, retry.Timeout);
         }
 
-        clients.Submit(this, _inFlightRequest);
+        clients.Submit(this, _currentOperation!, attempt, _inFlightRequest);
     }
 
     private void FailWithNoNodeAvailable(ClientRequest request)
     {
-        clients.AttemptRecorder.RecordAbandonment(RecordAttempt(request, null), ClientOutcome.NotDone, world.Now);
-        LogAbandoned(_currentOperation!, null, ClientLoss.NobodyUp);
+        clients.AttemptRecorder.RecordAbandonment(RecordAttempt(request, null), ClientOutcome.NotDone, host.Now);
+        host.RecordUnsent(name, _currentOperation!, _attemptNumber, request, ClientLoss.NobodyUp);
         _attemptNumber = 0; // No request was sent, so a closed-loop client must pause before its next operation.
         CompleteOperation(ClientOutcome.NotDone, null);
     }
 
     private void RejectWithQueueFull(LogicalOperation logicalOperation)
     {
-        LogAbandoned(logicalOperation, null, ClientLoss.LineFull);
+        host.RecordUnsent(name, logicalOperation, 1, CreateFirstRequest(logicalOperation), ClientLoss.LineFull);
         clients.OnOperationCompleted(logicalOperation, ClientOutcome.NotDone, null);
     }
 
@@ -60,11 +60,11 @@ internal sealed partial class ClientSession
         _ => new ClientRequest.Get(default, logicalOperation.Definition.Key, logicalOperation.Options),
     };
 
-    private ClientRequest.Put CreateWriteAfterRead(ClientResponse.Read read)
+    private ClientRequest.Put CreateWriteAfterRead(in ClientReply read)
     {
         var (definition, options) = (_currentOperation!.Definition, _currentOperation.Options);
         var content = definition is ScriptAsk.Add add
-            ? ClientSet.Merge(read.Versions, add.Element)
+            ? ClientSet.MergeSiblings(read.Siblings, add.Element)
             : ((ScriptAsk.Put)definition).Content;
         return new ClientRequest.Put(default, definition.Key, options, content, read.Context, OnlyIfAbsent: false);
     }
@@ -86,19 +86,17 @@ internal sealed partial class ClientSession
         Key = request.Key,
         Element = _currentOperation.Definition is ScriptAsk.Add add ? add.Element : null,
         Intended = _currentOperation.IntendedStart,
-        Invoked = world.Now,
+        Invoked = host.Now,
     });
 
-    private void LogRequestSent(ClientRequest request) => Log(new WorldEvent.ClientAsked(
+    private void LogRequestSent(ClientRequest request) => host.Log(new WorldEvent.ClientAsked(
         name, _currentOperation!.Name, request.Operation, request.Kind, request.Key, _attemptNumber, _currentOperation.IntendedStart));
 
-    private void LogAbandoned(LogicalOperation logicalOperation, OperationId? operation, ClientLoss reason)
+    private void LogAbandoned(LogicalOperation logicalOperation, OperationId operation, ClientLoss reason)
     {
-        if (world.Log.IsTracing)
+        if (host.IsTracing)
         {
-            Log(new WorldEvent.ClientLeft(name, logicalOperation.Name, operation, reason));
+            host.Log(new WorldEvent.ClientLeft(name, logicalOperation.Name, operation, reason));
         }
     }
-
-    private void Log(WorldEvent worldEvent) => world.Log.Add(world.Now, null, 0, worldEvent);
 }

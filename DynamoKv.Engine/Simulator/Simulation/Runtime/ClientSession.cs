@@ -4,10 +4,10 @@ using DynamoKv.Engine.Simulation.Events;
 namespace DynamoKv.Engine.Simulation.Runtime;
 
 /// <summary>
-/// A simulated client that runs one operation at a time and queues the rest. Responses arrive while a node is releasing
+/// A named client that runs one operation at a time and queues the rest. Responses arrive while a node is releasing
 /// its outputs, so follow-up requests are scheduled as separate events rather than sent inline.
 /// </summary>
-internal sealed partial class ClientSession(SimulationWorld world, NamedClientPool clients, int index, string name) : IScheduledTask
+internal sealed partial class ClientSession(IClientHost host, NamedClientPool clients, int index, string name) : IScheduledTask
 {
     private const int ContinueEvent = 0;
     private const int TimeoutEvent = 1;
@@ -21,7 +21,7 @@ internal sealed partial class ClientSession(SimulationWorld world, NamedClientPo
     private ClientRequest? _inFlightRequest; // Null if no request is in flight.
     private ClientRequest? _pendingRetry; // The request to resend after the backoff, or null.
     // The read result of a read-modify-write that has not sent its write yet.
-    private ClientResponse.Read? _readBeforeWrite;
+    private ClientReply? _readBeforeWrite;
     private int _attemptNumber;
     private int _recordIndex;
     private long _attemptId; // Identifies the current attempt so that stale events are ignored.
@@ -54,44 +54,41 @@ internal sealed partial class ClientSession(SimulationWorld world, NamedClientPo
         }
     }
 
-    /// <summary>Handles a response. Returns false if the client is no longer waiting for that response.</summary>
-    public bool TryHandleResponse(ClientResponse response)
+    /// <summary>Handles a response, unless the client is no longer waiting for that response.</summary>
+    public void HandleReply(in ClientReply reply)
     {
-        if (_inFlightRequest is not { } request || request.Operation != response.Operation)
+        if (_inFlightRequest is not { } request || request.Operation != reply.Operation)
         {
-            return false;
+            return;
         }
 
-        var outcome = ClientOutcomeClassifier.Classify(response);
         _inFlightRequest = null;
-        clients.AttemptRecorder.RecordResponse(_recordIndex, response, outcome, world.Now);
-        if (world.Log.IsTracing)
+        clients.AttemptRecorder.RecordResponse(_recordIndex, reply, host.Now);
+        if (host.IsTracing)
         {
-            Log(new WorldEvent.ClientHeard(name, _currentOperation!.Name, response.Operation, outcome));
+            host.Log(new WorldEvent.ClientHeard(name, _currentOperation!.Name, reply.Operation, reply.Outcome));
         }
 
-        if (response is ClientResponse.Read read)
+        if (reply.IsRead)
         {
-            RecordRead(read);
+            RecordRead(reply);
         }
 
         if (_readBeforeWrite is null)
         {
-            CompleteOperation(outcome, response);
+            CompleteOperation(reply.Outcome, reply);
         }
         else
         {
             ScheduleContinuation();
         }
-
-        return true;
     }
 
     public void BreakConnectionIf(Predicate<OperationId> isLost)
     {
         if (_inFlightRequest is { } request && isLost(request.Operation))
         {
-            ScheduleEvent(ConnectionBrokenEvent, clients.Router.SampleClientLatency(request.Operation.Entry));
+            ScheduleEvent(ConnectionBrokenEvent, host.SampleClientLatency(request.Operation.Entry));
         }
     }
 
@@ -126,9 +123,9 @@ internal sealed partial class ClientSession(SimulationWorld world, NamedClientPo
         }
     }
 
-    private void RecordRead(ClientResponse.Read read)
+    private void RecordRead(in ClientReply read)
     {
-        _lastReadContexts[_currentOperation!.Definition.Key] = read.Context;
+        _lastReadContexts[_currentOperation!.Definition.Key] = read.Context!;
         if (_currentOperation.Definition is ScriptAsk.Add or ScriptAsk.Put { IsAfterRead: true })
         {
             _readBeforeWrite = read;
@@ -138,10 +135,10 @@ internal sealed partial class ClientSession(SimulationWorld world, NamedClientPo
     private void AbandonAttempt(int eventKind)
     {
         var request = _inFlightRequest!;
-        var outcome = eventKind == RejectedEvent || request.Kind == OperationKind.Get ? ClientOutcome.NotDone : ClientOutcome.Unknown;
+        var outcome = ClientOutcomeClassifier.ClassifyLoss(request.Kind, GetLossReason(eventKind));
         _inFlightRequest = null;
         _currentOperation!.HasUnknownWrite |= outcome == ClientOutcome.Unknown;
-        clients.AttemptRecorder.RecordAbandonment(_recordIndex, outcome, outcome == ClientOutcome.NotDone ? world.Now : null);
+        clients.AttemptRecorder.RecordAbandonment(_recordIndex, outcome, outcome == ClientOutcome.NotDone ? host.Now : null);
         LogAbandoned(_currentOperation, request.Operation, GetLossReason(eventKind));
         if (clients.RetryPolicy?.GetRetryDelay(_attemptNumber) is not { } pause)
         {
@@ -163,15 +160,15 @@ internal sealed partial class ClientSession(SimulationWorld world, NamedClientPo
     private void Retry(ClientRequest request)
     {
         _pendingRetry = null;
-        SendAttempt(request, _attemptNumber + 1, world.Nodes[request.Operation.Entry] + 1);
+        SendAttempt(request, _attemptNumber + 1, host.Nodes[request.Operation.Entry] + 1);
     }
 
-    private void CompleteOperation(ClientOutcome outcome, ClientResponse? response)
+    private void CompleteOperation(ClientOutcome outcome, ClientReply? reply)
     {
         var ended = _currentOperation!;
         (_currentOperation, _readBeforeWrite) = (null, null);
         var known = outcome == ClientOutcome.NotDone && ended.HasUnknownWrite ? ClientOutcome.Unknown : outcome;
-        clients.OnOperationCompleted(ended, known, response);
+        clients.OnOperationCompleted(ended, known, reply);
         if (_queue.Count > 0)
         {
             ScheduleContinuation();
@@ -179,14 +176,14 @@ internal sealed partial class ClientSession(SimulationWorld world, NamedClientPo
 
         if (ended.Step is null)
         {
-            LoopScheduler?.ScheduleNext(world.Now + (_attemptNumber == 0 ? ClosedLoopScheduler.UnavailableDelay : TimeSpan.Zero));
+            LoopScheduler?.ScheduleNext(host.Now + (_attemptNumber == 0 ? ClosedLoopScheduler.UnavailableDelay : TimeSpan.Zero));
         }
     }
 
-    private void ScheduleContinuation() => world.Queue.Enqueue(new ScheduledEvent(world.Now.Microseconds, EventClass.Client, ContinueEvent, Payload: this));
+    private void ScheduleContinuation() => host.Queue.Enqueue(new ScheduledEvent(host.Now.Microseconds, EventClass.Client, ContinueEvent, Payload: this));
 
-    private void ScheduleEvent(int eventKind, TimeSpan delay) => world.Queue.Enqueue(new ScheduledEvent(
-        (world.Now + delay).Microseconds, EventClass.ClientDelivery, eventKind, Number: _attemptId, Payload: this));
+    private void ScheduleEvent(int eventKind, TimeSpan delay) => host.Queue.Enqueue(new ScheduledEvent(
+        (host.Now + delay).Microseconds, EventClass.ClientDelivery, eventKind, Number: _attemptId, Payload: this));
 
     private static ClientLoss GetLossReason(int eventKind) => eventKind switch
     {

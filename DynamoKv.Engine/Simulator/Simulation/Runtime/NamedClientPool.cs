@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Simulation.Runtime;
 /// <summary>Manages a scenario's named clients, routes their responses and aggregates their metrics.</summary>
 internal sealed class NamedClientPool
 {
-    private readonly SimulationWorld _world;
+    private readonly IClientHost _host;
     private readonly Dictionary<OperationId, ClientSession> _sessionsByOperation = [];
     private readonly List<ClientSession> _sessions = [];
     private readonly LatencyRecorder _getLatencies = new();
@@ -13,11 +13,11 @@ internal sealed class NamedClientPool
     private readonly ClientScriptRunner _scriptRunner;
     private WorkloadReport _report;
 
-    public NamedClientPool(SimulationWorld world, ClientRouter router, ClientOptions options)
+    public NamedClientPool(IClientHost host, ClientOptions options, int maxRecords)
     {
-        (_world, Router, Options) = (world, router, options);
-        AttemptRecorder = new ClientAttemptRecorder(world.Options.MaxClientRecords);
-        RetryPolicy = options.Retry is { } retry ? new RetryPolicy(retry, world.RootRandom.Stream("retries")) : null;
+        (_host, Options) = (host, options);
+        AttemptRecorder = new ClientAttemptRecorder(maxRecords);
+        RetryPolicy = options.Retry is { } retry ? new RetryPolicy(retry, host.RootRandom.Stream("retries")) : null;
         for (var number = 1; number <= (options.Load?.Clients ?? 0); number++)
         {
             AddSession(ClientLoad.NameOf(number));
@@ -25,13 +25,11 @@ internal sealed class NamedClientPool
 
         if (options.Load is { } load)
         {
-            ClientLoadStarter.Start(world, this, load);
+            ClientLoadStarter.Start(host, this, load);
         }
 
-        _scriptRunner = new ClientScriptRunner(world, this, options.Script);
+        _scriptRunner = new ClientScriptRunner(host, this, options.Script);
     }
-
-    public ClientRouter Router { get; }
 
     public ClientOptions Options { get; }
 
@@ -72,10 +70,10 @@ internal sealed class NamedClientPool
         session.Enqueue(logicalOperation);
     }
 
-    public void Submit(ClientSession session, ClientRequest request)
+    public void Submit(ClientSession session, LogicalOperation logicalOperation, int attempt, ClientRequest request)
     {
         _sessionsByOperation.Add(request.Operation, session);
-        Router.Submit(request);
+        _host.Submit(session.Name, logicalOperation, attempt, request);
     }
 
     /// <summary>Routes a response to its session. Returns false if no named client sent the request.</summary>
@@ -86,8 +84,17 @@ internal sealed class NamedClientPool
             return false;
         }
 
-        session.TryHandleResponse(response); // A session that has stopped waiting ignores the response.
+        session.HandleReply(ClientReply.From(response, needsWriteContext: session.CurrentStep is not null));
         return true;
+    }
+
+    /// <summary>Routes a real node's response to its session.</summary>
+    public void HandleReply(in ClientReply reply)
+    {
+        if (_sessionsByOperation.Remove(reply.Operation, out var session))
+        {
+            session.HandleReply(reply);
+        }
     }
 
     public void OnRequestRejected(OperationId operation, TimeSpan delay)
@@ -120,12 +127,12 @@ internal sealed class NamedClientPool
         }
     }
 
-    public void OnOperationCompleted(LogicalOperation logicalOperation, ClientOutcome outcome, ClientResponse? response)
+    public void OnOperationCompleted(LogicalOperation logicalOperation, ClientOutcome outcome, ClientReply? reply)
     {
         var isRead = logicalOperation.Definition is ScriptAsk.Get;
-        if (response is not (null or ClientResponse.Refused or ClientResponse.Overloaded))
+        if (reply is { IsRejection: false })
         {
-            (isRead ? _getLatencies : _putLatencies).Add(_world.Now - logicalOperation.IntendedStart);
+            (isRead ? _getLatencies : _putLatencies).Add(_host.Now - logicalOperation.IntendedStart);
         }
 
         _report = outcome != ClientOutcome.Done ? _report with { Others = _report.Others + 1 }
@@ -133,7 +140,7 @@ internal sealed class NamedClientPool
             : _report with { Writes = _report.Writes + 1 };
         if (logicalOperation.Step is { } step)
         {
-            _scriptRunner.OnStepCompleted(step, outcome, response);
+            _scriptRunner.OnStepCompleted(step, outcome, reply);
         }
     }
 
@@ -145,11 +152,11 @@ internal sealed class NamedClientPool
     {
         if (attempt == 1 && logicalOperation.Step?.Via is null && Options.Coordination == Coordination.ClientDriven)
         {
-            foreach (var primary in _world.Ring.PreferenceListOf(logicalOperation.Definition.Key, _world.Scenario.Node.Quorum.N))
+            foreach (var primary in _host.GetPrimaries(logicalOperation.Definition.Key))
             {
-                if (_world.GetProcess(primary).IsUp)
+                if (_host.IsUp(_host.Nodes[primary]))
                 {
-                    return _world.Nodes[primary];
+                    return _host.Nodes[primary];
                 }
             }
         }
@@ -160,10 +167,10 @@ internal sealed class NamedClientPool
     // A client whose node is down tries the following nodes in order, and gives up if all are down.
     private int? FindFirstLiveNode(int first)
     {
-        for (var tried = 0; tried < _world.Nodes.Count; tried++)
+        for (var tried = 0; tried < _host.Nodes.Count; tried++)
         {
-            var node = (first + tried) % _world.Nodes.Count;
-            if (_world.Processes[node].IsUp)
+            var node = (first + tried) % _host.Nodes.Count;
+            if (_host.IsUp(node))
             {
                 return node;
             }
@@ -174,7 +181,7 @@ internal sealed class NamedClientPool
 
     private ClientSession AddSession(string name)
     {
-        var session = new ClientSession(_world, this, _sessions.Count, name);
+        var session = new ClientSession(_host, this, _sessions.Count, name);
         _sessions.Add(session);
         return session;
     }
