@@ -18,4 +18,7 @@ public sealed class DynamoKvException(DynamoKvError error, string message, Excep
 
     /// <summary>How long the server asked the client to wait before retrying, if it did.</summary>
     public TimeSpan? RetryAfter { get; init; }
+
+    /// <summary>The response's X-Dynamo-Details header, which a server sends only on request.</summary>
+    internal string? Details { get; init; }
 }

@@ -5,4 +5,13 @@ public sealed record GetOptions
 {
     /// <summary>R, the number of replicas that must respond. Default: the cluster's setting.</summary>
     public int? ReadQuorum { get; init; }
+
+    /// <summary>PR, the number of primary replicas that must be among them. Default: the cluster's setting.</summary>
+    public int? PrimaryReadQuorum { get; init; }
+
+    /// <summary>
+    /// How long the coordinator waits for a quorum, rounded up to whole milliseconds. The server allows at most one
+    /// minute. Default: the cluster's setting.
+    /// </summary>
+    public TimeSpan? QuorumTimeout { get; init; }
 }

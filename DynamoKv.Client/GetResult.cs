@@ -8,6 +8,9 @@ public sealed record GetResult(KeyContext Context, IReadOnlyList<StoredSibling> 
     /// <summary>The tag for <see cref="WriteOptions.IfMatch"/>, or null if the server did not report one.</summary>
     public string? ETag { get; init; }
 
+    /// <summary>The response's X-Dynamo-Details header, which a server sends only on request.</summary>
+    internal string? Details { get; init; }
+
     /// <summary>True if the key has at least one live value.</summary>
     public bool Exists => Siblings.Count > 0;
 

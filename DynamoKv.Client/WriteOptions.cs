@@ -6,6 +6,15 @@ public sealed record WriteOptions
     /// <summary>W, the number of replicas that must store the write. Default: the cluster's setting.</summary>
     public int? WriteQuorum { get; init; }
 
+    /// <summary>PW, the number of primary replicas that must be among them. Default: the cluster's setting.</summary>
+    public int? PrimaryWriteQuorum { get; init; }
+
+    /// <summary>
+    /// How long the coordinator waits for a quorum, rounded up to whole milliseconds. The server allows at most one
+    /// minute. Default: the cluster's setting.
+    /// </summary>
+    public TimeSpan? QuorumTimeout { get; init; }
+
     /// <summary>
     /// Whether fallback nodes count toward W. Set it to false for a strict quorum. Default: the cluster's setting.
     /// </summary>
@@ -19,4 +28,9 @@ public sealed record WriteOptions
 
     /// <summary>Writes only if the key has no live value.</summary>
     public bool IfAbsent { get; init; }
+
+    /// <summary>True if an option overrides a quorum setting of the cluster, which a batch cannot do.</summary>
+    internal bool OverridesQuorum =>
+        WriteQuorum is not null || PrimaryWriteQuorum is not null || SloppyQuorum is not null
+        || QuorumTimeout is not null;
 }

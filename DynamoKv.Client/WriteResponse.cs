@@ -12,4 +12,7 @@ public sealed record WriteResponse(WriteOutcome Outcome)
 
     /// <summary>The error that made the outcome unknown. Null for other outcomes.</summary>
     public DynamoKvException? Cause { get; init; }
+
+    /// <summary>The response's X-Dynamo-Details header, which a server sends only on request.</summary>
+    internal string? Details { get; init; }
 }

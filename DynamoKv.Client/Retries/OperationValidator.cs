@@ -5,13 +5,22 @@ namespace DynamoKv.Client.Retries;
 /// <summary>Rejects invalid arguments before any request is sent.</summary>
 internal static class OperationValidator
 {
+    private const string TimeoutProblem = "QuorumTimeout must be positive. Omit it to use the cluster's setting.";
+
     public static void ValidateRead(string key, GetOptions? options)
     {
         ArgumentException.ThrowIfNullOrEmpty(key);
         ValidateUnicode(key, nameof(key));
-        if (options is { ReadQuorum: < 1 })
+        var problem = options switch
         {
-            throw new ArgumentException("ReadQuorum must be at least 1.", nameof(options));
+            { ReadQuorum: < 1 } => "ReadQuorum must be at least 1.",
+            { PrimaryReadQuorum: < 0 } => "PrimaryReadQuorum must not be negative.",
+            { QuorumTimeout.Ticks: <= 0 } => TimeoutProblem,
+            _ => null,
+        };
+        if (problem is not null)
+        {
+            throw new ArgumentException(problem, nameof(options));
         }
     }
 
@@ -27,6 +36,8 @@ internal static class OperationValidator
         var problem = options switch
         {
             { WriteQuorum: < 1 } => "WriteQuorum must be at least 1.",
+            { PrimaryWriteQuorum: < 0 } => "PrimaryWriteQuorum must not be negative.",
+            { QuorumTimeout.Ticks: <= 0 } => TimeoutProblem,
             { TimeToLive: not null } when isDelete => "A delete cannot have a TimeToLive. Remove the option.",
             { TimeToLive.Ticks: <= 0 } => "TimeToLive must be positive. Omit it for a value that never expires.",
             { IfMatch.Length: 0 } => "IfMatch is empty. Set it to the ETag of a read, or to null for no condition.",
@@ -85,10 +96,11 @@ internal static class OperationValidator
             _ => null,
         };
         ValidateWriteOptions(options, operation is BatchOperation.Delete);
-        if (options is { WriteQuorum: not null } or { SloppyQuorum: not null })
+        if (options is { OverridesQuorum: true })
         {
             throw new ArgumentException(
-                "Batches use the cluster's quorums. Remove WriteQuorum and SloppyQuorum, or send the write separately.");
+                "Batches use the cluster's quorums. Remove WriteQuorum, PrimaryWriteQuorum, SloppyQuorum and "
+                + "QuorumTimeout, or send the write separately.");
         }
     }
 }

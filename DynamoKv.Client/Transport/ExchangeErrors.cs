@@ -34,11 +34,12 @@ internal static partial class ExchangeErrors
     /// <summary>Describes an exchange that did not produce the expected response.</summary>
     public static DynamoKvException Describe(HttpExchange exchange, ResponseFields? fields) =>
         exchange.Failure is { } failure ? FromNetwork(exchange, failure)
-        : IsProblem(exchange, fields) ? FromServer(exchange.Node, fields!, exchange.RetryAfter)
+        : IsProblem(exchange, fields) ? FromServer(exchange.Node, fields!, exchange.RetryAfter, exchange.Details)
         : FromForeignResponse(exchange);
 
     /// <summary>Describes an error that DynamoKv reported in a response body or a batch line.</summary>
-    public static DynamoKvException FromServer(Uri node, ResponseFields fields, TimeSpan? retryAfter)
+    public static DynamoKvException FromServer(
+        Uri node, ResponseFields fields, TimeSpan? retryAfter, string? details = null)
     {
         var (error, advice) = fields.Status switch
         {
@@ -56,6 +57,7 @@ internal static partial class ExchangeErrors
             Node = node,
             Status = fields.Status,
             RetryAfter = retryAfter,
+            Details = details,
         };
     }
 

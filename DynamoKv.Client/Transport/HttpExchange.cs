@@ -25,6 +25,8 @@ internal sealed class HttpExchange(Uri node, TimeProvider time) : IDisposable
     /// <summary>True if connecting failed, and no earlier or later attempt can have sent the request body.</summary>
     public bool IsUnsent { get; private set; }
 
+    public string? Details => Failure is null ? GetHeader(NodeRequests.DetailsHeader) : null;
+
     public TimeSpan? RetryAfter => _response?.Headers.RetryAfter switch
     {
         { Delta: { } delay } => delay,

@@ -7,6 +7,7 @@ namespace DynamoKv.Client.Transport;
 internal static class NodeRequests
 {
     public const string ContextHeader = "X-Dynamo-Context";
+    public const string DetailsHeader = "X-Dynamo-Details";
     public const int KeysPerPage = 1_000;
 
     private const string ApiPath = "/api/v1";
@@ -27,13 +28,20 @@ internal static class NodeRequests
             || address.Contains(ApiPath + "/runs/", StringComparison.Ordinal) ? address : address + ApiPath;
     }
 
-    public static HttpRequestMessage CreateGet(string root, string key, GetOptions? options) => Create(
-        HttpMethod.Get, $"{root}/data/{EscapeKey(key)}{AddParameter("", "r", options?.ReadQuorum)}");
+    public static HttpRequestMessage CreateGet(string root, string key, GetOptions? options)
+    {
+        var query = AddParameter("", "r", options?.ReadQuorum);
+        query = AddParameter(query, "pr", options?.PrimaryReadQuorum);
+        query = AddParameter(query, "timeout_ms", GetMilliseconds(options?.QuorumTimeout));
+        return Create(HttpMethod.Get, $"{root}/data/{EscapeKey(key)}{query}");
+    }
 
     public static HttpRequestMessage CreateWrite(
         string root, KeyContext context, BinaryData? value, WriteOptions? options)
     {
         var query = AddParameter("", "w", options?.WriteQuorum);
+        query = AddParameter(query, "pw", options?.PrimaryWriteQuorum);
+        query = AddParameter(query, "timeout_ms", GetMilliseconds(options?.QuorumTimeout));
         query = AddParameter(query, "ttl_seconds", value is null ? null : GetTtlSeconds(options));
         query = AddParameter(query, "sloppy", options?.SloppyQuorum is { } sloppy ? (sloppy ? "true" : "false") : null);
         var request = Create(
@@ -90,9 +98,11 @@ internal static class NodeRequests
             BatchOperation.Delete delete => ("delete", delete.Context, delete.Options),
             _ => ("get", (KeyContext?)null, (WriteOptions?)null),
         };
-        if (options is { WriteQuorum: not null } or { SloppyQuorum: not null })
+        if (options is { OverridesQuorum: true })
         {
-            throw Invalid("A batch uses the cluster's quorum settings. Remove WriteQuorum and SloppyQuorum.");
+            throw Invalid(
+                "A batch uses the cluster's quorum settings. Remove WriteQuorum, PrimaryWriteQuorum, SloppyQuorum and "
+                + "QuorumTimeout.");
         }
 
         json.WriteStartObject();
@@ -127,6 +137,9 @@ internal static class NodeRequests
 
     public static long? GetTtlSeconds(WriteOptions? options) =>
         options?.TimeToLive is { } ttl ? (long)Math.Ceiling(ttl.TotalSeconds) : null;
+
+    public static long? GetMilliseconds(TimeSpan? timeout) =>
+        timeout is { } wait ? (long)Math.Ceiling(wait.TotalMilliseconds) : null;
 
     private static string AddParameter(string query, string name, long? value) =>
         AddParameter(query, name, value?.ToString(CultureInfo.InvariantCulture));

@@ -16,8 +16,9 @@ internal static class NodeResults
     {
         var fields = exchange.ParseBody();
         var missingKeyContext = exchange.Status == 404 ? exchange.GetHeader(NodeRequests.ContextHeader) : null;
-        return MatchRead(exchange.Status, fields, key, exchange.GetHeader("ETag"), missingKeyContext)
+        var read = MatchRead(exchange.Status, fields, key, exchange.GetHeader("ETag"), missingKeyContext)
             ?? throw ExchangeErrors.Describe(exchange, fields);
+        return exchange.Details is { } details ? read with { Details = details } : read;
     }
 
     public static WriteResponse ToWrite(HttpExchange exchange, string key, bool isDelete)
@@ -25,7 +26,7 @@ internal static class NodeResults
         var fields = exchange.ParseBody();
         if (MatchWrite(exchange.Status, fields, key, isDelete, exchange.GetHeader("ETag")) is { } response)
         {
-            return response;
+            return exchange.Details is { } details ? response with { Details = details } : response;
         }
 
         var error = ExchangeErrors.Describe(exchange, fields);

@@ -15,6 +15,9 @@ internal sealed class ClientTranscript(IDynamoKvClient client)
     public async Task<GetResult?> GetAsync(string key, int quorum = 3) =>
         await RecordAsync(client.GetAsync(key, new GetOptions { ReadQuorum = quorum }), Describe);
 
+    public Task<GetResult?> GetAsync(string key, GetOptions options) =>
+        RecordAsync(client.GetAsync(key, options), Describe);
+
     /// <summary>Waits for all replicas by default, so that later results do not depend on timing.</summary>
     public Task<WriteResponse?> PutAsync(KeyContext context, BinaryData value, WriteOptions? options = null) =>
         RecordAsync(client.PutAsync(context, value, options ?? AllReplicas), Describe);

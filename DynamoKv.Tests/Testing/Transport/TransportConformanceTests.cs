@@ -44,6 +44,22 @@ public sealed class TransportConformanceTests(ExampleServer server) : IClassFixt
     });
 
     [Fact]
+    public Task Primary_quorums_and_timeouts_conform() => CompareAsync(
+        "Applied InvalidRequest InvalidRequest Values:1 InvalidRequest InvalidRequest",
+        async run =>
+        {
+            var (key, minute) = (KeyContext.Blind("primaries"), TimeSpan.FromMinutes(1));
+            var write = new WriteOptions { WriteQuorum = 3, PrimaryWriteQuorum = 3, QuorumTimeout = minute };
+            var read = new GetOptions { ReadQuorum = 3, PrimaryReadQuorum = 3, QuorumTimeout = minute };
+            await run.PutAsync(key, "1", write);
+            await run.PutAsync(key, "2", write with { PrimaryWriteQuorum = 4 });
+            await run.PutAsync(key, "3", write with { QuorumTimeout = minute + TimeSpan.FromTicks(1) });
+            await run.GetAsync(key.Key, read);
+            await run.GetAsync(key.Key, read with { PrimaryReadQuorum = 4 });
+            await run.GetAsync(key.Key, read with { QuorumTimeout = 2 * minute });
+        });
+
+    [Fact]
     public Task Conditional_writes_conform() => CompareAsync(
         "ConditionFailed NotFound Applied ConditionFailed ConditionFailed Applied ConditionFailed ConditionFailed "
         + "ConditionFailed InvalidRequest Applied Values:1 Applied Applied",

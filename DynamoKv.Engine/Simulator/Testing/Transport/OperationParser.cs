@@ -8,8 +8,16 @@ namespace DynamoKv.Engine.Testing.Transport;
 /// <remarks>Invalid input throws the <see cref="DynamoKvException"/> that the server's response would cause.</remarks>
 internal sealed class OperationParser(Uri address, NodeOptions cluster)
 {
-    public ClientRequest.Get ParseGet(string key, GetOptions? options) =>
-        new(default, ParseKey(key), new RequestOptions(Read: ParseQuorum("r", options?.ReadQuorum)));
+    /// <summary>The largest value of the HTTP API's timeout_ms parameter.</summary>
+    public const int MaxTimeoutMilliseconds = 60_000;
+
+    public ClientRequest.Get ParseGet(string key, GetOptions? options) => new(
+        default,
+        ParseKey(key),
+        new RequestOptions(
+            Read: ParseQuorum("r", options?.ReadQuorum, 1),
+            PrimariesRead: ParseQuorum("pr", options?.PrimaryReadQuorum, 0),
+            Timeout: ParseTimeout(options?.QuorumTimeout)));
 
     /// <summary>Parses a put, or a delete if the value is null.</summary>
     public ClientRequest ParseWrite(
@@ -17,7 +25,11 @@ internal sealed class OperationParser(Uri address, NodeOptions cluster)
     {
         var parsedKey = ParseKey(key);
         Require(WriteLimits.FindSloppyProblem(options?.SloppyQuorum, cluster));
-        var quorum = new RequestOptions(Write: ParseQuorum("w", options?.WriteQuorum), IsSloppy: options?.SloppyQuorum);
+        var quorum = new RequestOptions(
+            Write: ParseQuorum("w", options?.WriteQuorum, 1),
+            PrimariesWrite: ParseQuorum("pw", options?.PrimaryWriteQuorum, 0),
+            Timeout: ParseTimeout(options?.QuorumTimeout),
+            IsSloppy: options?.SloppyQuorum);
         return value is null
             ? new ClientRequest.Delete(default, parsedKey, quorum, ParseContext(token))
             : new ClientRequest.Put(
@@ -35,9 +47,17 @@ internal sealed class OperationParser(Uri address, NodeOptions cluster)
 
     private Key ParseKey(string text) => Key.TryCreate(text, out var key, out var error) ? key : throw Reject(error);
 
-    private int? ParseQuorum(string name, int? count) => count > cluster.Quorum.N
-        ? throw Reject($"The query parameter '{name}' must be an integer from 1 to {cluster.Quorum.N}, not '{count}'.")
-        : count;
+    private int? ParseQuorum(string name, int? count, int min) =>
+        (int?)ParseInteger(name, count, min, cluster.Quorum.N);
+
+    private TimeSpan? ParseTimeout(TimeSpan? timeout) =>
+        ParseInteger("timeout_ms", NodeRequests.GetMilliseconds(timeout), 1, MaxTimeoutMilliseconds) is { } wait
+            ? TimeSpan.FromMilliseconds(wait)
+            : null;
+
+    private long? ParseInteger(string name, long? value, int min, int max) => value > max
+        ? throw Reject($"The query parameter '{name}' must be an integer from {min} to {max}, not '{value}'.")
+        : value;
 
     private CausalContext? ParseContext(string? token) => token is null ? null
         : CausalContext.TryDecode(token, out var context, out var error) ? context
