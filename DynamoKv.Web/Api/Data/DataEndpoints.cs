@@ -86,6 +86,7 @@ internal static class DataEndpoints
         var (response, failure) = conditions is { AppliesToWrites: true }
             ? await ConditionalWrite.SubmitAsync(call.Client, put, conditions, call.CancellationToken)
             : (await call.Client.SubmitAsync(put, call.CancellationToken), null);
+        OperationDetails.AddIfRequested(call.Http, response);
         var message = RequestBody.IsJson(call.Http.Request) ? null : MislabeledJsonDetector.GetWarning(content);
         return failure is null
             ? DataResults.FromPut(call, response, content, message)
@@ -95,6 +96,7 @@ internal static class DataEndpoints
     public static async Task<IResult> ReadAsync(ApiRequestContext call, RequestOptions options, bool isRaw)
     {
         var response = await call.Client.SubmitAsync(new ClientRequest.Get(default, call.Key, options), call.CancellationToken);
+        OperationDetails.AddIfRequested(call.Http, response);
         return ReadResults.FromRead(call, response, isRaw);
     }
 
@@ -113,6 +115,7 @@ internal static class DataEndpoints
         var (response, failure) = conditions is { AppliesToWrites: true }
             ? await ConditionalWrite.SubmitAsync(call.Client, delete, conditions, call.CancellationToken)
             : (await call.Client.SubmitAsync(delete, call.CancellationToken), null);
+        OperationDetails.AddIfRequested(call.Http, response);
         return failure is null
             ? DataResults.FromDelete(call, response)
             : DataResults.PreconditionFailed(call, response.GivenContext(), failure);
