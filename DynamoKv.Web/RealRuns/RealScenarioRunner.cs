@@ -53,7 +53,7 @@ internal static class RealScenarioRunner
             await ScenarioCluster.StartAsync(file, seed, timeline.ExpectedStarts, cancellationToken);
         var clock = new RealRunClock(TimeProvider.System);
         var faults = new RealFaultDriver(cluster, timeline, clock);
-        using var workload = new RealWorkloadDriver(file, seed, cluster, timeline.ClientCuts, clock);
+        using var workload = new RealWorkloadDriver(file, seed, cluster, timeline, clock);
         if (await SuperviseAsync(cluster.Failure, [workload.WarmUpAsync, faults.WarmUpAsync], cancellationToken)
             is { } problem)
         {

@@ -26,10 +26,10 @@ internal sealed class RealJobRunner(
             await errors.WriteLineAsync(string.Create(
                 CultureInfo.InvariantCulture,
                 $"Real run {index + 1:N0} of {jobs.Count:N0}: {job.File.Name}{cell}, seed {job.Seed}, "
-                + $"{ScenarioRunner.EndOf(job.Cell.File).TotalSeconds:0.###} s after the nodes have started."));
+                + $"{ScenarioRunner.EndOf(job.Cell.File).TotalSeconds:0.###} s."));
             if (await TryRunAsync(job, folder, records, stop.Token) is { } reason)
             {
-                await errors.WriteLineAsync(folder is null
+                await errors.WriteLineAsync(folder is null || records.IsEmpty
                     ? reason
                     : $"{reason} The results so far were kept. Add --resume to continue.");
                 return false;
@@ -71,6 +71,7 @@ internal sealed class RealJobRunner(
 
     private Action<TimeSpan> ShowTime()
     {
+        errors.Write("  Starting and warming up the nodes");
         var shown = -1;
         return time =>
         {
