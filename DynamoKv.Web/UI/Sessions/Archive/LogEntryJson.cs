@@ -12,7 +12,7 @@ internal static class LogEntryJson
 {
     private static readonly Type[] PolymorphicBaseTypes = [typeof(TraceEvent), typeof(Message), typeof(ClientRequest), typeof(ClientResponse), typeof(NodeCommand), typeof(CommandAnswer)];
 
-    private static readonly JsonSerializerOptions Options = new(LiveJson.Options)
+    public static JsonSerializerOptions Options { get; } = new(LiveJson.Options)
     {
         TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { ConfigurePolymorphism } },
         Converters = { new MembershipViewConverter() },
