@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.UI.Sessions.Archive;
+using DynamoKv.Web.UI.Sessions.Recordings;
 using DynamoKv.Web.UI.Sessions.Registry;
 using DynamoKv.Web.UI.Sessions.Simulation;
 
@@ -67,6 +68,9 @@ public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccesso
         visitor.Current.RequireScopes(AccessScope.Admin);
         return registry.DeleteStored(archiveId);
     }
+
+    IClusterSession IRunRegistry.OpenRecording(RunRecording recording) =>
+        OpenAsAdmin(() => registry.OpenRecording(recording));
 
     private IClusterSession OpenAsAdmin(Func<IClusterSession> open)
     {

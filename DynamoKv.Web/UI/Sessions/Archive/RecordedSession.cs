@@ -3,22 +3,27 @@ using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Web.UI.Sessions.Access;
 using DynamoKv.Web.UI.Sessions.Queries;
+using DynamoKv.Web.UI.Sessions.Recordings;
 using DynamoKv.Web.UI.Sessions.Registry;
 using DynamoKv.Web.UI.Sessions.Simulation;
 
 namespace DynamoKv.Web.UI.Sessions.Archive;
 
 /// <summary>
-/// A read-only session that serves an archived run's recorded log when the run cannot be replayed exactly. Keys are
-/// always placed according to the initial ring. Thread-safe, because the recorded state is immutable.
+/// A read-only session that serves the log of a real run, or of an archived run that cannot be replayed exactly. An
+/// archived run places keys according to the initial ring. Thread-safe, because the recorded state is immutable.
 /// </summary>
 internal sealed class RecordedSession : IManagedRun
 {
+    public const string RealRunReason = "This is a recording of a real run, so it cannot be changed or forked.";
+
     private readonly StoredRun _storedRun;
     private readonly string _readOnlyReason;
     private readonly IReadOnlyList<LogEntry> _events;
     private readonly ClusterEventLog _log;
+    private readonly PlacementHistory? _placements;
     private readonly Action<string> _releaseName;
     private readonly TimeProvider _time;
     private readonly CancellationTokenSource _closedSource = new();
@@ -38,6 +43,19 @@ internal sealed class RecordedSession : IManagedRun
         _lastUsedTimestamp = time.GetTimestamp();
     }
 
+    /// <summary>Opens the recording of a real run. It is not archived, because the archive replays runs.</summary>
+    public RecordedSession(string name, RunRecording recording, Action<string> release, TimeProvider time)
+        : this(name, Describe(recording, time), recording.Scenario, recording.Log, RealRunReason, release, time)
+    {
+        (Recording, FaultWindows) = (recording, recording.Outcome.Faults);
+        _placements = RecordedPlacements.FromLog(recording.Scenario, recording.Log);
+        Ring = _placements.Latest.Current;
+        Current = Current with { Playback = Current.Playback with { HasReachedEnd = true } };
+    }
+
+    /// <summary>The real run that this session shows, or null if the run was simulated.</summary>
+    public RunRecording? Recording { get; }
+
     public string Name { get; }
 
     public SessionMode Mode => SessionMode.Simulation;
@@ -54,7 +72,7 @@ internal sealed class RecordedSession : IManagedRun
 
     public ImmutableArray<FaultWindow> FaultWindows { get; }
 
-    public ArchiveStatus ArchiveStatus => new(_storedRun.Id, null);
+    public ArchiveStatus ArchiveStatus => new(Recording is null ? _storedRun.Id : null, null);
 
     public HashRing Ring { get; }
 
@@ -76,9 +94,16 @@ internal sealed class RecordedSession : IManagedRun
 
     public TimeSpan IdleTime => Volatile.Read(ref _viewerCount) > 0 ? TimeSpan.Zero : _time.GetElapsedTime(Volatile.Read(ref _lastUsedTimestamp));
 
+    /// <summary>Returns the recorded session behind any access restrictions, or null for another kind of run.</summary>
+    public static RecordedSession? Unwrap(IRunInfo run) =>
+        run is RestrictedRun restricted ? Unwrap(restricted.Inner) : run as RecordedSession;
+
+    /// <summary>Returns the real run that a session shows, or null if it shows none.</summary>
+    public static RunRecording? FindRecording(IRunInfo run) => Unwrap(run)?.Recording;
+
     public ImmutableArray<AssertionVerdict> CheckAssertions() => _storedRun.Verdicts;
 
-    public RunOutcome EvaluateOutcome() => new()
+    public RunOutcome EvaluateOutcome() => Recording?.Outcome ?? new()
     {
         Seed = _storedRun.Seed,
         Verdicts = _storedRun.Verdicts,
@@ -92,7 +117,8 @@ internal sealed class RecordedSession : IManagedRun
 
     public IDisposable KeepOpen() => KeepAwake();
 
-    public Placement PlacementAt(long eventNumber) => new(Ring, Next: null, Epoch: 0);
+    public Placement PlacementAt(long eventNumber) =>
+        _placements?.GetAt(Math.Max(0, eventNumber)) ?? new(Ring, Next: null, Epoch: 0);
 
     public async IAsyncEnumerable<SessionTick> WatchAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
@@ -124,7 +150,7 @@ internal sealed class RecordedSession : IManagedRun
 
     public ValueTask<MerkleNode?> GetMerkleTreeAsync(NodeId node, RingPosition position, int levels, CancellationToken cancellation) => new((MerkleNode?)null);
 
-    public string GetAddress(NodeId node) => $"sim:{node}";
+    public string GetAddress(NodeId node) => Recording is null ? $"sim:{node}" : $"recorded:{node}";
 
     public Task RefreshAsync(CancellationToken cancellation) => Task.CompletedTask;
 
@@ -148,4 +174,22 @@ internal sealed class RecordedSession : IManagedRun
             _releaseName(Name);
         }
     }
+
+    private static StoredRun Describe(RunRecording recording, TimeProvider time) => new()
+    {
+        Title = recording.Scenario.Name,
+        Seed = recording.Outcome.Seed,
+        Engine = RunArchiveService.EngineVersion,
+        BegunAt = time.GetUtcNow(),
+        KeptAt = time.GetUtcNow(),
+        Interventions = 0,
+        Steps = recording.Outcome.Steps,
+        Now = Instant.After(recording.Outcome.Ran) is var end && recording.Log is [.., var last] && last.At > end
+            ? last.At
+            : end,
+        Events = recording.Outcome.Lines,
+        LogHash = recording.Outcome.Hash,
+        Verdicts = recording.Outcome.Verdicts,
+        Figures = recording.Record.Figures,
+    };
 }

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.UI.Sessions.Archive;
+using DynamoKv.Web.UI.Sessions.Recordings;
 using DynamoKv.Web.UI.Sessions.Simulation;
 
 namespace DynamoKv.Web.UI.Sessions.Registry;
@@ -43,6 +44,12 @@ public interface IRunRegistry
     /// <exception cref="OperationCanceledException">The replay was canceled.</exception>
     IClusterSession Open(long archiveId, ReplayMonitor? monitor = null) =>
         throw new KeyNotFoundException("This server does not store runs.");
+
+    /// <summary>Opens the recording of a real run, read-only. The server does not store it.</summary>
+    /// <exception cref="RunLimitException">Too many runs are open, or the cluster is too large to display.</exception>
+    /// <exception cref="SimulationRequiredException">This server is a node of a real cluster.</exception>
+    internal IClusterSession OpenRecording(RunRecording recording) => throw new SimulationRequiredException(
+        "This server cannot open recordings. Start DynamoKv without the 'node' command.");
 
     /// <summary>
     /// Reserves a run until the returned object is disposed. Meanwhile, <see cref="Find"/> and <see cref="All"/> return

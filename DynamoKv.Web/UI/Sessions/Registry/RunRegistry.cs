@@ -4,6 +4,7 @@ using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.UI.Sessions.Access;
 using DynamoKv.Web.UI.Sessions.Archive;
 using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.UI.Sessions.Recordings;
 using DynamoKv.Web.UI.Sessions.Simulation;
 
 namespace DynamoKv.Web.UI.Sessions.Registry;
@@ -166,6 +167,12 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
 
             archive.ApplyRetention(open.Select(session => session.ArchiveStatus.ArchiveId ?? 0).ToHashSet());
         }
+    }
+
+    IClusterSession IRunRegistry.OpenRecording(RunRecording recording)
+    {
+        ThrowIfTooLarge(recording.Scenario);
+        return _userRuns.AddRealRun(name => new RecordedSession(name, recording, Remove, _time));
     }
 
     Task<IClusterSession> IRunLifecycleManager.AddAsync(RunCreationOptions options, Func<IStoreFactory, Task<SimulationRun>> replay) =>

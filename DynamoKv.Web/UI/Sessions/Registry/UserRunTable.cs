@@ -11,6 +11,7 @@ namespace DynamoKv.Web.UI.Sessions.Registry;
 internal sealed class UserRunTable(Lock gate, SimulationOptions options, IEnumerable<string> archivedNames)
 {
     private const string NamePrefix = "run-";
+    private const string RealRunPrefix = "real-";
 
     private readonly SortedDictionary<int, IManagedRun> _runs = [];
     private readonly HashSet<int> _reservedNumbers = []; // Runs that are being created also count toward the limit.
@@ -18,7 +19,11 @@ internal sealed class UserRunTable(Lock gate, SimulationOptions options, IEnumer
 
     public IEnumerable<IManagedRun> All => _runs.Values;
 
-    public IManagedRun? Find(string name) => ParseNumber(name) is { } number ? _runs.GetValueOrDefault(number) : null;
+    public IManagedRun? Find(string name) =>
+        ParseNumber(name) is { } number && _runs.TryGetValue(number, out var run)
+        && GetPrefix(run.Name) == GetPrefix(name)
+            ? run
+            : null;
 
     public bool Remove(string name) => ParseNumber(name) is { } number && _runs.Remove(number);
 
@@ -32,6 +37,13 @@ internal sealed class UserRunTable(Lock gate, SimulationOptions options, IEnumer
         using var reservation = new RunLease(() => EndReservation(number));
         return Insert(number, create(FormatName(number)));
     }
+
+    /// <summary>
+    /// Like <see cref="Add"/>, but names the run "real-2" and so on. Even after a restart, which reuses the numbers of
+    /// runs that were not archived, a link to a real run then never shows a simulation.
+    /// </summary>
+    public IManagedRun AddRealRun(Func<string, IManagedRun> create) =>
+        Add(null, name => create(RealRunPrefix + name[NamePrefix.Length..]));
 
     /// <summary>Like <see cref="Add"/>, for a new run that is created asynchronously.</summary>
     public async Task<IClusterSession> AddAsync(Func<string, Task<SimulationSession>> create)
@@ -83,9 +95,14 @@ internal sealed class UserRunTable(Lock gate, SimulationOptions options, IEnumer
 
     private static string FormatName(int number) => string.Create(CultureInfo.InvariantCulture, $"{NamePrefix}{number}");
 
+    private static string? GetPrefix(string name) =>
+        name.StartsWith(NamePrefix, StringComparison.Ordinal) ? NamePrefix
+        : name.StartsWith(RealRunPrefix, StringComparison.Ordinal) ? RealRunPrefix
+        : null;
+
     private static int? ParseNumber(string name) =>
-        name.StartsWith(NamePrefix, StringComparison.Ordinal)
-        && int.TryParse(name.AsSpan(NamePrefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        GetPrefix(name) is { } prefix
+        && int.TryParse(name.AsSpan(prefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
             : null;
 }
