@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.UI.Sessions.Archive;
 using DynamoKv.Web.UI.Sessions.Comparisons;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Workbench.Workspace;
@@ -19,6 +20,7 @@ public sealed partial class RunComparisonView : IDisposable
     private (IClusterSession First, IClusterSession Second)? _selectedRuns;
     private Instant _flowEndTime;
     private bool _isComparing;
+    private int _refreshCount;
     private ElementReference _rootElement;
 
     /// <summary>The name of the first run, or null for the main run.</summary>
@@ -40,6 +42,9 @@ public sealed partial class RunComparisonView : IDisposable
     private string SecondRunName => Second ?? Registry.All[^1].Name;
 
     private string? MissingRunName => Registry.Find(FirstRunName) is null ? FirstRunName : Registry.Find(SecondRunName) is null ? SecondRunName : null;
+
+    private bool HasRealRun => new[] { FirstRunName, SecondRunName }
+        .Any(name => Registry.Find(name) is { } run && RecordedSession.FindRecording(run) is not null);
 
     private (string Label, string Name, Action<string?> Set)[] RunSelectors =>
     [
@@ -78,7 +83,8 @@ public sealed partial class RunComparisonView : IDisposable
     /// <summary>Compares the runs in their current state, without blocking the page on long logs.</summary>
     public async Task CompareAsync()
     {
-        if (MissingRunName is not null || _isComparing)
+        _refreshCount++;
+        if (MissingRunName is not null || _isComparing || HasRealRun)
         {
             return;
         }
@@ -133,8 +139,8 @@ public sealed partial class RunComparisonView : IDisposable
     private void NavigateToComparison(string first, string second) =>
         Navigation.NavigateTo(BuildUrl(first, second), replace: true);
 
-    private static string BuildOperationUrl(RunComparisonSide side, HistoryRow row) => TextTemplate.Format(
-        "lab/{0}?e={1}&v=flow&k={2}", Uri.EscapeDataString(side.Session.Name), row.EndLine > 0 ? row.EndLine : row.BeginLine, Uri.EscapeDataString(row.Key.Text));
+    internal static string BuildOperationUrl(IRunInfo run, HistoryRow row) => TextTemplate.Format(
+        "lab/{0}?e={1}&v=flow&k={2}", Uri.EscapeDataString(run.Name), row.EndLine > 0 ? row.EndLine : row.BeginLine, Uri.EscapeDataString(row.Key.Text));
 
     private static string FormatRunSummary(RunComparisonSide side) => TextTemplate.Format(
         CompareText.RunSummary, side.Session.Title, side.Session.Seed?.ToString(CultureInfo.InvariantCulture) ?? "–", TextTemplate.FormatTime(side.Session.Now), side.LastAnalyzedEvent);

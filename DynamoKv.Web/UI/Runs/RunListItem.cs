@@ -22,14 +22,22 @@ public sealed record RunListItem(
     /// <summary>False for the shared main run, which cannot be deleted.</summary>
     public bool CanDelete => Name != RunRegistry.MainName;
 
+    /// <summary>False for the recording of a real run, which the server never stores.</summary>
+    public bool CanBeSaved { get; init; } = true;
+
     /// <param name="archived">The run's latest archived state, or null if it was never saved.</param>
     public static RunListItem From(IClusterSession session, StoredRun? archived)
     {
         var hasAssertions = session.Scenario?.Assertions.Length > 0;
+        var isInconclusive = RecordedSession.FindRecording(session)?.Record.Real is { Overloaded: true };
         return new RunListItem(
             session.Name, session.Title, session.Seed is { } seed ? TextTemplate.Format("{0}", seed) : Placeholder, Format(session.Options.Quorum),
-            CombineVerdicts(session.Verdicts.IsEmpty && archived is not null ? archived.Verdicts : session.Verdicts, hasAssertions),
-            session.LastEvent, archived?.KeptAt, session.ArchiveStatus.ArchiveId, FormatStatus(session), IsOpen: true);
+            isInconclusive ? VerdictOutcome.Unknown
+            : CombineVerdicts(session.Verdicts.IsEmpty && archived is not null ? archived.Verdicts : session.Verdicts, hasAssertions),
+            session.LastEvent, archived?.KeptAt, session.ArchiveStatus.ArchiveId, FormatStatus(session), IsOpen: true)
+        {
+            CanBeSaved = RecordedSession.FindRecording(session) is null,
+        };
     }
 
     public static RunListItem From(StoredRun run)
@@ -57,6 +65,7 @@ public sealed record RunListItem(
 
     private static string FormatStatus(IClusterSession session) => session switch
     {
+        _ when RecordedSession.FindRecording(session) is not null => RecordingText.Status,
         { Controls: null } => RunsText.Recorded,
         { Current.Playback.IsAdvancing: true } => RunsText.Running,
         { EndTime: { } end } when session.Now >= end => RunsText.Finished,

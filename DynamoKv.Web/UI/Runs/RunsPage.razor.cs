@@ -21,6 +21,7 @@ public sealed partial class RunsPage
     private string? _runPendingDeletion;
     private string? _busyMessage;
     private string? _errorMessage;
+    private string? _recordingError;
     private double _progress;
     private CancellationTokenSource? _cancellation;
     private RunComparisonView? _comparisonView;

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Sessions.Archive;
 using DynamoKv.Web.UI.Sessions.Registry;
 using DynamoKv.Web.UI.Shared.Layout;
 using DynamoKv.Web.UI.Workbench.Navigation;
@@ -44,6 +45,7 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
     private ViewerState State => Workspace.Run.State;
     private Selection Selection => Workspace.Run.Selection;
     private bool IsLive => Workspace.Run.IsLive;
+    private bool IsRealRun => RecordedSession.FindRecording(Session) is not null;
     private RunPermissions Permissions => Workspace.Permissions;
     private long? RequestedEvent => PageUrl.ParseEvent(EventQuery);
 
@@ -51,20 +53,22 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
     private Key? DefaultKey => Class is null ? _exampleKey.SelectKey(State.Snapshot) : null;
 
     /// <summary>A real cluster has no scenario to hunt in, and opening a failure would leave a class.</summary>
-    private bool CanHunt => Class is null && Session.Scenario is not null && Permissions.NewRunsDisabledReason is null;
+    private bool CanHunt =>
+        Class is null && !IsRealRun && Session.Scenario is not null && Permissions.NewRunsDisabledReason is null;
 
     private WorkbenchUrl Moment =>
         new(Run, Branch, State.Cursor, _views.VisibleViews, Selection with { Key = Selection.Key ?? DefaultKey });
 
     private string? PositionLabel => State switch
     {
-        { IsAtHead: false } => IsLive ? WorkbenchText.PastLive : WorkbenchText.Past,
-        _ when Session.IsOwnedByAnotherVisitor => WorkbenchText.OtherUsersRun,
+        { IsAtHead: false } => IsLive ? WorkbenchText.PastLive : IsRealRun ? RecordingText.Past : WorkbenchText.Past,
+        _ when Session.IsOwnedByAnotherVisitor && !IsRealRun => WorkbenchText.OtherUsersRun,
         { IsScenarioComplete: true } => WorkbenchText.ScenarioEnded,
         _ => null,
     };
 
-    private string? PositionTooltip => !State.IsAtHead ? (IsLive ? LiveText.PastBanner : RunPageText.PastBanner)
+    private string? PositionTooltip => IsRealRun ? RecordedSession.RealRunReason
+        : !State.IsAtHead ? (IsLive ? LiveText.PastBanner : RunPageText.PastBanner)
         : Session.IsOwnedByAnotherVisitor ? RunPageText.OtherUserBanner
         : State.StopReason;
 

@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Sessions.Archive;
+
 namespace DynamoKv.Web.UI.Workbench.Player;
 
 /// <summary>
@@ -14,19 +16,22 @@ public sealed class RunViewer : IRunPlaybackView, IDisposable
 
     private readonly LogCursor _cursor;
     private readonly TimeProvider _time;
+    private readonly bool _isRecorded; // A recorded run has no controls, so each viewer has its own speed.
     private IDisposable? _keepAwakeLease;
     private Instant _replayTime;
     private Instant _followTime;
     private long _lastAdvanceTimestamp;
     private bool _isPlaying;
     private bool _isReplaying;
-    private double _replaySpeed = 1;
+    private double _replaySpeed;
 
     /// <param name="startAt">The event at which to start paused, or null to play at the head.</param>
     public RunViewer(IClusterSession session, TimeProvider time, long? startAt = null)
     {
         Session = session;
         _time = time;
+        _isRecorded = RecordedSession.Unwrap(session) is not null;
+        _replaySpeed = _isRecorded ? session.Current.Playback.Speed : 1;
         _cursor = new LogCursor(session);
         _lastAdvanceTimestamp = time.GetTimestamp();
         _cursor.MoveTo(Math.Min(startAt ?? long.MaxValue, Head));
@@ -63,7 +68,7 @@ public sealed class RunViewer : IRunPlaybackView, IDisposable
 
     private bool IsLive => Session.Mode == SessionMode.Live;
 
-    private double Speed => IsHeld ? _replaySpeed
+    private double Speed => IsHeld || _isRecorded ? _replaySpeed
         : IsLive ? (_isPlaying && !_isReplaying ? 1 : _replaySpeed)
         : Session.Current.Playback.Speed;
 
@@ -165,7 +170,7 @@ public sealed class RunViewer : IRunPlaybackView, IDisposable
         FollowHead();
     }
 
-    /// <summary>Sets the replay speed for a held run or for a live cluster's history.</summary>
+    /// <summary>Sets the replay speed for a held or recorded run, or for a live cluster's history.</summary>
     public void SetReplaySpeed(double speed)
     {
         _replaySpeed = speed;

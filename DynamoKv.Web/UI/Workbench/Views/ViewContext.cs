@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Lessons.Questions;
 using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Web.UI.Sessions.Archive;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Requests;
 
@@ -74,6 +75,9 @@ public sealed record ViewContext(IClusterSession Session, ViewerState State, Sel
 
     /// <summary>True for a live cluster; false for a simulation or recording.</summary>
     public bool IsLive => Session.Mode == SessionMode.Live;
+
+    /// <summary>Whether the log comes from real nodes, whose messages are inferred from their events.</summary>
+    public bool HasInferredMessages => IsLive || RecordedSession.FindRecording(Session) is not null;
 
     public ImmutableArray<NodeId> GetPreferenceList(Key key) => Session.PlacementAt(Cursor).Current.PreferenceListOf(key, Session.Options.Quorum.N);
 

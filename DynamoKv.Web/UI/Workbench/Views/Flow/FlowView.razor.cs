@@ -80,13 +80,13 @@ public sealed partial class FlowView
         get
         {
             var cacheKey = (Context.Session, Context.Cursor, Context.Selection.Operation);
-            if (Context.IsLive && _groupCache.Of != cacheKey)
+            if (Context.HasInferredMessages && _groupCache.Of != cacheKey)
             {
                 var first = Math.Max(1, Context.Cursor - FlowLogWindow.MaxEntries);
                 _groupCache = (cacheKey, FlowOperationGroups.FromEntries(Context.Session.ReadLog(first, (int)(Context.Cursor - first + 1)), cacheKey.Operation));
             }
 
-            return Context.IsLive ? _groupCache.Found : FlowOperationGroups.None;
+            return Context.HasInferredMessages ? _groupCache.Found : FlowOperationGroups.None;
         }
     }
 

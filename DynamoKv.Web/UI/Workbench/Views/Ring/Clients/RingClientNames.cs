@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Sessions.Archive;
+
 namespace DynamoKv.Web.UI.Workbench.Views.Ring.Clients;
 
 /// <summary>Names the client of each request.</summary>
@@ -6,7 +8,11 @@ namespace DynamoKv.Web.UI.Workbench.Views.Ring.Clients;
 internal sealed record RingClientNames(string Unnamed, ImmutableDictionary<OperationId, string>? Scripted = null)
 {
     public static RingClientNames For(IClusterSession session, StageOptions? stage) =>
-        new(session.Mode == SessionMode.Live ? RingText.ClientUnnamed : RingText.ClientYou, stage?.ClientNames);
+        new(
+            session.Mode == SessionMode.Live || RecordedSession.FindRecording(session) is not null
+                ? RingText.ClientUnnamed
+                : RingText.ClientYou,
+            stage?.ClientNames);
 
     public string GetName(TracedRequest traced) =>
         Scripted?.GetValueOrDefault(traced.Request.Operation) ?? traced.Client ?? Unnamed;
