@@ -1,3 +1,4 @@
+// Tests the Find a failure dialog in a browser.
 using Microsoft.Playwright;
 
 namespace DynamoKv.Tests.Browser;

@@ -1,3 +1,4 @@
+// Tests the search for a failing run: its determinism, limits and cancellation.
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;

@@ -1,3 +1,4 @@
+// Tests that generated fault schedules are valid, varied and within their limits.
 using CsCheck;
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;

@@ -1,3 +1,4 @@
+// Tests which scenarios and options a hunt accepts, and the hunt section of a scenario.
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;

@@ -1,3 +1,4 @@
+// Tests the measurement of timer delays and CPU use during a real run.
 using DynamoKv.Web.RealRuns;
 
 namespace DynamoKv.Tests.RealRuns;

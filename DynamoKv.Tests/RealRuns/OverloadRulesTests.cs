@@ -1,3 +1,4 @@
+// Tests when a real run counts as overloaded, and which of its verdicts remain.
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;

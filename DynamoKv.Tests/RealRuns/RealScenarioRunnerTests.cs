@@ -1,3 +1,4 @@
+// Tests that a failure or a cancellation stops every activity of a real run.
 using DynamoKv.Web.RealRuns;
 
 namespace DynamoKv.Tests.RealRuns;

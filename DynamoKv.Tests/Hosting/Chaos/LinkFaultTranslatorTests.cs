@@ -1,3 +1,4 @@
+// Tests how a scenario's link faults are translated into faults of real links.
 using DynamoKv.Engine.Networking.Faults;
 using DynamoKv.Tests.UI.Sessions;
 using DynamoKv.Web.Hosting.Chaos;

@@ -1,3 +1,4 @@
+// Tests how the trace of a real node is written and read back.
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.ScenarioNodes;

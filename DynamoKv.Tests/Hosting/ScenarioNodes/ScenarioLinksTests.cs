@@ -1,3 +1,4 @@
+// Tests the latency, loss and ordering that a scenario applies to the messages of real nodes.
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Hosting.ScenarioNodes;
 

@@ -1,3 +1,4 @@
+// Tests the arguments and settings of a real node that runs a scenario.
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting;

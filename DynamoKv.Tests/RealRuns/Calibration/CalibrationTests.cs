@@ -1,3 +1,4 @@
+// Tests how latencies are measured on real nodes and applied to a simulated scenario.
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;

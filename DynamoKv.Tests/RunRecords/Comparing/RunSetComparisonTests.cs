@@ -1,3 +1,4 @@
+// Tests the comparison of two sets of runs: verdicts, metrics, warnings and the first disagreement.
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.RunRecords;

@@ -1,3 +1,4 @@
+// Tests the Find a failure dialog in the lab and the scenario editor.
 using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Engine.Hunting;

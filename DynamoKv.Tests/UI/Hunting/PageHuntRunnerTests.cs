@@ -1,3 +1,4 @@
+// Tests the queue, limits and permissions of hunts that start from a page.
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.UI.Sessions;
