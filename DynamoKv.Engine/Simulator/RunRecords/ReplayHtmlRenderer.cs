@@ -97,8 +97,8 @@ internal static class ReplayHtmlRenderer
 
     private static string RenderVerdict(VerdictRecord verdict) => verdict.AsExpected switch
     {
-        true => $"<b class=\"good\">&#10003; {verdict.Outcome}</b>",
-        false => $"<b class=\"bad\">&#10007; {verdict.Outcome}</b>",
+        true => $"<b class=\"good\">&#10003; {HtmlEncode(verdict.Outcome)}</b>",
+        false => $"<b class=\"bad\">&#10007; {HtmlEncode(verdict.Outcome)}</b>",
         null => "<b class=\"open\">? unknown</b>",
     };
 

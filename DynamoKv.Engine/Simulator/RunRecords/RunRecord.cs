@@ -74,6 +74,18 @@ internal sealed record RunRecord(
             return null;
         }
     }
+
+    /// <summary>Checks a record from an untrusted file, because parsing accepts missing and null fields.</summary>
+    public bool IsWellFormed() =>
+        this is { Scenario.Length: > 0, Cell: not null, Hash: not null, Figures: not null, Verdicts: not null }
+        && Verdicts.All(verdict => verdict is { Id: not null, Kind: not null, Expected: not null, Outcome: not null }
+            and { Sentence: not null, Lines: not null })
+        && IsTime(VirtualSeconds)
+        && (Metrics is not { Faults: var faults }
+            || (!faults.IsDefault
+                && faults.All(fault => fault?.What is not null && IsTime(fault.From) && IsTime(fault.Until))));
+
+    private static bool IsTime(double seconds) => Math.Abs(seconds) < TimeSpan.MaxValue.TotalSeconds;
 }
 
 /// <summary>The serialized verdict of one assertion.</summary>

@@ -11,7 +11,7 @@ namespace DynamoKv.Web.Cli.Compare;
 /// <summary>Reads a results folder for a comparison. Damaged files are errors, so that no run is left out.</summary>
 internal static class SavedRuns
 {
-    private const string ResultsFileName = "results.jsonl";
+    private const string ResultsFileName = ResultsFolder.ResultsFileName;
 
     public static bool ExistIn(string folder) => File.Exists(Path.Combine(folder, ResultsFileName));
 
@@ -48,7 +48,7 @@ internal static class SavedRuns
         RunRecord[] records =
         [
             .. File.ReadLines(path).Index().Where(line => !string.IsNullOrWhiteSpace(line.Item))
-                .Select(line => RunRecord.FromJsonLine(line.Item) is { } record && IsComplete(record)
+                .Select(line => RunRecord.FromJsonLine(line.Item) is { } record && IsUsable(record)
                     ? record
                     : throw new SettingException(
                         $"Line {line.Index + 1} of '{path}' is not the result of a run. "
@@ -59,22 +59,13 @@ internal static class SavedRuns
             $"'{path}' contains no runs. Run the scenario again with a different --out folder.");
     }
 
-    private static bool IsComplete(RunRecord record) =>
-        record is { Scenario.Length: > 0, Cell: not null, Figures: not null, Verdicts: not null }
-        && record.Scenario.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-')
-        && record.Verdicts.All(verdict => verdict is { Id: not null, Kind: not null })
-        && IsTime(record.VirtualSeconds)
-        && (record.Metrics is not { Faults: var faults }
-            || (!faults.IsDefault
-                && faults.All(fault => fault?.What is not null && IsTime(fault.From) && IsTime(fault.Until))));
-
-    private static bool IsTime(double seconds) => Math.Abs(seconds) < TimeSpan.MaxValue.TotalSeconds;
+    // The scenario's name becomes part of a path.
+    private static bool IsUsable(RunRecord record) =>
+        record.IsWellFormed() && record.Scenario.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-');
 
     private static History? ReadHistory(string folder, RunRecord record)
     {
-        var cell = string.Concat(record.Cell.Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '-'));
-        var run = $"{record.Scenario}{(cell.Length == 0 ? "" : "-")}{cell}-seed-{record.Seed}";
-        var path = Path.Combine(folder, "runs", run, ResultsFolder.HistoryFileName);
+        var path = ResultsFolder.GetHistoryPath(folder, record);
         try
         {
             return File.Exists(path) ? SavedHistoryParser.Parse(File.ReadAllText(path)) : null;

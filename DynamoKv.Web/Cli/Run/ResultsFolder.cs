@@ -29,7 +29,7 @@ internal sealed class ResultsFolder
 
     public const string ReplayFileName = "replay.html";
 
-    private const string ResultsFileName = "results.jsonl";
+    public const string ResultsFileName = "results.jsonl";
 
     private readonly string _folder;
     private readonly RunOutputOptions _outputOptions;
@@ -142,8 +142,10 @@ internal sealed class ResultsFolder
         ? record.AsExpected == false || (real.IsValid && HasHistory(record))
         : !_outputOptions.KeepsAllHistories || HasHistory(record);
 
-    private bool HasHistory(RunRecord record) =>
-        File.Exists(Path.Combine(_folder, "runs", GetRunFolderName(record), HistoryFileName));
+    public static string GetHistoryPath(string folder, RunRecord record) =>
+        Path.Combine(folder, "runs", GetRunFolderName(record), HistoryFileName);
+
+    private bool HasHistory(RunRecord record) => File.Exists(GetHistoryPath(_folder, record));
 
     /// <summary>Records a completed run.</summary>
     /// <param name="isFirst">True for a sweep cell's first seed, whose full output is kept.</param>

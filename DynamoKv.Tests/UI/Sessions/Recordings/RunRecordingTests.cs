@@ -1,5 +1,6 @@
 // Tests the file format of recordings: round trips, limits and damaged files.
 using System.IO.Compression;
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Simulation.Logging;
@@ -53,6 +54,9 @@ public sealed class RunRecordingTests
     [InlineData("\"dynamokv_recording\":1", "\"dynamokv_recording\":2", "format version 2")]
     [InlineData("\"dynamokv_recording\"", "\"other\"", "not a DynamoKv recording")]
     [InlineData("\"figures\"", "\"other\"", "corrupt at line 2")]
+    [InlineData("\"verdicts\":[", "\"verdicts\":[null,", "corrupt at line 2")]
+    [InlineData("\"sentence\"", "\"other\"", "corrupt at line 2")]
+    [InlineData("\"Verdicts\":[", "\"Verdicts\":[null,", "corrupt at line 3")]
     [InlineData("dynamokv: 1", "dynamokv: 99", "cannot read the scenario")]
     [InlineData("\"$kind\":\"NodeCrashed\"", "\"$kind\":\"System.IO.FileInfo\"", "corrupt at line")]
     [InlineData("\"MessageDelivered\",\"Number\"", "\"MessageDelivered\",\"No\"", "corrupt at line")]
@@ -63,6 +67,16 @@ public sealed class RunRecordingTests
         Assert.Contains(original, SampleText, StringComparison.Ordinal);
         var edited = SampleText.Replace(original, replacement, StringComparison.Ordinal);
         await AssertRefusedAsync(Compress(edited), message);
+    }
+
+    [Fact]
+    public void An_edited_verdict_stays_text_in_the_replay_page()
+    {
+        var record = Sample.Record with { Verdicts = [Sample.Record.Verdicts[0] with { Outcome = "<marquee>" }] };
+
+        var page = ReplayHtmlRenderer.Render(record, "", [], [], Sample.Outcome);
+
+        Assert.Contains("&lt;marquee&gt;", page, StringComparison.Ordinal);
     }
 
     [Fact]

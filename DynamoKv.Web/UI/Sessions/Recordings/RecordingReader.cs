@@ -62,12 +62,17 @@ internal sealed class RecordingReader(RecordingLimits limits, CancellationToken 
         }
 
         var record = RunRecord.FromJsonLine(Encoding.UTF8.GetString(await ReadLineAsync(input)));
-        if (record is not { Scenario: not null, Cell: not null, Hash: not null, Figures: not null, Verdicts: not null })
+        if (record is null || !record.IsWellFormed())
         {
             throw CreateDamageError();
         }
 
         var summary = await ReadAsync<RecordingSummary>(input) ?? throw CreateDamageError();
+        if (summary.Verdicts.Any(verdict => verdict is null) || summary.Faults.Any(fault => fault is null))
+        {
+            throw CreateDamageError(); // The serializer does not check the elements of an array.
+        }
+
         var parsed = ScenarioReader.Read(summary.Scenario);
         var scenario = parsed.File ?? throw new InvalidDataException(
             $"This server cannot read the scenario in the recording ({parsed.Problems[0]}). "
