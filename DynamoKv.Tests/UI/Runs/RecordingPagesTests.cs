@@ -83,11 +83,18 @@ public sealed class RecordingPagesTests : ComponentTestBase
         var fork = FindButton(page, ShortcutText.Fork);
         Assert.True(fork.HasAttribute("disabled"));
         Assert.Equal(RecordedSession.RealRunReason, fork.GetAttribute("title"));
+        Assert.True(page.FindAll(".request .button-row button")[0].HasAttribute("disabled"));
     }
 
     [Fact]
-    public void The_list_of_runs_shows_no_verdict_for_an_overloaded_run()
+    public void The_list_of_runs_shows_no_verdict_for_an_overloaded_or_interrupted_run()
     {
+        var interrupted = Sample with
+        {
+            Record = Sample.Record with { Real = Sample.Record.Real! with { Interrupted = true } },
+        };
+
+        Assert.Equal(VerdictOutcome.Unknown, RunListItem.From(Open(interrupted), archived: null).Verdict);
         Assert.Equal(VerdictOutcome.Pass, RunListItem.From(Open(Sample), archived: null).Verdict);
         Assert.Equal(VerdictOutcome.Unknown, RunListItem.From(Open(Overloaded), archived: null).Verdict);
     }
@@ -134,6 +141,14 @@ public sealed class RecordingPagesTests : ComponentTestBase
             .Single(row => row.Children[0].TextContent == "Availability");
         Assert.Matches(@"^[\d.]+% \([\d.]+ to [\d.]+\)$", availability.Children[1].TextContent);
         Assert.Equal(availability.Children[1].TextContent, availability.Children[2].TextContent);
+    }
+
+    [Fact]
+    public void The_recording_of_a_sweep_cell_matches_its_simulation()
+    {
+        var page = CompareWithSimulation(Open(Sample with { Record = Sample.Record with { Cell = "r = 2" } }));
+
+        Assert.Empty(page.FindAll(".comparison-warning"));
     }
 
     [Fact]

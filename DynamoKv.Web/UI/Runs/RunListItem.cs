@@ -29,7 +29,8 @@ public sealed record RunListItem(
     public static RunListItem From(IClusterSession session, StoredRun? archived)
     {
         var hasAssertions = session.Scenario?.Assertions.Length > 0;
-        var isInconclusive = RecordedSession.FindRecording(session)?.Record.Real is { Overloaded: true };
+        var isInconclusive =
+            RecordedSession.FindRecording(session)?.Record is { Real.IsValid: false, AsExpected: not false };
         return new RunListItem(
             session.Name, session.Title, session.Seed is { } seed ? TextTemplate.Format("{0}", seed) : Placeholder, Format(session.Options.Quorum),
             isInconclusive ? VerdictOutcome.Unknown

@@ -38,7 +38,10 @@ internal sealed class RecordedSession : IManagedRun
         Ring = HashRing.Build(file.Cluster.Members, file.Cluster.Ring);
         _log = new ClusterEventLog(log, [ClusterSnapshot.Before(Ring.Members.Select(member => member.Id))]);
         FaultWindows = FaultFold.Of(log, stored.Now);
-        Restrictions = new SessionRestrictions(readOnlyReason, readOnlyReason, readOnlyReason, readOnlyReason);
+        Restrictions = new SessionRestrictions(readOnlyReason, readOnlyReason, readOnlyReason, readOnlyReason)
+        {
+            ReadsDisabledReason = readOnlyReason,
+        };
         Current = new SessionTick(1, new Playback(IsPaused: true, IsAdvancing: false, SimulationOptions.DefaultSpeed, stored.Now, log.Count, readOnlyReason), _log.Head, []);
         _lastUsedTimestamp = time.GetTimestamp();
     }

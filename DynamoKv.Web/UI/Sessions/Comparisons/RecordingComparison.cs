@@ -28,7 +28,9 @@ internal static class RecordingComparison
         {
             // A partial history would show a disagreement and an outage that never happened.
             var history = recording.Outcome.History;
-            return new RunSet("real", [recording.Record])
+
+            // An open simulation has no cell name. The scenario below already has the values of the recording's cell.
+            return new RunSet("real", [recording.Record with { Cell = "" }])
             {
                 Scenario = recording.Scenario,
                 FindHistory = _ => history.Rows.Length < recording.OperationCount ? null : history,

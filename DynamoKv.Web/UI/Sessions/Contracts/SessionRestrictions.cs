@@ -9,6 +9,9 @@ public sealed record SessionRestrictions(string? FaultsDisabledReason, string? S
     /// <summary>The text that the user must type to confirm changes, or null if no confirmation is needed.</summary>
     public string? ConfirmationText { get; init; }
 
+    /// <summary>Why gets are disabled, or null if they are allowed.</summary>
+    public string? ReadsDisabledReason { get; init; }
+
     /// <summary>Why puts and deletes are disabled even after the user confirms, or null if they are allowed.</summary>
     public string? WritesDisabledReason { get; init; }
 

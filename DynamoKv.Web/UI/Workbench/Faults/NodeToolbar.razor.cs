@@ -82,7 +82,8 @@ public sealed partial class NodeToolbar
     private IEnumerable<NodeActionOption> ApplyLessonRestrictions(IEnumerable<NodeActionOption> actions) =>
         actions.Select(tool => tool with { DisabledReason = Gate?.GetDenialReason(tool.Action) ?? tool.DisabledReason });
 
-    private string? GetReadDisabledReason(NodeView node) => Gate?.GetDenialReason(ActKind.Get) ?? GetRequestDisabledReason(node);
+    private string? GetReadDisabledReason(NodeView node) => Context.Session.Restrictions.ReadsDisabledReason
+        ?? Gate?.GetDenialReason(ActKind.Get) ?? GetRequestDisabledReason(node);
 
     private string? GetRequestDisabledReason(NodeView node) => _isWaiting ? NodeToolText.RequestInProgress
         : node.Condition == NodeCondition.Down ? TextTemplate.Format(FaultText.IsDown, node.Id)

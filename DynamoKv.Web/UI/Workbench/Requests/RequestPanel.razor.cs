@@ -58,6 +58,10 @@ public sealed partial class RequestPanel
     [CascadingParameter(Name = nameof(WhyNot))]
     public string? WhyNot { get; set; }
 
+    /// <summary>The reason that the run accepts no gets, or null if it does.</summary>
+    [Parameter]
+    public string? ReadRestriction { get; set; }
+
     /// <summary>Restricts the available actions. Null allows all actions.</summary>
     [CascadingParameter]
     public LessonActionGate? Gate { get; set; }
@@ -73,7 +77,7 @@ public sealed partial class RequestPanel
 
     private CausalContext? KnownContext => Key.TryCreate(_keyText, out var key, out _) ? ContextCache.Get(key) : null;
 
-    private string? ReadDisabledReason => Gate?.GetDenialReason(ActKind.Get);
+    private string? ReadDisabledReason => ReadRestriction ?? Gate?.GetDenialReason(ActKind.Get);
 
     private string? PutDisabledReason => WhyNot ?? Gate?.GetDenialReason(ActKind.Put);
 
