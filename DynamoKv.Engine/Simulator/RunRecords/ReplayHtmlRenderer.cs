@@ -39,7 +39,8 @@ internal static class ReplayHtmlRenderer
         }
 
         page.Append("</tbody></table>\n<h2>Plots</h2>\n<div class=\"plots\">")
-            .Append(RunPlots.Latency(outcome).ToSvg()).Append(RunPlots.Throughput(outcome).ToSvg()).Append("</div>\n");
+            .Append(record.RenderPlot(RunPlots.Latency(outcome)))
+            .Append(record.RenderPlot(RunPlots.Throughput(outcome))).Append("</div>\n");
         return EndPage(page, nodes, ReplayTimeline.FromLog(nodes, log, outcome));
     }
 

@@ -2,6 +2,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.RunRecords;
@@ -59,6 +60,9 @@ internal sealed record RunRecord(
         Quantiles = Metrics?.Quantiles,
         Unreached = Metrics?.Unreached ?? [],
     };
+
+    /// <summary>Renders a plot of this run over time. The time of a real run is not labeled as simulated.</summary>
+    public string RenderPlot(Plot plot) => (Real is null ? plot : plot with { XLabel = "Scenario time (s)" }).ToSvg();
 
     public string ToJsonLine() => JsonSerializer.Serialize(this, RunJson.Default.RunRecord);
 

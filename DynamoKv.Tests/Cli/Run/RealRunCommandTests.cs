@@ -48,6 +48,7 @@ public sealed class RealRunCommandTests : IDisposable
         Assert.True((bool)JsonNode.Parse(files["manifest.json"])!["real"]!);
         Assert.All(ReadRecords("out"), record => Assert.Equal(OnSchedule, record.Real));
         Assert.EndsWith(",yes,no,no,1,0,2,0.3\n", files["results.csv"], StringComparison.Ordinal);
+        Assert.Contains("Scenario time", files["runs/small-seed-2/latency.svg"], StringComparison.Ordinal);
     }
 
     [Fact]

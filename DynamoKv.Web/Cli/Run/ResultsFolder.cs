@@ -262,8 +262,8 @@ internal sealed class ResultsFolder
             }
         });
         _outputOptions.WriteLog(folder, "shiviz.log", log => ShivizLog.Write(events, log));
-        WriteFile(folder, "latency.svg", RunPlots.Latency(outcome).ToSvg());
-        WriteFile(folder, "throughput.svg", RunPlots.Throughput(outcome).ToSvg());
+        WriteFile(folder, "latency.svg", record.RenderPlot(RunPlots.Latency(outcome)));
+        WriteFile(folder, "throughput.svg", record.RenderPlot(RunPlots.Throughput(outcome)));
         WriteFile(folder, ReplayFileName, ReplayHtmlRenderer.Render(record, file.Summary, nodes, events, outcome));
     }
 
