@@ -105,6 +105,19 @@ public sealed class FailureSearchTests
     }
 
     [Fact]
+    public async Task A_run_that_reaches_the_event_limit_has_no_verdict()
+    {
+        var options = new HuntOptions { Assertion = "few", Runs = 1 };
+        var events = (int)ScenarioRunner.RunToEnd(Weak, Weak.Seed).Lines;
+
+        var complete = await SearchAsync(options);
+        var stopped = await SearchAsync(options with { MaxEventsPerRun = events });
+
+        Assert.True(HuntSummary.HasCheckedAnything(complete.Coverage));
+        Assert.False(HuntSummary.HasCheckedAnything(stopped.Coverage));
+    }
+
+    [Fact]
     public async Task A_time_limit_replaces_the_limit_on_runs()
     {
         var time = new RunCountingTime();

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Scenarios.Running;
+
 namespace DynamoKv.Engine.Hunting;
 
 /// <summary>Specifies how long a hunt searches, and what it does with a failure.</summary>
@@ -22,6 +24,9 @@ internal sealed record HuntOptions
 
     /// <summary>True to repeat the search with each applicable remedy after a failure is found.</summary>
     public bool TriesRemedies { get; init; } = true;
+
+    /// <summary>The number of events at which a run stops. All of its verdicts are then unknown.</summary>
+    public int MaxEventsPerRun { get; init; } = ScenarioRunner.MaxLogEntries;
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 

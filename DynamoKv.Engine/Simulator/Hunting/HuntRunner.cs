@@ -1,5 +1,7 @@
+using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Engine.Simulation;
 
 namespace DynamoKv.Engine.Hunting;
 
@@ -13,7 +15,8 @@ internal static class HuntRunner
     public static async ValueTask<RunOutcome> RunAsync(
         ScenarioFile file, HuntOptions options, CancellationToken cancellationToken)
     {
-        using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory());
+        var limits = new RunOptions { MaxLogEntries = options.MaxEventsPerRun };
+        using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory(), limits);
         await AdvanceToEndAsync(runner, options, cancellationToken);
         var judging = runner.BeginJudging();
         while (judging.GoOn())
@@ -21,7 +24,15 @@ internal static class HuntRunner
             await YieldAsync(options, cancellationToken);
         }
 
-        return judging.Outcome!;
+        var outcome = judging.Outcome!;
+        if (outcome.StoppedBecause is null)
+        {
+            return outcome;
+        }
+
+        // A run that reached a limit may not have settled, so neither a pass nor a failure is reliable.
+        var verdicts = outcome.Verdicts.Select(verdict => verdict with { Outcome = VerdictOutcome.Unknown });
+        return outcome with { Verdicts = [.. verdicts] };
     }
 
     public static async ValueTask AdvanceToEndAsync(

@@ -136,7 +136,7 @@ internal sealed class ShrinkSession(
 
         var outcome = await HuntRunner.RunAsync(file, options, token);
         Count(outcome.Lines + outcome.Steps);
-        if (outcome is { StoppedBecause: null, Verdicts: [{ Outcome: VerdictOutcome.Fail } verdict] })
+        if (outcome.Verdicts is [{ Outcome: VerdictOutcome.Fail } verdict])
         {
             return new HuntFailure(file, verdict);
         }
