@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
@@ -17,6 +18,9 @@ internal sealed class FaultActionPicker
 
     private static readonly PartitionShape[] Shapes = Enum.GetValues<PartitionShape>();
 
+    // Building a ring hashes every token, and all runs of a search have the same cluster.
+    private static readonly ConditionalWeakTable<ClusterPart, HashRing> Rings = [];
+
     private readonly ClusterPart _cluster;
     private readonly SwarmRandom _random;
     private readonly NodeId[] _nodes;
@@ -31,7 +35,7 @@ internal sealed class FaultActionPicker
         (_cluster, _random) = (cluster, random);
         _nodes = [.. cluster.Nodes.Where(CanSelectByName)];
         _replicas = key is { } target
-            ? [.. HashRing.Build(cluster.Members, cluster.Ring)
+            ? [.. Rings.GetValue(cluster, part => HashRing.Build(part.Members, part.Ring))
                 .PreferenceList(RingPosition.OfKey(target), cluster.Node.Quorum.N).Where(CanSelectByName)]
             : [];
         _replicaShare = random.Pick([0, 0.7, 1]);
