@@ -33,6 +33,28 @@ public sealed class FailureStoryTests
         FailureStory.Tell(Fail(ReadLibrary(name))), line => line.Text.EndsWith(text, StringComparison.Ordinal));
 
     [Fact]
+    public async Task A_long_run_yields_and_has_the_same_story()
+    {
+        var failure = Fail(Parse(
+            "until: 3s\nsettle: 1s\nworkload: { clients: 4, rate: { open: 200/s } }\n"
+            + "assert: [{ id: none, kind: siblings, max: 0 }]"));
+        var yields = 0;
+        var options = new HuntOptions
+        {
+            Yield = _ =>
+            {
+                yields++;
+                return ValueTask.CompletedTask;
+            },
+        };
+
+        var story = await FailureStory.TellAsync(failure, options);
+
+        Assert.NotEqual(0, yields);
+        Assert.Equal(FailureStory.Format(FailureStory.Tell(failure)), FailureStory.Format(story));
+    }
+
+    [Fact]
     public void A_long_story_is_abbreviated_and_still_ends_with_the_violation()
     {
         var file = ReadLibrary("read-your-writes-broken") with { Until = TimeSpan.FromSeconds(1) };

@@ -28,9 +28,42 @@ internal static class FailureStory
     /// <summary>Runs the failure's scenario and describes the run.</summary>
     public static ImmutableArray<StoryLine> Tell(HuntFailure failure)
     {
-        var (file, verdict) = failure;
-        using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory());
+        using var runner = new ScenarioRunner(failure.Scenario, failure.Scenario.Seed, new MemoryStoreFactory());
         runner.Advance(runner.End.SinceStart);
+        return Describe(failure, runner);
+    }
+
+    /// <summary>
+    /// Like <see cref="Tell"/>, but yields during the run. It cannot be canceled, because a canceled hunt still shows
+    /// its failure.
+    /// </summary>
+    public static async Task<ImmutableArray<StoryLine>> TellAsync(HuntFailure failure, HuntOptions options)
+    {
+        using var runner = new ScenarioRunner(failure.Scenario, failure.Scenario.Seed, new MemoryStoreFactory());
+        await HuntRunner.AdvanceToEndAsync(runner, options, CancellationToken.None);
+        return Describe(failure, runner);
+    }
+
+    /// <summary>Describes when each fault in a log starts and ends.</summary>
+    public static ImmutableArray<StoryLine> DescribeFaults(IReadOnlyList<LogEntry> log) =>
+        [.. FaultStory.Describe(log).Select(line => new StoryLine(line.Entry.At.SinceStart, line.Text))];
+
+    /// <summary>Returns numbered lines with aligned times and no final line break.</summary>
+    public static string Format(IEnumerable<StoryLine> lines)
+    {
+        StoryLine[] all = [.. lines];
+        var numberWidth = $"{all.Length}.".Length;
+        var timeWidth = all.Select(line => FormatTime(line.At).Length).DefaultIfEmpty().Max();
+
+        // Keys and client names come from users, and a control character could break the list or steer a terminal.
+        return string.Join('\n', all.Select((line, index) =>
+            $"{$"{index + 1}.".PadLeft(numberWidth)} {FormatTime(line.At).PadLeft(timeWidth)}  "
+            + string.Concat(line.Text.Select(character => char.IsControl(character) ? ' ' : character))));
+    }
+
+    private static ImmutableArray<StoryLine> Describe(HuntFailure failure, ScenarioRunner runner)
+    {
+        var (file, verdict) = failure;
         var run = new RecordedRun(runner.Run);
         var culprits = run.GetCulprits(verdict).ToHashSet(ReferenceEqualityComparer.Instance);
         var keys = run.GetCulprits(verdict).Select(request => request.Key)
@@ -61,23 +94,6 @@ internal static class FailureStory
             .. Abbreviate([.. lines.Where(line => line.Entry.At <= end)], MaxLines - introduction.Length - 1),
             new StoryLine(end.SinceStart, ViolationText.Describe(assertion, verdict, run)),
         ];
-    }
-
-    /// <summary>Describes when each fault in a log starts and ends.</summary>
-    public static ImmutableArray<StoryLine> DescribeFaults(IReadOnlyList<LogEntry> log) =>
-        [.. FaultStory.Describe(log).Select(line => new StoryLine(line.Entry.At.SinceStart, line.Text))];
-
-    /// <summary>Returns numbered lines with aligned times and no final line break.</summary>
-    public static string Format(IEnumerable<StoryLine> lines)
-    {
-        StoryLine[] all = [.. lines];
-        var numberWidth = $"{all.Length}.".Length;
-        var timeWidth = all.Select(line => FormatTime(line.At).Length).DefaultIfEmpty().Max();
-
-        // Keys and client names come from users, and a control character could break the list or steer a terminal.
-        return string.Join('\n', all.Select((line, index) =>
-            $"{$"{index + 1}.".PadLeft(numberWidth)} {FormatTime(line.At).PadLeft(timeWidth)}  "
-            + string.Concat(line.Text.Select(character => char.IsControl(character) ? ' ' : character))));
     }
 
     // Returns null if the violation is found only at the end of the run.

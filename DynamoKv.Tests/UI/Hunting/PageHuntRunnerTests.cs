@@ -77,6 +77,20 @@ public sealed class PageHuntRunnerTests : IDisposable
     }
 
     [Fact]
+    public async Task A_script_may_name_a_node_that_a_replaced_fault_adds()
+    {
+        const string Scenario = PageHuntScenarios.WithoutAssertions + """
+              script: [{ at: 900ms, id: r1, client: ann, via: F, get: { key: cart } }]
+            faults: [{ id: j, at: 1ms, join: { node: F } }]
+            assert: [{ id: few, kind: siblings, max: 1000 }]
+            """;
+
+        var result = await HuntAsync(Scenario, _ => { }, runs: 2);
+
+        Assert.Equal(2, result.Hunt.Coverage.Runs);
+    }
+
+    [Fact]
     public async Task A_user_who_may_not_create_runs_cannot_hunt()
     {
         _visitor.Scopes = AccessScope.Read | AccessScope.Write;

@@ -15,8 +15,11 @@ internal sealed class PageHuntRunner(
     HuntGate gate, IVisitorAccessor visitor, BrowserPresence presence, TimeProvider time,
     SimulationOptions? limits = null)
 {
-    /// <summary>The most events in a run without faults, which bounds the memory that a hunt needs.</summary>
+    /// <summary>The most events in a run without faults. A larger scenario is refused.</summary>
     public const int MaxEventsPerRun = 500_000;
+
+    // Faults can cause retries and repairs without end, so this bounds the memory that a hunt needs.
+    private const int MaxEventsWithFaults = 2 * MaxEventsPerRun;
 
     private const int StepsPerSlice = 2_000;
 
@@ -59,13 +62,15 @@ internal sealed class PageHuntRunner(
         using var deadline = new CancellationTokenSource(PhaseTimeLimit, time);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation, deadline.Token);
         var (slicer, phase, reportedAt) = (new TimeSlicer(), HuntPhase.Searching, time.GetTimestamp());
-        options = options with { Parallelism = 1, Time = time, Yield = YieldAsync };
+        var maxEvents = (int)Math.Min(MaxEventsWithFaults, _limits.MaxLogEntries);
+        options = options with { Parallelism = 1, MaxEventsPerRun = maxEvents, Time = time, Yield = YieldAsync };
 
         progress(new HuntProgress(phase, 0, TimeSpan.Zero, null, ""));
-        await RequireSmallRunAsync(file, YieldAsync, stop.Token);
+        await RequireSmallRunAsync(HuntSetup.Require(file, options).Scenario, YieldAsync, stop.Token);
         var hunt = await ScenarioHunt.RunAsync(file, options, Report, stop.Token);
         var reachedTimeLimit = hunt.CanceledIn is not null && deadline.IsCancellationRequested;
-        return new PageHuntResult(hunt, hunt.Minimal is { } found ? FailureStory.Tell(found) : [], reachedTimeLimit);
+        var story = hunt.Minimal is { } found ? await FailureStory.TellAsync(found, options) : [];
+        return new PageHuntResult(hunt, story, reachedTimeLimit);
 
         async ValueTask YieldAsync(CancellationToken token)
         {
@@ -98,7 +103,7 @@ internal sealed class PageHuntRunner(
         ScenarioFile file, Func<CancellationToken, ValueTask> yield, CancellationToken cancellation)
     {
         var maxEvents = Math.Min(MaxEventsPerRun, _limits.MaxLogEntries);
-        using var runner = new ScenarioRunner(file with { Faults = [] }, file.Seed, new MemoryStoreFactory());
+        using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory());
         for (var isRunning = true; isRunning;)
         {
             await yield(cancellation);
