@@ -268,6 +268,21 @@ public sealed class RealRunEvaluatorTests
     }
 
     [Fact]
+    public void A_node_is_down_until_its_new_process_has_started()
+    {
+        var slow = Crash.Faults.Select(fault => fault.Events[0] is { What: WorldEvent.NodeRestarted } restart
+            ? fault with { At = new Instant(2_100_000), Events = [restart with { At = new Instant(1_500_000) }] }
+            : fault);
+
+        var log = RealRunEvaluator.Evaluate(Crash with { Faults = [.. slow] }).Log;
+
+        var restarted = Assert.Single(log, entry => entry.What is WorldEvent.NodeRestarted);
+        var started = log.Last(entry => entry.What is TraceEvent.Started);
+        Assert.Equal(started.At, restarted.At);
+        Assert.True(restarted.Number < started.Number);
+    }
+
+    [Fact]
     public void Convergence_does_not_fail_before_its_time_limit_has_passed()
     {
         var diverged = Simulate(CrashScenario.Replace("anti_entropy: { every: 1s }", "anti_entropy: off")).Observed;

@@ -26,7 +26,7 @@ internal sealed class RealRunEvaluator
         _final = new StoppedClusterState(_scenario, run.Nodes);
         var traces = RealRunLog.MergeTraces(run.Nodes);
         _attempts = TracedAttempt.Match(run.Attempts, traces);
-        var timeline = RealRunLog.Interleave(traces, run.Faults.SelectMany(fault => fault.Events), _attempts);
+        var timeline = RealRunLog.Interleave(traces, run.Faults, _attempts);
         _audit = new TraceAudit(timeline, run.Nodes.Where(node => node.TraceProblem is null)
             .Select(node => node.Disk?.Data).OfType<DiskState>());
         _log = RealRunLog.Complete(timeline, _audit, run.Nodes, _run.End);

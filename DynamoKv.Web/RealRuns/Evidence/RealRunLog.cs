@@ -1,4 +1,5 @@
 using DynamoKv.Web.Live.Tracing;
+using DynamoKv.Web.RealRuns.Faults;
 using DynamoKv.Web.RealRuns.Workloads;
 
 namespace DynamoKv.Web.RealRuns.Evidence;
@@ -17,10 +18,11 @@ internal static class RealRunLog
 
     /// <summary>Inserts the faults and the clients' events by time. The entries have no numbers yet.</summary>
     public static List<LogEntry> Interleave(
-        List<MemberTraceEvent> traces, IEnumerable<LogEntry> faults, IEnumerable<TracedAttempt> attempts)
+        List<MemberTraceEvent> traces, IEnumerable<AppliedFault> faults, IEnumerable<TracedAttempt> attempts)
     {
+        var faultEvents = faults.SelectMany(fault => fault.Events.Select(entry => PlaceRestart(entry, fault, traces)));
         var outside = new Queue<LogEntry>(
-            faults.Concat(attempts.SelectMany(attempt => attempt.GetClientEvents())).OrderBy(entry => entry.At));
+            faultEvents.Concat(attempts.SelectMany(attempt => attempt.GetClientEvents())).OrderBy(entry => entry.At));
         var timeline = new List<LogEntry>(traces.Count + outside.Count);
         var now = Instant.Zero;
         foreach (var (node, at, what) in traces)
@@ -84,6 +86,18 @@ internal static class RealRunLog
             log.Add(new LogEntry(log.Count + 1, now, node, cause, what) { Lag = now - at });
             return log[^1];
         }
+    }
+
+    // A node stays down while its process starts, so the restart is logged just before the node's first event.
+    private static LogEntry PlaceRestart(LogEntry entry, AppliedFault fault, List<MemberTraceEvent> traces)
+    {
+        if (entry.What is not WorldEvent.NodeRestarted restarted)
+        {
+            return entry;
+        }
+
+        var later = traces.Where(one => one.Node == restarted.Node && one.At >= entry.At).Select(one => one.At);
+        return entry with { At = later.Append(fault.At).Min() };
     }
 
     private static Instant GetTraceEnd(ObservedNode node) => node.Events is [.., var last] ? last.At : Instant.Zero;
