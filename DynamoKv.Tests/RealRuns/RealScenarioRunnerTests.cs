@@ -1,5 +1,8 @@
 // Tests that a failure or a cancellation stops every activity of a real run.
+using DynamoKv.Tests.RealRuns.Faults;
 using DynamoKv.Web.RealRuns;
+using DynamoKv.Web.RealRuns.Faults;
+using DynamoKv.Web.RealRuns.Workloads;
 
 namespace DynamoKv.Tests.RealRuns;
 
@@ -49,6 +52,31 @@ public sealed class RealScenarioRunnerTests
         await stop.CancelAsync();
 
         Assert.Equal((RealScenarioRunner.CanceledMessage, true), (await run, _hasStopped));
+    }
+
+    [Theory]
+    [InlineData("kind: converged, within: 3s", 11, 9, 14)]
+    [InlineData("kind: converged, within: 3s", 10, 12, 15)]
+    [InlineData("kind: no_lost_acked_writes", 11, 12, 0)]
+    public void A_late_fault_or_write_moves_the_last_deadline(string assertion, int fault, int write, int deadline)
+    {
+        var file = FaultScenarios.Read("workload: { clients: 1 }\nassert: [{ id: a, " + assertion + " }]");
+        var planned = FaultScenarios.At(9);
+        var attempt = new ObservedAttempt
+        {
+            Client = "c1",
+            Intent = "c1-1",
+            Attempt = 1,
+            Request = new ClientRequest.Delete(default, Key.Of("k"), RequestOptions.None, Context: null),
+            Intended = planned,
+            Invoked = FaultScenarios.At(write),
+            MayHaveArrived = true,
+        };
+
+        var found = RealScenarioRunner.FindLastDeadline(
+            file, [new AppliedFault(planned, planned, FaultScenarios.At(fault), [])], [attempt]);
+
+        Assert.Equal(FaultScenarios.At(deadline), found);
     }
 
     private async Task RunForeverAsync(CancellationToken cancellationToken)

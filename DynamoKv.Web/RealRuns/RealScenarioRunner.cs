@@ -1,5 +1,6 @@
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.RealRuns.Evidence;
 using DynamoKv.Web.RealRuns.Faults;
@@ -16,7 +17,7 @@ internal static class RealScenarioRunner
     /// <summary>Returns a message for everything that prevents a real run of a scenario without a sweep.</summary>
     public static ImmutableArray<string> FindProblems(ScenarioFile file)
     {
-        List<string> problems = [.. RealRunSupport.FindProblems(file).Union(RealWorkloadDriver.FindProblems(file))];
+        List<string> problems = [.. RealRunSupport.FindProblems(file).Distinct()];
         try
         {
             // Free memory changes, so it is checked only when the nodes start.
@@ -68,8 +69,15 @@ internal static class RealScenarioRunner
             cluster.Failure,
             [faults.RunAsync, workload.RunAsync, token => monitor.RunAsync(until, plannedEnd, onAdvanced, token)],
             cancellationToken);
+        interruption ??= await SuperviseAsync(
+            cluster.Failure,
+            [token => clock.WaitUntilAsync(FindLastDeadline(file, faults.Applied, workload.Attempts), token)],
+            cancellationToken);
         var end = clock.Now;
         await cluster.StopAsync();
+
+        // A node that did not shut down cleanly may have lost the end of its trace.
+        interruption ??= cluster.Failure.Exception?.InnerException?.Message;
 
         var observations = new RealRunObservations
         {
@@ -119,6 +127,25 @@ internal static class RealScenarioRunner
         }
 
         return null;
+    }
+
+    /// <summary>
+    /// Returns when the last 'within' limit expires, or time zero if no assertion has one. The limits count from the
+    /// last fault or write, so a late restart or write can move them past the planned end of the run.
+    /// </summary>
+    internal static Instant FindLastDeadline(
+        ScenarioFile file, IEnumerable<AppliedFault> faults, IEnumerable<ObservedAttempt> attempts)
+    {
+        var start = attempts.Where(attempt => attempt is { MayHaveArrived: true, Request: not ClientRequest.Get })
+            .Select(write => write.Returned ?? write.Invoked)
+            .Concat(faults.Select(fault => fault.At))
+            .Append(Instant.Zero).Max();
+        return file.Assertions.Select(assertion => assertion switch
+        {
+            Assertion.Converged converged => start + converged.Within,
+            Assertion.Eventually eventually => start + eventually.Within,
+            _ => Instant.Zero,
+        }).Append(Instant.Zero).Max();
     }
 
     private static RealRunRecord MeasureSchedule(

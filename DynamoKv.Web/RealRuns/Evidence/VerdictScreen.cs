@@ -68,8 +68,8 @@ internal sealed class VerdictScreen(RealRunObservations run, TraceAudit audit, A
         _ => null,
     };
 
-    // A restart takes time on a real machine, so the time limit can expire later than in the simulation. Every heal
-    // is slightly late, so a wait that is short by less than one sample interval counts as complete.
+    // The runner waits for the time limit, but a node can receive a write long after its client has given up. A wait
+    // that is short by less than one sample interval counts as complete.
     private string? FindShortWait(TimeSpan within, Instant? lastWrite)
     {
         var start = new[] { monitor.LastFaultTime, lastWrite }.Max() ?? Instant.Zero;
