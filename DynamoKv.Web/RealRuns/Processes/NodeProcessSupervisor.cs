@@ -79,8 +79,8 @@ internal sealed class NodeProcessSupervisor : IAsyncDisposable
     private async Task StopAsync(NodeId node, INodeProcess process)
     {
         ExpectExit(process);
-        var exit = process.Exit.WaitAsync(StopTimeout, _machine.Time);
         process.RequestStop();
+        var exit = process.Exit.WaitAsync(StopTimeout, _machine.Time);
         await ((Task)exit).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (exit is not { IsCompletedSuccessfully: true, Result: 0 })
         {
