@@ -40,7 +40,7 @@ public sealed class RealFaultDriverTests : IDisposable
         await WaitUntilAsync(() => _driver.Applied.Count == 4, "A is paused");
 
         var (restart, pause) = (_driver.Applied[1], _driver.Applied[2]);
-        Assert.Equal((At(2), At(2), At(5), true), (restart.PlannedAt, restart.StartedAt, restart.At, restart.IsSlow));
+        Assert.Equal((At(2), At(2), At(5)), (restart.PlannedAt, restart.StartedAt, restart.At));
         Assert.Equal(At(2), Assert.Single(restart.Events).At);
         Assert.Equal((At(3), At(5), At(5)), (pause.PlannedAt, pause.At, Assert.Single(pause.Events).At));
         Assert.All(_driver.Applied, applied => Assert.Equal(TimeSpan.Zero, applied.Lateness));

@@ -43,7 +43,7 @@ public sealed class RealWorkloadDriverTests(ListeningServer server) : IClassFixt
         var tombstone = Assert.Single(responses["r3"].Versions);
         Assert.Equal((responses["d1"].Written, true), (tombstone.Dot, tombstone.IsTombstone));
         Assert.True(responses["d2"].IsNothingToDelete);
-        Assert.Equal("idle", Assert.Single(driver.IdleSteps).Id);
+        Assert.DoesNotContain(driver.Attempts, attempt => attempt.Intent == "idle");
     }
 
     [Fact]

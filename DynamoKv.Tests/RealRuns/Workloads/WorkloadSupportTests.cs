@@ -21,7 +21,7 @@ public sealed class WorkloadSupportTests
     {
         var file = Parse($"workload: {{ script: [{{ at: 1s, id: s1, client: ann, {request} }}] }}");
 
-        var problem = Assert.Single(RealWorkloadDriver.FindProblems(file));
+        var problem = Assert.Single(WorkloadSupport.FindProblems(file));
 
         Assert.StartsWith("Step 's1': ", problem, StringComparison.Ordinal);
         Assert.Contains(reason, problem, StringComparison.Ordinal);
@@ -33,7 +33,7 @@ public sealed class WorkloadSupportTests
         var file = Parse("workload: { clients: 2, request: { n: 2 } }");
 
         Assert.StartsWith(
-            "The workload: ", Assert.Single(RealWorkloadDriver.FindProblems(file)), StringComparison.Ordinal);
+            "The workload: ", Assert.Single(WorkloadSupport.FindProblems(file)), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -41,5 +41,5 @@ public sealed class WorkloadSupportTests
     [InlineData("workload: { clients: 2, request: { n: 3, r: 1, w: 1, pr: 1, pw: 1, sloppy: true, timeout: 60s } }")]
     [InlineData("workload: { clients: 2, mix: { get: 0, put: 1 }, request: { sloppy: false } }")]
     public void Accepts_what_the_API_can_express(string text) =>
-        Assert.Empty(RealWorkloadDriver.FindProblems(Parse(text)));
+        Assert.Empty(WorkloadSupport.FindProblems(Parse(text)));
 }

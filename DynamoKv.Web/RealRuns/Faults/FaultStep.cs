@@ -25,7 +25,7 @@ internal sealed record FaultStep(Instant At, ScenarioAction? Action, ImmutableAr
         _ => null,
     };
 
-    /// <inheritdoc cref="AppliedFault.IsSlow"/>
+    /// <summary>Whether the action takes time even on an idle machine.</summary>
     public bool IsSlow => Action is RestartAction or JoinAction or LeaveAction;
 
     /// <summary>Whether the action starts a process.</summary>

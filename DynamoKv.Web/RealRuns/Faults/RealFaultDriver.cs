@@ -138,8 +138,6 @@ internal sealed class RealFaultDriver(
         var events = step.Events.Select(entry => entry with { At = loggedAt });
         _applied[index] = new AppliedFault(step.At, startedAt, at, [.. events])
         {
-            Description = step.Action?.ToScenarioLine() ?? "",
-            IsSlow = step.IsSlow,
             Lateness = work.Max(one => one.Lateness),
         };
         return at;

@@ -2,7 +2,6 @@ using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Simulation;
-using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Web.RealRuns.Faults;
 using DynamoKv.Web.RealRuns.Processes;
 
@@ -24,7 +23,7 @@ internal sealed class RealWorkloadDriver : IDisposable
     private readonly NodeRequestClient _client;
     private readonly RealClientLoop _loop;
 
-    /// <param name="file">A scenario in which <see cref="FindProblems"/> finds no problem.</param>
+    /// <param name="file">A scenario in which <see cref="WorkloadSupport"/> finds no problem.</param>
     public RealWorkloadDriver(
         ScenarioFile file, ulong seed, IScenarioCluster cluster, FaultTimeline timeline, RealRunClock clock)
     {
@@ -38,15 +37,8 @@ internal sealed class RealWorkloadDriver : IDisposable
     /// <summary>The attempts of all clients, in the order in which they started.</summary>
     public IReadOnlyList<ObservedAttempt> Attempts => _loop.Host.Attempts;
 
-    /// <summary>The script steps that never ran.</summary>
-    public IReadOnlyList<ScriptStep> IdleSteps =>
-        [.. (_scenario.Clients?.Script ?? []).ExceptBy(Attempts.Select(attempt => attempt.Intent), step => step.Id)];
-
     /// <summary>How late the driver started operations and sent requests. Queueing in a client is not late.</summary>
     public LatencySummary Lateness => _loop.Host.Lateness;
-
-    /// <summary>Returns a message for each part of the workload that a real run cannot perform.</summary>
-    public static IEnumerable<string> FindProblems(ScenarioFile file) => WorkloadSupport.FindProblems(file);
 
     /// <summary>Exercises the nodes on <see cref="WarmUpKeys"/>. Call it before time zero.</summary>
     /// <exception cref="RealRunException">A node answered none of its requests.</exception>

@@ -4,12 +4,15 @@ using DynamoKv.Engine.Simulation.Clients;
 namespace DynamoKv.Web.RealRuns.Workloads;
 
 /// <summary>
-/// The load that runs before time zero, so that the runtime has compiled and optimized the request path of the nodes
-/// and the driver. Its reads and writes enter at random nodes, and every node is the first replica of some key.
+/// The load that runs before time zero, so that the runtime has compiled the request path of the nodes and the
+/// driver. Its reads and writes enter at random nodes, and every node is the first replica of some key.
 /// </summary>
 internal static class WarmUpWorkload
 {
-    /// <summary>The runtime optimizes a method in two stages of 30 calls, and a node has several roles.</summary>
+    /// <summary>
+    /// Enough to compile the code of every role. This program optimizes a method only after 1,024 calls
+    /// (CallCountThreshold in Directory.Build.props), so code that runs once per request is optimized during the run.
+    /// </summary>
     public const int AttemptsPerNode = 400;
 
     private const int KeysPerNode = 2;
