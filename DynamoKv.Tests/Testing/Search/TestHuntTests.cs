@@ -114,6 +114,26 @@ public sealed class TestHuntTests : IDisposable
     }
 
     [Fact]
+    public async Task Escape_that_only_a_replay_detects_is_reported_as_an_escape()
+    {
+        var runs = 0;
+
+        var misuse = await Assert.ThrowsAsync<SimulationMisuseException>(() => Create(world =>
+        {
+            if (++runs > 1)
+            {
+                var thread = new Thread(() => world.Random.Next());
+                thread.Start();
+                thread.Join();
+            }
+
+            throw new InvalidOperationException("Always.");
+        }).RunOnceAsync());
+
+        Assert.StartsWith("The test escaped", misuse.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Deadlock_is_misuse() => await Assert.ThrowsAsync<SimulationMisuseException>(
         () => HuntAsync(_ => new TaskCompletionSource().Task));
 

@@ -50,6 +50,21 @@ public sealed class WorldCaseShrinkerTests
     }
 
     [Fact]
+    public void Does_not_drift_to_another_call_of_the_same_helper()
+    {
+        var minimal = Shrink(Plain with { ClientFaults = [Drop(1), Drop(2), Drop(9)] }, async world =>
+        {
+            await world.Client("ann").GetAsync("cart");
+            RequireFewerAttempts(world, 3);
+            RequireFewerAttempts(world, 1);
+        });
+
+        Assert.Equal([Drop(1), Drop(2)], minimal.ClientFaults);
+
+        static void RequireFewerAttempts(SimulatedWorld run, int limit) => Assert.True(run.Attempts.Count < limit);
+    }
+
+    [Fact]
     public void Stops_at_the_limit_on_runs()
     {
         var failing = Plain with { ClientFaults = [.. Enumerable.Range(1, 300).Select(Drop)] };

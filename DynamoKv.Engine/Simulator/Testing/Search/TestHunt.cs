@@ -82,6 +82,12 @@ internal sealed class TestHunt
     private WorldRunResult Execute(WorldCase worldCase, int run)
     {
         _cancellationToken.ThrowIfCancellationRequested();
+        return ExecuteAgain(worldCase, run);
+    }
+
+    // Ignores cancellation, because a failure that was already found is still reported.
+    private WorldRunResult ExecuteAgain(WorldCase worldCase, int run)
+    {
         var result = _watchdog.Execute(worldCase);
         return result.Problem is { Kind: not WorldProblemKind.Limit } problem
             ? throw new SimulationMisuseException(
@@ -92,18 +98,14 @@ internal sealed class TestHunt
     private FailedRun Shrink(FailedRun failure, IReadOnlyList<ClientAttempt> requests)
     {
         // State that accumulates makes every later run fail, which would look like a failure without faults.
-        if (failure.Run > 1 && !_watchdog.Execute(_plain).HasPassed)
+        if (failure.Run > 1 && !ExecuteAgain(_plain, run: 1).HasPassed)
         {
             throw DoesNotReplay(failure, "run 1, which had passed, failed when it was repeated");
         }
 
         var signature = FailureSignature.Of(failure.Result, _test);
         var shrinker = new WorldCaseShrinker(
-            _settings.File,
-            requests,
-            _watchdog.Execute,
-            result => FailureSignature.Of(result, _test) == signature,
-            _cancellationToken);
+            _settings.File, requests, _watchdog.Execute, IsSameFailure, _cancellationToken);
         var (minimal, result) = shrinker.Shrink(failure.Case, failure.Result);
         return failure with
         {
@@ -112,6 +114,18 @@ internal sealed class TestHunt
             HasVariedLatency = minimal.File.Network != _settings.File.Network,
             IsPartlyShrunk = shrinker.HasStoppedEarly,
         };
+
+        bool IsSameFailure(WorldRunResult candidate)
+        {
+            var found = FailureSignature.Of(candidate, _test);
+            if (found?.Type is { } type && type == signature?.Type && found != signature)
+            {
+                // The JIT may have inlined a method since the first failure, which changes the stack trace.
+                signature = FailureSignature.Of(_watchdog.Execute(failure.Case), _test) ?? signature;
+            }
+
+            return found == signature;
+        }
     }
 
     private FailedRun Confirm(FailedRun failure)
@@ -125,7 +139,7 @@ internal sealed class TestHunt
         for (; count > 0; count--)
         {
             // The JIT can change a stack trace by inlining, so the same message also counts as the same failure.
-            replay = _watchdog.Execute(printed);
+            replay = ExecuteAgain(printed, failure.Run);
             if (replay.HasPassed
                 || (FailureSignature.Of(replay, _test) != signature && FailureReport.DescribeCause(replay) != cause))
             {
