@@ -44,8 +44,21 @@ public sealed class WorldFaultsTests
             },
             Calm with { ClientFaults = [fault] });
 
-        Assert.Single(result.Notes, note => note.Kind == WorldNoteKind.ClientFault);
+        Assert.Single(result.Attempts, attempt => attempt.Loss is not null || attempt.Delay is not null);
     }
+
+    [Fact]
+    public void The_rejection_of_a_conditional_write_can_be_lost() => Pass(async world =>
+    {
+        var (ann, ifPresent) = (world.Pin("ann", "A"), new WriteOptions { IfMatch = "*" });
+        world.Faults.LoseNextResponse("ann");
+
+        var first = await ann.PutAsync(KeyContext.Blind("k"), "milk", ifPresent, NoToken);
+        var second = await ann.PutAsync(KeyContext.Blind("k"), "milk", ifPresent, NoToken);
+
+        Assert.Equal(WriteOutcome.Unknown, first.Outcome);
+        Assert.Equal(WriteOutcome.ConditionFailed, second.Outcome);
+    });
 
     [Fact]
     public void The_client_fails_over_to_the_node_that_it_can_reach() => Pass(async world =>

@@ -21,4 +21,10 @@ public sealed record ClientAttempt(string Client, string Node, OperationKind Ope
 
     /// <summary>The node's response, even if the client never received it.</summary>
     internal ClientResponse? Response { get; init; }
+
+    /// <summary>The fault that dropped the request or lost its response, if any.</summary>
+    internal ClientFaultKind? Loss { get; init; }
+
+    /// <summary>The time by which a fault delayed the request, if any.</summary>
+    internal TimeSpan? Delay { get; init; }
 }

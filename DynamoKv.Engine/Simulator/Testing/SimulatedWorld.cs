@@ -41,6 +41,7 @@ public sealed class SimulatedWorld
     public TimeSpan Elapsed => _run.Engine.Now.SinceStart;
 
     /// <summary>A snapshot of the gets, puts and deletes that all clients have sent, including retries.</summary>
+    /// <remarks>It omits a conditional write that the server ends after reading the key, without writing.</remarks>
     public IReadOnlyList<ClientAttempt> Attempts =>
         _run.Scheduler.IsOver || _run.Scheduler.TryEnter() ? _run.Journal.Attempts : [];
 

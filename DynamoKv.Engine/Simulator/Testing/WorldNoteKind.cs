@@ -6,7 +6,7 @@ internal enum WorldNoteKind
     /// <summary>The test called <see cref="SimulatedWorld.Note"/>.</summary>
     Test,
 
-    /// <summary>A planned or hand-injected fault affected a client.</summary>
+    /// <summary>A hand-injected fault affected a client, and no attempt records it.</summary>
     ClientFault,
 
     /// <summary>The test called <see cref="SimulatedWorld.SettleAsync"/>.</summary>

@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Testing;
 /// <param name="Problem">Why the run could not finish, or null. It takes precedence over the exception.</param>
 /// <param name="Elapsed">The simulated time at which the run ended.</param>
 /// <param name="Attempts">The requests of all clients, in the order in which they were sent.</param>
-/// <param name="Notes">The test's notes, the faults that it injected by hand, and the client faults, in order.</param>
+/// <param name="Notes">The test's notes, and the client faults that no attempt records, in order.</param>
 /// <param name="Log">The event log, which includes the node and network faults that were injected by hand.</param>
 internal sealed record WorldRunResult(
     Exception? Exception,

@@ -150,6 +150,8 @@ public sealed class SimulatedNodeTransportTests(SimulatedNodeTransportTests.List
             bool isConditionCheck,
             CancellationToken cancellationToken) => Task.FromResult(reply(request));
 
+        public bool TakeResponseLoss(string client, Key key) => false;
+
         public Task<ChannelReply> ScanAsync(string client, NodeId node, CancellationToken cancellationToken) =>
             Task.FromResult(reply(null));
     }

@@ -12,9 +12,12 @@ internal sealed class ClientFaultTable(ImmutableArray<ClientFault> planned)
 
     public void LoseNextResponse(string client) => _responseLosses.Add(client);
 
+    /// <summary>Uses up one hand-injected loss, or returns false if the client has none.</summary>
+    public bool TakeInjectedLoss(string client) => _responseLosses.Remove(client);
+
     /// <summary>Returns true if the response to this attempt is lost, and uses up one hand-injected loss.</summary>
     public bool TakeResponseLoss(ClientAttempt attempt) =>
-        _responseLosses.Remove(attempt.Client) || FindPlanned(attempt) is { Kind: ClientFaultKind.LoseResponse };
+        TakeInjectedLoss(attempt.Client) || FindPlanned(attempt) is { Kind: ClientFaultKind.LoseResponse };
 
     public void Disconnect(string client, NodeId node) => _disconnected.Add((client, node));
 

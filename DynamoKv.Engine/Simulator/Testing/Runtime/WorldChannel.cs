@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Runtime;
 using DynamoKv.Engine.Testing.Transport;
 
@@ -36,6 +35,19 @@ internal sealed class WorldChannel(
 
     public Task<ChannelReply> ScanAsync(string client, NodeId node, CancellationToken cancellationToken) =>
         OpenAsync(client, node, request: null, isAttempt: false, cancellationToken);
+
+    public bool TakeResponseLoss(string client, Key key)
+    {
+        var isLost = faults.TakeInjectedLoss(client);
+        if (isLost)
+        {
+            journal.AddNote(
+                WorldNoteKind.ClientFault,
+                $"The network loses the response to {client}'s rejected conditional write to '{key.Text}'.");
+        }
+
+        return isLost;
+    }
 
     /// <summary>Delivers new responses, and breaks the connections to nodes that have just crashed.</summary>
     public void Poll()
@@ -111,12 +123,12 @@ internal sealed class WorldChannel(
         }
         else if (fault is { Kind: ClientFaultKind.DropRequest })
         {
-            Note($"The network drops {Describe(connection)}.");
+            journal.RecordLoss(connection.Attempt!.Value, fault.Kind);
             Fail(connection, AttemptOutcome.ConnectionLost, new ChannelReply.ConnectionBroken());
         }
         else if (fault is { Kind: ClientFaultKind.DelayRequest })
         {
-            Note($"The network delays {Describe(connection)} by {ScenarioValueFormatter.FormatDuration(fault.Delay)}.");
+            journal.RecordDelay(connection.Attempt!.Value, fault.Delay);
             ScheduledCallback.Schedule(engine, fault.Delay, () => Deliver(connection));
         }
         else
@@ -177,7 +189,7 @@ internal sealed class WorldChannel(
             journal.RecordResponse(index, response);
             if (connection.IsClientWaiting && faults.TakeResponseLoss(journal[index]))
             {
-                Note($"The network loses the response to {Describe(connection)}.");
+                journal.RecordLoss(index, ClientFaultKind.LoseResponse);
                 Break(connection);
             }
         }
@@ -232,9 +244,4 @@ internal sealed class WorldChannel(
 
         return true;
     }
-
-    private void Note(string text) => journal.AddNote(WorldNoteKind.ClientFault, text);
-
-    private static string Describe(WorldConnection connection) =>
-        $"{connection.Client}'s {connection.Request!.Kind.ToString().ToLowerInvariant()} of '{connection.Request.Key}'";
 }

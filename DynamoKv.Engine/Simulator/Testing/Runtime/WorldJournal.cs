@@ -34,6 +34,10 @@ internal sealed class WorldJournal(SimulationWorld engine)
     public void RecordResponse(int index, ClientResponse response) =>
         _attempts[index] = _attempts[index] with { Response = response };
 
+    public void RecordLoss(int index, ClientFaultKind loss) => _attempts[index] = _attempts[index] with { Loss = loss };
+
+    public void RecordDelay(int index, TimeSpan delay) => _attempts[index] = _attempts[index] with { Delay = delay };
+
     public void End(int index, AttemptOutcome outcome)
     {
         var attempt = _attempts[index] = _attempts[index] with { Outcome = outcome, EndedAt = engine.Now.SinceStart };

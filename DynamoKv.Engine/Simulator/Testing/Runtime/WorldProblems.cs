@@ -1,5 +1,5 @@
-using static System.FormattableString;
 using static DynamoKv.Engine.Simulation.ScenarioValueFormatter;
+using static System.FormattableString;
 
 namespace DynamoKv.Engine.Testing.Runtime;
 

@@ -76,6 +76,7 @@ internal static class FailureReport
     private static string Summarize(FailedRun failure)
     {
         var hasOwnFaults = failure.Result.Notes.Any(note => note.Kind == WorldNoteKind.ClientFault)
+            || failure.Result.Attempts.Any(attempt => attempt.Loss is not null)
             || !FailureStory.DescribeFaults(failure.Result.Log).IsEmpty;
         string?[] sentences =
         [

@@ -1,5 +1,6 @@
 using System.Text.Unicode;
 using DynamoKv.Engine.Hunting;
+using DynamoKv.Engine.Simulation;
 
 namespace DynamoKv.Engine.Testing.Search;
 
@@ -21,10 +22,11 @@ internal static class WorldStory
                 : Clean(note.Text, MaxNoteLength)),
             Order: 2 * note.AttemptsBefore,
             IsUnusual: note.Kind != WorldNoteKind.Test));
+        var stored = result.Log.Select(FindStoredOperation).OfType<OperationId>().ToHashSet();
         var requests = result.Attempts.Select((attempt, index) => (
-            Line: new StoryLine(attempt.SentAt, Describe(attempt)),
+            Line: new StoryLine(attempt.SentAt, Describe(attempt, stored.Contains(attempt.Request!.Operation))),
             Order: (2 * index) + 1,
-            IsUnusual: attempt.Outcome != AttemptOutcome.Succeeded));
+            IsUnusual: attempt.Outcome != AttemptOutcome.Succeeded || attempt.Delay is not null));
         var all = faults.Concat(notes).Concat(requests).OrderBy(one => one.Line.At).ThenBy(one => one.Order).ToArray();
 
         var kept = Enumerable.Range(0, all.Length)
@@ -49,7 +51,14 @@ internal static class WorldStory
         return story.ToImmutable();
     }
 
-    private static string Describe(ClientAttempt attempt)
+    private static OperationId? FindStoredOperation(LogEntry entry) => entry.What switch
+    {
+        TraceEvent.VersionsStored stored => stored.Operation,
+        TraceEvent.HintKept hint => hint.Operation,
+        _ => null,
+    };
+
+    private static string Describe(ClientAttempt attempt, bool isStored)
     {
         var key = $"'{Clean(attempt.Key, MaxValueLength)}'";
         var action = attempt.Request switch
@@ -58,23 +67,28 @@ internal static class WorldStory
             ClientRequest.Delete => $"deletes {key}",
             _ => $"reads {key}",
         };
-        return $"{Clean(attempt.Client, MaxValueLength)} {action} via {attempt.Node}{DescribeOutcome(attempt)}.";
+        var route = attempt.Delay is { } delay
+            ? $"{attempt.Node} (the network delays the request by {ScenarioValueFormatter.FormatDuration(delay)})"
+            : attempt.Node;
+        return $"{Clean(attempt.Client, MaxValueLength)} {action} via {route}{DescribeOutcome(attempt, isStored)}.";
     }
 
-    private static string DescribeOutcome(ClientAttempt attempt)
+    private static string DescribeOutcome(ClientAttempt attempt, bool isStored)
     {
         var effect = attempt.Response is ClientResponse.Stored ? ". The write is applied anyway" : "";
         return attempt.Outcome switch
         {
+            _ when attempt.Loss == ClientFaultKind.DropRequest => ", but the network drops the request",
+            _ when attempt.Loss == ClientFaultKind.LoseResponse => $", but the network loses the response{effect}",
             AttemptOutcome.Pending => " and is still waiting",
             AttemptOutcome.Refused => ", but cannot connect",
             AttemptOutcome.ConnectionLost => $", but the connection breaks{effect}",
             AttemptOutcome.Abandoned => $", but gives up waiting{effect}",
-            _ => DescribeResponse(attempt.Response),
+            _ => DescribeResponse(attempt.Response, isStored),
         };
     }
 
-    private static string DescribeResponse(ClientResponse? response) => response switch
+    private static string DescribeResponse(ClientResponse? response, bool isStored) => response switch
     {
         ClientResponse.Read read => $" and gets {DescribeSiblings(read.Versions)}",
         ClientResponse.Written { Versions.LiveCount: > 1 and var count } => $", which leaves {count} siblings",
@@ -86,7 +100,8 @@ internal static class WorldStory
         ClientResponse.QuorumMissed { MayBeSeen: true } => ", but the quorum is missed. The write may take effect",
         ClientResponse.QuorumMissed => ", but the quorum is missed",
         ClientResponse.TimedOut { Kind: OperationKind.Get } => ", but the quorum times out",
-        ClientResponse.TimedOut => ", but the quorum times out. The write may take effect",
+        ClientResponse.TimedOut when isStored => ", but the quorum times out. The write may take effect",
+        ClientResponse.TimedOut => ", but the quorum times out before any node stores the write",
         ClientResponse.Overloaded => ", but the node is overloaded",
         ClientResponse.Refused refused => $", but is rejected: {LoggedText.ForDisplay(refused.Reason).TrimEnd('.')}",
         _ => "",

@@ -21,6 +21,11 @@ internal interface IRequestChannel
     Task<ChannelReply> SendAsync(
         string client, NodeId node, ClientRequest request, bool isConditionCheck, CancellationToken cancellationToken);
 
+    /// <summary>
+    /// Returns true if the test asked to lose the response to a conditional write that ended with its condition check.
+    /// </summary>
+    bool TakeResponseLoss(string client, Key key);
+
     /// <summary>Asks one node for the rows of every member. The reply is never a <c>Responded</c>.</summary>
     Task<ChannelReply> ScanAsync(string client, NodeId node, CancellationToken cancellationToken);
 }

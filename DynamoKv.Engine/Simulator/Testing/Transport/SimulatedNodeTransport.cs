@@ -180,6 +180,10 @@ internal sealed class SimulatedNodeTransport(string client, IRequestChannel chan
             }
 
             steps.Receive(responded.Response);
+            if (next is ClientRequest.Get && steps.Next is null && channel.TakeResponseLoss(client, request.Key))
+            {
+                return new ChannelReply.ConnectionBroken();
+            }
         }
 
         return new ChannelReply.Responded(steps.Response!);
