@@ -87,6 +87,18 @@ public sealed class TestHuntTests : IDisposable
     }
 
     [Fact]
+    public async Task A_real_timer_behind_a_simulated_timeout_is_misuse()
+    {
+        var misuse = await Assert.ThrowsAsync<SimulationMisuseException>(() => HuntAsync(async world =>
+        {
+            using var realTimer = new PeriodicTimer(TimeSpan.FromHours(1));
+            await realTimer.WaitForNextTickAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(1), world.Time);
+        }));
+
+        Assert.Contains("it started a real timer", misuse.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task State_that_outlives_a_run_is_misuse()
     {
         var runs = 0;

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Testing.Runtime;
+
 namespace DynamoKv.Engine.Testing.Search;
 
 /// <summary>Carries out one call to <see cref="Simulate"/>: it searches, shrinks, confirms and reports.</summary>
@@ -130,6 +132,8 @@ internal sealed class TestHunt
 
     private FailedRun Confirm(FailedRun failure)
     {
+        RejectRealTimers(failure);
+
         // Replaying the parsed text also confirms the line that the message prints.
         var printed = WorldCaseText.Parse(WorldCaseText.Format(failure.Case));
         var signature = FailureSignature.Of(failure.Result, _test);
@@ -149,6 +153,18 @@ internal sealed class TestHunt
         }
 
         return failure with { HasVaryingData = replay.ComputeFingerprint() != failure.Result.ComputeFingerprint() };
+    }
+
+    private void RejectRealTimers(FailedRun failure)
+    {
+        using var detector = new RealTimerDetector();
+        var replay = ExecuteAgain(failure.Case, failure.Run);
+        if (detector.HasSeenTimer && !replay.HasPassed)
+        {
+            var problem = WorldProblems.Escape("it started a real timer, such as Task.Delay without a TimeProvider");
+            throw new SimulationMisuseException(
+                FailureReport.DescribeMisuse(problem, failure.Case, replay, failure.Run), replay.Exception);
+        }
     }
 
     private SimulationFailedException Report(FailedRun failure) =>

@@ -1,0 +1,37 @@
+using System.Diagnostics.Tracing;
+
+namespace DynamoKv.Engine.Testing.Runtime;
+
+/// <summary>Notices when the thread that created the detector starts a real timer, even one that never fires.</summary>
+/// <remarks>
+/// Simulated time passes much faster than real time, so a test's simulated timeout usually expires before a real timer
+/// can reveal itself. The runtime reports each timer to listeners on the thread that starts it. Listening slows down
+/// the whole process's thread pool, so keep a detector only briefly.
+/// </remarks>
+internal sealed class RealTimerDetector : EventListener
+{
+    private const string SourceName = "System.Diagnostics.Eventing.FrameworkEventSource";
+    private const EventKeywords ThreadTransfer = (EventKeywords)0x10;
+    private const int TimerTransferKind = 1;
+
+    private readonly int _threadId = Environment.CurrentManagedThreadId;
+
+    public bool HasSeenTimer { get; private set; }
+
+    protected override void OnEventSourceCreated(EventSource eventSource)
+    {
+        if (eventSource.Name == SourceName)
+        {
+            EnableEvents(eventSource, EventLevel.Informational, ThreadTransfer);
+        }
+    }
+
+    protected override void OnEventWritten(EventWrittenEventArgs eventData)
+    {
+        if (Environment.CurrentManagedThreadId == _threadId
+            && eventData is { EventName: "ThreadTransferSend", Payload: [_, TimerTransferKind, ..] })
+        {
+            HasSeenTimer = true;
+        }
+    }
+}
