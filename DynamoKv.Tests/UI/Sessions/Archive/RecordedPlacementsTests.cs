@@ -31,5 +31,7 @@ public sealed class RecordedPlacementsTests
             Assert.Equal(expected.Current.Tokens.AsEnumerable(), actual.Current.Tokens);
             Assert.Equal(expected.Next?.Tokens.AsEnumerable(), actual.Next?.Tokens.AsEnumerable());
         });
+        Assert.Throws<InvalidDataException>(
+            () => RecordedPlacements.FromLog(file with { Faults = [] }, runner.Run.Log));
     }
 }
