@@ -24,9 +24,12 @@ internal sealed class MutantCompiler
     // The engine folders that a randomized run needs: the simulation, its event log and the checkers.
     private static readonly string[] SimulationFolders = ["Core", "Analysis", "Simulator/Simulation"];
 
-    // The readers of users' files need a source generator, and randomized runs do not use them.
-    private static readonly string[] FileReaderFolders =
-        ["DynamoKv.Engine/Analysis/Checking/Histories/Recorded", "DynamoKv.Engine/Analysis/Tables"];
+    // The readers of users' input need a source generator, and randomized runs do not use them.
+    private static readonly string[] InputReaderFolders =
+    [
+        "DynamoKv.Engine/Analysis/Checking/Histories/Recorded", "DynamoKv.Engine/Analysis/Tables",
+        "DynamoKv.Engine/Core/DataApi",
+    ];
 
     private readonly IReadOnlyList<Mutant> _mutants;
     private readonly Func<ulong, bool, int, string?> _runSeed;
@@ -40,7 +43,7 @@ internal sealed class MutantCompiler
         _mutants = mutants;
         var mutantsByFile = mutants.Select((mutant, index) => (Number: index + 1, Mutant: mutant)).ToLookup(one => $"DynamoKv.Engine/{one.Mutant.File}");
         var sources = Repository.Sources.Where(source => source.Extension == ".cs" && SimulationFolders.Any(folder => source.IsIn($"DynamoKv.Engine/{folder}")))
-            .Where(source => !FileReaderFolders.Any(source.IsIn));
+            .Where(source => !InputReaderFolders.Any(source.IsIn));
         var trees = sources.Select(source => Parse(MutantWeaver.Weave(string.Join('\n', source.Lines), mutantsByFile[source.Path]), source.Path));
         _runSeed = EmitAndLoad(CSharpCompilation.Create(
             "DynamoKv.Engine.Mutant",
