@@ -1,7 +1,6 @@
 using System.CommandLine;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Storage.Files;
-using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.RealRuns;
 using DynamoKv.Web.RealRuns.Calibration;

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Runtime.InteropServices;
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Cli.Data;
@@ -91,21 +90,12 @@ internal sealed class HuntCommand : OfflineCommand
                 $"Moved the results of an earlier hunt to {DataText.EscapeInvisible(previous)}.");
         }
 
-        // The first signal ends the hunt, which then saves its result. A second signal stops the process immediately.
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, HandleSignal);
-        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, HandleSignal);
+        using var stop = new StopSignals(cancellationToken);
         var isTerminal = ReferenceEquals(context.Error, Console.Error) && !Console.IsErrorRedirected;
         var progress = new HuntProgressPrinter(context.Error, isTerminal, options.Time);
         var hunt = await ScenarioHunt.RunAsync(file, options, progress.Report, stop.Token);
         progress.ClearLine();
         return await ReportAsync(hunt, new HuntTextReport(hunt, options, path), folder, context);
-
-        void HandleSignal(PosixSignalContext signal)
-        {
-            signal.Cancel = !stop.IsCancellationRequested;
-            _ = stop.CancelAsync();
-        }
     }
 
     private static async Task<int> ReportAsync(

@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 
-namespace DynamoKv.Web.Cli.Run;
+namespace DynamoKv.Web.Cli;
 
 /// <summary>
-/// Turns the first Ctrl+C or SIGTERM into a cancellation, so that a command can stop its nodes and save its results. A
+/// Turns the first Ctrl+C or SIGTERM into a cancellation, so that a command can clean up and save its results. A
 /// second signal stops the process immediately.
 /// </summary>
 internal sealed class StopSignals : IDisposable
