@@ -118,12 +118,9 @@ internal sealed class ComparisonBuilder(string simulatedPath, string realFolder,
 
     private ScenarioSource[] ReadScenarios()
     {
-        string[] files = File.Exists(simulatedPath) ? [simulatedPath]
-            : !Directory.Exists(simulatedPath)
-                ? throw new SettingException($"The file or folder '{simulatedPath}' does not exist.")
-            : [.. Directory.GetFiles(simulatedPath)
-                .Where(file => Path.GetExtension(file) is ".yaml" or ".yml" or ".json")];
-        Array.Sort(files, StringComparer.Ordinal);
+        var files = Path.Exists(simulatedPath)
+            ? ScenarioSource.ListFiles(simulatedPath)
+            : throw new SettingException($"The file or folder '{simulatedPath}' does not exist.");
         return files.Length > 0 ? Array.ConvertAll(files, ReadScenario) : throw new SettingException(
             $"The folder '{simulatedPath}' contains neither results nor scenarios. "
             + "Specify a scenario file, or the --out folder of 'dynamokv run'.");

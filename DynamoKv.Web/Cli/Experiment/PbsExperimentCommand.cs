@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Published;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli.Experiment;
@@ -19,7 +20,8 @@ internal static class PbsExperimentCommand
     public static bool IsRequested(ExperimentArguments arguments)
     {
         var isRequested = arguments.Names is [CommandName, ..];
-        if (arguments.LatencyFile is not null && (!isRequested || IsScenario(arguments.Names[^1])))
+        if (arguments.LatencyFile is not null
+            && (!isRequested || ScenarioSource.HasScenarioExtension(arguments.Names[^1])))
         {
             throw new SettingException(
                 "Option --unit and the column options apply only to 'experiment pbs <latencies.csv>'. Remove them.");
@@ -47,11 +49,11 @@ internal static class PbsExperimentCommand
         }
 
         var trials = arguments.TrialMultiplier * (arguments.Size == ExperimentSize.Full ? FullTrialCount : QuickTrialCount);
-        return new OwnStaleness(
-            IsScenario(path) ? LoadScenario(path, arguments) : CreateScenarioFromCsv(path, arguments, report), trials);
+        var scenario = ScenarioSource.HasScenarioExtension(path)
+            ? LoadScenario(path, arguments)
+            : CreateScenarioFromCsv(path, arguments, report);
+        return new OwnStaleness(scenario, trials);
     }
-
-    private static bool IsScenario(string path) => Path.GetExtension(path) is ".yaml" or ".yml" or ".json";
 
     private static ScenarioFile LoadScenario(string path, ExperimentArguments arguments)
     {

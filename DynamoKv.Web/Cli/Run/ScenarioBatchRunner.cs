@@ -179,17 +179,9 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
         await output.WriteAsync(RunTable.ToText(records, sweeps));
     }
 
-    private string[] ListScenarioFiles() =>
-    [
-        .. arguments.Scenarios.SelectMany(path => Directory.Exists(path)
-            ? Directory.GetFiles(path).Where(file => Path.GetExtension(file) is ".yaml" or ".yml" or ".json")
-                .Order(StringComparer.Ordinal)
-            : (IEnumerable<string>)[path]),
-    ];
-
     private async Task<IReadOnlyList<ScenarioSource>?> ReadScenariosAsync()
     {
-        var files = ListScenarioFiles();
+        string[] files = [.. arguments.Scenarios.SelectMany(ScenarioSource.ListFiles)];
         var scenarios = new List<ScenarioSource>();
         foreach (var path in files)
         {

@@ -7,6 +7,14 @@ internal sealed record ScenarioSource(string Path, byte[] Bytes, ScenarioFile Fi
 {
     public string FileName => $"{File.Name}.yaml"; // JSON is also valid YAML.
 
+    public static bool HasScenarioExtension(string path) =>
+        System.IO.Path.GetExtension(path) is ".yaml" or ".yml" or ".json";
+
+    /// <summary>Lists the scenario files in a folder, sorted by name. Any other path is returned as it is.</summary>
+    public static string[] ListFiles(string path) => Directory.Exists(path)
+        ? [.. Directory.GetFiles(path).Where(HasScenarioExtension).Order(StringComparer.Ordinal)]
+        : [path];
+
     /// <summary>Reads a scenario file. Returns null if the file is not a valid scenario.</summary>
     public static ScenarioSource? Read(string path)
     {
