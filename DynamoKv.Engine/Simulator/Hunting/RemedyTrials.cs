@@ -82,7 +82,7 @@ internal static class RemedyTrials
     }
 
     /// <summary>
-    /// Decides whether a remedy survived. A search without a failure is no evidence if it was shorter than the search
+    /// Decides whether a remedy survived. A search without a failure is inconclusive if it was shorter than the search
     /// that found the failure, or if the remedy left the assertion with nothing to check in most runs.
     /// </summary>
     internal static RemedyResult Evaluate(Remedy remedy, SearchResult trial, long runsToFailure)

@@ -6,7 +6,7 @@ using static DynamoKv.Engine.Hunting.StoryText;
 
 namespace DynamoKv.Engine.Hunting;
 
-/// <summary>Describes what a client requested and what came of it.</summary>
+/// <summary>Describes a client's request and its outcome.</summary>
 internal sealed class RequestStory(ScenarioFile file)
 {
     private readonly bool _usesSets = file.Workload is { } workload

@@ -61,6 +61,6 @@ internal sealed class ClientHostHarness : IRequestSender, IEntryNodes
 
     public void Abandon(OperationId operation)
     {
-        // There is no connection to close.
+        // This fake opens no connections.
     }
 }

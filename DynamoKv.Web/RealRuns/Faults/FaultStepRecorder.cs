@@ -25,7 +25,7 @@ internal sealed class FaultStepRecorder : IActionObserver
 
     public void OnApplied(Instant at, ScenarioAction action)
     {
-        // A simulated node also stops by itself, for example on a full disk. A real node recovers without a restart.
+        // A simulated node can also stop after an error, such as a full disk. A real node recovers without a restart.
         ImmutableArray<LogEntry> events = [.. _events.Where(entry => entry.What is not WorldEvent.NodeCrashed crashed
             || (action is CrashAction crash && crash.Node == crashed.Node))];
         _events.Clear();

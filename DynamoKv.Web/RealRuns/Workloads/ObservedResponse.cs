@@ -3,7 +3,7 @@ namespace DynamoKv.Web.RealRuns.Workloads;
 /// <summary>What a real node's response to a client request contained.</summary>
 internal sealed record ObservedResponse(ClientOutcome Outcome)
 {
-    /// <summary>The ID in the nodes' traces, or null if the HTTP server rejected the request by itself.</summary>
+    /// <summary>The ID in the nodes' traces, or null if the HTTP server rejected the request first.</summary>
     public OperationId? Operation { get; init; }
 
     public NodeId? Coordinator { get; init; }

@@ -22,8 +22,8 @@ internal sealed record RunSetComparison(
     public int SearchedSeeds { get; init; }
 
     /// <summary>
-    /// Whether the verdicts of every assertion agree. Null if there is no assertion, if one cannot be compared and no
-    /// other disagrees, or if a run was overloaded or ended early, because such a run is not a result.
+    /// Whether the verdicts of every assertion agree. Null if the scenario has no assertions, if one cannot be compared
+    /// and no other disagrees, or if a run was overloaded or ended early.
     /// </summary>
     public bool? VerdictsAgree =>
         Left.Records.Concat(Right.Records).Any(run => run.Real is { Overloaded: true } || EndedEarly(run)) ? null

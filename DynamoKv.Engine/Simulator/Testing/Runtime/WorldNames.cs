@@ -27,7 +27,7 @@ internal sealed class WorldNames(ImmutableArray<NodeId> nodes)
     {
         ArgumentNullException.ThrowIfNull(client);
         return _clientCounts.ContainsKey(client) ? client : throw new ArgumentException(
-            $"There is no client '{client}'. Create it with world.Client first."
+            $"The world has no client '{client}'. Create it with world.Client first."
             + (_clientCounts.Count == 0 ? "" : $" The clients are {string.Join(", ", _clientCounts.Keys)}."),
             nameof(client));
     }
@@ -36,7 +36,7 @@ internal sealed class WorldNames(ImmutableArray<NodeId> nodes)
     {
         ArgumentNullException.ThrowIfNull(node);
         return NodeId.TryParse(node, out var id) && nodes.Contains(id) ? id : throw new ArgumentException(
-            $"There is no node '{node}'. The nodes are {string.Join(", ", nodes)}.", nameof(node));
+            $"The cluster has no node '{node}'. The nodes are {string.Join(", ", nodes)}.", nameof(node));
     }
 
     /// <summary>Resolves the groups of a partition, and adds a group for the nodes that are not listed.</summary>
