@@ -35,6 +35,7 @@ internal static class LayeringRules
                 ["Engine.Simulation"], ["Engine.Scenarios.Text", "Engine.Experiments"], ["Engine.Scenarios"], ["Engine.Scenarios.Running"], ["Engine.Scenarios.Reports"],
                 ["Engine.Experiments.Plans"], ["Engine.Experiments.Sweeps"], ["Engine.RunRecords"], ["Engine.Hunting"],
                 ["Engine.Experiments.Published", "Engine.Lessons", "Engine.Testing"],
+                ["Engine.Challenges", "Engine.Practice"], ["Engine.Assignments"], ["Engine.Grading"],
             ],
         },
         new("DynamoKv.Engine/Server", "DynamoKv.Engine/Core")
