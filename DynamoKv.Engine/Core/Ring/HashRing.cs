@@ -19,12 +19,13 @@ public sealed class HashRing
     // Indexed by list length, then by partition.
     private readonly ImmutableArray<NodeId>[]?[] _preferenceListCache = new ImmutableArray<NodeId>[]?[MaxCachedListLength + 1];
 
-    private HashRing(ImmutableArray<RingMember> members, RingOptions options, NodeId[]? assignment)
+    private HashRing(ImmutableArray<RingMember> members, RingOptions options, NodeId[]? assignment, TokenTable? table = null)
     {
         Members = members;
         Options = options;
         _partitionOwners = assignment;
-        _tokenTable = assignment is null ? TokenTable.FromHashedTokens(members) : TokenTable.FromAssignment(assignment, members);
+        _tokenTable = table
+            ?? (assignment is null ? TokenTable.FromHashedTokens(members) : TokenTable.FromAssignment(assignment, members));
         _walk = new PreferenceListWalk(_tokenTable.Owners, members);
         _partitionEnds = _tokenTable.Positions;
         if (options.Strategy == PartitionStrategy.RandomTokensEqualPartitions)
@@ -56,6 +57,18 @@ public sealed class HashRing
         var ordered = RingValidator.SortAndValidate(members, options);
         var isAssigned = options.Strategy == PartitionStrategy.EqualPartitionsEqualTokens;
         return new HashRing(ordered, options, isAssigned ? TokenAssignment.AssignRoundRobin(ordered, options.Partitions) : null);
+    }
+
+    /// <summary>
+    /// Creates a ring with tokens at the given positions, for examples that are solved by hand. <see cref="Join"/> and
+    /// <see cref="Leave"/> do not keep these positions.
+    /// </summary>
+    internal static HashRing FromTokens(IReadOnlyCollection<Token> tokens)
+    {
+        var options = new RingOptions();
+        var members = RingValidator.SortAndValidate(
+            tokens.CountBy(token => token.Node).Select(owner => new RingMember(owner.Key, owner.Value)), options);
+        return new HashRing(members, options, null, TokenTable.FromTokens(tokens, members));
     }
 
     public bool HasMember(NodeId node)

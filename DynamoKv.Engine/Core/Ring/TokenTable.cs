@@ -53,6 +53,15 @@ internal sealed class TokenTable
         return new TokenTable(GetEqualPartitionEnds(assignment.Length), owners, members);
     }
 
+    /// <summary>Uses the given tokens instead of hashed positions.</summary>
+    public static TokenTable FromTokens(IEnumerable<Token> tokens, ImmutableArray<RingMember> members)
+    {
+        var ids = members.Select(member => member.Id).ToArray();
+        var sorted = tokens.OrderBy(token => token.Position).ThenBy(token => token.Node).ToArray();
+        var owners = Array.ConvertAll(sorted, token => Array.BinarySearch(ids, token.Node));
+        return new TokenTable(Array.ConvertAll(sorted, token => token.Position.Value), owners, members);
+    }
+
     /// <summary>Returns the last position of each of Q equal partitions. The final value is 2^32 - 1.</summary>
     public static uint[] GetEqualPartitionEnds(int partitions)
     {
