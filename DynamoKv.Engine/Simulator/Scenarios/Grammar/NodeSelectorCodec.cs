@@ -51,8 +51,14 @@ internal sealed class NodeSelectorCodec : ScenarioValueCodec<NodeSelector>
 
     public override string Format(NodeSelector value) => value.ToScenarioText();
 
-    private static NodeSelector Parse(string text, HashSet<string> racks)
+    private static NodeSelector Parse(string text, HashSet<string> racks, int depth = 1)
     {
+        // A stack overflow cannot be caught, so it would end the process.
+        if (depth > YamlText.MaxDepth)
+        {
+            throw new FormatException($"The selector is nested more than {YamlText.MaxDepth} levels deep.");
+        }
+
         text = text.Trim();
         var open = text.IndexOf('(', StringComparison.Ordinal);
         if (open < 0)
@@ -82,7 +88,7 @@ internal sealed class NodeSelectorCodec : ScenarioValueCodec<NodeSelector>
             "replica" => ParseKeyAndIndex(arguments, (key, index) => new NodeSelector.Replica(key, index)),
             "fallback" => ParseKeyAndIndex(arguments, (key, index) => new NodeSelector.Fallback(key, index)),
             "clients" => new NodeSelector.Clients([.. SplitArguments(arguments).Select(part => part.Trim())]),
-            "all_except" => new NodeSelector.AllExcept([.. SplitArguments(arguments).Select(part => Parse(part, racks))]),
+            "all_except" => new NodeSelector.AllExcept([.. SplitArguments(arguments).Select(part => Parse(part, racks, depth + 1))]),
             _ => throw new FormatException($"Unknown selector '{name}'. {KeywordSuggestion.Format(name, FunctionNames)}"),
         };
     }
