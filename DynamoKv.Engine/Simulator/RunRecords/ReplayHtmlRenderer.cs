@@ -14,7 +14,9 @@ internal static class ReplayHtmlRenderer
     private const int MaxMessagesPerFrame = 60;
     private const int MaxValueLength = 10;
 
-    public static string Render(RunRecord record, string summary, IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log, RunOutcome outcome)
+    public static string Render(
+        RunRecord record, string summary, IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log,
+        RunOutcome outcome, ReplayTimeline? timeline = null)
     {
         var title = $"{record.Scenario}{(record.Cell.Length == 0 ? "" : $" ({record.Cell})")}, seed {record.Seed}";
         var page = BeginPage(title, summary);
@@ -41,7 +43,7 @@ internal static class ReplayHtmlRenderer
         page.Append("</tbody></table>\n<h2>Plots</h2>\n<div class=\"plots\">")
             .Append(record.RenderPlot(RunPlots.Latency(outcome)))
             .Append(record.RenderPlot(RunPlots.Throughput(outcome))).Append("</div>\n");
-        return EndPage(page, nodes, ReplayTimeline.FromLog(nodes, log, outcome));
+        return EndPage(page, nodes, timeline ?? ReplayTimeline.FromLog(nodes, log, outcome));
     }
 
     /// <summary>Renders a run in which an application's test failed. Each story line links to its event.</summary>

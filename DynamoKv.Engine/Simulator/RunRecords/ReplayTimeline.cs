@@ -16,7 +16,6 @@ internal sealed record ReplayFrame(Caption Caption, ClusterSnapshot Snapshot, bo
 internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool IsComplete)
 {
     private const int MaxFrames = 4_000;
-    private const int MaxContextFrames = 3_000;
     private const int ContextEventsBefore = 150;
     private const int ContextEventsAfter = 30;
 
@@ -26,8 +25,10 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
 
     /// <param name="importantEvents">The numbers of the events that a long log must keep.</param>
     public static ReplayTimeline FromLog(
-        IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log, IEnumerable<long> importantEvents)
+        IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log, IEnumerable<long> importantEvents,
+        int maxFrames = MaxFrames)
     {
+        var maxContextFrames = maxFrames * 3 / 4;
         long[] keyEvents = [.. importantEvents.Distinct().Order()];
         List<(Caption Caption, ClusterSnapshot Seen, int Place)> leadingFrames = [], contextFrames = [];
         var (snapshot, captions, next) = (ClusterSnapshot.Before(nodes), 0, 0);
@@ -38,9 +39,9 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
                 next++;
             }
 
-            if (next == keyEvents.Length && leadingFrames.Count == MaxFrames)
+            if (next == keyEvents.Length && leadingFrames.Count == maxFrames)
             {
-                return MergeFrames(leadingFrames, contextFrames, isComplete: false);
+                return MergeFrames(leadingFrames, contextFrames, maxFrames, isComplete: false);
             }
 
             var caption = Narration.Of(entry, snapshot);
@@ -52,24 +53,25 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
 
             captions++;
             var isNearKeyEvent = next < keyEvents.Length && keyEvents[next] - ContextEventsBefore <= entry.Number;
-            if (isNearKeyEvent && (contextFrames.Count < MaxContextFrames || Array.BinarySearch(keyEvents, entry.Number) >= 0))
+            if (isNearKeyEvent && (contextFrames.Count < maxContextFrames || Array.BinarySearch(keyEvents, entry.Number) >= 0))
             {
                 contextFrames.Add((caption, snapshot, captions));
             }
-            else if (leadingFrames.Count < MaxFrames)
+            else if (leadingFrames.Count < maxFrames)
             {
                 leadingFrames.Add((caption, snapshot, captions));
             }
         }
 
-        return MergeFrames(leadingFrames, contextFrames, captions <= MaxFrames);
+        return MergeFrames(leadingFrames, contextFrames, maxFrames, captions <= maxFrames);
     }
 
     private static ReplayTimeline MergeFrames(
-        List<(Caption Caption, ClusterSnapshot Seen, int Place)> leadingFrames, List<(Caption Caption, ClusterSnapshot Seen, int Place)> contextFrames, bool isComplete)
+        List<(Caption Caption, ClusterSnapshot Seen, int Place)> leadingFrames, List<(Caption Caption, ClusterSnapshot Seen, int Place)> contextFrames,
+        int maxFrames, bool isComplete)
     {
         var (frames, previousPosition, key) = (new List<ReplayFrame>(), 0, (Key?)null);
-        foreach (var (caption, snapshot, position) in leadingFrames.Take(Math.Max(0, MaxFrames - contextFrames.Count)).Concat(contextFrames).OrderBy(one => one.Place))
+        foreach (var (caption, snapshot, position) in leadingFrames.Take(Math.Max(0, maxFrames - contextFrames.Count)).Concat(contextFrames).OrderBy(one => one.Place))
         {
             key = snapshot.Operations.FirstOrDefault(operation => operation.Id == caption.Operation)?.Key ?? key;
             frames.Add(new ReplayFrame(caption, snapshot, position > previousPosition + 1, key));
