@@ -85,26 +85,10 @@ internal sealed class HuntFolder : IDisposable
         return ReplayHtmlRenderer.Render(record, file.Summary, runner.Run.Nodes, runner.Run.Log, outcome);
     }
 
-    /// <summary>Returns the full path of an existing file or folder, with every symbolic link resolved.</summary>
-    private static string ResolveLinks(string path)
-    {
-        var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
-        if (Path.GetDirectoryName(full) is not { } parent)
-        {
-            return full;
-        }
-
-        var entry = new FileInfo(Path.Combine(ResolveLinks(parent), Path.GetFileName(full)));
-        return entry.LinkTarget is null
-            ? entry.FullName
-            : ResolveLinks(entry.ResolveLinkTarget(returnFinalTarget: true)!.FullName);
-    }
-
     private void Prepare(string inputPath)
     {
         string[] earlier = [.. ResultPaths.Where(File.Exists)];
-        var comparison = OperatingSystem.IsLinux() ? StringComparison.Ordinal : StringComparison.OrdinalIgnoreCase;
-        if (earlier.Any(result => ResolveLinks(result).Equals(ResolveLinks(inputPath), comparison)))
+        if (earlier.Any(result => RealPath.AreSame(result, inputPath)))
         {
             throw new IOException($"The result would replace the input file '{inputPath}'.");
         }
@@ -121,10 +105,7 @@ internal sealed class HuntFolder : IDisposable
             return;
         }
 
-        PreviousResults = Enumerable.Range(1, int.MaxValue)
-            .Select(number => Path.Combine(_path, $"previous-{number}"))
-            .First(candidate => !Path.Exists(candidate));
-        Directory.CreateDirectory(PreviousResults);
+        PreviousResults = PreviousResultsFolder.Create(_path);
         foreach (var result in earlier)
         {
             AtomicFile.Rename(result, Path.Combine(PreviousResults, Path.GetFileName(result)));
