@@ -1,0 +1,113 @@
+using System.Text.Json;
+using DynamoKv.Engine.Assignments;
+using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+
+namespace DynamoKv.Engine.Grading;
+
+/// <summary>
+/// The grades of all files, as CSV or JSON. Duplicates are flagged but keep their points: honest students can find the
+/// same solution, and a student who uses a classmate's ID must not be able to cancel the classmate's grade.
+/// </summary>
+internal sealed class GradeSheet
+{
+    private const string LineEnd = "\r\n";
+
+    private readonly ISubmissionGrader _grader;
+
+    public GradeSheet(ISubmissionGrader grader, IReadOnlyList<GradeRow> rows)
+    {
+        _grader = grader;
+        var byContent = rows.Where(row => row.ContentHash is not null).ToLookup(row => row.ContentHash);
+        var byStudent = rows.ToLookup(row => StudentIds.Normalize(row.Student));
+        var duplicates = rows.Select(row =>
+            DescribeOthers(row, byContent[row.ContentHash], "content")
+            + DescribeOthers(row, byStudent[StudentIds.Normalize(row.Student)], "student")).ToList();
+        Rows = [.. rows.Zip(duplicates, (row, note) => row with { Reason = row.Reason + note })];
+        Notes = duplicates.Count(note => note.Length > 0) is > 0 and var count
+            ? grader.Notes.Add($"Warning: {FormatCount(count, "file", "files")} have the same content or student as "
+                + "another file. Each was graded separately. Review the rows marked 'Duplicate'.")
+            : grader.Notes;
+    }
+
+    public ImmutableArray<GradeRow> Rows { get; }
+
+    /// <summary>The notes on the assignment, and a warning about any duplicates.</summary>
+    public ImmutableArray<string> Notes { get; }
+
+    public static string FormatPoints(decimal points) => points.ToString("0.##", CultureInfo.InvariantCulture);
+
+    /// <summary>Formats the rows with a byte order mark, which Excel needs to read non-ASCII names.</summary>
+    public string ToCsv()
+    {
+        string[] header =
+        [
+            "file", "student", "solved", "points", "reason", "max_points",
+            .. _grader.ItemIds.Select(id => $"points_{id}"), "replay",
+        ];
+        var rows = Rows.Select(row => (string[])
+        [
+            row.File, row.Student, row.IsSolved ? "yes" : "no", FormatPoints(row.Points), row.Reason,
+            FormatPoints(_grader.MaxPoints), .. GetItemPoints(row).Select(item => FormatPoints(item.Points)),
+            row.Replay,
+        ]);
+        return Csv.ByteOrderMark + string.Concat(rows.Prepend(header).Select(cells => Csv.Row(LineEnd, cells)));
+    }
+
+    /// <summary>Formats the rows as JSON. For compatibility, fields may be added but never removed.</summary>
+    public string ToJson(IEnumerable<string> notes)
+    {
+        using var buffer = new MemoryStream();
+        using (var json = new Utf8JsonWriter(buffer, new JsonWriterOptions { Indented = true, NewLine = "\n" }))
+        {
+            json.WriteStartObject();
+            json.WriteNumber("max_points", _grader.MaxPoints);
+            json.WriteStartArray("notes");
+            foreach (var note in notes)
+            {
+                json.WriteStringValue(note);
+            }
+
+            json.WriteEndArray();
+            json.WriteStartArray("grades");
+            foreach (var row in Rows)
+            {
+                WriteJson(json, row);
+            }
+
+            json.WriteEndArray();
+            json.WriteEndObject();
+        }
+
+        return Encoding.UTF8.GetString(buffer.ToArray()) + "\n";
+    }
+
+    private static string DescribeOthers(GradeRow row, IEnumerable<GradeRow> group, string what) => group.Count() switch
+    {
+        < 2 => "",
+        2 => $" Duplicate: same {what} as {group.First(other => other != row).File}.",
+        var count => $" Duplicate: same {what} as {group.First(other => other != row).File} and "
+            + $"{FormatCount(count - 2, "other file", "other files")}.",
+    };
+
+    private IEnumerable<(string Id, decimal Points)> GetItemPoints(GradeRow row) =>
+        _grader.ItemIds.Select((id, index) => (id, row.ItemPoints.ElementAtOrDefault(index)));
+
+    private void WriteJson(Utf8JsonWriter json, GradeRow row)
+    {
+        json.WriteStartObject();
+        json.WriteString("file", row.File);
+        json.WriteString("student", row.Student);
+        json.WriteBoolean("solved", row.IsSolved);
+        json.WriteNumber("points", row.Points);
+        json.WriteString("reason", row.Reason);
+        json.WriteStartObject("items");
+        foreach (var (id, points) in GetItemPoints(row))
+        {
+            json.WriteNumber(id, points);
+        }
+
+        json.WriteEndObject();
+        json.WriteString("replay", row.Replay);
+        json.WriteEndObject();
+    }
+}

@@ -1,0 +1,39 @@
+using DynamoKv.Engine.Assignments;
+using DynamoKv.Engine.RunRecords;
+
+namespace DynamoKv.Engine.Grading;
+
+/// <summary>Grades the files that students download from the homework page.</summary>
+internal sealed class HomeworkGrader(Assignment assignment) : ISubmissionGrader
+{
+    private readonly AssignmentScorer _scorer = new(assignment);
+
+    public decimal MaxPoints => assignment.MaxPoints;
+
+    public ImmutableArray<string> ItemIds { get; } = [.. assignment.Items.Select(item => item.Id)];
+
+    public ImmutableArray<string> Notes => [];
+
+    public async Task<SubmissionGrade> GradeAsync(byte[] content, CancellationToken cancellationToken)
+    {
+        var (submission, problems) = SubmissionReader.Read(content);
+        if (submission is null)
+        {
+            return SubmissionGrade.Fail(SubmissionReader.IsSubmission(content)
+                ? $"The submission is invalid: {problems[0]}"
+                : "The file is not a submission. Students download theirs from the homework page.");
+        }
+
+        var score = await _scorer.ScoreAsync(submission, cancellationToken);
+        return new SubmissionGrade(score.IsSolved, score.Points, score.Reason)
+        {
+            Student = submission.Student,
+            Items = score.Items,
+            Replays = [.. score.Items.SelectMany(item => item.Replays).Select(CreateReplay)],
+        };
+    }
+
+    private static GradedReplay CreateReplay(ItemReplay replay) => new(
+        replay.Name, replay.Scenario,
+        token => GradedRun.Simulate(replay.Scenario, ReplayHtmlRenderer.MaxEvents, token));
+}

@@ -1,0 +1,204 @@
+using DynamoKv.Engine.Challenges;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Assertions;
+using DynamoKv.Engine.Simulation;
+using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+
+namespace DynamoKv.Engine.Grading;
+
+/// <summary>
+/// Grades scenarios against an assignment that is itself a scenario. Only the moves come from a submission, which is
+/// solved if the teacher's assertions have their expected results for every seed and sweep cell.
+/// </summary>
+internal sealed class ScenarioGrader : ISubmissionGrader
+{
+    public const int MaxRuns = 100;
+    public const int MaxAddedMoves = 2_000;
+    public const int MaxAssignmentEvents = 500_000;
+
+    // A student's run may have this many events, plus a multiple of the events in the teacher's longest run.
+    private const int BaseEvents = 100_000;
+    private const int EventFactor = 3;
+
+    private readonly ScenarioFile[] _versions;
+    private readonly ImmutableArray<RestrictedMove> _allowed;
+    private readonly Start[] _starts;
+    private readonly HashSet<string> _teacherLines;
+    private readonly int _maxEvents;
+
+    /// <summary>Runs the assignment to find out whether its moves are a starting position or a solution.</summary>
+    /// <exception cref="GradingException">The scenario cannot serve as an assignment.</exception>
+    public ScenarioGrader(
+        ScenarioFile assignment, ImmutableArray<RestrictedMove> allowed, CancellationToken cancellationToken)
+    {
+        var cells = SweepCells.Of(assignment);
+        Validate(assignment, cells.Length);
+        _allowed = allowed;
+        _versions = [assignment, .. cells.Select(cell => cell.File)];
+        Start[] runs =
+        [
+            .. from cell in cells
+               from offset in Enumerable.Range(0, assignment.Repeat)
+               let seed = unchecked(assignment.Seed + (ulong)offset)
+               select new Start(
+                   FormatInvariant($"seed {seed}{(cell.Title.Length == 0 ? "" : $", {cell.Title}")}"),
+                   cell.File with { Seed = seed, Repeat = 1 }),
+        ];
+
+        var results = runs.Select(run => Try(run.File, cancellationToken)).ToList();
+        var isSample = results.TrueForAll(result => result.IsSolved);
+        _maxEvents = BaseEvents + (EventFactor * (int)results.Max(result => result.Events));
+        _starts = [.. runs.Zip(results, (run, result) => isSample
+            ? run with { File = ScenarioMoves.None.ApplyTo(run.File) }
+            : run with { Performed = result.Performed })];
+        _teacherLines = isSample ? [] : [.. _versions.SelectMany(file => ScenarioMoves.Of(file).Lines)];
+        var isTrivial = isSample && _starts
+            .Select(run => new MergedScenario(run.File, ScenarioMoves.None, _teacherLines).File)
+            .All(file => ScenarioFileValidator.FindFirstError(file) is null && Try(file, cancellationToken).IsSolved);
+        Notes = [.. DescribeAssignment(runs[0].File, isSample, isTrivial)];
+    }
+
+    public decimal MaxPoints => 1;
+
+    public ImmutableArray<string> ItemIds => [];
+
+    public ImmutableArray<string> Notes { get; }
+
+    public Task<SubmissionGrade> GradeAsync(byte[] content, CancellationToken cancellationToken)
+    {
+        string[] differences = [];
+        SubmissionGrade grade;
+        try
+        {
+            var submitted = SubmittedScenario.Read(content, _versions[0]);
+            differences = [.. SubmittedScenario.DescribeDifferences(submitted, _versions)];
+            grade = GradeAllRuns(ScenarioMoves.Of(submitted), cancellationToken);
+        }
+        catch (GradingException error)
+        {
+            grade = SubmissionGrade.Fail(error.Message);
+        }
+
+        return Task.FromResult(grade with { Reason = string.Join(' ', [grade.Reason, .. differences]) });
+    }
+
+    private static void Validate(ScenarioFile assignment, int cells)
+    {
+        if (assignment.Assertions.All(assertion => assertion.Expect == Expected.Any))
+        {
+            throw new GradingException("The scenario has no goal, so every submission would solve it. "
+                + "Add an assertion with 'expect: pass' or 'expect: fail' to its 'assert' section.");
+        }
+
+        if ((long)cells * assignment.Repeat is > MaxRuns and var runs)
+        {
+            throw new GradingException(FormatInvariant($"Each submission would run {runs:N0} times, ")
+                + $"but the limit is {MaxRuns}. Reduce 'repeat' or 'sweep'.");
+        }
+    }
+
+    private static (bool IsSolved, long Events, IReadOnlyList<HandAction> Performed) Try(
+        ScenarioFile file, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var run = GradedRun.Simulate(file, MaxAssignmentEvents, cancellationToken);
+            return (ScenarioGoal.FindProblem(run) is null, run.Events, run.Performed);
+        }
+        catch (GradingException error)
+        {
+            throw new GradingException($"{error.Message} Reduce 'until' or the workload.");
+        }
+    }
+
+    private IEnumerable<string> DescribeAssignment(ScenarioFile file, bool isSample, bool isTrivial)
+    {
+        var moves = ScenarioMoves.Of(file);
+        if (moves.Count > 0)
+        {
+            var count = FormatCount(moves.Count, "move", "moves");
+            yield return isSample
+                ? $"The assignment contains a sample solution ({count}). Each submission's moves replace it. "
+                    + "Give students a copy of the file without these moves."
+                : $"The assignment has a starting position ({count}). Each submission's moves are added to it.";
+        }
+
+        if (_starts.Length > 1)
+        {
+            yield return $"A submission must solve all {_starts.Length} runs that 'repeat' and 'sweep' define.";
+        }
+
+        if (isTrivial)
+        {
+            yield return "Warning: The assignment is solved without any moves, so even an empty scenario earns the "
+                + "point. If students must violate a guarantee, add 'expect: fail' to its assertion.";
+        }
+        else if (isSample && ScenarioMoveRules.FindViolation(moves, _starts[0].File, _allowed) is { } violation)
+        {
+            yield return $"Warning: The sample solution would be rejected. {violation}";
+        }
+    }
+
+    // The grade is that of the first run that is not solved, or else that of the last run.
+    private SubmissionGrade GradeAllRuns(ScenarioMoves moves, CancellationToken cancellationToken)
+    {
+        for (var index = 0; ; index++)
+        {
+            var grade = GradeRun(_starts[index], moves, cancellationToken);
+            if (!grade.IsSolved && _starts.Length > 1)
+            {
+                return grade with { Reason = $"With {_starts[index].Title}: {grade.Reason}" };
+            }
+
+            if (index == _starts.Length - 1)
+            {
+                return grade;
+            }
+        }
+    }
+
+    private SubmissionGrade GradeRun(Start start, ScenarioMoves moves, CancellationToken cancellationToken)
+    {
+        var merged = new MergedScenario(start.File, moves, _teacherLines);
+        var added = FormatCount(merged.Added.Count, "move", "moves");
+        if (merged.Added.Count > MaxAddedMoves)
+        {
+            throw new GradingException(
+                FormatInvariant($"Rejected: The file has {added}. The limit is {MaxAddedMoves:N0}."));
+        }
+
+        if (ScenarioMoveRules.FindViolation(merged.Added, start.File, _allowed) is { } violation)
+        {
+            throw new GradingException($"Rejected: {violation}");
+        }
+
+        if (ScenarioFileValidator.FindFirstError(merged.File) is { } error)
+        {
+            throw new GradingException($"The moves are not valid in the assignment's scenario: {error}");
+        }
+
+        var run = GradedRun.Simulate(merged.File, _maxEvents, cancellationToken);
+        var problem = ScenarioGoal.FindProblem(run) ?? ScenarioGoal.FindPreventedRequest(run, start.Performed);
+        var skipped = merged.File.ByHand.Length - run.Performed.Count;
+        string?[] sentences =
+        [
+            problem ?? $"Solved with {added}.",
+            problem is not null && merged.Added.Count == 0 ? "The file adds no moves." : null,
+            .. merged.Notes,
+            run.Outcome.IdleSteps,
+            skipped == 0 ? null : $"Skipped {FormatCount(skipped, "move", "moves")} in 'by_hand' that did not apply.",
+        ];
+        var reason = string.Join(' ', sentences.OfType<string>());
+        return new SubmissionGrade(problem is null, problem is null ? MaxPoints : 0, reason)
+        {
+            Replays = [new GradedReplay("", merged.File, _ => run)],
+        };
+    }
+
+    /// <summary>The starting position for one seed and sweep cell.</summary>
+    private sealed record Start(string Title, ScenarioFile File)
+    {
+        /// <summary>The teacher's manual actions that run if a student adds nothing.</summary>
+        public IReadOnlyList<HandAction> Performed { get; init; } = [];
+    }
+}

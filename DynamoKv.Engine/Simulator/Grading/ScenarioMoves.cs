@@ -1,0 +1,36 @@
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Simulation.Clients;
+using DynamoKv.Engine.Simulation.Planning;
+
+namespace DynamoKv.Engine.Grading;
+
+/// <summary>The three sections of a scenario that a student may add to.</summary>
+internal sealed record ScenarioMoves(
+    ImmutableArray<PlannedFault> Faults, ImmutableArray<ScriptStep> Script, ImmutableArray<HandAction> ByHand)
+{
+    public static ScenarioMoves None { get; } = new([], [], []);
+
+    public int Count => Faults.Length + Script.Length + ByHand.Length;
+
+    /// <summary>The text that identifies each move.</summary>
+    public IEnumerable<string> Lines =>
+        [.. Faults.Select(Identify), .. Script.Select(Identify), .. ByHand.Select(Identify)];
+
+    public static ScenarioMoves Of(ScenarioFile file) => new(file.Faults, file.Workload?.Script ?? [], file.ByHand);
+
+    public static string Identify(PlannedFault fault) => fault.ToScenarioLine();
+
+    public static string Identify(ScriptStep step) => step.ToScenarioLine();
+
+    /// <summary>Omits the step number, because the Lab writes a new one for every action that it exports.</summary>
+    public static string Identify(HandAction action) => (action with { AfterStep = null }).ToScenarioLine();
+
+    /// <summary>Returns the scenario with these moves in place of its own.</summary>
+    public ScenarioFile ApplyTo(ScenarioFile file) => file with
+    {
+        Faults = Faults,
+        ByHand = ByHand,
+        Workload = (file.Workload ?? new()) with { Script = Script },
+    };
+}

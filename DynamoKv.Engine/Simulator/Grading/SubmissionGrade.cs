@@ -1,0 +1,18 @@
+using DynamoKv.Engine.Assignments;
+
+namespace DynamoKv.Engine.Grading;
+
+/// <summary>The result for one submitted file.</summary>
+/// <param name="Reason">Why the file is or is not a solution, as plain text that may quote the student.</param>
+internal sealed record SubmissionGrade(bool IsSolved, decimal Points, string Reason)
+{
+    /// <summary>The student ID in the file, or null if the file has none.</summary>
+    public string? Student { get; init; }
+
+    /// <summary>One score per item. Empty for a plain scenario, and for a file that was not scored.</summary>
+    public ImmutableArray<ItemScore> Items { get; init; } = [];
+
+    public ImmutableArray<GradedReplay> Replays { get; init; } = [];
+
+    public static SubmissionGrade Fail(string reason) => new(IsSolved: false, 0, reason);
+}
