@@ -9,10 +9,12 @@ using DynamoKv.Web.Cli.Compare;
 using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Cli.Exercises;
 using DynamoKv.Web.Cli.Experiment;
+using DynamoKv.Web.Cli.Grade;
 using DynamoKv.Web.Cli.Hunt;
 using DynamoKv.Web.Cli.Merge;
 using DynamoKv.Web.Cli.Provisioning;
 using DynamoKv.Web.Cli.Run;
+using DynamoKv.Web.Cli.Validate;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.UI.Sessions.Hosting;
 
@@ -57,6 +59,8 @@ internal sealed class DynamoKvCommand : RootCommand
         Add(new BenchCommand());
         Add(new ExperimentCommand());
         Add(new ExercisesCommand());
+        Add(new ValidateCommand());
+        Add(new GradeCommand());
         Add(new SecretsCommand());
         Add(new AdminCommandGroup());
         Add(AdminCommandGroup.CreateBackupCommand());

@@ -1,0 +1,250 @@
+using System.CommandLine;
+using DynamoKv.Engine.Assignments;
+using DynamoKv.Engine.Challenges;
+using DynamoKv.Engine.Grading;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Web.Cli.Admin;
+using DynamoKv.Web.Cli.Data;
+using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.UI.Sessions.Library;
+using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+
+namespace DynamoKv.Web.Cli.Grade;
+
+/// <summary>The 'grade' command, which replays a folder of submissions and writes a grade sheet.</summary>
+internal sealed class GradeCommand : OfflineCommand
+{
+    private const string DefaultFolder = "grades";
+    private const int MaxPrintedReasonLength = 100;
+    private const int MaxListedNames = 10;
+
+    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxTimeout = TimeSpan.FromHours(1);
+
+    private static readonly Dictionary<string, RestrictedMove> MovesByKeyword =
+        Enum.GetValues<RestrictedMove>().ToDictionary(ScenarioMoveRules.GetKeyword);
+
+    private readonly Argument<string> _assignmentArgument =
+        new("assignment") { Description = "Your assignment file or scenario file." };
+
+    private readonly Argument<string> _submissionsArgument =
+        new("folder") { Description = "Folder with the submissions. Subfolders are included." };
+
+    private readonly Option<string> _folderOption = CliOptions.Create(
+        "--out",
+        "folder",
+        $"Folder for grades.csv and the replays. Default: {DefaultFolder}.",
+        text => text.Length > 0 ? text : throw CliOptions.CreateInvalidValueError("--out", text, "a folder"));
+
+    private readonly Option<RestrictedMove[]> _allowOption = CliOptions.Create(
+        "--allow",
+        "moves",
+        $"Restricted moves to accept in scenarios, separated by commas: {string.Join(", ", MovesByKeyword.Keys)}.",
+        ParseAllowed).WithCompletions(() => MovesByKeyword.Keys);
+
+    private readonly Option<TimeSpan?> _timeoutOption = CliOptions.Create<TimeSpan?>(
+        "--timeout",
+        "duration",
+        "Time limit for grading one submission. Default: 30s.",
+        text => CliOptions.ParsePositiveDuration(text) is { } limit && limit <= MaxTimeout
+            ? limit
+            : throw CliOptions.CreateInvalidValueError("--timeout", text, "a duration such as 30s or 2m, up to 1h"));
+
+    private readonly Option<int?> _parallelismOption = CliOptions.CreatePositiveInteger(
+        "--parallel", MaxParallelism, "Number of submissions to grade in parallel. Default: the number of processors.");
+
+    private readonly Option<bool> _jsonOption =
+        CliOptions.CreateFlag("--json", "Print the grades as JSON instead of a table.");
+
+    public GradeCommand()
+        : base("grade", "Replay students' submissions against an assignment, and write grades.csv.")
+    {
+        Add(_assignmentArgument);
+        Add(_submissionsArgument);
+        AddOptions(_folderOption, _allowOption, _timeoutOption, _parallelismOption, _jsonOption);
+    }
+
+    public override string HelpNotes => """
+        Only moves and answers come from a submission. The cluster, the limits and the goal come from your file.
+        If your file is a scenario, each submission is a scenario whose faults, workload.script and by_hand are the
+        moves. It is solved if your assertions have their expected results.
+
+        Earlier results in the output folder are moved to a subfolder. After Ctrl+C, the finished rows are saved in
+        grades-incomplete.csv.
+
+        Exit codes:
+          0   Every file has a row in grades.csv, whatever its grade.
+          2   The input is invalid, the results could not be written, or grading was interrupted.
+        """;
+
+    /// <summary>Resolves the IDs in an assignment as the homework page does, without saved lessons.</summary>
+    public static AssignmentSources BuiltInSources { get; } = new(
+        id => ChallengeLibrary.BuiltIn.Find(id)?.Challenge,
+        id => LessonLibrary.BuiltInOnly.Find(id)?.Lesson,
+        id => new BuiltInScenarios(BuiltInScenarios.DefaultRoot).Find(id)?.ParseResult.File);
+
+    protected override string FormatArgumentCountError(ParseResult result) =>
+        $"The 'grade' command requires one assignment file and one folder of submissions. {HelpHint}";
+
+    protected override async Task<int> ExecuteAsync(
+        ParseResult result, CommandContext context, CancellationToken cancellationToken)
+    {
+        using var stop = new StopSignals(cancellationToken);
+        try
+        {
+            return await GradeAsync(result, context, stop.Token);
+        }
+        catch (OperationCanceledException) when (stop.Token.IsCancellationRequested)
+        {
+            await context.Error.WriteLineAsync("Grading was interrupted before the first submission.");
+            return ExitCodes.Inconclusive;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw CreateInputError($"The 'grade' command failed: {error.Message}");
+        }
+    }
+
+    private static RestrictedMove[] ParseAllowed(string text) =>
+    [
+        .. text.Split(',', StringSplitOptions.TrimEntries).Select(keyword =>
+            MovesByKeyword.TryGetValue(keyword, out var move) ? move : throw CliOptions.CreateInvalidValueError(
+                "--allow", keyword, $"one of: {string.Join(", ", MovesByKeyword.Keys)}")),
+    ];
+
+    private static SubmissionFolder ScanSubmissions(string path, string assignmentPath, string outputPath)
+    {
+        if (!Directory.Exists(path))
+        {
+            throw CreateInputError(File.Exists(path)
+                ? $"'{path}' is a file. Specify a folder of submissions. If the file is an archive, extract it."
+                : $"The folder '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
+        }
+
+        if (RealPath.AreSame(path, outputPath)
+            || new GradeFolder(outputPath).ResultPaths.Any(
+                moved => RealPath.IsWithin(path, moved) || RealPath.IsWithin(assignmentPath, moved)))
+        {
+            throw CreateInputError(
+                $"Results in '{outputPath}' would mix with the input. Choose another folder with --out.");
+        }
+
+        try
+        {
+            return SubmissionFolder.Scan(path, assignmentPath, outputPath) is { Files.Count: > 0 } folder
+                ? folder
+                : throw new GradingException("The folder contains no submissions.");
+        }
+        catch (GradingException error)
+        {
+            throw CreateInputError($"{path}: {error.Message}");
+        }
+    }
+
+    private static async Task<ISubmissionGrader> CreateGraderAsync(
+        string path, RestrictedMove[] allowed, GradingTimeLimit timeLimit, CancellationToken cancellationToken)
+    {
+        if (!File.Exists(path))
+        {
+            throw CreateInputError(Directory.Exists(path)
+                ? $"'{path}' is a folder. Specify the assignment file first, and then the folder of submissions."
+                : $"The file '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
+        }
+
+        try
+        {
+            return await timeLimit.RunAsync(token => CreateGrader(path, allowed, token), cancellationToken);
+        }
+        catch (GradingException error)
+        {
+            throw CreateInputError($"{path}: {error.Message}");
+        }
+    }
+
+    private static ISubmissionGrader CreateGrader(
+        string path, RestrictedMove[] allowed, CancellationToken cancellationToken)
+    {
+        var content = new SubmissionFile(path, RealPath.Resolve(path)).Read();
+        if (AssignmentReader.IsAssignment(content))
+        {
+            var (assignment, errors) = AssignmentReader.Read(content, BuiltInSources);
+            return allowed.Length > 0
+                ? throw new GradingException("Option --allow applies only to a scenario. "
+                    + "Use the assignment's 'allow' field, so that students see the same rules.")
+                : new HomeworkGrader(assignment ?? throw CreateInputError(errors.Select(error => $"{path}: {error}")));
+        }
+
+        if (SubmissionReader.IsSubmission(content))
+        {
+            throw new GradingException("The file is a student's submission. Specify your assignment file instead.");
+        }
+
+        var (file, problems) = ScenarioReader.Read(content);
+        return file is null
+            ? throw CreateInputError(problems.Select(problem => $"{path}: {problem}"))
+            : new ScenarioGrader(file, [.. allowed], cancellationToken);
+    }
+
+    private static void PrintTable(GradeSheet sheet, IEnumerable<string> notes, TextWriter output)
+    {
+        var table = new TextTable("FILE", "STUDENT", "SOLVED", "POINTS", "REASON");
+        foreach (var row in sheet.Rows)
+        {
+            table.Add(
+                DataText.EscapeInvisible(row.File), DataText.EscapeInvisible(row.Student), row.IsSolved ? "yes" : "no",
+                GradeSheet.FormatPoints(row.Points),
+                DataText.EscapeInvisible(GradeText.Shorten(row.Reason, MaxPrintedReasonLength)));
+        }
+
+        table.Write(output);
+        output.WriteLine();
+        foreach (var note in notes)
+        {
+            output.WriteLine(DataText.EscapeInvisible(note));
+        }
+    }
+
+    private static SettingException CreateInputError(params IEnumerable<string> lines) =>
+        new(string.Join(Environment.NewLine, lines.Select(DataText.EscapeInvisible)));
+
+    private async Task<int> GradeAsync(ParseResult result, CommandContext context, CancellationToken cancellationToken)
+    {
+        var path = result.GetRequiredValue(_assignmentArgument);
+        var outputPath = result.GetValue(_folderOption) ?? DefaultFolder;
+        var timeLimit = new GradingTimeLimit(result.GetValue(_timeoutOption) ?? DefaultTimeout, TimeProvider.System);
+        var grader = await CreateGraderAsync(path, result.GetValue(_allowOption) ?? [], timeLimit, cancellationToken);
+        var (files, skipped) = ScanSubmissions(result.GetRequiredValue(_submissionsArgument), path, outputPath);
+        var output = new GradeFolder(outputPath);
+        if (output.Prepare() is { } previous)
+        {
+            await context.Error.WriteLineAsync($"Moved the earlier results to {DataText.EscapeInvisible(previous)}.");
+        }
+
+        await context.Error.WriteLineAsync($"Grading {FormatCount(files.Count, "file", "files")}...");
+        var parallelism = result.GetValue(_parallelismOption) ?? Math.Min(Environment.ProcessorCount, MaxParallelism);
+        var rows = await new GradingBatch(grader, output, timeLimit).RunAsync(files, parallelism, cancellationToken);
+        var sheet = new GradeSheet(grader, rows);
+        var isComplete = rows.Length == files.Count;
+        var sheetPath = output.WriteSheet(sheet.ToCsv(), isComplete);
+        if (!isComplete)
+        {
+            await context.Error.WriteLineAsync(DataText.EscapeInvisible(FormatInvariant(
+                $"Grading was interrupted after {rows.Length:N0} of {files.Count:N0} files. See {sheetPath}.")));
+            return ExitCodes.Inconclusive;
+        }
+
+        var more = skipped.Count > MaxListedNames ? $" and {skipped.Count - MaxListedNames} more" : "";
+        var notes = skipped.Count == 0 ? sheet.Notes : sheet.Notes.Insert(
+            0, $"Skipped because they are not submissions: {string.Join(", ", skipped.Take(MaxListedNames))}{more}.");
+        if (result.GetValue(_jsonOption))
+        {
+            await context.Output.WriteAsync(sheet.ToJson(notes));
+            return ExitCodes.Success;
+        }
+
+        var summary = FormatInvariant($"Solved: {rows.Count(row => row.IsSolved):N0} of {rows.Length:N0}. ")
+            + $"The full reasons and the paths of the replays are in {sheetPath}.";
+        PrintTable(sheet, [summary, .. notes], context.Output);
+        return ExitCodes.Success;
+    }
+}
