@@ -2,6 +2,7 @@ using DynamoKv.Benchmarks;
 using DynamoKv.Benchmarks.Classrooms;
 using DynamoKv.Benchmarks.ClientCost;
 using DynamoKv.Benchmarks.Exercises;
+using DynamoKv.Benchmarks.Grading;
 using DynamoKv.Benchmarks.Hunting;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Benchmarks.Serving;
@@ -80,6 +81,11 @@ if (args is ["exercises", ..])
     return await ExercisesBenchmark.RunAsync(args); // Runs the exercises' checks on right and wrong solutions.
 }
 
+if (args is ["grade", .. var gradeArguments])
+{
+    return await GradeBenchmark.RunAsync(gradeArguments); // Times the grading of a class's submissions.
+}
+
 if (args is ["run-row", var isTracing])
 {
     // Runs one configuration of the "run" benchmark in a child process.
@@ -108,7 +114,7 @@ if (selected.Length == 0 || selected.Any(name => !benchmarks.ContainsKey(name)))
 {
     Console.Error.WriteLine($"Specify one or more benchmarks ({string.Join(", ", benchmarks.Keys)}) or 'all'. "
         + "Other commands: hashes, swarm, staleness, hunt, processes, soak, torn-wal, "
-        + "serve, client, classroom, browsers, exercises.");
+        + "serve, client, classroom, browsers, exercises, grade.");
     return 1;
 }
 
