@@ -27,7 +27,7 @@ public sealed class WireFuzzTests
     public void Corrupted_hello_frames_either_parse_or_throw_FormatException() =>
         ByteMutationGenerator.Create(Gen.Const(0).Select(_ => SampleIdentity.CreateHello(ConnectionPurpose.Messages, new NodeId("B")).Encode())).Sample(
             bytes => ParsesOrRejects(bytes, corrupted => Hello.Decode(corrupted))
-                && ParsesOrRejects(bytes, corrupted => Challenge.Decode(corrupted)),
+                && ParsesOrRejects(bytes, corrupted => HandshakeChallenge.Decode(corrupted)),
             iter: PropertyIterations.Default);
 
     [Fact]

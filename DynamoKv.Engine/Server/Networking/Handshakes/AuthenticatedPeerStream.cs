@@ -8,10 +8,10 @@ internal sealed class AuthenticatedPeerStream : IDisposable
 {
     private readonly AsyncDuplexStreamingCall<WireFrame, WireFrame> _call;
 
-    private AuthenticatedPeerStream(AsyncDuplexStreamingCall<WireFrame, WireFrame> call, Challenge challenge, HandshakeCredentials welcome) =>
+    private AuthenticatedPeerStream(AsyncDuplexStreamingCall<WireFrame, WireFrame> call, HandshakeChallenge challenge, HandshakeCredentials welcome) =>
         (_call, ServerChallenge, Welcome) = (call, challenge, welcome);
 
-    public Challenge ServerChallenge { get; }
+    public HandshakeChallenge ServerChallenge { get; }
 
     /// <summary>The server's Welcome message, which lists the peer addresses known to the server.</summary>
     public HandshakeCredentials Welcome { get; }
@@ -29,7 +29,7 @@ internal sealed class AuthenticatedPeerStream : IDisposable
             var hello = self.CreateHello(purpose, receiver).Encode();
             await WriteOrThrowRejectionAsync(call, WireFrame.Create(FrameField.Hello, hello), lifetime).ConfigureAwait(false);
             var greeting = await ReadNextAsync(call, FrameField.Challenge, lifetime).ConfigureAwait(false);
-            var challenge = ValidateChallenge(Challenge.Decode(greeting), receiver);
+            var challenge = ValidateChallenge(HandshakeChallenge.Decode(greeting), receiver);
             var proof = new HandshakeCredentials(self.Secrets.CreateProofs(HandshakeRole.Caller, hello, greeting), getKnownAddresses());
             await WriteOrThrowRejectionAsync(call, WireFrame.Create(FrameField.Proof, proof.Encode()), lifetime).ConfigureAwait(false);
             var welcome = HandshakeCredentials.Decode(await ReadNextAsync(call, FrameField.Welcome, lifetime).ConfigureAwait(false));
@@ -110,7 +110,7 @@ internal sealed class AuthenticatedPeerStream : IDisposable
         return new WireReader(frame.Bytes, new WireSkipCounters()).ReadByteArray(field);
     }
 
-    private static Challenge ValidateChallenge(Challenge challenge, NodeId? receiver) =>
+    private static HandshakeChallenge ValidateChallenge(HandshakeChallenge challenge, NodeId? receiver) =>
         !challenge.Versions.Overlaps(WireVersions.Supported)
             ? throw new HandshakeException($"{challenge.Receiver} and this node have no wire protocol version in common.")
         : receiver is { } expected && expected != challenge.Receiver

@@ -68,7 +68,7 @@ internal sealed record Hello(
 }
 
 /// <summary>The server's reply to a hello, with its identity and a nonce.</summary>
-internal sealed record Challenge(WireVersions Versions, NodeId Receiver, byte[] Nonce, ProcessInstance Process)
+internal sealed record HandshakeChallenge(WireVersions Versions, NodeId Receiver, byte[] Nonce, ProcessInstance Process)
 {
     public byte[] Encode()
     {
@@ -83,10 +83,10 @@ internal sealed record Challenge(WireVersions Versions, NodeId Receiver, byte[] 
         return writer.Written.ToArray();
     }
 
-    public static Challenge Decode(ReadOnlySpan<byte> bytes)
+    public static HandshakeChallenge Decode(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes, new WireSkipCounters());
-        var challenge = new Challenge(
+        var challenge = new HandshakeChallenge(
             new WireVersions(reader.ReadInt32(1), reader.ReadInt32(2)), reader.ReadNodeId(3), NonceReader.Read(ref reader, 4, Hello.NonceBytes),
             new ProcessInstance(NonceReader.Read(ref reader, 5, ProcessInstance.InstanceIdBytes), reader.ReadInt64(6), reader.ReadString(7)));
         reader.SkipRemainingFields();

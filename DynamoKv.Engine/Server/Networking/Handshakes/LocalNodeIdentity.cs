@@ -20,6 +20,6 @@ internal sealed class LocalNodeIdentity(NodeId self, string cluster, long starte
     public Hello CreateHello(ConnectionPurpose purpose, NodeId? receiver) =>
         new(WireVersions.Supported, purpose, cluster, self, receiver, RandomNumberGenerator.GetBytes(Handshakes.Hello.NonceBytes), _process);
 
-    public Challenge CreateChallenge() =>
+    public HandshakeChallenge CreateChallenge() =>
         new(WireVersions.Supported, self, RandomNumberGenerator.GetBytes(Handshakes.Hello.NonceBytes), _process);
 }
