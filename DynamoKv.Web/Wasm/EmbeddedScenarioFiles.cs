@@ -4,11 +4,12 @@ using DynamoKv.Web.UI.Sessions.Library;
 
 namespace DynamoKv.Web.Wasm;
 
-/// <summary>Extracts the embedded scenario and lesson files into the WebAssembly in-memory file system.</summary>
+/// <summary>Extracts the embedded scenarios, lessons and challenges into the WebAssembly in-memory file system.</summary>
 internal static class EmbeddedScenarioFiles
 {
     private const string ScenariosPrefix = "scenarios/";
     private const string LessonsPrefix = ScenariosPrefix + "lessons/";
+    private const string ChallengesPrefix = ScenariosPrefix + "challenges/";
 
     /// <summary>
     /// Loads one built-in scenario, or returns null. Avoids loading the whole library, which takes about a second in
@@ -18,6 +19,7 @@ internal static class EmbeddedScenarioFiles
     {
         var (name, _) = ListFiles().FirstOrDefault(file =>
             !file.Path.StartsWith(LessonsPrefix, StringComparison.Ordinal)
+            && !file.Path.StartsWith(ChallengesPrefix, StringComparison.Ordinal)
             && file.Path.EndsWith($"/{scenario}.yaml", StringComparison.Ordinal));
         if (name is null)
         {

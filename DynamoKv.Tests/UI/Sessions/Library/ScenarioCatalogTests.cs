@@ -32,6 +32,7 @@ public sealed class ScenarioCatalogTests : IDisposable
     public void Every_scenario_in_the_repository_ships_with_the_server_and_is_valid()
     {
         var files = Directory.EnumerateFiles(Repository.GetPath("scenarios"), "*.yaml", SearchOption.AllDirectories)
+            .Where(file => !ChallengeLibrary.IsChallengeFile(Repository.GetPath("scenarios"), file))
             .Where(file => !LessonLibrary.IsLessonFile(Repository.GetPath("scenarios"), file)).Select(Path.GetFileNameWithoutExtension).Order(StringComparer.Ordinal);
 
         var shipped = new BuiltInScenarios(BuiltInScenarios.DefaultRoot).All;

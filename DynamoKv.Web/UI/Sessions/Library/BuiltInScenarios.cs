@@ -33,7 +33,7 @@ public sealed class BuiltInScenarios(string root)
     private static (string Id, Lazy<ScenarioEntry> Entry)[] ListFiles(string root) => !Directory.Exists(root) ? [] :
     [
         .. Directory.EnumerateFiles(root, "*.yaml", SearchOption.AllDirectories)
-            .Where(file => !LessonLibrary.IsLessonFile(root, file))
+            .Where(file => !LessonLibrary.IsLessonFile(root, file) && !ChallengeLibrary.IsChallengeFile(root, file))
             .OrderBy(file => Path.GetFileNameWithoutExtension(file), StringComparer.Ordinal)
             .Select(file => (
                 Path.GetFileNameWithoutExtension(file), new Lazy<ScenarioEntry>(() => LoadEntry(root, file)))),
