@@ -168,7 +168,7 @@ internal static class ScalarCodecs
             if (text.EndsWith(unit, StringComparison.Ordinal) && text.Length > unit.Length && char.IsAsciiDigit(text[^(unit.Length + 1)])
                 && decimal.TryParse(text.AsSpan(0, text.Length - unit.Length), NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value))
             {
-                var isValid = (isSigned || value >= 0) && Math.Abs(value * microseconds) <= (decimal)TimeSpan.FromDays(3650).TotalMicroseconds;
+                var isValid = (isSigned || value >= 0) && Math.Abs(value) <= (decimal)TimeSpan.FromDays(3650).TotalMicroseconds / microseconds;
                 return (isValid, isValid ? TimeSpan.FromTicks((long)decimal.Round(value * microseconds * TimeSpan.TicksPerMicrosecond)) : default);
             }
         }

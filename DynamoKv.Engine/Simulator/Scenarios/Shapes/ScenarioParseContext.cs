@@ -29,7 +29,8 @@ internal sealed class ScenarioParseContext
 
     public ImmutableArray<ScenarioProblem> Problems => [.. _problems];
 
-    public int ErrorCount => _problems.Count;
+    /// <summary>Includes errors past <see cref="MaxProblems"/>, because codecs detect failure by this count.</summary>
+    public int ErrorCount { get; private set; }
 
     /// <summary>The cluster's rack names, used to distinguish racks from nodes.</summary>
     public HashSet<string> Racks { get; } = new(StringComparer.Ordinal);
@@ -40,7 +41,7 @@ internal sealed class ScenarioParseContext
 
     public void AddError(TextNode node, string reason)
     {
-        if (_problems.Count < MaxProblems)
+        if (ErrorCount++ < MaxProblems)
         {
             _problems.Add(new ScenarioProblem(node.At, string.Join('.', _path).Replace(".[", "[", StringComparison.Ordinal), reason));
         }
@@ -49,7 +50,7 @@ internal sealed class ScenarioParseContext
     /// <summary>Adds an error from a separately parsed fragment, prefixed with the current path.</summary>
     public void AddNestedError(ScenarioProblem problem)
     {
-        if (_problems.Count < MaxProblems)
+        if (ErrorCount++ < MaxProblems)
         {
             _problems.Add(problem with { Path = string.Join('.', _path.Append(problem.Path).Where(part => part.Length > 0)).Replace(".[", "[", StringComparison.Ordinal) });
         }
