@@ -1,4 +1,6 @@
 using DynamoKv.Engine.Archive;
+using DynamoKv.Engine.Assignments;
+using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Engine.Scenarios;
@@ -19,6 +21,9 @@ public sealed class FormatListTests
         { "Wire protocol", WireVersions.Supported.Newest },
         { "Scenario", ScenarioFile.Language },
         { "Lesson", Lesson.Format },
+        { "Challenge", Challenge.Format },
+        { "Assignment", Assignment.Format },
+        { "Submission", Submission.Format },
         { "Sibling set", SiblingSetFormat.FormatVersion },
     };
 

@@ -44,7 +44,7 @@ public static class LessonReader
         }
     }
 
-    private static LessonReading Read(TextNode root, Func<string, ScenarioFile?> find)
+    internal static LessonReading Read(TextNode root, Func<string, ScenarioFile?> find)
     {
         var scope = new ScenarioParseContext();
         var lesson = LessonGrammar.File.Parse(root, scope);

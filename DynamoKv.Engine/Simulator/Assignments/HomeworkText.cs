@@ -1,0 +1,59 @@
+using System.Text.RegularExpressions;
+using DynamoKv.Engine.Scenarios.Shapes;
+using DynamoKv.Engine.Scenarios.Text;
+
+namespace DynamoKv.Engine.Assignments;
+
+/// <summary>Turns the bytes of an assignment or a submission into a syntax tree.</summary>
+internal static class HomeworkText
+{
+    /// <summary>Returns true if the file has the top-level field that holds a format's version.</summary>
+    public static bool Declares(ReadOnlySpan<byte> bytes, string versionField)
+    {
+        var text = TextDecoding.Show(bytes);
+        try
+        {
+            return text.Contains(versionField, StringComparison.OrdinalIgnoreCase)
+                && (YamlText.Parse(text) as TextNode.Mapping)?.Find(versionField) is not null;
+        }
+        catch (TextException)
+        {
+            return Regex.IsMatch(text, $@"^[{{ ""]*{versionField}""? *:", RegexOptions.Multiline);
+        }
+    }
+
+    /// <summary>Returns the top-level mapping, or reports an error and returns null.</summary>
+    /// <param name="kind">The name of the format with its article, such as "an assignment".</param>
+    public static TextNode.Mapping? Parse(
+        ReadOnlySpan<byte> bytes, int maxBytes, string kind, string versionField, ScenarioParseContext scope)
+    {
+        if (bytes.Length > maxBytes)
+        {
+            return Fail($"The file is larger than the limit of {maxBytes >> 10} KiB for {kind}.");
+        }
+
+        try
+        {
+            return YamlText.Parse(TextDecoding.Decode(bytes)) is TextNode.Mapping root
+                && root.Find(versionField) is not null
+                ? root
+                : Fail($"The file is not {kind}, because it does not have the field '{versionField}'.");
+        }
+        catch (TextException exception)
+        {
+            scope.AddNestedError(new ScenarioProblem(exception.At, "", exception.Message));
+        }
+        catch (TextEncodingException exception)
+        {
+            scope.AddNestedError(ScenarioProblem.Of(exception));
+        }
+
+        return null;
+
+        TextNode.Mapping? Fail(string reason)
+        {
+            scope.AddNestedError(new ScenarioProblem(new Place(1, 1), "", reason));
+            return null;
+        }
+    }
+}
