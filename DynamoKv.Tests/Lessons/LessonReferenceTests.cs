@@ -1,5 +1,9 @@
 // Checks that docs/writing-lessons.md matches the reference generated from the lesson parser.
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using DynamoKv.Engine.Lessons;
+using DynamoKv.Engine.Lessons.Grammar;
+using DynamoKv.Engine.Scenarios.Grammar;
 using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Lessons;
@@ -17,6 +21,20 @@ public sealed class LessonReferenceTests
         }
 
         Assert.Equal(LessonReference.ToMarkdown(), File.ReadAllText(path));
+    }
+
+    // A keyword counts only as a code span of its own, because its use in an example does not explain it.
+    [Fact]
+    public void Manual_names_every_keyword_of_the_lesson_grammar()
+    {
+        // The lesson's schema omits checks, which are recursive. Scenario keywords have their own page.
+        var keywords = FindKeywords(LessonGrammar.File.BuildJsonSchema())
+            .Concat(FindKeywords(CheckGrammar.Check.BuildJsonSchema())).ToHashSet();
+        var linked = FindKeywords(ScenarioGrammar.File.BuildJsonSchema())
+            .Intersect(FindNamedKeywords("docs/scenario-language.md"));
+
+        Assert.Superset(new HashSet<string> { "about", "see", "first_node", "views_then", "staleness" }, keywords);
+        Assert.Empty(keywords.Except(FindNamedKeywords("docs/writing-lessons.md")).Except(linked));
     }
 
     [Fact]
@@ -38,4 +56,23 @@ public sealed class LessonReferenceTests
     [InlineData("(scenario-language.md#workloadrequest)")]
     public void Reference_covers_every_part_of_the_lesson_format(string expected) =>
         Assert.Contains(expected, LessonReference.ToMarkdown(), StringComparison.Ordinal);
+
+    /// <summary>Returns the names in code spans such as `about`, `shows.key` and `captions[].on`.</summary>
+    private static IEnumerable<string> FindNamedKeywords(string page) =>
+        Regex.Matches(File.ReadAllText(Repository.GetPath(page)), @"`([\w.\[\]]+)`")
+            .Select(span => span.Groups[1].Value).SelectMany(path => path.Split('.', '[', ']').Append(path));
+
+    /// <summary>Returns the field names and enumerated values in a JSON Schema.</summary>
+    private static IEnumerable<string> FindKeywords(JsonNode? schema) => schema switch
+    {
+        JsonArray alternatives => alternatives.SelectMany(FindKeywords),
+        JsonObject members => members.SelectMany(member => member.Key switch
+        {
+            "properties" => member.Value!.AsObject().SelectMany(field => FindKeywords(field.Value).Append(field.Key)),
+            "enum" => member.Value!.AsArray().Select(value => value!.ToString()),
+            "const" => [member.Value!.ToString()],
+            _ => FindKeywords(member.Value),
+        }),
+        _ => [],
+    };
 }

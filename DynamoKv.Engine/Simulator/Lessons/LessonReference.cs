@@ -24,7 +24,10 @@ public static class LessonReference
             "Steps",
             "A lesson starts with a `hook`, ends with a `sandbox` and an optional `recap`, and needs at least one `bet`, `do` and `point` in between.",
             StepGrammar.Step);
-        tables.WriteUnionCases("Questions", "A question is written as `{ about: first_node, key: cart }`.", QuestionGrammar.Question);
+        tables.WriteUnionCases(
+            "Questions",
+            "A `question` step specifies its question as `ask: { about: first_node, key: cart }`.",
+            QuestionGrammar.Question);
         tables.WriteMapping("Actions", LessonActionCodec.Instance.Mappings.First(), actions: ("get", "wait"));
         var onCluster = GrammarMarkdownWriter.FormatKeywords(ManualActionGrammar.UntimedAction.Mappings.First().Fields.Select(word => word.Name));
         text.Append($"\nActions on the cluster use these [`by_hand`]({ScenarioPage}#by_hand) fields: {onCluster}.\n");
@@ -46,7 +49,17 @@ public static class LessonReference
         check passes too early, and that each mistake triggers its own feedback. The test suite runs the same checks \
         on every lesson in the repository.
         3. Press *Save* to publish the lesson on the server, where you can [teach](teaching.md), edit or delete it. \
-        With authentication enabled, this requires the `admin` scope.
+        With authentication enabled, this requires the `admin` scope. While a class is open, only \
+        [its teacher](teaching.md#protect-answers-and-lessons) can use the editor.
+
+        Press *Play* to take the lesson as a student would. This also works on [the static site](site.md), which \
+        cannot save lessons. To share a lesson without a server, download it, and let students select \
+        *Open a lesson file* on the Lessons page, or include it in an [assignment](assignments.md).
+
+        To change a lesson, select *Edit* on its card or its answer sheet, and save it under the same `id`. Students \
+        get the new version the next time that they open the lesson. Saving a built-in lesson stores a copy that \
+        takes its place, and deleting the copy restores the original. If the `id` belongs to a lesson that you did \
+        not open, or that has changed since you opened it, the editor asks before it replaces that lesson.
 
         To ship a lesson with the program, put it in `scenarios/lessons/` as `<id>.yaml` and restart the server. An invalid \
         file is listed with its error and does not affect other lessons.
@@ -64,8 +77,8 @@ public static class LessonReference
         answer. For a wrong answer, explain why it is tempting and why it is wrong.
         3. A **task** (`do`) lets the student act until `check` passes. List a solution in `good` and common errors \
         in `mistakes`.
-        4. An optional **question** is generated from the run. Views that would reveal the answer are hidden until \
-        the student responds.
+        4. An optional **question** (`question`) is generated from the run. In `ask`, the `about` field selects \
+        [what it asks](#questions). Views that would reveal the answer are hidden until the student responds.
         5. A **point** explains the relevant part of the Dynamo paper in your own words.
         6. A **sandbox** unlocks all controls and suggests experiments.
         7. An optional **recap** defines the lesson's terms, lists its sources and links to the next lesson.

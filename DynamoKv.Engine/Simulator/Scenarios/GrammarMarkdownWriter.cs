@@ -43,7 +43,8 @@ internal sealed class GrammarMarkdownWriter(
 
     public void WriteUnionCases(string heading, string introduction, ScenarioValueCodec tagged)
     {
-        text.Append($"\n## {heading}\n\n{introduction}\n");
+        text.Append($"\n## {heading}\n\n{introduction}");
+        text.Append($" The required field `{tagged.DiscriminatorField}` selects one of the kinds below.\n");
         WriteAlternatives("kind", [.. tagged.Mappings.Select(kind => new ListItem($"`{GetCaseName(kind)}`", kind.Summary, kind.Fields, []))]);
     }
 
