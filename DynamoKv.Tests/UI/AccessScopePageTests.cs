@@ -1,6 +1,7 @@
 // Tests pages for users whose access token has limited scopes.
 using AngleSharp.Dom;
 using Bunit;
+using DynamoKv.Tests.Storage;
 using DynamoKv.Tests.UI.Sessions;
 using DynamoKv.Web.UI.Home;
 using DynamoKv.Web.UI.Lessons;
@@ -62,14 +63,15 @@ public sealed class AccessScopePageTests : ComponentTestBase
     }
 
     [Fact]
-    public void Pages_explain_that_opening_a_run_requires_the_admin_scope()
+    public void Scenarios_and_lessons_do_not_require_the_admin_scope()
     {
         Visitor.Scopes = AccessScope.Read;
-        BunitContext.Services.AddSingleton(ScenarioLibrary.Create(null));
+        using var folder = new TemporaryFolder();
+        BunitContext.Services.AddSingleton(ScenarioLibrary.Create(folder.Path));
         BunitContext.Services.AddSingleton(LessonLibrary.BuiltInOnly);
 
-        Assert.Contains("required scope: admin", BunitContext.Render<ScenariosPage>().Markup, StringComparison.Ordinal);
-        Assert.Contains("required scope: admin", BunitContext.Render<LessonsPage>().Markup, StringComparison.Ordinal);
+        Assert.DoesNotContain("required scope", BunitContext.Render<ScenariosPage>().Markup, StringComparison.Ordinal);
+        Assert.DoesNotContain("required scope", BunitContext.Render<LessonsPage>().Markup, StringComparison.Ordinal);
     }
 
     private static IElement FindButton<TPage>(IRenderedComponent<TPage> page, string panel, string text)

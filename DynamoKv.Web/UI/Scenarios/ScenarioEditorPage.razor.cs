@@ -63,7 +63,7 @@ public sealed partial class ScenarioEditorPage
 
     private string? RunDisabledReason => Registry.Main.Mode == SessionMode.Live ? LibraryText.LiveReason
         : FirstProblem is { } problem ? TextTemplate.Format(EditorText.RunReason, problem)
-        : ChangeDeniedReason;
+        : null;
 
     private string? SaveDisabledReason => FirstProblem is { } problem ? TextTemplate.Format(EditorText.SaveReason, problem) : ChangeDeniedReason;
 

@@ -43,7 +43,7 @@ public sealed partial class ScenariosPage : IDisposable
     [Inject]
     private ISnackbar Snackbar { get; set; } = null!;
 
-    private string? RunDisabledReason => Registry.Main.Mode == SessionMode.Live ? LibraryText.LiveReason : ChangeDeniedReason;
+    private string? RunDisabledReason => Registry.Main.Mode == SessionMode.Live ? LibraryText.LiveReason : null;
 
     private string? ChangeDeniedReason => Visitor.Current.GetDenialReason(AccessScope.Admin);
 

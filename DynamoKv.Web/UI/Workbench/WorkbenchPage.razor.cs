@@ -54,7 +54,7 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
 
     /// <summary>A real cluster has no scenario to hunt in, and opening a failure would leave a class.</summary>
     private bool CanHunt =>
-        Class is null && !IsRealRun && Session.Scenario is not null && Permissions.NewRunsDisabledReason is null;
+        Class is null && !IsRealRun && Session.Scenario is not null && Permissions.CanHunt;
 
     private WorkbenchUrl Moment =>
         new(Run, Branch, State.Cursor, _views.VisibleViews, Selection with { Key = Selection.Key ?? DefaultKey });

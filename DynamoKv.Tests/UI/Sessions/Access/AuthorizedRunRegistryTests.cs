@@ -19,7 +19,7 @@ public sealed class AuthorizedRunRegistryTests : IDisposable
         { "pause", AccessScope.Admin },
         { "step", AccessScope.Admin },
         { "fork", AccessScope.Admin },
-        { "create", AccessScope.Admin },
+        { "create", AccessScope.Read },
         { "delete", AccessScope.Admin },
         { "close", AccessScope.Admin },
         { "crash", AccessScope.Chaos },
@@ -40,7 +40,7 @@ public sealed class AuthorizedRunRegistryTests : IDisposable
     }
 
     [Fact]
-    public void Run_created_with_an_access_token_enforces_its_scopes()
+    public void Run_without_a_known_creator_enforces_the_scopes_of_the_token()
     {
         _visitor.Scopes = AccessScope.Read | AccessScope.Admin;
         var runs = new AuthorizedRunRegistry(_harness.Runs, _visitor);
@@ -57,7 +57,8 @@ public sealed class AuthorizedRunRegistryTests : IDisposable
     {
         _visitor.Scopes = AccessScope.Read | AccessScope.Admin;
         var runs = new AuthorizedRunRegistry(_harness.Runs, _visitor);
-        var classroomRuns = new ClassroomRuns(_harness.Runs, new ClassLimits());
+        using var classrooms = new ClassroomRegistry(new ClassLimits(), _harness.Runs, _harness.Time);
+        var classroomRuns = classrooms.Start()!.Runs;
 
         var taught = classroomRuns.StartTeacherRun(() => runs.Create(null));
 

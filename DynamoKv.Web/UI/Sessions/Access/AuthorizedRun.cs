@@ -6,7 +6,7 @@ namespace DynamoKv.Web.UI.Sessions.Access;
 /// Restricts a run to what the user's access token currently allows. The scopes are the same as in the REST API: read
 /// and write for values, chaos for faults, and admin for commands, speed and new runs. Thread-safe.
 /// </summary>
-/// <param name="wrapFork">Applies the same restrictions to a fork of this run.</param>
+/// <param name="wrapFork">Wraps a fork of this run as a run that the visitor created.</param>
 internal sealed class AuthorizedRun(IClusterSession run, IVisitorAccessor visitor, Func<IClusterSession, IClusterSession> wrapFork) : RestrictedRun(run)
 {
     public override SessionRestrictions Restrictions
@@ -19,7 +19,7 @@ internal sealed class AuthorizedRun(IClusterSession run, IVisitorAccessor visito
             {
                 FaultsDisabledReason = limits.FaultsDisabledReason ?? user.GetDenialReason(AccessScope.Chaos),
                 SpeedDisabledReason = limits.SpeedDisabledReason ?? adminDenial,
-                RunsDisabledReason = limits.RunsDisabledReason ?? adminDenial,
+                RunsDisabledReason = limits.RunsDisabledReason ?? user.GetDenialReason(ForkScope),
                 WritesDisabledReason = limits.WritesDisabledReason ?? user.GetDenialReason(AccessScope.Write),
                 CommandsDisabledReason = limits.CommandsDisabledReason ?? adminDenial,
             };
@@ -31,13 +31,16 @@ internal sealed class AuthorizedRun(IClusterSession run, IVisitorAccessor visito
 
     public override IClusterFaultInjector? Faults => Inner.Faults is { } faults ? new AuthorizedMemberFaults(faults, visitor) : null;
 
+    // The teacher decides when students may fork a class's run, and the reservation enforces that decision.
+    private AccessScope ForkScope => Inner is ReservedRun ? AccessScope.Read : AccessScope.Admin;
+
     /// <summary>Returns the run inside an authorization wrapper, or else the session itself.</summary>
     public static IClusterSession Unwrap(IClusterSession session) =>
         session is AuthorizedRun permitted ? permitted.Inner : session;
 
     public override async Task<IClusterSession> ForkAsync(long eventNumber, ReplayMonitor? monitor = null)
     {
-        visitor.Current.RequireScopes(AccessScope.Admin);
+        visitor.Current.RequireScopes(ForkScope);
         return wrapFork(await Inner.ForkAsync(eventNumber, monitor));
     }
 

@@ -21,6 +21,11 @@ public sealed class RunOwner(RunOwnershipRegistry owners)
 
     public void ClaimOwnership(string run) => owners.SetOwner(run, BrowserKey);
 
+    /// <summary>Records that this browser created a run. See <see cref="RunScopedVisitor"/>.</summary>
+    public void RecordCreation(IClusterSession run) => owners.SetCreator(run, BrowserKey);
+
+    public bool HasCreated(IClusterSession run) => owners.IsCreator(run, BrowserKey);
+
     /// <summary>The run last shown on this browser's home page, or null if none has been shown.</summary>
     public string? HomeRunName
     {

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using DynamoKv.Web.UI.Sessions.Hosting;
 using DynamoKv.Web.UI.Sessions.Registry;
 
@@ -11,6 +12,14 @@ public sealed class RunOwnershipRegistry(IRunRegistry registry, HostingMode host
 {
     private readonly ConcurrentDictionary<string, string> _ownerByRun = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, string> _homeRunByBrowser = new(StringComparer.Ordinal);
+
+    // Keyed by instance, so that a run that is later reopened under the same name grants nothing to its first creator.
+    private readonly ConditionalWeakTable<IClusterSession, string> _creatorByRun = [];
+
+    public void SetCreator(IClusterSession run, string browserKey) => _creatorByRun.AddOrUpdate(run, browserKey);
+
+    public bool IsCreator(IClusterSession run, string browserKey) =>
+        _creatorByRun.TryGetValue(run, out var creator) && creator == browserKey;
 
     /// <summary>Assigns a run to a browser and removes the entries for runs that no longer exist.</summary>
     public void SetOwner(string run, string browserKey)

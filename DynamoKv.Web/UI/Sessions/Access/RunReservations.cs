@@ -13,6 +13,19 @@ internal sealed class RunReservations(Lock gate)
 {
     private readonly Dictionary<string, ReservedRun> _reservedRuns = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _protectionReasons = new(StringComparer.Ordinal);
+    private readonly Dictionary<long, (string Reason, Action<IClusterSession> OnOpened)> _pins = [];
+
+    /// <summary>The IDs of the stored runs that must not be deleted.</summary>
+    public long[] PinnedIds
+    {
+        get
+        {
+            lock (gate)
+            {
+                return [.. _pins.Keys];
+            }
+        }
+    }
 
     /// <summary>Returns a run as other users see it.</summary>
     public IClusterSession GetRestrictedView(IClusterSession run) => _reservedRuns.GetValueOrDefault(run.Name) ?? run;
@@ -61,6 +74,30 @@ internal sealed class RunReservations(Lock gate)
                 _protectionReasons.Remove(name);
             }
         });
+    }
+
+    public IDisposable Pin(long archiveId, string reason, Action<IClusterSession> onOpened)
+    {
+        lock (gate)
+        {
+            _pins[archiveId] = (reason, onOpened);
+        }
+
+        return new RunLease(() =>
+        {
+            lock (gate)
+            {
+                _pins.Remove(archiveId);
+            }
+        });
+    }
+
+    public (string Reason, Action<IClusterSession> OnOpened)? FindPin(long archiveId)
+    {
+        lock (gate)
+        {
+            return _pins.TryGetValue(archiveId, out var pin) ? pin : null;
+        }
     }
 
     /// <summary>Throws if the run is reserved or protected, and therefore cannot be closed or deleted.</summary>

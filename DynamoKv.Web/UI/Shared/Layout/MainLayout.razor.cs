@@ -92,7 +92,7 @@ public sealed partial class MainLayout : IAsyncDisposable
 
     private async Task LoadOwnerKeyAsync()
     {
-        if (!HostingMode.AllowsRemoteClients)
+        if (!HostingMode.AllowsRemoteClients && !Visitor.Current.HasSignedIn)
         {
             return;
         }

@@ -30,7 +30,9 @@ internal sealed class RunPermissions(DisplayedRun run, IVisitorAccessor visitor)
 
     public string? ProcessFaultsDisabledReason => run.IsLive ? LiveText.NoNodeControl : null;
 
-    public string? NewRunsDisabledReason => visitor.Current.GetDenialReason(AccessScope.Admin);
+    public string? NewRunsDisabledReason => visitor.Current.GetDenialReason(AccessScope.Read);
+
+    public bool CanHunt => visitor.Current.GetDenialReason(AccessScope.Admin) is null;
 
     private string? LockedReason => IsUnlocked ? null : run.Session.Restrictions.ConfirmationPrompt;
 
