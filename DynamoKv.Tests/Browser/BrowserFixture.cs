@@ -1,5 +1,6 @@
 // Browser tests are split into three collections, each with its own server and browser. The collections run in parallel
 // because they spend much of their time waiting.
+using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Sessions.Registry;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
@@ -33,7 +34,7 @@ public sealed class LessonBrowserCollection : ICollectionFixture<BrowserFixture>
 /// </summary>
 public sealed class BrowserFixture : IAsyncLifetime
 {
-    private const int MaxOpenRunsAndClasses = 500; // Most tests leave their runs and classes open.
+    private const int MaxOpenRunsAndClasses = 500; // Most tests leave their runs open.
 
     private RealServer? _server;
     private IPlaywright? _playwright;
@@ -46,6 +47,16 @@ public sealed class BrowserFixture : IAsyncLifetime
     internal IRunRegistry Runs => _server!.Services.GetRequiredService<IRunRegistry>();
 
     public IBrowser Browser => _browser!;
+
+    /// <summary>Ends every class, because an open class locks the answer sheets and the editor for later tests.</summary>
+    public void EndClasses()
+    {
+        var classrooms = _server!.Services.GetRequiredService<ClassroomRegistry>();
+        foreach (var classroom in classrooms.All)
+        {
+            classrooms.End(classroom);
+        }
+    }
 
     /// <inheritdoc/>
     public async ValueTask InitializeAsync()

@@ -7,8 +7,10 @@ using static Microsoft.Playwright.Assertions;
 namespace DynamoKv.Tests.Browser;
 
 [Collection(BrowserCollection.Name)]
-public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest
+public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest, IDisposable
 {
+    public void Dispose() => fixture.EndClasses();
+
     [Fact]
     public async Task Students_can_take_part_in_a_class_from_start_to_finish()
     {
@@ -46,7 +48,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest
         await GetButton(teacher.Page, ClassroomText.Release).ClickAsync();
         await GetButton(ann.Page, "Explore from here").ClickAsync();
         await Expect(ann.Page.GetByText("is your own run")).ToBeVisibleAsync();
-        await Expect(teacher.Page.GetByText(TextTemplate.Format(ClassroomText.ExploredCount, 1, 40))).ToBeVisibleAsync();
+        await Expect(teacher.Page.GetByText(TextTemplate.Format(ClassroomText.ExploredCount, 1, 240))).ToBeVisibleAsync();
         await GetButton(teacher.Page, ClassroomText.Recall).ClickAsync();
         await Expect(ann.Page).ToHaveURLAsync(new Regex($"/class/{code}$"));
         await ExpectEventAsync(ann.Page, moved);

@@ -7,8 +7,10 @@ using static Microsoft.Playwright.Assertions;
 namespace DynamoKv.Tests.Browser;
 
 [Collection(BrowserCollection.Name)]
-public sealed class ClassroomLayoutBrowserTests(BrowserFixture fixture) : BrowserTest
+public sealed class ClassroomLayoutBrowserTests(BrowserFixture fixture) : BrowserTest, IDisposable
 {
+    public void Dispose() => fixture.EndClasses();
+
     [Theory]
     [InlineData(1920, 1080)]
     [InlineData(1280, 720)]

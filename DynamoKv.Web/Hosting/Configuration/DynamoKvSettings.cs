@@ -48,7 +48,7 @@ internal sealed class SimulationSection
     [Range(SimulationOptions.MinSpeed, SimulationOptions.MaxSpeed)]
     public double Speed { get; init; } = SimulationOptions.DefaultSpeed;
     public string? DataFolder { get; init; }
-    [Range(1, 1_000)] public int MaxRuns { get; init; } = 50;
+    [Range(1, 1_000)] public int MaxRuns { get; init; } = 400;
     [Range(1, 1_000)] public int MaxRunsOfPage { get; init; } = 4;
     [Range(1, 1_000)] public int MaxNodes { get; init; } = 100;
     [Range(0.1, 1_440)] public double RunIdleMinutes { get; init; } = 30;
@@ -85,6 +85,7 @@ internal sealed class SecuritySection
 {
     [MinLength(16)] public string? ClusterSecret { get; init; }
     [MinLength(16)] public string? PreviousClusterSecret { get; init; }
+    [MinLength(16)] public string? TeacherPassword { get; init; }
     public bool Insecure { get; init; }
     public string? NodeCertificate { get; init; }
     public string? NodeKey { get; init; }

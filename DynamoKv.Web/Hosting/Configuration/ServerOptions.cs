@@ -1,6 +1,7 @@
 using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Hosting.Telemetry;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Sessions.Access;
 using DynamoKv.Web.UI.Sessions.Hosting;
 using DynamoKv.Web.UI.Sessions.Simulation;
 
@@ -33,6 +34,8 @@ public sealed record ServerOptions(Quorum Quorum, SimulationOptions Simulation, 
 
     /// <summary>The limits for classroom sessions.</summary>
     public ClassLimits Classes { get; init; } = new();
+
+    public TeacherPassword TeacherPassword { get; init; } = TeacherPassword.None;
 
     /// <summary>The host names that the server accepts in addition to localhost.</summary>
     public IReadOnlyList<string> AllowedHosts { get; init; } = [];

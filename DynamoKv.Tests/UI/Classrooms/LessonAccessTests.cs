@@ -1,0 +1,278 @@
+// Tests what students and teachers can see and change in lessons while classes are open.
+using Bunit;
+using DynamoKv.Tests.Storage;
+using DynamoKv.Web.UI;
+using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.UI.Sessions.Registry;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace DynamoKv.Tests.UI.Classrooms;
+
+public sealed class LessonAccessTests : ClassroomPageTestBase
+{
+    private const string LessonId = "class-test";
+    private const string AnswerSheet = "/lessons/class-test/answers";
+    private const string Editor = "/lessons/edit?from=class-test";
+    private const string Explanation = "A quorum is available.";
+    private const string Password = "sixteen characters";
+
+    private readonly TemporaryFolder _folder = new();
+    private LessonLibrary _library = null!;
+    private BunitJSModuleInterop _storage = null!;
+
+    private ClassSubject Subject =>
+        BunitContext.Services.GetRequiredService<ClassSubjectCatalog>().Find(ClassLesson.SubjectId)!;
+
+    public override async ValueTask InitializeAsync()
+    {
+        await base.InitializeAsync();
+        _library = new(_folder.Path, new BuiltInScenarios(_folder.Path), Path.Combine(_folder.Path, "saved"));
+        _library.Save(ClassLesson.Text, null);
+        BunitContext.Services.AddSingleton(_library);
+        _storage = BunitContext.JSInterop.SetupModule("./js/class.js");
+        _storage.Mode = JSRuntimeMode.Loose;
+    }
+
+    public override async ValueTask DisposeAsync()
+    {
+        await base.DisposeAsync();
+        _folder.Dispose();
+    }
+
+    [Theory]
+    [InlineData(AnswerSheet)]
+    [InlineData("/LESSONS/class%2Dtest/answers?picture=present")]
+    [InlineData(Editor)]
+    [InlineData("/lessons/edit")]
+    public void A_browser_that_does_not_teach_is_told_why_it_cannot_see_answers(string address)
+    {
+        Classrooms.Start();
+
+        var page = Open(address);
+
+        AssertRefused(page, ClassAccessText.ClassIsOpen);
+    }
+
+    [Theory]
+    [InlineData(AnswerSheet, ".sheet .says")]
+    [InlineData(Editor, ".editor")]
+    public void The_teacher_sees_answers(string address, string content)
+    {
+        Teach(Classrooms.Start()!);
+
+        Assert.NotNull(Open(address).WaitForElement(content));
+    }
+
+    [Theory]
+    [InlineData(AnswerSheet, ".sheet .says")]
+    [InlineData(Editor, ".editor")]
+    public void An_open_page_is_withdrawn_from_the_start_to_the_end_of_a_class(string address, string content)
+    {
+        var page = Open(address);
+        page.WaitForElement(content);
+
+        var classroom = Classrooms.Start()!;
+        AssertRefused(page, ClassAccessText.ClassIsOpen);
+        Assert.Empty(page.FindAll(content));
+
+        Classrooms.End(classroom);
+        AdvanceUntil(page, content);
+    }
+
+    [Fact]
+    public void A_tab_that_the_teacher_opened_before_the_class_regains_access()
+    {
+        var page = Open(AnswerSheet);
+        page.WaitForElement(".sheet");
+        var classroom = Classrooms.Start()!;
+        AssertRefused(page, ClassAccessText.ClassIsOpen);
+
+        Teach(classroom);
+
+        AdvanceUntil(page, ".sheet");
+    }
+
+    [Fact]
+    public async Task Saving_is_refused_before_the_editor_notices_the_class()
+    {
+        var page = Open(Editor);
+        page.WaitForElement(".editor");
+        var before = _library.Find(LessonId);
+        Classrooms.Start();
+
+        await ClickAsync(page, EditorText.Save);
+
+        Assert.Same(before, _library.Find(LessonId));
+        Assert.Contains(ClassAccessText.ClassIsOpen, page.Find(".state-note").TextContent, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false, false, true)]
+    [InlineData(true, true, true)]
+    [InlineData(true, false, false)]
+    public async Task Deleting_is_checked_when_the_user_confirms(bool startsClass, bool isTeacher, bool isDeleted)
+    {
+        var page = Open("/lessons");
+        page.WaitForElement(".lesson-card");
+        await ClickAsync(page, LibraryText.Delete);
+        if (startsClass && Classrooms.Start() is { } classroom && isTeacher)
+        {
+            Teach(classroom);
+        }
+
+        await ClickAsync(page, LibraryText.DeleteYes);
+
+        Assert.Equal(isDeleted, _library.Find(LessonId) is null);
+    }
+
+    [Fact]
+    public void Starting_a_second_class_grants_no_access()
+    {
+        Classrooms.Start();
+        Teach(StartLessonClass());
+
+        AssertRefused(Open(AnswerSheet), ClassAccessText.OlderClassIsOpen);
+    }
+
+    [Fact]
+    public async Task A_second_class_cannot_ask_the_question_on_which_the_first_is_voting()
+    {
+        OpenVoting(StartLessonClass());
+        var second = StartLessonClass();
+        Teach(second);
+        var page = Open("/class");
+        page.WaitForElement(".bet-next");
+
+        await ClickAsync(page, ClassroomText.AskNext);
+
+        Assert.Null(second.State.CurrentPrediction);
+        Assert.Equal(ClassAccessText.VotingIsOpen, page.Find(".desk-problem").TextContent.Trim());
+    }
+
+    [Theory]
+    [InlineData("/lessons/class-test", ".lesson-pane")]
+    [InlineData("/lessons/class-test/handout", ".sheet")]
+    public void A_lesson_is_withdrawn_only_while_the_class_votes_on_it(string address, string content)
+    {
+        var classroom = StartLessonClass();
+        var page = Open(address);
+        page.WaitForElement(content);
+
+        OpenVoting(classroom);
+        AssertRefused(page, ClassAccessText.VotingIsOpen);
+
+        classroom.Apply(now => now.ClosePrediction());
+        AdvanceUntil(page, content);
+    }
+
+    [Fact]
+    public void The_run_that_contains_the_outcome_is_not_shown_during_voting()
+    {
+        var classroom = StartLessonClass();
+        OpenVoting(classroom);
+        var run = new PredictionLocation(_library.Find(LessonId)!.Lesson!, 1)
+            .OpenRun(Harness.Runs, new PageRunTracker(Harness.Runs, 1));
+        classroom.Apply(now => now.SetPredictionRun(run with { PredictionNumber = 1 }));
+
+        AssertRefused(Open($"/lab/{run.RunName}"), ClassAccessText.VotingIsOpen);
+    }
+
+    [Fact]
+    public void With_a_password_every_teacher_sees_answers()
+    {
+        BunitContext.Services.AddSingleton(new TeacherPassword(Password));
+        Classrooms.Start();
+        Teach(Classrooms.Start()!);
+
+        Assert.NotNull(Open(AnswerSheet).WaitForElement(".sheet .says"));
+    }
+
+    [Fact]
+    public async Task Only_the_right_password_allows_starting_or_taking_over_a_class()
+    {
+        BunitContext.Services.AddSingleton(new TeacherPassword(Password));
+        var code = Classrooms.Start()!.Code.DisplayText;
+        var page = Open("/class");
+
+        await EnterPasswordAsync(page, "wrong");
+        Assert.Equal(ClassAccessText.WrongPassword, page.Find(".doors [role=alert]").TextContent.Trim());
+        Assert.DoesNotContain(page.FindAll("button"), button => button.TextContent.Trim() == ClassroomText.Start);
+        Assert.DoesNotContain(code, page.Markup, StringComparison.Ordinal);
+
+        await EnterPasswordAsync(page, Password);
+        await ClickAsync(page, TextTemplate.Format(ClassAccessText.TakeOver, code, 0));
+        Assert.Equal(code, page.WaitForElement(".room-code").TextContent);
+    }
+
+    [Fact]
+    public void A_token_with_only_the_read_scope_can_take_a_lesson()
+    {
+        Visitor.Scopes = AccessScope.Read;
+
+        Open("/lessons/class-test").WaitForElement(".lesson-pane");
+
+        Assert.Equal(SessionRestrictions.None, FindNewestRun().Restrictions);
+    }
+
+    [Fact]
+    public async Task A_token_with_only_the_read_scope_can_explore()
+    {
+        Visitor.Scopes = AccessScope.Read;
+        var (classroom, _) = StartClassWithTeacherRun();
+        classroom.Apply(now => now.SetExplorationAllowed(true));
+        SetUpBrowserIdentity(null, "id-1", classroom);
+        var page = Open($"/class/{classroom.Code}");
+        page.WaitForElement(".student-acts button");
+
+        await ClickAsync(page, ClassroomText.Explore);
+
+        Assert.Equal(MemberId, classroom.Runs.FindOwner(FindNewestRun().Name));
+        Assert.Equal(SessionRestrictions.None, FindNewestRun().Restrictions);
+    }
+
+    private IClusterSession FindNewestRun() =>
+        BunitContext.Services.GetRequiredService<AuthorizedRunRegistry>().All[^1];
+
+    /// <summary>Stores the teacher's key in the browser as another tab would, without telling the open page.</summary>
+    private void Teach(Classroom classroom) => _storage.Setup<string?>("read", "dynamokv-teaches")
+        .SetResult(SerializeMembership(classroom, classroom.TeacherKey));
+
+    private Classroom StartLessonClass()
+    {
+        var classroom = Classrooms.Start()!;
+        classroom.Apply(now => now.StartSubject(Subject.Id, Subject.Title, Subject.Steps));
+        return classroom;
+    }
+
+    private void OpenVoting(Classroom classroom) => classroom.Apply(now => now.OpenPrediction(Subject.Predictions[0]));
+
+    private void AssertRefused(IRenderedComponent<Routes> page, string reason)
+    {
+        AdvanceUntil(page, ".notice [role=alert]");
+        Assert.Equal(reason, page.Find(".notice [role=alert]").TextContent);
+        Assert.DoesNotContain(Explanation, page.Markup, StringComparison.Ordinal);
+    }
+
+    /// <summary>Advances past two polls: one rereads the browser's credentials, and the next applies them.</summary>
+    private void AdvanceUntil(IRenderedComponent<Routes> page, string selector)
+    {
+        for (var poll = 0; poll < 2; poll++)
+        {
+            page.Interact(_ => Harness.Time.Advance(TimeSpan.FromSeconds(1)));
+        }
+
+        page.WaitForElement(selector);
+    }
+
+    private static async Task EnterPasswordAsync(IRenderedComponent<Routes> page, string text)
+    {
+        page.WaitForElement("input[type=password]");
+        await page.InteractAsync(it => it.Find("input[type=password]").Change(text));
+        await page.InteractAsync(it => it.Find("[aria-labelledby=start-title] form").Submit());
+    }
+
+    private static Task ClickAsync(IRenderedComponent<Routes> page, string name) => page.InvokeAsync(() =>
+        page.FindAll("button").Single(button => button.TextContent.Trim() == name).ClickAsync(new()));
+}

@@ -1,0 +1,64 @@
+using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.UI.Shared.Interop;
+
+namespace DynamoKv.Web.UI.Classrooms;
+
+/// <summary>
+/// Decides what a browser may see of the lessons, and change in them, while classes are open. Each method returns a
+/// user-facing reason, or null if the action is allowed. There is one instance per circuit.
+/// </summary>
+/// <remarks>
+/// Without a teacher password, a student can start a class too, so only the teacher of the oldest open class is
+/// trusted. With a password, every class was started by a teacher, so the teacher of any open class is trusted.
+/// </remarks>
+public sealed class LessonAccess(
+    ClassroomRegistry classrooms, ClassMemberships memberships, TeacherPassword password, IVisitorAccessor visitor,
+    IRunRegistry runs)
+{
+    private static readonly char[] AddressSeparators = ['/', '?', '&', '=', '#'];
+
+    /// <summary>Rereads the browser's credentials, which another tab may have changed.</summary>
+    public ValueTask RefreshAsync() => SafeJsInterop.TryInvokeAsync(memberships.LoadAsync);
+
+    /// <summary>Applies to answer sheets and to the source text of lessons.</summary>
+    public string? GetAnswersDenialReason() =>
+        classrooms.All is not { Count: > 0 } open || IsTrusted(open) ? null
+        : open.Any(memberships.IsTeacherOf) ? ClassAccessText.OlderClassIsOpen
+        : password.IsSet ? ClassAccessText.ClassIsOpenWithPassword
+        : ClassAccessText.ClassIsOpen;
+
+    /// <summary>Applies to saving and deleting lessons.</summary>
+    public string? GetChangeDenialReason() =>
+        GetAnswersDenialReason() ?? visitor.Current.GetDenialReason(AccessScope.Admin);
+
+    /// <summary>Applies to taking a lesson and to its handout, whose later steps give away earlier answers.</summary>
+    public string? GetLessonDenialReason(string lessonId) => DenyDuringVote(classrooms.All, state =>
+        state.CurrentPrediction!.Definition.StepId.StartsWith(lessonId + "/", StringComparison.Ordinal));
+
+    /// <summary>Applies to a page whose address names a question's run, which already contains the outcome.</summary>
+    public string? GetRunDenialReason(string address) => DenyDuringVote(classrooms.All, state =>
+        state.PredictionRun is { } run && run.PredictionNumber == state.CurrentPrediction!.Number
+        && address.Split(AddressSeparators)
+            .Any(part => runs.Find(Uri.UnescapeDataString(part))?.Name == run.RunName));
+
+    /// <summary>Applies to asking or revealing a lesson's question while an older class votes on it.</summary>
+    public string? GetQuestionDenialReason(ClassroomCode asking, PredictionDefinition question) => DenyDuringVote(
+        classrooms.All.TakeWhile(classroom => classroom.Code != asking),
+        state => question.HasDemonstration && state.CurrentPrediction!.Definition.StepId == question.StepId);
+
+    private bool IsTrusted(IEnumerable<Classroom> open) =>
+        (password.IsSet ? open : open.Take(1)).Any(memberships.IsTeacherOf);
+
+    /// <param name="isAffected">Called only for a class whose current prediction is open.</param>
+    private string? DenyDuringVote(IEnumerable<Classroom> candidates, Func<ClassState, bool> isAffected)
+    {
+        // Only the oldest affected class counts, so a later class cannot lock out an earlier class's teacher.
+        var voting = candidates.FirstOrDefault(classroom =>
+            classroom.State is { CurrentPrediction.State: PredictionState.Open } state && isAffected(state));
+        return voting is null || memberships.IsTeacherOf(voting) || IsTrusted(classrooms.All)
+            ? null
+            : ClassAccessText.VotingIsOpen;
+    }
+}
