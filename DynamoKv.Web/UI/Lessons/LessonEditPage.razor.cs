@@ -2,8 +2,8 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Scenarios.Shapes;
+using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Scenarios;
-using DynamoKv.Web.UI.Sessions.Access;
 using DynamoKv.Web.UI.Sessions.Library;
 using DynamoKv.Web.UI.Settings;
 
@@ -28,6 +28,10 @@ public sealed partial class LessonEditPage
     private LessonEntry? _savedLesson;
     private string? _saveError;
 
+    // The versions that the user opened or saved here. Replacing any other version needs a confirmation.
+    private readonly HashSet<string> _knownTexts = new(StringComparer.Ordinal);
+    private LessonEntry? _conflict;
+
     /// <summary>The ID of the lesson to start from, or null for the first lesson.</summary>
     [SupplyParameterFromQuery(Name = "from")]
     public string? From { get; set; }
@@ -39,7 +43,10 @@ public sealed partial class LessonEditPage
     private BrowserStorage Storage { get; set; } = null!;
 
     [Inject]
-    private IVisitorAccessor Visitor { get; set; } = null!;
+    private LessonFileLauncher Launcher { get; set; } = null!;
+
+    [Inject]
+    private LessonAccess Access { get; set; } = null!;
 
     /// <summary>The storage key for the current draft. A separate draft is kept for each source lesson.</summary>
     private string DraftStorageKey => From is null ? DraftStorageKeyPrefix : $"{DraftStorageKeyPrefix}-{From}";
@@ -48,7 +55,7 @@ public sealed partial class LessonEditPage
 
     private bool IsValid => Lesson is not null && _trialProblems is null or { Count: 0 };
 
-    private string? SaveDisabledReason => !Library.CanSave ? LessonText.SaveNeedsServer : Lesson is null ? LessonText.TestDisabledReason : Visitor.Current.GetDenialReason(AccessScope.Admin);
+    private string? SaveDisabledReason => !Library.CanSave ? LessonText.SaveNeedsServer : Lesson is null ? LessonText.TestDisabledReason : Access.GetChangeDenialReason();
 
     private string StatusText => _isTrialRunning ? LessonText.Testing
         : _trialProblems is [var first, ..] ? first
@@ -66,7 +73,14 @@ public sealed partial class LessonEditPage
         PreviewStep is LessonStep.Hook hook ? hook.Play : PreviewStep.Path;
 
     /// <inheritdoc/>
-    protected override void OnInitialized() => ReplaceText(TemplateText);
+    protected override void OnInitialized()
+    {
+        ReplaceText(TemplateText);
+        if (From is not null && Library.Find(From) is { } opened)
+        {
+            _knownTexts.Add(opened.Text);
+        }
+    }
 
     /// <inheritdoc/>
     protected override async Task OnAfterRenderAsync(bool firstRender)
@@ -74,6 +88,7 @@ public sealed partial class LessonEditPage
         if (firstRender && await Storage.ReadAsync(DraftStorageKey) is { Length: > 0 } draft && draft != TemplateText)
         {
             _hasDraft = true;
+            _knownTexts.Add(draft); // The draft may be the version that was saved before a reload.
             ReplaceText(draft);
             StateHasChanged();
         }
@@ -103,7 +118,7 @@ public sealed partial class LessonEditPage
     private void UpdateText(string text)
     {
         _text = text;
-        (_trialProblems, _saveError) = (null, null);
+        (_trialProblems, _saveError, _conflict) = (null, null, null);
         _parseResult = Library.Parse(text);
         if (Lesson is { } lesson)
         {
@@ -129,18 +144,33 @@ public sealed partial class LessonEditPage
 
     private Task DownloadAsync() => _editor?.DownloadAsync($"{Lesson?.Id ?? "lesson"}.yaml") ?? Task.CompletedTask;
 
-    /// <summary>Saves the lesson, replacing the lesson that this page opened or last saved.</summary>
-    private void Save()
+    private Task ReplaceAsync(LessonEntry existing)
     {
-        _saveError = SaveDisabledReason;
+        _knownTexts.Add(existing.Text);
+        return SaveAsync();
+    }
+
+    private async Task SaveAsync()
+    {
+        await Access.RefreshAsync();
+        (_saveError, _conflict) = (SaveDisabledReason, null);
         if (_saveError is not null)
         {
             return;
         }
 
+        var existing = Library.Find(Lesson!.Id);
+        if (existing is not null && !_knownTexts.Contains(existing.Text))
+        {
+            _conflict = existing;
+            return;
+        }
+
         try
         {
-            _savedLesson = Library.Save(_text, replacedId: _savedLesson?.Id ?? From);
+            _savedLesson = Library.Save(_text, replacedId: existing?.Id);
+            _knownTexts.Add(_savedLesson.Text);
+            await SaveDraftAsync(_text); // Drops a draft that now equals its source, so it cannot hide a later version.
         }
         catch (Exception exception) when (exception is SaveRejectedException or IOException or UnauthorizedAccessException)
         {

@@ -34,14 +34,13 @@ public sealed class CustomLessonTests : IDisposable
     }
 
     [Fact]
-    public void Save_overwrites_only_the_custom_lesson_being_edited()
+    public void Save_overwrites_only_the_lesson_being_edited()
     {
         var library = Library;
         library.Save(CreateLessonText("mine"), replacedId: null);
 
         Assert.Contains("already", GetSaveError(() => library.Save(CreateLessonText("mine") + "# other", replacedId: null)), StringComparison.Ordinal);
-        // Built-in lessons cannot be replaced.
-        Assert.Contains("already", GetSaveError(() => library.Save(CreateLessonText("two-calls"), replacedId: "two-calls")), StringComparison.Ordinal);
+        Assert.Contains("already", GetSaveError(() => library.Save(CreateLessonText("two-calls"), replacedId: "mine")), StringComparison.Ordinal);
         library.Save(CreateLessonText("mine") + "# other", replacedId: "mine");
 
         Assert.EndsWith("# other", library.Find("mine")!.Text, StringComparison.Ordinal);

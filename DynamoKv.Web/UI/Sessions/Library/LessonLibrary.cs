@@ -39,20 +39,24 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
 
     public bool CanSave => _store is not null;
 
-    /// <summary>All lessons, sorted by number, with invalid lessons last.</summary>
+    /// <summary>
+    /// All lessons, sorted by number, with invalid lessons last. A saved lesson hides the built-in lesson with its ID.
+    /// </summary>
     public IReadOnlyList<LessonEntry> All
     {
         get
         {
             lock (_gate)
             {
-                return _cachedEntries ??= SortByNumber(_builtIn.Value.Concat(_store?.GetNames().Select(LoadSaved).OfType<LessonEntry>() ?? []));
+                return _cachedEntries ??= SortByNumber(
+                    (_store?.GetNames().Select(LoadSaved).OfType<LessonEntry>() ?? [])
+                    .UnionBy(_builtIn.Value, entry => entry.Id));
             }
         }
     }
 
     /// <summary>Saves a lesson under its ID.</summary>
-    /// <param name="replacedId">The ID of the saved lesson that is being edited and may be overwritten, or null.</param>
+    /// <param name="replacedId">The ID of the lesson that is being edited and may be replaced, or null.</param>
     /// <exception cref="SaveRejectedException">
     /// The lesson is invalid or too long, its ID is taken, or the limit is reached.
     /// </exception>
@@ -68,10 +72,10 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
         var store = _store ?? throw new SaveRejectedException("Lessons cannot be saved here. Download the lesson instead.");
         lock (_gate)
         {
-            if (All.FirstOrDefault(entry => entry.Id == lesson.Id) is { } other && !(other.IsUserSaved && other.Id == replacedId))
+            if (All.FirstOrDefault(entry => entry.Id == lesson.Id) is { } other && other.Id != replacedId)
             {
                 throw new SaveRejectedException(
-                    $"A lesson with the ID '{other.Id}' already exists. Use a different ID{(other.IsUserSaved ? ", or edit the existing lesson from the Lessons page" : "")}.");
+                    $"A lesson with the ID '{other.Id}' already exists. Use a different ID, or replace that lesson.");
             }
 
             if (All.Count(entry => entry.IsUserSaved && entry.Id != lesson.Id) >= MaxSavedLessons)
@@ -99,6 +103,9 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
         Path.GetRelativePath(root, file).StartsWith(LessonsFolder + Path.DirectorySeparatorChar, StringComparison.Ordinal);
 
     public LessonEntry? Find(string id) => All.FirstOrDefault(entry => entry.Id == id);
+
+    /// <summary>Returns a built-in lesson, even if a saved lesson hides it.</summary>
+    public LessonEntry? FindBuiltIn(string id) => _builtIn.Value.FirstOrDefault(entry => entry.Id == id);
 
     /// <summary>Parses a lesson, resolving scenario references against the built-in scenarios.</summary>
     public LessonReading Parse(string text) => Parse(text, scenarios);
