@@ -77,7 +77,13 @@ internal sealed class LessonNavigator
     public void CheckTask()
     {
         Playback.Skip();
+        var wasComplete = _lesson.IsStepComplete;
         _lesson.Update(_lesson.Progress.Try(_lesson.Lesson, _lesson.GetCurrentMoment()));
+        if (!wasComplete && _lesson.IsStepComplete)
+        {
+            _lesson.RecordSolvedTask();
+        }
+
         _scroller.ShowFeedbackAfterRender();
     }
 
@@ -110,9 +116,17 @@ internal sealed class LessonNavigator
         _scroller.FocusStepTitleAfterRender();
     }
 
-    /// <summary>Undoes the student's actions in this step. A completed task stays completed.</summary>
+    /// <summary>Undoes the student's actions in this step. A completed task stays so unless it is graded.</summary>
     public void RestartStep()
     {
+        // A graded task earns its points only from recorded moves, so the student must be able to submit it again.
+        var (progress, step) = (_lesson.Progress, _lesson.Step);
+        if (_lesson.Recorder is not null && step is LessonStep.Do)
+        {
+            var mark = new StepMark(progress.MarkOf(step).Tries);
+            _lesson.Update(progress with { Marks = progress.Marks.SetItem(step.Id, mark) });
+        }
+
         _lesson.Update(_lesson.Progress.Afresh(_lesson.Lesson));
         Enter(isAnimated: false, isRetry: _lesson.IsStepComplete);
     }

@@ -25,11 +25,21 @@ public sealed partial class LessonPage : IAsyncDisposable
     private LessonRunOpener _runOpener = null!;
     private LessonNavigator _navigator = null!;
     private (string? Event, string? Views, string? Selection, string? Key) _query;
+    private string? _hostUrl;
     private string? _restoringId;
     private string? _lessonCaption;
     private Caption? _narration;
 
     [Parameter] public string Id { get; set; } = string.Empty;
+
+    /// <summary>
+    /// A lesson from outside the library, which another page displays without a change to its address. Neither this
+    /// parameter nor <see cref="Recorder"/> may change, so give the component a key.
+    /// </summary>
+    [Parameter] public Lesson? Given { get; set; }
+
+    /// <summary>Receives the student's work instead of the browser's storage if the lesson is graded.</summary>
+    [Parameter] public ILessonRecorder? Recorder { get; set; }
 
     /// <summary>The run that the URL's event number refers to.</summary>
     [SupplyParameterFromQuery(Name = "run")] public string? RunName { get; set; }
@@ -48,7 +58,10 @@ public sealed partial class LessonPage : IAsyncDisposable
     private RunPermissions Permissions => Workspace.Permissions;
     private LessonPlayback Playback => _navigator.Playback;
     private LessonActionGate? ActionGate => _lessonState.IsInteractive ? LessonActionGate.ForStep(_lessonState.Step) : ReadOnlyGate;
-    private Lesson? NextLesson => Library.All.SkipWhile(entry => entry.Id != Id).ElementAtOrDefault(1)?.Lesson;
+    private string StorageKey => SavedLessonState.GetStorageKey(Given is null ? Id : "file:" + Id);
+
+    private Lesson? NextLesson =>
+        Given is null ? Library.All.SkipWhile(entry => entry.Id != Id).ElementAtOrDefault(1)?.Lesson : null;
 
     private string? UnavailableReason =>
         (Registry.Main.Mode == SessionMode.Live ? LessonText.LiveReason : Permissions.NewRunsDisabledReason) ?? _runOpener.Error;
@@ -56,21 +69,32 @@ public sealed partial class LessonPage : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await Workspace.DisposeAsync();
+        if (Recorder is not null)
+        {
+            _runOpener.CloseDisplayedRun(); // A graded lesson resumes from the recorded work, in a new run.
+        }
+
         _runOpener.Dispose();
     }
 
     protected override void OnInitialized()
     {
+        _hostUrl = Given is null ? null : Navigation.Uri;
         Workspace = RunWorkspace.Create(Services, new(StateHasChanged, InvokeAsync, DispatchExceptionAsync, BuildUrl));
         var (url, tasks) = (Workspace.Url, Workspace.Tasks);
         _views = new ViewArrangement(Run, url, StateHasChanged);
         _viewHost = WorkspaceViewHost.Attach(Workspace, _views);
-        _lessonState = new LessonState(Run, Library);
+        _lessonState = new LessonState(Run, Library) { Recorder = Recorder };
         _scroller = new LessonScroller(Workspace.Focus);
         _quiz = new LessonQuiz(Run, _lessonState, _scroller, tasks);
         _runOpener = new LessonRunOpener(Run, _lessonState, tasks, Registry, Runs, Contexts);
         var selector = new LessonViewSelector(Run, _lessonState, _views);
         _navigator = new LessonNavigator(Workspace, _lessonState, selector, _quiz, _runOpener, _scroller);
+
+        if (Recorder is null)
+        {
+            _lessonState.Changing = (before, after) => Report.Record(_lessonState.Lesson, before, after, _quiz.Question);
+        }
 
         Run.Refreshed += UpdateAfterMove;
         // These causal contexts survive a page reload.
@@ -94,7 +118,7 @@ public sealed partial class LessonPage : IAsyncDisposable
     {
         var previousQuery = _query;
         _query = (EventQuery, ViewsQuery, SelectionQuery, KeyQuery);
-        if (!_lessonState.SwitchTo(Id) && _lessonState.IsRestored && Run.IsOpen && _query != previousQuery
+        if (!_lessonState.SwitchTo(Id, Given) && _lessonState.IsRestored && Run.IsOpen && _query != previousQuery
             && !Workspace.Url.IsSelfNavigation && !Workspace.Url.HasLeftPage)
         {
             ApplyQuery(RunName, _query);
@@ -123,12 +147,12 @@ public sealed partial class LessonPage : IAsyncDisposable
             _navigator.Reopen();
             StateHasChanged();
         }
-        else if (_lessonState.HasUnsavedChanges)
+        else if (_lessonState.HasUnsavedChanges && Recorder is null)
         {
             _lessonState.HasUnsavedChanges = false;
             var (lesson, progress) = (_lessonState.Lesson, _lessonState.Progress);
             var saved = new SavedLessonState(_lessonState.Progress, Session.Name, _lessonState.StepStartEvent);
-            await Storage.WriteAsync(SavedLessonState.GetStorageKey(Id), saved.Serialize(lesson));
+            await Storage.WriteAsync(StorageKey, saved.Serialize(lesson));
             await Report.ReportAsync(lesson, progress);
         }
     }
@@ -142,7 +166,8 @@ public sealed partial class LessonPage : IAsyncDisposable
         }
 
         var id = _restoringId = Id;
-        var text = await Storage.ReadAsync(SavedLessonState.GetStorageKey(id));
+        var text = Recorder is null ? await Storage.ReadAsync(StorageKey)
+            : new SavedLessonState(Recorder.GetProgress(), null, 0).Serialize(_lessonState.Lesson);
         _restoringId = _restoringId == id ? null : _restoringId;
         if (id != Id || Workspace.Url.HasLeftPage || Workspace.Tasks.PageClosedToken.IsCancellationRequested)
         {
@@ -151,7 +176,7 @@ public sealed partial class LessonPage : IAsyncDisposable
 
         var (saved, runName, query) = (SavedLessonState.Parse(text, _lessonState.Lesson), RunName, _query);
         _lessonState.Restore(saved);
-        _navigator.Resume(saved, isNew: text is null);
+        _navigator.Resume(saved, isNew: Recorder is null ? text is null : _lessonState.Step is LessonStep.Hook);
         // The views and selection in a link to another run may belong to another step.
         if (_runOpener.Error is null && (runName is null || runName == saved.Run))
         {
@@ -193,8 +218,9 @@ public sealed partial class LessonPage : IAsyncDisposable
     private string BuildUrl(long? eventNumber)
     {
         var shownEvent = Run.IsOpen && eventNumber < State.Head ? eventNumber : null;
-        return new WorkbenchUrl(Run.IsOpen ? Session.Name : string.Empty, null, shownEvent, _views.VisibleViews, Run.Selection)
-            .FormatForLesson(Id);
+        var runName = Run.IsOpen ? Session.Name : string.Empty;
+        return _hostUrl
+            ?? new WorkbenchUrl(runName, null, shownEvent, _views.VisibleViews, Run.Selection).FormatForLesson(Id);
     }
 
     private ViewContext CreateViewContext(ViewKind kind) =>

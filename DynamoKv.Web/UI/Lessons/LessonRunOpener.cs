@@ -35,7 +35,8 @@ internal sealed class LessonRunOpener(
     public bool TryResume(SavedLessonState saved)
     {
         if (saved.Run is not { } name || runs.IsOwnedByAnotherVisitor(name) || runs.Find(name) is not { } session
-            || session.Scenario?.Name != lesson.Lesson.Scenario.Name || name == RunRegistry.MainName)
+            || session.Scenario?.Name != lesson.Lesson.Scenario.Name || name == RunRegistry.MainName
+            || session.Restrictions.SpeedDisabledReason is not null)
         {
             return false;
         }
@@ -81,6 +82,14 @@ internal sealed class LessonRunOpener(
         Display(runs.Find(fork.Name));
         run.Viewer.HoldFrom(origin);
         (run.Selection, lesson.HasUnsavedChanges) = (selection, true);
+    }
+
+    public void CloseDisplayedRun()
+    {
+        if (run.IsOpen && !IsRunClosed)
+        {
+            tasks.Try(() => runs.Close(run.Session.Name));
+        }
     }
 
     public void Dispose() => _reference?.Dispose();
@@ -133,13 +142,5 @@ internal sealed class LessonRunOpener(
         }
 
         run.Show(session, long.MaxValue);
-    }
-
-    private void CloseDisplayedRun()
-    {
-        if (run.IsOpen && !IsRunClosed)
-        {
-            tasks.Try(() => runs.Close(run.Session.Name));
-        }
     }
 }

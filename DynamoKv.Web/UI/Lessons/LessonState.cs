@@ -14,6 +14,9 @@ internal sealed class LessonState(DisplayedRun run, LessonLibrary library)
 
     public LessonEntry? Entry { get; private set; }
 
+    /// <summary>Receives the student's work if the lesson is graded.</summary>
+    public ILessonRecorder? Recorder { get; init; }
+
     public Lesson Lesson =>
         Entry?.Lesson ?? throw new InvalidOperationException($"Lesson '{_lessonId}' cannot be displayed.");
 
@@ -40,15 +43,20 @@ internal sealed class LessonState(DisplayedRun run, LessonLibrary library)
 
     public bool HasUnsavedChanges { get; set; }
 
+    /// <summary>Receives the old and the new progress before each update.</summary>
+    public Action<LessonProgress, LessonProgress>? Changing { get; set; }
+
     /// <summary>Switches to the lesson with the given ID. Returns false if it is already the current lesson.</summary>
-    public bool SwitchTo(string id)
+    /// <param name="given">The lesson to show instead of the one in the library, if any.</param>
+    public bool SwitchTo(string id, Lesson? given)
     {
         if (Entry?.Id == id)
         {
             return false;
         }
 
-        (_lessonId, Entry, IsRestored) = (id, library.Find(id), false);
+        (_lessonId, IsRestored) = (id, false);
+        Entry = given is null ? library.Find(id) : new LessonEntry(id, "", new LessonReading(given, []));
         return true;
     }
 
@@ -61,9 +69,14 @@ internal sealed class LessonState(DisplayedRun run, LessonLibrary library)
 
     public void Update(LessonProgress progress)
     {
+        Changing?.Invoke(Progress, progress);
         HasUnsavedChanges |= progress != Progress;
         Progress = progress;
+        Recorder?.RecordAnswers(progress);
     }
+
+    /// <summary>Reports that the current task's check passes in the latest state of the run.</summary>
+    public void RecordSolvedTask() => Recorder?.RecordSolvedTask(Progress.Step, GetCurrentMoment(), run.Session.Now);
 
     /// <summary>True if a step has actions and was completed or answered.</summary>
     public bool ShouldShowOutcome(LessonStep step) =>

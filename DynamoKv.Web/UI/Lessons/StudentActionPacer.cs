@@ -86,7 +86,7 @@ internal sealed class StudentActionPacer(
             for (var part = 1; part <= ChecksPerAdvance && (isScripted || !hasPassed); part++)
             {
                 Controls.AdvanceTo(start + (duration * part / ChecksPerAdvance));
-                hasPassed = hasPassed || IsTaskPassed();
+                hasPassed = hasPassed || CheckTask();
             }
         });
         playback.Continue(hasPassed ? onTaskPassed : null);
@@ -102,7 +102,7 @@ internal sealed class StudentActionPacer(
         tasks.Try(() =>
         {
             perform();
-            hasPassed = IsTaskPassed();
+            hasPassed = CheckTask();
             if (hasPassed)
             {
                 Wait(_timing.FinalWait); // The feedback describes the picture at the end of the solution.
@@ -110,7 +110,7 @@ internal sealed class StudentActionPacer(
             }
 
             followUp();
-            hasPassed = IsTaskPassed();
+            hasPassed = CheckTask();
         });
         playback.Continue((hasPassed ? onTaskPassed : null) + onShown);
     }
@@ -118,8 +118,17 @@ internal sealed class StudentActionPacer(
     // The feedback on the last check no longer describes the run.
     private void ClearFeedback() => lesson.Update(lesson.Progress.Afresh(lesson.Lesson));
 
-    private bool IsTaskPassed() =>
-        lesson.Step is LessonStep.Do { Check: { RunsAgain: false } check } && check.Look(lesson.GetCurrentMoment()).Holds;
+    private bool CheckTask()
+    {
+        var hasPassed = lesson.Step is LessonStep.Do { Check: { RunsAgain: false } check }
+            && check.Look(lesson.GetCurrentMoment()).Holds;
+        if (hasPassed)
+        {
+            lesson.RecordSolvedTask();
+        }
+
+        return hasPassed;
+    }
 
     // A held run reports that it is advancing only while a request or command is pending.
     private void RunUntilAnswered()
