@@ -1,3 +1,4 @@
+using DynamoKv.Web.UI.Homework;
 using DynamoKv.Web.UI.Lessons;
 using DynamoKv.Web.UI.Scenarios;
 using DynamoKv.Web.UI.Sessions.Library;
@@ -9,8 +10,8 @@ using MudBlazor;
 
 namespace DynamoKv.Web.Wasm;
 
-/// <summary>Opens a scenario or lesson file in its editor when the user drops the file on any page.</summary>
-internal sealed class FileDropHandler(ScenarioDraftCache drafts, BrowserStorage storage, NavigationManager navigation, ISnackbar snackbar, IJSRuntime browser)
+/// <summary>Opens a scenario, lesson, assignment or submission file when the user drops the file on any page.</summary>
+internal sealed class FileDropHandler(ScenarioDraftCache drafts, BrowserStorage storage, NavigationManager navigation, ISnackbar snackbar, IJSRuntime browser, HomeworkSession homework)
 {
     private const string LessonHeaderKey = "dynamokv_lesson:";
     private const long MaxFileBytes = SavedScenarioStore.MaxTextLength * 4L;
@@ -27,6 +28,13 @@ internal sealed class FileDropHandler(ScenarioDraftCache drafts, BrowserStorage 
     [JSInvokable]
     public async Task OpenAsync(long size, string text)
     {
+        if (Encoding.UTF8.GetBytes(text) is var bytes && HomeworkSession.CanOpen(bytes))
+        {
+            await homework.OpenFileAsync(bytes);
+            navigation.NavigateTo(AssignmentLink.PagePath);
+            return;
+        }
+
         if (size > MaxFileBytes || text.Length > SavedScenarioStore.MaxTextLength)
         {
             snackbar.Add(

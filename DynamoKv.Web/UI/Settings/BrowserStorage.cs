@@ -19,6 +19,15 @@ public sealed class BrowserStorage(IJSRuntime browser) : IAsyncDisposable
     public async Task WriteAsync(string name, string text) =>
         await SafeJsInterop.TryInvokeAsync(async () => await (await GetModuleAsync()).InvokeVoidAsync("keepAs", name, text));
 
+    /// <summary>Returns false if storage is full or blocked, or if the browser has disconnected.</summary>
+    public async Task<bool> TryWriteAsync(string name, string text)
+    {
+        var isStored = false;
+        await SafeJsInterop.TryInvokeAsync(
+            async () => isStored = await (await GetModuleAsync()).InvokeAsync<bool>("keepAs", name, text));
+        return isStored;
+    }
+
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {

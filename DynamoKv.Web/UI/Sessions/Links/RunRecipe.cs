@@ -10,7 +10,7 @@ namespace DynamoKv.Web.UI.Sessions.Links;
 internal sealed record RunRecipe(string? Scenario, ulong? Seed, string? Acts, string? Text)
 {
     /// <summary>A conservative URL length limit for web hosts.</summary>
-    private const int MaxLength = 6_000;
+    public const int MaxLength = 6_000;
 
     public static string[] ParameterNames { get; } = ["s", "seed", "did", "file"];
 

@@ -7,7 +7,7 @@ namespace DynamoKv.Web.UI.Sessions.Links;
 internal static class UrlTextCodec
 {
     /// <summary>The maximum length of the decompressed text, in characters.</summary>
-    private const int MaxLength = 500_000;
+    public const int MaxLength = 500_000;
 
     public static string Encode(string text)
     {

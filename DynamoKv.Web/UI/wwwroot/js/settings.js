@@ -29,11 +29,13 @@ export function readKept(key) {
   }
 }
 
+// Returns false if storage is full or blocked.
 export function keepAs(key, text) {
   try {
     localStorage.setItem(key, text);
+    return true;
   } catch {
-    // Storage is unavailable, so the value lasts only while this page is open.
+    return false;
   }
 }
 

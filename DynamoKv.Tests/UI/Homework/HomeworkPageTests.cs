@@ -1,0 +1,180 @@
+using Bunit;
+using DynamoKv.Engine.Assignments;
+using DynamoKv.Tests.Lessons;
+using DynamoKv.Web.UI;
+using DynamoKv.Web.UI.Homework;
+using DynamoKv.Web.UI.Lessons;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Forms;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace DynamoKv.Tests.UI.Homework;
+
+/// <summary>Tests the homework pages, and lessons that are played from outside the library.</summary>
+public sealed class HomeworkPageTests : LessonPageTestBase
+{
+    private static readonly string Text = $"""
+        dynamokv_assignment: 1
+        id: week-1
+        title: "<b>Week</b> 1"
+        items:
+          - questions: merge-clocks
+            count: 2
+          - points: 3
+            lesson:
+              {SampleLesson.Text.Replace("\n", "\n      ", StringComparison.Ordinal)}
+        """;
+
+    private readonly FakeBrowserStorage _browser = new();
+    private IRenderedComponent<Routes> _page = null!;
+
+    private HomeworkSession Session => BunitContext.Services.GetRequiredService<HomeworkSession>();
+
+    private NavigationManager Navigation => BunitContext.Services.GetRequiredService<NavigationManager>();
+
+    public override async ValueTask InitializeAsync()
+    {
+        await base.InitializeAsync();
+        BunitContext.Services.AddScoped(_ => _browser.Connect());
+    }
+
+    [Fact]
+    public void A_teacher_who_opens_a_file_sees_a_summary_and_copies_a_link()
+    {
+        var clipboard = BunitContext.JSInterop.SetupModule("./js/export.js");
+        clipboard.Mode = JSRuntimeMode.Loose;
+        _page = Open("/homework", ".is-empty");
+
+        _page.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromText(Text, "week.yaml"));
+        _page.WaitForElement(".items");
+        Click(HomeworkPageText.CopyLink);
+
+        Assert.Equal("<b>Week</b> 1", _page.Find("h1").TextContent);
+        Assert.Equal(["1 point", "3 points"], GetStatuses());
+        Assert.Equal(
+            Text, AssignmentLink.Read((string)Assert.Single(clipboard.Invocations["copyText"]).Arguments[0]!));
+    }
+
+    [Fact]
+    public void A_damaged_link_is_reported()
+    {
+        _page = Open(AssignmentLink.Create("/", Text)![..^40], ".homework [role=alert]");
+
+        Assert.Equal(HomeworkPageText.DamagedLink, _page.Find(".homework [role=alert]").TextContent.Trim());
+    }
+
+    [Fact]
+    public void A_storage_failure_is_shown()
+    {
+        _browser.IsFull = true;
+
+        Begin();
+
+        _page.WaitForAssertion(
+            () => Assert.Contains(HomeworkPageText.NotSaved, _page.Markup, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Questions_reveal_only_whether_an_answer_is_readable()
+    {
+        Begin();
+        var item = (AssignmentItem.OfQuestions)Session.Assignment!.Items[0];
+        var right = new AssignmentVariant(Session.Assignment, "Ann").QuestionsOf(item)[0].Answer;
+
+        GoTo("/homework/item?id=merge-clocks", ".practice-question");
+        _page.Interact(page => page.FindAll(".practice-question input")[0].Input(right));
+        _page.Interact(page => page.FindAll(".practice-question input")[1].Input("?"));
+        Assert.Empty(_page.FindAll(".practice-question button"));
+        GoTo("/homework", ".items");
+
+        Assert.Equal("1 of 2 answered 1 point", GetStatuses()[0]);
+        Assert.Contains(TextTemplate.Format(HomeworkPageText.Unreadable, 2), _page.Markup, StringComparison.Ordinal);
+        Assert.Equal([right, "?"], ((ItemAnswer.ToQuestions)Session.Work!.Find(item.Id)!).Typed);
+    }
+
+    [Fact]
+    public void A_lesson_records_first_answers_and_moves_apart_from_ordinary_progress()
+    {
+        Begin();
+        GoTo("/homework/item?id=sample", ".lesson");
+        Click(LessonText.Next);
+        Choose(0);
+        SkipAndContinue();
+        _page.Interact(page => page.Find("#request-value").Input("milk"));
+        Click(RequestText.Put);
+        _page.WaitForAssertion(
+            () => Assert.Equal(2, ((ItemAnswer.ToLesson)Session.Work!.Find("sample")!).Steps.Count));
+
+        // Leaving and returning continues at the question.
+        GoTo("/homework", ".items");
+        GoTo("/homework/item?id=sample", ".lesson[data-step=where]");
+        var options = _page.FindComponent<PredictionForm>().Instance.Prediction.Options;
+        Choose(options.IndexOf(options.First(option => !option.IsRight)));
+        Choose(options.IndexOf(options.Single(option => option.IsRight)));
+        GoTo("/homework", ".items");
+
+        _page.WaitForAssertion(() => Assert.Equal("Partly solved 2 of 3 points", GetStatuses()[1]));
+        Assert.Contains("Step 'where'", _page.Find(".items").TextContent, StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            _browser.Entries.Keys, key => key.StartsWith("dynamokv-lesson-", StringComparison.Ordinal));
+        _page.WaitForAssertion(() => Assert.Equal("main", Assert.Single(Harness.Runs.All).Name));
+    }
+
+    [Fact]
+    public void A_lesson_file_plays_without_being_saved()
+    {
+        _page = Open("/lessons", ".cards");
+
+        _page.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromText(SampleLesson.Text, "own.yaml"));
+        _page.WaitForElement(".lesson[data-step=begin]");
+        Click(LessonText.Next);
+
+        _page.WaitForElement(".lesson[data-step=copies]");
+        Assert.EndsWith("/lessons/file/play", Navigation.Uri, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_editor_plays_its_draft()
+    {
+        _browser.Entries[LessonEditPage.DraftStorageKeyPrefix] = SampleLesson.Text;
+        _page = Open("/lessons/edit", ".lesson-pane");
+        _page.WaitForAssertion(() =>
+            Assert.Contains("The cluster is empty.", _page.Find(".lesson-pane").TextContent, StringComparison.Ordinal));
+
+        Click(CourseText.Play);
+
+        _page.WaitForElement(".lesson[data-step=begin]");
+    }
+
+    private void Begin()
+    {
+        _page = Open(AssignmentLink.Create("/", Text)!, ".student");
+        _page.Interact(page => page.Find(".student input").Input("Ann"));
+        _page.Interact(page => page.Find(".student").Submit());
+        _page.WaitForElement(".hand-in");
+    }
+
+    private void GoTo(string address, string expectedSelector)
+    {
+        _page.Interact(_ => Navigation.NavigateTo(address));
+        _page.WaitForElement(expectedSelector);
+    }
+
+    private string[] GetStatuses() =>
+    [
+        .. _page.FindAll(".item-status")
+            .Select(status => string.Join(' ', status.Children.Select(part => part.TextContent))),
+    ];
+
+    private void Choose(int option) =>
+        _page.Interact(page => page.Find("#" + PredictionForm.GetOptionId(option)).Click());
+
+    private void SkipAndContinue()
+    {
+        Click(LessonText.Skip);
+        Click(LessonText.Next);
+    }
+
+    private void Click(string name) =>
+        _page.Interact(page => page.FindAll("main button").Single(button => button.TextContent.Trim() == name).Click());
+}

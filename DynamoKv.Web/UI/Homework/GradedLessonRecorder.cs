@@ -1,0 +1,65 @@
+using DynamoKv.Engine.Assignments;
+using DynamoKv.Engine.Lessons;
+using DynamoKv.Engine.Lessons.Steps;
+using DynamoKv.Web.UI.Lessons;
+
+namespace DynamoKv.Web.UI.Homework;
+
+/// <summary>
+/// Records a lesson in a submission: the first choice in each question, and the latest moves that completed each task.
+/// </summary>
+internal sealed class GradedLessonRecorder(StudentWork work, string itemId, Lesson lesson) : ILessonRecorder
+{
+    public Lesson Lesson => lesson;
+
+    public string FinishUrl => AssignmentLink.PagePath;
+
+    private ItemAnswer.ToLesson Answer => work.Find(itemId) as ItemAnswer.ToLesson ?? ItemAnswer.ToLesson.Empty;
+
+    /// <summary>Continues after the last step that has an answer. Unsolved tasks before it remain open.</summary>
+    public LessonProgress GetProgress()
+    {
+        var progress = LessonProgress.Begin;
+        foreach (var (index, step) in lesson.Steps.Index())
+        {
+            if (ToMark(step, Answer.Steps.GetValueOrDefault(step.Id)) is { } mark)
+            {
+                var next = Math.Min(index + 1, lesson.Steps.Length - 1);
+                progress = new LessonProgress(next, next, progress.Marks.SetItem(step.Id, mark));
+            }
+        }
+
+        return progress;
+    }
+
+    public void RecordAnswers(LessonProgress progress)
+    {
+        foreach (var step in lesson.Steps)
+        {
+            if (progress.MarkOf(step).FirstChoice is { } option
+                && ToMark(step, Answer.Steps.GetValueOrDefault(step.Id)) is null)
+            {
+                work.Record(itemId, Answer.With(step.Id, new LessonStepAnswer.Choice(option)));
+            }
+        }
+    }
+
+    public void RecordSolvedTask(int stepIndex, LessonMoment moment, Instant now)
+    {
+        // A longer list would make the whole lesson unreadable. The overview lists the task as not answered.
+        var moves = LessonTaskReplay.Capture(lesson, stepIndex, moment, now);
+        if (moves.Actions.Length <= LessonStepAnswer.Moves.MaxActions)
+        {
+            work.Record(itemId, Answer.With(lesson.Steps[stepIndex].Id, moves));
+        }
+    }
+
+    // An answer of the wrong kind comes from an earlier version of the assignment, and counts as missing.
+    private static StepMark? ToMark(LessonStep step, LessonStepAnswer? answer) => (step, answer) switch
+    {
+        (LessonStep.Do, LessonStepAnswer.Moves) => new StepMark(IsPassed: true),
+        (LessonStep.Bet or LessonStep.Quiz, LessonStepAnswer.Choice { Option: >= 0 and var option }) =>
+            new StepMark(Choice: option, FirstChoice: option, IsShown: true),
+        _ => null,
+    };
+}

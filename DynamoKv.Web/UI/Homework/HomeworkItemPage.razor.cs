@@ -1,0 +1,88 @@
+using DynamoKv.Engine.Assignments;
+using DynamoKv.Engine.Practice;
+using DynamoKv.Web.UI.Challenges;
+using DynamoKv.Web.UI.Shared.Interop;
+
+namespace DynamoKv.Web.UI.Homework;
+
+/// <summary>Plays one item of the open assignment. Returns to the overview if the item cannot be found.</summary>
+public sealed partial class HomeworkItemPage
+{
+    private AssignmentItem? _item;
+    private AssignmentItem? _focusedItem;
+    private ElementReference _root;
+    private StudentWork _work = null!;
+    private ChallengeStart? _challenge;
+    private GradedLessonRecorder? _lesson;
+    private ImmutableArray<PracticeQuestion> _questions = [];
+
+    [SupplyParameterFromQuery(Name = "id")] public string? ItemId { get; set; }
+
+    [Inject] private HomeworkSession Session { get; set; } = null!;
+    [Inject] private HomeworkScoreCache Scores { get; set; } = null!;
+    [Inject] private NavigationManager Navigation { get; set; } = null!;
+
+    internal static string GetAddress(string itemId) =>
+        $"{AssignmentLink.PagePath}/item?id={Uri.EscapeDataString(itemId)}";
+
+    protected override async Task OnParametersSetAsync()
+    {
+        await Session.RestoreAsync();
+        var item = Session.Assignment?.Items.FirstOrDefault(candidate => candidate.Id == ItemId);
+        if (item is null || Session.Work is not { } work)
+        {
+            // The query is also cleared when the student leaves for another page, which must not be redirected.
+            if (Navigation.ToBaseRelativePath(Navigation.Uri).StartsWith("homework/item", StringComparison.Ordinal))
+            {
+                Navigation.NavigateTo(AssignmentLink.PagePath, replace: true);
+            }
+        }
+        else if (!ReferenceEquals(item, _item))
+        {
+            await work.LoadAsync(); // Another tab may have saved an answer.
+            Open(item, work);
+        }
+    }
+
+    // The router cannot move the focus, because the item's heading appears after the first render.
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (_root.Context is not null && !ReferenceEquals(_focusedItem, _item))
+        {
+            _focusedItem = _item;
+            await SafeJsInterop.TryInvokeAsync(() => _root.FocusAsync(preventScroll: true));
+        }
+    }
+
+    private void Open(AssignmentItem item, StudentWork work)
+    {
+        var variant = new AssignmentVariant(Session.Assignment!, work.Submission.Student);
+        (_item, _work) = (item, work);
+        _challenge = item is AssignmentItem.OfChallenge challenge
+            ? new ChallengeStart(variant.ChallengeOf(challenge), (work.Find(item.Id) as ItemAnswer.ToChallenge)?.Answer)
+            : null;
+        _lesson = item is AssignmentItem.OfLesson lesson ? new(work, item.Id, variant.LessonOf(lesson)) : null;
+        _questions = item is AssignmentItem.OfQuestions questions ? variant.QuestionsOf(questions) : [];
+    }
+
+    private void RecordAttempt(ChallengeAttempt attempt)
+    {
+        var answer = new ItemAnswer.ToChallenge(attempt.Answer);
+        if (_work.Find(_item!.Id) is { } recorded ? recorded != answer : !attempt.Answer.IsEmpty)
+        {
+            _work.Record(_item.Id, answer);
+        }
+
+        if (attempt.Verdict is { } verdict)
+        {
+            Scores.Keep(_item, verdict);
+        }
+    }
+
+    private string GetTyped(int index) =>
+        (_work.Find(_item!.Id) as ItemAnswer.ToQuestions)?.Typed.ElementAtOrDefault(index) ?? "";
+
+    private void RecordTyped(int index, string typed) => _work.Record(
+        _item!.Id,
+        new ItemAnswer.ToQuestions([.. _questions.Select((_, other) => other == index ? typed : GetTyped(other))]));
+}

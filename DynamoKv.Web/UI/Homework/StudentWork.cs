@@ -1,0 +1,80 @@
+using DynamoKv.Engine.Assignments;
+
+namespace DynamoKv.Web.UI.Homework;
+
+/// <summary>
+/// One student's answers to one assignment. A save replaces only the items that changed in this tab, so two tabs do
+/// not overwrite each other's items. Must be used on the renderer's synchronization context.
+/// </summary>
+/// <param name="onSaved">Called after each attempt to save.</param>
+internal sealed class StudentWork(HomeworkStorage storage, string assignmentId, string student, Action onSaved)
+{
+    private ImmutableDictionary<string, ItemAnswer> _unsaved = [];
+
+    public Submission Submission { get; private set; } = new(assignmentId, student);
+
+    /// <summary>True if the last attempt to save failed. The answers then exist only in memory.</summary>
+    public bool HasSaveFailed { get; private set; }
+
+    /// <summary>Completes when the answers recorded so far have been saved, or saving has failed.</summary>
+    public Task Saving { get; private set; } = Task.CompletedTask;
+
+    /// <summary>A name for the submission file that is valid on every operating system.</summary>
+    public string FileName =>
+        $"{assignmentId}-{string.Concat(student.Select(c => char.IsLetterOrDigit(c) ? c : '-'))}.yaml";
+
+    private string StorageName => $"answers:{assignmentId}:{StudentIds.Normalize(student)}";
+
+    public ItemAnswer? Find(string itemId) => Submission.Answers.GetValueOrDefault(itemId);
+
+    /// <summary>Returns text that is equal for equal answers, which records with arrays are not.</summary>
+    public string Identify(string itemId, ItemAnswer answer) =>
+        SubmissionWriter.Write(new Submission(assignmentId, student).With(itemId, answer));
+
+    /// <summary>Returns true if the item already has an answer that differs from the given one.</summary>
+    public bool WouldReplace(string itemId, ItemAnswer answer) =>
+        Find(itemId) is { } own && Identify(itemId, own) != Identify(itemId, answer);
+
+    public void Record(string itemId, ItemAnswer answer)
+    {
+        (Submission, _unsaved) = (Submission.With(itemId, answer), _unsaved.SetItem(itemId, answer));
+        Saving = SaveAfterAsync(Saving);
+    }
+
+    /// <summary>Adds the stored answers. Returns false if stored answers exist but cannot be read.</summary>
+    public async Task<bool> LoadAsync()
+    {
+        if (await storage.ReadAsync(StorageName) is not { } text)
+        {
+            return true;
+        }
+
+        if (SubmissionReader.Read(text).Submission is not { } stored)
+        {
+            return false;
+        }
+
+        var readable = stored.Answers.Where(answer => answer.Value is not ItemAnswer.Unreadable).ToArray();
+        Submission = Submission with { Answers = Submission.Answers.SetItems(readable).SetItems(_unsaved) };
+        return readable.Length == stored.Answers.Count;
+    }
+
+    private async Task SaveAfterAsync(Task earlier)
+    {
+        await earlier;
+        if (_unsaved.IsEmpty)
+        {
+            return;
+        }
+
+        await LoadAsync();
+        var written = _unsaved;
+        HasSaveFailed = !await storage.TryWriteAsync(StorageName, SubmissionWriter.Write(Submission));
+        if (!HasSaveFailed && ReferenceEquals(written, _unsaved))
+        {
+            _unsaved = [];
+        }
+
+        onSaved();
+    }
+}
