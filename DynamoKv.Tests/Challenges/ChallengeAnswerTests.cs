@@ -4,6 +4,7 @@ using static DynamoKv.Tests.Challenges.ChallengeFiles;
 
 namespace DynamoKv.Tests.Challenges;
 
+/// <summary>Tests the text and link forms of an answer.</summary>
 public sealed class ChallengeAnswerTests
 {
     [Theory]

@@ -27,11 +27,24 @@ public sealed class ChallengeFileTests
     }
 
     [Theory]
+    [Slow]
     [MemberData(nameof(AllNames))]
     public async Task Each_variant_starts_unsolved_and_accepts_its_par_solution(string name) =>
         Assert.Empty(await ChallengeTrial.FindProblemsAsync(Load(name), Judge, TestContext.Current.CancellationToken));
 
     [Theory]
+    [MemberData(nameof(BreakItNames))]
+    public async Task The_par_solution_solves_the_original(string name)
+    {
+        var challenge = Load(name);
+
+        var verdict = await JudgeAsync(challenge, challenge.Solution!);
+
+        Assert.True(verdict.IsSolved, verdict.Reason);
+    }
+
+    [Theory]
+    [Slow]
     [MemberData(nameof(AllNames))]
     public async Task An_answer_copied_from_another_variant_fails(string name)
     {

@@ -7,6 +7,7 @@ using static DynamoKv.Tests.Challenges.ChallengeFiles;
 
 namespace DynamoKv.Tests.Challenges;
 
+/// <summary>Tests that a live game keeps its verdict current and agrees with the judge.</summary>
 public sealed class ChallengeGameTests
 {
     private static readonly Challenge StaleRead = Load("stale-read");

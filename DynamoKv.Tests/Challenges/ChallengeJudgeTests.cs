@@ -5,6 +5,7 @@ using static DynamoKv.Tests.Challenges.ChallengeFiles;
 
 namespace DynamoKv.Tests.Challenges;
 
+/// <summary>Tests the rules, limits and hunts that decide a verdict.</summary>
 public sealed class ChallengeJudgeTests
 {
     private static readonly Challenge StaleRead = Load("stale-read");
@@ -43,6 +44,17 @@ public sealed class ChallengeJudgeTests
 
         AssertRejected(verdict, "the limit is 12");
         Assert.Null(verdict.Replay);
+    }
+
+    [Theory]
+    [InlineData("[{ join: { node: F, tokens: 257 } }]")]
+    [InlineData("[{ command: { node: A, stage_join: { node: F, tokens: 257 } } }]")]
+    [InlineData("[{ command: { node: A, forget: { node: B, by: F, tokens: 257 } } }]")]
+    public async Task Rejects_a_node_with_too_many_tokens(string answer)
+    {
+        var challenge = Parse(Edit("stale-read", "  allow: [", "  permit: [membership]\n  allow: [members, "));
+
+        AssertRejected(await JudgeAsync(challenge, answer), "at most 256 tokens");
     }
 
     [Fact]

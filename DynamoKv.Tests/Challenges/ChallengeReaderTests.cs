@@ -4,6 +4,7 @@ using static DynamoKv.Tests.Challenges.ChallengeFiles;
 
 namespace DynamoKv.Tests.Challenges;
 
+/// <summary>Tests the errors for invalid challenge files, and the manual that describes the format.</summary>
 public sealed class ChallengeReaderTests
 {
     [Theory]

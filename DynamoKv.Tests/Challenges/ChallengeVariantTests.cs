@@ -4,6 +4,7 @@ using static DynamoKv.Tests.Challenges.ChallengeFiles;
 
 namespace DynamoKv.Tests.Challenges;
 
+/// <summary>Tests that variants change a challenge's names but not its solution's structure.</summary>
 public sealed class ChallengeVariantTests
 {
     private static readonly Challenge StaleRead = Load("stale-read");

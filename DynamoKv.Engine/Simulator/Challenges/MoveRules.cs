@@ -14,17 +14,30 @@ internal static class MoveRules
     /// <summary>The maximum length of a move's text, which keeps the longest game within an answer's limit.</summary>
     public const int MaxMoveLength = 600;
 
+    /// <summary>The most tokens for a new node. Their cost in CPU time is not bounded by the event limit.</summary>
+    public const int MaxTokens = 256;
+
     /// <summary>Returns the reason to refuse a move, or null if the rules allow it.</summary>
     public static string? FindProblem(BreakIt rules, LessonAct move) =>
         RestrictedMoves.FindProblem(RestrictedMoves.Of(move), rules.Permits) ?? move switch
         {
             LessonAct.Ask request =>
                 FindKindProblem(rules, [ActKinds.Of(request.Kind)]) ?? FindRequestProblem(rules, request),
+            LessonAct.Act done when CountTokens(done.Action) > MaxTokens =>
+                Invariant($"A new node can have at most {MaxTokens} tokens."),
             LessonAct.Act done => FindKindProblem(rules, ActKinds.Of(done.Action)),
             LessonAct.Wait wait when wait.Time <= TimeSpan.Zero || wait.Time > rules.Wait =>
                 $"A wait must be longer than zero and at most {ScenarioValueFormatter.FormatDuration(rules.Wait)}.",
             _ => null,
         };
+
+    private static int CountTokens(ScenarioAction action) => action switch
+    {
+        JoinAction join => join.Tokens,
+        CommandAction { Command: NodeCommand.StageJoin join } => join.Tokens,
+        CommandAction { Command: NodeCommand.ForgetMember { By: { } replacement } } => replacement.Tokens,
+        _ => 0,
+    };
 
     private static string? FindKindProblem(BreakIt rules, ImmutableArray<ActKind> kinds) =>
         kinds.Any(rules.Allow.Contains) ? null

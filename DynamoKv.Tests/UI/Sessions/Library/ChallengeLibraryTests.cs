@@ -4,6 +4,7 @@ using DynamoKv.Web.UI.Sessions.Library;
 
 namespace DynamoKv.Tests.UI.Sessions.Library;
 
+/// <summary>Tests the loading of the built-in challenges.</summary>
 public sealed class ChallengeLibraryTests
 {
     [Fact]
