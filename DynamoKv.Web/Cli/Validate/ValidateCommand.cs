@@ -1,0 +1,104 @@
+using System.CommandLine;
+using DynamoKv.Engine.Assignments;
+using DynamoKv.Engine.Challenges;
+using DynamoKv.Engine.Scenarios.Text;
+using DynamoKv.Web.Cli.Data;
+using DynamoKv.Web.Cli.Grade;
+using DynamoKv.Web.Cli.Run;
+using DynamoKv.Web.Hosting.Configuration;
+
+namespace DynamoKv.Web.Cli.Validate;
+
+/// <summary>The 'validate' command, which parses challenges and assignments and plays their solutions.</summary>
+internal sealed class ValidateCommand : OfflineCommand
+{
+    private readonly Argument<string> _pathArgument = new("path")
+    {
+        Description = "A challenge file, an assignment file, or a folder of such files.",
+    };
+
+    public ValidateCommand()
+        : base("validate", "Check challenge and assignment files, and play their solutions.") =>
+        Add(_pathArgument);
+
+    public override string HelpNotes => """
+        Each challenge must start unsolved, and its solution must work in the original and in a sample of variants.
+        In an assignment, the inline challenges and lessons are played.
+
+        Exit codes:
+          0   Every file is valid.
+          1   A file has a problem.
+          2   An argument is invalid, or a file cannot be read.
+        """;
+
+    protected override string FormatArgumentCountError(ParseResult result) =>
+        $"The 'validate' command requires exactly one file or folder. {HelpHint}";
+
+    protected override async Task<int> ExecuteAsync(
+        ParseResult result, CommandContext context, CancellationToken cancellationToken)
+    {
+        var path = result.GetRequiredValue(_pathArgument);
+        if (!Path.Exists(path) || ScenarioSource.ListFiles(path) is not [_, ..] files)
+        {
+            throw new SettingException(
+                $"No challenge file or assignment was found at '{path}'. Specify a YAML file or its folder.");
+        }
+
+        var exitCode = ExitCodes.Success;
+        foreach (var file in files)
+        {
+            var content = await ReadAsync(file, cancellationToken);
+            var (problems, success) = AssignmentReader.IsAssignment(content)
+                ? await CheckAssignmentAsync(content, cancellationToken)
+                : await CheckChallengeAsync(content, cancellationToken);
+            foreach (var line in problems.DefaultIfEmpty(success))
+            {
+                await context.Output.WriteLineAsync(DataText.EscapeInvisible($"{file}: {line}"));
+            }
+
+            exitCode = problems.IsEmpty ? exitCode : ExitCodes.Failure;
+        }
+
+        return exitCode;
+    }
+
+    private static async Task<(ImmutableArray<string> Problems, string Success)> CheckChallengeAsync(
+        byte[] content, CancellationToken cancellationToken)
+    {
+        var (challenge, errors) = ChallengeReader.Read(content);
+        var problems = challenge is null
+            ? [.. errors.Select(error => error.ToString())]
+            : await ChallengeTrial.FindProblemsAsync(challenge, new ChallengeJudge(), cancellationToken);
+        return (problems, challenge?.Solution is null ? "Valid, but it has no solution to play." : "Valid.");
+    }
+
+    private static async Task<(ImmutableArray<string> Problems, string Success)> CheckAssignmentAsync(
+        byte[] content, CancellationToken cancellationToken)
+    {
+        var (assignment, errors) = AssignmentReader.Read(content, GradeCommand.BuiltInSources);
+        if (assignment is null)
+        {
+            return ([.. errors.Select(error => error.ToString())], "");
+        }
+
+        var unplayed = string.Join(", ", assignment.Items
+            .Where(item => item is AssignmentItem.OfChallenge { Challenge.Solution: null }).Select(item => item.Id));
+        return (
+            await AssignmentTrial.FindProblemsAsync(assignment, GradeCommand.BuiltInSources, cancellationToken),
+            unplayed.Length == 0 ? "Valid." : $"Valid, but these items have no solution to play: {unplayed}.");
+    }
+
+    private static async Task<byte[]> ReadAsync(string file, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return new FileInfo(file).Length > YamlText.MaxLength
+                ? throw new SettingException($"'{file}' is larger than {YamlText.MaxLength >> 20} MiB.")
+                : await File.ReadAllBytesAsync(file, cancellationToken);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw new SettingException($"Cannot read '{file}': {error.Message}");
+        }
+    }
+}
