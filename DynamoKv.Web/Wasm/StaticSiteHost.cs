@@ -38,6 +38,7 @@ internal static class StaticSiteHost
         services.AddSingleton(provider => EmbeddedScenarioFiles.CreateAfterExtracting(
             () => new ScenarioLibrary(new BuiltInScenarios(BuiltInScenarios.DefaultRoot), provider.GetRequiredService<SavedScenarioStore>())));
         services.AddSingleton(_ => EmbeddedScenarioFiles.CreateAfterExtracting(() => LessonLibrary.BuiltInOnly));
+        services.AddSingleton(_ => EmbeddedScenarioFiles.CreateAfterExtracting(() => ChallengeLibrary.BuiltIn));
         services.AddSingleton<RunStorageManager>();
         services.AddSingleton<RunRegistry>();
         services.AddSingleton<IRunRegistry>(provider => provider.GetRequiredService<RunRegistry>());
