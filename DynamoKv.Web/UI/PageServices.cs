@@ -1,6 +1,9 @@
+using DynamoKv.Web.UI.Challenges;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Homework;
 using DynamoKv.Web.UI.Hunting;
+using DynamoKv.Web.UI.Lessons;
 using DynamoKv.Web.UI.Scenarios;
 using DynamoKv.Web.UI.Sessions.Access;
 using DynamoKv.Web.UI.Sessions.Hosting;
@@ -40,6 +43,7 @@ public static class PageServices
         services.TryAddSingleton<ClassroomRegistry>();
         services.TryAddSingleton<ClassScreenCache>();
         services.TryAddSingleton(LessonLibrary.BuiltInOnly);
+        services.TryAddSingleton(ChallengeLibrary.BuiltIn);
         services.TryAddSingleton(provider => new ClassSubjectCatalog(provider.GetRequiredService<LessonLibrary>(), provider.GetService<ScenarioLibrary>() ?? ScenarioLibrary.Create(null)));
         services.TryAddSingleton(provider => new QuorumMetricsCache((provider.GetService<ScenarioLibrary>() ?? ScenarioLibrary.Create(null)).BuiltIn));
         services.TryAddSingleton(provider => CreateRunRecipeConverter((provider.GetService<ScenarioLibrary>() ?? ScenarioLibrary.Create(null)).BuiltIn));
@@ -51,14 +55,19 @@ public static class PageServices
         services.AddSingleton<RunContextRegistry>();
         services.AddScoped<ClassMemberships>();
         services.AddScoped<ClassProgressReporter>();
+        services.TryAddSingleton(TeacherPassword.None);
+        services.AddScoped<LessonAccess>();
         services.AddScoped<BrowserSettings>();
         services.AddScoped<BrowserStorage>();
         services.AddScoped<ScenarioDraftCache>();
+        services.AddScoped<LessonFileLauncher>();
+        services.AddHomework();
         services.AddScoped<BrowserUrlSync>();
         services.AddScoped<BrowserPresence>();
         services.TryAddSingleton(_ => new HuntGate(HuntGate.DefaultSlots));
         services.AddScoped<PageHuntRunner>();
         services.AddScoped<FailureOpener>();
+        services.AddScoped<PageChallengeJudge>();
         return services;
     }
 
@@ -68,13 +77,14 @@ public static class PageServices
     /// <summary>Creates a page's run tracker, which also grants access to the user's classroom runs.</summary>
     private static PageRunTracker CreatePageRunTracker(IServiceProvider provider)
     {
-        var (runs, visitor) = (provider.GetRequiredService<AuthorizedRunRegistry>(), provider.GetRequiredService<IVisitorAccessor>());
+        var runs = provider.GetRequiredService<AuthorizedRunRegistry>();
         var maxRuns = (provider.GetService<SimulationOptions>() ?? new SimulationOptions()).MaxRunsOfPage;
         var (memberships, classrooms) = (provider.GetRequiredService<ClassMemberships>(), provider.GetRequiredService<ClassroomRegistry>());
         return new PageRunTracker(runs, maxRuns, run => memberships.FindTeacherRun(classrooms, run) is { } taught ? runs.Wrap(taught) : null)
         {
             Owner = provider.GetRequiredService<RunOwner>(),
-            TryCloseReservedRun = run => visitor.Current.GetDenialReason(AccessScope.Admin) is null && memberships.TryCloseRun(classrooms, run),
+            TryCloseReservedRun = run => runs.GetVisitorOf(run).GetDenialReason(AccessScope.Admin) is null
+                && memberships.TryCloseRun(classrooms, run),
         };
     }
 }

@@ -66,7 +66,7 @@ internal sealed class BrowserRunPersistence(SimulationOptions options, RunRegist
 
     private async Task SaveStateAsync()
     {
-        var open = runs.All.OfType<SimulationSession>().ToArray();
+        var open = runs.All.OfType<SimulationSession>().Where(run => !run.IsTemporary).ToArray();
         var named = RunLink.Parse(navigation.ToBaseRelativePath(navigation.Uri)).Run;
         var shown = open.FirstOrDefault(run => run.Name == named);
         var text = KeptRunJson.Serialize([.. open.Select(run => new KeptRun(run.Name, GetRecipe(run), run.Current.Playback.LastEvent, run.Current.Playback.Speed))]);

@@ -14,7 +14,7 @@ namespace DynamoKv.Web.UI.Hunting;
 internal sealed class FailureOpener(
     AuthorizedRunRegistry registry, PageRunTracker runs, ScenarioDraftCache drafts, NavigationManager navigation)
 {
-    private readonly Dictionary<string, PageHuntResult> _resultsByRun = [];
+    private readonly Dictionary<string, PageHuntResult?> _resultsByRun = [];
     private (string Run, AssertionVerdict? Verdict) _violationToShow;
     private int _draftCount;
 
@@ -31,9 +31,15 @@ internal sealed class FailureOpener(
 
     /// <summary>Runs the smallest failure to its end, and shows it in the Lab, paused at the violation.</summary>
     /// <exception cref="RunLimitException">Too many runs are open.</exception>
-    public async Task OpenInLabAsync(PageHuntResult result, CancellationToken cancellation)
+    public Task OpenInLabAsync(PageHuntResult result, CancellationToken cancellation) =>
+        OpenInLabAsync(result.Hunt.Minimal!.Scenario, result, cancellation);
+
+    /// <summary>Runs a scenario to its end, and shows it in the Lab, paused at its first violation, if any.</summary>
+    /// <param name="result">The hunt whose story the Lab shows, if any.</param>
+    /// <exception cref="RunLimitException">Too many runs are open.</exception>
+    public async Task OpenInLabAsync(ScenarioFile file, PageHuntResult? result, CancellationToken cancellation)
     {
-        var (file, monitor) = (result.Hunt.Minimal!.Scenario, new ReplayMonitor(_ => { }, cancellation));
+        var monitor = new ReplayMonitor(_ => { }, cancellation);
         var run = await runs.OpenAsync(
             () => Task.Run(() => registry.CreateAtEvent(file, long.MaxValue, monitor), cancellation));
         var verdicts = await run.CheckAssertionsAsync(null, cancellation);

@@ -7,7 +7,8 @@ namespace DynamoKv.Web.UI.Lessons;
 /// Animates the part of a step that has already been simulated. Playback never changes the run, so the picture stops
 /// at the same moment regardless of the speed of the browser or the server.
 /// </summary>
-internal sealed class LessonPlayback(DisplayedRun run, LessonState lesson, PageUrl url)
+/// <param name="lesson">The lesson, or null on a page that plays only the user's own actions.</param>
+internal sealed class LessonPlayback(DisplayedRun run, LessonState? lesson, PageUrl url)
 {
     /// <summary>Shorter animations are slowed down, because a request takes only milliseconds.</summary>
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(1.5);
@@ -51,7 +52,8 @@ internal sealed class LessonPlayback(DisplayedRun run, LessonState lesson, PageU
             return;
         }
 
-        var speed = lesson.IsInteractive ? Math.Max(lesson.Speed, remaining / MaxActionDuration) : lesson.Speed;
+        var speed = lesson is { IsInteractive: false } ? lesson.Speed
+            : Math.Max(lesson?.Speed ?? 1, remaining / MaxActionDuration);
         run.Viewer.SetReplaySpeed(Math.Min(speed, remaining / MinDuration));
         run.Viewer.Play();
         url.Sync();

@@ -43,6 +43,9 @@ public sealed class SimulationSession : IManagedRun
 
     public string Name => _state.Name;
 
+    /// <summary>True if a page rebuilds this run when it opens, so the static site does not restore it.</summary>
+    internal bool IsTemporary { get; set; }
+
     public SessionMode Mode => SessionMode.Simulation;
 
     public string Title => _state.Run.Scenario.Name;
@@ -188,6 +191,18 @@ public sealed class SimulationSession : IManagedRun
             Archiver.SaveInterventions();
         });
         return hasFollowed;
+    }
+
+    /// <summary>Gives the run its archive ID now, instead of at its first action or periodic save.</summary>
+    internal void EnsureArchived()
+    {
+        lock (_state.Gate)
+        {
+            if (!_state.IsClosed && Archiver.StatusHolder.Status.ArchiveId is null)
+            {
+                Archiver.SaveInterventions();
+            }
+        }
     }
 
     /// <summary>Lets time pass between API requests, as it does in the main run.</summary>

@@ -1,0 +1,33 @@
+// Tests the layout of the challenge page in a real browser.
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace DynamoKv.Tests.Browser;
+
+[Collection(BrowserCollection.Name)]
+public sealed class ChallengeBrowserTests(BrowserFixture fixture) : BrowserTest
+{
+    private const string PageFitsScript = """
+        () => [document.documentElement, ...document.querySelectorAll('.lesson-body, .score-body')]
+          .every(box => box.scrollWidth <= box.clientWidth && box.scrollHeight <= box.clientHeight)
+        """;
+
+    [Fact]
+    public async Task A_move_on_the_picture_survives_a_reload_and_the_page_does_not_scroll()
+    {
+        await using var watched = await MonitoredBrowserPage.OpenAsync(
+            fixture, "/challenges/stale-read",
+            new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 1280, Height = 720 } });
+        var page = watched.Page;
+
+        await page.Locator("svg.ring .node").First.ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = FaultText.Crash, Exact = true }).ClickAsync();
+        await page.WaitForFunctionAsync("() => localStorage['dynamokv-challenge:stale-read']?.includes('crash')");
+        await page.ReloadAsync();
+
+        await Expect(page.Locator(".moves li")).ToContainTextAsync(FaultText.Crash);
+        await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
+        Assert.True(await page.EvaluateAsync<bool>(PageFitsScript));
+        watched.AssertNoErrors();
+    }
+}
