@@ -11,6 +11,7 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
     private static readonly string[] Paths =
     [
         "/lessons", "/lessons/two-calls/handout", "/lessons/two-calls/answers", "/lessons/edit",
+        "/challenges", "/challenges/stale-read", "/challenges/fresh-reads", "/practice", "/homework",
         "/scenarios", "/scenarios/stale-read-under-partition/edit", "/keys", "/keys/cart%3Aalice", "/keys/named?key=..", "/runs", "/compare", "/experiments", "/settings", "/help",
     ];
 

@@ -102,6 +102,7 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
                  {
                      ("Experiments/Scenarios", false), ("Experiments/Measurements", true), ("Experiments/Runs",
                          true), ("Lessons/Lessons", false), ("Lessons/Class", true), ("Help", true),
+                     ("Lessons/Challenges", false), ("Lessons/Practice", false), ("Lessons/Homework", false),
                  })
         {
             await NavigateByMenuAsync(watched.Page, menuPath.Split('/'));

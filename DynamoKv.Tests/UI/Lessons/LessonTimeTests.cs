@@ -306,7 +306,9 @@ public sealed class LessonTimeTests : LessonPageTestBase
         OpenAt("recap");
 
         Assert.Equal(["Replica", "A copy.", "The Dynamo paper"], _page.FindAll(".terms dt, .terms dd, .sources li").Select(item => item.TextContent));
-        Assert.Equal("lessons", _page.Find(".lesson-way a").GetAttribute("href"));
+        Assert.Equal(
+            ["challenges", "practice", "lessons"],
+            _page.FindAll(".lesson-way a").Select(link => link.GetAttribute("href")));
     }
 
     private BunitJSModuleInterop OpenAt(string step, ImmutableSortedDictionary<string, StepMark>? marks = null)

@@ -27,6 +27,7 @@ public sealed class NavigationMenuTests : ComponentTestBase
     [InlineData("/lab/run-7?e=12", "Lab")]
     [InlineData("/keys/cart", "Lab")]
     [InlineData("/class/K3X9", "Lessons")]
+    [InlineData("/challenges/any", "Lessons")]
     [InlineData("/compare?a=main&b=run-2", "Experiments")]
     [InlineData("/settings", "Settings")]
     public void The_current_section_is_highlighted(string address, string name)
@@ -41,7 +42,8 @@ public sealed class NavigationMenuTests : ComponentTestBase
     [Theory]
     [InlineData("/scenarios", "Scenarios", "Scenarios", "Measurements", "Runs")]
     [InlineData("/compare?a=main&b=run-2", "Runs", "Scenarios", "Measurements", "Runs")]
-    [InlineData("/class", "Class", "Lessons", "Class")]
+    [InlineData("/class", "Class", "Lessons", "Challenges", "Practice", "Homework", "Class")]
+    [InlineData("/challenges/any", null)]
     [InlineData("/lessons/two-calls", null)]
     [InlineData("/cluster", null)]
     public void Pages_in_the_same_section_are_shown_as_tabs(string address, string? currentTab, params string[] expectedTabs)

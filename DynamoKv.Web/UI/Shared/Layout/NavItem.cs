@@ -18,8 +18,10 @@ public sealed record NavItem(string Path, string Text, params ImmutableArray<str
         ? [new("/", NavText.Live), new(WorkbenchPath, NavText.Lab, "/lab"), new("/keys", NavText.Keys, "/keys"), Cluster, Scenarios with { IsInOverflowMenu = true }, .. OverflowItems]
         : [new("/", NavText.Play), Lessons, new(WorkbenchPath, NavText.Lab, "/lab", "/keys"), Experiments, Cluster, .. OverflowItems];
 
-    private static NavItem Lessons =>
-        Create(NavText.Lessons, new("/lessons", NavText.Lessons, "/lessons"), new("/class", NavText.Class, "/class"));
+    private static NavItem Lessons => Create(
+        NavText.Lessons, new("/lessons", NavText.Lessons, "/lessons"),
+        new("/challenges", NavText.Challenges, "/challenges"), new("/practice", NavText.Practice, "/practice"),
+        new("/homework", NavText.Homework, "/homework"), new("/class", NavText.Class, "/class"));
 
     private static NavItem Experiments => Create(
         NavText.Experiments, Scenarios, new("/experiments", NavText.Measurements, "/experiments"), new("/runs", NavText.Runs, "/runs", "/compare"));
