@@ -71,7 +71,7 @@ internal static class PaperSolver
             after.Add(position, "E");
         }
 
-        return string.Join(", ", Numbers(prompt, @"k\d = (\d+)").Index()
+        return string.Join(", ", Numbers(prompt, @"k\d=(\d+)").Index()
             .Where(key => !Walk(before, key.Item, prompt).ToHashSet().SetEquals(Walk(after, key.Item, prompt)))
             .Select(key => $"k{key.Index + 1}"));
     }

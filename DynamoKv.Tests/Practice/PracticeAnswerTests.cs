@@ -48,7 +48,7 @@ public sealed class PracticeAnswerTests
     [InlineData("keys-that-move", " ")]
     [InlineData("keys-that-move", null)]
     public void An_unclear_answer_is_unreadable_and_gets_the_format(string topic, string? typed) =>
-        Assert.Equal(new PracticeVerdict(PracticeOutcome.Unreadable, Ask(topic).AnswerFormat), Ask(topic).Check(typed));
+        Assert.Equal(new(PracticeOutcome.Unreadable, Ask(topic).AnswerFormat), Ask(topic).Check(typed));
 
     [Theory]
     [InlineData("compare-clocks", 1, "before after after", "V2 cannot be after X, because it is lower at A (0 < 1)")]
@@ -91,7 +91,8 @@ public sealed class PracticeAnswerTests
     [Fact]
     public void Any_sequence_of_words_gets_feedback()
     {
-        string[] words = ["A", "b", "E", "V1", "X", "k3", "R", "W", "N", "0", "2", "9", "2147483647", "none", "-", "\ud800"];
+        string[] words =
+            ["A", "b", "E", "V1", "X", "k3", "R", "W", "N", "0", "2", "9", "2147483647", "none", "-", "\ud800"];
         var random = new DeterministicRandom(1);
         foreach (var question in PracticeTopics.All.Select(topic => PracticeQuestion.Generate(topic, 1)))
         {

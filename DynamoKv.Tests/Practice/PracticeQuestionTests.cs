@@ -58,7 +58,7 @@ public sealed class PracticeQuestionTests
     [InlineData("merge-clocks", "[(B,4),(C,6),(D,7)]", "1555c47a40b33fa2")]
     [InlineData("preference-list", "B, E, A", "4e82d450509d0b09")]
     [InlineData("choose-quorums", "R=4, W=6", "9a4f14b1e7eb7c33")]
-    [InlineData("keys-that-move", "k2, k6", "680920d52a668cbe")]
+    [InlineData("keys-that-move", "k2, k6", "3084890680314367")]
     public void A_seed_produces_the_same_question_in_every_release(string topic, string firstAnswer, string hash)
     {
         var questions = Generate(topic);

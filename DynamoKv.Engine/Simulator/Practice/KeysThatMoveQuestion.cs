@@ -19,7 +19,7 @@ internal sealed class KeysThatMoveQuestion(HashRing before, HashRing after, Ring
     public override IReadOnlyList<string> Facts =>
     [
         .. before.Members.Select(member => PaperNotation.FormatTokens(before, member.Id)),
-        "Keys: " + string.Join(", ", keys.Select((position, index) => $"{Name(index)} = {position}")),
+        "Keys: " + string.Join(", ", keys.Select((position, index) => $"{Name(index)}={position}")),
     ];
 
     public override string Instruction =>
@@ -44,7 +44,7 @@ internal sealed class KeysThatMoveQuestion(HashRing before, HashRing after, Ring
         $"The arcs are the ranges that {Joiner} stores after the join. The highlighted keys are in those ranges.",
         $"A ring with the tokens {PaperNotation.FormatTokens(after.Tokens)}. The ranges of the new node {Joiner} "
             + $"contain {Answer}.",
-        [.. after.Tokens.Select(token => new TokenMark(token, true, token.Node == Joiner ? "new" : null))],
+        [.. after.Tokens.Select(token => new TokenMark(token, token.Node == Joiner))],
         [.. keys.Select((position, index) => new KeyMark(Name(index), position, Moved.Contains(index)))],
         [.. after.Partitions().Where(range => after.PreferenceList(range.End, n).Contains(Joiner))],
         Joiner,

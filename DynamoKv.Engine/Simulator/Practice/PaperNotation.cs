@@ -33,7 +33,7 @@ internal static class PaperNotation
     public static string FormatTokens(HashRing ring, NodeId node) => $"Node {node}: "
         + string.Join(", ", ring.Tokens.Where(token => token.Node == node).Select(token => token.Position));
 
-    /// <summary>Formats tokens as "12 (A), 20 (C)".</summary>
+    /// <summary>Formats tokens as "12 (A), 20 (C)", with a no-break space inside each token.</summary>
     public static string FormatTokens(IEnumerable<Token> tokens) =>
-        string.Join(", ", tokens.Select(token => $"{token.Position} ({token.Node})"));
+        string.Join(", ", tokens.Select(token => $"{token.Position}\u00A0({token.Node})"));
 }

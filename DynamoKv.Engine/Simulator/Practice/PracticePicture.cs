@@ -37,7 +37,7 @@ internal abstract record PracticePicture(string Caption, string Description)
         NodeId? RangeOwner,
         string Result) : PracticePicture(Caption, Description);
 
-    /// <summary>A token, which is faint unless it is chosen. <c>Note</c> is a rank or one short word.</summary>
+    /// <summary>A token, which is hollow unless it is chosen. <c>Note</c> is a rank or one short word.</summary>
     public sealed record TokenMark(Token Token, bool IsChosen, string? Note = null);
 
     public sealed record KeyMark(string Name, RingPosition Position, bool IsChosen);
