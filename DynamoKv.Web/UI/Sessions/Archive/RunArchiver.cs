@@ -21,6 +21,7 @@ internal sealed class RunArchiver : IArchivableRun
     private readonly bool _isTemporary;
     private long _savedEventCount;
     private int _savedInterventionCount;
+    private bool _mayHaveSavedPendingActions;
     private (SimulationState.Progress Position, bool IsEvaluated) _lastSavedState;
 
     /// <param name="archive">Null if this host does not store runs.</param>
@@ -29,6 +30,7 @@ internal sealed class RunArchiver : IArchivableRun
     {
         (_state, _evaluator, _archive, _time) = (state, evaluator, archive, time);
         (_parentStatus, _forkEvent, _isTemporary) = (plan.ParentArchiveStatus, plan.ForkEvent, plan.IsTransient);
+        _mayHaveSavedPendingActions = HasPendingActions;
         _startedAt = plan.ArchivedRun?.BegunAt ?? time.GetUtcNow();
         if (plan.ArchivedRun is { } stored)
         {
@@ -39,6 +41,8 @@ internal sealed class RunArchiver : IArchivableRun
 
     /// <summary>The run's archive status. Forks reference this holder, because they can outlive the run.</summary>
     public ArchiveStatusHolder StatusHolder { get; } = new();
+
+    private bool HasPendingActions => _state.Run.ByHandDone < _state.Run.Scenario.ByHand.Length;
 
     /// <summary>
     /// Saves new user actions. Call this method under the run's lock before acknowledging a change, so that the change
@@ -51,16 +55,16 @@ internal sealed class RunArchiver : IArchivableRun
             return;
         }
 
-        // Rewrite the whole scenario if it still has pending actions, because the new actions must be inserted before
-        // them.
+        // Rewrite the whole scenario if the stored copy lists pending actions. New actions must be inserted before
+        // them, and appending one that has since been applied would make a replay apply it twice.
         var run = _state.Run;
-        var rewrite = StatusHolder.Status.ArchiveId is null || run.ByHandDone < run.Scenario.ByHand.Length;
+        var rewrite = StatusHolder.Status.ArchiveId is null || _mayHaveSavedPendingActions;
         var lines = run.Interventions.Skip(_savedInterventionCount).Select(action => action.ToHand().ToScenarioLine());
         var status = _archive.AppendJournal(
             new RunJournalUpdate(BuildStoredRun(), rewrite, BuildReplayScenario, _savedInterventionCount + 1, rewrite ? [] : [.. lines]));
         if (status.Error is null)
         {
-            _savedInterventionCount = run.Interventions.Count;
+            (_savedInterventionCount, _mayHaveSavedPendingActions) = (run.Interventions.Count, HasPendingActions);
             _savedEventCount = status.ArchiveId == StatusHolder.Status.ArchiveId ? _savedEventCount : 0;
         }
 
