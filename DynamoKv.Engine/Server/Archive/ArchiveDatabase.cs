@@ -6,8 +6,8 @@ using SQLitePCL;
 namespace DynamoKv.Engine.Archive;
 
 /// <summary>
-/// The SQLite database that stores runs and experiments. The write-ahead log preserves committed data if the process is
-/// killed. Thread-safe: access to the single connection is serialized. Several processes may share the file.
+/// The SQLite database that stores runs, experiments and classes. The write-ahead log preserves committed data if the
+/// process is killed. Thread-safe: access to the single connection is serialized. Several processes may share the file.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ArchiveDatabase : IDisposable

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Archive.Classes;
 using DynamoKv.Engine.Archive.Experiments;
 using DynamoKv.Engine.Archive.Runs;
 
@@ -10,5 +11,9 @@ internal static class ArchiveSchema
     public const long ApplicationId = 0x44794172;
 
     /// <summary>The migration at index i upgrades the schema from version i to version i + 1.</summary>
-    public static IReadOnlyList<string> Migrations { get; } = [RunTables.CreateTables, ExperimentTables.CreateTables, RunTables.AddNameColumn, RunTables.AddQuorumColumns, RunTables.AddActionsTable];
+    public static IReadOnlyList<string> Migrations { get; } =
+    [
+        RunTables.CreateTables, ExperimentTables.CreateTables, RunTables.AddNameColumn, RunTables.AddQuorumColumns,
+        RunTables.AddActionsTable, ClassTables.CreateTables,
+    ];
 }
