@@ -84,7 +84,7 @@ internal sealed class BenchmarkClassroom
         Members = [.. Enumerable.Range(0, followers).Select(_ => ClassroomRegistry.GenerateId())];
         foreach (var (member, index) in Members.Select((member, index) => (member, index)))
         {
-            Classroom.Apply(classroom => classroom.Join(member, $"Follower {index + 1}"));
+            Classroom.Apply(classroom => classroom.Join(ClassSecret.Hash(member), $"Follower {index + 1}"));
         }
 
         _session = Classroom.Runs.StartTeacherRun(() => services.GetRequiredService<IRunRegistry>().Create(null));

@@ -186,6 +186,7 @@ public static class DynamoKvServer
         services.AddSingleton(options);
         services.AddSingleton(options.Simulation);
         services.AddSingleton(options.Classes);
+        services.AddSingleton(options.TeacherPassword);
         services.AddSingleton(ServerConfigurationSummaryBuilder.Build(options));
         services.AddSingleton(ScenarioLibrary.Create(options.Simulation.DataFolder));
         services.AddSingleton(LessonLibrary.Create(options.Simulation.DataFolder));
@@ -226,6 +227,7 @@ public static class DynamoKvServer
         services.AddSingleton<IReadinessCheck, SimulationReadinessCheck>();
         services.AddSingleton<IFaultRegistry, SimulatedFaultRegistry>();
         services.AddHostedService<MainRunInitializer>();
+        services.AddHostedService<ClassRestorer>();
         services.Configure<HostOptions>(options => options.ShutdownTimeout = SimulatorShutdownTimeout);
     }
 

@@ -13,7 +13,7 @@ public sealed class OptionsReaderTests
         var options = OptionsReader.Read(BuildConfiguration());
 
         Assert.Equal(new Quorum(3, 2, 2), options.Quorum);
-        Assert.Equal((42UL, 0.25, 50), (options.Simulation.Seed, options.Simulation.Speed, options.Simulation.MaxRuns));
+        Assert.Equal((42UL, 0.25, 400), (options.Simulation.Seed, options.Simulation.Speed, options.Simulation.MaxRuns));
         Assert.Equal(TimeSpan.FromMinutes(30), options.Simulation.RunIdleTime);
         Assert.Equal((100, 1_000), (options.Limits.MaxWebSocketReaders, options.Limits.MaxConnections));
         Assert.False(options.Simulation.StoresInMemory);
@@ -91,7 +91,7 @@ public sealed class OptionsReaderTests
     {
         var options = OptionsReader.Read(BuildConfiguration(("Simulation:MaxRuns", ""), ("Storage:Kind", " Memory ")));
 
-        Assert.Equal((50, true), (options.Simulation.MaxRuns, options.Simulation.StoresInMemory));
+        Assert.Equal((400, true), (options.Simulation.MaxRuns, options.Simulation.StoresInMemory));
     }
 
     [Fact]

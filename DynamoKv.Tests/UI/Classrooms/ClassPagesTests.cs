@@ -68,7 +68,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
     public void A_returning_member_keeps_the_same_nickname_and_answer()
     {
         var classroom = StartClassWithPrediction();
-        classroom.Apply(now => now.RecordAnswer("id-1", 2));
+        classroom.Apply(now => now.RecordAnswer(MemberId, 2));
         SetUpBrowserIdentity(null, "id-1", classroom);
         var page = Open($"/class/{classroom.Code}");
         page.WaitForAssertion(() => Assert.Contains(TextTemplate.Format(ClassroomText.JoinedAs, StudentName), page.Markup, StringComparison.Ordinal));
@@ -84,7 +84,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
         var page = Open($"/class/{classroom.Code}");
         page.WaitForElements(".bet-choice input");
         page.Interact(it => it.FindAll(".bet-choice input")[1].Change(true));
-        Assert.Equal(1, classroom.State.CurrentPrediction!.GetAnswer("id-1"));
+        Assert.Equal(1, classroom.State.CurrentPrediction!.GetAnswer(MemberId));
         Assert.Single(classroom.State.CurrentPrediction.Answers);
     }
 
@@ -145,14 +145,14 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
         var page = Open($"/class/{classroom.Code}/projector");
         page.WaitForElement(".wall-bet");
         Assert.Empty(page.FindAll(".bet-chart"));
-        classroom.Apply(now => now.RecordAnswer("id-1", 1));
+        classroom.Apply(now => now.RecordAnswer(MemberId, 1));
         classroom.Apply(now => now.ClosePrediction());
         classroom.Apply(now => now.RevealPrediction());
         Harness.Time.Advance(TimeSpan.FromMilliseconds(200));
         page.WaitForAssertion(() => Assert.Equal(3, page.FindAll(".bet-row").Count));
         Assert.Equal("1 of 1", page.FindAll(".bet-count")[1].TextContent);
         Assert.DoesNotContain(StudentName, page.Markup, StringComparison.Ordinal);
-        Assert.DoesNotContain("id-1", page.Markup, StringComparison.Ordinal);
+        Assert.DoesNotContain(MemberId, page.Markup, StringComparison.Ordinal);
         Assert.Empty(page.FindAll(".wall > * button, .wall a"));
     }
 
@@ -193,7 +193,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
         await BunitContext.Services.GetRequiredService<ClassProgressReporter>().ReportAsync(lesson, LessonProgress.Begin with { Marks = marks });
 
         var cell = ProgressGrid.FromState(classroom.State).Rows[0].Cells[subject.Steps.IndexOf(ClassSubjectCatalog.ToClassStep(lesson, prediction))];
-        Assert.Equal(new ProgressCell(ProgressCellState.Right, 3, null), cell);
+        Assert.Equal((ProgressCellState.Right, 3, null), (cell.State, cell.Attempts, cell.Details.FirstAt));
     }
 
     [Fact]
@@ -227,7 +227,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
     {
         var (classroom, _) = StartClassWithTeacherRun();
         classroom.Apply(now => now.SetExplorationAllowed(true));
-        var (run, _) = await classroom.Runs.ForkForStudentAsync(classroom.State, "id-1");
+        var (run, _) = await classroom.Runs.ForkForStudentAsync(classroom.State, MemberId);
         SetUpBrowserIdentity(null, "id-1", classroom);
         var page = Open($"/lab/{run!.Name}?class={classroom.Code}");
         page.WaitForAssertion(() => Assert.StartsWith(

@@ -13,9 +13,10 @@ public sealed class ClassRunClosePermissionTests : ComponentTestBase
     public async Task Students_can_close_only_their_own_runs()
     {
         var classroom = BunitContext.Services.GetRequiredService<ClassroomRegistry>().Start()!;
-        classroom.Apply(now => now.Join("id-1", "Ann"));
+        var ann = ClassSecret.Hash("id-1");
+        classroom.Apply(now => now.Join(ann, "Ann"));
         classroom.Apply(now => now.Join("id-2", "Bob"));
-        var mine = classroom.Runs.OpenForMember("id-1", () => Harness.Runs.Create(null));
+        var mine = classroom.Runs.OpenForMember(ann, () => Harness.Runs.Create(null));
         var other = classroom.Runs.OpenForMember("id-2", () => Harness.Runs.Create(null));
         var memberships = BunitContext.Services.GetRequiredService<ClassMemberships>();
         var runs = BunitContext.Services.GetRequiredService<PageRunTracker>();

@@ -14,12 +14,17 @@ public abstract class ClassroomPageTestBase : ComponentTestBase
 {
     private protected const string StudentName = "Zebulon";
 
+    private BunitJSModuleInterop? _classScript;
+
+    /// <summary>The member ID of the student whose browser stores the secret "id-1".</summary>
+    private protected static string MemberId { get; } = ClassSecret.Hash("id-1");
+
     private protected ClassroomRegistry Classrooms => BunitContext.Services.GetRequiredService<ClassroomRegistry>();
 
     private protected Classroom StartClassWithPrediction()
     {
         var classroom = Classrooms.Start()!;
-        classroom.Apply(now => now.Join("id-1", StudentName));
+        classroom.Apply(now => now.Join(MemberId, StudentName));
         classroom.Apply(now => now.OpenPrediction(ClassStateHelpers.SamplePrediction));
         classroom.TakeControl(this);
         classroom.UpdateCursor(this, new TeacherCursor("main", 30) { Views = "ring" });
@@ -28,7 +33,8 @@ public abstract class ClassroomPageTestBase : ComponentTestBase
 
     private protected void SetUpBrowserIdentity(string? teacherKey, string? memberId, Classroom? classroom = null)
     {
-        var module = BunitContext.JSInterop.SetupModule("./js/class.js");
+        // The pages import the module once, so a later call must change the same instance.
+        var module = _classScript ??= BunitContext.JSInterop.SetupModule("./js/class.js");
         module.Mode = JSRuntimeMode.Loose;
         module.Setup<string?>("read", "dynamokv-teaches").SetResult(teacherKey is null ? null : SerializeMembership(classroom!, teacherKey));
         module.Setup<string?>("read", "dynamokv-takes-part").SetResult(memberId is null ? null : SerializeMembership(classroom!, memberId));
@@ -46,7 +52,7 @@ public abstract class ClassroomPageTestBase : ComponentTestBase
     private protected (Classroom Classroom, IClusterSession Run) StartClassWithTeacherRun()
     {
         var classroom = Classrooms.Start()!;
-        classroom.Apply(now => now.Join("id-1", StudentName));
+        classroom.Apply(now => now.Join(MemberId, StudentName));
         var run = classroom.Runs.StartTeacherRun(() => Harness.Runs.Create(null));
         run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(2)));
         classroom.TakeControl(this);

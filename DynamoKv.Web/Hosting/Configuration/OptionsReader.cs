@@ -21,6 +21,7 @@ public static class OptionsReader
             AllowedHosts = settings.IsNode ? [.. hosts, new Uri(node.Address).Host] : hosts,
             Proxy = ProxyOptions.Read(settings.Proxy, configuration),
             Tokens = tokens,
+            TeacherPassword = new(settings.Security.TeacherPassword),
             FrameAncestors = FrameAncestorsReader.Read(settings.Security.FrameAncestors),
             Classes = new()
             {
@@ -28,6 +29,7 @@ public static class OptionsReader
                 MaxMembers = limits.MaxClassMembers,
                 MaxStudentRuns = limits.MaxClassRuns,
                 IdleTimeout = TimeSpan.FromMinutes(limits.ClassIdleMinutes),
+                Retention = TimeSpan.FromDays(limits.ClassRetentionDays),
             },
             Telemetry = TelemetryOptions.Read(settings.Watching.OtlpEndpoint, configuration),
             Node = settings.IsNode ? node : null,

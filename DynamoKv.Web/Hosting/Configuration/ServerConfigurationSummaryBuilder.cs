@@ -74,6 +74,8 @@ public static class ServerConfigurationSummaryBuilder
         new(LimitsGroup, "Limits:MaxClassRuns", "Maximum student runs per class", FormatNumber(options.Classes.MaxStudentRuns)),
         new(LimitsGroup, "Limits:ClassIdleMinutes",
             "Idle timeout for classes (minutes)", FormatNumber((long)options.Classes.IdleTimeout.TotalMinutes)),
+        new(LimitsGroup, "Limits:ClassRetentionDays",
+            "Retention of classes (days)", FormatNumber((long)options.Classes.Retention.TotalDays)),
         new(LimitsGroup, "", "Maximum request line length (bytes)", FormatNumber(ServerLimits.MaxRequestLineBytes)),
         new(LimitsGroup, "", "Maximum total size of request headers (bytes)", FormatNumber(ServerLimits.MaxHeaderBytes)),
     ];
@@ -86,6 +88,9 @@ public static class ServerConfigurationSummaryBuilder
         yield return new(
             SecurityGroup, "Security:FrameAncestors", "Sites that may embed the pages",
             options.FrameAncestors.Count == 0 ? "none" : string.Join(", ", options.FrameAncestors));
+        yield return new(
+            SecurityGroup, "Security:TeacherPassword", "Teacher password",
+            options.TeacherPassword.IsSet ? "set (hidden)" : "not set");
         if (options.Node is { } node)
         {
             yield return new(

@@ -6,7 +6,7 @@ using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.UI.Classrooms;
 
-/// <summary>A browser's credential for a class. The secret is the teacher's key or the student's ID.</summary>
+/// <summary>A browser's credential for a class. The archive holds only the secret's hash.</summary>
 public sealed record ClassMembership(string Code, string Secret);
 
 /// <summary>
@@ -58,7 +58,15 @@ public sealed class ClassMemberships(IJSRuntime browser) : IAsyncDisposable
     }
 
     /// <summary>Returns the student that this browser joined the class as, or null if it has not joined.</summary>
-    public ClassMember? FindMember(ClassState classroom) => StudentMembership?.Code == classroom.Code.Text ? classroom.FindMember(StudentMembership.Secret) : null;
+    public ClassMember? FindMember(ClassState classroom) => StudentMembership?.Code == classroom.Code.Text
+        ? classroom.FindMember(ClassSecret.Hash(StudentMembership.Secret))
+        : null;
+
+    /// <summary>Returns the class that this browser has joined and the student in it, or null.</summary>
+    public (Classroom Classroom, ClassMember Member)? FindJoinedClass(ClassroomRegistry classrooms) =>
+        FindClassroom(classrooms, StudentMembership) is { } joined && FindMember(joined.State) is { } member
+            ? (joined, member)
+            : null;
 
     public async ValueTask SaveTeacherAsync(Classroom classroom)
     {
@@ -66,9 +74,9 @@ public sealed class ClassMemberships(IJSRuntime browser) : IAsyncDisposable
         await StoreAsync(TeacherStorageKey, TeacherMembership);
     }
 
-    public async ValueTask SaveMemberAsync(ClassroomCode code, string id)
+    public async ValueTask SaveMemberAsync(ClassroomCode code, string secret)
     {
-        StudentMembership = new ClassMembership(code.Text, id);
+        StudentMembership = new ClassMembership(code.Text, secret);
         await StoreAsync(MemberStorageKey, StudentMembership);
     }
 

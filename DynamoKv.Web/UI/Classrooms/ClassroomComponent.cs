@@ -57,7 +57,7 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
     /// <summary>True if the picture must be hidden, because it could contradict the revealed answer.</summary>
     private protected bool AwaitsOutcome => ClassSnapshot?.CurrentPrediction is { AwaitsOutcome: true };
 
-    /// <summary>The reason that the user cannot open runs, or null if opening runs is allowed.</summary>
+    /// <summary>The reason that the user cannot start a class or present, or null if both are allowed.</summary>
     private protected string? RunsDeniedReason => Visitor.Current.GetDenialReason(AccessScope.Admin);
 
     private protected bool IsLive => Registry.Main.Mode == SessionMode.Live;
@@ -94,6 +94,14 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
         var error = Classroom?.Apply(change) ?? ClassroomError.ClassEnded;
         RefreshState();
         return error;
+    }
+
+    /// <summary>Records a student's answer to the open prediction. Returns the reason if it is refused.</summary>
+    private protected string? Vote(ClassMember student, int option)
+    {
+        var error = ApplyChange(classroom => classroom.RecordAnswer(student.Id, option, Time.GetUtcNow()));
+        StateHasChanged();
+        return ClassroomErrorText.Format(error, Classrooms.Limits);
     }
 
     /// <summary>Requests a render for a change that is not part of the class state.</summary>

@@ -25,6 +25,9 @@ public static class ClassroomErrorText
         ClassroomError.NoSuchOption => ClassroomText.RefusedNoSuchOption,
         ClassroomError.ExplorationNotAllowed => ClassroomText.RefusedNotReleased,
         ClassroomError.NoPresentation => ClassroomText.RefusedNoPresentation,
+        ClassroomError.InvalidStudentId =>
+            TextTemplate.Format(ClassroomText.RefusedStudentId, ClassLimits.MaxStudentIdLength),
+        ClassroomError.NotSaved => ClassroomText.RefusedNotSaved,
         _ => throw new ArgumentOutOfRangeException(nameof(error), error, "Unknown refusal reason."),
     };
 }

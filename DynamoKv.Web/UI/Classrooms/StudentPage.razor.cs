@@ -1,5 +1,6 @@
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Workbench.Views;
 using MudBlazor;
 
@@ -11,9 +12,11 @@ namespace DynamoKv.Web.UI.Classrooms;
 /// </summary>
 public sealed partial class StudentPage
 {
+    private readonly string _newSecret = ClassroomRegistry.GenerateId();
     private FollowerViews? _followerViews;
     private ClassMember? _member;
     private string _nickname = string.Empty;
+    private string _studentId = string.Empty;
     private string? _errorMessage;
     private bool _isBusy;
 
@@ -55,10 +58,16 @@ public sealed partial class StudentPage
         }
     }
 
-    private protected override Task OnMembershipsLoadedAsync()
+    private protected override async Task OnMembershipsLoadedAsync()
     {
+        // A student who has joined another class in the meantime returns under the same nickname.
+        if (ClassSnapshot is { } earlier && Memberships.StudentMembership is { } other
+            && other.Code != earlier.Code.Text && earlier.FindMember(ClassSecret.Hash(other.Secret)) is not null)
+        {
+            await Memberships.SaveMemberAsync(earlier.Code, other.Secret);
+        }
+
         _member = ClassSnapshot is { } now ? Memberships.FindMember(now) : null;
-        return Task.CompletedTask;
     }
 
     private protected override ValueTask UpdateAnimationsAsync(FollowerRunWindow window) =>
@@ -72,22 +81,17 @@ public sealed partial class StudentPage
             return;
         }
 
-        var id = ClassroomRegistry.GenerateId();
-        var refusal = ApplyChange(now => now.Join(id, _nickname));
+        // A browser keeps one secret for all classes and tabs, so joining again cannot start a new record.
+        await SafeJsInterop.TryInvokeAsync(Memberships.LoadAsync);
+        var secret = Memberships.StudentMembership?.Secret ?? _newSecret;
+        var id = ClassSecret.Hash(secret);
+        var refusal = ApplyChange(now => now.Join(id, _nickname, _studentId, Time.GetUtcNow()));
         var tooLong = refusal == ClassroomError.NicknameTooLong ? TextTemplate.ValidateLength(_nickname, ClassLimits.MaxNicknameLength) : null;
         _errorMessage = tooLong ?? ClassroomErrorText.Format(refusal, classroom.State.Limits);
         if (_errorMessage is null)
         {
-            await Memberships.SaveMemberAsync(classroom.Code, id);
+            await Memberships.SaveMemberAsync(classroom.Code, secret);
             _member = classroom.State.FindMember(id);
-        }
-    }
-
-    private void SubmitAnswer(int option)
-    {
-        if (_member is { } member && ClassroomErrorText.Format(ApplyChange(classroom => classroom.RecordAnswer(member.Id, option)), Classrooms.Limits) is { } error)
-        {
-            Snackbar.Add(error, Severity.Warning);
         }
     }
 
@@ -101,12 +105,12 @@ public sealed partial class StudentPage
         try
         {
             (_isBusy, _errorMessage) = (true, null);
-            Visitor.Current.RequireScopes(AccessScope.Admin);
+            Visitor.Current.RequireScopes(AccessScope.Read);
             var (run, refusal) = await Task.Run(() => classroom.Runs.ForkForStudentAsync(classroom.State, member.Id));
             _errorMessage = ClassroomErrorText.Format(refusal, Classrooms.Limits);
             if (run is not null)
             {
-                Navigation.NavigateTo(GetRunUrl(run));
+                Navigation.NavigateTo(GetRunUrl(Registry.Adopt(run)));
             }
         }
         catch (Exception error) when (error is RunLimitException or ArgumentException or InvalidOperationException)

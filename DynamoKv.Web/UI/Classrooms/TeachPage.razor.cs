@@ -1,4 +1,5 @@
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Sessions.Access;
 using DynamoKv.Web.UI.Workbench.Views;
 
 namespace DynamoKv.Web.UI.Classrooms;
@@ -63,6 +64,11 @@ public sealed partial class TeachPage
         {
             SetClassroom(classroom);
             _selectedTopicId = FindTopicId(About) ?? FindTopicId(classroom.State.SubjectId) ?? _selectedTopicId; // Prefers the class's current topic.
+            if (classroom.State.Cursor is { } cursor)
+            {
+                StateHasChanged(); // The results are available while the run is replayed.
+                await Task.Run(() => RunAndCaptureError(() => classroom.Runs.ReopenPresentedRun(cursor.RunName)));
+            }
         }
         else
         {
@@ -104,6 +110,17 @@ public sealed partial class TeachPage
         }
     }
 
+    private async Task TakeOverAsync(Classroom classroom)
+    {
+        _errorMessage = RunsDeniedReason;
+        if (_errorMessage is null)
+        {
+            classroom.ReplaceTeacherKey();
+            await Memberships.SaveTeacherAsync(classroom);
+            await OnMembershipsLoadedAsync();
+        }
+    }
+
     private async Task PresentTopicAsync()
     {
         if (Classroom is not { } classroom || _topics.FirstOrDefault(subject => subject.Id == _selectedTopicId) is not { } topic)
@@ -113,7 +130,9 @@ public sealed partial class TeachPage
 
         try
         {
+            Visitor.Current.RequireScopes(AccessScope.Admin);
             _errorMessage = null;
+            topic = Subjects.Find(topic.Id) ?? topic; // A lesson may have been saved since this page listed it.
             var session = await Task.Run(() => classroom.Runs.StartTeacherRun(() => topic.OpenRun(Registry)));
             var views = ViewCatalog.FromNames(topic.Views);
             ApplyChange(now => now.StartSubject(topic.Id, GetTopicTitle(topic), topic.Steps));
@@ -140,5 +159,6 @@ public sealed partial class TeachPage
     }
 
     private static bool IsExpectedFailure(Exception exception) =>
-        exception is ArgumentException or InvalidOperationException or RunLimitException or SimulationRequiredException or IOException or UnauthorizedAccessException;
+        exception is ArgumentException or InvalidOperationException or RunLimitException or SimulationRequiredException or IOException or UnauthorizedAccessException
+            or KeyNotFoundException or RunReadOnlyException or StoreFailedException;
 }

@@ -7,16 +7,18 @@ namespace DynamoKv.Web.UI.Classrooms;
 /// <summary>The base class for the teacher's page and sidebar, with the export and end-class actions.</summary>
 public abstract class TeacherComponent : ClassroomComponent
 {
-    private (int StudentRuns, int AwayStudents) _lastCounts;
+    private (int StudentRuns, int AwayStudents, string? SaveError) _lastStatus;
 
     [Inject]
     private IJSRuntime Browser { get; set; } = null!;
 
     private protected override void OnTick()
     {
-        if (Classroom is { } classroom && (classroom.Runs.StudentRunCount, classroom.AwayStudentCount) is var counts && counts != _lastCounts)
+        if (Classroom is { } classroom
+            && (classroom.Runs.StudentRunCount, classroom.AwayStudentCount, classroom.SaveError) is var status
+            && status != _lastStatus)
         {
-            _lastCounts = counts;
+            _lastStatus = status;
             RequestRender();
         }
     }
@@ -37,8 +39,12 @@ public abstract class TeacherComponent : ClassroomComponent
     {
         if (Classroom is { } classroom)
         {
-            Classrooms.End(classroom);
-            await Memberships.ClearTeacherAsync();
+            await Task.Run(() => Classrooms.End(classroom));
+            if (classroom.State.HasEnded)
+            {
+                await Memberships.ClearTeacherAsync();
+            }
+
             SetClassroom(classroom);
         }
     }

@@ -50,15 +50,15 @@ public sealed class ClassStateTests
     }
 
     [Fact]
-    public void Recorded_progress_never_regresses()
+    public void Attempts_add_up_until_the_first_correct_one()
     {
         var classroom = AssertAccepted(CreateClass("Ann").StartSubject("1", "Lesson 1", Steps));
-        foreach (var (tries, isRight) in new[] { (1, false), (2, false), (1, false), (3, true), (4, false) })
+        foreach (var isRight in new[] { false, false, true, false })
         {
-            classroom = AssertAccepted(classroom.RecordStepResult(GetMemberId("Ann"), Steps[0].Id, new StepResult(tries, isRight)));
+            classroom = AssertAccepted(classroom.RecordStepResult(GetMemberId("Ann"), Steps[0].Id, new StepResult(1, isRight)));
         }
 
-        Assert.Equal(new StepResult(3, IsCorrect: true), classroom.StepResults[(GetMemberId("Ann"), Steps[0].Id)]);
+        Assert.Equal(new StepResult(3, IsCorrect: true), classroom.Members[0].StepResults[Steps[0].Id]);
         Assert.Same(classroom, AssertAccepted(classroom.RecordStepResult(GetMemberId("Ann"), "a step of no lesson", new StepResult(1, IsCorrect: true))));
         AssertRejected(ClassroomError.NotAMember, classroom, classroom.RecordStepResult("a stranger", Steps[0].Id, new StepResult(1, IsCorrect: true)));
     }
@@ -134,9 +134,12 @@ public sealed class ClassStateTests
 
         var grid = ProgressGrid.FromState(AssertAccepted(classroom.RevealPrediction()));
 
-        Assert.Equal(["Put", SamplePrediction.Question], grid.Columns);
-        Assert.Equal([new(ProgressCellState.Wrong, 1, null), new(ProgressCellState.Missed, 0, null)], grid.Rows[0].Cells);
-        Assert.Equal([new(ProgressCellState.NotYet, 0, null), new(ProgressCellState.Right, 1, "B")], grid.Rows[1].Cells);
+        Assert.Equal(["Put", SamplePrediction.Question], grid.Columns.Select(column => column.Title));
+        Assert.Equal([new(ProgressCellState.Wrong, 1, null), new(ProgressCellState.Missed, 0, null)], GetCells(0));
+        Assert.Equal([new(ProgressCellState.NotYet, 0, null), new(ProgressCellState.Right, 1, "B")], GetCells(1));
+
+        IEnumerable<ProgressCell> GetCells(int row) =>
+            grid.Rows[row].Cells.Select(cell => cell with { Details = default });
     }
 
     [Fact]
@@ -145,13 +148,13 @@ public sealed class ClassStateTests
         var withPrediction =
             AssertAccepted(AssertAccepted(CreateClass("Ann", "Bob").StartSubject("1", "Lesson 1", Steps[..1]))
                 .OpenPrediction(SamplePrediction with { StepId = Steps[0].Id }));
-        Assert.Equal([SamplePrediction.Question], ProgressGrid.FromState(withPrediction).Columns);
+        Assert.Equal([SamplePrediction.Question], ProgressGrid.FromState(withPrediction).Columns.Select(column => column.Title));
         Assert.Equal(
             ["Put", SamplePrediction.Question],
             ProgressGrid.FromState(
                 AssertAccepted(
                     withPrediction.RecordStepResult(
-                        GetMemberId("Ann"), Steps[0].Id, new StepResult(1, IsCorrect: true)))).Columns);
+                        GetMemberId("Ann"), Steps[0].Id, new StepResult(1, IsCorrect: true)))).Columns.Select(column => column.Title));
     }
 
     [Fact]
@@ -159,6 +162,52 @@ public sealed class ClassStateTests
     {
         var classroom = AssertAccepted(CreateClass("Ann").OpenPrediction(new PredictionDefinition("Say, \"what\"?", ["=1+1", "two"], 0)));
         classroom = AssertAccepted(AssertAccepted(AssertAccepted(classroom.RecordAnswer(GetMemberId("Ann"), 0)).ClosePrediction()).RevealPrediction());
-        Assert.Equal("nickname,what,state,tries,answer\r\nAnn,\"Say, \"\"what\"\"?\",right,1,'=1+1\r\n", ClassResultsCsv.Format(classroom));
+        Assert.Equal(
+            "Ann,\"Say, \"\"what\"\"?\",right,1,'=1+1,,,prediction,\"Say, \"\"what\"\"?\",'=1+1,yes,0,no,,,,1,1,1",
+            ClassResultsCsv.Format(classroom).Split("\r\n")[1]);
+    }
+
+    [Fact]
+    public void The_results_csv_appends_its_new_columns_to_the_released_ones()
+    {
+        var noon = new DateTimeOffset(2026, 3, 2, 13, 0, 0, TimeSpan.FromHours(1));
+        StepResult Attempt(string answer, bool isRight, int minutes) => new(1, isRight)
+        {
+            Question = "@Which?",
+            FirstAnswer = answer,
+            LastAnswer = answer,
+            Hints = isRight ? 0 : 1,
+            FirstAt = noon.AddMinutes(minutes),
+            LastAt = noon.AddMinutes(minutes),
+        };
+        var classroom = CreateClass().Join("id", "Ann", " s-17 ", noon).State
+            .StartSubject("4", "Clocks", [new("clocks/pick", "4: Pick", 4), new("clocks/vote", "4: Vote", 4)]).State
+            .RecordStepResult("id", "clocks/pick", Attempt("+A", isRight: false, minutes: 1)).State
+            .RecordStepResult("id", "clocks/pick", Attempt("B", isRight: true, minutes: 2)).State
+            .OpenPrediction(new PredictionDefinition("Who?", ["A", "B"], 1) { StepId = "clocks/vote" }).State
+            .RecordAnswer("id", 1, noon.AddMinutes(3)).State.ClosePrediction().State.RevealPrediction().State;
+
+        Assert.Equal(
+            [
+                "nickname,what,state,tries,answer,student_id,lesson,kind,question,first_answer,first_try,hints,"
+                    + "solution_shown,first_answered_at,last_answered_at,joined_at,"
+                    + "total_right,total_first_try,total_items",
+                "Ann,4: Pick,right,2,B,s-17,4,step,'@Which?,'+A,no,1,no,"
+                    + "2026-03-02T12:01:00Z,2026-03-02T12:02:00Z,2026-03-02T12:00:00Z,2,1,2",
+                "Ann,Who?,right,1,B,s-17,4,prediction,Who?,B,yes,0,no,"
+                    + "2026-03-02T12:03:00Z,2026-03-02T12:03:00Z,2026-03-02T12:00:00Z,2,1,2",
+                "",
+            ],
+            ClassResultsCsv.Format(classroom).Split("\r\n"));
+    }
+
+    [Fact]
+    public void A_student_id_is_short_and_cannot_be_a_formula()
+    {
+        var classroom = CreateClass();
+        AssertAccepted(classroom.Join("id", "Ann", new string('7', 64)));
+        Assert.All(
+            [new string('7', 65), "=1+1", "@ann", "a;=1", "a\n1", "<b>"],
+            id => AssertRejected(ClassroomError.InvalidStudentId, classroom, classroom.Join("id", "Ann", id)));
     }
 }

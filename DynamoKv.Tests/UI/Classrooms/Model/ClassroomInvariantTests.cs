@@ -12,7 +12,7 @@ public sealed class ClassroomInvariantTests
 
     /// <summary>Generates a random student or teacher action, which may be invalid in the current state.</summary>
     private static readonly Gen<Func<ClassState, ClassTransition>> ActionGenerator = Gen.OneOf<Func<ClassState, ClassTransition>>(
-        Gen.Select(Gen.Int[0, 5], Gen.Int[0, Nicknames.Length - 1], (id, name) => (Func<ClassState, ClassTransition>)(room => room.Join($"id-{id}", Nicknames[name]))),
+        Gen.Select(Gen.Int[0, 5], Gen.Int[0, Nicknames.Length - 1], (id, name) => (Func<ClassState, ClassTransition>)(room => room.Join($"id-{id}", Nicknames[name], $"id-of-student-{id}"))),
         Gen.Select(Gen.Int[0, 5], Gen.Int[-1, 3], (id, option) => (Func<ClassState, ClassTransition>)(room => room.RecordAnswer($"id-{id}", option))),
         Gen.Select(Gen.Int[0, 5], Gen.Bool, (id, isRight) => (Func<ClassState, ClassTransition>)(room => room.RecordStepResult($"id-{id}", "step", new StepResult(id, isRight)))),
         Gen.Int[1, 500].Select(number => (Func<ClassState, ClassTransition>)(room => room.SetCursor(new TeacherCursor("run-2", number)))),

@@ -37,9 +37,9 @@ public sealed class ClassroomRegistryTests : IDisposable
     }
 
     [Fact]
-    public void An_idle_class_ends_automatically()
+    public void An_idle_class_continues_but_does_not_count_toward_the_class_limit()
     {
-        using var classrooms = CreateRegistry(new ClassLimits { IdleTimeout = TimeSpan.FromMinutes(60) });
+        using var classrooms = CreateRegistry(new ClassLimits { MaxClasses = 2 });
         var (idle, active) = (classrooms.Start()!, classrooms.Start()!);
         for (var minutes = 0; minutes < 80; minutes += 10)
         {
@@ -47,9 +47,10 @@ public sealed class ClassroomRegistryTests : IDisposable
             _harness.Time.Advance(TimeSpan.FromMinutes(10));
         }
 
-        Assert.True(idle.State.HasEnded);
-        Assert.Null(classrooms.Find(idle.Code));
-        Assert.False(active.State.HasEnded);
+        Assert.NotNull(classrooms.Start());
+        Assert.Null(classrooms.Start());
+        Assert.Same(idle, classrooms.Find(idle.Code));
+        Assert.Equal(ClassroomError.None, idle.Apply(now => now.Join("id", "Ann")));
     }
 
     [Fact]

@@ -5,6 +5,8 @@ public sealed record ClassLimits
 {
     public const int MaxNicknameLength = 24;
 
+    public const int MaxStudentIdLength = 64;
+
     public const int MaxQuestionLength = 300;
 
     public const int MaxOptionLength = 120;
@@ -22,12 +24,16 @@ public sealed record ClassLimits
     /// <summary>The maximum number of teacher runs for the current subject, including forks.</summary>
     public const int MaxTeacherRuns = 6;
 
+    /// <summary>The maximum number of classes that are not idle.</summary>
     public int MaxClasses { get; init; } = 10;
 
-    public int MaxMembers { get; init; } = 60;
+    public int MaxMembers { get; init; } = 120;
 
-    public int MaxStudentRuns { get; init; } = 40;
+    public int MaxStudentRuns { get; init; } = 240;
 
-    /// <summary>The time after which a class with no visitors ends automatically.</summary>
+    /// <summary>The time after which a class with no visitors is idle. An idle class keeps its data.</summary>
     public TimeSpan IdleTimeout { get; init; } = TimeSpan.FromMinutes(60);
+
+    /// <summary>The time after its last change at which a class ends and its data is deleted.</summary>
+    public TimeSpan Retention { get; init; } = TimeSpan.FromDays(14);
 }

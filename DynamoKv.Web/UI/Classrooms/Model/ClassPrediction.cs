@@ -18,6 +18,9 @@ public enum PredictionState
 /// <param name="Answers">The index of each student's chosen option, by student ID.</param>
 public sealed record ClassPrediction(int Number, PredictionDefinition Definition, PredictionState State, ImmutableSortedDictionary<string, int> Answers)
 {
+    /// <summary>The time of each student's latest choice, by student ID.</summary>
+    public ImmutableDictionary<string, DateTimeOffset?> AnswerTimes { get; init; } = [];
+
     /// <summary>True once the presentation has reached the outcome.</summary>
     public bool IsDemonstrated { get; init; }
 

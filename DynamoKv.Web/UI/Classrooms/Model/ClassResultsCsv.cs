@@ -4,15 +4,36 @@ namespace DynamoKv.Web.UI.Classrooms.Model;
 public static class ClassResultsCsv
 {
     private const string LineEnd = "\r\n";
-    private const string Header = "nickname,what,state,tries,answer";
+
+    // Teachers' spreadsheets refer to columns by position, so add new columns only at the end.
+    private const string Header = "nickname,what,state,tries,answer,student_id,lesson,kind,question,first_answer,"
+        + "first_try,hints,solution_shown,first_answered_at,last_answered_at,joined_at,"
+        + "total_right,total_first_try,total_items";
 
     public static string Format(ClassState classState)
     {
         var grid = ProgressGrid.FromState(classState);
-        var rows = grid.Rows.SelectMany(row => row.Cells.Select((cell, column) => Csv.Row(
-            LineEnd, row.Member.Nickname, grid.Columns[column], FormatCellState(cell.State), cell.Attempts.ToString(CultureInfo.InvariantCulture), cell.Answer ?? string.Empty)));
-        return string.Concat(rows.Prepend(Header + LineEnd));
+        return string.Concat(grid.Rows.SelectMany(row => FormatRows(row, grid.Columns)).Prepend(Header + LineEnd));
     }
+
+    private static IEnumerable<string> FormatRows(ProgressRow row, ImmutableArray<ProgressColumn> columns)
+    {
+        var (member, right, firstTry) = (row.Member, row.RightCount, row.FirstTryCount);
+        return row.Cells.Zip(columns, (cell, column) => Csv.Row(
+            LineEnd, member.Nickname, column.Title, FormatCellState(cell.State), Format(cell.Attempts),
+            cell.Answer ?? "", member.StudentId, Format(column.LessonNumber),
+            column.IsPrediction ? "prediction" : "step", cell.Details.Question ?? "", cell.Details.FirstAnswer ?? "",
+            Format(cell.IsRightFirstTry), Format(cell.Details.Hints), Format(cell.Details.IsSolutionShown),
+            Format(cell.Details.FirstAt), Format(cell.Details.LastAt), Format(member.JoinedAt),
+            Format(right), Format(firstTry), Format(columns.Length)));
+    }
+
+    private static string Format(int? number) => number?.ToString(CultureInfo.InvariantCulture) ?? "";
+
+    private static string Format(bool value) => value ? "yes" : "no";
+
+    private static string Format(DateTimeOffset? time) =>
+        time?.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture) ?? "";
 
     private static string FormatCellState(ProgressCellState state) => state switch
     {

@@ -20,13 +20,17 @@ public sealed partial record ClassState
             });
 
     /// <summary>Records or replaces a student's answer to the open prediction.</summary>
-    public ClassTransition RecordAnswer(string member, int option) =>
+    public ClassTransition RecordAnswer(string member, int option, DateTimeOffset? now = null) =>
         HasEnded ? Reject(ClassroomError.ClassEnded)
         : FindMember(member) is null ? Reject(ClassroomError.NotAMember)
         : CurrentPrediction is not { State: PredictionState.Open } prediction ? Reject(ClassroomError.NoOpenPrediction)
         : option < 0 || option >= prediction.Definition.Options.Length ? Reject(ClassroomError.NoSuchOption)
         : prediction.GetAnswer(member) == option ? Accept(this)
-        : Accept(WithLatestPrediction(prediction with { Answers = prediction.Answers.SetItem(member, option) }));
+        : AcceptIfSaved(WithLatestPrediction(prediction with
+        {
+            Answers = prediction.Answers.SetItem(member, option),
+            AnswerTimes = prediction.AnswerTimes.SetItem(member, now),
+        }));
 
     public ClassTransition ClosePrediction() =>
         HasEnded ? Reject(ClassroomError.ClassEnded)

@@ -2,7 +2,11 @@
 namespace DynamoKv.Web.UI.Classrooms.Model;
 
 /// <summary>The result of a class state transition: the new state, or the unchanged state and an error.</summary>
-public readonly record struct ClassTransition(ClassState State, ClassroomError Error);
+public readonly record struct ClassTransition(ClassState State, ClassroomError Error)
+{
+    /// <summary>True if a student sees a confirmation, so the change must be refused if it cannot be saved.</summary>
+    public bool MustBeSaved { get; init; }
+}
 
 /// <summary>An immutable classroom state. Transitions are deterministic and return a new state.</summary>
 public sealed partial record ClassState(ClassroomCode Code, ClassLimits Limits)
@@ -32,8 +36,6 @@ public sealed partial record ClassState(ClassroomCode Code, ClassLimits Limits)
     /// <summary>The number of lesson steps that are not tracked because the step limit was reached.</summary>
     public int OmittedStepCount { get; init; }
 
-    public ImmutableDictionary<(string Member, string Step), StepResult> StepResults { get; init; } = ImmutableDictionary<(string, string), StepResult>.Empty;
-
     public bool HasEnded { get; init; }
 
     public int EarlierPredictionCount { get; init; }
@@ -46,14 +48,20 @@ public sealed partial record ClassState(ClassroomCode Code, ClassLimits Limits)
     public ClassMember? FindMember(string? id) => Members.Find(member => member.Id == id);
 
     /// <summary>Adds a student under a unique nickname. Has no effect if the ID has already joined.</summary>
-    public ClassTransition Join(string id, string? nickname)
+    public ClassTransition Join(string id, string? nickname, string? studentId = null, DateTimeOffset? now = null)
     {
         var (name, error) = NicknameRules.Parse(nickname);
+        var member = new ClassMember(id, NicknameRules.MakeUnique(name, [.. Members.Select(other => other.Nickname)]))
+        {
+            StudentId = studentId?.Trim() ?? "",
+            JoinedAt = now,
+        };
         return HasEnded ? Reject(ClassroomError.ClassEnded)
             : FindMember(id) is not null ? Accept(this)
             : error != ClassroomError.None ? Reject(error)
+            : !ClassMember.IsValidStudentId(member.StudentId) ? Reject(ClassroomError.InvalidStudentId)
             : Members.Count >= Limits.MaxMembers ? Reject(ClassroomError.Full)
-            : Accept(this with { Members = Members.Add(new ClassMember(id, NicknameRules.MakeUnique(name, [.. Members.Select(member => member.Nickname)]))) });
+            : AcceptIfSaved(this with { Members = Members.Add(member) });
     }
 
     public ClassTransition SetCursor(TeacherCursor cursor) => HasEnded ? Reject(ClassroomError.ClassEnded) : Accept(Cursor == cursor ? this : this with { Cursor = cursor });
@@ -84,23 +92,31 @@ public sealed partial record ClassState(ClassroomCode Code, ClassLimits Limits)
         : !isAllowed ? Accept(this with { IsExplorationAllowed = false, RecallCount = RecallCount + 1 })
         : Accept(IsExplorationAllowed ? this : this with { IsExplorationAllowed = true });
 
-    /// <summary>
-    /// Records a student's progress on a step. This method is idempotent: the attempt count never decreases, a correct
-    /// result is final, and untracked steps are ignored.
-    /// </summary>
+    /// <summary>Adds a student's new work to the result of a step. Untracked steps are ignored.</summary>
     public ClassTransition RecordStepResult(string member, string step, StepResult result)
     {
-        if (HasEnded || FindMember(member) is null)
+        var index = Members.FindIndex(one => one.Id == member);
+        if (HasEnded || index < 0)
         {
             return Reject(HasEnded ? ClassroomError.ClassEnded : ClassroomError.NotAMember);
         }
 
-        var before = StepResults.GetValueOrDefault((member, step));
-        var after = new StepResult(Math.Max(before.Attempts, result.Attempts), before.IsCorrect || result.IsCorrect);
-        return before.IsCorrect || after == before || Steps.All(known => known.Id != step)
-            ? Accept(this)
-            : Accept(this with { StepResults = StepResults.SetItem((member, step), after) });
+        var results = Members[index].StepResults;
+        var before = results.GetValueOrDefault(step);
+        var after = before.Add(result);
+        return Accept(after == before || Steps.All(known => known.Id != step) ? this : this with
+        {
+            Members = Members.SetItem(index, Members[index] with { StepResults = results.SetItem(step, after) }),
+        });
     }
+
+    /// <summary>
+    /// Records work that a student did before the class tracked a step. Has no effect once the step has a result.
+    /// </summary>
+    public ClassTransition ImportStepResult(string member, string step, StepResult result) =>
+        FindMember(member)?.StepResults.ContainsKey(step) == true
+            ? Accept(this)
+            : RecordStepResult(member, step, result);
 
     /// <summary>Ends the class and discards all student data.</summary>
     public ClassState End() => new(Code, Limits) { HasEnded = true };
@@ -108,4 +124,6 @@ public sealed partial record ClassState(ClassroomCode Code, ClassLimits Limits)
     private ClassTransition Reject(ClassroomError error) => new(this, error);
 
     private static ClassTransition Accept(ClassState after) => new(after, ClassroomError.None);
+
+    private static ClassTransition AcceptIfSaved(ClassState after) => Accept(after) with { MustBeSaved = true };
 }

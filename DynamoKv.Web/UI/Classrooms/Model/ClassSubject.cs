@@ -58,8 +58,9 @@ public sealed class ClassSubjectCatalog(LessonLibrary lessons, ScenarioLibrary l
         return lesson is null || step is null ? null : new PredictionLocation(lesson, lesson.Steps.IndexOf(step));
     }
 
-    public static ClassStep ToClassStep(Lesson lesson, LessonStep step) =>
-        new($"{lesson.Id}/{step.Id}", string.Create(CultureInfo.InvariantCulture, $"{lesson.Number}: {step.Title}"));
+    public static ClassStep ToClassStep(Lesson lesson, LessonStep step) => new(
+        $"{lesson.Id}/{step.Id}", string.Create(CultureInfo.InvariantCulture, $"{lesson.Number}: {step.Title}"),
+        lesson.Number);
 
     private static ClassSubject CreateFrom(ScenarioEntry entry) =>
         new(entry.Id, SubjectGroup.Scenario, entry.Name, registry => registry.Create(entry.ParseResult.File!, seed: null));

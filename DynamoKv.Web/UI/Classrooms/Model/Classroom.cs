@@ -9,23 +9,40 @@ namespace DynamoKv.Web.UI.Classrooms.Model;
 public sealed class Classroom
 {
     private readonly Lock _gate = new();
+    private readonly Lock _stateGate = new(); // Held during a write, so polling pages must never need it.
     private readonly Dictionary<object, string> _awayStudentsByPage = []; // Maps each page to its student's ID.
+    private readonly ClassWriter _writer;
     private readonly TimeProvider _time;
     private volatile ClassState _state;
     private object? _controllingPage;
-    private long _lastAccessTimestamp;
+    private long _lastAccessTicks;
     private int _preparedPredictionNumber;
 
-    internal Classroom(ClassState start, string key, ClassroomRuns runs, TimeProvider time)
+    internal Classroom(ClassState start, ClassWriter writer, ClassroomRuns runs, TimeProvider time)
     {
-        (_state, TeacherKey, Runs, _time) = (start, key, runs, time);
-        _lastAccessTimestamp = time.GetTimestamp();
+        (_state, _writer, Runs, _time) = (start, writer, runs, time);
+        _lastAccessTicks = writer.ChangedAt.UtcTicks;
+        runs.IsExplorationAllowed = start.IsExplorationAllowed;
     }
 
     public ClassroomCode Code => _state.Code;
 
-    /// <summary>The secret that identifies the teacher's browser. Never sent to other users.</summary>
-    public string TeacherKey { get; }
+    /// <summary>
+    /// The secret to give to the browser that starts the class. Empty after a restart, because only its hash is stored.
+    /// </summary>
+    public string TeacherKey { get; internal set; } = "";
+
+    /// <summary>Orders the open classes by when they started, even if the system clock has changed since.</summary>
+    internal long StartOrder { get; init; }
+
+    /// <summary>False if the class exists only in memory, so a restart ends it.</summary>
+    public bool IsStored => _writer.IsStored;
+
+    /// <summary>The reason that the last write to the archive failed, or null if it succeeded.</summary>
+    public string? SaveError => _writer.Error;
+
+    /// <summary>The time at which the class ends automatically, unless it changes before then.</summary>
+    public DateTimeOffset ExpiresAt => _writer.ChangedAt + _state.Limits.Retention;
 
     public ClassroomRuns Runs { get; }
 
@@ -42,24 +59,44 @@ public sealed class Classroom
         }
     }
 
-    /// <summary>The time since any page last accessed the class.</summary>
-    public TimeSpan IdleTime => _time.GetElapsedTime(Volatile.Read(ref _lastAccessTimestamp));
+    /// <summary>True if no page has shown the class for the idle timeout. An idle class keeps its data.</summary>
+    public bool IsIdle =>
+        _time.GetUtcNow().UtcTicks - Volatile.Read(ref _lastAccessTicks) >= _state.Limits.IdleTimeout.Ticks;
 
-    public void RecordAccess() => Volatile.Write(ref _lastAccessTimestamp, _time.GetTimestamp());
+    public void RecordAccess() => Volatile.Write(ref _lastAccessTicks, _time.GetUtcNow().UtcTicks);
 
-    public bool IsTeacherKey(string? key) =>
-        key is not null && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(key), Encoding.UTF8.GetBytes(TeacherKey));
+    /// <summary>Creates a new <see cref="TeacherKey"/> for another browser, and revokes the previous key.</summary>
+    public void ReplaceTeacherKey()
+    {
+        lock (_stateGate)
+        {
+            TeacherKey = ClassroomRegistry.GenerateId();
+            _writer.ReplaceTeacherKey(ClassSecret.Hash(TeacherKey));
+        }
+    }
 
-    /// <summary>Applies a state transition atomically and returns its error code.</summary>
+    public bool IsTeacherKey(string? key) => key is not null && CryptographicOperations.FixedTimeEquals(
+        Encoding.UTF8.GetBytes(ClassSecret.Hash(key)), Encoding.UTF8.GetBytes(_writer.TeacherKeyHash));
+
+    /// <summary>
+    /// Applies a state transition atomically and returns its error code. The change is written to the archive before
+    /// any page can see it.
+    /// </summary>
     public ClassroomError Apply(Func<ClassState, ClassTransition> change)
     {
-        lock (_gate)
+        lock (_stateGate)
         {
             RecordAccess();
-            var (after, error) = change(_state);
-            _state = after;
-            Runs.IsExplorationAllowed = after.IsExplorationAllowed;
-            return error;
+            var transition = change(_state);
+            if (ClassRecords.GetChanges(_state, transition.State) is { Count: > 0 } records
+                && !_writer.Write(records, canRetry: !transition.MustBeSaved) && transition.MustBeSaved)
+            {
+                return ClassroomError.NotSaved;
+            }
+
+            _state = transition.State;
+            Runs.IsExplorationAllowed = transition.State.IsExplorationAllowed;
+            return transition.Error;
         }
     }
 
@@ -127,10 +164,29 @@ public sealed class Classroom
     public bool TryClaimPreparation(ClassPrediction prediction) =>
         Interlocked.Exchange(ref _preparedPredictionNumber, prediction.Number) != prediction.Number;
 
-    /// <summary>Ends the class, discarding all student data and deleting the students' runs.</summary>
-    internal void End()
+    /// <summary>Retries a failed write, and frees the memory of an idle class's presented run.</summary>
+    internal void Maintain()
     {
-        Apply(state => new ClassTransition(state.End(), ClassroomError.None));
-        Runs.End();
+        _writer.Retry();
+        if (IsIdle)
+        {
+            Runs.ReleasePresentedRun();
+        }
+    }
+
+    /// <summary>Ends the class and deletes its data. Returns false if the archive could not be changed.</summary>
+    internal bool TryEnd()
+    {
+        lock (_stateGate)
+        {
+            if (!_state.HasEnded && _writer.Delete(Runs.DeleteStudentRuns))
+            {
+                _state = _state.End();
+                Runs.End();
+                _writer.Try(Runs.DeleteStudentRuns); // A fork may have finished in the meantime.
+            }
+
+            return _state.HasEnded;
+        }
     }
 }

@@ -42,4 +42,9 @@ public enum ClassroomError
 
     /// <summary>The teacher is not presenting a run that students could explore.</summary>
     NoPresentation,
+
+    InvalidStudentId,
+
+    /// <summary>The archive could not be written, so the change was not made.</summary>
+    NotSaved,
 }

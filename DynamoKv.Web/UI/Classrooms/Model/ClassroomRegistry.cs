@@ -1,13 +1,18 @@
 using System.Security.Cryptography;
+using System.Text.Json;
+using DynamoKv.Engine.Archive.Classes;
 using DynamoKv.Web.UI.Sessions.Registry;
 
 namespace DynamoKv.Web.UI.Classrooms.Model;
 
-/// <summary>Holds the server's active classes in memory and ends idle classes. Thread-safe.</summary>
+/// <summary>Holds the server's classes, and ends those whose retention time has passed. Thread-safe.</summary>
 public sealed class ClassroomRegistry : IDisposable
 {
     private const int IdLength = 32;
     private const int MaxRememberedEndedCodes = 1_000;
+    private const string StartOrderKey = "start_order";
+
+    private static readonly TimeSpan MaintenanceInterval = TimeSpan.FromSeconds(30);
 
     private readonly Lock _gate = new();
     private readonly Dictionary<ClassroomCode, Classroom> _classrooms = [];
@@ -15,15 +20,15 @@ public sealed class ClassroomRegistry : IDisposable
     private readonly IRunRegistry _registry;
     private readonly TimeProvider _time;
     private readonly Func<ulong> _nextRandom;
-    private readonly ITimer _idleTimer;
+    private readonly ITimer _maintenanceTimer;
+    private IClassStore? _store;
 
     /// <param name="nextRandom">The random source for class codes, or null for a cryptographic source.</param>
     public ClassroomRegistry(ClassLimits limits, IRunRegistry registry, TimeProvider time, Func<ulong>? nextRandom = null)
     {
         (Limits, _registry, _time) = (limits, registry, time);
         _nextRandom = nextRandom ?? (() => BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));
-        var interval = limits.IdleTimeout / 4;
-        _idleTimer = time.CreateTimer(_ => EndIdleClasses(), null, interval, interval);
+        _maintenanceTimer = time.CreateTimer(_ => Maintain(), null, MaintenanceInterval, MaintenanceInterval);
     }
 
     public ClassLimits Limits { get; }
@@ -39,24 +44,47 @@ public sealed class ClassroomRegistry : IDisposable
         }
     }
 
-    /// <summary>Generates an unguessable ID for a student or teacher.</summary>
+    /// <summary>The open classes, oldest first.</summary>
+    public IReadOnlyList<Classroom> All
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return [.. _classrooms.Values.OrderBy(classroom => classroom.StartOrder)];
+            }
+        }
+    }
+
+    /// <summary>Generates an unguessable secret for a student or teacher.</summary>
     public static string GenerateId() => RandomNumberGenerator.GetHexString(IdLength, lowercase: true);
 
     /// <summary>Starts a class. Returns null if the server has reached its class limit.</summary>
     public Classroom? Start()
     {
+        var key = GenerateId();
+        ClassWriter writer;
+        Classroom classroom;
         lock (_gate)
         {
-            if (_classrooms.Count >= Limits.MaxClasses)
+            if (_classrooms.Values.Count(other => !other.IsIdle) >= Limits.MaxClasses)
             {
                 return null;
             }
 
             var code = GenerateUnusedCode();
-            var classroom = new Classroom(new ClassState(code, Limits), GenerateId(), new ClassroomRuns(_registry, Limits), _time);
+            writer = new ClassWriter(_store, code, ClassSecret.Hash(key), _time.GetUtcNow(), _time);
+            var runs = new ClassroomRuns(_registry, Limits, writer);
+            classroom = new Classroom(new ClassState(code, Limits), writer, runs, _time)
+            {
+                TeacherKey = key,
+                StartOrder = All is [.., var newest] ? newest.StartOrder + 1 : 1,
+            };
             _classrooms.Add(code, classroom);
-            return classroom;
         }
+
+        writer.Write(new Dictionary<string, string?> { [StartOrderKey] = ClassRecords.Serialize(classroom.StartOrder) });
+        return classroom;
     }
 
     public Classroom? Find(ClassroomCode code)
@@ -75,8 +103,14 @@ public sealed class ClassroomRegistry : IDisposable
         }
     }
 
+    /// <summary>Ends a class and deletes its data. If that fails, the class continues and reports the error.</summary>
     public void End(Classroom classroom)
     {
+        if (!classroom.TryEnd())
+        {
+            return;
+        }
+
         lock (_gate)
         {
             if (!_classrooms.Remove(classroom.Code))
@@ -90,23 +124,63 @@ public sealed class ClassroomRegistry : IDisposable
                 _endedCodes.Dequeue();
             }
         }
-
-        classroom.End();
     }
 
-    public void Dispose() => _idleTimer.Dispose();
+    public void Dispose() => _maintenanceTimer.Dispose();
 
-    private void EndIdleClasses()
+    /// <summary>Loads the stored classes, and stores new classes from now on. Call this once, at startup.</summary>
+    /// <param name="onUnreadable">Receives the code of a corrupt class, which stays stored until it expires.</param>
+    internal void Restore(IClassStore store, Action<string, Exception> onUnreadable)
     {
-        Classroom[] idle;
-        lock (_gate)
+        _store = store;
+        foreach (var stored in store.ReadAll())
         {
-            idle = [.. _classrooms.Values.Where(classroom => classroom.IdleTime >= Limits.IdleTimeout)];
+            try
+            {
+                var classroom = Load(stored);
+                lock (_gate)
+                {
+                    _classrooms.Add(classroom.Code, classroom);
+                }
+            }
+            catch (JsonException exception)
+            {
+                onUnreadable(stored.Code, exception);
+                if (_time.GetUtcNow() - stored.ChangedAt >= Limits.Retention)
+                {
+                    store.Delete(stored.Code);
+                }
+            }
         }
 
-        foreach (var classroom in idle)
+        Maintain();
+    }
+
+    private Classroom Load(StoredClass stored)
+    {
+        var state = ClassRecords.Read(new ClassState(new ClassroomCode(stored.Code), Limits), stored.Records);
+        var writer = new ClassWriter(_store, state.Code, stored.TeacherKeyHash, stored.ChangedAt, _time);
+        var runs = new ClassroomRuns(_registry, Limits, writer);
+        runs.Stored.Restore(stored.Records);
+
+        // The name of any other run may now belong to an unrelated user.
+        var canResume = state.Cursor is { RunName: var run }
+            && (run == RunRegistry.MainName || runs.Stored.FindTeacherRun(run) is not null);
+        return new Classroom(canResume ? state : state with { Cursor = null }, writer, runs, _time)
         {
-            End(classroom);
+            StartOrder = ClassRecords.ReadAll<long>(stored.Records, StartOrderKey).Values.FirstOrDefault(),
+        };
+    }
+
+    private void Maintain()
+    {
+        foreach (var classroom in All)
+        {
+            classroom.Maintain();
+            if (classroom.ExpiresAt <= _time.GetUtcNow())
+            {
+                End(classroom);
+            }
         }
     }
 

@@ -16,34 +16,40 @@ public sealed partial class ClassroomRuns
         }
 
         Close(session is null ? [] : [session]);
+        Stored.ReleaseTeacherRuns(id => id == session?.ArchiveStatus.ArchiveId);
         return session is not null;
     }
 
-    /// <summary>Deletes the students' runs when the class ends. The teacher's runs are kept.</summary>
+    /// <summary>Closes the students' runs and deletes them from the archive.</summary>
+    internal void DeleteStudentRuns()
+    {
+        string[] members;
+        lock (_gate)
+        {
+            members = [.. _openRunsByOwner.Keys.Where(owner => owner != TeacherOwnerId)];
+        }
+
+        Array.ForEach(members, CloseStudentRuns);
+        Stored.DeleteStudentRuns();
+    }
+
+    /// <summary>Unlocks the teacher's runs, which remain after the class ends.</summary>
     internal void End()
     {
-        IClusterSession[] studentRuns;
         lock (_gate)
         {
             _hasEnded = true;
-            _presentedRun?.Hold.Dispose();
-            _presentedRun = null;
             foreach (var hold in _accessRestrictions.Values)
             {
                 hold.Dispose();
             }
 
             _accessRestrictions.Clear();
-            studentRuns = [.. _closedStudentRuns, .. _openRunsByOwner.Where(pair => pair.Key != TeacherOwnerId).SelectMany(pair => pair.Value)];
             _openRunsByOwner.Clear();
-            _closedStudentRuns.Clear();
         }
 
-        Close(studentRuns);
-        foreach (var stored in studentRuns.Select(session => session.ArchiveStatus.ArchiveId).OfType<long>())
-        {
-            registry.DeleteStored(stored);
-        }
+        ReleasePresentedRun();
+        Stored.ReleaseTeacherRuns(_ => true);
     }
 
     private void CloseStudentRuns(string member)
@@ -52,11 +58,14 @@ public sealed partial class ClassroomRuns
         lock (_gate)
         {
             before = [.. GetOpenRuns(member)];
-            _closedStudentRuns.AddRange(before);
             _openRunsByOwner.Remove(member);
         }
 
         Close(before);
+        foreach (var session in before)
+        {
+            Stored.Add(session, isTeachers: false); // The run had no archive ID at first if the disk was full.
+        }
     }
 
     private void Close(IEnumerable<IClusterSession> sessions)
@@ -64,7 +73,7 @@ public sealed partial class ClassroomRuns
         foreach (var session in sessions.Where(IsOpen))
         {
             ReleaseHold(session);
-            registry.Close(session.Name);
+            _registry.Close(session.Name);
         }
     }
 

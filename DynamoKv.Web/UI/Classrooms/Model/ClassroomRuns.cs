@@ -6,22 +6,32 @@ namespace DynamoKv.Web.UI.Classrooms.Model;
 /// <summary>
 /// Tracks a classroom's runs and controls access to them. Only the teacher can change the teacher's runs, which remain
 /// after the class ends. Student runs are limited in number, can be closed only by their owner or the teacher, and are
-/// deleted with the class. The presented run stays open even when idle. Thread-safe.
+/// deleted with the class. The presented run stays open until the class is idle. Thread-safe.
 /// </summary>
-public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits limits)
+public sealed partial class ClassroomRuns
 {
     private const string TeacherOwnerId = "";
     private const string OwnerOnlyMessage = "This run belongs to a student in a class. Only that student or the teacher can close it.";
     private const string TeacherOnlyMessage = "This run belongs to a class. Only the teacher can change it.";
 
     private readonly Lock _gate = new();
+    private readonly Lock _reopenGate = new(); // Keeps two tabs from replaying the same run.
+    private readonly IRunRegistry _registry;
+    private readonly ClassLimits _limits;
     private readonly Dictionary<string, List<IClusterSession>> _openRunsByOwner = new(StringComparer.Ordinal);
-    private readonly List<IClusterSession> _closedStudentRuns = [];
     private readonly List<string> _slotReservations = [];
     private readonly Dictionary<IClusterSession, IDisposable> _accessRestrictions = [];
     private (string Run, IDisposable Hold)? _presentedRun;
     private volatile bool _isExplorationAllowed;
     private bool _hasEnded;
+
+    internal ClassroomRuns(IRunRegistry registry, ClassLimits limits, ClassWriter writer)
+    {
+        (_registry, _limits) = (registry, limits);
+        Stored = new StoredClassRuns(registry, writer, ReserveReopenedRun);
+    }
+
+    internal StoredClassRuns Stored { get; }
 
     /// <summary>True while students may explore, which allows them to fork the teacher's runs.</summary>
     internal bool IsExplorationAllowed
@@ -82,6 +92,8 @@ public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits lim
         }
 
         Close(before);
+        Stored.ReleaseTeacherRuns(_ => true);
+        Stored.Add(session, isTeachers: true);
         return session;
     }
 
@@ -100,7 +112,7 @@ public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits lim
             return (null, state.HasEnded ? ClassroomError.ClassEnded : state.IsExplorationAllowed ? ClassroomError.NotAMember : ClassroomError.ExplorationNotAllowed);
         }
 
-        if (state.Cursor is not { } cursor || (FindTeacherRun(cursor.RunName) ?? registry.Find(cursor.RunName)) is not { Controls: not null } shown)
+        if (state.Cursor is not { } cursor || (FindTeacherRun(cursor.RunName) ?? _registry.Find(cursor.RunName)) is not { Controls: not null } shown)
         {
             return (null, ClassroomError.NoPresentation);
         }
@@ -110,11 +122,36 @@ public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits lim
         return (slot.Assign(await shown.ForkAsync(cursor.EventNumber)), ClassroomError.None);
     }
 
+    /// <summary>Opens the presented run from the archive if it was closed by a restart or a long break.</summary>
+    /// <exception cref="RunLimitException">The server has reached its run limit.</exception>
+    public void ReopenPresentedRun(string run)
+    {
+        lock (_reopenGate)
+        {
+            if (_registry.Find(run) is null && Stored.FindTeacherRun(run) is { } id)
+            {
+                _registry.Open(id);
+            }
+        }
+
+        KeepPresentedRunOpen(run);
+    }
+
+    /// <summary>Lets the presented run close like any other run without viewers.</summary>
+    internal void ReleasePresentedRun()
+    {
+        lock (_gate)
+        {
+            _presentedRun?.Hold.Dispose();
+            _presentedRun = null;
+        }
+    }
+
     internal void KeepPresentedRunOpen(string run)
     {
         lock (_gate)
         {
-            if (_hasEnded || _presentedRun?.Run == run || registry.Find(run) is not { } session)
+            if (_hasEnded || _presentedRun?.Run == run || _registry.Find(run) is not { } session)
             {
                 return;
             }
@@ -127,6 +164,7 @@ public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits lim
     private void CompleteReservation(string owner, IClusterSession? opened)
     {
         var session = opened is null ? null : AuthorizedRun.Unwrap(opened);
+        bool hasEnded;
         lock (_gate)
         {
             _slotReservations.Remove(owner);
@@ -135,15 +173,38 @@ public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits lim
                 return;
             }
 
+            hasEnded = _hasEnded;
             GetOpenRuns(owner).Add(session);
-            if (!_hasEnded)
+            if (!hasEnded)
             {
                 RestrictAccess(owner, session);
-                return;
             }
         }
 
-        Close([session]); // The class ended while the run was being opened.
+        if (hasEnded)
+        {
+            Close([session]); // The class ended while the run was being opened.
+            if (owner != TeacherOwnerId && session.ArchiveStatus.ArchiveId is { } id)
+            {
+                _registry.DeleteStored(id);
+            }
+        }
+        else if (session is not ReservedRun)
+        {
+            Stored.Add(session, owner == TeacherOwnerId);
+        }
+    }
+
+    private void ReserveReopenedRun(IClusterSession session)
+    {
+        lock (_gate)
+        {
+            if (!_hasEnded)
+            {
+                GetOpenRuns(TeacherOwnerId).Add(session);
+                RestrictAccess(TeacherOwnerId, session);
+            }
+        }
     }
 
     private RunSlotLease ReserveSlot(string owner, int limit)
@@ -158,9 +219,9 @@ public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits lim
                     : $"You have reached the limit of {limit} runs in this class ({runs}). Continue one of them, or go back to the class and start exploring again.");
             }
 
-            if (owner != TeacherOwnerId && CountStudentRuns() + _slotReservations.Count(other => other != TeacherOwnerId) >= limits.MaxStudentRuns)
+            if (owner != TeacherOwnerId && CountStudentRuns() + _slotReservations.Count(other => other != TeacherOwnerId) >= _limits.MaxStudentRuns)
             {
-                throw new RunLimitException($"This class has reached its limit of {limits.MaxStudentRuns} student runs. Follow the teacher, or work with another student.");
+                throw new RunLimitException($"This class has reached its limit of {_limits.MaxStudentRuns} student runs. Follow the teacher, or work with another student.");
             }
 
             _slotReservations.Add(owner);
@@ -177,7 +238,7 @@ public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits lim
     {
         if (session is not ReservedRun && !_accessRestrictions.ContainsKey(session))
         {
-            _accessRestrictions.Add(session, owner == TeacherOwnerId ? registry.Reserve(session, GetViewerLimits) : registry.Protect(session, OwnerOnlyMessage));
+            _accessRestrictions.Add(session, owner == TeacherOwnerId ? _registry.Reserve(session, GetViewerLimits) : _registry.Protect(session, OwnerOnlyMessage));
         }
     }
 
@@ -188,11 +249,11 @@ public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits lim
     }
 
     private bool IsOpen(IClusterSession session) =>
-        registry.Find(session.Name) is { } found && (found == session || (found as ReservedRun)?.Inner == session);
+        _registry.Find(session.Name) is { } found && (found == session || (found as ReservedRun)?.Inner == session);
 
     private int CountStudentRuns() => _openRunsByOwner.Keys.Where(owner => owner != TeacherOwnerId).ToArray().Sum(owner => GetOpenRuns(owner).Count);
 
-    /// <summary>Returns an owner's open runs and queues any closed student runs for deletion.</summary>
+    /// <summary>Returns an owner's open runs, and forgets those that have closed.</summary>
     private List<IClusterSession> GetOpenRuns(string owner)
     {
         if (!_openRunsByOwner.TryGetValue(owner, out var sessions))
@@ -204,10 +265,6 @@ public sealed partial class ClassroomRuns(IRunRegistry registry, ClassLimits lim
         {
             sessions.Remove(closed);
             _accessRestrictions.Remove(closed);
-            if (owner != TeacherOwnerId)
-            {
-                _closedStudentRuns.Add(closed);
-            }
         }
 
         return sessions;

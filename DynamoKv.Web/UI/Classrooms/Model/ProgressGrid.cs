@@ -19,33 +19,57 @@ public enum ProgressCellState
 
 /// <summary>A student's result for one lesson step or prediction.</summary>
 /// <param name="Attempts">The number of attempts. An answered prediction always counts as one.</param>
-/// <param name="Answer">The chosen option, or null for a lesson step or an unanswered prediction.</param>
-public readonly record struct ProgressCell(ProgressCellState State, int Attempts, string? Answer);
+/// <param name="Answer">The latest chosen option, or null for a task or an unanswered question.</param>
+public readonly record struct ProgressCell(ProgressCellState State, int Attempts, string? Answer)
+{
+    /// <summary>The first answer, the hints and the times. A prediction counts only the student's final vote.</summary>
+    public StepResult Details { get; init; }
+
+    public bool IsRightFirstTry => State == ProgressCellState.Right && Attempts == 1;
+}
+
+/// <summary>A column of the progress grid: a step that students take on their own, or a class prediction.</summary>
+public sealed record ProgressColumn(string Title, int? LessonNumber, bool IsPrediction);
 
 /// <summary>One student's row in the progress grid.</summary>
-public sealed record ProgressRow(ClassMember Member, ImmutableArray<ProgressCell> Cells);
+public sealed record ProgressRow(ClassMember Member, ImmutableArray<ProgressCell> Cells)
+{
+    public int RightCount => Cells.Count(cell => cell.State == ProgressCellState.Right);
+
+    public int FirstTryCount => Cells.Count(cell => cell.IsRightFirstTry);
+}
 
 /// <summary>A table of student progress, with a row per student and a column per step or prediction.</summary>
-public sealed record ProgressGrid(ImmutableArray<string> Columns, ImmutableArray<ProgressRow> Rows, int OmittedStepCount = 0)
+public sealed record ProgressGrid(
+    ImmutableArray<ProgressColumn> Columns, ImmutableArray<ProgressRow> Rows, int OmittedStepCount = 0)
 {
     public static ProgressGrid FromState(ClassState state)
     {
         ClassStep[] steps = [.. state.Steps.Where(step => !IsCoveredByPrediction(state, step))];
         return new ProgressGrid(
-            [.. steps.Select(step => step.Title), .. state.Predictions.Select(prediction => prediction.Definition.Question)],
+            [
+                .. steps.Select(step => new ProgressColumn(step.Title, step.LessonNumber, IsPrediction: false)),
+                .. state.Predictions.Select(prediction => CreateColumn(state, prediction.Definition)),
+            ],
             [.. state.Members.Select(member => new ProgressRow(
-                member, [.. steps.Select(step => CreateCell(state, member, step)), .. state.Predictions.Select(prediction => CreateCell(prediction, member))]))],
+                member, [.. steps.Select(step => CreateCell(member, step)), .. state.Predictions.Select(prediction => CreateCell(prediction, member))]))],
             state.OmittedStepCount);
     }
 
     /// <summary>True if a step was used only as a class prediction, so its own column would be empty.</summary>
     private static bool IsCoveredByPrediction(ClassState state, ClassStep step) =>
-        state.Predictions.Any(prediction => prediction.Definition.StepId == step.Id) && state.Members.All(member => !state.StepResults.ContainsKey((member.Id, step.Id)));
+        state.Predictions.Any(prediction => prediction.Definition.StepId == step.Id) && state.Members.All(member => !member.StepResults.ContainsKey(step.Id));
 
-    private static ProgressCell CreateCell(ClassState state, ClassMember member, ClassStep step)
+    private static ProgressColumn CreateColumn(ClassState state, PredictionDefinition prediction) => new(
+        prediction.Question, state.Steps.Find(step => step.Id == prediction.StepId)?.LessonNumber, IsPrediction: true);
+
+    private static ProgressCell CreateCell(ClassMember member, ClassStep step)
     {
-        var result = state.StepResults.GetValueOrDefault((member.Id, step.Id));
-        return new ProgressCell(result.Attempts == 0 ? ProgressCellState.NotYet : result.IsCorrect ? ProgressCellState.Right : ProgressCellState.Wrong, result.Attempts, null);
+        var result = member.StepResults.GetValueOrDefault(step.Id);
+        var state = result.Attempts == 0 ? ProgressCellState.NotYet
+            : result.IsCorrect ? ProgressCellState.Right
+            : ProgressCellState.Wrong;
+        return new ProgressCell(state, result.Attempts, result.LastAnswer) { Details = result };
     }
 
     private static ProgressCell CreateCell(ClassPrediction prediction, ClassMember member)
@@ -57,6 +81,11 @@ public sealed record ProgressGrid(ImmutableArray<string> Columns, ImmutableArray
 
         var cellState = prediction.State != PredictionState.Revealed || prediction.Definition.CorrectOption is not { } right ? ProgressCellState.Answered
             : answer == right ? ProgressCellState.Right : ProgressCellState.Wrong;
-        return new ProgressCell(cellState, 1, prediction.Definition.Options[answer]);
+        var definition = prediction.Definition;
+        var (text, time) = (definition.Options[answer], prediction.AnswerTimes.GetValueOrDefault(member.Id));
+        return new ProgressCell(cellState, 1, text)
+        {
+            Details = new() { Question = definition.Question, FirstAnswer = text, FirstAt = time, LastAt = time },
+        };
     }
 }

@@ -64,6 +64,14 @@ public interface IRunRegistry
     /// <param name="reason">A message that tells those users who can close the run.</param>
     IDisposable Protect(IClusterSession run, string reason) => new RunLease(() => { });
 
+    /// <summary>
+    /// Prevents a stored run from being deleted or expiring until the result is disposed, even while the run is closed.
+    /// </summary>
+    /// <param name="reason">A message for users who try to delete the run.</param>
+    /// <param name="onOpened">Called whenever the run is opened from the archive, so that it can be reserved.</param>
+    internal IDisposable PinStored(long archiveId, string reason, Action<IClusterSession> onOpened) =>
+        new RunLease(() => { });
+
     /// <summary>Closes a run other than the main run. The run stays in the archive.</summary>
     /// <exception cref="ArgumentException">The run is the main run or does not exist.</exception>
     /// <exception cref="RunReservedException">Only another user can close the run.</exception>

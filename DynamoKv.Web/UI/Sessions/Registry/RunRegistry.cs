@@ -99,14 +99,18 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
         var file = parsed.File ?? throw new RunReadOnlyException(
             $"This version of DynamoKv cannot read the run's scenario ({parsed.Problems[0]}). "
             + "You can only export or delete the run.");
+        IClusterSession opened;
         try
         {
-            return Add(RunCreationOptionsFactory.ForRestore(file, run, monitor) with { Cancellation = monitor?.Cancellation ?? CancellationToken.None });
+            opened = Add(RunCreationOptionsFactory.ForRestore(file, run, monitor) with { Cancellation = monitor?.Cancellation ?? CancellationToken.None });
         }
         catch (RunReadOnlyException diverged)
         {
-            return AddRecording(run, file, diverged.Message);
+            opened = AddRecording(run, file, diverged.Message);
         }
+
+        _reservations.FindPin(archiveId)?.OnOpened(opened);
+        return Find(opened.Name) ?? opened;
     }
 
     public void Close(string name)
@@ -125,6 +129,11 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
     {
         var open = GetOpenRuns().FindAll(session => session.ArchiveStatus.ArchiveId == archiveId);
         open.ForEach(session => _reservations.ThrowIfRestricted(session.Name));
+        if (_reservations.FindPin(archiveId) is { } pin)
+        {
+            throw new RunReservedException(pin.Reason);
+        }
+
         var isDeleted = StoredRuns?.Delete(archiveId) == true;
         open.ForEach(session => (session as SimulationSession)?.Archiver.Reset());
         return isDeleted;
@@ -165,9 +174,13 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
                 archive.Save(session.Archiver, isFinal: false);
             }
 
-            archive.ApplyRetention(open.Select(session => session.ArchiveStatus.ArchiveId ?? 0).ToHashSet());
+            var openIds = open.Select(session => session.ArchiveStatus.ArchiveId ?? 0);
+            archive.ApplyRetention(openIds.Concat(_reservations.PinnedIds).ToHashSet());
         }
     }
+
+    IDisposable IRunRegistry.PinStored(long archiveId, string reason, Action<IClusterSession> onOpened) =>
+        _reservations.Pin(archiveId, reason, onOpened);
 
     IClusterSession IRunRegistry.OpenRecording(RunRecording recording)
     {

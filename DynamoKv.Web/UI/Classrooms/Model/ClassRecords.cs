@@ -1,0 +1,188 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace DynamoKv.Web.UI.Classrooms.Model;
+
+/// <summary>
+/// Converts between a class state and its records in the archive. docs/formats.md describes the records. Their keys and
+/// field names are a stored format, so renaming one requires a migration.
+/// </summary>
+internal static class ClassRecords
+{
+    private const string TopicKey = "topic";
+    private const string CursorKey = "cursor";
+    private const string MemberPrefix = "member/";
+    private const string StepPrefix = "step/";
+    private const string QuestionPrefix = "question/";
+    private const string VotePrefix = "vote/";
+
+    private static readonly JsonSerializerOptions JsonOptions = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
+        IgnoreReadOnlyProperties = true,
+        RespectNullableAnnotations = true,
+        Converters = { new JsonStringEnumConverter<PredictionState>(JsonNamingPolicy.SnakeCaseLower) },
+    };
+
+    /// <summary>Returns only the records that differ between two states of a class that has not ended.</summary>
+    public static Dictionary<string, string?> GetChanges(ClassState before, ClassState after)
+    {
+        var changes = new Dictionary<string, string?>(StringComparer.Ordinal);
+        if (ToRecord(after) != ToRecord(before))
+        {
+            changes[TopicKey] = Serialize(ToRecord(after));
+        }
+
+        // Playback moves the cursor ten times per second, so only the position at which it stops is stored.
+        if (after.Cursor is { } cursor && cursor != before.Cursor
+            && (!cursor.IsPlaying || cursor.RunName != before.Cursor?.RunName))
+        {
+            changes[CursorKey] = Serialize(new CursorRecord(
+                cursor.RunName, cursor.EventNumber, cursor.Now.Microseconds, cursor.Views, cursor.Selection,
+                cursor.SelectedKey));
+        }
+
+        foreach (var (index, old, member) in FindChanged(before.Members, after.Members))
+        {
+            AddMemberChanges(changes, index + 1, old, member);
+        }
+
+        foreach (var (_, old, prediction) in FindChanged(before.Predictions, after.Predictions))
+        {
+            AddPredictionChanges(changes, old, prediction);
+        }
+
+        return changes;
+    }
+
+    /// <exception cref="JsonException">A record is corrupt.</exception>
+    public static ClassState Read(ClassState empty, IReadOnlyDictionary<string, string> records)
+    {
+        var topic = records.TryGetValue(TopicKey, out var text) ? Deserialize<TopicRecord>(text) : ToRecord(empty);
+        var cursor = records.TryGetValue(CursorKey, out text) ? Deserialize<CursorRecord>(text) : null;
+        return empty with
+        {
+            SubjectId = topic.Id,
+            SubjectTitle = topic.Title,
+            Steps = topic.Steps,
+            OmittedStepCount = topic.OmittedSteps,
+            EarlierPredictionCount = topic.EarlierQuestions,
+            IsExplorationAllowed = topic.IsExplorationAllowed,
+            Cursor = cursor is null ? null : new TeacherCursor(cursor.Run, cursor.Event)
+            {
+                Now = new Instant(cursor.Microseconds),
+                Views = cursor.Views,
+                Selection = cursor.Selection,
+                SelectedKey = cursor.Key,
+            },
+            Members =
+            [
+                .. ReadAll<MemberRecord>(records, MemberPrefix).OrderBy(pair => pair.Value.Number)
+                    .Select(pair => ReadMember(records, pair.Key, pair.Value)),
+            ],
+            Predictions =
+            [
+                .. ReadAll<QuestionRecord>(records, QuestionPrefix).OrderBy(pair => pair.Value.Number)
+                    .Select(pair => ReadPrediction(records, pair.Value)),
+            ],
+        };
+    }
+
+    public static string Serialize<T>(T record) => JsonSerializer.Serialize(record, JsonOptions);
+
+    /// <summary>Reads the records whose keys have a prefix, and returns them by the rest of the key.</summary>
+    /// <exception cref="JsonException">A record is corrupt.</exception>
+    public static ImmutableDictionary<string, T> ReadAll<T>(
+        IReadOnlyDictionary<string, string> records, string prefix) =>
+        records.Where(pair => pair.Key.StartsWith(prefix, StringComparison.Ordinal))
+            .ToImmutableDictionary(pair => pair.Key[prefix.Length..], pair => Deserialize<T>(pair.Value));
+
+    private static T Deserialize<T>(string text) =>
+        JsonSerializer.Deserialize<T>(text, JsonOptions) ?? throw new JsonException("A record is null.");
+
+    // A class only appends to its lists or replaces their items.
+    private static IEnumerable<(int Index, T? Old, T New)> FindChanged<T>(
+        ImmutableList<T> before, ImmutableList<T> after)
+        where T : class => ReferenceEquals(before, after) ? [] : after
+        .Select((item, index) => (Index: index, Old: before.ElementAtOrDefault(index), New: item))
+        .Where(pair => !ReferenceEquals(pair.Old, pair.New));
+
+    private static void AddMemberChanges(
+        Dictionary<string, string?> changes, int number, ClassMember? old, ClassMember member)
+    {
+        if (old is null)
+        {
+            changes[MemberPrefix + member.Id] =
+                Serialize(new MemberRecord(number, member.Nickname, member.StudentId, member.JoinedAt));
+        }
+
+        foreach (var (step, result) in member.StepResults)
+        {
+            if (old?.StepResults.GetValueOrDefault(step) != result)
+            {
+                changes[$"{StepPrefix}{member.Id}/{step}"] = Serialize(result);
+            }
+        }
+    }
+
+    private static void AddPredictionChanges(
+        Dictionary<string, string?> changes, ClassPrediction? old, ClassPrediction prediction)
+    {
+        if (old is null || ToRecord(old) != ToRecord(prediction))
+        {
+            changes[QuestionPrefix + prediction.Number.ToString(CultureInfo.InvariantCulture)] =
+                Serialize(ToRecord(prediction));
+        }
+
+        foreach (var (member, option) in prediction.Answers.Where(pair => old?.GetAnswer(pair.Key) != pair.Value))
+        {
+            changes[GetVotePrefix(prediction.Number) + member] =
+                Serialize(new VoteRecord(option, prediction.AnswerTimes.GetValueOrDefault(member)));
+        }
+    }
+
+    private static ClassMember ReadMember(
+        IReadOnlyDictionary<string, string> records, string id, MemberRecord member) =>
+        new(id, member.Nickname)
+        {
+            StudentId = member.StudentId,
+            JoinedAt = member.JoinedAt,
+            StepResults = ReadAll<StepResult>(records, $"{StepPrefix}{id}/"),
+        };
+
+    private static ClassPrediction ReadPrediction(IReadOnlyDictionary<string, string> records, QuestionRecord question)
+    {
+        var votes = ReadAll<VoteRecord>(records, GetVotePrefix(question.Number));
+        var answers = votes.ToImmutableSortedDictionary(
+            vote => vote.Key, vote => vote.Value.Option, StringComparer.Ordinal);
+        return new ClassPrediction(question.Number, question.Definition, question.State, answers)
+        {
+            AnswerTimes = votes.ToImmutableDictionary(vote => vote.Key, vote => vote.Value.At),
+            IsDemonstrated = question.IsDemonstrated,
+        };
+    }
+
+    private static string GetVotePrefix(int question) =>
+        string.Create(CultureInfo.InvariantCulture, $"{VotePrefix}{question}/");
+
+    private static TopicRecord ToRecord(ClassState state) => new(
+        state.SubjectId, state.SubjectTitle, state.Steps, state.OmittedStepCount, state.EarlierPredictionCount,
+        state.IsExplorationAllowed);
+
+    private static QuestionRecord ToRecord(ClassPrediction prediction) =>
+        new(prediction.Number, prediction.Definition, prediction.State, prediction.IsDemonstrated);
+
+    private sealed record TopicRecord(
+        string Id, string Title, ImmutableList<ClassStep> Steps, int OmittedSteps, int EarlierQuestions,
+        bool IsExplorationAllowed);
+
+    private sealed record CursorRecord(
+        string Run, long Event, long Microseconds, string Views, string Selection, string? Key);
+
+    private sealed record MemberRecord(int Number, string Nickname, string StudentId, DateTimeOffset? JoinedAt);
+
+    private sealed record QuestionRecord(
+        int Number, PredictionDefinition Definition, PredictionState State, bool IsDemonstrated);
+
+    private sealed record VoteRecord(int Option, DateTimeOffset? At);
+}
