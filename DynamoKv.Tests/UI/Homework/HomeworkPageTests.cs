@@ -134,6 +134,22 @@ public sealed class HomeworkPageTests : LessonPageTestBase
     }
 
     [Fact]
+    public void A_fault_in_a_task_is_displayed_before_time_advances()
+    {
+        _browser.Entries["dynamokv-played-lesson"] =
+            SampleLesson.Text.Replace("allow: [get, put]", "allow: [get, put, partition]", StringComparison.Ordinal);
+        _page = Open("/lessons/file/play", ".lesson");
+        Click(LessonText.Next);
+        Choose(0);
+        SkipAndContinue();
+
+        _page.Interact(page => page.Find(".tool-row input[type=checkbox]").Change(true));
+        Click(FaultText.PartitionButton);
+
+        _page.WaitForElement(".active-fault");
+    }
+
+    [Fact]
     public void The_editor_plays_its_draft()
     {
         _browser.Entries[LessonEditPage.DraftStorageKeyPrefix] = SampleLesson.Text;

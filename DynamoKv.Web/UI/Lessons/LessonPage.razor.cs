@@ -101,6 +101,7 @@ public sealed partial class LessonPage : IAsyncDisposable
         Run.LoadContexts = session => new CausalContextCache(Contexts.GetOrCreate(session).UserContexts);
         Permissions.GetRestrictionReason = kind => ActionGate?.GetDenialReason(kind);
         Workspace.Forker.Pacer = _navigator.Pacer;
+        _navigator.Pacer.Acted += StateHasChanged;
         Workspace.Forker.OnForkCreated = fork =>
         {
             Playback.Reset();

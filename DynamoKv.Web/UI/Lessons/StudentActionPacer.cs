@@ -28,6 +28,9 @@ internal sealed class StudentActionPacer(
     private TaskCompletionSource? _requestShown;
     private int _actionCount;
 
+    /// <summary>Raised after an action. A fault takes no time, so no animation frame would display it.</summary>
+    public event Action? Acted;
+
     /// <summary>The simulated time that <see cref="AdvanceTime"/> lets pass.</summary>
     public TimeSpan NextAdvance =>
         lesson.Step is LessonStep.Sandbox ? SandboxWait : _timing.GetWaitAfter(_actionCount) ?? _timing.LongestWait;
@@ -113,6 +116,7 @@ internal sealed class StudentActionPacer(
             hasPassed = CheckTask();
         });
         playback.Continue((hasPassed ? onTaskPassed : null) + onShown);
+        Acted?.Invoke();
     }
 
     // The feedback on the last check no longer describes the run.
