@@ -61,6 +61,21 @@ public sealed class ClassResultTests : ClassroomPageTestBase
     }
 
     [Fact]
+    public async Task A_lesson_file_with_the_id_of_the_class_lesson_earns_no_result()
+    {
+        var page = OpenLesson(PredictionStep);
+        var launcher = BunitContext.Services.GetRequiredService<LessonFileLauncher>();
+        await page.InvokeAsync(() => launcher.PlayAsync(ClassLesson.Text));
+        page.WaitForElement(".lesson:not([data-step=overwrite])");
+        Click(page, LessonText.Next);
+
+        Choose(page, "Yes");
+
+        page.WaitForElement(".option[aria-pressed=true]");
+        Assert.Empty(Student.StepResults);
+    }
+
+    [Fact]
     public async Task Tries_hints_and_the_solution_add_up_across_cleared_progress()
     {
         var page = OpenLesson(TaskStep);

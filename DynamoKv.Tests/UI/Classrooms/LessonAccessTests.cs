@@ -1,12 +1,18 @@
 // Tests what students and teachers can see and change in lessons while classes are open.
 using Bunit;
+using DynamoKv.Tests.Assignments;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.UI;
+using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Homework;
+using DynamoKv.Web.UI.Lessons;
 using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.UI.Sessions.Hosting;
 using DynamoKv.Web.UI.Sessions.Library;
 using DynamoKv.Web.UI.Sessions.Registry;
 using Microsoft.Extensions.DependencyInjection;
+using MudBlazor;
 
 namespace DynamoKv.Tests.UI.Classrooms;
 
@@ -17,6 +23,8 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
     private const string Editor = "/lessons/edit?from=class-test";
     private const string Explanation = "A quorum is available.";
     private const string Password = "sixteen characters";
+
+    private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(10);
 
     private readonly TemporaryFolder _folder = new();
     private LessonLibrary _library = null!;
@@ -151,6 +159,82 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
         Assert.Equal(ClassAccessText.VotingIsOpen, page.Find(".desk-problem").TextContent.Trim());
     }
 
+    [Fact]
+    public async Task A_second_class_cannot_read_the_answer_in_the_question_form()
+    {
+        OpenVoting(StartLessonClass());
+        Teach(StartLessonClass());
+        var page = Open("/class");
+        page.WaitForElement(".bet-next");
+        var presets = page.FindComponent<PredictionControls>().FindComponent<MudSelect<string>>().Instance;
+
+        await page.InvokeAsync(() => presets.ValueChanged.InvokeAsync(Subject.Predictions[0].Question));
+
+        Assert.Equal(ClassAccessText.VotingIsOpen, page.Find(".desk-problem").TextContent.Trim());
+        Assert.DoesNotContain("* ", page.Find(".desk-form textarea").OuterHtml, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_unattended_class_yields_to_a_later_class_until_its_teacher_returns()
+    {
+        var rehearsal = StartUnattendedClass(isShared: true);
+        var today = StartLessonClass();
+        var access = BunitContext.Services.GetRequiredService<LessonAccess>();
+        rehearsal.RecordAccess(); // A former student opens a page.
+        Assert.Null(access.GetLessonDenialReason(LessonId));
+        Assert.Equal(ClassAccessText.ClassIsOpen, access.GetAnswersDenialReason());
+
+        Teach(today);
+        await access.RefreshAsync();
+        Assert.Null(access.GetAnswersDenialReason());
+        Assert.Null(access.GetQuestionDenialReason(today.Code, Subject.Predictions[0]));
+
+        rehearsal.RecordTeacherAccess();
+        Assert.Equal(ClassAccessText.OlderClassIsOpen, access.GetAnswersDenialReason());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_unattended_class_locks_a_shared_server_but_not_a_lone_user(bool isShared)
+    {
+        StartUnattendedClass(isShared);
+
+        var access = BunitContext.Services.GetRequiredService<LessonAccess>();
+
+        Assert.Equal(isShared, access.GetChangeDenialReason() is not null);
+        Assert.Equal(isShared, access.GetLessonDenialReason(LessonId) is not null);
+    }
+
+    [Fact]
+    public void The_teachers_page_attends_a_class_until_another_browser_takes_it_over()
+    {
+        var classroom = StartUnattendedClass(isShared: true);
+        Teach(classroom);
+        var page = Open("/class");
+        AdvanceUntil(page, ".room-code");
+        page.WaitForState(() => !classroom.IsUnattended);
+
+        classroom.ReplaceTeacherKey();
+
+        AdvanceUntil(page, ".doors");
+        Assert.Empty(page.FindAll(".teacher"));
+    }
+
+    [Fact]
+    public async Task Starting_a_class_in_a_second_tab_continues_the_first_class()
+    {
+        var page = Open("/class");
+        page.WaitForElement(".doors");
+        var first = Classrooms.Start()!;
+        Teach(first);
+
+        await ClickAsync(page, ClassroomText.Start);
+
+        Assert.Same(first, Assert.Single(Classrooms.All));
+        Assert.Equal(first.Code.DisplayText, page.WaitForElement(".room-code").TextContent);
+    }
+
     [Theory]
     [InlineData("/lessons/class-test", ".lesson-pane")]
     [InlineData("/lessons/class-test/handout", ".sheet")]
@@ -165,6 +249,26 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
 
         classroom.Apply(now => now.ClosePrediction());
         AdvanceUntil(page, content);
+    }
+
+    [Theory]
+    [InlineData("/homework/item?id=class-test")]
+    [InlineData("/lessons/file/play")]
+    public async Task A_lesson_in_an_assignment_or_a_file_is_withdrawn_during_voting(string address)
+    {
+        var lesson = ClassLesson.Text.Replace("\n", "\n      ", StringComparison.Ordinal);
+        var homework = BunitContext.Services.GetRequiredService<HomeworkSession>();
+        await homework.OpenFileAsync(
+            Encoding.UTF8.GetBytes($"{SampleAssignment.Header}items:\n  - lesson:\n      {lesson}"));
+        await homework.SelectStudentAsync("Ann");
+        await BunitContext.Services.GetRequiredService<LessonFileLauncher>().PlayAsync(ClassLesson.Text);
+        var page = Open(address);
+        page.WaitForElement(".lesson-pane");
+
+        OpenVoting(StartLessonClass());
+
+        AdvanceUntil(page, ".is-incomplete");
+        Assert.Empty(page.FindAll(".lesson-pane"));
     }
 
     [Fact]
@@ -243,6 +347,17 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
     {
         var classroom = Classrooms.Start()!;
         classroom.Apply(now => now.StartSubject(Subject.Id, Subject.Title, Subject.Steps));
+        return classroom;
+    }
+
+    /// <summary>Starts a class and abandons it during a vote.</summary>
+    private Classroom StartUnattendedClass(bool isShared)
+    {
+        BunitContext.Services.AddSingleton(new HostingMode(isShared));
+        BunitContext.Services.AddSingleton(new ClassLimits { IdleTimeout = IdleTimeout });
+        var classroom = StartLessonClass();
+        OpenVoting(classroom);
+        Harness.Time.Advance(IdleTimeout);
         return classroom;
     }
 

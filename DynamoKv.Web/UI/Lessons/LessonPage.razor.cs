@@ -91,7 +91,8 @@ public sealed partial class LessonPage : IAsyncDisposable
         var selector = new LessonViewSelector(Run, _lessonState, _views);
         _navigator = new LessonNavigator(Workspace, _lessonState, selector, _quiz, _runOpener, _scroller);
 
-        if (Recorder is null)
+        // A class counts only the library's lessons, because a student's file can reuse an id with easier steps.
+        if (Given is null)
         {
             _lessonState.Changing = (before, after) => Report.Record(_lessonState.Lesson, before, after, _quiz.Question);
         }
@@ -154,7 +155,10 @@ public sealed partial class LessonPage : IAsyncDisposable
             var (lesson, progress) = (_lessonState.Lesson, _lessonState.Progress);
             var saved = new SavedLessonState(_lessonState.Progress, Session.Name, _lessonState.StepStartEvent);
             await Storage.WriteAsync(StorageKey, saved.Serialize(lesson));
-            await Report.ReportAsync(lesson, progress);
+            if (Given is null)
+            {
+                await Report.ReportAsync(lesson, progress);
+            }
         }
     }
 
