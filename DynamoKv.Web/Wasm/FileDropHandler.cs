@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Assignments;
 using DynamoKv.Web.UI.Homework;
 using DynamoKv.Web.UI.Lessons;
 using DynamoKv.Web.UI.Scenarios;
@@ -19,7 +20,7 @@ internal sealed class FileDropHandler(ScenarioDraftCache drafts, BrowserStorage 
     public async Task StartListeningAsync()
     {
         var module = await browser.InvokeAsync<IJSObjectReference>("import", "./js/static/keeper.js");
-        await module.InvokeVoidAsync("hearDrops", DotNetObjectReference.Create(this), MaxFileBytes);
+        await module.InvokeVoidAsync("hearDrops", DotNetObjectReference.Create(this), AssignmentReader.MaxBytes);
     }
 
     /// <summary>Called from JavaScript to open a dropped file in the matching editor.</summary>

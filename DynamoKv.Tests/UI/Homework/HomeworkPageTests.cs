@@ -1,5 +1,7 @@
 using Bunit;
 using DynamoKv.Engine.Assignments;
+using DynamoKv.Engine.Challenges;
+using DynamoKv.Tests.Assignments;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Homework;
@@ -79,17 +81,89 @@ public sealed class HomeworkPageTests : LessonPageTestBase
     {
         Begin();
         var item = (AssignmentItem.OfQuestions)Session.Assignment!.Items[0];
-        var right = new AssignmentVariant(Session.Assignment, "Ann").QuestionsOf(item)[0].Answer;
+        var question = new AssignmentVariant(Session.Assignment, "Ann").QuestionsOf(item)[0];
+        var right = question.Answer;
 
         GoTo("/homework/item?id=merge-clocks", ".practice-question");
         _page.Interact(page => page.FindAll(".practice-question input")[0].Input(right));
         _page.Interact(page => page.FindAll(".practice-question input")[1].Input("?"));
         Assert.Empty(_page.FindAll(".practice-question button"));
+        Assert.DoesNotContain($"{question.Seed}", _page.Markup, StringComparison.Ordinal);
         GoTo("/homework", ".items");
 
         Assert.Equal("1 of 2 answered 1 point", GetStatuses()[0]);
         Assert.Contains(TextTemplate.Format(HomeworkPageText.Unreadable, 2), _page.Markup, StringComparison.Ordinal);
         Assert.Equal([right, "?"], ((ItemAnswer.ToQuestions)Session.Work!.Find(item.Id)!).Typed);
+    }
+
+    [Fact]
+    public async Task Typing_keeps_the_answer_that_another_tab_gave_to_another_question()
+    {
+        Begin();
+        GoTo("/homework/item?id=merge-clocks", ".practice-question");
+        await AnswerInAnotherTabAsync("merge-clocks", new ItemAnswer.ToQuestions(["A:1", ""]));
+
+        _page.Interact(page => page.FindAll(".practice-question input")[1].Input("B:2"));
+
+        _page.WaitForAssertion(
+            () => Assert.Equal(["A:1", "B:2"], ((ItemAnswer.ToQuestions)Session.Work!.Find("merge-clocks")!).Typed));
+    }
+
+    [Fact]
+    public async Task A_choice_keeps_the_steps_that_another_tab_answered_first()
+    {
+        Begin();
+        GoTo("/homework/item?id=sample", ".lesson");
+        Click(LessonText.Next);
+        var first = ItemAnswer.ToLesson.Empty
+            .With("copies", new LessonStepAnswer.Choice(1)).With("where", new LessonStepAnswer.Choice(0));
+        await AnswerInAnotherTabAsync("sample", first);
+
+        Choose(2);
+
+        _page.WaitForAssertion(
+            () => Assert.Equal(first.Steps, ((ItemAnswer.ToLesson)Session.Work!.Find("sample")!).Steps));
+    }
+
+    [Fact]
+    public async Task A_prediction_whose_chosen_option_was_removed_can_be_answered_again()
+    {
+        Begin();
+        var removed = ItemAnswer.ToLesson.Empty.With("copies", new LessonStepAnswer.Choice(3));
+        await AnswerInAnotherTabAsync("sample", removed);
+        GoTo("/homework/item?id=sample", ".lesson[data-step=begin]");
+        Click(LessonText.Next);
+
+        Choose(0);
+
+        _page.WaitForAssertion(() => Assert.Equal(
+            new LessonStepAnswer.Choice(0), ((ItemAnswer.ToLesson)Session.Work!.Find("sample")!).Steps["copies"]));
+    }
+
+    [Fact]
+    public async Task The_overview_shows_the_answers_of_another_tab()
+    {
+        Begin();
+        GoTo("/homework/item?id=merge-clocks", ".practice-question");
+        await AnswerInAnotherTabAsync("merge-clocks", new ItemAnswer.ToQuestions(["A:1", ""]));
+
+        GoTo("/homework", ".items");
+
+        _page.WaitForAssertion(() => Assert.Equal("1 of 2 answered 1 point", GetStatuses()[0]));
+    }
+
+    [Fact]
+    public async Task Saved_moves_that_a_challenge_refuses_are_kept_until_the_student_moves()
+    {
+        Begin(SampleAssignment.Header + "items: [{ id: a, challenge: five-siblings }]");
+        var saved = new ItemAnswer.ToChallenge(ChallengeAnswer.Parse("[{ crash: { node: A } }]", out _)!);
+        await AnswerInAnotherTabAsync("a", saved);
+
+        GoTo("/homework/item?id=a", "#request-value");
+        await _page.InvokeAsync(() => Assert.Equal(saved, Session.Work!.Find("a")));
+        Click(RequestText.Get);
+
+        _page.WaitForAssertion(() => Assert.NotEqual(saved, Session.Work!.Find("a")));
     }
 
     [Fact]
@@ -162,9 +236,17 @@ public sealed class HomeworkPageTests : LessonPageTestBase
         _page.WaitForElement(".lesson[data-step=begin]");
     }
 
-    private void Begin()
+    private async Task AnswerInAnotherTabAsync(string itemId, ItemAnswer answer)
     {
-        _page = Open(AssignmentLink.Create("/", Text)!, ".student");
+        await using var connection = _browser.Connect();
+        var work = new StudentWork(new HomeworkStorage(connection), Session.Assignment!.Id, "Ann", () => { });
+        work.Record(itemId, answer);
+        await work.Saving;
+    }
+
+    private void Begin(string? assignment = null)
+    {
+        _page = Open(AssignmentLink.Create("/", assignment ?? Text)!, ".student");
         _page.Interact(page => page.Find(".student input").Input("Ann"));
         _page.Interact(page => page.Find(".student").Submit());
         _page.WaitForElement(".hand-in");

@@ -14,7 +14,7 @@ internal sealed class GradedLessonRecorder(StudentWork work, string itemId, Less
 
     public string FinishUrl => AssignmentLink.PagePath;
 
-    private ItemAnswer.ToLesson Answer => work.Find(itemId) as ItemAnswer.ToLesson ?? ItemAnswer.ToLesson.Empty;
+    private ItemAnswer.ToLesson Answer => AsLesson(work.Find(itemId));
 
     /// <summary>Continues after the last step that has an answer. Unsolved tasks before it remain open.</summary>
     public LessonProgress GetProgress()
@@ -22,7 +22,7 @@ internal sealed class GradedLessonRecorder(StudentWork work, string itemId, Less
         var progress = LessonProgress.Begin;
         foreach (var (index, step) in lesson.Steps.Index())
         {
-            if (ToMark(step, Answer.Steps.GetValueOrDefault(step.Id)) is { } mark)
+            if (ToMark(step, Answer) is { } mark)
             {
                 var next = Math.Min(index + 1, lesson.Steps.Length - 1);
                 progress = new LessonProgress(next, next, progress.Marks.SetItem(step.Id, mark));
@@ -36,10 +36,11 @@ internal sealed class GradedLessonRecorder(StudentWork work, string itemId, Less
     {
         foreach (var step in lesson.Steps)
         {
-            if (progress.MarkOf(step).FirstChoice is { } option
-                && ToMark(step, Answer.Steps.GetValueOrDefault(step.Id)) is null)
+            if (progress.MarkOf(step).FirstChoice is { } option && ToMark(step, Answer) is null)
             {
-                work.Record(itemId, Answer.With(step.Id, new LessonStepAnswer.Choice(option)));
+                // Another tab may have saved an earlier choice.
+                Update(answer =>
+                    ToMark(step, answer) is null ? answer.With(step.Id, new LessonStepAnswer.Choice(option)) : answer);
             }
         }
     }
@@ -50,16 +51,24 @@ internal sealed class GradedLessonRecorder(StudentWork work, string itemId, Less
         var moves = LessonTaskReplay.Capture(lesson, stepIndex, moment, now);
         if (moves.Actions.Length <= LessonStepAnswer.Moves.MaxActions)
         {
-            work.Record(itemId, Answer.With(lesson.Steps[stepIndex].Id, moves));
+            Update(answer => answer.With(lesson.Steps[stepIndex].Id, moves));
         }
     }
 
-    // An answer of the wrong kind comes from an earlier version of the assignment, and counts as missing.
-    private static StepMark? ToMark(LessonStep step, LessonStepAnswer? answer) => (step, answer) switch
-    {
-        (LessonStep.Do, LessonStepAnswer.Moves) => new StepMark(IsPassed: true),
-        (LessonStep.Bet or LessonStep.Quiz, LessonStepAnswer.Choice { Option: >= 0 and var option }) =>
-            new StepMark(Choice: option, FirstChoice: option, IsShown: true),
-        _ => null,
-    };
+    private static ItemAnswer.ToLesson AsLesson(ItemAnswer? answer) =>
+        answer as ItemAnswer.ToLesson ?? ItemAnswer.ToLesson.Empty;
+
+    // An answer that does not fit its step comes from an earlier version of the assignment, and counts as missing.
+    private static StepMark? ToMark(LessonStep step, ItemAnswer.ToLesson answer) =>
+        (step, answer.Steps.GetValueOrDefault(step.Id)) switch
+        {
+            (LessonStep.Do, LessonStepAnswer.Moves) => new StepMark(IsPassed: true),
+            (LessonStep.Bet bet, LessonStepAnswer.Choice choice) when choice.Option >= bet.Options.Length => null,
+            (LessonStep.Bet or LessonStep.Quiz, LessonStepAnswer.Choice { Option: var option }) =>
+                new StepMark(Choice: option, FirstChoice: option, IsShown: true),
+            _ => null,
+        };
+
+    private void Update(Func<ItemAnswer.ToLesson, ItemAnswer.ToLesson> change) =>
+        work.Update(itemId, answer => change(AsLesson(answer)));
 }

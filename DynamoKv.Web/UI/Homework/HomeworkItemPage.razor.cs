@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Assignments;
+using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Practice;
 using DynamoKv.Web.UI.Challenges;
 using DynamoKv.Web.UI.Shared.Interop;
@@ -13,6 +14,7 @@ public sealed partial class HomeworkItemPage
     private ElementReference _root;
     private StudentWork _work = null!;
     private ChallengeStart? _challenge;
+    private ChallengeAnswer? _shownAnswer;
     private GradedLessonRecorder? _lesson;
     private ImmutableArray<PracticeQuestion> _questions = [];
 
@@ -54,10 +56,13 @@ public sealed partial class HomeworkItemPage
         }
     }
 
+    private static string GetTyped(ItemAnswer? answer, int index) =>
+        (answer as ItemAnswer.ToQuestions)?.Typed.ElementAtOrDefault(index) ?? "";
+
     private void Open(AssignmentItem item, StudentWork work)
     {
         var variant = new AssignmentVariant(Session.Assignment!, work.Submission.Student);
-        (_item, _work) = (item, work);
+        (_item, _work, _shownAnswer) = (item, work, null);
         _challenge = item is AssignmentItem.OfChallenge challenge
             ? new ChallengeStart(variant.ChallengeOf(challenge), (work.Find(item.Id) as ItemAnswer.ToChallenge)?.Answer)
             : null;
@@ -65,24 +70,33 @@ public sealed partial class HomeworkItemPage
         _questions = item is AssignmentItem.OfQuestions questions ? variant.QuestionsOf(questions) : [];
     }
 
+    // Only the student's own changes are recorded, because another tab may have saved a newer answer.
     private void RecordAttempt(ChallengeAttempt attempt)
     {
+        var previous = _shownAnswer ?? _challenge!.Answer;
+
+        // A changed challenge can refuse a saved move. Opening the item must not delete the moves from there on.
+        var isCutShort = _shownAnswer is null && attempt.Answer.Moves.Length < previous.Moves.Length
+            && attempt.Verdict is not { IsSolved: true };
+        _shownAnswer = attempt.Answer;
         var answer = new ItemAnswer.ToChallenge(attempt.Answer);
-        if (_work.Find(_item!.Id) is { } recorded ? recorded != answer : !attempt.Answer.IsEmpty)
+        if (attempt.Answer != previous && !isCutShort)
         {
-            _work.Record(_item.Id, answer);
+            _work.Record(_item!.Id, answer);
         }
 
-        if (attempt.Verdict is { } verdict)
+        if (attempt.Verdict is { } verdict && _work.Find(_item!.Id) == answer)
         {
             Scores.Keep(_item, verdict);
         }
     }
 
-    private string GetTyped(int index) =>
-        (_work.Find(_item!.Id) as ItemAnswer.ToQuestions)?.Typed.ElementAtOrDefault(index) ?? "";
+    private string GetTyped(int index) => GetTyped(_work.Find(_item!.Id), index);
 
-    private void RecordTyped(int index, string typed) => _work.Record(
-        _item!.Id,
-        new ItemAnswer.ToQuestions([.. _questions.Select((_, other) => other == index ? typed : GetTyped(other))]));
+    private void RecordTyped(int index, string typed)
+    {
+        var indexes = Enumerable.Range(0, _questions.Length);
+        _work.Update(_item!.Id, answer =>
+            new ItemAnswer.ToQuestions([.. indexes.Select(other => other == index ? typed : GetTyped(answer, other))]));
+    }
 }

@@ -63,6 +63,7 @@ public sealed partial class HomeworkPage : IDisposable
             await OpenLinkAsync(Navigation.Uri);
             _isRestored = true;
             Refresh();
+            await Session.ReloadAnswersAsync();
         }
         else if (_isRestored && !_isScoring && ScoringDisabledReason is null)
         {

@@ -41,6 +41,16 @@ internal sealed class HomeworkSession(HomeworkStorage storage, AssignmentSources
     /// <summary>Reopens the assignment and the student id that this browser used last. Runs once per tab.</summary>
     public Task RestoreAsync() => _restoring ??= LoadSelectionAsync();
 
+    /// <summary>Adds the answers that other tabs have saved.</summary>
+    public async Task ReloadAnswersAsync()
+    {
+        if (Work is { } work)
+        {
+            await work.LoadAsync();
+            Changed?.Invoke();
+        }
+    }
+
     public async Task OpenLinkAsync(string address)
     {
         await RestoreAsync();

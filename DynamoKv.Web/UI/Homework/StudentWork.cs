@@ -3,13 +3,13 @@ using DynamoKv.Engine.Assignments;
 namespace DynamoKv.Web.UI.Homework;
 
 /// <summary>
-/// One student's answers to one assignment. A save replaces only the items that changed in this tab, so two tabs do
-/// not overwrite each other's items. Must be used on the renderer's synchronization context.
+/// One student's answers to one assignment. A save applies this tab's changes to the stored answers, so two tabs do
+/// not overwrite each other's work. Must be used on the renderer's synchronization context.
 /// </summary>
 /// <param name="onSaved">Called after each attempt to save.</param>
 internal sealed class StudentWork(HomeworkStorage storage, string assignmentId, string student, Action onSaved)
 {
-    private ImmutableDictionary<string, ItemAnswer> _unsaved = [];
+    private readonly List<Func<Submission, Submission>> _unsaved = [];
 
     public Submission Submission { get; private set; } = new(assignmentId, student);
 
@@ -35,9 +35,14 @@ internal sealed class StudentWork(HomeworkStorage storage, string assignmentId, 
     public bool WouldReplace(string itemId, ItemAnswer answer) =>
         Find(itemId) is { } own && Identify(itemId, own) != Identify(itemId, answer);
 
-    public void Record(string itemId, ItemAnswer answer)
+    public void Record(string itemId, ItemAnswer answer) => Update(itemId, _ => answer);
+
+    /// <summary>Changes part of an item's answer, and keeps the parts that another tab has saved.</summary>
+    /// <param name="change">Receives the current answer, if any. Must be idempotent: every load repeats it.</param>
+    public void Update(string itemId, Func<ItemAnswer?, ItemAnswer> change)
     {
-        (Submission, _unsaved) = (Submission.With(itemId, answer), _unsaved.SetItem(itemId, answer));
+        _unsaved.Add(submission => submission.With(itemId, change(submission.Answers.GetValueOrDefault(itemId))));
+        Submission = _unsaved[^1](Submission);
         Saving = SaveAfterAsync(Saving);
     }
 
@@ -55,24 +60,25 @@ internal sealed class StudentWork(HomeworkStorage storage, string assignmentId, 
         }
 
         var readable = stored.Answers.Where(answer => answer.Value is not ItemAnswer.Unreadable).ToArray();
-        Submission = Submission with { Answers = Submission.Answers.SetItems(readable).SetItems(_unsaved) };
+        var loaded = Submission with { Answers = Submission.Answers.SetItems(readable) };
+        Submission = _unsaved.Aggregate(loaded, (submission, change) => change(submission));
         return readable.Length == stored.Answers.Count;
     }
 
     private async Task SaveAfterAsync(Task earlier)
     {
         await earlier;
-        if (_unsaved.IsEmpty)
+        if (_unsaved.Count == 0)
         {
             return;
         }
 
         await LoadAsync();
-        var written = _unsaved;
+        var written = _unsaved.Count;
         HasSaveFailed = !await storage.TryWriteAsync(StorageName, SubmissionWriter.Write(Submission));
-        if (!HasSaveFailed && ReferenceEquals(written, _unsaved))
+        if (!HasSaveFailed)
         {
-            _unsaved = [];
+            _unsaved.RemoveRange(0, written);
         }
 
         onSaved();
