@@ -1,5 +1,6 @@
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.UI.Sessions.Hosting;
 using DynamoKv.Web.UI.Sessions.Registry;
 using DynamoKv.Web.UI.Shared.Interop;
 
@@ -10,12 +11,12 @@ namespace DynamoKv.Web.UI.Classrooms;
 /// user-facing reason, or null if the action is allowed. There is one instance per circuit.
 /// </summary>
 /// <remarks>
-/// Without a teacher password, a student can start a class too, so only the teacher of the oldest open class is
-/// trusted. With a password, every class was started by a teacher, so the teacher of any open class is trusted.
+/// Without a teacher password, a student can start a class too, so a teacher is trusted only if every older class is
+/// unattended. With a password, every class was started by a teacher, so the teacher of any open class is trusted.
 /// </remarks>
 public sealed class LessonAccess(
     ClassroomRegistry classrooms, ClassMemberships memberships, TeacherPassword password, IVisitorAccessor visitor,
-    IRunRegistry runs)
+    IRunRegistry runs, HostingMode hosting)
 {
     private static readonly char[] AddressSeparators = ['/', '?', '&', '=', '#'];
 
@@ -24,8 +25,8 @@ public sealed class LessonAccess(
 
     /// <summary>Applies to answer sheets and to the source text of lessons.</summary>
     public string? GetAnswersDenialReason() =>
-        classrooms.All is not { Count: > 0 } open || IsTrusted(open) ? null
-        : open.Any(memberships.IsTeacherOf) ? ClassAccessText.OlderClassIsOpen
+        GetProtectedClasses().Count == 0 || IsTrusted() ? null
+        : classrooms.All.Any(memberships.IsTeacherOf) ? ClassAccessText.OlderClassIsOpen
         : password.IsSet ? ClassAccessText.ClassIsOpenWithPassword
         : ClassAccessText.ClassIsOpen;
 
@@ -34,22 +35,38 @@ public sealed class LessonAccess(
         GetAnswersDenialReason() ?? visitor.Current.GetDenialReason(AccessScope.Admin);
 
     /// <summary>Applies to taking a lesson and to its handout, whose later steps give away earlier answers.</summary>
-    public string? GetLessonDenialReason(string lessonId) => DenyDuringVote(classrooms.All, state =>
+    public string? GetLessonDenialReason(string lessonId) => DenyDuringVote(GetProtectedClasses(), state =>
         state.CurrentPrediction!.Definition.StepId.StartsWith(lessonId + "/", StringComparison.Ordinal));
 
     /// <summary>Applies to a page whose address names a question's run, which already contains the outcome.</summary>
-    public string? GetRunDenialReason(string address) => DenyDuringVote(classrooms.All, state =>
+    public string? GetRunDenialReason(string address) => DenyDuringVote(GetProtectedClasses(), state =>
         state.PredictionRun is { } run && run.PredictionNumber == state.CurrentPrediction!.Number
         && address.Split(AddressSeparators)
             .Any(part => runs.Find(Uri.UnescapeDataString(part))?.Name == run.RunName));
 
-    /// <summary>Applies to asking or revealing a lesson's question while an older class votes on it.</summary>
+    /// <summary>Applies to asking, editing or revealing a lesson's question while an older class votes on it.</summary>
     public string? GetQuestionDenialReason(ClassroomCode asking, PredictionDefinition question) => DenyDuringVote(
-        classrooms.All.TakeWhile(classroom => classroom.Code != asking),
+        GetProtectedClasses().TakeWhile(classroom => classroom.Code != asking),
         state => question.HasDemonstration && state.CurrentPrediction!.Definition.StepId == question.StepId);
 
-    private bool IsTrusted(IEnumerable<Classroom> open) =>
-        (password.IsSet ? open : open.Take(1)).Any(memberships.IsTeacherOf);
+    /// <summary>
+    /// Returns the classes that restrict other browsers, oldest first. A forgotten class stays open for days, so it
+    /// must yield to a class that is being taught, and must not lock out a lone user.
+    /// </summary>
+    private IReadOnlyList<Classroom> GetProtectedClasses()
+    {
+        var open = classrooms.All;
+        IReadOnlyList<Classroom> attended = [.. open.Where(classroom => !classroom.IsUnattended)];
+        var isShared = hosting.AllowsRemoteClients || visitor.Current.HasSignedIn;
+        return attended.Count == 0 && isShared ? open : attended;
+    }
+
+    private bool IsTrusted()
+    {
+        var open = classrooms.All;
+        return open.Any(memberships.IsTeacherOf) && (password.IsSet
+            || open.TakeWhile(classroom => !memberships.IsTeacherOf(classroom)).All(older => older.IsUnattended));
+    }
 
     /// <param name="isAffected">Called only for a class whose current prediction is open.</param>
     private string? DenyDuringVote(IEnumerable<Classroom> candidates, Func<ClassState, bool> isAffected)
@@ -57,7 +74,7 @@ public sealed class LessonAccess(
         // Only the oldest affected class counts, so a later class cannot lock out an earlier class's teacher.
         var voting = candidates.FirstOrDefault(classroom =>
             classroom.State is { CurrentPrediction.State: PredictionState.Open } state && isAffected(state));
-        return voting is null || memberships.IsTeacherOf(voting) || IsTrusted(classrooms.All)
+        return voting is null || memberships.IsTeacherOf(voting) || IsTrusted()
             ? null
             : ClassAccessText.VotingIsOpen;
     }

@@ -1,5 +1,6 @@
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Workbench.Views;
 
 namespace DynamoKv.Web.UI.Classrooms;
@@ -10,6 +11,7 @@ public sealed partial class TeachPage
     private IReadOnlyList<ClassSubject> _topics = [];
     private string _selectedTopicId = string.Empty;
     private string? _errorMessage;
+    private string? _teacherKey;
 
     /// <summary>The topic to preselect, or null for the class's current topic or the first topic.</summary>
     [SupplyParameterFromQuery(Name = "about")]
@@ -53,6 +55,17 @@ public sealed partial class TeachPage
         }
     }
 
+    private protected override void OnTick()
+    {
+        base.OnTick();
+        if (Classroom?.IsTeacherKey(_teacherKey) == false)
+        {
+            SetClassroom(null); // Another browser has taken over the class.
+        }
+
+        Classroom?.RecordTeacherAccess();
+    }
+
     private protected override async Task OnMembershipsLoadedAsync()
     {
         if (Memberships.TeacherMembership is not { } membership)
@@ -62,6 +75,7 @@ public sealed partial class TeachPage
 
         if (ClassroomCode.Parse(membership.Code) is { } code && Classrooms.Find(code) is { } classroom && Memberships.IsTeacherOf(classroom))
         {
+            _teacherKey = membership.Secret;
             SetClassroom(classroom);
             _selectedTopicId = FindTopicId(About) ?? FindTopicId(classroom.State.SubjectId) ?? _selectedTopicId; // Prefers the class's current topic.
             if (classroom.State.Cursor is { } cursor)
@@ -94,13 +108,19 @@ public sealed partial class TeachPage
 
     private async Task StartClassAsync()
     {
+        // A browser keeps one teacher key, so a second tab or a double-click must not orphan the first class.
+        await SafeJsInterop.TryInvokeAsync(Memberships.LoadAsync);
         if (RunsDeniedReason is { } reason)
         {
             _errorMessage = reason;
         }
+        else if (Classrooms.All.Any(Memberships.IsTeacherOf))
+        {
+            await OnMembershipsLoadedAsync();
+        }
         else if (Classrooms.Start() is { } classroom)
         {
-            _errorMessage = null;
+            (_errorMessage, _teacherKey) = (null, classroom.TeacherKey);
             await Memberships.SaveTeacherAsync(classroom);
             SetClassroom(classroom);
         }

@@ -236,12 +236,17 @@ public sealed class ClassStorageTests : IDisposable
         Assert.Equal(2, restored.CurrentPrediction!.GetAnswer(Ann));
     }
 
-    [Fact]
-    public void A_corrupt_class_is_reported_and_the_others_are_restored()
+    [Theory]
+    [InlineData("topic", "{")]
+    [InlineData("topic", "{}")]
+    [InlineData("question/1", """{"number":1,"state":"open"}""")]
+    [InlineData("vote/1/0", """{"option":3,"at":null}""")]
+    public void A_corrupt_class_is_reported_and_the_others_are_restored(string key, string record)
     {
         var before = StartHost();
         var (corrupt, intact) = (StartClass(before), StartClass(before));
-        before.Store.Write(corrupt.Code.Text, "", Noon, new Dictionary<string, string?> { ["topic"] = "{" });
+        before.Store.Write(corrupt.Code.Text, "", Noon, new Dictionary<string, string?> { [key] = record });
+        before.Store.Write(intact.Code.Text, "", Noon, new Dictionary<string, string?> { ["newer/1"] = "[]" });
 
         var host = StartHost(before);
 

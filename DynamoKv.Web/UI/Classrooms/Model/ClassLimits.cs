@@ -31,7 +31,7 @@ public sealed record ClassLimits
 
     public int MaxStudentRuns { get; init; } = 240;
 
-    /// <summary>The time after which a class with no visitors is idle. An idle class keeps its data.</summary>
+    /// <summary>The time after which an unused class is idle or unattended. Such a class keeps its data.</summary>
     public TimeSpan IdleTimeout { get; init; } = TimeSpan.FromMinutes(60);
 
     /// <summary>The time after its last change at which a class ends and its data is deleted.</summary>

@@ -21,6 +21,7 @@ internal static class ClassRecords
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
         IgnoreReadOnlyProperties = true,
         RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
         Converters = { new JsonStringEnumConverter<PredictionState>(JsonNamingPolicy.SnakeCaseLower) },
     };
 
@@ -60,7 +61,7 @@ internal static class ClassRecords
     {
         var topic = records.TryGetValue(TopicKey, out var text) ? Deserialize<TopicRecord>(text) : ToRecord(empty);
         var cursor = records.TryGetValue(CursorKey, out text) ? Deserialize<CursorRecord>(text) : null;
-        return empty with
+        var state = empty with
         {
             SubjectId = topic.Id,
             SubjectTitle = topic.Title,
@@ -86,6 +87,7 @@ internal static class ClassRecords
                     .Select(pair => ReadPrediction(records, pair.Value)),
             ],
         };
+        return IsConsistent(state) ? state : throw new JsonException("The records contradict each other.");
     }
 
     public static string Serialize<T>(T record) => JsonSerializer.Serialize(record, JsonOptions);
@@ -96,6 +98,14 @@ internal static class ClassRecords
         IReadOnlyDictionary<string, string> records, string prefix) =>
         records.Where(pair => pair.Key.StartsWith(prefix, StringComparison.Ordinal))
             .ToImmutableDictionary(pair => pair.Key[prefix.Length..], pair => Deserialize<T>(pair.Value));
+
+    // The pages use these numbers as indexes.
+    private static bool IsConsistent(ClassState state) =>
+        state.EarlierPredictionCount >= 0 && state.EarlierPredictionCount <= state.Predictions.Count
+        && state.Predictions.Select(prediction => prediction.Number)
+            .SequenceEqual(Enumerable.Range(1, state.Predictions.Count))
+        && state.Predictions.All(prediction => prediction.Definition.ValidationError == ClassroomError.None
+            && prediction.Answers.Values.All(option => option >= 0 && option < prediction.Definition.Options.Length));
 
     private static T Deserialize<T>(string text) =>
         JsonSerializer.Deserialize<T>(text, JsonOptions) ?? throw new JsonException("A record is null.");

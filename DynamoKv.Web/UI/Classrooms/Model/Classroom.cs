@@ -16,6 +16,7 @@ public sealed class Classroom
     private volatile ClassState _state;
     private object? _controllingPage;
     private long _lastAccessTicks;
+    private long _lastTeacherAccessTicks;
     private int _preparedPredictionNumber;
 
     internal Classroom(ClassState start, ClassWriter writer, ClassroomRuns runs, TimeProvider time)
@@ -60,10 +61,18 @@ public sealed class Classroom
     }
 
     /// <summary>True if no page has shown the class for the idle timeout. An idle class keeps its data.</summary>
-    public bool IsIdle =>
-        _time.GetUtcNow().UtcTicks - Volatile.Read(ref _lastAccessTicks) >= _state.Limits.IdleTimeout.Ticks;
+    public bool IsIdle => HasTimedOut(Volatile.Read(ref _lastAccessTicks));
+
+    /// <summary>
+    /// True if the class has neither changed nor been shown to its teacher for the idle timeout. Other visitors do not
+    /// count, because every page in a former student's browser polls the class.
+    /// </summary>
+    public bool IsUnattended =>
+        HasTimedOut(Math.Max(Volatile.Read(ref _lastTeacherAccessTicks), _writer.ChangedAt.UtcTicks));
 
     public void RecordAccess() => Volatile.Write(ref _lastAccessTicks, _time.GetUtcNow().UtcTicks);
+
+    public void RecordTeacherAccess() => Volatile.Write(ref _lastTeacherAccessTicks, _time.GetUtcNow().UtcTicks);
 
     /// <summary>Creates a new <see cref="TeacherKey"/> for another browser, and revokes the previous key.</summary>
     public void ReplaceTeacherKey()
@@ -189,4 +198,7 @@ public sealed class Classroom
             return _state.HasEnded;
         }
     }
+
+    private bool HasTimedOut(long sinceTicks) =>
+        _time.GetUtcNow().UtcTicks - sinceTicks >= _state.Limits.IdleTimeout.Ticks;
 }

@@ -83,7 +83,8 @@ public sealed class ClassroomRegistry : IDisposable
             _classrooms.Add(code, classroom);
         }
 
-        writer.Write(new Dictionary<string, string?> { [StartOrderKey] = ClassRecords.Serialize(classroom.StartOrder) });
+        var order = ClassRecords.Serialize(classroom.StartOrder);
+        writer.Write(new Dictionary<string, string?> { [StartOrderKey] = order });
         return classroom;
     }
 
@@ -146,18 +147,31 @@ public sealed class ClassroomRegistry : IDisposable
             catch (JsonException exception)
             {
                 onUnreadable(stored.Code, exception);
-                if (_time.GetUtcNow() - stored.ChangedAt >= Limits.Retention)
-                {
-                    store.Delete(stored.Code);
-                }
+                DeleteIfExpired(store, stored);
             }
         }
 
         Maintain();
     }
 
+    private void DeleteIfExpired(IClassStore store, StoredClass corrupt)
+    {
+        try
+        {
+            if (_time.GetUtcNow() - corrupt.ChangedAt >= Limits.Retention)
+            {
+                store.Delete(corrupt.Code);
+            }
+        }
+        catch (Exception exception) when (exception is StoreFullException or StoreFailedException)
+        {
+            // A full disk must not prevent startup. The next start reports the class and tries again.
+        }
+    }
+
     private Classroom Load(StoredClass stored)
     {
+        var startOrder = ClassRecords.ReadAll<long>(stored.Records, StartOrderKey).Values.FirstOrDefault();
         var state = ClassRecords.Read(new ClassState(new ClassroomCode(stored.Code), Limits), stored.Records);
         var writer = new ClassWriter(_store, state.Code, stored.TeacherKeyHash, stored.ChangedAt, _time);
         var runs = new ClassroomRuns(_registry, Limits, writer);
@@ -168,7 +182,7 @@ public sealed class ClassroomRegistry : IDisposable
             && (run == RunRegistry.MainName || runs.Stored.FindTeacherRun(run) is not null);
         return new Classroom(canResume ? state : state with { Cursor = null }, writer, runs, _time)
         {
-            StartOrder = ClassRecords.ReadAll<long>(stored.Records, StartOrderKey).Values.FirstOrDefault(),
+            StartOrder = startOrder,
         };
     }
 
