@@ -14,7 +14,7 @@ text: |
 hints:
   - "Put a value, and look at which replica writes it to disk."
   - "The coordinator needs two acknowledgements, but it does not wait for the replica that writes to disk."
-  - "Keep the write away from that replica. Then crash the two nodes that hold the write in memory, and restart enough replicas for a read."
+  - "Keep the write away from that replica. Par cuts a single link to do so. Then crash the two nodes that hold the write in memory, and restart enough replicas for a read."
 explanation: |
   W counts acknowledgements, not disks. Both acknowledgements came from memory, so two crashes erased the only copies. No repair can restore a version that no node holds.
 scenario:
@@ -52,10 +52,9 @@ break_it:
     - text: "A read misses the write."
       check: { see: verdict, assertion: fresh, is: fail, mine: true }
   solution:
-    - { crash: { node: A } }
+    - { id: cut, cut: { from: C, to: [A] } }
     - { put: { key: "cart:you", value: eggs, via: C } }
     - { crash: { node: B } }
     - { crash: { node: C } }
-    - { restart: { node: A } }
-    - { restart: { node: C } }
-    - { get: { key: "cart:you", via: C } }
+    - { restart: { node: B } }
+    - { get: { key: "cart:you", via: B } }
