@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Challenges;
+using DynamoKv.Web.UI.Sessions.Simulation;
 
 namespace DynamoKv.Web.UI.Sessions.Library;
 
@@ -25,6 +26,19 @@ internal sealed class ChallengeLibrary(string root)
         .StartsWith(ChallengesFolder + Path.DirectorySeparatorChar, StringComparison.Ordinal);
 
     public ChallengeEntry? Find(string id) => _files.Value.GetValueOrDefault(id)?.Value;
+
+    /// <summary>Returns <see cref="All"/>. Parses in time slices, so that the static site does not freeze.</summary>
+    public async Task<IReadOnlyList<ChallengeEntry>> LoadAllAsync()
+    {
+        var slicer = new TimeSlicer();
+        foreach (var file in _files.Value.Values.Where(file => !file.IsValueCreated))
+        {
+            await slicer.YieldIfDueAsync(CancellationToken.None);
+            _ = file.Value;
+        }
+
+        return All;
+    }
 
     private static Dictionary<string, Lazy<ChallengeEntry>> ListFiles(string folder) => !Directory.Exists(folder) ? []
         : Directory.EnumerateFiles(folder, "*.yaml").ToDictionary(
