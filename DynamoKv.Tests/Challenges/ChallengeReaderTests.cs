@@ -34,6 +34,15 @@ public sealed class ChallengeReaderTests
         Assert.Contains(reason, problems[0].ToString(), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Refuses_a_large_cluster_before_playing_its_setup()
+    {
+        var nodes = string.Join(", ", Enumerable.Range(0, ChallengeGrammar.MaxNodes + 1).Select(index => $"n{index}"));
+        var text = Edit("five-siblings", "  cluster:\n", $"  cluster:\n    nodes: [{nodes}]\n");
+
+        Assert.Contains("at most 30 nodes", ChallengeReader.Read(text).Problems[0].Reason, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("[1, 2]")]

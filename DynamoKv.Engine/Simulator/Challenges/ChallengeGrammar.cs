@@ -11,6 +11,9 @@ internal static class ChallengeGrammar
 {
     public const int MaxAlternatives = 20;
 
+    /// <summary>Reading a file plays its setup, before a server can apply its own limit on the cluster size.</summary>
+    public const int MaxNodes = 30;
+
     private static readonly MappingFieldFactory<Challenge> Fields = new(new Challenge());
 
     public static MappingCodec<Challenge> File { get; } = new(
@@ -77,6 +80,7 @@ internal static class ChallengeGrammar
     private static string? Validate(Challenge challenge) => challenge switch
     {
         { Alternatives.Length: > MaxAlternatives } => $"'variants' can have at most {MaxAlternatives} items.",
+        { Scenario.Cluster.Nodes.Length: > MaxNodes } => $"A challenge can have at most {MaxNodes} nodes.",
         { BreakIt: { } rules, FixIt: null } => BreakItGrammar.FindProblem(rules, challenge.Scenario),
         { BreakIt: null, FixIt: { } rules } => FindProblem(rules, challenge.Scenario),
         _ => "Specify exactly one of 'break_it' and 'fix_it'.",
