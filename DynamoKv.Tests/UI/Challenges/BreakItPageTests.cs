@@ -2,6 +2,7 @@
 using Bunit;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Projections;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.UI.Challenges;
 using DynamoKv.Web.UI.Workbench.Views;
 using Microsoft.AspNetCore.Components;
@@ -93,20 +94,21 @@ public sealed class BreakItPageTests : ChallengePageTestBase
         Page.Interact(page => page.Find(".challenge-field select").Change("bob"));
         Assert.Equal(RequestText.ContextNone, Page.Find(".context .tool-text").TextContent);
         Page.Interact(page => page.Find(".challenge-field select").Change("ann"));
+        Put("cart");
         Click(RequestText.Forget);
         Put("cart");
 
-        Assert.Equal(["put(cart, context, tea) as ann", "put(cart, no context, tea) as ann"], Moves);
+        Assert.Equal(["no context", "context", "no context"], Moves.Select(move => move.Split(", ")[1]));
     }
 
     [Fact]
     public void The_selected_node_can_lose_power_but_not_its_disk()
     {
         OpenChallenge();
-        Page.Interact(_ => Picture.Host.Select(Picture.Selection with { Node = new NodeId("B") }));
+        Page.Interact(page => page.FindAll(".node")[1].Click());
 
         Assert.DoesNotContain("Erase the disk of B", Page.Markup, StringComparison.Ordinal);
-        Click("Power off B");
+        Click(FaultText.CrashUnsynced);
 
         Assert.Equal(["Power off B"], Moves);
     }
@@ -187,6 +189,20 @@ public sealed class BreakItPageTests : ChallengePageTestBase
         Page.Interact(_ => BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("/challenges"));
 
         Assert.True(SpinWait.SpinUntil(() => !OpenRuns.Any(), TimeSpan.FromMinutes(1)));
+    }
+
+    [Fact]
+    public void A_saved_answer_is_kept_and_not_replayed_if_the_server_cannot_open_a_run()
+    {
+        Store("outage", "2\n" + Solution);
+        Assert.Throws<RunLimitException>(
+            () => Enumerable.Range(0, 1_000).Select(_ => Harness.Runs.Create(new ScenarioFile(), null)).ToList());
+
+        Page = Open("/challenges/outage", ".challenge");
+
+        Page.WaitForAssertion(() => Assert.Contains(ChallengeText.NotDrawn, Page.Markup, StringComparison.Ordinal));
+        Assert.DoesNotContain(ChallengeText.SkipReplay, Page.Markup, StringComparison.Ordinal);
+        Assert.Empty(StoredStates);
     }
 
     private void OpenChallenge() => Page = Open("/challenges/outage", ".lesson-timeline");

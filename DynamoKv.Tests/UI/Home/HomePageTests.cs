@@ -118,7 +118,7 @@ public sealed class HomePageTests : ComponentTestBase
     {
         var page = BunitContext.Render<HomePage>();
         await page.InteractAsync(it => it.FindAll(".node")[2].Click());
-        Assert.Equal(["Crash", "Pause", "Isolate", "Partition…"],
+        Assert.Equal(["Crash", "Power off", "Pause", "Isolate", "Partition…"],
             page.FindAll(".node-menu button").Select(button => button.TextContent));
 
         await page.InteractAsync(it => it.Find(".node-menu button").Click());

@@ -34,7 +34,7 @@ internal sealed class BreakItSession(ChallengeStart start, ChallengeStage stage,
     /// <summary>How often moves were taken back. Each time, the form's last response becomes outdated.</summary>
     public int Rewinds { get; private set; }
 
-    public bool IsReplaying => _pending.Count > 0;
+    public bool IsReplaying => _game is not null && _pending.Count > 0;
 
     public bool CanMove => !IsReplaying && Attempt.Verdict is { IsSolved: false } && _origins.Count < Rules.MaxMoves;
 
@@ -91,9 +91,6 @@ internal sealed class BreakItSession(ChallengeStart start, ChallengeStage stage,
             .Where(request => request.StartedAt >= _origins.Peek().Time)
             .FirstOrDefault(request => Game.Player.ClientNames.ContainsKey(request.Id))
         : null;
-
-    /// <summary>Returns true if the client has a context that it could send with a write.</summary>
-    public bool HasContext(Key key) => Game.Player.Clients.Of(Client, key) is not null;
 
     public void SelectClient(string? client)
     {

@@ -62,12 +62,10 @@ public sealed partial class ChallengeBoard : IAsyncDisposable
     private NodeView? SelectedNode =>
         Run.Selection.Node is { } id ? Run.Session.Current.Head.Nodes.GetValueOrDefault(id) : null;
 
-    /// <summary>The allowed crashes of the selected node that lose data, which its menu does not offer.</summary>
-    private IEnumerable<NodeActionOption> HardCrashes => SelectedNode is { } node
-        ? FaultActionFactory.ForNode(node).Where(option =>
-            option is { DisabledReason: null, Action: CrashAction { Loss: not CrashLoss.Memory } }
-            && MoveRules.FindProblem(_breakIt!.Rules, new LessonAct.Act(option.Action)) is null)
-        : [];
+    /// <summary>The move that erases the selected node's disk, if it is allowed. No node menu offers it.</summary>
+    private CrashAction? DiskLoss => SelectedNode is { Condition: not NodeCondition.Down } node
+        && new CrashAction(node.Id, CrashLoss.Disk) is var crash
+        && MoveRules.FindProblem(_breakIt!.Rules, new LessonAct.Act(crash)) is null ? crash : null;
 
     private string? ProgressFraction =>
         _fixIt?.Progress?.Fraction is { } done ? TextTemplate.Format("{0:0.###}", done) : null;

@@ -41,13 +41,12 @@ internal sealed class ChallengeViewHost(IViewHost page, BreakItSession? session)
             return Task.FromResult<ClientResponse?>(null);
         }
 
-        var isBlind = request is ClientRequest.Put { Context: null } or ClientRequest.Delete { Context: null };
         var move = new LessonAct.Ask(session.Client, request.Kind, request.Key)
         {
             Via = via,
             Options = request.Options,
             Value = request is ClientRequest.Put put ? Encoding.UTF8.GetString(put.Content.Value.Span) : "",
-            HasContext = !isBlind || !session.HasContext(request.Key),
+            HasContext = request is not (ClientRequest.Put { Context: null } or ClientRequest.Delete { Context: null }),
         };
         return Task.FromResult(session.Play(move) is { } refusal
             ? new ClientResponse.Refused(default, via.GetValueOrDefault(), Participation.None, refusal)

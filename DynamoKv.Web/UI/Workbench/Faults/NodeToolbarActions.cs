@@ -15,8 +15,7 @@ public static class NodeToolbarActions
     /// <summary>Returns the actions without regard to the user's permissions.</summary>
     public static ImmutableArray<NodeActionOption> ForNode(NodeView node, ClusterSnapshot snapshot) =>
     [
-        .. FaultActionFactory.ForNode(node)
-            .Where(choice => choice.Action is not CrashAction { Loss: not CrashLoss.Memory }),
+        .. FaultActionFactory.ForNode(node).Where(choice => choice.Action is not CrashAction { Loss: CrashLoss.Disk }),
         new NodeActionOption(
             NodeToolText.Isolate, TextTemplate.Format(NodeToolText.IsolateHint, node.Id),
             FaultActionFactory.CreatePartition(snapshot, ImmutableHashSet.Create(node.Id)),
