@@ -70,6 +70,10 @@ internal sealed class StageControls(IRenderedComponent<IComponent> page)
                 side.ToList().ForEach(node => Use("label.tick", node.Value, label => label.Children[0].Change(true)));
                 Click(FaultText.PartitionButton);
                 break;
+            case CutAction { Receivers: [var target] } cut:
+                Select(cut.Sender);
+                Click(target.Value, ".challenge-cuts");
+                break;
             case HealAction:
                 // The page assigns its own fault names.
                 page.Interact(it => it.FindAll(".active-fault button")[^1].Click());
@@ -111,9 +115,11 @@ internal sealed class StageControls(IRenderedComponent<IComponent> page)
         }
     }
 
+    private void Select(NodeId node) => Use(".node-letter", node.Value, letter => letter.Closest(".node")!.Click());
+
     private void ClickInMenu(NodeId node, string name)
     {
-        Use(".node .node-letter", node.Value, letter => letter.Closest(".node")!.Click());
+        Select(node);
         Click(name, ".node-menu");
     }
 

@@ -34,6 +34,8 @@ internal static class ChallengeWords
         LessonAct.Act { Action: ResumeAction resume } => TextTemplate.Format(ChallengeText.MoveResume, resume.Node),
         LessonAct.Act { Action: PartitionAction partition } => TextTemplate.Format(
             ChallengeText.MovePartition, string.Join(" | ", partition.Groups.Select(side => string.Join(", ", side)))),
+        LessonAct.Act { Action: CutAction cut } =>
+            TextTemplate.Format(ChallengeText.MoveCut, cut.Sender, string.Join(", ", cut.Receivers)),
         LessonAct.Act { Action: HealAction heal } => FindFault(moves[..index], heal.Fault) is > 0 and var number
             ? TextTemplate.Format(ChallengeText.MoveHealEarlier, number)
             : TextTemplate.Format(ChallengeText.MoveHeal, heal.Fault),
