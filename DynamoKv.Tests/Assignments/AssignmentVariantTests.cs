@@ -57,6 +57,10 @@ public sealed class AssignmentVariantTests
         Assert.Equal(isValid, StudentIds.FindProblem(student) is null);
 
     [Fact]
+    public void A_separate_accent_is_reported_with_advice_that_works_on_every_keyboard() =>
+        Assert.Matches(@"accent.*U\+0308.*without accents", StudentIds.FindProblem("Zoe\u0308"));
+
+    [Fact]
     public void An_id_has_at_most_64_characters()
     {
         Assert.Null(StudentIds.FindProblem(new string('a', 64)));

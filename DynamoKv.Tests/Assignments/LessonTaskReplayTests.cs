@@ -103,6 +103,24 @@ public sealed class LessonTaskReplayTests
         AssertProblem("simulated events", busy, new([], Instant.After(TimeSpan.FromMinutes(59)), 0));
     }
 
+    [Fact]
+    [Slow]
+    public void Stops_a_task_at_its_memory_limits()
+    {
+        var lesson = LessonFiles.Parse(SampleLesson.Text
+            .Replace("allow: [get, put]", "allow: [get, put, members]", StringComparison.Ordinal)
+            .Replace("gossip: off", "gossip: { every: 1s }", StringComparison.Ordinal)).Lesson!;
+        var start = Play(lesson, Step, []).Until;
+
+        AssertProblem("10,000 tokens", lesson, Join(nodes: 2, tokens: 5_001));
+        AssertProblem("memory limit", lesson, Join(nodes: 200, tokens: 50));
+
+        LessonStepAnswer.Moves Join(int nodes, int tokens) => new(
+            [.. Enumerable.Range(0, nodes).Select(index =>
+                new HandAction(start, null, new JoinAction(new NodeId($"n{index}"), tokens)))],
+            start + TimeSpan.FromMinutes(50), 0);
+    }
+
     private static Lesson Edit(string text, string replacement) =>
         LessonFiles.Parse(SampleLesson.Text.Replace(text, replacement, StringComparison.Ordinal)).Lesson!;
 

@@ -121,11 +121,15 @@ public sealed class ScenarioGraderTests
     }
 
     [Fact]
-    public void Warns_if_students_cannot_use_the_moves_of_the_sample_solution()
+    public async Task A_restricted_move_of_the_sample_solution_is_accepted_only_unchanged()
     {
-        var grader = CreateGrader(Solution + "by_hand: [{ at: 1500ms, crash: { node: B, lose: disk } }]");
+        const string Sample = Solution + "by_hand: [{ at: 1500ms, get: { key: cart, via: A, r: 2 } }]";
+        var grader = CreateGrader(Sample);
 
-        Assert.Matches("^Warning: .*--allow disks", grader.Notes[^1]);
+        Assert.Matches("^Warning: .*--allow quorums", grader.Notes[^1]);
+        Assert.True((await grader.GradeAsync(Sample)).IsSolved);
+        var edited = await grader.GradeAsync(Sample.Replace("1500ms", "1600ms", StringComparison.Ordinal));
+        Assert.StartsWith("Rejected: ", edited.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -246,7 +250,7 @@ public sealed class ScenarioGraderTests
     }
 
     [Fact]
-    public async Task A_replay_that_is_too_large_points_to_the_scenario_instead()
+    public async Task A_run_with_many_faults_has_a_replay_of_limited_size()
     {
         var faults = Enumerable.Range(0, 400)
             .Select(index => $"  - {{ id: f{index}, at: 0s, link: {{ delay: 1us }} }}\n");
@@ -255,7 +259,8 @@ public sealed class ScenarioGraderTests
         var files = ReplayPages.Render("ann", "Ann", grade, TestContext.Current.CancellationToken);
 
         Assert.Equal(["ann.yaml", "ann.html"], files.Select(file => file.Path));
-        Assert.Contains("too large", files[1].Text, StringComparison.Ordinal);
+        Assert.Contains("\"380 more\"", files[1].Text, StringComparison.Ordinal);
+        Assert.InRange(files[1].Text.Length, 0, 2 << 20);
     }
 
     [Fact]
@@ -281,6 +286,8 @@ public sealed class ScenarioGraderTests
             Setup + "faults: [{ id: f, every: 1us, between: [0s, 2s], for: 1us, pause: { node: A } }]");
 
         Assert.Matches(@"^The run exceeds the limit of 10\d,\d{3} events\.$", grade.Reason);
+        var files = ReplayPages.Render("ann", "Ann", grade, TestContext.Current.CancellationToken);
+        Assert.Contains("const replay=", files[^1].Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -291,10 +298,9 @@ public sealed class ScenarioGraderTests
             + $"value: {index}{(index == 0 ? new string('x', 500_000) : "")} }} }}\n");
         var file = ScenarioReader.Require($"{Setup}workload:\n  script:\n{string.Concat(adds)}");
 
-        var error = Assert.Throws<GradingException>(
-            () => GradedRun.Simulate(file, 20_000, TestContext.Current.CancellationToken));
+        var run = GradedRun.Simulate(file, 20_000, TestContext.Current.CancellationToken);
 
-        Assert.Contains("memory limit", error.Message, StringComparison.Ordinal);
+        Assert.Contains("memory limit", ScenarioGoal.FindProblem(run), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
+using System.Runtime.CompilerServices;
 using DynamoKv.Engine.Challenges;
-using DynamoKv.Engine.Grading;
+using DynamoKv.Engine.Simulation.Planning;
 using static DynamoKv.Tests.Grading.GradingSamples;
 
 namespace DynamoKv.Tests.Grading;
@@ -45,7 +46,7 @@ public sealed class ScenarioMoveRulesTests
         var accepted = await CreateGrader(Puzzle, needed).GradeAsync(Submit(section, move));
 
         Assert.False(rejected.IsSolved);
-        Assert.Matches($@"^Rejected: The move \{{ .+ \}} in '{section}' .*--allow {kind}\.", rejected.Reason);
+        Assert.Matches($@"^Rejected: .* The move \{{ .+ \}} in '{section}' .*--allow {kind}\.", rejected.Reason);
         Assert.Single(accepted.Replays);
     }
 
@@ -69,14 +70,32 @@ public sealed class ScenarioMoveRulesTests
     }
 
     [Fact]
-    public void An_unknown_kind_of_move_is_rejected_whatever_is_allowed()
+    public void Every_kind_of_move_is_classified_and_an_unknown_kind_is_an_error()
     {
-        var moves = ScenarioMoves.None with { ByHand = [new HandAction(Instant.Zero, null, new FutureAction())] };
+        // These only wrap a move of another kind.
+        Type[] wrappers =
+            [typeof(RequestAction), typeof(CommandAction), typeof(PlanFaultAction), typeof(PlannedAction.Do)];
 
-        var violation = ScenarioMoveRules.FindViolation(moves, new(), [.. Enum.GetValues<RestrictedMove>()]);
+        Assert.All(CreateAll<ScenarioAction>(), move => RestrictedMoves.Of(move));
+        Assert.All(CreateAll<PlannedAction>(), move => RestrictedMoves.Of(move));
+        Assert.All(CreateAll<NodeCommand>(), move => RestrictedMoves.Of(move));
+        Assert.Throws<ArgumentException>(() => RestrictedMoves.Of(new FutureAction()));
 
-        Assert.Contains("future: {}", violation, StringComparison.Ordinal);
+        T[] CreateAll<T>() =>
+        [
+            .. typeof(T).Assembly.GetTypes().Except(wrappers)
+                .Where(type => type.IsSubclassOf(typeof(T)) && !type.IsAbstract)
+                .Select(RuntimeHelpers.GetUninitializedObject).Cast<T>(),
+        ];
     }
+
+    [Theory]
+    [InlineData("faults", "at: 1s, join: { node: D, tokens: 10001 }")]
+    [InlineData("by_hand", "fault: { id: f, join: { node: D, tokens: 10001 } }")]
+    [InlineData("by_hand", "command: { node: A, stage_join: { node: D, tokens: 10001 } }")]
+    public async Task Moves_that_add_too_many_tokens_are_rejected(string section, string move) => Assert.Equal(
+        "Rejected: The moves add more than 10,000 tokens to the ring.",
+        (await CreateGrader(Puzzle, RestrictedMove.Membership).GradeAsync(Submit(section, move))).Reason);
 
     [Fact]
     public async Task A_step_cannot_discard_the_quorum_of_the_workload()

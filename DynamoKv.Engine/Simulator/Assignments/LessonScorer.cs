@@ -37,7 +37,7 @@ internal static class LessonScorer
         }
 
         var done = problems.Count(problem => problem is null);
-        var reason = $"{done} of {problems.Count} steps done. {problems.Find(problem => problem is not null)}";
+        var reason = $"{done} of {problems.Count} steps done. {string.Join(' ', problems.OfType<string>())}";
         return ItemScore.Of(item, done, problems.Count, reason) with { Replays = replays.ToImmutable() };
     }
 

@@ -14,8 +14,7 @@ internal sealed class LessonTaskReplay
 
     public static readonly TimeSpan MaxDuration = TimeSpan.FromHours(1);
 
-    private const string ExceededEvents = "The task exceeds the limit on simulated events.";
-
+    private readonly ReplayMemoryLimit _memory = new(MaxEvents);
     private readonly SimulationRun _run;
     private readonly long _stepLimit;
     private readonly long _entryLimit;
@@ -87,15 +86,14 @@ internal sealed class LessonTaskReplay
             }
         }
 
-        return null;
+        return ReplayMemoryLimit.FindRingProblem(moves.Actions.Select(move => move.Action));
     }
 
     // The lesson page offers a control if the solution or a known mistake uses it. The check rules out the mistakes.
     private static IEnumerable<RestrictedMove> GetOwnPermits(LessonStep.Do task) => task.Good
         .Concat(task.Mistakes.SelectMany(mistake => mistake.Path))
-        .Select(RestrictedMoves.Of)
-        .Append(task.Allow.Contains(ActKind.Members) ? RestrictedMove.Membership : null)
-        .OfType<RestrictedMove>();
+        .SelectMany(move => RestrictedMoves.Of(move).Take(1))
+        .Concat(task.Allow.Contains(ActKind.Members) ? [RestrictedMove.Membership] : []);
 
     private string? Play(LessonStepAnswer.Moves moves, CancellationToken cancellation)
     {
@@ -134,16 +132,23 @@ internal sealed class LessonTaskReplay
     {
         while (_run.NextAt is { } next && (next < time || (next == time && !hasArrived())))
         {
-            cancellation.ThrowIfCancellationRequested();
-            if (_run.Steps >= _stepLimit || _run.Log.Count >= _entryLimit)
+            if (FindExceededLimit(cancellation) is { } limit)
             {
-                return ExceededEvents;
+                return limit;
             }
 
             _run.Step();
         }
 
         _run.RunTo(_run.Steps, time);
-        return _run.StoppedBecause is null ? null : ExceededEvents;
+        return FindExceededLimit(cancellation);
+    }
+
+    private string? FindExceededLimit(CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        return _run.StoppedBecause is not null || _run.Steps >= _stepLimit || _run.Log.Count >= _entryLimit
+            ? "The task exceeds the limit on simulated events."
+            : _memory.IsExceeded ? ReplayMemoryLimit.Message : null;
     }
 }

@@ -27,13 +27,16 @@ internal static class StudentIds
     {
         "" => "The student id is empty. Enter the id that your teacher asked for.",
         { Length: > MaxLength } => $"The student id is longer than {MaxLength} characters. Enter a shorter id.",
-        var id when id.EnumerateRunes().Any(IsAmbiguous) =>
-            "The student id contains an invisible character or a separate accent. Type the id instead of pasting it.",
-        _ => null,
+        var id => id.EnumerateRunes().Select(FindProblem).FirstOrDefault(problem => problem is not null),
     };
 
     // string.Normalize does nothing with invariant globalization, so a separate accent cannot be composed.
-    private static bool IsAmbiguous(Rune rune) => rune.Value is (>= 0x300 and <= 0x36F) or 0xFFFD
-        || Rune.GetUnicodeCategory(rune) is UnicodeCategory.Control or UnicodeCategory.Format
-            or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator;
+    private static string? FindProblem(Rune rune) => rune.Value is >= 0x300 and <= 0x36F
+        ? $"The student id contains an accent that is separate from its letter (U+{rune.Value:X4}). "
+            + "Retype the accented letter. If this message remains, enter the id without accents."
+        : rune == Rune.ReplacementChar || Rune.GetUnicodeCategory(rune) is UnicodeCategory.Control
+            or UnicodeCategory.Format or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator
+        ? $"The student id contains an invisible or damaged character (U+{rune.Value:X4}). "
+            + "Clear the field, and type the id instead of pasting it."
+        : null;
 }

@@ -5,7 +5,11 @@ using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Challenges;
 
-/// <summary>Recognizes restricted moves. Each <c>Of</c> method returns null for an unrestricted move.</summary>
+/// <summary>
+/// Classifies every move for challenges, lesson tasks and graded scenarios. Each <c>Of</c> method returns the
+/// permissions of which the move needs any one, or none for an ordinary move. It throws for a kind of move that is not
+/// listed, so a new kind is never accepted by accident.
+/// </summary>
 internal static class RestrictedMoves
 {
     public static ScenarioValueCodec<ImmutableArray<RestrictedMove>> Codec { get; } =
@@ -13,42 +17,77 @@ internal static class RestrictedMoves
             ("quorums", RestrictedMove.Quorums), ("membership", RestrictedMove.Membership),
             ("disks", RestrictedMove.Disks)));
 
-    public static RestrictedMove? Of(LessonAct move) => move switch
+    public static ImmutableArray<RestrictedMove> Of(LessonAct move) => move switch
     {
         LessonAct.Ask request => Of(request.Options),
         LessonAct.Act done => Of(done.Action),
-        _ => null,
+        LessonAct.Wait => [],
+        _ => throw CreateUnknownMoveError(move),
     };
 
-    public static RestrictedMove? Of(ScenarioAction action) => action switch
+    public static ImmutableArray<RestrictedMove> Of(ScenarioAction action) => action switch
     {
         RequestAction request => Of(request.Request.Options),
         PlanFaultAction plan => Of(plan.Fault.What),
-        CrashAction { Loss: CrashLoss.Disk } or BitFlipAction => RestrictedMove.Disks,
-        StartNodeAction or JoinAction or LeaveAction => RestrictedMove.Membership,
-        CommandAction { Command: NodeCommand.StageQuorum } => RestrictedMove.Quorums,
-        CommandAction { Command: NodeCommand.StageJoin or NodeCommand.StageLeave or NodeCommand.ForgetMember } =>
-            RestrictedMove.Membership,
-        _ => null,
+        CommandAction command => Of(command.Command),
+        CrashAction { Loss: CrashLoss.Disk } or BitFlipAction => [RestrictedMove.Disks],
+        StartNodeAction or JoinAction or LeaveAction => [RestrictedMove.Membership],
+        CrashAction or RestartAction or PauseAction or ResumeAction or HealAction or MessageAction
+            or PartitionAction or CutAction or CutsAction or LinkAction or ClientCutAction
+            or SlowNodeAction or ClockAction or SlowDiskAction or FullDiskAction or FailCommitAction => [],
+        _ => throw CreateUnknownMoveError(action),
     };
 
-    public static RestrictedMove? Of(PlannedAction fault) => fault switch
+    public static ImmutableArray<RestrictedMove> Of(PlannedAction fault) => fault switch
     {
-        PlannedAction.Crash { Loss: CrashLoss.Disk } or PlannedAction.BitFlip => RestrictedMove.Disks,
-        PlannedAction.Leave => RestrictedMove.Membership,
         PlannedAction.Do plain => Of(plain.Action),
-        _ => null,
+        PlannedAction.Crash { Loss: CrashLoss.Disk } or PlannedAction.BitFlip => [RestrictedMove.Disks],
+        PlannedAction.Leave => [RestrictedMove.Membership],
+        PlannedAction.Crash or PlannedAction.Pause or PlannedAction.Partition or PlannedAction.ShapedPartition
+            or PlannedAction.Cut or PlannedAction.Link or PlannedAction.SlowNode or PlannedAction.Clock
+            or PlannedAction.SlowDisk or PlannedAction.FullDisk or PlannedAction.FailCommit => [],
+        _ => throw CreateUnknownMoveError(fault),
     };
+
+    public static ImmutableArray<RestrictedMove> Of(NodeCommand command) => command switch
+    {
+        NodeCommand.StageQuorum => [RestrictedMove.Quorums],
+        NodeCommand.StageJoin or NodeCommand.StageLeave or NodeCommand.ForgetMember => [RestrictedMove.Membership],
+
+        // The plan may hold a change of either kind that the teacher has staged.
+        NodeCommand.CommitPlan or NodeCommand.ClearPlan => [RestrictedMove.Membership, RestrictedMove.Quorums],
+        NodeCommand.ShowPlan or NodeCommand.DeliverHints or NodeCommand.ReapNow
+            or NodeCommand.PauseTransfers or NodeCommand.ResumeTransfers or NodeCommand.Compare
+            or NodeCommand.ExchangeWith or NodeCommand.PauseAntiEntropy or NodeCommand.ResumeAntiEntropy => [],
+        _ => throw CreateUnknownMoveError(command),
+    };
+
+    public static ImmutableArray<RestrictedMove> Of(RequestOptions options) =>
+        KeepQuorumOptions(options) == RequestOptions.None ? [] : [RestrictedMove.Quorums];
 
     /// <summary>Every option except these two changes the size of a quorum, or which responses count.</summary>
-    public static RestrictedMove? Of(RequestOptions options) =>
-        options with { Timeout = null, OnlyIfUnchanged = false } == RequestOptions.None ? null : RestrictedMove.Quorums;
+    public static RequestOptions KeepQuorumOptions(RequestOptions options) =>
+        options with { Timeout = null, OnlyIfUnchanged = false };
 
-    /// <summary>Returns the reason to reject a move, or null if it is unrestricted or permitted.</summary>
-    public static string? FindProblem(RestrictedMove? move, IEnumerable<RestrictedMove> permits) => move switch
+    /// <summary>Returns the number of tokens that an action adds to the ring.</summary>
+    public static int CountTokens(ScenarioAction action) => action switch
     {
-        null => null,
-        { } kind when permits.Contains(kind) => null,
+        JoinAction join => join.Tokens,
+        PlanFaultAction { Fault.What: PlannedAction.Do plain } => CountTokens(plain.Action),
+        CommandAction { Command: NodeCommand.StageJoin join } => join.Tokens,
+        CommandAction { Command: NodeCommand.ForgetMember { By: { } replacement } } => replacement.Tokens,
+        _ => 0,
+    };
+
+    /// <summary>Returns the reason to reject a move, or null if it is ordinary or permitted.</summary>
+    public static string? FindProblem(ImmutableArray<RestrictedMove> needed, IEnumerable<RestrictedMove> permits) =>
+        needed.IsEmpty || needed.Intersect(permits).Any() ? null : Describe(needed[0]);
+
+    private static ArgumentException CreateUnknownMoveError(object move) =>
+        new($"The move {move.GetType().Name} has not been classified as ordinary or restricted.");
+
+    private static string Describe(RestrictedMove move) => move switch
+    {
         RestrictedMove.Quorums => "Changing N, R, W or another quorum setting is not allowed.",
         RestrictedMove.Membership => "Changing the membership is not allowed.",
         _ => "Destroying or corrupting a disk is not allowed.",

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
@@ -7,69 +8,71 @@ using static System.FormattableString;
 
 namespace DynamoKv.Engine.Grading;
 
-/// <summary>A finished run of a scenario that may contain untrusted moves.</summary>
+/// <summary>A run of a scenario that may contain untrusted moves.</summary>
+/// <param name="Outcome">The verdicts, or null if the run was stopped at a limit.</param>
+/// <param name="ExceededLimit">The reason that the run was stopped, or null if it finished.</param>
 internal sealed record GradedRun(
-    ScenarioFile Scenario, RunOutcome Outcome, ImmutableArray<NodeId> Nodes, IReadOnlyList<LogEntry> Log)
+    ScenarioFile Scenario, RunOutcome? Outcome, string? ExceededLimit, ImmutableArray<NodeId> Nodes,
+    IReadOnlyList<LogEntry> Log)
 {
-    // Memory that is allocated bounds memory that is kept. Only very large values reach this limit first.
-    private const long BaseAllocation = 256 << 20;
-    private const long AllocationPerEvent = 4 << 10;
-
-    private const int StepsPerSlice = 200;
     private const int FramesPerMove = 60;
 
     /// <summary>The manual actions that ran. Others did not apply, such as a request to a node that was down.</summary>
     public IReadOnlyList<HandAction> Performed { get; init; } = [];
 
     /// <summary>The larger of the number of steps and the number of log entries.</summary>
-    public long Events => Math.Max(Outcome.Steps, Outcome.Lines);
+    public long Events => Math.Max(Outcome?.Steps ?? 0, Log.Count);
 
     /// <summary>Runs a valid scenario on the calling thread, and checks its assertions.</summary>
-    /// <exception cref="GradingException">The run exceeds its event or memory limit.</exception>
     public static GradedRun Simulate(ScenarioFile file, int maxEvents, CancellationToken cancellationToken)
     {
-        var maxAllocation = GC.GetAllocatedBytesForCurrentThread() + BaseAllocation + (maxEvents * AllocationPerEvent);
+        var memory = new ReplayMemoryLimit(maxEvents);
         var options = new RunOptions { MaxLogEntries = maxEvents, MaxWaitingEvents = maxEvents };
         using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory(), options);
         var run = runner.Run;
-        while (run.RunUntil(runner.End, StepsPerSlice) == StepsPerSlice)
-        {
-            CheckLimits();
-        }
-
-        CheckLimits();
-        var judging = runner.BeginJudging();
-        while (judging.GoOn())
-        {
-            CheckLimits();
-        }
-
-        return new GradedRun(file, judging.Outcome!, run.Nodes, run.Log)
+        var limit = Repeat(() => run.RunUntil(runner.End, maxSteps: 1) > 0);
+        var judging = limit is null ? runner.BeginJudging() : null;
+        limit ??= Repeat(judging!.GoOn);
+        return new GradedRun(file, limit is null ? judging!.Outcome : null, limit, run.Nodes, run.Log)
         {
             Performed = [.. run.Interventions.Select(done => done.ToHand())],
         };
 
-        void CheckLimits()
+        // Returns the limit that stopped the work, or null if the work finished.
+        string? Repeat(Func<bool> work)
         {
-            cancellationToken.ThrowIfCancellationRequested();
-            if (run.StoppedBecause is not null || run.Steps > maxEvents)
+            for (var hasMore = true; hasMore;)
             {
-                throw new GradingException(Invariant($"The run exceeds the limit of {maxEvents:N0} events."));
+                cancellationToken.ThrowIfCancellationRequested();
+                hasMore = work();
+                if (run.StoppedBecause is not null || run.Steps > maxEvents)
+                {
+                    return Invariant($"The run exceeds the limit of {maxEvents:N0} events.");
+                }
+
+                if (memory.IsExceeded)
+                {
+                    return ReplayMemoryLimit.Message;
+                }
             }
 
-            if (GC.GetAllocatedBytesForCurrentThread() > maxAllocation)
-            {
-                throw new GradingException("The run exceeds the memory limit because its values are too large.");
-            }
+            return null;
         }
     }
 
     /// <summary>
     /// Renders the replay page. A run with more than <paramref name="maxFrames"/> events is reduced to its start, its
-    /// verdicts and its last moves, which are the ones that reach the goal.
+    /// verdicts and its last moves, which are the ones that reach the goal. A stopped run shows only its start.
     /// </summary>
     public string RenderReplay(string summary, int maxFrames)
     {
+        if (Outcome is null)
+        {
+            return ReplayHtmlRenderer.RenderUnfinished(
+                $"{Scenario.Name} (stopped at a limit)", summary, Nodes,
+                ReplayTimeline.FromLog(Nodes, Log, [], maxFrames));
+        }
+
         var requests = ScenarioSize.CountOperations(Scenario) is null ? [] : Outcome.History.Rows;
         var lastMoves = Outcome.Faults.Select(fault => fault.Line).Concat(requests.Select(row => row.EndLine))
             .Order().TakeLast(maxFrames / FramesPerMove);

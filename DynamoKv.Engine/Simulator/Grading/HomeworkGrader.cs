@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Assignments;
-using DynamoKv.Engine.RunRecords;
 
 namespace DynamoKv.Engine.Grading;
 
@@ -35,5 +34,5 @@ internal sealed class HomeworkGrader(Assignment assignment) : ISubmissionGrader
 
     private static GradedReplay CreateReplay(ItemReplay replay) => new(
         replay.Name, replay.Scenario,
-        token => GradedRun.Simulate(replay.Scenario, ReplayHtmlRenderer.MaxEvents, token));
+        token => GradedRun.Simulate(replay.Scenario, LessonTaskReplay.MaxEvents, token));
 }

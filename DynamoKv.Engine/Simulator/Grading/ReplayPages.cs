@@ -11,9 +11,6 @@ internal static class ReplayPages
     private const int FramesPerSubmission = 400;
     private const int MinFramesPerReplay = 180;
 
-    // Every frame lists the active faults, so thousands of faults make a page large even with few frames.
-    private const int MaxPageLength = 1 << 20;
-
     /// <summary>
     /// Returns NAME.html, and a page and a scenario for each run. The only run of a plain scenario takes the place of
     /// the overview.
@@ -31,8 +28,7 @@ internal static class ReplayPages
             var reason = FindReason(grade, replay);
             var page = replay.GetRun(cancellationToken).RenderReplay($"{title}: {reason}", maxFrames);
             files.Add(($"{path}.yaml", ScenarioWriter.Write(replay.Scenario)));
-            files.Add(($"{path}.html", page.Length <= MaxPageLength ? page : RenderPage(
-                title, reason, "<p>This replay is too large. Open the scenario next to this page in the Lab.</p>")));
+            files.Add(($"{path}.html", page));
         }
 
         return grade.Replays is [{ Name: "" }]

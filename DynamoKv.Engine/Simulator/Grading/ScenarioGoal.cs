@@ -8,11 +8,16 @@ namespace DynamoKv.Engine.Grading;
 /// <summary>Decides whether a run gives every assertion its expected result.</summary>
 internal static class ScenarioGoal
 {
-    /// <summary>Describes each assertion that lacks its expected result. Returns null if there is none.</summary>
+    /// <summary>Describes the exceeded limit, or each assertion that lacks its expected result, if any.</summary>
     public static string? FindProblem(GradedRun run)
     {
+        if (run.Outcome is not { } outcome)
+        {
+            return run.ExceededLimit;
+        }
+
         var problems = run.Scenario.Assertions.Zip(
-            run.Outcome.Verdicts, (assertion, verdict) => Check(assertion, verdict, run.Outcome.History));
+            outcome.Verdicts, (assertion, verdict) => Check(assertion, verdict, outcome.History));
         return string.Join(' ', problems.OfType<string>()) is { Length: > 0 } text ? text : null;
     }
 

@@ -1,7 +1,9 @@
+using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Simulation.Planning;
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
 
 namespace DynamoKv.Engine.Grading;
@@ -24,6 +26,7 @@ internal sealed class ScenarioGrader : ISubmissionGrader
     private readonly ImmutableArray<RestrictedMove> _allowed;
     private readonly Start[] _starts;
     private readonly HashSet<string> _teacherLines;
+    private readonly HashSet<string> _sampleLines;
     private readonly int _maxEvents;
 
     /// <summary>Runs the assignment to find out whether its moves are a starting position or a solution.</summary>
@@ -51,7 +54,9 @@ internal sealed class ScenarioGrader : ISubmissionGrader
         _starts = [.. runs.Zip(results, (run, result) => isSample
             ? run with { File = ScenarioMoves.None.ApplyTo(run.File) }
             : run with { Performed = result.Performed })];
-        _teacherLines = isSample ? [] : [.. _versions.SelectMany(file => ScenarioMoves.Of(file).Lines)];
+        var lines = _versions.SelectMany(file => ScenarioMoves.Of(file).Lines).ToHashSet();
+        _teacherLines = isSample ? [] : lines;
+        _sampleLines = isSample ? lines : [];
         var isTrivial = isSample && _starts
             .Select(run => new MergedScenario(run.File, ScenarioMoves.None, _teacherLines).File)
             .All(file => ScenarioFileValidator.FindFirstError(file) is null && Try(file, cancellationToken).IsSolved);
@@ -100,15 +105,10 @@ internal sealed class ScenarioGrader : ISubmissionGrader
     private static (bool IsSolved, long Events, IReadOnlyList<HandAction> Performed) Try(
         ScenarioFile file, CancellationToken cancellationToken)
     {
-        try
-        {
-            var run = GradedRun.Simulate(file, MaxAssignmentEvents, cancellationToken);
-            return (ScenarioGoal.FindProblem(run) is null, run.Events, run.Performed);
-        }
-        catch (GradingException error)
-        {
-            throw new GradingException($"{error.Message} Reduce 'until' or the workload.");
-        }
+        var run = GradedRun.Simulate(file, MaxAssignmentEvents, cancellationToken);
+        return run.ExceededLimit is { } limit
+            ? throw new GradingException($"{limit} Reduce 'until' or the workload.")
+            : (ScenarioGoal.FindProblem(run) is null, run.Events, run.Performed);
     }
 
     private IEnumerable<string> DescribeAssignment(ScenarioFile file, bool isSample, bool isTrivial)
@@ -135,7 +135,8 @@ internal sealed class ScenarioGrader : ISubmissionGrader
         }
         else if (isSample && ScenarioMoveRules.FindViolation(moves, _starts[0].File, _allowed) is { } violation)
         {
-            yield return $"Warning: The sample solution would be rejected. {violation}";
+            yield return "Warning: Students can use the restricted moves of the sample solution only exactly as you "
+                + $"wrote them. {violation}";
         }
     }
 
@@ -167,7 +168,13 @@ internal sealed class ScenarioGrader : ISubmissionGrader
                 FormatInvariant($"Rejected: The file has {added}. The limit is {MaxAddedMoves:N0}."));
         }
 
-        if (ScenarioMoveRules.FindViolation(merged.Added, start.File, _allowed) is { } violation)
+        // A teacher who removes only the faults from a sample solution hands out its requests, such as a read with R=N.
+        var own = merged.Added.Except(_sampleLines);
+        var actions = own.Faults.Select(fault => fault.What).OfType<PlannedAction.Do>().Select(plain => plain.Action)
+            .Concat(own.ByHand.Select(line => line.Action));
+        var violation = ScenarioMoveRules.FindViolation(own, start.File, _allowed)
+            ?? ReplayMemoryLimit.FindRingProblem(actions);
+        if (violation is not null)
         {
             throw new GradingException($"Rejected: {violation}");
         }
@@ -179,13 +186,13 @@ internal sealed class ScenarioGrader : ISubmissionGrader
 
         var run = GradedRun.Simulate(merged.File, _maxEvents, cancellationToken);
         var problem = ScenarioGoal.FindProblem(run) ?? ScenarioGoal.FindPreventedRequest(run, start.Performed);
-        var skipped = merged.File.ByHand.Length - run.Performed.Count;
+        var skipped = run.Outcome is null ? 0 : merged.File.ByHand.Length - run.Performed.Count;
         string?[] sentences =
         [
             problem ?? $"Solved with {added}.",
             problem is not null && merged.Added.Count == 0 ? "The file adds no moves." : null,
             .. merged.Notes,
-            run.Outcome.IdleSteps,
+            run.Outcome?.IdleSteps,
             skipped == 0 ? null : $"Skipped {FormatCount(skipped, "move", "moves")} in 'by_hand' that did not apply.",
         ];
         var reason = string.Join(' ', sentences.OfType<string>());

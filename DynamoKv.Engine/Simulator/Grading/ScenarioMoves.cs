@@ -26,6 +26,12 @@ internal sealed record ScenarioMoves(
     /// <summary>Omits the step number, because the Lab writes a new one for every action that it exports.</summary>
     public static string Identify(HandAction action) => (action with { AfterStep = null }).ToScenarioLine();
 
+    /// <summary>Returns the moves that are not among the given lines.</summary>
+    public ScenarioMoves Except(IReadOnlySet<string> lines) => new(
+        Faults.RemoveAll(fault => lines.Contains(Identify(fault))),
+        Script.RemoveAll(step => lines.Contains(Identify(step))),
+        ByHand.RemoveAll(action => lines.Contains(Identify(action))));
+
     /// <summary>Returns the scenario with these moves in place of its own.</summary>
     public ScenarioFile ApplyTo(ScenarioFile file) => file with
     {

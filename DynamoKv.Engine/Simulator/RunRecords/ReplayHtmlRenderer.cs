@@ -13,6 +13,8 @@ internal static class ReplayHtmlRenderer
 
     private const int MaxMessagesPerFrame = 60;
     private const int MaxValueLength = 10;
+    private const int MaxFaultsPerFrame = 20;
+    private const int MaxFaultLength = 1_000;
 
     public static string Render(
         RunRecord record, string summary, IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log,
@@ -45,6 +47,11 @@ internal static class ReplayHtmlRenderer
             .Append(record.RenderPlot(RunPlots.Throughput(outcome))).Append("</div>\n");
         return EndPage(page, nodes, timeline ?? ReplayTimeline.FromLog(nodes, log, outcome));
     }
+
+    /// <summary>Renders a run that was stopped before its assertions could be checked.</summary>
+    public static string RenderUnfinished(
+        string title, string summary, IReadOnlyCollection<NodeId> nodes, ReplayTimeline timeline) =>
+        EndPage(BeginPage(title, summary).Append(ReplayTemplate.PlayerHtml), nodes, timeline);
 
     /// <summary>Renders a run in which an application's test failed. Each story line links to its event.</summary>
     /// <param name="failure">The exception that the test threw, as text.</param>
@@ -152,7 +159,7 @@ internal static class ReplayHtmlRenderer
         WriteStringArray(json, "down", snapshot.Nodes.Values.Where(node => node.Condition == NodeCondition.Down).Select(node => node.Id.Value));
         WriteStringArray(json, "paused", snapshot.Nodes.Values.Where(node => node.Condition == NodeCondition.Paused).Select(node => node.Id.Value));
         WriteMessages(json, snapshot.InFlight.Values.Take(MaxMessagesPerFrame), caption.At);
-        WriteStringArray(json, "faults", snapshot.Faults.Values.Select(fault => LoggedText.ForDisplay(fault.Description)));
+        WriteStringArray(json, "faults", DescribeFaults(snapshot));
         if (frame.Key is { } key)
         {
             json.WriteString("key", key.Text);
@@ -167,6 +174,12 @@ internal static class ReplayHtmlRenderer
 
         json.WriteEndObject();
     }
+
+    // Every frame repeats this list, so its size multiplies the size of the page.
+    private static IEnumerable<string> DescribeFaults(ClusterSnapshot snapshot) => snapshot.Faults.Values
+        .Take(MaxFaultsPerFrame)
+        .Select(fault => LoggedText.ForDisplay(Truncate(fault.Description, MaxFaultLength)))
+        .Concat(snapshot.Faults.Count - MaxFaultsPerFrame is > 0 and var more ? [$"{more} more"] : []);
 
     // Writes each message as [number, sender, receiver, progress, value].
     private static void WriteMessages(Utf8JsonWriter json, IEnumerable<MessageView> messages, Instant now)
@@ -191,12 +204,14 @@ internal static class ReplayHtmlRenderer
     {
         [{ IsTombstone: true }] => "deleted",
         [var one] when one.ContentType.StartsWith("text/", StringComparison.Ordinal)
-            || one.ContentType.Contains("json", StringComparison.Ordinal) => Truncate(one.ValueAsText()),
+            || one.ContentType.Contains("json", StringComparison.Ordinal) => Truncate(one.ValueAsText(), MaxValueLength),
         [_] => "non-text",
         _ => $"{versions.Siblings.Length} versions",
     };
 
-    private static string Truncate(string text) => text.Length <= MaxValueLength ? text : text[..(char.IsHighSurrogate(text[MaxValueLength - 2]) ? MaxValueLength - 2 : MaxValueLength - 1)] + "…";
+    private static string Truncate(string text, int maxLength) => text.Length <= maxLength
+        ? text
+        : text[..(char.IsHighSurrogate(text[maxLength - 2]) ? maxLength - 2 : maxLength - 1)] + "…";
 
     private static void WriteStringArray(Utf8JsonWriter json, string name, IEnumerable<string> values)
     {

@@ -67,6 +67,19 @@ public sealed class GradingBatchTests : IDisposable
         Assert.Equal("a", Assert.Single(rows).Student);
     }
 
+    [Fact]
+    public async Task Files_with_the_same_name_in_several_subfolders_belong_to_different_students()
+    {
+        string[] names = ["ann/stale.yaml", "bob/stale.yaml", "cem.yaml", "late/cem.yaml"];
+        var batch = new GradingBatch(new FakeGrader(null!), new GradeFolder(_folder.Path), new(Limit, _time));
+
+        var rows = await batch.RunAsync(
+            [.. names.Select(name => new SubmissionFile(name, name, "Unreadable."))], parallelism: 1,
+            TestContext.Current.CancellationToken);
+
+        Assert.Equal(["ann/stale", "bob/stale", "cem", "cem"], rows.Select(row => row.Student));
+    }
+
     private Task<GradeRow[]> RunAsync(Func<Task<SubmissionGrade>> gradeSecond, CancellationToken cancellationToken)
     {
         SubmissionFile[] files =

@@ -19,6 +19,7 @@ internal sealed class GradeCommand : OfflineCommand
     private const int MaxListedNames = 10;
 
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan DefaultTimeoutPerItem = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromHours(1);
 
     private static readonly Dictionary<string, RestrictedMove> MovesByKeyword =
@@ -45,7 +46,7 @@ internal sealed class GradeCommand : OfflineCommand
     private readonly Option<TimeSpan?> _timeoutOption = CliOptions.Create<TimeSpan?>(
         "--timeout",
         "duration",
-        "Time limit for grading one submission. Default: 30s.",
+        "Time limit for grading one submission. Default: 30s, plus 10s per item of an assignment file.",
         text => CliOptions.ParsePositiveDuration(text) is { } limit && limit <= MaxTimeout
             ? limit
             : throw CliOptions.CreateInvalidValueError("--timeout", text, "a duration such as 30s or 2m, up to 1h"));
@@ -207,12 +208,17 @@ internal sealed class GradeCommand : OfflineCommand
     private static SettingException CreateInputError(params IEnumerable<string> lines) =>
         new(string.Join(Environment.NewLine, lines.Select(DataText.EscapeInvisible)));
 
+    // An honest answer to a Fix-it challenge takes seconds to judge, and an assignment can have many of them.
+    private GradingTimeLimit CreateTimeLimit(ParseResult result, int items) =>
+        new(result.GetValue(_timeoutOption) ?? (DefaultTimeout + (items * DefaultTimeoutPerItem)), TimeProvider.System);
+
     private async Task<int> GradeAsync(ParseResult result, CommandContext context, CancellationToken cancellationToken)
     {
         var path = result.GetRequiredValue(_assignmentArgument);
         var outputPath = result.GetValue(_folderOption) ?? DefaultFolder;
-        var timeLimit = new GradingTimeLimit(result.GetValue(_timeoutOption) ?? DefaultTimeout, TimeProvider.System);
-        var grader = await CreateGraderAsync(path, result.GetValue(_allowOption) ?? [], timeLimit, cancellationToken);
+        var allowed = result.GetValue(_allowOption) ?? [];
+        var grader = await CreateGraderAsync(path, allowed, CreateTimeLimit(result, items: 0), cancellationToken);
+        var timeLimit = CreateTimeLimit(result, grader.ItemIds.Length);
         var (files, skipped) = ScanSubmissions(result.GetRequiredValue(_submissionsArgument), path, outputPath);
         var output = new GradeFolder(outputPath);
         if (output.Prepare() is { } previous)

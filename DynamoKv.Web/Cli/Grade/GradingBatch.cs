@@ -15,6 +15,7 @@ internal sealed class GradingBatch(ISubmissionGrader grader, GradeFolder output,
         IReadOnlyList<SubmissionFile> files, int parallelism, CancellationToken cancellationToken)
     {
         var rows = new GradeRow?[files.Count];
+        var students = NameStudents(files);
         var options = new ParallelOptions
         {
             MaxDegreeOfParallelism = parallelism,
@@ -23,7 +24,7 @@ internal sealed class GradingBatch(ISubmissionGrader grader, GradeFolder output,
         try
         {
             await Parallel.ForAsync(0, files.Count, options, async (index, token) =>
-                rows[index] = await GradeAsync(files[index], index + 1, token));
+                rows[index] = await GradeAsync(files[index], students[index], index + 1, token));
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
@@ -31,6 +32,20 @@ internal sealed class GradingBatch(ISubmissionGrader grader, GradeFolder output,
         }
 
         return [.. rows.OfType<GradeRow>()];
+    }
+
+    // With one subfolder per student, exports of the same scenario all have the same name, so their paths are used.
+    private static string[] NameStudents(IReadOnlyList<SubmissionFile> files)
+    {
+        var nested = files.Where(IsNested).ToLookup(file => Path.GetFileName(file.Name));
+        return
+        [
+            .. files.Select(file => IsNested(file) && nested[Path.GetFileName(file.Name)].Count() > 1
+                ? Path.ChangeExtension(file.Name, null)
+                : Path.GetFileNameWithoutExtension(file.Name)),
+        ];
+
+        static bool IsNested(SubmissionFile file) => file.Name.Contains('/', StringComparison.Ordinal);
     }
 
     // The row number makes the name unique, and keeps it from being one that Windows reserves.
@@ -48,7 +63,8 @@ internal sealed class GradingBatch(ISubmissionGrader grader, GradeFolder output,
         ? error.Message
         : $"The simulation failed with {error.GetType().Name}: {error.Message}";
 
-    private async Task<GradeRow> GradeAsync(SubmissionFile file, int number, CancellationToken cancellationToken)
+    private async Task<GradeRow> GradeAsync(
+        SubmissionFile file, string defaultStudent, int number, CancellationToken cancellationToken)
     {
         string? hash = null;
         SubmissionGrade grade;
@@ -64,7 +80,7 @@ internal sealed class GradingBatch(ISubmissionGrader grader, GradeFolder output,
         }
 
         grade = grade with { Reason = Clean(GradeText.Shorten(grade.Reason, MaxReasonLength)) };
-        var student = Clean(grade.Student ?? Path.GetFileNameWithoutExtension(file.Name));
+        var student = Clean(grade.Student ?? defaultStudent);
         var name = CreateReplayName(number, student);
         var title = Clean(grade.Student is null ? file.Name : $"{student} ({file.Name})");
         List<(string Path, string Text)> pages;
