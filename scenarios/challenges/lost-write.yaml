@@ -12,7 +12,7 @@ text: |
 
   The key `{cart:you}` holds `milk`. Get a new write acknowledged, lose every copy of it, and prove the loss with a read. You cannot destroy a disk.
 hints:
-  - "Put a value, and look at which replica writes it to disk."
+  - "Find the replica that writes to disk: put a value, crash the replicas, and see which one still has it. Then undo those moves."
   - "The coordinator needs two acknowledgements, but it does not wait for the replica that writes to disk."
   - "Keep the write away from that replica. Par cuts a single link to do so. Then crash the two nodes that hold the write in memory, and restart enough replicas for a read."
 explanation: |

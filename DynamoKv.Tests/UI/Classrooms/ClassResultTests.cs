@@ -137,7 +137,7 @@ public sealed class ClassResultTests : ClassroomPageTestBase
     }
 
     [Fact]
-    public async Task A_vote_that_cannot_be_saved_is_refused_and_the_teacher_is_told()
+    public async Task A_vote_that_cannot_be_saved_is_refused_and_reported_to_the_teacher()
     {
         _classroom.Apply(now => now.OpenPrediction(Model.ClassStateHelpers.SamplePrediction));
         _database.Ask(connection => connection.Execute("PRAGMA query_only = ON"));

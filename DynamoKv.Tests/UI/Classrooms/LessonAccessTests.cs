@@ -54,7 +54,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
     [InlineData("/LESSONS/class%2Dtest/answers?picture=present")]
     [InlineData(Editor)]
     [InlineData("/lessons/edit")]
-    public void A_browser_that_does_not_teach_is_told_why_it_cannot_see_answers(string address)
+    public void Explains_why_a_browser_that_does_not_teach_cannot_see_answers(string address)
     {
         Classrooms.Start();
 
