@@ -109,7 +109,7 @@ public sealed class SolutionControlsTests : ComponentTestBase
                     controls.Apply(done.Action);
                     break;
                 default:
-                    controls.Click(ChallengeWords.DescribeMove([move], 0));
+                    controls.Click(ChallengeDescriptions.DescribeMove([move], 0));
                     break;
             }
 

@@ -5,7 +5,7 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Web.UI.Challenges;
 
 /// <summary>Describes challenges and moves for the player.</summary>
-internal static class ChallengeWords
+internal static class ChallengeDescriptions
 {
     public static string DescribeKind(Challenge challenge) =>
         challenge.BreakIt is null ? ChallengeText.FixIt : ChallengeText.BreakIt;
