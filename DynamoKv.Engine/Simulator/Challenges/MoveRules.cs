@@ -23,21 +23,13 @@ internal static class MoveRules
         {
             LessonAct.Ask request =>
                 FindKindProblem(rules, [ActKinds.Of(request.Kind)]) ?? FindRequestProblem(rules, request),
-            LessonAct.Act done when CountTokens(done.Action) > MaxTokens =>
+            LessonAct.Act done when RestrictedMoves.CountTokens(done.Action) > MaxTokens =>
                 Invariant($"A new node can have at most {MaxTokens} tokens."),
             LessonAct.Act done => FindKindProblem(rules, ActKinds.Of(done.Action)),
             LessonAct.Wait wait when wait.Time <= TimeSpan.Zero || wait.Time > rules.Wait =>
                 $"A wait must be longer than zero and at most {ScenarioValueFormatter.FormatDuration(rules.Wait)}.",
             _ => null,
         };
-
-    private static int CountTokens(ScenarioAction action) => action switch
-    {
-        JoinAction join => join.Tokens,
-        CommandAction { Command: NodeCommand.StageJoin join } => join.Tokens,
-        CommandAction { Command: NodeCommand.ForgetMember { By: { } replacement } } => replacement.Tokens,
-        _ => 0,
-    };
 
     private static string? FindKindProblem(BreakIt rules, ImmutableArray<ActKind> kinds) =>
         kinds.Any(rules.Allow.Contains) ? null
