@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Text;
 using System.IO.Compression;
 
@@ -27,8 +28,10 @@ internal static class UrlTextCodec
         {
             using var decompressor = new DeflateStream(new MemoryStream(Base64Url.DecodeFromChars(packed)), CompressionMode.Decompress);
             using var text = new StreamReader(decompressor, Encoding.UTF8);
-            var buffer = new char[MaxLength]; // Longer text is truncated and then fails to parse.
-            return new string(buffer, 0, text.ReadBlock(buffer));
+            var buffer = ArrayPool<char>.Shared.Rent(MaxLength); // Longer text is truncated and then fails to parse.
+            var decoded = new string(buffer, 0, text.ReadBlock(buffer, 0, MaxLength));
+            ArrayPool<char>.Shared.Return(buffer);
+            return decoded;
         }
         catch (Exception exception) when (exception is FormatException or InvalidDataException or InvalidOperationException or IOException)
         {
