@@ -36,7 +36,10 @@ internal sealed class GradeSheet
 
     public static string FormatPoints(decimal points) => points.ToString("0.##", CultureInfo.InvariantCulture);
 
-    /// <summary>Formats the rows with a byte order mark, which Excel needs to read non-ASCII names.</summary>
+    /// <summary>
+    /// Formats the rows. Excel needs a byte order mark to read non-ASCII names, but many CSV libraries treat the mark
+    /// as part of the first header, so an ASCII sheet omits it.
+    /// </summary>
     public string ToCsv()
     {
         string[] header =
@@ -50,7 +53,8 @@ internal sealed class GradeSheet
             FormatPoints(_grader.MaxPoints), .. GetItemPoints(row).Select(item => FormatPoints(item.Points)),
             row.Replay,
         ]);
-        return Csv.ByteOrderMark + string.Concat(rows.Prepend(header).Select(cells => Csv.Row(LineEnd, cells)));
+        var text = string.Concat(rows.Prepend(header).Select(cells => Csv.Row(LineEnd, cells)));
+        return Ascii.IsValid(text) ? text : Csv.ByteOrderMark + text;
     }
 
     /// <summary>Formats the rows as JSON. For compatibility, fields may be added but never removed.</summary>

@@ -40,6 +40,17 @@ public sealed class GradeCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task An_ascii_sheet_has_no_byte_order_mark()
+    {
+        Write("in/Bob.yaml", Solution);
+
+        await RunAsync();
+
+        var sheet = Encoding.UTF8.GetString(File.ReadAllBytes(GetPath("out/grades.csv")));
+        Assert.StartsWith("file,", sheet, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Each_bad_file_gets_its_own_row()
     {
         (string Name, string Text, string Reason)[] files =
