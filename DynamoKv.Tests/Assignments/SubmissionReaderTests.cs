@@ -50,7 +50,7 @@ public sealed class SubmissionReaderTests
     [InlineData(Header + "student: bob", "more than once")]
     [InlineData("dynamokv_submission: 2\nassignment: a\nstudent: b", "the number 1")]
     [InlineData("dynamokv_submission: 1\nassignment: a", "'student' is missing")]
-    [InlineData("dynamokv_submission: 1\nassignment: a\nstudent: ' '", "id is empty")]
+    [InlineData("dynamokv_submission: 1\nassignment: a\nstudent: ' '", "ID is empty")]
     public void Rejects_a_damaged_file(string text, string reason) => AssertRejected(text, reason);
 
     [Fact]

@@ -12,9 +12,9 @@ text: |
 
   Put `eggs` once. Make one get return `eggs`, and a later get return `milk` again. Messages take 50 ms, and only 1 ms passes between your moves.
 hints:
-  - "Every read quorum includes an acknowledged write. You need a write that reached only one replica."
+  - "Every read quorum includes a replica that has the latest acknowledged write. You need a failed write that reached only one replica."
   - "The read that finds the new value also repairs the other replicas. Does it respond before or after the repair arrives?"
-  - "Leave a failed write on {C}. Heal the network, wait until {C} notices, and read through {C}. Cut {C} off while the repair is in flight, and read through {A}."
+  - "Isolate {C}, and put `eggs` through it. Heal the network, wait until {C} notices, and read through {C}. Isolate {C} again while the repair is in flight, and read through {A}."
 explanation: |
   This *new/old inversion* violates monotonic reads and linearizability. R + W > N protects only acknowledged writes, and asynchronous read repair can be lost after the client has seen the value. To prevent the inversion, a read must write its result back to a quorum before it responds, as in the ABD algorithm.
 scenario:
@@ -49,7 +49,7 @@ break_it:
         of:
           - { see: answered, op: get, value: eggs, versions: 1 }
           - { see: answered, op: get, value: milk, versions: 1 }
-    - text: "Only one put has stored a value."
+    - text: "At most one of your puts has stored a value."
       check:
         see: not
         that:

@@ -8,10 +8,10 @@ lesson: merkle-trees
 text: |
   This cluster of four nodes is an archive: clients write to it, but they never read. N is 3. Sometimes the network is partitioned, or a node loses its disk and restarts empty.
 
-  The replicas drift apart, so the archive has fewer copies than its owner believes. Make them converge in time.
+  The replicas drift apart, so the archive has fewer copies than its owner believes. Choose settings that make them converge quickly enough.
 hints:
   - "Each repair mechanism has a trigger. What triggers read repair, and what creates a hint?"
-  - "A node that loses its disk has already acknowledged its writes, so no hints exist for them."
+  - "The node acknowledged its writes before it lost its disk, so no other node holds hints for them."
   - "Only anti-entropy looks for differences. A node compares itself with one peer per round, so allow time for three rounds."
 explanation: |
   Read repair needs a read, and hinted handoff needs a write that missed its replica. Neither notices data that disappears later. Only anti-entropy compares all keys, so its interval determines how long cold data stays under-replicated.

@@ -14,7 +14,7 @@ text: |
 hints:
   - "As long as one copy of the tombstone exists, repair will spread it. Every copy must disappear."
   - "A fallback node stores a tombstone only as a hint, and hints expire."
-  - "Cut {D} and {E} off from the replicas, delete through one of them, and wait."
+  - "Partition {D} and {E} from the replicas, delete through {D}, and wait for the hints to expire."
 explanation: |
   Only fallback nodes acknowledged the delete, so the tombstone existed only as hints. When the hints expired, the cluster lost all record of the delete. Requiring a primary replica (PW = 1) prevents this, at the cost of availability.
 scenario:

@@ -13,9 +13,9 @@ text: |
   Put the value `eggs` so that the client gets an error. Then make a get return `eggs` anyway. No put may be acknowledged.
 hints:
   - "A put fails if fewer than W replicas acknowledge it. What happens to the replica that did store it?"
-  - "Crash {A} and {B}, and put `eggs` next, while {C} still believes that they are running. Then restart one of them, so that a get can reach its quorum."
+  - "Crash {A} and {B}, and immediately put `eggs`, while {C} still believes that they are running. Then restart {A} or {B}, so that a get can reach its quorum."
 explanation: |
-  A write that misses its quorum is not rolled back. One replica kept the value, a read found it, and read repair copied it to the others. After such an error, the outcome is *indeterminate*: the client must assume that the write may still take effect.
+  A write that misses its quorum is not rolled back. One replica kept the value, so a read could find it, and read repair can spread it to the others. After such an error, the outcome is *indeterminate*: the client must assume that the write may still take effect.
 scenario:
   dynamokv: 1
   name: failed-write

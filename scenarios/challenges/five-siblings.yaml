@@ -13,9 +13,9 @@ text: |
 hints:
   - "A put without a context replaces every version that its coordinator holds. A put with a context replaces only the versions in that context."
   - "Two writes are concurrent if neither context includes the other write. Let everyone read before anyone writes."
-  - "Par needs only two clients. Make Ann's context out of date, and see what happens if she keeps writing without reading."
+  - "The shortest solution needs only two clients. Make Ann's context out of date, and see what happens if she keeps writing without reading."
 explanation: |
-  Siblings need no failure, only writes with outdated contexts. A client that keeps writing without reading can add a sibling with every put, so applications should read, merge and then write.
+  Siblings do not require a failure. Writes with outdated contexts are enough. A client that keeps writing without reading can add a sibling with every put, so applications should read, merge and then write.
 scenario:
   dynamokv: 1
   name: five-siblings

@@ -15,7 +15,7 @@ hints:
   - "A coordinator is also a replica, so a quorum of 1 needs no reply from another node. A quorum of 3 waits for the slowest replica."
   - "Quorums overlap only if they are drawn from the same nodes. Check whether fallback nodes count."
 explanation: |
-  With strict quorums and R + W > N, every read meets a replica that has the latest acknowledged write. The budget decides how to split the cost between reads and writes.
+  With strict quorums and R + W > N, every read reaches a replica that has the latest acknowledged write. The budget decides how to split the cost between reads and writes.
 scenario:
   dynamokv: 1
   name: fresh-reads

@@ -12,9 +12,9 @@ text: |
 
   The key `{cart:you}` holds `milk`. Get a new write acknowledged, lose every copy of it, and prove the loss with a read. You cannot destroy a disk.
 hints:
-  - "Find the replica that writes to disk: put a value, crash the replicas, and see which one still has it. Then undo those moves."
+  - "The coordinator chooses another replica to write to disk. To find out which, put a value, crash the replicas, and see which one still has it. Then undo those moves."
   - "The coordinator needs two acknowledgements, but it does not wait for the replica that writes to disk."
-  - "Keep the write away from that replica. Par cuts a single link to do so. Then crash the two nodes that hold the write in memory, and restart enough replicas for a read."
+  - "Keep the write away from that replica. Cutting its link from the coordinator is enough. Then crash the two nodes that hold the write in memory, and restart enough replicas for a read."
 explanation: |
   W counts acknowledgements, not disks. Both acknowledgements came from memory, so two crashes erased the only copies. No repair can restore a version that no node holds.
 scenario:

@@ -10,9 +10,9 @@ text: |
 
   Choose settings under which a client never reads an older version than it has already read. The cluster must keep working when nodes are down.
 hints:
-  - "Requests that wait for every replica exceed the budget. Start with the quorums that overlap and still tolerate the failures."
+  - "A request that needs every replica fails when one is down. Start with quorums that overlap and still tolerate the failures."
   - "R + W > N says nothing about a write that is still in flight. One read can find it on a single replica, and the next read can miss that replica."
-  - "Before a read returns a version, enough replicas must hold it that every later read finds it."
+  - "Before a read returns a version, the version must be on enough replicas for every later read to find it."
 explanation: |
   With synchronous read repair, a read writes its result back to W replicas before it responds. Because R + W > N, every later read finds that version or a newer one. This is the write-back phase of the ABD algorithm, and the reason for Cassandra's blocking read repair. The price is that some reads take as long as a write.
 scenario:

@@ -12,7 +12,7 @@ text: |
 
   The two ends hold concurrent versions: node {A} has `eggs`, and node {C} has `tea`. Get both versions onto every replica, using only gets. The node that receives a get coordinates it.
 hints:
-  - "A coordinator merges the responses to a read, and sends the result to each replica that responded with less."
+  - "A coordinator merges the responses to a read, and sends the result to each replica whose response lacked a version."
   - "One read can carry a version two links along the chain: from one neighbor of the coordinator to the other."
   - "Read through {D} first. Then find the read that brings both versions together, and carry them back."
 explanation: |

@@ -3,16 +3,16 @@ id: retry-storm
 number: 95
 title: "The overload that never ends"
 level: hard
-summary: "Make a cluster recover from a traffic spike that is long over."
+summary: "Rescue a cluster that stays overloaded long after a traffic spike."
 lesson: buffered-writes
 text: |
-  Each of three nodes needs 100 ms for a request, and every read involves all three. Clients send 6 reads per second, and retry when they time out. A small burst of extra reads arrives after one second, and a large spike after four.
+  Each of the three nodes takes 100 ms to serve a request, and every read involves all three. Clients send 6 reads per second, and retry when they time out. A small burst of extra reads arrives after one second, and a large spike after four seconds.
 
   The spike lasts only a second, but the cluster never recovers from it. Make the cluster recover, even if a node also freezes for a moment. Do not fail reads during the small burst.
 hints:
   - "A node serves a request even if its client has given up. With one retry per read, how does the load compare with the capacity?"
   - "Backoff delays the retries, but they still arrive. The loop ends only when requests finish before their clients time out."
-  - "A read waits in two queues in turn: the coordinator's and a replica's. Two full queues must take no longer than the timeout, but a tiny queue rejects the burst."
+  - "A read waits in two queues in turn: the coordinator's and a replica's. The wait in two full queues must be shorter than the timeout, but a tiny queue rejects the burst."
 explanation: |
   This is a *metastable failure*. Long queues cause timeouts, timeouts cause retries, and retries keep the queues long after the spike has ended. A bounded queue breaks the loop by *load shedding*: the node rejects excess requests immediately, and finishes the rest while their clients are still waiting. A retry budget is the corresponding defense in the client.
 scenario:

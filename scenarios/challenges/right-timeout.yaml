@@ -3,7 +3,7 @@ id: right-timeout
 number: 45
 title: "Neither too short nor too long"
 level: medium
-summary: "Choose a timeout that escapes a frozen node but tolerates a slow network."
+summary: "Choose a timeout that gives up on a frozen node but tolerates a slow network."
 lesson: gossip
 text: |
   A node sometimes freezes, as in a long garbage collection pause. Its clients then wait until they time out. A client that retries sends its read to the next node.

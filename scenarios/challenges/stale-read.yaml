@@ -12,11 +12,11 @@ text: |
 
   Get a new write acknowledged through node {D}. Then make a read through node {C} miss it.
 hints:
-  - "R + W > N guarantees an overlap only if the read and the write use the same three nodes."
+  - "R + W > N guarantees an overlap only if both quorums are drawn from the same three nodes."
   - "This cluster uses sloppy quorums. Nodes {D} and {E} can accept a write when they cannot reach the replicas."
   - "Partition {D} and {E} from the other nodes. Write on one side, and read on the other."
 explanation: |
-  A sloppy quorum counts fallback nodes. The write and the read each reached two nodes, but not the same ones. R + W > N guarantees an overlap only with strict quorums.
+  A sloppy quorum counts fallback nodes. The write and the read each reached a quorum, but the quorums had no node in common. R + W > N guarantees an overlap only with strict quorums.
 scenario:
   dynamokv: 1
   name: stale-read

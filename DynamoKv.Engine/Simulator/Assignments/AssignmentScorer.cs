@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Assignments;
 /// Scores submissions from the teacher's file, for both the homework page and grading. All limits count events rather
 /// than time, so a score does not depend on the machine. Thread-safe.
 /// </summary>
-/// <param name="judge">Caches Fix-it verdicts, so use one scorer for all students. Null creates a new judge.</param>
+/// <param name="judge">Caches Fix it verdicts, so use one scorer for all students. Null creates a new judge.</param>
 internal sealed class AssignmentScorer(Assignment assignment, ChallengeJudge? judge = null)
 {
     private readonly ChallengeJudge _judge = judge ?? new ChallengeJudge();

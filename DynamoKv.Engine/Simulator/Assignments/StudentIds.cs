@@ -1,6 +1,6 @@
 namespace DynamoKv.Engine.Assignments;
 
-/// <summary>Validates student ids, and decides which spellings identify the same student.</summary>
+/// <summary>Validates student IDs, and decides which spellings identify the same student.</summary>
 internal static class StudentIds
 {
     public const int MaxLength = 64;
@@ -22,21 +22,21 @@ internal static class StudentIds
         return string.Join(' ', words).ToUpperInvariant().ToLowerInvariant();
     }
 
-    /// <summary>Returns the reason that an id cannot be used, or null if it is valid.</summary>
+    /// <summary>Returns the reason that an ID cannot be used, or null if it is valid.</summary>
     public static string? FindProblem(string student) => student.Trim() switch
     {
-        "" => "The student id is empty. Enter the id that your teacher asked for.",
-        { Length: > MaxLength } => $"The student id is longer than {MaxLength} characters. Enter a shorter id.",
+        "" => "The student ID is empty. Enter the ID that your teacher asked for.",
+        { Length: > MaxLength } => $"The student ID is longer than {MaxLength} characters. Enter a shorter ID.",
         var id => id.EnumerateRunes().Select(FindProblem).FirstOrDefault(problem => problem is not null),
     };
 
     // string.Normalize does nothing with invariant globalization, so a separate accent cannot be composed.
     private static string? FindProblem(Rune rune) => rune.Value is >= 0x300 and <= 0x36F
-        ? $"The student id contains an accent that is separate from its letter (U+{rune.Value:X4}). "
-            + "Retype the accented letter. If this message remains, enter the id without accents."
+        ? $"The student ID contains an accent that is separate from its letter (U+{rune.Value:X4}). "
+            + "Retype the accented letter. If this message remains, enter the ID without accents."
         : rune == Rune.ReplacementChar || Rune.GetUnicodeCategory(rune) is UnicodeCategory.Control
             or UnicodeCategory.Format or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator
-        ? $"The student id contains an invisible or damaged character (U+{rune.Value:X4}). "
-            + "Clear the field, and type the id instead of pasting it."
+        ? $"The student ID contains an invisible or damaged character (U+{rune.Value:X4}). "
+            + "Clear the field, and type the ID instead of pasting it."
         : null;
 }

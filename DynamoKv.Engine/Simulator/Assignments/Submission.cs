@@ -1,7 +1,7 @@
 namespace DynamoKv.Engine.Assignments;
 
 /// <summary>A student's moves and answers. It has no goals or scores, which come from the teacher's file.</summary>
-/// <param name="Student">The student id as typed. Compare ids with <see cref="StudentIds.Normalize"/>.</param>
+/// <param name="Student">The student ID as typed. Compare IDs with <see cref="StudentIds.Normalize"/>.</param>
 internal sealed record Submission(string AssignmentId, string Student)
 {
     /// <summary>The current version of the submission file format.</summary>

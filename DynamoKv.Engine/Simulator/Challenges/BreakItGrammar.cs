@@ -29,7 +29,7 @@ internal static class BreakItGrammar
             x => x.Check, (x, v) => x with { Check = v }, isRequired: true));
 
     private static readonly MappingCodec<BreakIt> Section = new(
-        "break_it", "Rules of a Break-it challenge.", Fields.Defaults,
+        "break_it", "Rules of a Break it challenge.", Fields.Defaults,
         Fields.Define("keys", "Keys that the player may use.", new ListCodec<Key>(NameCodecs.Key),
             x => x.Keys, (x, v) => x with { Keys = v }, isRequired: true),
         Fields.Define("clients", "Clients that the player may act as.", new ListCodec<string>(ScalarCodecs.Text),

@@ -6,7 +6,7 @@ using DynamoKv.Engine.Scenarios.Text;
 
 namespace DynamoKv.Engine.Challenges;
 
-/// <summary>What a player decides: the moves of a Break-it challenge, or the settings of a Fix-it challenge.</summary>
+/// <summary>What a player decides: the moves of a Break it challenge, or the settings of a Fix it challenge.</summary>
 internal sealed record ChallengeAnswer
 {
     /// <summary>The maximum length of an answer's text, in characters, and of a link's content, in bytes.</summary>

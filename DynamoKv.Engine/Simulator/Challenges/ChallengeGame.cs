@@ -8,7 +8,7 @@ using static System.FormattableString;
 namespace DynamoKv.Engine.Challenges;
 
 /// <summary>
-/// A Break-it challenge in progress. Time passes only through moves, so the run and the verdict depend on nothing but
+/// A Break it challenge in progress. Time passes only through moves, so the run and the verdict depend on nothing but
 /// <see cref="Answer"/>. The judge replays an answer through this class. Not thread-safe.
 /// </summary>
 internal sealed class ChallengeGame : IDisposable
@@ -21,11 +21,11 @@ internal sealed class ChallengeGame : IDisposable
     private ChallengeVerdict? _verdict;
 
     /// <summary>Starts the cluster and plays the setup.</summary>
-    /// <exception cref="ArgumentException">The challenge is not a Break-it, or its setup cannot be played.</exception>
+    /// <exception cref="ArgumentException">The challenge has no "break_it", or its setup fails.</exception>
     public ChallengeGame(Challenge challenge)
     {
         _challenge = challenge;
-        _rules = challenge.BreakIt ?? throw new ArgumentException($"'{challenge.Id}' is not a Break-it challenge.");
+        _rules = challenge.BreakIt ?? throw new ArgumentException($"'{challenge.Id}' is not a Break it challenge.");
         Player = PlaySetup();
         (StartEvent, StartTime) = (Player.Head, Run.Now);
     }

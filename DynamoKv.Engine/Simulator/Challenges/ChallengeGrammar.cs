@@ -47,9 +47,9 @@ internal static class ChallengeGrammar
             new ConvertingCodec<LessonScenarioSource, ScenarioFile>(
                 new LessonScenarioCodec(), RequireSingleRun, _ => ""),
             x => x.Scenario, (x, v) => x with { Scenario = v }, isRequired: true),
-        Fields.Define("break_it", "Rules of a Break-it challenge.", BreakItGrammar.Rules,
+        Fields.Define("break_it", "Rules of a Break it challenge.", BreakItGrammar.Rules,
             x => x.BreakIt!, (x, v) => x with { BreakIt = v }),
-        Fields.Define("fix_it", "Rules of a Fix-it challenge.", FixItGrammar.Rules,
+        Fields.Define("fix_it", "Rules of a Fix it challenge.", FixItGrammar.Rules,
             x => x.FixIt!, (x, v) => x with { FixIt = v }),
         Fields.Define("variants", "Other versions of the puzzle.",
             new ListCodec<ImmutableArray<(string, TextNode)>>(

@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Challenges;
 /// <summary>Plays a challenge to find the mistakes that parsing cannot find.</summary>
 internal static class ChallengeTrial
 {
-    /// <summary>The number of renamed variants of a Break-it challenge to play, for each version in its file.</summary>
+    /// <summary>The number of renamed variants of a Break it challenge to play, for each version in its file.</summary>
     public const int RenamedVariants = 10;
 
     /// <summary>Checks that each variant starts unsolved, and that its par solution, if any, solves it.</summary>

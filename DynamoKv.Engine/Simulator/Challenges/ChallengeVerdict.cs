@@ -17,7 +17,7 @@ internal sealed record ChallengeVerdict(bool IsSolved, int MovesUsed, string Rea
     /// <summary>A scenario that replays the answer, or the run that refutes it. Null if nothing was run.</summary>
     public ScenarioFile? Replay { get; init; }
 
-    /// <summary>The run in which a Fix-it answer violates a guarantee, if any.</summary>
+    /// <summary>The run in which a Fix it answer violates a guarantee, if any.</summary>
     public HuntFailure? Counterexample { get; init; }
 
     /// <summary>The counterexample, step by step. Empty unless the judge explains failures.</summary>

@@ -42,7 +42,7 @@ internal static class FixItGrammar
             x => x.Assertion, (x, v) => x with { Assertion = v }, isRequired: true)));
 
     private static readonly MappingCodec<FixIt> Section = new(
-        "fix_it", "Rules of a Fix-it challenge.", Fields.Defaults,
+        "fix_it", "Rules of a Fix it challenge.", Fields.Defaults,
         Fields.Define("settings", "Fields that the player may change.", new ListCodec<FixItSetting>(Setting),
             x => x.Settings, (x, v) => x with { Settings = v }, isRequired: true),
         Fields.Define("guarantees", "Assertions that must hold in every run of the hunt.", Requirements,

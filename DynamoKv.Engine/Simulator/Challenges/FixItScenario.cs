@@ -4,7 +4,7 @@ using DynamoKv.Engine.Scenarios.Text;
 
 namespace DynamoKv.Engine.Challenges;
 
-/// <summary>Applies the settings of a Fix-it answer to the challenge's scenario.</summary>
+/// <summary>Applies the settings of a Fix it answer to the challenge's scenario.</summary>
 internal static class FixItScenario
 {
     /// <summary>Returns the scenario with the chosen settings, or the reason that the choices are not valid.</summary>

@@ -2,7 +2,7 @@ using DynamoKv.Engine.Scenarios.Text;
 
 namespace DynamoKv.Engine.Challenges;
 
-/// <summary>A scenario field that the player of a Fix-it challenge may change.</summary>
+/// <summary>A scenario field that the player of a Fix it challenge may change.</summary>
 internal sealed record FixItSetting
 {
     /// <summary>The name of the setting in an answer.</summary>

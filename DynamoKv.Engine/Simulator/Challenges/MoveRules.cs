@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace DynamoKv.Engine.Challenges;
 
-/// <summary>Checks a move against the rules of a Break-it challenge, without running it.</summary>
+/// <summary>Checks a move against the rules of a Break it challenge, without running it.</summary>
 internal static class MoveRules
 {
     /// <summary>The maximum length of a value that a player writes, in characters.</summary>

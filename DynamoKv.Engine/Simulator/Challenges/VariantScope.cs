@@ -1,6 +1,6 @@
 namespace DynamoKv.Engine.Challenges;
 
-/// <summary>What the variants of a Break-it challenge rename.</summary>
+/// <summary>What the variants of a Break it challenge rename.</summary>
 internal enum VariantScope
 {
     /// <summary>The keys move to other replicas, and the nodes swap roles to match.</summary>

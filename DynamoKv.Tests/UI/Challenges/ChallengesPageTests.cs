@@ -17,7 +17,7 @@ public sealed class ChallengesPageTests : ChallengePageTestBase
 
         Assert.Equal([ChallengeText.Easy, ChallengeText.Hard], ReadAll("main h2"));
         Assert.Equal([ChallengeText.BreakIt, ChallengeText.FixIt], ReadAll(".kind"));
-        Assert.Equal(["✓ Solved: 3 moves"], ReadAll(".record b"));
+        Assert.Equal(["✓ Solved in 3 moves"], ReadAll(".record b"));
     }
 
     [Fact]

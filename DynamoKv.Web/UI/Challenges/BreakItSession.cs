@@ -7,7 +7,7 @@ using DynamoKv.Web.UI.Workbench.Views;
 
 namespace DynamoKv.Web.UI.Challenges;
 
-/// <summary>Plays the moves of a Break-it challenge in the judge's own game, and mirrors them on the stage.</summary>
+/// <summary>Plays the moves of a Break it challenge in the judge's own game, and mirrors them on the stage.</summary>
 /// <param name="onChanged">Called after the answer or the problem has changed.</param>
 internal sealed class BreakItSession(ChallengeStart start, ChallengeStage stage, Action onChanged) : IChallengeSession
 {

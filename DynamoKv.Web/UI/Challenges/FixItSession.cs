@@ -5,7 +5,7 @@ using DynamoKv.Web.UI.Workbench.Workspace;
 namespace DynamoKv.Web.UI.Challenges;
 
 /// <summary>
-/// Holds the settings of a Fix-it challenge and has the judge test them. A verdict is kept only for the settings that
+/// Holds the settings of a Fix it challenge and has the judge test them. A verdict is kept only for the settings that
 /// are still selected.
 /// </summary>
 /// <param name="invoke">Runs an action on the renderer's synchronization context.</param>

@@ -7,7 +7,7 @@ namespace DynamoKv.Web.UI.Homework;
 
 /// <summary>
 /// The scores that grading gives to the current student's challenges and lessons. Practice questions are not scored,
-/// because a student could then find the answers by trying.
+/// because a student could then find the answers by trial and error.
 /// </summary>
 internal sealed class HomeworkScoreCache(HomeworkSession session, HuntGate gate)
 {

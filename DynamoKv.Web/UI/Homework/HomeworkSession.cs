@@ -4,8 +4,8 @@ using DynamoKv.Engine.Scenarios.Shapes;
 namespace DynamoKv.Web.UI.Homework;
 
 /// <summary>
-/// The assignment and the student of a browser tab. The work of every student id stays in memory until the tab closes,
-/// so changing the id or the assignment loses nothing even if browser storage fails.
+/// The assignment and the student of a browser tab. The work of every student ID stays in memory until the tab closes,
+/// so changing the ID or the assignment loses nothing even if browser storage fails.
 /// </summary>
 internal sealed class HomeworkSession(HomeworkStorage storage, AssignmentSources sources)
 {
@@ -24,7 +24,7 @@ internal sealed class HomeworkSession(HomeworkStorage storage, AssignmentSources
     /// <summary>The text of the assignment file.</summary>
     public string AssignmentText { get; private set; } = "";
 
-    /// <summary>The current student's answers, or null until a student id has been entered.</summary>
+    /// <summary>The current student's answers, or null until a student ID has been entered.</summary>
     public StudentWork? Work { get; private set; }
 
     /// <summary>The outcome of the last attempt to open something, if the user needs to know it.</summary>
@@ -38,7 +38,7 @@ internal sealed class HomeworkSession(HomeworkStorage storage, AssignmentSources
     public static bool CanOpen(byte[] file) =>
         AssignmentReader.IsAssignment(file) || SubmissionReader.IsSubmission(file);
 
-    /// <summary>Reopens the assignment and the student id that this browser used last. Runs once per tab.</summary>
+    /// <summary>Reopens the assignment and the student ID that this browser used last. Runs once per tab.</summary>
     public Task RestoreAsync() => _restoring ??= LoadSelectionAsync();
 
     /// <summary>Adds the answers that other tabs have saved.</summary>
@@ -75,7 +75,7 @@ internal sealed class HomeworkSession(HomeworkStorage storage, AssignmentSources
         Changed?.Invoke();
     }
 
-    /// <summary>Switches to the variant and the answers of a student id, which must be valid.</summary>
+    /// <summary>Switches to the variant and the answers of a student ID, which must be valid.</summary>
     public async Task SelectStudentAsync(string student)
     {
         (Notice, Conflicts) = (null, []);
@@ -150,7 +150,7 @@ internal sealed class HomeworkSession(HomeworkStorage storage, AssignmentSources
             return;
         }
 
-        // Another assignment asks for the id again, because students may share a computer.
+        // Another assignment asks for the ID again, because students may share a computer.
         Work = assignment.Id == Assignment?.Id ? Work : null;
         (Assignment, AssignmentText, Notice, Conflicts) = (assignment, text, null, []);
         await SaveSelectionAsync();

@@ -116,7 +116,7 @@ internal sealed class LessonNavigator
         _scroller.FocusStepTitleAfterRender();
     }
 
-    /// <summary>Undoes the student's actions in this step. A completed task stays so unless it is graded.</summary>
+    /// <summary>Undoes the student's actions in this step. A task stays completed unless it is graded.</summary>
     public void RestartStep()
     {
         // A graded task earns its points only from recorded moves, so the student must be able to submit it again.
