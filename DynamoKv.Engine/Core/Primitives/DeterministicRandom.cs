@@ -63,6 +63,19 @@ public sealed class DeterministicRandom
     /// <summary>Returns true with the given probability. Always consumes exactly one draw.</summary>
     public bool NextBool(double probability) => NextDouble() < probability;
 
+    /// <summary>Returns the items in random order. Event logs and graded homework depend on the exact draws.</summary>
+    internal T[] Shuffled<T>(IEnumerable<T> items)
+    {
+        T[] shuffled = [.. items];
+        for (var last = shuffled.Length - 1; last > 0; last--)
+        {
+            var other = NextInt32(last + 1);
+            (shuffled[last], shuffled[other]) = (shuffled[other], shuffled[last]);
+        }
+
+        return shuffled;
+    }
+
     private static ulong SplitMix(ref ulong state)
     {
         state += 0x9E3779B97F4A7C15;

@@ -7,18 +7,6 @@ internal static class PracticeDraws
     public static int Between(this DeterministicRandom random, int min, int max) =>
         min + random.NextInt32(max - min + 1);
 
-    public static T[] Shuffled<T>(this DeterministicRandom random, IEnumerable<T> items)
-    {
-        T[] shuffled = [.. items];
-        for (var i = shuffled.Length - 1; i > 0; i--)
-        {
-            var other = random.NextInt32(i + 1);
-            (shuffled[i], shuffled[other]) = (shuffled[other], shuffled[i]);
-        }
-
-        return shuffled;
-    }
-
     /// <summary>Returns ring positions in random order, far enough apart for their labels not to overlap.</summary>
     public static RingPosition[] Positions(this DeterministicRandom random, int count, int minGap)
     {

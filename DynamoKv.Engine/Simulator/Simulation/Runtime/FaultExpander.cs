@@ -90,7 +90,7 @@ internal sealed class FaultExpander(
     {
         var all = SelectorResolver.GetAllNodes(world);
         var chosen = shaped.Node is { } selector ? resolve(selector) : [];
-        return new PartitionBuilder(name, [.. chosen, .. SelectorResolver.Shuffle(all, random).Except(chosen)], random);
+        return new PartitionBuilder(name, [.. chosen, .. random.Shuffled(all).Except(chosen)], random);
     }
 
     private IEnumerable<FaultPart> ExpandCuts(PlannedAction.Cut cut, TimeSpan? duration)

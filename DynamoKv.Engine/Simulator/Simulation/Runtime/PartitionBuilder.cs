@@ -46,7 +46,7 @@ internal sealed class PartitionBuilder(string name, ImmutableArray<NodeId> order
     {
         var count = order.Length <= 2 ? 1 : 2 + random.NextInt32(order.Length - 2);
         var clogged = order[..Math.Min(count, order.Length)];
-        var healOrder = SelectorResolver.Shuffle(clogged, random);
+        var healOrder = random.Shuffled(clogged);
         var step = duration / (2 * clogged.Length);
         for (var index = 0; index < clogged.Length; index++)
         {

@@ -15,7 +15,8 @@ internal static class SelectorResolver
             NodeSelector.Replica replica => replica.Index <= GetReplicationFactor(world) ? GetPreferenceListNode(world, replica.Key, replica.Index) : [],
             NodeSelector.Fallback fallback => GetPreferenceListNode(world, fallback.Key, GetReplicationFactor(world) + fallback.Index),
             NodeSelector.Coordinator coordinator => world.Clients.NamedClients?.ScriptRunner.GetCoordinator(coordinator.Step) is { } node ? [node] : [],
-            NodeSelector.Random randomSelector => [.. Shuffle(GetRunningNodes(world), random).Take(randomSelector.Count)],
+            NodeSelector.Random randomSelector =>
+                [.. random.Shuffled(GetRunningNodes(world)).Take(randomSelector.Count)],
             NodeSelector.All => GetAllNodes(world),
             NodeSelector.AllExcept except => [.. GetAllNodes(world).Except(except.Others.SelectMany(one => Resolve(world, one, eventNode, random)))],
             NodeSelector.Clients => [],
@@ -26,18 +27,6 @@ internal static class SelectorResolver
 
     /// <summary>Returns all nodes in the order in which they were added.</summary>
     public static ImmutableArray<NodeId> GetAllNodes(SimulationWorld world) => [.. world.Processes.Select(process => process.Id)];
-
-    public static ImmutableArray<NodeId> Shuffle(ImmutableArray<NodeId> nodes, DeterministicRandom random)
-    {
-        NodeId[] order = [.. nodes];
-        for (var last = order.Length - 1; last > 0; last--)
-        {
-            var other = random.NextInt32(last + 1);
-            (order[last], order[other]) = (order[other], order[last]);
-        }
-
-        return [.. order];
-    }
 
     private static ImmutableArray<NodeId> GetRunningNodes(SimulationWorld world) =>
         [.. world.Processes.Where(process => process is { IsUp: true, IsPaused: false }).Select(process => process.Id)];
