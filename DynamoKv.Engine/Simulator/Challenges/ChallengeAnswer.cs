@@ -1,5 +1,3 @@
-using System.Buffers.Text;
-using System.IO.Compression;
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Engine.Scenarios.Shapes;
 using DynamoKv.Engine.Scenarios.Text;
@@ -66,16 +64,7 @@ internal sealed record ChallengeAnswer
     public string ToText() => Codec.Format(this);
 
     /// <summary>Writes the answer in a compressed form that needs no escaping in a URL.</summary>
-    public string ToLink()
-    {
-        using var packed = new MemoryStream();
-        using (var deflater = new DeflateStream(packed, CompressionLevel.SmallestSize, leaveOpen: true))
-        {
-            deflater.Write(Encoding.UTF8.GetBytes(ToText()));
-        }
-
-        return Base64Url.EncodeToString(packed.ToArray());
-    }
+    public string ToLink() => UrlTextCodec.Encode(ToText());
 
     public bool Equals(ChallengeAnswer? other) => other is not null && ToText() == other.ToText();
 
@@ -85,20 +74,12 @@ internal sealed record ChallengeAnswer
 
     private static string? Inflate(string link)
     {
-        if (link.Length > 2 * MaxLength)
-        {
-            return null;
-        }
-
         try
         {
-            using var packed = new MemoryStream(Base64Url.DecodeFromChars(link));
-            using var inflater = new DeflateStream(packed, CompressionMode.Decompress);
-            var bytes = new byte[MaxLength + 1];
-            var length = inflater.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
-            return length > MaxLength ? null : Encoding.UTF8.GetString(bytes, 0, length);
+            return link.Length <= 2 * MaxLength && UrlTextCodec.Decode(link) is var text
+                && Encoding.UTF8.GetByteCount(text) <= MaxLength ? text : null;
         }
-        catch (Exception exception) when (exception is FormatException or InvalidDataException)
+        catch (InvalidDataException)
         {
             return null;
         }

@@ -1,4 +1,3 @@
-using DynamoKv.Web.UI.Sessions.Links;
 using DynamoKv.Web.UI.Settings;
 
 namespace DynamoKv.Web.UI.Homework;

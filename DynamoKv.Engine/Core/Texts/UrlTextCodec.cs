@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Buffers.Text;
 using System.IO.Compression;
 
-namespace DynamoKv.Web.UI.Sessions.Links;
+namespace DynamoKv.Engine.Texts;
 
 /// <summary>Compresses text with Deflate and encodes the result as Base64url for use in links.</summary>
 internal static class UrlTextCodec
