@@ -19,8 +19,6 @@ internal static class AssignmentReader
         var scope = new ScenarioParseContext();
         var root = HomeworkText.Parse(bytes, MaxBytes, "an assignment", AssignmentGrammar.VersionField, scope);
         var assignment = root is null ? null : AssignmentGrammar.Parse(root, sources, scope);
-        return new AssignmentReading(
-            scope.ErrorCount == 0 ? assignment : null,
-            [.. scope.Problems.OrderBy(problem => problem.At.Line).ThenBy(problem => problem.At.Column)]);
+        return new AssignmentReading(scope.ErrorCount == 0 ? assignment : null, scope.ProblemsInSourceOrder);
     }
 }

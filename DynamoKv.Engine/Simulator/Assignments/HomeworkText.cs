@@ -27,32 +27,20 @@ internal static class HomeworkText
     public static TextNode.Mapping? Parse(
         ReadOnlySpan<byte> bytes, int maxBytes, string kind, string versionField, ScenarioParseContext scope)
     {
-        if (bytes.Length > maxBytes)
-        {
-            return Fail($"The file is larger than the limit of {maxBytes >> 10} KiB for {kind}.");
-        }
+        return bytes.Length > maxBytes
+            ? Fail($"The file is larger than the limit of {maxBytes >> 10} KiB for {kind}.")
+            : YamlFileReader.Read(bytes, RequireVersion, Report);
 
-        try
-        {
-            return YamlText.Parse(TextDecoding.Decode(bytes)) is TextNode.Mapping root
-                && root.Find(versionField) is not null
+        TextNode.Mapping? RequireVersion(TextNode node) =>
+            node is TextNode.Mapping root && root.Find(versionField) is not null
                 ? root
                 : Fail($"The file is not {kind}, because it does not have the field '{versionField}'.");
-        }
-        catch (TextException exception)
-        {
-            scope.AddNestedError(new ScenarioProblem(exception.At, "", exception.Message));
-        }
-        catch (TextEncodingException exception)
-        {
-            scope.AddNestedError(ScenarioProblem.Of(exception));
-        }
 
-        return null;
+        TextNode.Mapping? Fail(string reason) => Report(new ScenarioProblem(new Place(1, 1), "", reason));
 
-        TextNode.Mapping? Fail(string reason)
+        TextNode.Mapping? Report(ScenarioProblem problem)
         {
-            scope.AddNestedError(new ScenarioProblem(new Place(1, 1), "", reason));
+            scope.AddNestedError(problem);
             return null;
         }
     }

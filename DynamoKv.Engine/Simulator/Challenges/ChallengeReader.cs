@@ -7,29 +7,11 @@ namespace DynamoKv.Engine.Challenges;
 /// <summary>Parses and validates challenges written in YAML or JSON.</summary>
 internal static class ChallengeReader
 {
-    public static ChallengeReading Read(ReadOnlySpan<byte> bytes)
-    {
-        try
-        {
-            return Read(TextDecoding.Decode(bytes));
-        }
-        catch (TextEncodingException exception)
-        {
-            return new(null, [ScenarioProblem.Of(exception)]);
-        }
-    }
+    public static ChallengeReading Read(ReadOnlySpan<byte> bytes) =>
+        YamlFileReader.Read(bytes, Read, problem => new(null, [problem]));
 
-    public static ChallengeReading Read(string text)
-    {
-        try
-        {
-            return Read(YamlText.Parse(text));
-        }
-        catch (TextException exception)
-        {
-            return new(null, [new ScenarioProblem(exception.At, "", exception.Message)]);
-        }
-    }
+    public static ChallengeReading Read(string text) =>
+        YamlFileReader.Read(text, Read, problem => new(null, [problem]));
 
     /// <summary>Parses a challenge and each item of its "variants", and plays their setups.</summary>
     public static ChallengeReading Read(TextNode root)
@@ -57,7 +39,7 @@ internal static class ChallengeReader
         var challenge = ChallengeGrammar.File.Parse(names.Apply(root), scope);
         return scope.ErrorCount == 0
             ? new(challenge with { Source = (TextNode.Mapping)root }, [])
-            : new(null, [.. scope.Problems.OrderBy(one => one.At.Line).ThenBy(one => one.At.Column)]);
+            : new(null, scope.ProblemsInSourceOrder);
     }
 
     /// <summary>Replaces fields of a challenge file. Returns either the changed file or a problem.</summary>

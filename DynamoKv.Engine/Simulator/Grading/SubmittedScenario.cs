@@ -18,36 +18,10 @@ internal static class SubmittedScenario
     /// <exception cref="GradingException">The content is not a scenario.</exception>
     public static ScenarioFile Read(ReadOnlySpan<byte> content, ScenarioFile assignment)
     {
-        var scope = new ScenarioParseContext();
-        scope.Racks.UnionWith(assignment.Cluster.Racks.Select(rack => rack.Name));
-        ScenarioProblem problem;
-        try
-        {
-            // Students may put their own name in this field, so it need not be a valid scenario name.
-            var root = YamlText.Parse(TextDecoding.Decode(content));
-            var fields = root as TextNode.Mapping;
-            var name = (fields?.Find("name") as TextNode.Scalar)?.Value ?? assignment.Name;
-            var file = ScenarioGrammar.File.Parse(
-                fields?.With("name", new TextNode.Scalar(root.At, "x")) ?? root, scope);
-            if (scope.ErrorCount == 0)
-            {
-                return file with { Name = GradeText.Shorten(name, MaxNameLength) };
-            }
-
-            problem = scope.Problems[0];
-        }
-        catch (TextException error)
-        {
-            problem = new ScenarioProblem(error.At, "", error.Message);
-        }
-        catch (TextEncodingException error)
-        {
-            problem = ScenarioProblem.Of(error);
-        }
-
-        throw new GradingException(SubmissionReader.IsSubmission(content)
+        var (file, problems) = YamlFileReader.Read(content, root => Parse(root, assignment), one => new(null, [one]));
+        return file ?? throw new GradingException(SubmissionReader.IsSubmission(content)
             ? "The file is a submission from the homework page, but this assignment requires an exported scenario."
-            : $"The file is not a valid scenario: {problem}");
+            : $"The file is not a valid scenario: {problems[0]}");
     }
 
     /// <summary>Describes the differences that may explain why a student saw another result.</summary>
@@ -82,5 +56,19 @@ internal static class SubmittedScenario
 
         bool Differs(Func<ScenarioFile, ScenarioFile> select) =>
             !versions.Select(select).Select(ScenarioWriter.Write).Contains(ScenarioWriter.Write(select(submitted)));
+    }
+
+    private static ScenarioReading Parse(TextNode root, ScenarioFile assignment)
+    {
+        var scope = new ScenarioParseContext();
+        scope.Racks.UnionWith(assignment.Cluster.Racks.Select(rack => rack.Name));
+
+        // Students may put their own name in this field, so it need not be a valid scenario name.
+        var fields = root as TextNode.Mapping;
+        var name = (fields?.Find("name") as TextNode.Scalar)?.Value ?? assignment.Name;
+        var file = ScenarioGrammar.File.Parse(fields?.With("name", new TextNode.Scalar(root.At, "x")) ?? root, scope);
+        return scope.ErrorCount == 0
+            ? new(file with { Name = GradeText.Shorten(name, MaxNameLength) }, [])
+            : new(null, scope.Problems);
     }
 }

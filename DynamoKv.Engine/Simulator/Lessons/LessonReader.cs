@@ -22,26 +22,13 @@ public static class LessonReader
     {
         ArgumentNullException.ThrowIfNull(text);
         ArgumentNullException.ThrowIfNull(find);
-        try
-        {
-            return Read(YamlText.Parse(text), find);
-        }
-        catch (TextException exception)
-        {
-            return new LessonReading(null, [new ScenarioProblem(exception.At, "", exception.Message)]);
-        }
+        return YamlFileReader.Read(text, root => Read(root, find), problem => new(null, [problem]));
     }
 
     public static LessonReading Read(ReadOnlySpan<byte> bytes, Func<string, ScenarioFile?> find)
     {
-        try
-        {
-            return Read(TextDecoding.Decode(bytes), find);
-        }
-        catch (TextEncodingException exception)
-        {
-            return new LessonReading(null, [ScenarioProblem.Of(exception)]);
-        }
+        ArgumentNullException.ThrowIfNull(find);
+        return YamlFileReader.Read(bytes, root => Read(root, find), problem => new(null, [problem]));
     }
 
     internal static LessonReading Read(TextNode root, Func<string, ScenarioFile?> find)
@@ -60,7 +47,7 @@ public static class LessonReader
             }
         }
 
-        ImmutableArray<ScenarioProblem> problems = [.. scope.Problems.OrderBy(one => one.At.Line).ThenBy(one => one.At.Column)];
+        var problems = scope.ProblemsInSourceOrder;
         return new LessonReading(problems.IsEmpty ? lesson : null, problems);
     }
 }

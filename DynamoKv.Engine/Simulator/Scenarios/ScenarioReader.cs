@@ -17,28 +17,12 @@ public static class ScenarioReader
     public static ScenarioReading Read(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
-        try
-        {
-            return Read(YamlText.Parse(text));
-        }
-        catch (TextException exception)
-        {
-            return new ScenarioReading(null, [new ScenarioProblem(exception.At, "", exception.Message)]);
-        }
+        return YamlFileReader.Read(text, Read, problem => new(null, [problem]));
     }
 
     /// <summary>Decodes and parses a scenario. An unsupported encoding is reported as an error.</summary>
-    public static ScenarioReading Read(ReadOnlySpan<byte> bytes)
-    {
-        try
-        {
-            return Read(TextDecoding.Decode(bytes));
-        }
-        catch (TextEncodingException exception)
-        {
-            return new ScenarioReading(null, [ScenarioProblem.Of(exception)]);
-        }
-    }
+    public static ScenarioReading Read(ReadOnlySpan<byte> bytes) =>
+        YamlFileReader.Read(bytes, Read, problem => new(null, [problem]));
 
     /// <summary>Parses a scenario, throwing a <see cref="FormatException"/> that lists any errors.</summary>
     public static ScenarioFile Require(string text)
@@ -62,7 +46,7 @@ public static class ScenarioReader
             SweepCells.Validate(root, file, scope);
         }
 
-        ImmutableArray<ScenarioProblem> problems = [.. scope.Problems.OrderBy(one => one.At.Line).ThenBy(one => one.At.Column)];
+        var problems = scope.ProblemsInSourceOrder;
         return new ScenarioReading(problems.IsEmpty ? file : null, problems);
     }
 

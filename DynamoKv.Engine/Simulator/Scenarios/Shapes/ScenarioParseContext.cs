@@ -29,6 +29,9 @@ internal sealed class ScenarioParseContext
 
     public ImmutableArray<ScenarioProblem> Problems => [.. _problems];
 
+    public ImmutableArray<ScenarioProblem> ProblemsInSourceOrder =>
+        [.. _problems.OrderBy(problem => problem.At.Line).ThenBy(problem => problem.At.Column)];
+
     /// <summary>Includes errors past <see cref="MaxProblems"/>, because codecs detect failure by this count.</summary>
     public int ErrorCount { get; private set; }
 
