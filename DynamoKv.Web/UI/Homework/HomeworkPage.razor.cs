@@ -113,17 +113,11 @@ public sealed partial class HomeworkPage : IDisposable
         {
             Session.Notice =
                 HomeworkNotice.Error(TextTemplate.Format(HomeworkPageText.LinkTooLong, RunRecipe.MaxLength));
-            return;
         }
-
-        await SafeJsInterop.TryInvokeAsync(async () =>
+        else if (await Browser.CopyTextAsync(link, HomeworkPageText.CopyManually))
         {
-            await using var module = await Browser.InvokeAsync<IJSObjectReference>("import", "./js/export.js");
-            if (await module.InvokeAsync<bool>("copyText", link, HomeworkPageText.CopyManually))
-            {
-                Snackbar.Add(HomeworkPageText.LinkCopied, Severity.Info);
-            }
-        });
+            Snackbar.Add(HomeworkPageText.LinkCopied, Severity.Info);
+        }
     }
 
     private async Task ScoreAnswersAsync()

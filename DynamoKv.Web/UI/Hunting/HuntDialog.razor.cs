@@ -176,9 +176,5 @@ public sealed partial class HuntDialog : IDisposable
         }
     }
 
-    private async Task DownloadAsync() => await SafeJsInterop.TryInvokeAsync(async () =>
-    {
-        await using var module = await Browser.InvokeAsync<IJSObjectReference>("import", "./js/export.js");
-        await module.InvokeVoidAsync("saveScenario", "minimal.yaml", ScenarioWriter.Write(Failure!.Scenario));
-    });
+    private Task DownloadAsync() => Browser.DownloadYamlAsync("minimal.yaml", ScenarioWriter.Write(Failure!.Scenario));
 }

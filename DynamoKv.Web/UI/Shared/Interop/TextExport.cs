@@ -1,0 +1,29 @@
+using Microsoft.JSInterop;
+
+namespace DynamoKv.Web.UI.Shared.Interop;
+
+/// <summary>Copies or downloads text in the user's browser. Does nothing if the browser has disconnected.</summary>
+internal static class TextExport
+{
+    private const string ModulePath = "./js/export.js";
+
+    /// <summary>Returns true if the text was copied to the clipboard.</summary>
+    /// <param name="fallbackMessage">Shown with the text if the browser denies clipboard access.</param>
+    public static async Task<bool> CopyTextAsync(this IJSRuntime browser, string text, string fallbackMessage)
+    {
+        var isCopied = false;
+        await SafeJsInterop.TryInvokeAsync(async () =>
+        {
+            await using var module = await browser.InvokeAsync<IJSObjectReference>("import", ModulePath);
+            isCopied = await module.InvokeAsync<bool>("copyText", text, fallbackMessage);
+        });
+        return isCopied;
+    }
+
+    public static async Task DownloadYamlAsync(this IJSRuntime browser, string fileName, string text) =>
+        await SafeJsInterop.TryInvokeAsync(async () =>
+        {
+            await using var module = await browser.InvokeAsync<IJSObjectReference>("import", ModulePath);
+            await module.InvokeVoidAsync("saveScenario", fileName, text);
+        });
+}
