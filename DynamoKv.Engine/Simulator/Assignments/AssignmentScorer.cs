@@ -60,7 +60,7 @@ internal sealed class AssignmentScorer(Assignment assignment, ChallengeJudge? ju
     }
 
     private static ItemScore Score(AssignmentItem item, ChallengeVerdict verdict) =>
-        ItemScore.Of(item, verdict.IsSolved ? 1 : 0, 1, verdict.Reason) with
+        ItemScore.Of(item, verdict) with
         {
             Replays = verdict.Replay is { } replay ? [new ItemReplay(item.Id, replay)] : [],
         };

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Challenges;
+
 namespace DynamoKv.Engine.Assignments;
 
 /// <summary>The result for one item of a submission.</summary>
@@ -18,6 +20,9 @@ internal sealed record ItemScore(AssignmentItem Item, decimal Points, bool IsSol
         var points = Math.Round(item.Points * solved / parts, 2, MidpointRounding.AwayFromZero);
         return new ItemScore(item, points, solved == parts, line);
     }
+
+    public static ItemScore Of(AssignmentItem item, ChallengeVerdict verdict) =>
+        Of(item, verdict.IsSolved ? 1 : 0, 1, verdict.Reason);
 
     public static ItemScore Unsolved(AssignmentItem item, string reason) => Of(item, 0, 1, reason);
 }

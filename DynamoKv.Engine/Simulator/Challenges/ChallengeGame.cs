@@ -18,6 +18,7 @@ internal sealed class ChallengeGame : IDisposable
 
     private readonly Challenge _challenge;
     private readonly BreakIt _rules;
+    private readonly long _lastSetupEvent;
     private ChallengeVerdict? _verdict;
 
     /// <summary>Starts the cluster and plays the setup.</summary>
@@ -27,7 +28,7 @@ internal sealed class ChallengeGame : IDisposable
         _challenge = challenge;
         _rules = challenge.BreakIt ?? throw new ArgumentException($"'{challenge.Id}' is not a Break it challenge.");
         Player = PlaySetup();
-        (StartEvent, StartTime) = (Player.Head, Run.Now);
+        _lastSetupEvent = Player.Head;
     }
 
     /// <summary>A new instance after an undo, and after a move that failed while it was being played.</summary>
@@ -35,11 +36,6 @@ internal sealed class ChallengeGame : IDisposable
 
     /// <summary>The run to draw. The caller must not advance or change it.</summary>
     public SimulationRun Run => Player.Run;
-
-    /// <summary>The number of the last log entry of the setup.</summary>
-    public long StartEvent { get; }
-
-    public Instant StartTime { get; }
 
     public ChallengeAnswer Answer { get; private set; } = ChallengeAnswer.Empty;
 
@@ -158,7 +154,7 @@ internal sealed class ChallengeGame : IDisposable
 
     private ChallengeVerdict CheckGoals()
     {
-        var moment = Player.Look(StartEvent);
+        var moment = Player.Look(_lastSetupEvent);
         var verdicts = new Lazy<ImmutableArray<AssertionVerdict>>(moment.Judge);
         moment = moment with { Judge = () => verdicts.Value };
         ImmutableArray<GoalStatus> goals =

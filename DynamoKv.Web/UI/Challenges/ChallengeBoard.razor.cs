@@ -192,5 +192,5 @@ public sealed partial class ChallengeBoard : IAsyncDisposable
     private void ShowMoment(TimeSpan time) => Playback.Seek(time / Playback.Length);
 
     private Task OpenInLabAsync() => _workspace.Tasks.TryRunAsync(() => Opener.OpenInLabAsync(
-        Verdict!.Counterexample?.Scenario ?? Verdict.Replay!, null, _workspace.Tasks.PageClosedToken));
+        Verdict!.Replay!, null, _workspace.Tasks.PageClosedToken));
 }

@@ -23,7 +23,7 @@ internal sealed class HomeworkScoreCache(HomeworkSession session, HuntGate gate)
     {
         if (IdentifyAnswer(item) is { } answer)
         {
-            _scores[item] = (answer, ItemScore.Of(item, verdict.IsSolved ? 1 : 0, 1, verdict.Reason));
+            _scores[item] = (answer, ItemScore.Of(item, verdict));
         }
     }
 
