@@ -271,14 +271,20 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
         Assert.Empty(page.FindAll(".lesson-pane"));
     }
 
-    [Fact]
-    public void The_run_that_contains_the_outcome_is_not_shown_during_voting()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_run_that_contains_the_outcome_is_not_shown_during_voting(bool isClosed)
     {
         var classroom = StartLessonClass();
         OpenVoting(classroom);
         var run = new PredictionLocation(_library.Find(LessonId)!.Lesson!, 1)
             .OpenRun(Harness.Runs, new PageRunTracker(Harness.Runs, 1));
         classroom.Apply(now => now.SetPredictionRun(run with { PredictionNumber = 1 }));
+        if (isClosed)
+        {
+            Harness.Runs.Close(run.RunName); // As after a restart, when the page would offer to reopen the run.
+        }
 
         AssertRefused(Open($"/lab/{run.RunName}"), ClassAccessText.VotingIsOpen);
     }

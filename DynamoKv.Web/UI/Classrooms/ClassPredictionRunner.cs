@@ -75,6 +75,12 @@ internal sealed class ClassPredictionRunner
     {
         await previous;
         var before = classroom.State.PredictionRun;
+        if (before?.PredictionNumber == number && _runs.Find(before.RunName) is null)
+        {
+            // Replacing a run that a restart closed would leave its stored copy, with the outcome, unprotected.
+            await _tasks.TryRunAsync(() => Task.Run(() => classroom.Runs.ReopenPresentedRun(before.RunName)));
+        }
+
         var isOpen = before is not null && _runs.Find(before.RunName) is not null;
         if (isOpen && before!.PredictionNumber == number)
         {

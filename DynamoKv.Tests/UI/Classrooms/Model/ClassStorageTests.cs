@@ -4,6 +4,7 @@ using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Classes;
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Tests.Browser;
+using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Tests.UI.Sessions;
 using DynamoKv.Web.UI.Classrooms.Model;
@@ -136,6 +137,26 @@ public sealed class ClassStorageTests : IDisposable
     }
 
     [Fact]
+    public void The_run_of_an_open_question_is_restored_with_its_outcome()
+    {
+        var before = StartHost();
+        var classroom = StartClass(before);
+        var tracker = new PageRunTracker(before.Runs, 1) { SlotProvider = classroom.Runs.ReserveTeacherSlot };
+        var location = new PredictionLocation(LessonFiles.Parse(ClassLesson.Text).Lesson!, 1);
+        var run = location.OpenRun(before.Runs, tracker) with { PredictionNumber = 1 };
+        classroom.Apply(now => now.SetPredictionRun(run));
+
+        var host = StartHost(before);
+        var restored = host.Classrooms.Find(classroom.Code)!;
+        restored.Runs.ReopenPresentedRun(run.RunName);
+
+        var restoredRun = Assert.IsType<PredictionRun>(restored.State.PredictionRun);
+        Assert.Equal(run, restoredRun with { ClientNames = run.ClientNames });
+        Assert.Equal(3, restoredRun.ClientNames.Intersect(run.ClientNames).Count());
+        Assert.Equal(run.OutcomeEvent, host.Runs.Find(run.RunName)!.LastEvent);
+    }
+
+    [Fact]
     public void The_teacher_can_resume_the_presentation_on_the_next_day()
     {
         var host = StartHost();
@@ -239,6 +260,7 @@ public sealed class ClassStorageTests : IDisposable
     [Theory]
     [InlineData("topic", "{")]
     [InlineData("topic", "{}")]
+    [InlineData("question_run", "{}")]
     [InlineData("question/1", """{"number":1,"state":"open"}""")]
     [InlineData("vote/1/0", """{"option":3,"at":null}""")]
     public void A_corrupt_class_is_reported_and_the_others_are_restored(string key, string record)

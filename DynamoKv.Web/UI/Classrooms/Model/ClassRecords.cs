@@ -11,6 +11,7 @@ internal static class ClassRecords
 {
     private const string TopicKey = "topic";
     private const string CursorKey = "cursor";
+    private const string QuestionRunKey = "question_run";
     private const string MemberPrefix = "member/";
     private const string StepPrefix = "step/";
     private const string QuestionPrefix = "question/";
@@ -41,6 +42,11 @@ internal static class ClassRecords
             changes[CursorKey] = Serialize(new CursorRecord(
                 cursor.RunName, cursor.EventNumber, cursor.Now.Microseconds, cursor.Views, cursor.Selection,
                 cursor.SelectedKey));
+        }
+
+        if (after.PredictionRun != before.PredictionRun)
+        {
+            changes[QuestionRunKey] = after.PredictionRun is { } run ? Serialize(ToRecord(run)) : null;
         }
 
         foreach (var (index, old, member) in FindChanged(before.Members, after.Members))
@@ -76,6 +82,9 @@ internal static class ClassRecords
                 Selection = cursor.Selection,
                 SelectedKey = cursor.Key,
             },
+            PredictionRun = records.TryGetValue(QuestionRunKey, out text)
+                ? ReadPredictionRun(Deserialize<QuestionRunRecord>(text))
+                : null,
             Members =
             [
                 .. ReadAll<MemberRecord>(records, MemberPrefix).OrderBy(pair => pair.Value.Number)
@@ -172,6 +181,20 @@ internal static class ClassRecords
         };
     }
 
+    private static PredictionRun ReadPredictionRun(QuestionRunRecord run) =>
+        new(run.Run, run.QuestionEvent, run.OutcomeEvent)
+        {
+            PredictionNumber = run.Question,
+            ClientNames = ImmutableDictionary<OperationId, string>.Empty.SetItems(run.Requests.Select(ReadRequest)),
+            ShowsTokens = run.ShowsTokens,
+            ShowsBackground = run.ShowsBackground,
+        };
+
+    private static KeyValuePair<OperationId, string> ReadRequest(RequestRecord? request) =>
+        request is not null && NodeId.TryParse(request.Node, out var node)
+            ? new(new OperationId(node, request.Number), request.Client)
+            : throw new JsonException("A request has no valid node.");
+
     private static string GetVotePrefix(int question) =>
         string.Create(CultureInfo.InvariantCulture, $"{VotePrefix}{question}/");
 
@@ -181,6 +204,10 @@ internal static class ClassRecords
 
     private static QuestionRecord ToRecord(ClassPrediction prediction) =>
         new(prediction.Number, prediction.Definition, prediction.State, prediction.IsDemonstrated);
+
+    private static QuestionRunRecord ToRecord(PredictionRun run) => new(
+        run.PredictionNumber, run.RunName, run.QuestionEvent, run.OutcomeEvent, run.ShowsTokens, run.ShowsBackground,
+        [.. run.ClientNames.Select(pair => new RequestRecord(pair.Key.Entry.Value, pair.Key.Number, pair.Value))]);
 
     private sealed record TopicRecord(
         string Id, string Title, ImmutableList<ClassStep> Steps, int OmittedSteps, int EarlierQuestions,
@@ -193,6 +220,12 @@ internal static class ClassRecords
 
     private sealed record QuestionRecord(
         int Number, PredictionDefinition Definition, PredictionState State, bool IsDemonstrated);
+
+    private sealed record QuestionRunRecord(
+        int Question, string Run, long QuestionEvent, long OutcomeEvent, bool ShowsTokens, bool ShowsBackground,
+        ImmutableList<RequestRecord> Requests);
+
+    private sealed record RequestRecord(string Node, long Number, string Client);
 
     private sealed record VoteRecord(int Option, DateTimeOffset? At);
 }

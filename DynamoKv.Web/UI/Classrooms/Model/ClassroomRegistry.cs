@@ -178,12 +178,14 @@ public sealed class ClassroomRegistry : IDisposable
         runs.Stored.Restore(stored.Records);
 
         // The name of any other run may now belong to an unrelated user.
-        var canResume = state.Cursor is { RunName: var run }
-            && (run == RunRegistry.MainName || runs.Stored.FindTeacherRun(run) is not null);
-        return new Classroom(canResume ? state : state with { Cursor = null }, writer, runs, _time)
+        bool CanResume(string? run) =>
+            run is not null && (run == RunRegistry.MainName || runs.Stored.FindTeacherRun(run) is not null);
+        state = state with
         {
-            StartOrder = startOrder,
+            Cursor = CanResume(state.Cursor?.RunName) ? state.Cursor : null,
+            PredictionRun = CanResume(state.PredictionRun?.RunName) ? state.PredictionRun : null,
         };
+        return new Classroom(state, writer, runs, _time) { StartOrder = startOrder };
     }
 
     private void Maintain()
