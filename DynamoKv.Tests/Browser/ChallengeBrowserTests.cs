@@ -27,7 +27,7 @@ public sealed class ChallengeBrowserTests(BrowserFixture fixture) : BrowserTest
 
         await Expect(page.Locator(".moves li")).ToContainTextAsync(FaultText.Crash);
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
-        Assert.True(await page.EvaluateAsync<bool>(PageFitsScript));
+        await page.WaitForFunctionAsync(PageFitsScript);
         watched.AssertNoErrors();
     }
 }

@@ -1,4 +1,3 @@
-using CsCheck;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Engine.Scenarios;
@@ -28,30 +27,30 @@ public sealed class ChallengeGameTests
     ];
 
     [Fact]
-    public void Playing_with_undos_and_refused_moves_matches_the_judge() => Gen.Int[-2, Moves.Length - 1].Array[0, 10]
-        .Sample(
-            steps =>
+    public async Task Playing_with_undos_and_refused_moves_matches_the_judge()
+    {
+        var random = new DeterministicRandom(1);
+        for (var round = 0; round < 40; round++)
+        {
+            using var game = new ChallengeGame(StaleRead);
+            for (var remaining = random.NextInt32(11); remaining > 0; remaining--)
             {
-                using var game = new ChallengeGame(StaleRead);
-                foreach (var step in steps)
+                _ = game.Verdict; // The page reads the verdict after every step.
+                var step = random.NextInt32(Moves.Length + 2);
+                if (step < Moves.Length)
                 {
-                    _ = game.Verdict; // The page reads the verdict after every step.
-                    if (step < 0)
-                    {
-                        game.Undo();
-                    }
-                    else
-                    {
-                        game.TryPlay(Moves[step]);
-                    }
+                    game.TryPlay(Moves[step], TestContext.Current.CancellationToken);
                 }
+                else
+                {
+                    game.Undo();
+                }
+            }
 
-                // Without Yield, the judge completes synchronously.
-                var submitted = ChallengeAnswer.FromLink(game.Answer.ToLink(), out _)!;
-                var verdict = new ChallengeJudge().JudgeAsync(StaleRead, submitted, CancellationToken.None).Result;
-                Assert.Equal(Describe(game.Verdict), Describe(verdict));
-            },
-            iter: 40, threads: 1);
+            var verdict = await JudgeAsync(StaleRead, ChallengeAnswer.FromLink(game.Answer.ToLink(), out _)!);
+            Assert.Equal(Describe(game.Verdict), Describe(verdict));
+        }
+    }
 
     [Fact]
     public void Undo_makes_a_solved_challenge_unsolved()

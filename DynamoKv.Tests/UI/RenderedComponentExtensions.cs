@@ -14,4 +14,11 @@ internal static class RenderedComponentExtensions
 
     public static void Interact<TPage>(this IRenderedComponent<TPage> page, Action<IRenderedComponent<TPage>> action)
         where TPage : IComponent => page.InteractAsync(action).GetAwaiter().GetResult();
+
+    /// <summary>
+    /// Waits for the renders that are in progress or queued. bUnit's waits return during a render, and reading the
+    /// page while it renders again can cache outdated elements.
+    /// </summary>
+    public static void WaitForRenders<TPage>(this IRenderedComponent<TPage> page)
+        where TPage : IComponent => page.Interact(_ => { });
 }

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Tests.Cli;
+using DynamoKv.Tests.Processes;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.UI.Homework;
 using Microsoft.Playwright;
@@ -77,6 +78,7 @@ internal static class HomeworkJourney
         await Expect(page.Locator(".moves li")).ToHaveCountAsync(1);
         await FindButton(page, RequestText.Get).ClickAsync();
         await Expect(page.Locator(".challenge-verdict .headline")).ToContainTextAsync(ChallengeText.Solved);
+        await Eventually.AssertAsync(() => HasStoredLastMoveAsync(page), "the browser has stored the last move");
         await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = HomeworkPageText.AllItems }).ClickAsync();
         await Expect(page.Locator(".item-status b")).ToHaveTextAsync(HomeworkPageText.Solved);
 
@@ -88,6 +90,14 @@ internal static class HomeworkJourney
             await page.RunAndWaitForDownloadAsync(() => FindButton(page, HomeworkPageText.Download).ClickAsync());
         watched.AssertNoErrors();
         return await File.ReadAllTextAsync(await download.PathAsync(), TestContext.Current.CancellationToken);
+    }
+
+    // The page shows the verdict before it stores the answer.
+    private static async Task<bool> HasStoredLastMoveAsync(IPage page)
+    {
+        var stored = await page.EvaluateAsync<string[]>(
+            "() => Object.keys(localStorage).filter(key => key.includes(':answers:')).map(key => localStorage[key])");
+        return stored.Any(packed => UrlTextCodec.Decode(packed).Contains("get:", StringComparison.Ordinal));
     }
 
     /// <summary>Removes the moves, and adds a goal that the challenge's setup already meets.</summary>

@@ -26,7 +26,7 @@ public sealed class PracticeSiteTests(StaticSiteFixture fixture) : BrowserTest
                 .ToHaveTextAsync([question.Setup, .. question.Facts, question.Instruction]);
 
             await page.GetByLabel(PracticeText.YourAnswer).FillAsync(question.Answer);
-            await page.Keyboard.PressAsync("Enter");
+            await page.GetByLabel(PracticeText.YourAnswer).PressAsync("Enter");
 
             await Expect(page.Locator(".score")).ToHaveTextAsync($"Score: {index + 1} of {index + 1}");
             await Expect(page.Locator(".solution svg")).ToBeVisibleAsync();

@@ -79,6 +79,7 @@ public sealed class GradeCommandTests : IDisposable
     }
 
     [Fact]
+    [Slow]
     public async Task Pipes_and_links_are_not_opened()
     {
         Requires.Unix("named pipes");

@@ -219,12 +219,14 @@ public sealed class BreakItPageTests : ChallengePageTestBase
 
     private void PlayUntilSettled()
     {
-        bool IsSettled() => Page.Find(".challenge").GetAttribute("data-settled") == "true";
-        for (var tick = 0; tick < 2_000 && !SpinWait.SpinUntil(IsSettled, TimeSpan.FromMilliseconds(10)); tick++)
+        // Each tick queues a frame on the renderer, ahead of the next read, so the machine's speed does not matter.
+        var isSettled = false;
+        for (var tick = 0; tick < 200 && !isSettled; tick++)
         {
-            Harness.Time.Advance(TimeSpan.FromMilliseconds(300));
+            Page.Interact(_ => Harness.Time.Advance(TimeSpan.FromMilliseconds(300)));
+            Page.Interact(page => isSettled = page.Find(".challenge").GetAttribute("data-settled") == "true");
         }
 
-        Assert.True(IsSettled());
+        Assert.True(isSettled);
     }
 }

@@ -73,5 +73,9 @@ public sealed class FixItPageTests : ChallengePageTestBase
         Assert.False(services.GetRequiredService<HuntGate>().IsFull);
     }
 
-    private void WaitForHeadline(string text) => Page.WaitForAssertion(() => Assert.Equal(text, Headline), HuntTimeout);
+    private void WaitForHeadline(string text)
+    {
+        Page.WaitForAssertion(() => Assert.Equal(text, Headline), HuntTimeout);
+        Page.WaitForRenders();
+    }
 }

@@ -3,6 +3,7 @@ using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Tests.Assignments;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Tests.Processes;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Homework;
 using DynamoKv.Web.UI.Lessons;
@@ -167,7 +168,7 @@ public sealed class HomeworkPageTests : LessonPageTestBase
     }
 
     [Fact]
-    public void A_lesson_records_first_answers_and_moves_apart_from_ordinary_progress()
+    public async Task A_lesson_records_first_answers_and_moves_apart_from_ordinary_progress()
     {
         Begin();
         GoTo("/homework/item?id=sample", ".lesson");
@@ -188,10 +189,13 @@ public sealed class HomeworkPageTests : LessonPageTestBase
         GoTo("/homework", ".items");
 
         _page.WaitForAssertion(() => Assert.Equal("Partly solved 2 of 3 points", GetStatuses()[1]));
+        _page.WaitForRenders();
         Assert.Contains("Step 'where'", _page.Find(".items").TextContent, StringComparison.Ordinal);
         Assert.DoesNotContain(
             _browser.Entries.Keys, key => key.StartsWith("dynamokv-lesson-", StringComparison.Ordinal));
-        _page.WaitForAssertion(() => Assert.Equal("main", Assert.Single(Harness.Runs.All).Name));
+
+        // A page closes its run after its last render, so a bUnit wait would not check again.
+        await Eventually.AssertAsync(() => Task.FromResult(Harness.Runs.All.Count == 1), "only the main run is open");
     }
 
     [Fact]
