@@ -1,4 +1,4 @@
-// Tests moves, hints, saved progress and shared links in a Break-it challenge.
+// Tests moves, hints, saved progress and shared links in a Break it challenge.
 using Bunit;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Projections;

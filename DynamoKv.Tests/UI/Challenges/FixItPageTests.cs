@@ -1,4 +1,4 @@
-// Tests that a Fix-it challenge shows the hunt's verdict on the selected settings, and never on earlier ones.
+// Tests that a Fix it challenge shows the hunt's verdict on the selected settings, and never on earlier ones.
 using Bunit;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Web.UI.Challenges;

@@ -208,7 +208,7 @@ internal sealed class GradeCommand : OfflineCommand
     private static SettingException CreateInputError(params IEnumerable<string> lines) =>
         new(string.Join(Environment.NewLine, lines.Select(DataText.EscapeInvisible)));
 
-    // An honest answer to a Fix-it challenge takes seconds to judge, and an assignment can have many of them.
+    // An honest answer to a Fix it challenge takes seconds to judge, and an assignment can have many of them.
     private GradingTimeLimit CreateTimeLimit(ParseResult result, int items) =>
         new(result.GetValue(_timeoutOption) ?? (DefaultTimeout + (items * DefaultTimeoutPerItem)), TimeProvider.System);
 
