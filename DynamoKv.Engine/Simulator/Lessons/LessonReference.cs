@@ -54,7 +54,8 @@ public static class LessonReference
 
         Press *Play* to take the lesson as a student would. This also works on [the static site](site.md), which \
         cannot save lessons. To share a lesson without a server, download it, and let students select \
-        *Open a lesson file* on the Lessons page, or include it in an [assignment](assignments.md).
+        *Open a lesson file* on the Lessons page, or include it in an [assignment](assignments.md). A lesson that is \
+        played from a file or an assignment does not count toward a class's results.
 
         To change a lesson, select *Edit* on its card or its answer sheet, and save it under the same `id`. Students \
         get the new version the next time that they open the lesson. Saving a built-in lesson stores a copy that \
