@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the static site, which you can serve from any web host or subfolder, or embed in a learning platform.
-# Wraps "dotnet publish DynamoKv.Web/Wasm -o <folder>". Any previous build in the output folder is deleted.
+# Wraps "dotnet publish DynamoKv.Web/Wasm -o <folder>". It replaces a previous build and keeps all other files.
 # Usage: deploy/site.sh [folder]    (default: artifacts/site)
 # Set DYNAMOKV_COMPRESS=false to skip the precompressed .br and .gz files, which few hosts use. This halves the build time.
 set -euo pipefail
@@ -20,7 +20,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 folder=${1:-$root/artifacts/site}
 # The build also refuses such a folder, but with the exit code of a build error.
 if [ -e "$folder" ] && [ -n "$(ls -A "$folder")" ] && [ ! -e "$folder/sw-files.js" ]; then
-  echo "$folder is not empty and does not contain a DynamoKv site. Empty it or specify another folder." >&2
+  echo "$folder is not empty and does not contain a DynamoKv site. Specify a new or empty folder." >&2
   exit 2
 fi
 

@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace DynamoKv.Tests.Deployment;
 
 /// <summary>
@@ -7,6 +9,8 @@ namespace DynamoKv.Tests.Deployment;
 [Slow]
 public sealed class SiteFolderTests : IDisposable
 {
+    private const string SitePage = """<script src="_framework/blazor.webassembly.js"></script>""";
+
     private readonly string _root = Directory.CreateTempSubdirectory("dynamokv-site-folder-").FullName;
 
     public SiteFolderTests()
@@ -20,8 +24,12 @@ public sealed class SiteFolderTests : IDisposable
     [Fact]
     public async Task Replaces_a_previous_site_with_the_pages_and_the_files_that_hosts_need()
     {
-        Write("Ann's site/sw-files.js", "old");
+        Write("Ann's site/sw-files.js", ListFiles("old.css", "_framework/old.wasm"));
+        Write("Ann's site/sw-pages.js", """self.sitePages = ["lessons/retired"];""");
+        Write("Ann's site/lessons/retired/index.html", SitePage);
+        Write("Ann's site/help/index.html", SitePage);
         Write("Ann's site/old.css", "old");
+        Write("Ann's site/old.css.br", "old");
         Write("Ann's site/_framework/old.wasm", "old");
 
         var (exitCode, output) = await WriteSiteAsync("Ann's site");
@@ -29,6 +37,7 @@ public sealed class SiteFolderTests : IDisposable
         Assert.True(exitCode == 0, output);
         Assert.Equal("new", Read("Ann's site/sw-files.js"));
         Assert.Empty(Directory.GetFiles(_root, "old.*", SearchOption.AllDirectories));
+        Assert.False(Directory.Exists(Path.Combine(_root, "Ann's site/lessons/retired")));
         Assert.Empty(Read("Ann's site/.nojekyll"));
         Assert.Contains("* -text", Read("Ann's site/.gitattributes").ReplaceLineEndings("\n").Split('\n'));
         Assert.Equal("<base href=\"../\" />", Read("Ann's site/help/index.html"));
@@ -36,6 +45,37 @@ public sealed class SiteFolderTests : IDisposable
         Assert.Equal("<base href=\"../../../\" />", Read("Ann's site/lessons/two-calls/answers/index.html"));
         Assert.Equal("<base href=\"../../../\" />", Read("Ann's site/scenarios/merkle-cost/edit/index.html"));
         Assert.Contains("\"lessons/two-calls\"", Read("Ann's site/sw-pages.js"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Keeps_every_file_that_an_earlier_publish_did_not_write()
+    {
+        string[] own =
+            ["site/.git/HEAD", "site/CNAME", "site/_framework/notes.txt", "site/lessons/mine/index.html", "outside"];
+        Array.ForEach(own, file => Write(file, "keep"));
+        Write("site/sw-files.js", ListFiles("_framework/old.wasm", "../outside"));
+        Write("site/_framework/old.wasm", "old");
+        Write("site/.gitattributes", "* -text\n*.pdf filter=lfs");
+
+        var (exitCode, output) = await WriteSiteAsync("site");
+
+        Assert.True(exitCode == 0, output);
+        Assert.All(own, file => Assert.Equal("keep", Read(file)));
+        Assert.Equal("* -text\n*.pdf filter=lfs", Read("site/.gitattributes"));
+    }
+
+    [Fact]
+    public async Task Changes_nothing_if_the_site_would_overwrite_a_file_of_the_user()
+    {
+        Write("site/sw-files.js", ListFiles("old.css"));
+        Write("site/old.css", "old");
+        Write("site/practice/index.html", "keep");
+
+        var (exitCode, output) = await WriteSiteAsync("site");
+
+        Assert.NotEqual(0, exitCode);
+        Assert.Contains(Path.Combine("practice", "index.html"), output, StringComparison.Ordinal);
+        Assert.Equal(("keep", "old"), (Read("site/practice/index.html"), Read("site/old.css")));
     }
 
     [Theory]
@@ -52,6 +92,9 @@ public sealed class SiteFolderTests : IDisposable
         Assert.Contains(error, output, StringComparison.Ordinal);
         Assert.Equal("keep", Read(file));
     }
+
+    private static string ListFiles(params string[] urls) =>
+        $"self.assetsManifest = {JsonSerializer.Serialize(new { assets = urls.Select(url => new { url }) })};";
 
     private Task<(int ExitCode, string Output)> WriteSiteAsync(string folder) => DotnetCommand.RunAsync(
         priority: null,
