@@ -13,6 +13,13 @@ internal static class RunOutputRetention
 
     private static readonly string[] HistoryFileNames = [ResultsFolder.HistoryFileName, ResultsFolder.FinalStateFileName, "operations.csv", "verdicts.json"];
 
+    // The replay marks a folder as having full output, so it is deleted last.
+    private static readonly string[] DetailFileNames =
+    [
+        "log.jsonl", "log.jsonl.gz", "shiviz.log", "shiviz.log.gz", "latency.svg", "throughput.svg",
+        ResultsFolder.ReplayFileName,
+    ];
+
     public static ImmutableArray<RunRecord> SelectRetained(RunSweeps order, IEnumerable<RunRecord> unexpected) =>
         [.. order.Sort(unexpected.DistinctBy(record => record.Key)).Take(MaxUnexpectedRuns)];
 
@@ -27,24 +34,28 @@ internal static class RunOutputRetention
 
     /// <summary>
     /// Deletes the full output of the named runs, except for histories that must be kept. Excess output appears when
-    /// runs complete out of order or when folders are merged.
+    /// runs complete out of order or when folders are merged. Files that the user added are kept.
     /// </summary>
     public static void DeleteExcessOutput(string runsFolder, IEnumerable<string> folderNames, bool keepsHistories)
     {
-        var preservesHistories = keepsHistories || (Directory.Exists(runsFolder) && Directory.EnumerateDirectories(runsFolder).Any(folder => !HasFullOutput(folder)));
+        var preservesHistories = keepsHistories
+            || (Directory.Exists(runsFolder) && Directory.EnumerateDirectories(runsFolder).Any(HasOnlyHistory));
         foreach (var folder in folderNames.Select(name => Path.Combine(runsFolder, name)).Where(HasFullOutput))
         {
-            foreach (var file in Directory.GetFiles(folder).Where(file => !preservesHistories || !HistoryFileNames.Contains(Path.GetFileName(file))))
+            foreach (var name in preservesHistories ? DetailFileNames : [.. HistoryFileNames, .. DetailFileNames])
             {
-                File.Delete(file);
+                File.Delete(Path.Combine(folder, name));
             }
 
-            if (!preservesHistories)
+            if (!Directory.EnumerateFileSystemEntries(folder).Any())
             {
                 Directory.Delete(folder);
             }
         }
     }
+
+    private static bool HasOnlyHistory(string folder) =>
+        File.Exists(Path.Combine(folder, ResultsFolder.HistoryFileName)) && !HasFullOutput(folder);
 
     private static bool HasFullOutput(string folder) => File.Exists(Path.Combine(folder, ResultsFolder.ReplayFileName));
 }

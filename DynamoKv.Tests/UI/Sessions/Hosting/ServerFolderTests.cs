@@ -44,7 +44,7 @@ public sealed class ServerFolderTests : IDisposable
     [Fact]
     public void Folder_of_a_killed_server_is_removed_at_the_next_start()
     {
-        var staleFolder = Directory.CreateDirectory(Path.Combine(_root, "server-gone")).FullName;
+        var staleFolder = Directory.CreateDirectory(Path.Combine(_root, $"server-{Guid.Empty:N}")).FullName;
         File.WriteAllText(Path.Combine(staleFolder, "replica.db"), "rows");
         File.WriteAllText(staleFolder + ".lock", "");
 
@@ -54,10 +54,13 @@ public sealed class ServerFolderTests : IDisposable
         Assert.False(File.Exists(staleFolder + ".lock"));
     }
 
-    [Fact]
-    public void Cleanup_ignores_folders_that_have_no_lock_file()
+    [Theory]
+    [InlineData("server-00000000000000000000000000000000", "other.lock")]
+    [InlineData("server-mine", "server-mine.lock")]
+    public void Cleanup_ignores_folders_that_no_server_created(string name, string lockFile)
     {
-        var foreign = Directory.CreateDirectory(Path.Combine(_root, "server-mine")).FullName;
+        var foreign = Directory.CreateDirectory(Path.Combine(_root, name)).FullName;
+        File.WriteAllText(Path.Combine(_root, lockFile), "");
 
         using var next = ServerFolder.Acquire(_root);
 

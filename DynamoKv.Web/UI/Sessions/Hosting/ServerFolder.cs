@@ -6,6 +6,7 @@ namespace DynamoKv.Web.UI.Sessions.Hosting;
 /// </summary>
 public sealed class ServerFolder : IDisposable
 {
+    private const string Prefix = "server-";
     private const string LockSuffix = ".lock";
     private const string MainLockFileName = "main.lock";
     private readonly FileStream _lock;
@@ -37,7 +38,7 @@ public sealed class ServerFolder : IDisposable
     {
         Directory.CreateDirectory(root);
         DeleteAbandonedFolders(root);
-        var path = System.IO.Path.Combine(root, "server-" + Guid.NewGuid().ToString("N"));
+        var path = System.IO.Path.Combine(root, Prefix + Guid.NewGuid().ToString("N"));
         var folderLock = new FileStream(path + LockSuffix, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.None);
         Directory.CreateDirectory(path);
         return new ServerFolder(path, folderLock, TryLock(System.IO.Path.Combine(root, MainLockFileName)));
@@ -58,9 +59,10 @@ public sealed class ServerFolder : IDisposable
 
     private static void DeleteAbandonedFolders(string root)
     {
-        foreach (var file in Directory.EnumerateFiles(root, "server-*" + LockSuffix))
+        foreach (var file in Directory.EnumerateFiles(root, $"{Prefix}*{LockSuffix}"))
         {
-            if (IsAbandoned(file) && TryDeleteFolder(file[..^LockSuffix.Length]))
+            var id = System.IO.Path.GetFileNameWithoutExtension(file)[Prefix.Length..];
+            if (Guid.TryParseExact(id, "N", out _) && IsAbandoned(file) && TryDeleteFolder(file[..^LockSuffix.Length]))
             {
                 TryDeleteFile(file);
             }
