@@ -9,6 +9,12 @@ namespace DynamoKv.Tests.Architecture;
 /// </summary>
 internal static class LayeringRules
 {
+    private static readonly string[] EngineGroups =
+    [
+        "DynamoKv.Engine/Core", "DynamoKv.Engine/Analysis", "DynamoKv.Engine/Simulator", "DynamoKv.Engine/Teaching",
+        "DynamoKv.Engine/Server",
+    ];
+
     public static IReadOnlyList<LayerGroup> Groups { get; } =
     [
         new("DynamoKv.Engine/Core")
@@ -34,8 +40,15 @@ internal static class LayeringRules
             [
                 ["Engine.Simulation"], ["Engine.Scenarios.Text", "Engine.Experiments"], ["Engine.Scenarios"], ["Engine.Scenarios.Running"], ["Engine.Scenarios.Reports"],
                 ["Engine.Experiments.Plans"], ["Engine.Experiments.Sweeps"], ["Engine.RunRecords"], ["Engine.Hunting"],
-                ["Engine.Experiments.Published", "Engine.Lessons", "Engine.Testing"],
-                ["Engine.Challenges", "Engine.Practice"], ["Engine.Assignments"], ["Engine.Grading"],
+                ["Engine.Experiments.Published", "Engine.Testing"],
+            ],
+        },
+        new("DynamoKv.Engine/Teaching", "DynamoKv.Engine/Core", "DynamoKv.Engine/Analysis", "DynamoKv.Engine/Simulator")
+        {
+            Layers =
+            [
+                ["Engine.Lessons"], ["Engine.Challenges", "Engine.Practice"], ["Engine.Assignments"],
+                ["Engine.Grading"],
             ],
         },
         new("DynamoKv.Engine/Server", "DynamoKv.Engine/Core")
@@ -46,7 +59,7 @@ internal static class LayeringRules
         {
             Layers = [["Engine.Archive"]], // The archive stores simulated runs, so it may use the simulator.
         },
-        new("DynamoKv.Web/UI", "DynamoKv.Engine/Core", "DynamoKv.Engine/Analysis", "DynamoKv.Engine/Simulator", "DynamoKv.Engine/Server")
+        new("DynamoKv.Web/UI", [.. EngineGroups])
         {
             Layers =
             [
@@ -55,17 +68,17 @@ internal static class LayeringRules
             ],
             ExcludedFolders = ["Engine.Hosting"], // Pages must not depend on whether the cluster is real or simulated.
         },
-        new("DynamoKv.Web", "DynamoKv.Engine/Core", "DynamoKv.Engine/Analysis", "DynamoKv.Engine/Simulator", "DynamoKv.Engine/Server", "DynamoKv.Web/UI")
+        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/UI"])
         {
             Layers = [["Web.Live"], ["Web.Api"]],
             // The API must not depend on UI components.
             ExcludedFolders = ["Web.UI", "Web.UI.Shared.Board", "Web.UI.Shared.Interop", "Web.UI.Shared.Texts"],
         },
-        new("DynamoKv.Web", "DynamoKv.Engine/Core", "DynamoKv.Engine/Analysis", "DynamoKv.Engine/Simulator", "DynamoKv.Engine/Server", "DynamoKv.Web/UI", "DynamoKv.Web")
+        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/UI", "DynamoKv.Web"])
         {
             Layers = [["Web.Hosting"], ["Web.RealRuns"]],
         },
-        new("DynamoKv.Web", "DynamoKv.Engine/Core", "DynamoKv.Engine/Analysis", "DynamoKv.Engine/Simulator", "DynamoKv.Engine/Server", "DynamoKv.Web/UI", "DynamoKv.Web")
+        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/UI", "DynamoKv.Web"])
         {
             Layers = [["Web.Cli"]], // CLI commands start the server, which reads its settings from the command line.
         },

@@ -38,6 +38,7 @@ public sealed class LayeringRulesTests
     [InlineData("Engine.Ring.RingThatKnowsTheNode", "Engine.Node.NodeThatIsRight")]
     [InlineData("Engine.Ring.RingWithALambdaAboutTheNode", "Engine.Node.NodeThatIsRight")]
     [InlineData("Engine.Simulation.WorldThatKnowsTheOther", "Engine.Storage.Sqlite.DiskOfTheOtherWorld")]
+    [InlineData("Engine.Simulation.SimulatorThatUsesALesson", "Engine.Lessons.LessonThatIsRight")]
     [InlineData("Engine.Projections.ProjectionInsideANode", "Engine.Node.NodeThatIsRight")]
     [InlineData("Engine.Node.NodeThatReadsLogs", "Engine.Projections.ProjectionInsideANode")]
     [InlineData("Web.UI.Sessions.SessionThatKnowsAPanel", "Web.UI.Panels.PanelThatIsRight")]
