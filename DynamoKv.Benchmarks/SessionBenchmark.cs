@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
-using DynamoKv.Web.UI.Sessions.Registry;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace DynamoKv.Benchmarks;

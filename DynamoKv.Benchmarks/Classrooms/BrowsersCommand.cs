@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using DynamoKv.Web.UI.Sessions.Contracts;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Contracts;
+using DynamoKv.Web.Sessions.Registry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 

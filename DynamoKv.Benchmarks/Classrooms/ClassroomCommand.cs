@@ -1,10 +1,10 @@
 // Measures update latency and server load for a classroom with many students.
 using System.Diagnostics;
 using System.Text.Json;
+using DynamoKv.Web.Sessions.Contracts;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Sessions.Contracts;
-using DynamoKv.Web.UI.Sessions.Registry;
 using DynamoKv.Web.UI.Workbench.Player;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;

@@ -7,7 +7,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Cli.Grade;
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Benchmarks.Grading;
 

@@ -1,8 +1,8 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Sessions.Queries;
-using DynamoKv.Web.UI.Sessions.Registry;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Queries;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Tests.Api;
 

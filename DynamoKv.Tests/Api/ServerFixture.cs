@@ -2,8 +2,8 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using DynamoKv.Tests.Api.Http;
-using DynamoKv.Web.UI.Sessions.Registry;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.OpenApi;

@@ -59,26 +59,29 @@ internal static class LayeringRules
         {
             Layers = [["Engine.Archive"]], // The archive stores simulated runs, so it may use the simulator.
         },
-        new("DynamoKv.Web/UI", [.. EngineGroups])
+        new("DynamoKv.Web/Sessions", EngineGroups)
+        {
+            Layers = [["Web.Sessions"]],
+            ExcludedFolders = ["Engine.Hosting"], // Sessions also run in the browser.
+        },
+        new("DynamoKv.Web/UI", [.. EngineGroups, "DynamoKv.Web/Sessions"])
         {
             Layers =
             [
-                ["Web.UI.Sessions"], ["Web.UI.Classrooms.Model", "Web.UI.Shared.Interop", "Web.UI.Shared.Texts"],
+                ["Web.UI.Classrooms.Model", "Web.UI.Shared.Interop", "Web.UI.Shared.Texts"],
                 ["Web.UI.Shared.Board"], ["Web.UI"],
             ],
             ExcludedFolders = ["Engine.Hosting"], // Pages must not depend on whether the cluster is real or simulated.
         },
-        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/UI"])
+        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/Sessions"])
         {
             Layers = [["Web.Live"], ["Web.Api"]],
-            // The API must not depend on UI components.
-            ExcludedFolders = ["Web.UI", "Web.UI.Shared.Board", "Web.UI.Shared.Interop", "Web.UI.Shared.Texts"],
         },
-        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/UI", "DynamoKv.Web"])
+        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/Sessions", "DynamoKv.Web/UI", "DynamoKv.Web"])
         {
             Layers = [["Web.Hosting"], ["Web.RealRuns"]],
         },
-        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/UI", "DynamoKv.Web"])
+        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/Sessions", "DynamoKv.Web/UI", "DynamoKv.Web"])
         {
             Layers = [["Web.Cli"]], // CLI commands start the server, which reads its settings from the command line.
         },

@@ -7,8 +7,11 @@ public sealed class LayeringRulesTests
 {
     private const string FixtureRoot = "DynamoKv.Tests.Architecture.Wrong";
 
-    private static readonly Lazy<ArchUnitNET.Domain.Architecture> ProductArchitecture = new(() => new ArchLoader().LoadAssemblies(
-        System.Reflection.Assembly.Load("DynamoKv.Engine"), System.Reflection.Assembly.Load("DynamoKv.UI"), System.Reflection.Assembly.Load("DynamoKv.Web")).Build());
+    private static readonly string[] ProductAssemblies =
+        ["DynamoKv.Engine", "DynamoKv.Sessions", "DynamoKv.UI", "DynamoKv.Web"];
+
+    private static readonly Lazy<ArchUnitNET.Domain.Architecture> ProductArchitecture = new(() =>
+        new ArchLoader().LoadAssemblies([.. ProductAssemblies.Select(System.Reflection.Assembly.Load)]).Build());
 
     private static readonly Lazy<ArchUnitNET.Domain.Architecture> FixtureArchitecture =
         new(
@@ -41,7 +44,7 @@ public sealed class LayeringRulesTests
     [InlineData("Engine.Simulation.SimulatorThatUsesALesson", "Engine.Lessons.LessonThatIsRight")]
     [InlineData("Engine.Projections.ProjectionInsideANode", "Engine.Node.NodeThatIsRight")]
     [InlineData("Engine.Node.NodeThatReadsLogs", "Engine.Projections.ProjectionInsideANode")]
-    [InlineData("Web.UI.Sessions.SessionThatKnowsAPanel", "Web.UI.Panels.PanelThatIsRight")]
+    [InlineData("Web.Sessions.SessionThatKnowsAPanel", "Web.UI.Panels.PanelThatIsRight")]
     [InlineData("Web.Api.EndpointThatKnowsAPanel", "Web.UI.Panels.PanelThatIsRight")]
     [InlineData("Web.UI.Panels.PanelThatKnowsTheServer", "Web.Api.EndpointThatIsRight")]
     [InlineData("Engine.Node.NodeThatServesPages", "Microsoft.AspNetCore.Http.IResult")]

@@ -1,7 +1,7 @@
 // Browser tests are split into three collections, each with its own server and browser. The collections run in parallel
 // because they spend much of their time waiting.
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Sessions.Registry;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 

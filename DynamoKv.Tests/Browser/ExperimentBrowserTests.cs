@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Published;
 using DynamoKv.Tests.Browser.Workbench;
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Library;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

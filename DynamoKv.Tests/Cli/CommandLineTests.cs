@@ -3,7 +3,7 @@ using DynamoKv.Web.Cli;
 using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Cli.Cluster;
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 using Microsoft.Extensions.Configuration;
 
 namespace DynamoKv.Tests.Cli;

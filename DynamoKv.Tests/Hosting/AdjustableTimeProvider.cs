@@ -1,4 +1,4 @@
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 
 namespace DynamoKv.Tests.Hosting;
 

@@ -1,7 +1,7 @@
 // Tests that timeouts, timers and operation numbers stay correct when the wall clock changes.
 using System.Collections.Concurrent;
 using DynamoKv.Engine.Hosting;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting;

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Tests.Live;
 using DynamoKv.Tests.Ring;
-using DynamoKv.Web.UI.Sessions.Serialization;
+using DynamoKv.Web.Sessions.Serialization;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting;

@@ -1,6 +1,6 @@
 // Tests that a node runs on its own thread, and that the thread wakes when it has work to do.
 using DynamoKv.Engine.Hosting;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting;

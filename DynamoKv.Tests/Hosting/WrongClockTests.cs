@@ -3,8 +3,8 @@ using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Api.Cluster;
 using DynamoKv.Web.Hosting.Chaos;
 using DynamoKv.Web.Live.Members;
-using DynamoKv.Web.UI.Sessions.Monitoring;
-using DynamoKv.Web.UI.Sessions.Serialization;
+using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Serialization;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting;

@@ -2,7 +2,7 @@ using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Hunting.Remedies;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 
 namespace DynamoKv.Tests.Hunting;
 

@@ -6,7 +6,7 @@ using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Projections.Merkle;
 using DynamoKv.Tests.Architecture;
 using DynamoKv.Tests.Scenarios;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Tests.Lessons;
 

@@ -1,5 +1,5 @@
 // Tests estimating a peer's clock offset from a single request and response.
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Tests.Live;
 

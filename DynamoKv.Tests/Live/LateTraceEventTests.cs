@@ -4,7 +4,7 @@ using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Projections.Series;
 using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Live.Tracing;
-using DynamoKv.Web.UI.Sessions.Queries;
+using DynamoKv.Web.Sessions.Queries;
 using DynamoKv.Web.UI.Workbench.Views.Flow;
 using DynamoKv.Web.UI.Workbench.Views.Plots;
 using static DynamoKv.Tests.Live.LiveClusterHarness;

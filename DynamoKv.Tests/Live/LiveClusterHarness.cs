@@ -1,6 +1,6 @@
 using DynamoKv.Web.Live;
 using DynamoKv.Web.Live.Members;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Tests.Live;
 

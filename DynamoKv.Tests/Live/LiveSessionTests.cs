@@ -1,8 +1,8 @@
 // Tests viewing and operating a whole live cluster through one member's session.
 using DynamoKv.Engine.Projections;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Monitoring;
-using DynamoKv.Web.UI.Sessions.Queries;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Queries;
 using static DynamoKv.Tests.Live.LiveClusterHarness;
 
 namespace DynamoKv.Tests.Live;

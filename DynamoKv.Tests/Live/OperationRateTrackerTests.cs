@@ -1,5 +1,5 @@
 using DynamoKv.Web.Live.Members;
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Monitoring;
 using static DynamoKv.Tests.Live.LiveClusterHarness;
 
 namespace DynamoKv.Tests.Live;

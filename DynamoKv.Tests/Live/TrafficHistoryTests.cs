@@ -1,7 +1,7 @@
 // Tests how members' counters become the samples and charts of the cluster dashboard.
 using DynamoKv.Web.Live.Members;
+using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.UI.Cluster;
-using DynamoKv.Web.UI.Sessions.Monitoring;
 
 namespace DynamoKv.Tests.Live;
 

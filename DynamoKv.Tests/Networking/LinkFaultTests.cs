@@ -1,7 +1,7 @@
 // Tests fault injection on the links between nodes.
 using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Networking.Faults;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 
 namespace DynamoKv.Tests.Networking;
 

@@ -1,13 +1,13 @@
 // Tests pages for users whose access token has limited scopes.
 using AngleSharp.Dom;
 using Bunit;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Home;
 using DynamoKv.Web.UI.Lessons;
 using DynamoKv.Web.UI.Scenarios;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Library;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

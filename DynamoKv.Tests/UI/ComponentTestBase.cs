@@ -1,10 +1,10 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Home;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Registry;
 using DynamoKv.Web.UI.Settings;
 using DynamoKv.Web.UI.Workbench.Player;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,10 +1,11 @@
 using Bunit;
 using DynamoKv.Tests.Live;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Live;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Home;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Registry;
 using DynamoKv.Web.UI.Settings;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;

@@ -12,7 +12,7 @@ using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.ImportExport;
 using DynamoKv.Web.Api.Riak;
 using DynamoKv.Web.Api.Runs;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Registry;
 using Scalar.AspNetCore;
 
 namespace DynamoKv.Web.Api;

@@ -2,9 +2,9 @@
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Data;
-using DynamoKv.Web.UI.Sessions.Archive;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Api;
 

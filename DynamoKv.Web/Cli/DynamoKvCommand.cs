@@ -16,7 +16,7 @@ using DynamoKv.Web.Cli.Provisioning;
 using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Cli.Validate;
 using DynamoKv.Web.Hosting;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli;
 

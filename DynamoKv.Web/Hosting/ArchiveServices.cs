@@ -1,8 +1,8 @@
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Runs;
-using DynamoKv.Web.UI.Sessions.Archive;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Hosting;
 

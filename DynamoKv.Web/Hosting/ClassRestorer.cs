@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Classes;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Sessions.Simulation;
 
 namespace DynamoKv.Web.Hosting;
 

@@ -2,8 +2,8 @@ using System.Buffers;
 using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Hosting.Security;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Hosting;
 

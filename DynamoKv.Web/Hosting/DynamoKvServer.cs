@@ -7,12 +7,12 @@ using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Nodes;
 using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Hosting.Telemetry;
+using DynamoKv.Web.Sessions.Export;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Sessions.Export;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Library;
-using DynamoKv.Web.UI.Sessions.Registry;
-using DynamoKv.Web.UI.Sessions.Simulation;
 using Microsoft.AspNetCore.Connections;
 
 namespace DynamoKv.Web.Hosting;

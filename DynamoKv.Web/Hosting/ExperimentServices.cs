@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Archive.Experiments;
-using DynamoKv.Web.UI.Sessions.Experiments;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Experiments;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Hosting;
 

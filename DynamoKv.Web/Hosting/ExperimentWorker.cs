@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Archive;
-using DynamoKv.Web.UI.Sessions.Experiments;
+using DynamoKv.Web.Sessions.Experiments;
 
 namespace DynamoKv.Web.Hosting;
 

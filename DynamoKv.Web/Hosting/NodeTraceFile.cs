@@ -1,6 +1,6 @@
 using System.Text.Json;
 using DynamoKv.Web.Hosting.ScenarioNodes;
-using DynamoKv.Web.UI.Sessions.Serialization;
+using DynamoKv.Web.Sessions.Serialization;
 
 namespace DynamoKv.Web.Hosting;
 

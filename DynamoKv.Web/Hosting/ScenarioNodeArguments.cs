@@ -1,6 +1,6 @@
 using System.Text.Json;
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Sessions.Serialization;
+using DynamoKv.Web.Sessions.Serialization;
 
 namespace DynamoKv.Web.Hosting;
 

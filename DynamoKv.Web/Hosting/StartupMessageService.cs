@@ -1,6 +1,6 @@
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting.Security;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Live.Members;
-using DynamoKv.Web.UI.Sessions.Serialization;
+using DynamoKv.Web.Sessions.Serialization;
 
 namespace DynamoKv.Web.Live;
 

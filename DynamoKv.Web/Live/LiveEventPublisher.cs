@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Hosting;
-using DynamoKv.Web.UI.Sessions.Queries;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Queries;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Live;
 

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Sessions.Registry;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Live;
 

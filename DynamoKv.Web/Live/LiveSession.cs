@@ -4,10 +4,10 @@ using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Live.Faults;
 using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Live.Tracing;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Monitoring;
-using DynamoKv.Web.UI.Sessions.Queries;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Queries;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Live;
 

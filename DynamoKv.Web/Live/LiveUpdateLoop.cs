@@ -1,5 +1,5 @@
 using DynamoKv.Web.Live.Tracing;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Live;
 

@@ -1,8 +1,8 @@
 using DynamoKv.Web.Live.Faults;
 using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Live.Tracing;
-using DynamoKv.Web.UI.Sessions.Monitoring;
-using DynamoKv.Web.UI.Sessions.Queries;
+using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Live;
 

@@ -2,9 +2,9 @@ using System.Buffers;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Simulation.Logging;
-using DynamoKv.Web.UI.Sessions.Export;
-using DynamoKv.Web.UI.Sessions.Registry;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Export;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.Wasm;

@@ -1,8 +1,8 @@
-using DynamoKv.Web.UI.Sessions.Contracts;
-using DynamoKv.Web.UI.Sessions.Export;
-using DynamoKv.Web.UI.Sessions.Links;
-using DynamoKv.Web.UI.Sessions.Registry;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Contracts;
+using DynamoKv.Web.Sessions.Export;
+using DynamoKv.Web.Sessions.Links;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

@@ -1,6 +1,6 @@
 using System.Reflection;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Web.Wasm;
 

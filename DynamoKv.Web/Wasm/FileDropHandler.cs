@@ -1,8 +1,8 @@
 using DynamoKv.Engine.Assignments;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Homework;
 using DynamoKv.Web.UI.Lessons;
 using DynamoKv.Web.UI.Scenarios;
-using DynamoKv.Web.UI.Sessions.Library;
 using DynamoKv.Web.UI.Settings;
 using DynamoKv.Web.UI.Shared.Texts;
 using Microsoft.AspNetCore.Components;

@@ -1,7 +1,7 @@
 // The state that a browser tab stores so that its open runs can be restored after a reload.
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using DynamoKv.Web.UI.Sessions.Links;
+using DynamoKv.Web.Sessions.Links;
 
 namespace DynamoKv.Web.Wasm;
 

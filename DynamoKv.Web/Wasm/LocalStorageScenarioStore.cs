@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Library;
 using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.Wasm;

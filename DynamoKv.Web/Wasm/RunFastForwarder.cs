@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using DynamoKv.Web.UI.Sessions.Contracts;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Contracts;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Wasm;
 

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 
 namespace DynamoKv.Web.Wasm;
 

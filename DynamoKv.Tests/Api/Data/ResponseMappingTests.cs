@@ -1,6 +1,6 @@
 // Tests that each engine outcome maps to the correct HTTP status and problem details.
-using DynamoKv.Tests.UI.Sessions;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Registry;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,5 +1,5 @@
 // Tests behavior that needs a real web server: HTTP/1.0, transfer encodings and idle clients.
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.Errors;
 using Microsoft.AspNetCore.Hosting;

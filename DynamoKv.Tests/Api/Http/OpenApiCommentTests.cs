@@ -1,5 +1,5 @@
 using DynamoKv.Tests.Architecture;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Tests.Api.Http;
 

@@ -1,5 +1,5 @@
 using System.IO.Pipelines;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Api.Http.Bodies;
 
 namespace DynamoKv.Tests.Api.Http;

@@ -2,8 +2,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Tests.UI.Sessions;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Registry;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,7 +1,7 @@
 // Tests an import during which the node stops accepting writes.
 using DynamoKv.Engine.Hosting;
-using DynamoKv.Tests.UI.Sessions;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Registry;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 

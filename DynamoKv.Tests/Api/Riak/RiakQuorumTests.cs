@@ -1,6 +1,6 @@
 // Tests how request parameters and bucket properties determine the quorum of a Riak request.
-using DynamoKv.Tests.UI.Sessions;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Registry;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,9 +1,9 @@
 // Tests restarting a simulator with the same data folder.
 using DynamoKv.Tests.Processes;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Tests.UI.Sessions;
 using DynamoKv.Web.Api;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Simulation;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.TestHost;

@@ -1,5 +1,5 @@
 // Tests that time passes between API requests, and that clients learn when it did not.
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Simulation;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;

@@ -6,7 +6,7 @@ using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Simulation;
 using Microsoft.Data.Sqlite;
 
 namespace DynamoKv.Tests.Archive.Runs;

@@ -5,7 +5,7 @@ using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Tests.Architecture;
 using DynamoKv.Tests.Browser.Lessons;
 using DynamoKv.Tests.Lessons;
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Library;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,6 +1,6 @@
 // Tests the workbench when the browser cannot keep up with the server's updates.
 using System.Text.RegularExpressions;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 
 namespace DynamoKv.Tests.Browser.Workbench;
 

@@ -1,5 +1,5 @@
 // Tests that view content is not covered by a bar, clipped by an edge or scrolled away by a click.
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

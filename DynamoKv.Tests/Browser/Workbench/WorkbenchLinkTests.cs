@@ -1,6 +1,6 @@
 // Tests that a link to an event shows the same state in any browser, and that a stale link shows an explanation.
 using System.Text.RegularExpressions;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Workbench.Views;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;

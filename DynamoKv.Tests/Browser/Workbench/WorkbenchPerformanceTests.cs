@@ -2,8 +2,8 @@
 // sizes in docs/performance.md and report the metrics.
 using System.Diagnostics;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Tests.UI.Sessions;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Registry;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;

@@ -7,7 +7,7 @@ using DynamoKv.Web.Cli;
 using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 using Key = DynamoKv.Engine.Primitives.Key;
 

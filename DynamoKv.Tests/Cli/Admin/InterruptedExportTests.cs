@@ -2,9 +2,9 @@
 using System.Text.Json;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Hosting.Telemetry;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Tests.UI.Sessions;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Registry;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;

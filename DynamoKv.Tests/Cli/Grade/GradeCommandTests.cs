@@ -6,7 +6,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Cli.Grade;
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Library;
 using static DynamoKv.Tests.Grading.GradingSamples;
 
 namespace DynamoKv.Tests.Cli.Grade;

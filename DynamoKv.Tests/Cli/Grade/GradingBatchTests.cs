@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Grading;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Tests.UI.Sessions;
 using DynamoKv.Web.Cli.Grade;
 
 namespace DynamoKv.Tests.Cli.Grade;

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Hunting;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Cli.Hunt;
 
 namespace DynamoKv.Tests.Cli.Hunt;

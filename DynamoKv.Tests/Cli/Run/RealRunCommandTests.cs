@@ -8,7 +8,7 @@ using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.RealRuns;
 using DynamoKv.Web.RealRuns.Evidence;
-using DynamoKv.Web.UI.Sessions.Recordings;
+using DynamoKv.Web.Sessions.Recordings;
 
 namespace DynamoKv.Tests.Cli.Run;
 

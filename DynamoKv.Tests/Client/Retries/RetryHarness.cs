@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using DynamoKv.Client;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 
 namespace DynamoKv.Tests.Client.Retries;
 

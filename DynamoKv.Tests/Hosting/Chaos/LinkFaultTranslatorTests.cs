@@ -1,6 +1,6 @@
 // Tests how a scenario's link faults are translated into faults of real links.
 using DynamoKv.Engine.Networking.Faults;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Hosting.Chaos;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 

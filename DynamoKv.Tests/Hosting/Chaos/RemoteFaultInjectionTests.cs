@@ -1,7 +1,7 @@
 // Tests injecting faults into one real node from another node's web UI.
 using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Networking.Faults;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Registry;
 using Microsoft.Extensions.DependencyInjection;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 

@@ -1,7 +1,7 @@
 // Tests how access tokens are read from the configuration.
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Security;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 using Microsoft.Extensions.Configuration;
 
 namespace DynamoKv.Tests.Hosting.Security;

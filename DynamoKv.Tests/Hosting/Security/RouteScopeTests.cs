@@ -1,7 +1,7 @@
 // Checks that every route declares the scope that it requires.
 using DynamoKv.Tests.Api;
 using DynamoKv.Web.Api.Http.Authorization;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Components.Endpoints;
 using Microsoft.AspNetCore.Routing;

@@ -1,9 +1,9 @@
 // Tests signing in to the web UI.
 using System.Net.WebSockets;
 using DynamoKv.Tests.Api;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Hosting.Security;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 
 namespace DynamoKv.Tests.Hosting.Security;
 

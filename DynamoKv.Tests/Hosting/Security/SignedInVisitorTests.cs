@@ -2,7 +2,7 @@
 using System.Net;
 using System.Security.Claims;
 using DynamoKv.Web.Hosting.Security;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 using Microsoft.AspNetCore.Components.Authorization;
 
 namespace DynamoKv.Tests.Hosting.Security;

@@ -3,7 +3,7 @@ using DynamoKv.Tests.Processes;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting.Nodes;
 using DynamoKv.Web.RealRuns.Processes;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting.Startup;

@@ -9,7 +9,7 @@ using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Live;
 using DynamoKv.Web.Live.Members;
-using DynamoKv.Web.UI.Sessions.Serialization;
+using DynamoKv.Web.Sessions.Serialization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;

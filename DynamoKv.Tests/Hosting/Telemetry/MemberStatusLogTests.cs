@@ -3,7 +3,7 @@ using DynamoKv.Engine.Node.Reaping;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Telemetry;
 using Microsoft.Extensions.Logging;
-using static DynamoKv.Tests.UI.Sessions.Monitoring.NodeSnapshotFactory;
+using static DynamoKv.Tests.Sessions.Monitoring.NodeSnapshotFactory;
 
 namespace DynamoKv.Tests.Hosting.Telemetry;
 

@@ -10,7 +10,7 @@ using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Telemetry;
 using DynamoKv.Web.RealRuns.Processes;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;

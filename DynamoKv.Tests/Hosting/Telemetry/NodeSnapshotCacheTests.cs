@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Hosting;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Hosting.Telemetry;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 

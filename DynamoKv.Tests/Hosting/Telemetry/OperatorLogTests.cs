@@ -4,7 +4,7 @@ using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Telemetry;
 using DynamoKv.Web.RealRuns.Processes;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;

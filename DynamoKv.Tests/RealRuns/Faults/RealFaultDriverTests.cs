@@ -1,7 +1,7 @@
 // Tests the order and timing of real faults, with a fake cluster and a manual clock.
 using System.Collections.Concurrent;
 using System.Net;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.RealRuns;
 using DynamoKv.Web.RealRuns.Faults;
 using DynamoKv.Web.RealRuns.Processes;

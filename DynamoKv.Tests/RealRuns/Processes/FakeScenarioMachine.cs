@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Json;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Tests.UI.Sessions;
 using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Tests.RealRuns.Processes;

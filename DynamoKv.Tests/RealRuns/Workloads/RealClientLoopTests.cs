@@ -1,4 +1,4 @@
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.RealRuns;
 using DynamoKv.Web.RealRuns.Workloads;
 

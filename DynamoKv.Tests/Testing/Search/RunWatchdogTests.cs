@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Testing;
 using DynamoKv.Engine.Testing.Search;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 
 namespace DynamoKv.Tests.Testing.Search;
 

@@ -1,8 +1,8 @@
 using DynamoKv.Client;
 using DynamoKv.Engine.Testing;
 using DynamoKv.Engine.Testing.Search;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Tests.UI.Sessions;
 
 namespace DynamoKv.Tests.Testing.Search;
 

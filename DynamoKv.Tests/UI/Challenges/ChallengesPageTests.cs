@@ -1,6 +1,6 @@
 // Tests the list of challenges, challenge files and access.
 using Bunit;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 using Microsoft.AspNetCore.Components.Forms;
 
 namespace DynamoKv.Tests.UI.Challenges;

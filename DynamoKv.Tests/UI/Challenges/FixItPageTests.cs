@@ -1,9 +1,9 @@
 // Tests that a Fix it challenge shows the hunt's verdict on the selected settings, and never on earlier ones.
 using Bunit;
 using DynamoKv.Engine.Challenges;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Challenges;
 using DynamoKv.Web.UI.Hunting;
-using DynamoKv.Web.UI.Sessions.Library;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Challenges;

@@ -2,8 +2,8 @@
 using System.Net;
 using DynamoKv.Tests.Browser;
 using DynamoKv.Web.Hosting.Security;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Sessions.Registry;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Classrooms;

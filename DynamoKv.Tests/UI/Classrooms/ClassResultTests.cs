@@ -5,11 +5,11 @@ using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Classes;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Lessons;
-using DynamoKv.Web.UI.Sessions.Library;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Classrooms;

@@ -1,8 +1,8 @@
 // Tests which users can close a classroom's runs from a page.
 using DynamoKv.Tests.UI.Classrooms.Model;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Sessions.Registry;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Classrooms;

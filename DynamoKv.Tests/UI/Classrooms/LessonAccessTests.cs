@@ -2,15 +2,15 @@
 using Bunit;
 using DynamoKv.Tests.Assignments;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Homework;
 using DynamoKv.Web.UI.Lessons;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Library;
-using DynamoKv.Web.UI.Sessions.Registry;
 using Microsoft.Extensions.DependencyInjection;
 using MudBlazor;
 

@@ -1,10 +1,10 @@
 // Tests the simulator's home page and its guided tour.
 using Bunit;
 using Bunit.Extensions.WaitForHelpers;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Home;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Registry;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,10 +1,10 @@
 // Tests the queue, limits and permissions of hunts that start from a page.
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Hunting;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Simulation;
 using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Tests.UI.Hunting;

@@ -3,11 +3,11 @@ using Bunit;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Questions;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Lessons;
 using DynamoKv.Web.UI.Lessons.Thumbnails;
 using DynamoKv.Web.UI.Scenarios;
-using DynamoKv.Web.UI.Sessions.Library;
 using Microsoft.Extensions.DependencyInjection;
 using MudBlazor;
 

@@ -1,9 +1,9 @@
 // Tests the lesson list, the lesson page and the lesson editor.
 using Bunit;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Lessons;
 using DynamoKv.Web.UI.Scenarios;
-using DynamoKv.Web.UI.Sessions.Library;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -4,8 +4,8 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Architecture;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Lessons;
-using DynamoKv.Web.UI.Sessions.Library;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Lessons;

@@ -1,9 +1,9 @@
 // Tests saving a changed lesson from the editor.
 using Bunit;
 using DynamoKv.Engine.Lessons;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Scenarios;
-using DynamoKv.Web.UI.Sessions.Library;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,9 +1,9 @@
 // Tests how time passes on the lesson page: in scripted steps, in tasks, and when the student moves between steps.
 using Bunit;
 using DynamoKv.Engine.Lessons;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Lessons;
-using DynamoKv.Web.UI.Sessions.Library;
 using DynamoKv.Web.UI.Workbench.Views;
 using Microsoft.Extensions.DependencyInjection;
 

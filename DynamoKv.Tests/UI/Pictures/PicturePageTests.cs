@@ -1,9 +1,9 @@
 // Tests picture-only mode and the workbench's buttons that lead to it.
 using AngleSharp.Html.Parser;
 using Bunit;
+using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Pictures;
-using DynamoKv.Web.UI.Sessions.Links;
 using DynamoKv.Web.UI.Workbench.Views;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Routing;

@@ -1,10 +1,10 @@
 // Tests the page that compares two runs side by side.
 using Bunit;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Comparisons;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Sessions.Comparisons;
-using DynamoKv.Web.UI.Sessions.Simulation;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -4,10 +4,10 @@ using Bunit;
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Runs;
-using DynamoKv.Web.UI.Sessions.Archive;
-using DynamoKv.Web.UI.Sessions.Registry;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,8 +1,8 @@
 // Tests searching, editing, saving and running scenarios in the library and the editor.
 using AngleSharp.Dom;
 using Bunit;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Scenarios;
-using DynamoKv.Web.UI.Sessions.Library;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,6 @@
 // Tests how captions are chosen and held on screen long enough to be read.
 using DynamoKv.Engine.Projections;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Workbench.Captions;
 using DynamoKv.Web.UI.Workbench.Player;
 

@@ -1,6 +1,6 @@
 // Tests the quorum panel, which simulates reads for the selected N, R and W.
 using Bunit;
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Workbench.Quorums;
 
 namespace DynamoKv.Tests.UI.Workbench;

@@ -1,6 +1,6 @@
 using Bunit;
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Home;
 using DynamoKv.Web.UI.Workbench.Shortcuts;
 using Microsoft.JSInterop;

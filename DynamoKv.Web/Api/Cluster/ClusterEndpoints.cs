@@ -1,9 +1,9 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.Runs;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Monitoring;
-using DynamoKv.Web.UI.Sessions.Queries;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Cluster;
 

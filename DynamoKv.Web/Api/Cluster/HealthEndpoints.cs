@@ -1,6 +1,6 @@
 using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.Runs;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Api.Cluster;
 

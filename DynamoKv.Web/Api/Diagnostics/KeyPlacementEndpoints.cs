@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Cluster;
 using DynamoKv.Web.Api.Http.OpenApi;
-using DynamoKv.Web.UI.Sessions.Queries;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Diagnostics;
 

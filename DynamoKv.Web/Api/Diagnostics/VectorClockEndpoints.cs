@@ -1,7 +1,7 @@
 using DynamoKv.Web.Api.Events;
 using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.Runs;
-using DynamoKv.Web.UI.Sessions.Queries;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Diagnostics;
 

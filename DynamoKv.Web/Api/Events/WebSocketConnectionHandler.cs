@@ -1,5 +1,5 @@
 using System.Net.WebSockets;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Api.Events;
 

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Api.Http.OpenApi;
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Api.ImportExport;
 

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Http.Bodies;
-using DynamoKv.Web.UI.Sessions.Queries;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.ImportExport;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using DynamoKv.Engine.Projections;
-using DynamoKv.Web.UI.Sessions.Queries;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Riak;
 

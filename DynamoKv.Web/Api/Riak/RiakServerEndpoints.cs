@@ -1,8 +1,8 @@
 using System.Text.Json;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Cluster;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Api.Riak;
 

@@ -5,7 +5,7 @@ using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.OpenApi;
-using DynamoKv.Web.UI.Sessions.Experiments;
+using DynamoKv.Web.Sessions.Experiments;
 
 namespace DynamoKv.Web.Api.Runs;
 

@@ -2,9 +2,9 @@ using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Web.Api.Http.OpenApi;
-using DynamoKv.Web.UI.Sessions.Archive;
-using DynamoKv.Web.UI.Sessions.Comparisons;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Comparisons;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Api.Runs;
 

@@ -4,7 +4,7 @@ using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.ImportExport;
-using DynamoKv.Web.UI.Sessions.Export;
+using DynamoKv.Web.Sessions.Export;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace DynamoKv.Web.Api.Runs;

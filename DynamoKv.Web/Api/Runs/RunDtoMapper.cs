@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Scenarios.Running;
-using DynamoKv.Web.UI.Sessions.Archive;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Api.Runs;
 

@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Api.Http.OpenApi;
-using DynamoKv.Web.UI.Sessions.Export;
+using DynamoKv.Web.Sessions.Export;
 
 namespace DynamoKv.Web.Api.Runs;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using DynamoKv.Web.Hosting.Telemetry;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Admin;
 

@@ -7,7 +7,7 @@ using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Sessions.Experiments;
+using DynamoKv.Web.Sessions.Experiments;
 
 namespace DynamoKv.Web.Cli.Experiment;
 

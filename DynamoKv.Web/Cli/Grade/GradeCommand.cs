@@ -6,7 +6,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Library;
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
 
 namespace DynamoKv.Web.Cli.Grade;

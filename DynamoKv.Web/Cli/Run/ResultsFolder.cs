@@ -10,7 +10,7 @@ using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.RealRuns.Evidence;
-using DynamoKv.Web.UI.Sessions.Recordings;
+using DynamoKv.Web.Sessions.Recordings;
 
 namespace DynamoKv.Web.Cli.Run;
 

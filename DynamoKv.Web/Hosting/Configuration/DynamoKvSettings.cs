@@ -4,7 +4,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Net;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Storage.Sqlite;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Hosting.Configuration;
 

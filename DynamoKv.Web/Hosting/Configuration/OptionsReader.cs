@@ -1,6 +1,6 @@
 using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Hosting.Telemetry;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Hosting.Configuration;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using DynamoKv.Engine.Networking;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Hosting.Networking;
 

@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Hosting.Telemetry;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Hosting.Nodes;
 

@@ -2,7 +2,7 @@ using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Security;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Hosting.Nodes;
 

@@ -5,7 +5,7 @@ using DynamoKv.Web.Hosting.Chaos;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Telemetry;
 using DynamoKv.Web.Live;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Hosting.Nodes;
 

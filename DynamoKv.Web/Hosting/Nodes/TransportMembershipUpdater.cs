@@ -4,7 +4,7 @@ using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Networking;
 using DynamoKv.Web.Live;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Hosting.Nodes;
 

@@ -13,7 +13,7 @@ using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Nodes;
 using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Hosting.Telemetry;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Simulation;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace DynamoKv.Web.Hosting.ScenarioNodes;

@@ -1,6 +1,6 @@
 using System.Security.Claims;
 using DynamoKv.Web.Api.Http.Authorization;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Components.Server.Circuits;

@@ -1,5 +1,5 @@
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 
 namespace DynamoKv.Web.Hosting.Security;
 

@@ -1,6 +1,6 @@
 using System.Threading.RateLimiting;
 using DynamoKv.Web.Api.Http.Authorization;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 
 namespace DynamoKv.Web.Hosting.Security;
 

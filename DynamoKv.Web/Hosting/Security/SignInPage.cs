@@ -1,5 +1,5 @@
 using System.Text.Encodings.Web;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 
 namespace DynamoKv.Web.Hosting.Security;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Security.Claims;
 using DynamoKv.Web.Api.Http.Authorization;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 using Microsoft.AspNetCore.Components.Authorization;
 
 namespace DynamoKv.Web.Hosting.Security;

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Storage.Files;
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Hosting.Telemetry;
 

@@ -2,8 +2,8 @@ using DynamoKv.Web.Api.Batch;
 using DynamoKv.Web.Api.Riak;
 using DynamoKv.Web.Hosting.Networking;
 using DynamoKv.Web.Hosting.Nodes;
-using DynamoKv.Web.UI.Sessions.Archive;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Hosting.Telemetry;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using DynamoKv.Engine.Hosting;
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Hosting.Telemetry;
 

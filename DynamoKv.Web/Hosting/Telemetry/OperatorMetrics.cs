@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Live;
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Hosting.Telemetry;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics.Metrics;
 using DynamoKv.Web.Api.Events;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Hosting.Telemetry;
 

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Live.Faults;
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Live.Members;
 

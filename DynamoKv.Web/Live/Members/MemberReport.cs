@@ -1,6 +1,6 @@
 // The status report that a member sends to other members, and a cache for rebuilding its ring.
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Live.Members;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using DynamoKv.Engine.Hosting;
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Live.Members;
 

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Live.Faults;
-using DynamoKv.Web.UI.Sessions.Serialization;
+using DynamoKv.Web.Sessions.Serialization;
 
 namespace DynamoKv.Web.Live.Members;
 

@@ -2,7 +2,7 @@
 using System.Text.Json;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
-using DynamoKv.Web.UI.Sessions.Serialization;
+using DynamoKv.Web.Sessions.Serialization;
 
 namespace DynamoKv.Web.Live.Members;
 

@@ -4,7 +4,7 @@ using System.Threading.Channels;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Live.Faults;
-using DynamoKv.Web.UI.Sessions.Serialization;
+using DynamoKv.Web.Sessions.Serialization;
 
 namespace DynamoKv.Web.Live.Members;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using DynamoKv.Engine.Hosting;
-using DynamoKv.Web.UI.Sessions.Serialization;
+using DynamoKv.Web.Sessions.Serialization;
 
 namespace DynamoKv.Web.Live.Members;
 

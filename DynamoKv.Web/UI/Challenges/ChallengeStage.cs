@@ -1,9 +1,9 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Lessons;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Registry;
-using DynamoKv.Web.UI.Sessions.Simulation;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Views;
 using DynamoKv.Web.UI.Workbench.Workspace;

@@ -1,9 +1,9 @@
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Hunting;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Hunting;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Simulation;
 using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Web.UI.Challenges;

@@ -1,7 +1,7 @@
 // Computes the teacher's presentation once and shares it among all followers of a class.
 using System.Runtime.CompilerServices;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Sessions.Registry;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Views;
 

@@ -1,7 +1,7 @@
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Registry;
 using DynamoKv.Web.UI.Shared.Interop;
 
 namespace DynamoKv.Web.UI.Classrooms;

@@ -1,5 +1,5 @@
+using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Sessions.Access;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Workbench.Views;
 using MudBlazor;

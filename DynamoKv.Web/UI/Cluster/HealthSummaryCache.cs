@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.UI.Workbench.Player;
 
 namespace DynamoKv.Web.UI.Cluster;

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.UI.Cluster;
 

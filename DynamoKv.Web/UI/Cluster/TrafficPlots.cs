@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Scenarios.Reports;
-using DynamoKv.Web.UI.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.UI.Cluster;
 

@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Archive.Experiments;
 using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.UI.Runs;
-using DynamoKv.Web.UI.Sessions.Experiments;
 
 namespace DynamoKv.Web.UI.Experiments;
 

@@ -1,5 +1,5 @@
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Experiments;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Experiments;
 
 namespace DynamoKv.Web.UI.Experiments;
 

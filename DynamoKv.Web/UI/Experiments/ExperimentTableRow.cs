@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Archive.Experiments;
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
-using DynamoKv.Web.UI.Sessions.Experiments;
+using DynamoKv.Web.Sessions.Experiments;
 
 namespace DynamoKv.Web.UI.Experiments;
 

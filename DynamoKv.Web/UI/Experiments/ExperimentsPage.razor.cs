@@ -1,8 +1,8 @@
 using DynamoKv.Engine.Archive.Experiments;
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Published;
-using DynamoKv.Web.UI.Sessions.Experiments;
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Experiments;
+using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Web.UI.Experiments;
 

@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Registry;
 using MudBlazor;
 
 namespace DynamoKv.Web.UI.Experiments;

@@ -1,5 +1,5 @@
 using System.IO.Hashing;
-using DynamoKv.Web.UI.Sessions.Links;
+using DynamoKv.Web.Sessions.Links;
 
 namespace DynamoKv.Web.UI.Homework;
 

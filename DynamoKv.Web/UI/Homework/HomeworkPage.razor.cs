@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Assignments;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Links;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.UI.Shared.Interop;
 using Microsoft.AspNetCore.Components.Routing;
 using Microsoft.JSInterop;

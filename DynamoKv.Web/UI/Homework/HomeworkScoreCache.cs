@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Challenges;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Hunting;
-using DynamoKv.Web.UI.Sessions.Simulation;
 
 namespace DynamoKv.Web.UI.Homework;
 

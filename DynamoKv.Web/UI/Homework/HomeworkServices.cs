@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Assignments;
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Web.UI.Homework;
 

@@ -2,10 +2,10 @@ using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Scenarios;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Registry;
-using DynamoKv.Web.UI.Sessions.Simulation;
 using DynamoKv.Web.UI.Workbench.Views;
 
 namespace DynamoKv.Web.UI.Hunting;

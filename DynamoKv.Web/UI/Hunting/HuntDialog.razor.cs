@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Assertions;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.UI.Shared.Interop;
 using Microsoft.JSInterop;
 using MudBlazor;

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.UI.Hunting;
 

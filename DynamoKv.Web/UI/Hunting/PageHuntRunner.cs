@@ -1,8 +1,8 @@
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Web.UI.Hunting;

@@ -1,6 +1,6 @@
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Queries;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Queries;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Workbench.Workspace;
 

@@ -2,9 +2,9 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Scenarios.Shapes;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Scenarios;
-using DynamoKv.Web.UI.Sessions.Library;
 using DynamoKv.Web.UI.Settings;
 
 namespace DynamoKv.Web.UI.Lessons;

@@ -1,8 +1,8 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Questions;
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Sessions.Library;
-using DynamoKv.Web.UI.Sessions.Queries;
+using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.Sessions.Queries;
 using DynamoKv.Web.UI.Workbench.Workspace;
 
 namespace DynamoKv.Web.UI.Lessons;

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Workbench.Workspace;
 
 namespace DynamoKv.Web.UI.Lessons;

@@ -1,5 +1,5 @@
-using DynamoKv.Web.UI.Sessions.Links;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Links;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Workbench.Views;
 
 namespace DynamoKv.Web.UI.Pictures;

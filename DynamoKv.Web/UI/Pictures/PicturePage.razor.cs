@@ -1,5 +1,5 @@
-using DynamoKv.Web.UI.Sessions.Links;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Links;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Workbench.Captions;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Shortcuts;

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Sessions.Comparisons;
+using DynamoKv.Web.Sessions.Comparisons;
 
 namespace DynamoKv.Web.UI.Runs;
 

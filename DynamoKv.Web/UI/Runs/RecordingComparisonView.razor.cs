@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.RunRecords.Comparing;
-using DynamoKv.Web.UI.Sessions.Archive;
-using DynamoKv.Web.UI.Sessions.Comparisons;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Comparisons;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Workbench.Workspace;
 

@@ -1,8 +1,8 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios.Reports;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Archive;
-using DynamoKv.Web.UI.Sessions.Comparisons;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Comparisons;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Workbench.Workspace;
 

@@ -1,8 +1,8 @@
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios.Running;
-using DynamoKv.Web.UI.Sessions.Archive;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.UI.Runs;
 

@@ -1,8 +1,8 @@
 using DynamoKv.Engine.Archive.Runs;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Archive;
-using DynamoKv.Web.UI.Sessions.Registry;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 using MudBlazor;
 
 namespace DynamoKv.Web.UI.Runs;

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
-using DynamoKv.Web.UI.Sessions.Archive;
+using DynamoKv.Web.Sessions.Archive;
 
 namespace DynamoKv.Web.UI.Scenarios;
 

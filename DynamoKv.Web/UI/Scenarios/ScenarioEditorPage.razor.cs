@@ -1,9 +1,9 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Shapes;
 using DynamoKv.Engine.Simulation;
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Library;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.Sessions.Registry;
 using Microsoft.AspNetCore.Components.Forms;
 using MudBlazor;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Web.UI.Scenarios;
 

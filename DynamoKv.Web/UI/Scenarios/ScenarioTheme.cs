@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Web.UI.Scenarios;
 

@@ -1,7 +1,7 @@
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Hosting;
-using DynamoKv.Web.UI.Sessions.Library;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.Sessions.Registry;
 using MudBlazor;
 
 namespace DynamoKv.Web.UI.Scenarios;

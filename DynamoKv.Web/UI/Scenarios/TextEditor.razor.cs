@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Scenarios.Shapes;
 using DynamoKv.Engine.Scenarios.Text;
-using DynamoKv.Web.UI.Sessions.Library;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Shared.Interop;
 using Microsoft.JSInterop;
 

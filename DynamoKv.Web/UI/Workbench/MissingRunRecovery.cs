@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Archive.Runs;
-using DynamoKv.Web.UI.Sessions.Archive;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Workbench.Workspace;
 
 namespace DynamoKv.Web.UI.Workbench;

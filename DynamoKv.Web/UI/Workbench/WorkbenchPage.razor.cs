@@ -1,8 +1,8 @@
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Sessions.Archive;
-using DynamoKv.Web.UI.Sessions.Registry;
 using DynamoKv.Web.UI.Shared.Layout;
 using DynamoKv.Web.UI.Workbench.Navigation;
 using DynamoKv.Web.UI.Workbench.Player;

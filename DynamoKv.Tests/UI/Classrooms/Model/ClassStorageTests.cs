@@ -5,11 +5,11 @@ using DynamoKv.Engine.Archive.Classes;
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Tests.Browser;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Sessions.Registry;
-using DynamoKv.Web.UI.Sessions.Simulation;
 using Microsoft.Extensions.DependencyInjection;
 using static DynamoKv.Tests.UI.Classrooms.Model.ClassStateHelpers;
 

@@ -1,7 +1,7 @@
 // Tests the subjects that a teacher can choose: the demo, lessons and scenarios.
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Sessions.Library;
 
 namespace DynamoKv.Tests.UI.Classrooms.Model;
 

@@ -1,5 +1,5 @@
 // Tests the registry of all classrooms on a server.
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Classrooms.Model;
 
 namespace DynamoKv.Tests.UI.Classrooms.Model;

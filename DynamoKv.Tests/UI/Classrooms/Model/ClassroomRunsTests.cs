@@ -1,9 +1,9 @@
 // Tests the ownership, limits and lifetime of a classroom's runs.
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Runs;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Sessions.Simulation;
 
 namespace DynamoKv.Tests.UI.Classrooms.Model;
 

@@ -1,7 +1,7 @@
 // Tests how pages present signing in and signing out.
 using Bunit;
+using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Sessions.Access;
 using DynamoKv.Web.UI.Shared.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,9 +1,9 @@
 // Tests the fault injection tools on a member that was started with fault injection enabled.
 using Bunit;
 using DynamoKv.Tests.Live;
+using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Home;
-using DynamoKv.Web.UI.Sessions.Access;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,7 +1,7 @@
 // Tests timeline navigation: fault markers, forks, operation stepping and anomalies.
 using Bunit;
 using DynamoKv.Engine.Projections;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.UI.Workbench.Views;
 using DynamoKv.Web.UI.Workbench.Navigation;
 
@@ -102,7 +102,7 @@ public sealed class OperationTimelineTests : ViewTestBase
         return found;
     }
 
-    private long CountCommonPrefixEvents(DynamoKv.Web.UI.Sessions.Contracts.IClusterSession other)
+    private long CountCommonPrefixEvents(DynamoKv.Web.Sessions.Contracts.IClusterSession other)
     {
         var (ours, theirs) = (Session.ReadLog(1, int.MaxValue), other.ReadLog(1, int.MaxValue));
         return ours.Zip(theirs).TakeWhile(pair => Engine.Simulation.Logging.LogLine.Format(pair.First) == Engine.Simulation.Logging.LogLine.Format(pair.Second)).Count();

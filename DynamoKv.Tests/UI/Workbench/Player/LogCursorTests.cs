@@ -1,6 +1,6 @@
 // Tests the captions shown to a user who opens a run during an idle period.
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Workbench.Player;
 
 namespace DynamoKv.Tests.UI.Workbench.Player;

@@ -1,5 +1,5 @@
 // Tests that a page's render rate adapts to its rendering cost.
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Workbench.Player;
 
 namespace DynamoKv.Tests.UI.Workbench.Player;

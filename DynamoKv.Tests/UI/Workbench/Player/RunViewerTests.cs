@@ -1,5 +1,5 @@
 // Tests a user's view of a run: playing, pausing, stepping, seeking and replaying.
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Workbench.Player;
 
 namespace DynamoKv.Tests.UI.Workbench.Player;

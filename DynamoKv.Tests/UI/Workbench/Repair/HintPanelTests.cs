@@ -1,6 +1,6 @@
 // Tests how hints are shown in the hint panel and on the ring.
 using Bunit;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Workbench.Repair;
 using DynamoKv.Web.UI.Workbench.Views.Ring;
 

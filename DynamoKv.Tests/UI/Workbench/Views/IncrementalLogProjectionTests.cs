@@ -1,6 +1,6 @@
 // Tests that seeking computes the same state in any order and reads only part of the log.
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Workbench.Views;
 
 namespace DynamoKv.Tests.UI.Workbench.Views;

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 using Microsoft.AspNetCore.Authorization;
 
 namespace DynamoKv.Web.Api.Http.Authorization;

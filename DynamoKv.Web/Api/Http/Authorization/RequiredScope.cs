@@ -1,5 +1,5 @@
 using System.Security.Claims;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 using Microsoft.AspNetCore.Authorization;
 
 namespace DynamoKv.Web.Api.Http.Authorization;

@@ -2,7 +2,7 @@ using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Riak;
-using DynamoKv.Web.UI.Sessions.Experiments;
+using DynamoKv.Web.Sessions.Experiments;
 using Microsoft.AspNetCore.Routing.Template;
 
 namespace DynamoKv.Web.Api.Http.Errors;

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Runs;
-using DynamoKv.Web.UI.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 

@@ -1,5 +1,5 @@
 using DynamoKv.Web.Api.Http.Authorization;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 

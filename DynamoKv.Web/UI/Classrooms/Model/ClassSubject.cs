@@ -1,8 +1,8 @@
 // The subjects that a teacher can choose for a class.
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Sessions.Library;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.UI.Classrooms.Model;
 

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using DynamoKv.Engine.Archive.Classes;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.UI.Classrooms.Model;
 

@@ -1,5 +1,5 @@
-using DynamoKv.Web.UI.Sessions.Access;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.UI.Classrooms.Model;
 

@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Sessions.Library;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.UI.Classrooms.Model;
 

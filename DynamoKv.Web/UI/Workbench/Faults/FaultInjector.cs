@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Simulation;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.UI.Workbench.Workspace;
 
 namespace DynamoKv.Web.UI.Workbench.Faults;

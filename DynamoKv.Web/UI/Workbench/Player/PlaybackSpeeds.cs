@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.UI.Workbench.Player;
 

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Sessions.Archive;
+using DynamoKv.Web.Sessions.Archive;
 
 namespace DynamoKv.Web.UI.Workbench.Player;
 

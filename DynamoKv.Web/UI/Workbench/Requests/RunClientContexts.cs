@@ -1,7 +1,7 @@
 // Causal contexts held by a run's clients. They outlive the page, so a user who reopens the run can continue.
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 
 namespace DynamoKv.Web.UI.Workbench.Requests;
 

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Lessons.Questions;
 using DynamoKv.Engine.Scenarios.Running;
-using DynamoKv.Web.UI.Sessions.Archive;
+using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Requests;
 

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Sessions.Links;
+using DynamoKv.Web.Sessions.Links;
 
 namespace DynamoKv.Web.UI.Workbench.Views;
 

@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Lessons;
-using DynamoKv.Web.UI.Sessions.Monitoring;
-using DynamoKv.Web.UI.Sessions.Queries;
-using DynamoKv.Web.UI.Sessions.Registry;
+using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Queries;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Requests;
 using DynamoKv.Web.UI.Workbench.Views;

@@ -1,5 +1,5 @@
-using DynamoKv.Web.UI.Sessions.Registry;
-using DynamoKv.Web.UI.Sessions.Simulation;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Workbench.Requests;
 
 namespace DynamoKv.Web.UI.Workbench.Workspace;

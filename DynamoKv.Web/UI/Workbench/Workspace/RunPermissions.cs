@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Sessions.Access;
+using DynamoKv.Web.Sessions.Access;
 
 namespace DynamoKv.Web.UI.Workbench.Workspace;
 

@@ -2,8 +2,8 @@
 using Bunit;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Lessons;
-using DynamoKv.Web.UI.Sessions.Library;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Views;
 using DynamoKv.Web.UI.Workbench.Views.Merkle;

@@ -2,7 +2,7 @@
 using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Engine.Projections;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Shared;
 using DynamoKv.Web.UI.Workbench.Views;
 using DynamoKv.Web.UI.Workbench.Views.Ring;

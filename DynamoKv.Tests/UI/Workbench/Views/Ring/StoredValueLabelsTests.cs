@@ -1,7 +1,7 @@
 // Tests the value labels that show each node's copy of the selected key.
 using Bunit;
 using DynamoKv.Engine.Projections;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Workbench.Requests;
 using DynamoKv.Web.UI.Workbench.Views.Ring;
 using Key = DynamoKv.Engine.Primitives.Key;

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using Bunit;
 using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Tests.Projections.Graphs;
-using DynamoKv.Tests.UI.Sessions;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Workbench.Views;
 using DynamoKv.Web.UI.Workbench.Views.Versions;
 using Key = DynamoKv.Engine.Primitives.Key;

@@ -1,9 +1,0 @@
-// Layering test fixture: a session that deliberately depends on a UI panel.
-using DynamoKv.Tests.Architecture.Wrong.Web.UI.Panels;
-
-namespace DynamoKv.Tests.Architecture.Wrong.Web.UI.Sessions;
-
-internal sealed class SessionThatKnowsAPanel
-{
-    public static PanelThatIsRight? Panel => null;
-}

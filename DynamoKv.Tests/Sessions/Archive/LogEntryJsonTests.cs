@@ -1,0 +1,32 @@
+// Tests that log entries are serialized to JSON without losing data.
+using DynamoKv.Engine.Simulation.Logging;
+using DynamoKv.Tests.Scenarios;
+using DynamoKv.Web.Sessions.Archive;
+
+namespace DynamoKv.Tests.Sessions.Archive;
+
+public sealed class LogEntryJsonTests
+{
+    [Fact]
+    public void Every_log_entry_of_a_complex_run_round_trips_through_json()
+    {
+        var file = SampleScenarios.Parse(SampleScenarios.ComprehensiveScenario);
+        using var run = new SimulationRun(file.ToScenario(5), new MemoryStoreFactory());
+        RandomManualActions.ApplyTo(run, 5, attempts: 60);
+        run.RunUntil(run.Now + TimeSpan.FromSeconds(12));
+
+        Assert.True(run.Log.Select(entry => entry.What.GetType()).Distinct().Count() > 30);
+        Assert.All(run.Log, entry =>
+        {
+            var read = LogEntryJson.TryDeserialize(LogEntryJson.Serialize(entry));
+            Assert.NotNull(read);
+            Assert.Equal(LogLine.Format(entry), LogLine.Format(read));
+            Assert.Equal((entry.What as WorldEvent.FaultInjected)?.Barriers.Length, (read.What as WorldEvent.FaultInjected)?.Barriers.Length);
+        });
+    }
+
+    [Theory]
+    [InlineData("{\"Number\":1,\"At\":0,\"What\":{\"$kind\":\"SomethingOfTomorrow\"}}")]
+    [InlineData("{\"Number\":1,\"At\":0,\"What\":{\"$ki")]
+    public void Read_returns_null_for_an_unknown_event_kind_or_truncated_json(string line) => Assert.Null(LogEntryJson.TryDeserialize(line));
+}

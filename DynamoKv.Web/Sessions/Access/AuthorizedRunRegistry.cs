@@ -1,0 +1,102 @@
+using System.Runtime.CompilerServices;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Recordings;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
+
+namespace DynamoKv.Web.Sessions.Access;
+
+/// <summary>
+/// Wraps the run registry for one browser tab and enforces the same scopes as the REST API. A missing scope causes a
+/// <see cref="ScopeMissingException"/>. Opening, closing and deleting runs requires the admin scope. Unlike in the
+/// API, the read scope is enough to create a simulation, and to control and close that simulation.
+/// </summary>
+/// <param name="owner">Identifies the browser, or null if no run counts as the visitor's own.</param>
+public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccessor visitor, RunOwner? owner = null)
+    : IRunRegistry
+{
+    // Ensures that the same run always gets the same wrapper.
+    private readonly ConditionalWeakTable<IClusterSession, AuthorizedRun> _wrappers = [];
+
+    /// <inheritdoc/>
+    public IClusterSession Main => Wrap(registry.Main);
+
+    /// <inheritdoc/>
+    public IReadOnlyList<IClusterSession> All => [.. registry.All.Select(Wrap)];
+
+    /// <inheritdoc/>
+    public RunArchiveService? StoredRuns => registry.StoredRuns;
+
+    /// <summary>
+    /// Wraps a run so that it enforces the visitor's scopes. Returns the run unchanged if it is read-only or the
+    /// visitor is not signed in.
+    /// </summary>
+    public IClusterSession Wrap(IClusterSession run) =>
+        run is AuthorizedRun or RecordedSession or RestoringRun || !visitor.Current.HasSignedIn ? run
+        : _wrappers.GetValue(run, one => new AuthorizedRun(one, GetVisitorOf(one), Adopt));
+
+    /// <summary>Gives this browser full control of a run that was just created for it, and wraps the run.</summary>
+    public IClusterSession Adopt(IClusterSession created)
+    {
+        owner?.RecordCreation(created);
+        return Wrap(created);
+    }
+
+    /// <summary>Returns the visitor with the scopes that apply to the named run.</summary>
+    public Visitor GetVisitorOf(string name) => (registry.Find(name) is { } run ? GetVisitorOf(run) : visitor).Current;
+
+    /// <inheritdoc/>
+    public IClusterSession? Find(string name) => registry.Find(name) is { } run ? Wrap(run) : null;
+
+    /// <inheritdoc/>
+    public IDisposable Reserve(IClusterSession run, Func<SessionRestrictions> getRestrictions) =>
+        registry.Reserve(AuthorizedRun.Unwrap(run), getRestrictions);
+
+    /// <inheritdoc/>
+    public IDisposable Protect(IClusterSession run, string reason) => registry.Protect(AuthorizedRun.Unwrap(run), reason);
+
+    /// <inheritdoc/>
+    public IClusterSession Create(ulong? seed) => CreateOwn(() => registry.Create(seed));
+
+    /// <inheritdoc/>
+    public IClusterSession Create(ScenarioFile file, ulong? seed) => CreateOwn(() => registry.Create(file, seed));
+
+    /// <inheritdoc/>
+    public IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
+        CreateOwn(() => registry.CreateAtEvent(file, eventCount, monitor));
+
+    /// <inheritdoc/>
+    public IClusterSession Open(long archiveId, ReplayMonitor? monitor = null) => OpenAsAdmin(() => registry.Open(archiveId, monitor));
+
+    /// <inheritdoc/>
+    public void Close(string name)
+    {
+        GetVisitorOf(name).RequireScopes(AccessScope.Admin);
+        registry.Close(name);
+    }
+
+    /// <inheritdoc/>
+    public bool DeleteStored(long archiveId)
+    {
+        visitor.Current.RequireScopes(AccessScope.Admin);
+        return registry.DeleteStored(archiveId);
+    }
+
+    IClusterSession IRunRegistry.OpenRecording(RunRecording recording) =>
+        OpenAsAdmin(() => registry.OpenRecording(recording));
+
+    private RunScopedVisitor GetVisitorOf(IClusterSession run) => new(visitor, () => owner?.HasCreated(run) == true);
+
+    private IClusterSession CreateOwn(Func<IClusterSession> create)
+    {
+        visitor.Current.RequireScopes(AccessScope.Read);
+        return Adopt(create());
+    }
+
+    private IClusterSession OpenAsAdmin(Func<IClusterSession> open)
+    {
+        visitor.Current.RequireScopes(AccessScope.Admin);
+        return Wrap(open());
+    }
+}

@@ -1,0 +1,49 @@
+using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
+
+namespace DynamoKv.Web.Sessions.Access;
+
+/// <summary>
+/// Represents a visitor as the owner of the runs that they open. Other visitors can only view and fork those runs.
+/// There is one instance per browser tab.
+/// </summary>
+public sealed class RunOwner(RunOwnershipRegistry owners)
+{
+    private const string CloseDeniedMessage = "Only the visitor who opened this run can close it. The run also closes automatically after a period with no viewers.";
+
+    // Ensures that the same run always gets the same wrapper.
+    private readonly ConditionalWeakTable<IClusterSession, IClusterSession> _readOnlyWrappers = [];
+
+    /// <summary>
+    /// The key that identifies the browser across visits. A random key is used until the browser sends its stored key.
+    /// </summary>
+    public string BrowserKey { get; set; } = RandomNumberGenerator.GetHexString(32);
+
+    public void ClaimOwnership(string run) => owners.SetOwner(run, BrowserKey);
+
+    /// <summary>Records that this browser created a run. See <see cref="RunScopedVisitor"/>.</summary>
+    public void RecordCreation(IClusterSession run) => owners.SetCreator(run, BrowserKey);
+
+    public bool HasCreated(IClusterSession run) => owners.IsCreator(run, BrowserKey);
+
+    /// <summary>The run last shown on this browser's home page, or null if none has been shown.</summary>
+    public string? HomeRunName
+    {
+        get => owners.GetHomeRun(BrowserKey);
+        set => owners.SetHomeRun(value ?? throw new ArgumentNullException(nameof(value)), BrowserKey);
+    }
+
+    public bool IsOwnedByAnotherVisitor(string run) => owners.IsOwnedByAnotherBrowser(run, BrowserKey);
+
+    /// <summary>Returns the run, wrapped as read-only if another visitor owns it.</summary>
+    public IClusterSession RestrictAccess(IClusterSession run) =>
+        IsOwnedByAnotherVisitor(run.Name) ? _readOnlyWrappers.GetValue(run, other => new SpectatorRun(other)) : run;
+
+    public void EnsureCanClose(string run)
+    {
+        if (IsOwnedByAnotherVisitor(run))
+        {
+            throw new RunReservedException(CloseDeniedMessage);
+        }
+    }
+}

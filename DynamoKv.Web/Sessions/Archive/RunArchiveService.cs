@@ -1,0 +1,139 @@
+using DynamoKv.Engine.Archive.Runs;
+using DynamoKv.Engine.Scenarios;
+
+namespace DynamoKv.Web.Sessions.Archive;
+
+/// <summary>Saves open runs to the server's archive and reads archived runs. Thread-safe.</summary>
+public sealed partial class RunArchiveService(RunArchive archive, RunRetention retention, TimeProvider time, ILogger<RunArchiveService> log)
+{
+    private const string NamePrefix = "stored-";
+
+    private readonly Lock _gate = new();
+
+    public static string EngineVersion { get; } = typeof(LogEntry).Assembly.GetName().Version?.ToString(3) ?? "unknown";
+
+    public RunRetention Retention => retention;
+
+    /// <summary>All archived runs, newest first, including those that are currently open.</summary>
+    public IReadOnlyList<StoredRun> All => archive.All();
+
+    public StoredRun? Find(long id) => archive.Find(id);
+
+    /// <summary>Finds an archived run by the name that it had while open. Returns null if there is none.</summary>
+    public StoredRun? Find(string name) => archive.Find(name);
+
+    /// <summary>The names that the archived runs had while they were open.</summary>
+    public IReadOnlyList<string> Names => archive.Names();
+
+    /// <summary>Returns the name that refers to an archived run, such as "stored-17".</summary>
+    public static string FormatRunName(long id) => string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{NamePrefix}{id}");
+
+    /// <summary>Parses the ID from a name such as "stored-17". Returns null for any other name.</summary>
+    public static long? ParseRunId(string name)
+    {
+        return name.StartsWith(NamePrefix, StringComparison.Ordinal)
+            && long.TryParse(name.AsSpan(NamePrefix.Length), System.Globalization.NumberStyles.None, System.Globalization.CultureInfo.InvariantCulture, out var id) ? id : null;
+    }
+
+    /// <summary>Returns the scenario text, including user actions, or null if the run does not exist.</summary>
+    public string? GetScenarioText(long id) => archive.ScenarioOf(id);
+
+    /// <summary>Reads a run's log from the given event, up to the first event this version cannot read.</summary>
+    public IEnumerable<LogEntry> ReadLog(long id, long from = 1)
+    {
+        foreach (var chunk in archive.LinesOf(id, Math.Max(1, from)))
+        {
+            var number = chunk.First;
+            foreach (var line in chunk.Unpack())
+            {
+                if (number++ < from)
+                {
+                    continue;
+                }
+
+                if (LogEntryJson.TryDeserialize(line) is not { } entry)
+                {
+                    yield break;
+                }
+
+                yield return entry;
+            }
+        }
+    }
+
+    /// <summary>Deletes an archived run. Returns false if the run does not exist.</summary>
+    public bool Delete(long id) => archive.Delete(id);
+
+    /// <summary>Deletes the oldest runs until the retention limits are met. Never deletes open runs.</summary>
+    public int ApplyRetention(IReadOnlySet<long> openRunIds)
+    {
+        try
+        {
+            return archive.Tidy(retention, time.GetUtcNow(), openRunIds);
+        }
+        catch (Exception exception) when (exception is StoreFullException or StoreFailedException)
+        {
+            NoTidying(log, exception.Message);
+            return 0;
+        }
+    }
+
+    /// <summary>A storage error is reported but does not stop the run, and the next save tries again.</summary>
+    internal void Save(IArchivableRun run, bool isFinal)
+    {
+        lock (_gate) // A single writer keeps log chunks in order.
+        {
+            if (run.Capture(isFinal) is not { } capture)
+            {
+                return;
+            }
+
+            try
+            {
+                run.OnSaved(archive.Keep(capture.Run with { KeptAt = time.GetUtcNow() }, ScenarioWriter.Write(capture.Scenario), [.. SplitIntoChunks(capture.UnsavedEvents)]));
+            }
+            catch (Exception exception) when (exception is StoreFullException or StoreFailedException)
+            {
+                NotKept(log, capture.Run.Title, exception.Message);
+                run.OnSaveFailed(exception.Message);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Records a run's new user actions and position without waiting for any full save to finish. A storage error is
+    /// returned in the status and does not stop the run.
+    /// </summary>
+    internal ArchiveStatus AppendJournal(RunJournalUpdate update)
+    {
+        var run = update.Run with { KeptAt = time.GetUtcNow() };
+        try
+        {
+            return new ArchiveStatus(
+                !update.RequiresFullRewrite && archive.Note(run, update.FirstActionNumber, update.Actions)
+                    ? run.Id
+                    : archive.Keep(run, ScenarioWriter.Write(update.Scenario()), []).Id,
+                null);
+        }
+        catch (Exception exception) when (exception is StoreFullException or StoreFailedException)
+        {
+            NotKept(log, run.Title, exception.Message);
+            return new ArchiveStatus(run.Id == 0 ? null : run.Id, exception.Message);
+        }
+    }
+
+    private static IEnumerable<RunLines> SplitIntoChunks(IReadOnlyList<LogEntry> entries)
+    {
+        for (var start = 0; start < entries.Count; start += RunLines.MaxPiece)
+        {
+            var chunk = entries.Skip(start).Take(RunLines.MaxPiece).ToArray();
+            yield return RunLines.Of(chunk[0].Number, [.. chunk.Select(LogEntryJson.Serialize)]);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A run of '{Title}' could not be saved but is still running: {Reason}")]
+    private static partial void NotKept(ILogger log, string title, string reason);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Old runs could not be deleted: {Reason}")]
+    private static partial void NoTidying(ILogger log, string reason);
+}

@@ -1,0 +1,49 @@
+using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Scenarios.Reports;
+using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Web.Sessions.Simulation;
+
+namespace DynamoKv.Web.Sessions.Comparisons;
+
+/// <summary>One of two compared runs, with its metrics, client history and verdicts so far.</summary>
+/// <param name="LastAnalyzedEvent">The last event that the metrics include.</param>
+/// <param name="IsTruncated">True if the run has later events that the metrics do not include.</param>
+public sealed record RunComparisonSide(
+    IClusterSession Session, RunFigures Metrics, History History, ImmutableArray<AssertionVerdict> Verdicts, long LastAnalyzedEvent, bool IsTruncated)
+{
+    /// <summary>The maximum number of events that are read to compute the metrics.</summary>
+    public const int MaxEvents = 300_000;
+
+    private const int ReadBatchSize = 1_000;
+
+    /// <summary>The run's plot data, captured when the run was loaded.</summary>
+    public PlottedRun PlotData { get; } = new(Session.Name, History, Session.Now.SinceStart, Session.FaultWindows);
+
+    public ComparedRun ComparisonInput => new(ReadEvents(Session, Session.LastEvent), Metrics, Verdicts);
+
+    internal static async Task<RunComparisonSide> LoadAsync(IClusterSession session, TimeSlicer timeSlicer, CancellationToken cancellation)
+    {
+        var last = session.LastEvent;
+        var through = Math.Min(last, session.FirstEvent - 1 + MaxEvents);
+        var reader = new HistoryReader(new HistoryReaderOptions { Mode = session.Options.VersionMode });
+        foreach (var entry in ReadEvents(session, through))
+        {
+            reader.Take(entry);
+            await timeSlicer.YieldIfDueAsync(cancellation);
+        }
+
+        var history = reader.ToHistory();
+        return new RunComparisonSide(session, RunFigures.Of(history), history, await session.CheckAssertionsAsync(null, cancellation), through, through < last);
+    }
+
+    private static IEnumerable<LogEntry> ReadEvents(IClusterLog session, long through)
+    {
+        for (var from = session.FirstEvent; from <= through; from += ReadBatchSize)
+        {
+            foreach (var entry in session.ReadLog(from, (int)Math.Min(ReadBatchSize, through - from + 1)))
+            {
+                yield return entry;
+            }
+        }
+    }
+}

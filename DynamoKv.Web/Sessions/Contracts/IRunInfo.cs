@@ -1,0 +1,32 @@
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Web.Sessions.Archive;
+
+namespace DynamoKv.Web.Sessions.Contracts;
+
+/// <summary>A run's identity, origin and restrictions. Thread-safe.</summary>
+public interface IRunInfo : IClusterState
+{
+    /// <summary>The name used in URLs: "main", or the ID of an additional run.</summary>
+    string Name { get; }
+
+    string Title { get; }
+
+    ulong? Seed { get; }
+
+    /// <summary>The scenario being run, or null for a real cluster.</summary>
+    ScenarioFile? Scenario => null;
+
+    /// <summary>The simulated time at which the run stops and is checked, or null if it never ends.</summary>
+    Instant? EndTime => null;
+
+    ArchiveStatus ArchiveStatus => new(null, null);
+
+    /// <summary>A message that explains why this run replaced an earlier run, or null if it did not.</summary>
+    string? ReplacementReason => null;
+
+    /// <summary>Whether another visitor owns the run, in which case changes are made in a fork.</summary>
+    bool IsOwnedByAnotherVisitor => false;
+
+    /// <summary>The actions that are unavailable in this run, and why.</summary>
+    SessionRestrictions Restrictions { get; }
+}

@@ -1,0 +1,78 @@
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
+
+namespace DynamoKv.Web.Sessions.Links;
+
+/// <summary>Converts runs to shareable URL parameters, and those parameters to scenarios. Thread-safe.</summary>
+/// <param name="findBuiltIn">Finds a built-in scenario by name, or returns null.</param>
+internal sealed class RunRecipeConverter(Func<string, ScenarioFile?> findBuiltIn)
+{
+    private static ScenarioFile Demo { get; } = DemoFile.Create(new SimulationOptions().Seed, Quorum.Default);
+
+    public RunRecipe CreateRecipe(SimulationSession run)
+    {
+        var file = run.GetScenarioWithInterventions();
+        if (FindBaseScenario(file) is not { } from)
+        {
+            return new RunRecipe(null, null, null, UrlTextCodec.Encode(ScenarioWriter.Write(file)));
+        }
+
+        var actions = file.ByHand.Length == from.File.ByHand.Length ? null : string.Join('\n', file.ByHand.Select(action => action.ToScenarioLine()));
+        return new RunRecipe(
+            from.Name ?? (run.Name == RunRegistry.MainName ? null : Demo.Name), file.Seed == from.File.Seed ? null : file.Seed, actions is null ? null : UrlTextCodec.Encode(actions), null);
+    }
+
+    /// <summary>
+    /// Returns the query string that reproduces the run elsewhere. Empty if the run is not simulated or the query would
+    /// be too long.
+    /// </summary>
+    public string GetShareQueryString(IClusterSession run)
+    {
+        if (AuthorizedRun.Unwrap(run) is not SimulationSession simulated)
+        {
+            return "";
+        }
+
+        var recipe = CreateRecipe(simulated);
+        // Name the demo explicitly; otherwise the link would open the other server's main run, whose history differs.
+        return (recipe == RunRecipe.Default ? recipe with { Scenario = Demo.Name } : recipe).ToQueryString();
+    }
+
+    /// <exception cref="InvalidDataException">This version cannot load the recipe.</exception>
+    public ScenarioFile ToScenario(RunRecipe recipe)
+    {
+        if (recipe.Text is not null)
+        {
+            return ParseScenario(UrlTextCodec.Decode(recipe.Text));
+        }
+
+        var from = recipe.Scenario is null || recipe.Scenario == Demo.Name ? Demo : findBuiltIn(recipe.Scenario)
+            ?? throw new InvalidDataException($"The link uses the scenario '{recipe.Scenario}', which this version of DynamoKv does not include. Open the link in a newer version.");
+        var seeded = WithoutSweep(from) with { Seed = recipe.Seed ?? from.Seed };
+        return recipe.Acts is null ? seeded : ParseScenario(SavedScenario.WithActs(ScenarioWriter.Write(seeded with { ByHand = [] }), UrlTextCodec.Decode(recipe.Acts).Split('\n')));
+    }
+
+    /// <summary>Returns true if two scenarios produce the same run apart from manual actions.</summary>
+    public static bool HaveSameSetup(ScenarioFile first, ScenarioFile second) =>
+        first.Seed == second.Seed && Normalize(first) == Normalize(second);
+
+    private (string? Name, ScenarioFile File)? FindBaseScenario(ScenarioFile file)
+    {
+        var isDemo = file.Name == Demo.Name;
+        var from = isDemo ? Demo : findBuiltIn(file.Name);
+        return from is not null && Normalize(from) == Normalize(file) ? (isDemo ? null : file.Name, from) : null;
+    }
+
+    private static ScenarioFile WithoutSweep(ScenarioFile file) => file with { Repeat = 1, Sweep = [] };
+
+    /// <summary>Serializes a scenario without its seed, sweep and manual actions, for comparison.</summary>
+    private static string Normalize(ScenarioFile file) => ScenarioWriter.Write(WithoutSweep(file) with { Seed = 0, ByHand = [] });
+
+    private static ScenarioFile ParseScenario(string text)
+    {
+        var reading = ScenarioReader.Read(text);
+        return reading.File ?? throw new InvalidDataException($"This version of DynamoKv cannot load the run in this link ({reading.Problems[0]}). Open the link in a newer version.");
+    }
+}

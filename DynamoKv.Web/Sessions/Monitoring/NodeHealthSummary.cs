@@ -1,0 +1,156 @@
+using DynamoKv.Engine.Node.Gossiping;
+
+namespace DynamoKv.Web.Sessions.Monitoring;
+
+/// <summary>Builds a short, human-readable summary of a node's health.</summary>
+public static class NodeHealthSummary
+{
+    /// <summary>
+    /// Describes a node's health. For the local node, also lists the peers that missed the latest poll, even if the
+    /// failure detector does not suspect them yet.
+    /// </summary>
+    /// <param name="reported">The node's self-reported status, or null if the node is not responding.</param>
+    public static string Describe(IClusterMembers session, ClusterSnapshot cluster, NodeId node, NodeSnapshot? reported, Instant now)
+    {
+        var others = cluster.Nodes.Values.Where(other => other.Id != node).ToLookup(other => other.Condition == NodeCondition.Up);
+        return Describe(
+            cluster.Nodes[node], reported, now, session.Self != node ? [] : others[false].Select(other => other.Id),
+            others[true].Where(other => other.Suspects.Contains(node)).Select(other => other.Id));
+    }
+
+    /// <param name="reported">The node's self-reported status, or null if the node is not responding.</param>
+    /// <param name="unresponsivePeers">The peers that did not respond to the node's latest poll.</param>
+    public static string Describe(NodeView node, NodeSnapshot? reported, Instant now, params IEnumerable<NodeId> unresponsivePeers) => Describe(node, reported, now, unresponsivePeers, []);
+
+    private static string Describe(NodeView node, NodeSnapshot? reported, Instant now, IEnumerable<NodeId> unresponsivePeers, IEnumerable<NodeId> suspectedBy) => node.Condition switch
+    {
+        NodeCondition.Up => DescribeRunningNode(node, reported, now, unresponsivePeers, [.. suspectedBy]),
+        NodeCondition.Paused => $"{node.Id} is paused and is not processing messages.",
+        NodeCondition.Silent => $"{node.Id} is not responding. It may be down, paused or cut off by a network partition.",
+        NodeCondition.Down => $"{node.Id} is down.",
+        _ => $"No status has been received from {node.Id} yet.",
+    };
+
+    /// <summary>Returns the number of live keys. Prefers the node's own count, which excludes tombstones.</summary>
+    public static long GetLiveKeyCount(NodeView node, NodeSnapshot? reported) =>
+        reported is null ? node.KeyCount : reported.Store.Keys - reported.Store.Tombstones;
+
+    /// <summary>Returns an operator warning if the node is rebuilding its replicas; otherwise, null.</summary>
+    public static string? FormatRebuildWarning(NodeSnapshot reported) => reported.IsBeingFilled ? FormatRebuildWarning([reported.Self]) : null;
+
+    /// <summary>Returns a warning that covers all rebuilding members, if any. Simulated nodes never rebuild.</summary>
+    public static IEnumerable<string> GetRebuildWarnings(IClusterMembers session, ClusterSnapshot cluster) =>
+        session.Mode == SessionMode.Live
+        && cluster.Nodes.Keys.Where(node => session.GetNodeStatus(node)?.IsBeingFilled == true).ToArray() is [_, ..] members
+            ? [FormatRebuildWarning(members)]
+            : [];
+
+    internal static string FormatRebuildWarning(NodeId[] members) => members is [var only]
+        ? $"{only} is rebuilding its replicas and may be missing keys. Do not wipe or replace another member's disk until the rebuild finishes."
+        : $"{string.Join(", ", members)} are rebuilding their replicas and may be missing keys. Do not wipe or replace any disk until the rebuilds finish.";
+
+    // Also reports peers that suspect this node, which the node itself cannot detect.
+    private static string DescribeRunningNode(NodeView node, NodeSnapshot? reported, Instant now, IEnumerable<NodeId> unresponsivePeers, NodeId[] suspectedBy)
+    {
+        var problems = new List<string>();
+        AddUnreachablePeers(problems, node.Suspects, reported?.Membership.Members ?? [], unresponsivePeers);
+        if (suspectedBy.Length > 0)
+        {
+            problems.Add($"is suspected by {JoinNames(suspectedBy)} of being down");
+        }
+
+        if (node.HintCount > 0)
+        {
+            problems.Add($"holds {FormatCount(node.HintCount, "hint")} for other nodes");
+        }
+
+        if (reported is { } status)
+        {
+            AddSelfReportedProblems(problems, status);
+        }
+
+        var uptime = node.StartedAt is { } start ? $"uptime {FormatDuration(now - start)}, " : "";
+        var state = uptime + FormatCount(GetLiveKeyCount(node, reported), "key");
+        return problems.Count == 0
+            ? $"{node.Id} is healthy ({state})."
+            : $"{node.Id} is up ({state}). It {string.Join(". It ", problems)}.";
+    }
+
+    /// <summary>Reports each group of unreachable peers as a problem, ignoring members that have left.</summary>
+    private static void AddUnreachablePeers(List<string> problems, ImmutableSortedSet<NodeId> unreachablePeers, ImmutableArray<MemberView> members, IEnumerable<NodeId> unresponsivePeers)
+    {
+        var former = members.Where(member => member.Record.Phase == MemberPhase.Removed).Select(member => member.Record.Id).ToList();
+        var neverContacted = GetPeersWithStatus(PeerStatus.Unknown).Except(former).ToList();
+        var silent = GetPeersWithStatus(PeerStatus.Suspect).Concat(GetPeersWithStatus(PeerStatus.Down)).Concat(unreachablePeers).Except(former).Except(neverContacted).Order().ToList();
+        Add("cannot reach {0}", silent);
+        Add("has had no contact with {0} yet", neverContacted);
+        Add("is waiting for a response from {0}", [.. unresponsivePeers.Except(silent).Except(neverContacted).Except(former)]);
+
+        IEnumerable<NodeId> GetPeersWithStatus(PeerStatus status) => members.Where(member => member.Status == status).Select(member => member.Record.Id);
+
+        void Add(string template, List<NodeId> nodes)
+        {
+            if (nodes.Count > 0)
+            {
+                problems.Add(string.Format(CultureInfo.InvariantCulture, template, JoinNames(nodes)));
+            }
+        }
+    }
+
+    private static void AddSelfReportedProblems(List<string> problems, NodeSnapshot reported)
+    {
+        if (reported.Membership.Members.Any(member => member.Record.Id == reported.Self && member.Record.Phase == MemberPhase.Removed))
+        {
+            problems.Add("has left the cluster or was removed");
+        }
+        else if (!reported.IsMember)
+        {
+            problems.Add("owns no keys");
+        }
+
+        if (reported.Store.DamagedRows > 0)
+        {
+            problems.Add($"has found {FormatCount(reported.Store.DamagedRows, "corrupt row")}");
+        }
+
+        if (reported.AntiEntropy is { IsReady: false } building)
+        {
+            problems.Add(string.Create(CultureInfo.InvariantCulture, $"is building its Merkle trees ({building.Progress * 100:0}%)"));
+        }
+
+        if (reported.AntiEntropy is { FilledFrom: [_, ..] sources })
+        {
+            problems.Add($"started with an empty disk and is rebuilding its replicas from {JoinNames(sources)}");
+        }
+
+        AddMembershipChanges(problems, reported, MemberPhase.Joining, "joining", "join");
+        AddMembershipChanges(problems, reported, MemberPhase.Leaving, "leaving", "leave");
+    }
+
+    private static void AddMembershipChanges(List<string> problems, NodeSnapshot reported, MemberPhase phase, string participle, string verb)
+    {
+        var changing = reported.Membership.Members.Where(member => member.Record.Phase == phase).Select(member => member.Record.Id).ToList();
+        if (changing.Remove(reported.Self))
+        {
+            problems.Add($"is {participle}");
+        }
+
+        if (changing.Count > 0)
+        {
+            problems.Add($"is waiting for {JoinNames(changing)} to {verb}");
+        }
+    }
+
+    private static string JoinNames(IEnumerable<NodeId> nodes) => string.Join(", ", nodes);
+
+    private static string FormatCount(long count, string noun) => string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count == 1 ? "" : "s")}");
+
+    /// <summary>Formats a duration coarsely, such as "40 s", "12 min", "5 h" or "3 days".</summary>
+    internal static string FormatDuration(TimeSpan time) => time switch
+    {
+        { TotalMinutes: < 2 } => string.Create(CultureInfo.InvariantCulture, $"{Math.Max(0, time.TotalSeconds):0} s"),
+        { TotalHours: < 2 } => string.Create(CultureInfo.InvariantCulture, $"{time.TotalMinutes:0} min"),
+        { TotalDays: < 2 } => string.Create(CultureInfo.InvariantCulture, $"{time.TotalHours:0} h"),
+        _ => string.Create(CultureInfo.InvariantCulture, $"{time.TotalDays:0} days"),
+    };
+}

@@ -1,0 +1,52 @@
+namespace DynamoKv.Web.Sessions.Monitoring;
+
+/// <summary>An unfinished cluster task and the nodes that it is waiting for.</summary>
+/// <param name="What">A description of the task, such as "hints" or "reaping".</param>
+public sealed record PendingClusterTask(string What, ImmutableArray<NodeId> WaitingFor, Instant Since)
+{
+    /// <summary>The task name for a pending membership or quorum change.</summary>
+    public const string MembershipChange = "a change of the members";
+
+    public const string HintDelivery = "hints";
+
+    public const string TombstoneReaping = "reaping";
+
+    public static IReadOnlyList<PendingClusterTask> FromSnapshot(NodeSnapshot snapshot)
+    {
+        var all = new List<PendingClusterTask>();
+        var membership = snapshot.Membership;
+        if (!membership.WaitingFor.IsDefaultOrEmpty)
+        {
+            var startedAt = membership.Members.Where(member => member.Record.Phase is MemberPhase.Joining or MemberPhase.Leaving)
+                .Select(member => member.Record.ChangedAt).Append(membership.Numbers is { IsChanging: true } numbers ? numbers.ChangedAt : Instant.Zero).Max();
+            all.Add(new PendingClusterTask(MembershipChange, GetBlockingNodes(snapshot, membership.WaitingFor), startedAt));
+        }
+
+        if (GetPendingRebuild(snapshot) is { } rebuild)
+        {
+            all.Add(rebuild);
+        }
+
+        all.AddRange(snapshot.Handoff.Targets.Where(hints => !hints.IsReachable).Select(hints => new PendingClusterTask(HintDelivery, [hints.Target], hints.Oldest)));
+        if (snapshot.Reaping is { } reaping)
+        {
+            all.Add(new PendingClusterTask(TombstoneReaping, reaping.Nodes, reaping.Since));
+        }
+
+        return all;
+    }
+
+    /// <summary>Returns the member's unfinished replica rebuild, or null if there is none.</summary>
+    public static PendingClusterTask? GetPendingRebuild(NodeSnapshot snapshot)
+    {
+        return snapshot.AntiEntropy is { FilledFrom: [_, ..] sources }
+            ? new PendingClusterTask($"the filling of {snapshot.Self}", GetBlockingNodes(snapshot, sources), snapshot.LifeBegan)
+            : null;
+    }
+
+    // If some nodes are unreachable, report only those, because the other nodes are waiting for them too.
+    private static ImmutableArray<NodeId> GetBlockingNodes(NodeSnapshot snapshot, ImmutableArray<NodeId> nodes) =>
+        nodes.RemoveAll(node => snapshot.Membership.Members.Any(member => member.Record.Id == node && member.Status == PeerStatus.Up)) is [_, ..] silent
+            ? silent
+            : nodes;
+}

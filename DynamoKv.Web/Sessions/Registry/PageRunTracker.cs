@@ -1,0 +1,86 @@
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Simulation;
+
+namespace DynamoKv.Web.Sessions.Registry;
+
+/// <summary>
+/// Tracks the runs that one browser tab has opened and limits them to <see cref="SimulationOptions.MaxRunsOfPage"/>, so
+/// that one user cannot exhaust the server's capacity. Not thread-safe.
+/// </summary>
+/// <param name="findReservedRun">Finds a reserved run that this user may modify and others may only view.</param>
+public sealed class PageRunTracker(IRunRegistry registry, int maxRuns, Func<string, IClusterSession?>? findReservedRun = null)
+{
+    private readonly List<string> _openRunNames = [];
+    private int _pendingCount; // Runs that are still being created.
+
+    /// <summary>Reserves slots from another quota, such as a classroom's. Null uses the tab's quota.</summary>
+    public Func<RunSlotLease>? SlotProvider { get; set; }
+
+    /// <summary>Closes a reserved run that this user controls. Returns false for any other run.</summary>
+    public Func<string, bool>? TryCloseReservedRun { get; init; }
+
+    /// <summary>The visitor who owns this tab's runs, or null if any visitor may modify any run.</summary>
+    public RunOwner? Owner { get; init; }
+
+    /// <summary>Returns the run with this visitor's restrictions applied, or null if it does not exist.</summary>
+    public IClusterSession? Find(string name) => findReservedRun?.Invoke(name) ?? (registry.Find(name) is { } run ? Owner?.RestrictAccess(run) ?? run : null);
+
+    /// <summary>Returns true if another visitor opened the run, so this visitor can only view or fork it.</summary>
+    public bool IsOwnedByAnotherVisitor(string name) => findReservedRun?.Invoke(name) is null && Owner?.IsOwnedByAnotherVisitor(name) == true;
+
+    public void ClaimOwnership(string name) => Owner?.ClaimOwnership(name);
+
+    /// <exception cref="ArgumentException">The run is the shared main run or does not exist.</exception>
+    /// <exception cref="RunReservedException">Only another user may close the run.</exception>
+    public void Close(string name)
+    {
+        if (TryCloseReservedRun?.Invoke(name) != true)
+        {
+            Owner?.EnsureCanClose(name);
+            registry.Close(name);
+        }
+    }
+
+    /// <exception cref="RunLimitException">The page has reached its limit of open runs.</exception>
+    public IClusterSession Open(Func<IClusterSession> open)
+    {
+        using var slot = AcquireSlot();
+        return slot.Assign(open());
+    }
+
+    /// <summary>Opens a run within the quota, holding a slot while the run is created.</summary>
+    /// <exception cref="RunLimitException">The page has reached its limit of open runs.</exception>
+    public async Task<IClusterSession> OpenAsync(Func<Task<IClusterSession>> open)
+    {
+        using var slot = AcquireSlot();
+        return slot.Assign(await open());
+    }
+
+    private RunSlotLease AcquireSlot()
+    {
+        if (SlotProvider is { } provider)
+        {
+            return provider();
+        }
+
+        _openRunNames.RemoveAll(name => registry.Find(name) is null);
+        if (_openRunNames.Count + _pendingCount >= maxRuns)
+        {
+            var opened = string.Join(", ", _openRunNames.Select(name => $"/lab/{name}"));
+            throw new RunLimitException(string.Create(
+                CultureInfo.InvariantCulture,
+                $"This page has reached its limit of {maxRuns} open runs ({opened}). Continue one of them, or wait for an idle run to close automatically."));
+        }
+
+        _pendingCount++;
+        return new RunSlotLease(run =>
+        {
+            _pendingCount--;
+            if (run is not null)
+            {
+                _openRunNames.Add(run.Name);
+                ClaimOwnership(run.Name);
+            }
+        });
+    }
+}

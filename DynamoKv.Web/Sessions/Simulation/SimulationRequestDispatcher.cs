@@ -1,0 +1,153 @@
+using DynamoKv.Engine.Simulation;
+using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Monitoring;
+
+namespace DynamoKv.Web.Sessions.Simulation;
+
+/// <summary>
+/// Submits client requests and admin commands to a simulated run, and returns the responses to their callers. The
+/// asynchronous methods take the run's lock. For all other members, the caller must hold it.
+/// </summary>
+internal sealed class SimulationRequestDispatcher(SimulationState state, RunArchiver archiver, IOperationObserver? observer)
+{
+    /// <summary>Simulated time added to a request's timeout to allow for messages in flight and slow disks.</summary>
+    private static readonly TimeSpan TimeoutMargin = TimeSpan.FromSeconds(1);
+
+    private readonly PendingRequests _requests = new(observer);
+    private readonly PendingCommands _commands = new();
+    private int _nextNodeIndex;
+
+    /// <summary>Raised under the run's lock after a request or command was submitted or canceled.</summary>
+    public event Action? Changed;
+
+    public OperationId? LatestOperation { get; private set; }
+
+    public bool HasPendingCalls => _requests.Count > 0 || _commands.Count > 0;
+
+    /// <summary>True if a waiting caller is not watching the animation, so the run ignores its speed setting.</summary>
+    public bool HasUrgentCalls => _commands.Count > 0 || _requests.ShouldFastForward;
+
+    public async Task<ClientResponse> SubmitAsync(
+        NodeId? via, ClientRequest request, Action<OperationId>? watcher, CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        OperationId operation;
+        Task<ClientResponse> response;
+        lock (state.Gate)
+        {
+            ThrowIfNotAccepting();
+            var node = via is { } requested ? RequireAvailable(requested) : ChooseNode();
+            operation = state.Run.NextOperation(node);
+            request = request with { Operation = operation };
+            watcher?.Invoke(operation);
+            state.Run.Apply(new RequestAction(node, request));
+            LatestOperation = operation;
+            response = _requests.Add(node, request, state.Run.Now, GetTimeout(request), isWatched: watcher is not null);
+            Changed?.Invoke();
+        }
+
+        using var registration = cancellation.UnsafeRegister(
+            _ => Cancel(() => _requests.Cancel(operation, cancellation)), null);
+        return await response;
+    }
+
+    public async Task<CommandAnswer> SendCommandAsync(NodeId node, NodeCommand command, CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        long number;
+        Task<CommandAnswer> response;
+        lock (state.Gate)
+        {
+            ThrowIfNotAccepting();
+            number = state.Run.NextCommand;
+            state.Run.Apply(new CommandAction(RequireAvailable(node), command with { Number = number }));
+            response = _commands.Add(node, number, state.Run.Now);
+            Changed?.Invoke();
+        }
+
+        using var registration = cancellation.UnsafeRegister(
+            _ => Cancel(() => _commands.Cancel(number, cancellation)), null);
+        return await response;
+    }
+
+    /// <summary>Saves the run, then completes the calls that have received a response or timed out.</summary>
+    public void DeliverResponses()
+    {
+        var (responses, answers) = (state.Run.TakeResponses(), state.Run.TakeCommandAnswers());
+        if (responses.Count + answers.Count > 0)
+        {
+            archiver.SaveInterventions();
+        }
+
+        _requests.Complete(responses, state.Run.Now);
+        _requests.Expire(state.Run.Now);
+        _commands.Complete(answers);
+        _commands.Expire(state.Run.Now);
+    }
+
+    public void FailAll(Exception reason)
+    {
+        _requests.FailAll(reason);
+        _commands.FailAll(reason);
+    }
+
+    private void Cancel(Action removePending)
+    {
+        lock (state.Gate)
+        {
+            removePending();
+            if (!state.IsClosed)
+            {
+                Changed?.Invoke();
+            }
+        }
+    }
+
+    /// <summary>Returns a timeout long enough for two attempts, because a forwarded request is retried once.</summary>
+    private TimeSpan GetTimeout(ClientRequest request)
+    {
+        var options = state.NodeOptions;
+        return (((request.Options.Timeout ?? options.RequestTimeout) + options.ForwardGrace) * 2) + TimeoutMargin;
+    }
+
+    private void ThrowIfNotAccepting()
+    {
+        state.ThrowIfStopped();
+        if (state.IsPaused)
+        {
+            throw new RunPausedException(
+                $"Run '{state.Name}' is paused. Resume it with POST /api/v1/runs/{state.Name}/control "
+                + "{\"action\":\"play\"}, or press Play on its page.");
+        }
+    }
+
+    private NodeId RequireAvailable(NodeId node) => state.GetNodeCondition(node) switch
+    {
+        null => throw new ArgumentException(
+            $"Unknown node '{node}'. Valid nodes: {string.Join(", ", state.Log.Head.Nodes.Keys)}."),
+        NodeCondition.Down => throw new NodeDownException(
+            $"Node {node} is down. Restart it, or send the request to another node."),
+        _ => node,
+    };
+
+    /// <summary>Chooses nodes round-robin. A paused node is chosen only if no node is up.</summary>
+    private NodeId ChooseNode() =>
+        FindNextNode(NodeCondition.Up) ?? FindNextNode(NodeCondition.Paused) ?? FindNextNode(NodeCondition.Unknown)
+        ?? throw new NodeDownException("All nodes are down. Restart at least one node.");
+
+    private NodeId? FindNextNode(NodeCondition condition)
+    {
+        var members = state.Run.PlacementAt(long.MaxValue).Current.Members;
+        for (var offset = 0; offset < members.Length; offset++)
+        {
+            var candidate = members[(_nextNodeIndex + offset) % members.Length].Id;
+            if (state.GetNodeCondition(candidate) == condition)
+            {
+                _nextNodeIndex = (_nextNodeIndex + offset + 1) % members.Length;
+                return candidate;
+            }
+        }
+
+        return null;
+    }
+}

@@ -1,4 +1,0 @@
-namespace DynamoKv.Web.UI.Sessions.Contracts;
-
-/// <summary>A read-only view of a cluster for monitoring: node status, stored data and the event log.</summary>
-public interface IReadOnlyCluster : IClusterMembers, IClusterStorage, IClusterLog;
