@@ -1,7 +1,8 @@
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Events;
 using DynamoKv.Engine.Simulation.Logging;
-using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Network;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
 
 namespace DynamoKv.Benchmarks;
 

@@ -10,7 +10,7 @@ internal static class MutantList
 
     private static Mutant[] DurabilityMutants() =>
     [
-        new("A node sends responses before its commit finishes", "Simulator/Simulation/Runtime/SimulatedNode.cs",
+        new("A node sends responses before its commit finishes", "Simulator/Simulation/Runtime/Nodes/SimulatedNode.cs",
             "_isCommitting = true;", "_isCommitting = true; _batch.ReleaseOutputs(this); _batch.Clear();", 11),
         new("A node reuses the same incarnation after every restart", "Core/Node/DotGenerator.cs",
             "Incarnation = store.BeginIncarnation(atLeast: (scope.Now.Microseconds / 1000) + 1);", "Incarnation = 1;", 1),

@@ -1,5 +1,5 @@
 // Tests how the simulated disk and the node handle a row that is corrupted by a bit flip.
-using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
 using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Tests.Storage;
 using static DynamoKv.Tests.Simulation.SimulationTestHelpers;

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Simulation.Clients;
-using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Workloads;
 using static DynamoKv.Tests.Simulation.Clients.ClientTestHelpers;
 using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 

@@ -1,5 +1,5 @@
 // Tests that timers round-trip through the event queue's packed format.
-using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
 
 namespace DynamoKv.Tests.Simulation;
 

@@ -1,7 +1,8 @@
 // Tests the statistics of message loss, duplication and reordering on a link.
 using DynamoKv.Engine.Simulation.Events;
 using DynamoKv.Engine.Simulation.Logging;
-using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Network;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
 using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 
 namespace DynamoKv.Tests.Simulation;

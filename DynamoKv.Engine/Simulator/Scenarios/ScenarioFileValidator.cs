@@ -2,7 +2,7 @@ using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Planning;
-using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Validation;
 
 namespace DynamoKv.Engine.Scenarios;
 

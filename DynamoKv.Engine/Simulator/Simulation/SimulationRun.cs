@@ -2,6 +2,9 @@ using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Engine.Simulation.Planning;
 using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
+using DynamoKv.Engine.Simulation.Runtime.Validation;
+using DynamoKv.Engine.Simulation.Runtime.Workloads;
 
 namespace DynamoKv.Engine.Simulation;
 

@@ -1,6 +1,6 @@
 using CsCheck;
 using DynamoKv.Engine.Simulation.Clients;
-using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Workloads;
 using static DynamoKv.Tests.Simulation.Clients.ClientTestHelpers;
 using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 

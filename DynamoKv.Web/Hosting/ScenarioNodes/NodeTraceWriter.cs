@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Collections.Concurrent;
 using System.Text.Json;
-using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Network;
 using DynamoKv.Web.Sessions.Serialization;
 
 namespace DynamoKv.Web.Hosting.ScenarioNodes;

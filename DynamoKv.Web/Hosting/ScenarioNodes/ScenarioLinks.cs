@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Simulation;
-using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Network;
 
 namespace DynamoKv.Web.Hosting.ScenarioNodes;
 

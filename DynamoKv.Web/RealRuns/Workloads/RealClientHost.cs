@@ -2,6 +2,9 @@ using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Events;
 using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Network;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
+using DynamoKv.Engine.Simulation.Runtime.Workloads;
 using DynamoKv.Web.RealRuns.Faults;
 
 namespace DynamoKv.Web.RealRuns.Workloads;

@@ -1,4 +1,4 @@
-using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
 
 namespace DynamoKv.Engine.Simulation.Logging;
 

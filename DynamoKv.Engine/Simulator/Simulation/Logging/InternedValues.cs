@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
 
 namespace DynamoKv.Engine.Simulation.Logging;
 

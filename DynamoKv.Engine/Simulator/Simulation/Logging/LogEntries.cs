@@ -1,5 +1,5 @@
 using System.Collections;
-using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
 
 namespace DynamoKv.Engine.Simulation.Logging;
 

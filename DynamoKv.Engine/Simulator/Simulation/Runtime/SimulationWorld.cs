@@ -1,5 +1,10 @@
 using DynamoKv.Engine.Simulation.Events;
 using DynamoKv.Engine.Simulation.Logging;
+using DynamoKv.Engine.Simulation.Runtime.Faults;
+using DynamoKv.Engine.Simulation.Runtime.Network;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
+using DynamoKv.Engine.Simulation.Runtime.Validation;
+using DynamoKv.Engine.Simulation.Runtime.Workloads;
 
 namespace DynamoKv.Engine.Simulation.Runtime;
 

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Validation;
 
 namespace DynamoKv.Engine.Testing.Runtime;
 

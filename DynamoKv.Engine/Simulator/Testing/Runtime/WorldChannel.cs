@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Workloads;
 using DynamoKv.Engine.Testing.Transport;
 
 namespace DynamoKv.Engine.Testing.Runtime;

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.Workloads;
 
 namespace DynamoKv.Engine.Testing.Runtime;
 

@@ -1,0 +1,127 @@
+using DynamoKv.Engine.Simulation.Runtime.Network;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
+
+namespace DynamoKv.Engine.Simulation.Runtime.Faults;
+
+/// <summary>Injects and heals faults by name.</summary>
+internal sealed class ActiveFaultRegistry(SimulationWorld world)
+{
+    private readonly SortedDictionary<string, InjectedFault> _activeFaults = new(StringComparer.Ordinal);
+
+    /// <summary>The names of the active faults, in ordinal order.</summary>
+    public ImmutableArray<string> ActiveFaultNames => [.. _activeFaults.Keys];
+
+    public bool IsActive(string fault) => _activeFaults.ContainsKey(fault);
+
+    /// <summary>Returns the number of the log event that injected the fault, or 0 if the fault is not active.</summary>
+    public long GetInjectionEventNumber(string fault) => _activeFaults.TryGetValue(fault, out var active) ? active.EventNumber : 0;
+
+    public void Inject(FaultAction action)
+    {
+        var undo = Apply(action);
+        var entry = world.Log.Add(world.Now, null, 0, new WorldEvent.FaultInjected(action.Fault, action.Description)
+        {
+            Barriers = action.Barriers,
+            Link = action.Link,
+        });
+        _activeFaults.Add(action.Fault, new InjectedFault(entry, undo));
+    }
+
+    /// <summary>Heals a fault. Does nothing if no fault with this name is active.</summary>
+    public void Heal(string fault)
+    {
+        if (!_activeFaults.Remove(fault, out var active))
+        {
+            return;
+        }
+
+        active.Undo();
+        world.Log.Add(world.Now, null, active.EventNumber, new WorldEvent.FaultHealed(fault));
+    }
+
+    private Action Apply(FaultAction action)
+    {
+        switch (action)
+        {
+            case PartitionAction partition:
+                return Apply(BlockedLinksRule.CreatePartition(BuildGroupTable(partition)));
+            case CutAction cut:
+                return Apply(BlockedLinksRule.CreateOneWayCut(world.Nodes[cut.Sender], BuildReceiverTable(cut)));
+            case CutsAction cuts:
+                return Apply(BlockedLinksRule.FromMatrix(BuildCutMatrix(cuts)));
+            case LinkAction link:
+                return Apply(new DegradedLinkRule(
+                    world.Nodes.GetIndexOrWildcard(link.Sender), world.Nodes.GetIndexOrWildcard(link.Receiver), link.Delay, link.Loss, link.Duplicate));
+            case SlowDiskAction slow:
+                GetDiskFaults(slow.Node).AddDelay(slow.Delay);
+                return () => GetDiskFaults(slow.Node).RemoveDelay(slow.Delay);
+            case FullDiskAction full:
+                GetDiskFaults(full.Node).SetFull(true);
+                return () => GetDiskFaults(full.Node).SetFull(false);
+            case SlowNodeAction slow:
+                return world.GetProcess(slow.Node).ServiceQueue.AddDelay(slow.By);
+            case ClientCutAction cut:
+                return world.Clients.InjectCut(cut);
+            case FailCommitAction failing:
+                GetDiskFaults(failing.Node).CommitFaultName = failing.Fault;
+                return () => GetDiskFaults(failing.Node).CommitFaultName = null;
+            case ClockAction clock:
+                return world.GetProcess(clock.Node).Clock.AddSkew(clock, world.Now);
+            default:
+                throw new InvalidOperationException($"The simulator does not support the fault type {action.GetType().Name}.");
+        }
+    }
+
+    private Action Apply(INetworkRule rule)
+    {
+        world.Network.AddRule(rule);
+        return () => world.Network.RemoveRule(rule);
+    }
+
+    private DiskFaults GetDiskFaults(NodeId node) => world.GetProcess(node).DiskFaults;
+
+    private int[] BuildGroupTable(PartitionAction partition)
+    {
+        var groupOfNode = new int[world.Nodes.Count];
+        Array.Fill(groupOfNode, -1);
+        for (var group = 0; group < partition.Groups.Length; group++)
+        {
+            foreach (var node in partition.Groups[group])
+            {
+                groupOfNode[world.Nodes[node]] = group;
+            }
+        }
+
+        return groupOfNode;
+    }
+
+    private bool[] BuildReceiverTable(CutAction cut)
+    {
+        var isReceiver = new bool[world.Nodes.Count];
+        foreach (var node in cut.Receivers)
+        {
+            isReceiver[world.Nodes[node]] = true;
+        }
+
+        return isReceiver;
+    }
+
+    private bool[,] BuildCutMatrix(CutsAction cuts)
+    {
+        var isCut = new bool[world.Nodes.Count, world.Nodes.Count];
+        foreach (var cut in cuts.Cuts)
+        {
+            foreach (var sender in cut.Senders)
+            {
+                foreach (var receiver in cut.Receivers)
+                {
+                    isCut[world.Nodes[sender], world.Nodes[receiver]] = true;
+                }
+            }
+        }
+
+        return isCut;
+    }
+
+    private readonly record struct InjectedFault(long EventNumber, Action Undo);
+}

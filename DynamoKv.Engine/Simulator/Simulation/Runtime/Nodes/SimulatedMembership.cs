@@ -1,0 +1,120 @@
+namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
+
+/// <summary>Starts new nodes during a run and submits joins and leaves through an existing member.</summary>
+internal sealed class SimulatedMembership
+{
+    private readonly SimulationWorld _world;
+    private readonly RingCatalogue _rings;
+    private readonly Dictionary<NodeId, RingCatalogue> _standaloneRings = [];
+    private readonly List<(long Event, Placement Placement)> _placements;
+
+    public SimulatedMembership(SimulationWorld world)
+    {
+        _world = world;
+        _rings = new RingCatalogue(world.Ring);
+        _placements = [(0, new Placement(world.Ring, Next: null, Epoch: 0) { Quorum = world.Scenario.Node.Quorum })];
+        foreach (var island in world.Scenario.Islands)
+        {
+            var members = world.Scenario.Members.Where(member => island.Contains(member.Id));
+            var islandRings = _rings.For(HashRing.Build(members, world.Scenario.Ring));
+            foreach (var node in island)
+            {
+                _standaloneRings.Add(node, islandRings);
+            }
+        }
+    }
+
+    /// <summary>Returns a node's initial rings. A node that is added during the run starts with no ring.</summary>
+    public RingCatalogue GetInitialRings(NodeId node) =>
+        _standaloneRings.GetValueOrDefault(node) ?? (IsInitialMember(node) ? _rings : _rings.For(null));
+
+    public void StartNode(NodeId node)
+    {
+        var position = _world.Nodes.Add(node);
+        var process = new SimulatedNode(_world, position, node);
+        _world.Processes.Add(process);
+        _world.Clients.AddNode(node);
+        process.Start(process.Log(0, new WorldEvent.NodeRestarted(node)));
+    }
+
+    public void Join(JoinAction join)
+    {
+        if (!_world.Nodes.Contains(join.Node))
+        {
+            StartNode(join.Node);
+        }
+
+        var member = GetOtherLiveMember(join.Node);
+        SendCommand(member, new NodeCommand.StageJoin(_world.Commands.NextCommandNumber, join.Node, "", join.Tokens, join.Rack));
+        SendCommand(member, new NodeCommand.CommitPlan(_world.Commands.NextCommandNumber));
+    }
+
+    public void Leave(LeaveAction leave)
+    {
+        var member = GetOtherLiveMember(leave.Node);
+        SendCommand(member, new NodeCommand.StageLeave(_world.Commands.NextCommandNumber, leave.Node));
+        SendCommand(member, new NodeCommand.CommitPlan(_world.Commands.NextCommandNumber));
+    }
+
+    /// <summary>Returns the newest placement known to any live node, or null if no live node has a placement.</summary>
+    public Placement? GetNewestPlacement()
+    {
+        Placement? newest = null;
+        foreach (var process in _world.Processes)
+        {
+            if (process.Placement is { } known && (newest is null || known.Epoch > newest.Epoch))
+            {
+                newest = known;
+            }
+        }
+
+        return newest;
+    }
+
+    /// <summary>Records a placement if its epoch is higher than that of every earlier placement.</summary>
+    public void RecordPlacement(long eventNumber, Placement placement)
+    {
+        if (placement.Epoch > _placements[^1].Placement.Epoch)
+        {
+            _placements.Add((eventNumber, placement));
+        }
+    }
+
+    /// <summary>Returns the newest placement that any node knew at the given log event.</summary>
+    public Placement GetPlacementAt(long eventNumber) =>
+        _placements.FindLast(known => known.Event <= Math.Max(0, eventNumber)).Placement;
+
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
+    /// <summary>Returns an error if no other member is up to handle the membership change, or null otherwise.</summary>
+    public string? ValidateOtherMemberIsUp(NodeId excluded) => FindOtherLiveMember(excluded) is null ? "No other member is up: restart one first." : null;
+
+    private NodeId GetOtherLiveMember(NodeId node) => FindOtherLiveMember(node) ?? throw new InvalidOperationException($"No member is up to handle the membership change for node {node}.");
+
+    private NodeId? FindOtherLiveMember(NodeId excluded)
+    {
+        foreach (var process in _world.Processes)
+        {
+            if (process.Id != excluded && process is { IsUp: true, IsPaused: false } && process.GetSnapshot()!.IsMember)
+            {
+                return process.Id;
+            }
+        }
+
+        return null;
+    }
+
+    private void SendCommand(NodeId member, NodeCommand command) => _world.Commands.Submit(new CommandAction(member, command));
+
+    private bool IsInitialMember(NodeId node)
+    {
+        foreach (var member in _world.Scenario.Members)
+        {
+            if (member.Id == node)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}

@@ -1,0 +1,41 @@
+// Reads the disk of a simulated node, whether the node is up or down.
+
+namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
+
+internal sealed partial class SimulatedNode
+{
+    /// <summary>Returns the committed rows in key order.</summary>
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> ReadRows()
+    {
+        if (_disk is not null)
+        {
+            return _disk.ReadCommitted();
+        }
+
+        using var store = world.Stores.Open(id);
+        return [.. store.Scan(null, int.MaxValue).Where(row => !DiskFaults.IsRowCorrupt(row.Key))];
+    }
+
+    /// <summary>Returns a committed row, or an empty set if the row is missing or corrupt.</summary>
+    public SiblingSet ReadRow(Key key)
+    {
+        if (_disk is not null)
+        {
+            return _disk.ReadCommitted(key);
+        }
+
+        using var store = world.Stores.Open(id);
+        return DiskFaults.IsRowCorrupt(key) ? SiblingSet.Empty : store.Read(key).Versions;
+    }
+
+    public IReadOnlyList<Hint> ReadHints()
+    {
+        if (_disk is not null)
+        {
+            return _disk.ReadCommittedHints();
+        }
+
+        using var store = world.Stores.Open(id);
+        return [.. store.HintTargets.SelectMany(kept => store.HintsFor(kept.Target, int.MaxValue))];
+    }
+}

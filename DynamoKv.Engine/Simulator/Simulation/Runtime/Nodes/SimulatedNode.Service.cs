@@ -1,0 +1,41 @@
+// Accepts inputs for a simulated node, queuing the requests that have a service time.
+
+namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
+
+internal sealed partial class SimulatedNode
+{
+    private ServiceQueue? _serviceQueue;
+
+    public ServiceQueue ServiceQueue => _serviceQueue ??= new ServiceQueue(world, this);
+
+    public bool HasCapacityFor(object? input) => _inputQueue.Count < world.Options.MaxWaitingInputs && (!ServiceQueue.RequiresService(input) || ServiceQueue.HasCapacity);
+
+    /// <summary>Accepts an input, routing it through the service queue if necessary.</summary>
+    public void Receive(NodeInput input, long cause)
+    {
+        var arrived = new QueuedNodeInput(input, cause);
+        if (ServiceQueue.RequiresService(input.What))
+        {
+            ServiceQueue.Enqueue(arrived);
+        }
+        else
+        {
+            Dispatch(arrived);
+        }
+    }
+
+    /// <summary>Processes an input now if the node is idle, and otherwise queues it for the next batch.</summary>
+    public void Dispatch(in QueuedNodeInput arrived)
+    {
+        if (_inputQueue.Count == 0 && IsIdle)
+        {
+            ProcessBatch(arrived);
+        }
+        else
+        {
+            _inputQueue.Enqueue(arrived);
+        }
+
+        ProcessQueuedInputs();
+    }
+}

@@ -1,0 +1,295 @@
+using DynamoKv.Engine.Simulation.Events;
+
+namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
+
+/// <summary>
+/// Hosts a node in the simulator. Inputs are processed in batches, and outputs are released only after the commit.
+/// Inputs that arrive during a commit are queued, and are lost in a crash.
+/// </summary>
+internal sealed partial class SimulatedNode(SimulationWorld world, int position, NodeId id) : IDisposable
+{
+    private readonly DeterministicRandom _diskRandom = world.RootRandom.Stream($"disk/{id}");
+    private readonly Queue<QueuedNodeInput> _inputQueue = new();
+    private readonly NodeInputBatch _batch = new(world.Log.IsTracing, world.Scenario.Profile);
+    private readonly bool _hasCommitLatency = !world.Scenario.Disk.CommitLatency.IsZero;
+    private DynamoNode? _node;
+    private SimulatedDisk? _disk;
+    private long _incarnation;
+    private bool _isCommitting;
+    private bool _isCommitDue;
+    private bool _hasSentBeforeCommit; // True if a real node would already have sent this batch's requests.
+    private TimeSpan _clockOffset; // The local clock's offset from simulated time when the batch was processed.
+
+    public NodeId Id => id;
+
+    /// <summary>True while the node is running, even if it is paused.</summary>
+    public bool IsUp => _node is not null;
+
+    public bool IsPaused { get; private set; }
+
+    public DiskFaults DiskFaults { get; } = new();
+
+    /// <summary>The node's view of key placement, or null if the node is down or not in a cluster.</summary>
+    public Placement? Placement => _node?.Scope.Placement;
+
+    public NodeClock Clock { get; } = new();
+
+    private ProtocolProfile Profile => world.Scenario.Profile;
+
+    private bool IsIdle => IsUp && !IsPaused && !_isCommitting;
+
+    /// <summary>Returns the node's state, or null if the node is down.</summary>
+    public NodeSnapshot? GetSnapshot() => _node?.Snapshot();
+
+    /// <summary>Starts a new incarnation. The cause is the triggering log event's number, or 0 for none.</summary>
+    public void Start(long cause)
+    {
+        _incarnation++;
+        Clock.Reset();
+        _disk = new SimulatedDisk(OpenStore(), DiskFaults);
+        var nodeRandom = world.RootRandom.Stream(string.Create(CultureInfo.InvariantCulture, $"node/{id}/{_incarnation}"));
+        _node = new DynamoNode(id, world.Scenario.Node, world.GetInitialRings(id), _disk, nodeRandom);
+        Profile.ApplyTo(_node.Scope, IsPeerDisconnected);
+        Receive(NodeInput.Started, cause);
+    }
+
+    /// <summary>Crashes the node. <see cref="CrashLoss"/> determines which data is lost.</summary>
+    public void Crash(CrashLoss loss, string reason, long cause)
+    {
+        if (loss == CrashLoss.Memory && _isCommitting && TryCommit(out _))
+        {
+            _batch.LogStorageEvents(this);
+        }
+
+        List<OutgoingMessage> sentRequests = _hasSentBeforeCommit ? [.. _batch.OutgoingRequests] : [];
+        Stop();
+        if (loss == CrashLoss.Disk)
+        {
+            world.Stores.Erase(id);
+            DiskFaults.ClearAllCorruption();
+        }
+
+        var crash = Log(cause, new WorldEvent.NodeCrashed(id, loss, reason));
+        sentRequests.ForEach(outgoing => Send(outgoing, crash));
+    }
+
+    public void Pause()
+    {
+        IsPaused = true;
+        Log(0, new WorldEvent.NodePaused(id));
+    }
+
+    public void Resume()
+    {
+        IsPaused = false;
+        Log(0, new WorldEvent.NodeResumed(id));
+        if (_isCommitDue)
+        {
+            OnCommitDue(_incarnation);
+        }
+        else
+        {
+            ProcessQueuedInputs();
+        }
+
+        _serviceQueue?.Resume();
+    }
+
+    /// <summary>Fires a timer, unless it was set before the node's last restart.</summary>
+    public void OnTimer(in ScheduledEvent due)
+    {
+        if (IsUp && due.Number == _incarnation)
+        {
+            Receive(NodeInput.TimerFired(TimerEventConverter.ToTimer(due, world.Nodes)), due.Cause);
+        }
+    }
+
+    public void OnCommitDue(long incarnation)
+    {
+        if (!IsUp || incarnation != _incarnation)
+        {
+            return;
+        }
+
+        _isCommitDue = IsPaused; // A paused node handles the commit when it resumes.
+        if (IsPaused)
+        {
+            return;
+        }
+
+        _isCommitting = false;
+        FinishBatch();
+        ProcessQueuedInputs();
+    }
+
+    public void FlipBit(Key key)
+    {
+        DiskFaults.CorruptRow(key);
+        Log(0, new WorldEvent.BitFlipped(id, key));
+    }
+
+    /// <summary>Returns the Merkle tree covering a ring position, or null if the node is down or has none.</summary>
+    public MerkleNode? GetMerkleTree(RingPosition position, int levels) => _node?.MerkleTree(position, levels);
+
+    /// <summary>Logs an event for this node and returns its number, or 0 if the run has no log.</summary>
+    public long Log(long cause, TraceEvent traceEvent)
+    {
+        var number = world.Log.Add(world.Now, id, cause, traceEvent);
+        if (traceEvent is TraceEvent.PlacementChanged && number > 0 && Placement is { } known)
+        {
+            world.Membership.RecordPlacement(number, known);
+        }
+
+        return number;
+    }
+
+    /// <summary>Sends a message. Messages to a member that was never started are discarded.</summary>
+    public void Send(in OutgoingMessage outgoing, long cause)
+    {
+        if (world.Nodes.TryFind(outgoing.Receiver, out var receiver))
+        {
+            var message = Profile.Has(ProtocolFeatures.ClockChecks)
+                ? ClockMonitor.AddWallTime(outgoing.Message, world.Now + _clockOffset)
+                : outgoing.Message;
+            world.Network.Send(position, receiver, ConvertToSimulatedTime(message), world.Now, cause);
+        }
+    }
+
+    public void ScheduleTimer(in ScheduledTimer timer, long cause) =>
+        world.Queue.Enqueue(TimerEventConverter.ToEvent(timer.Timer, world.Now + timer.Delay, position, _incarnation, cause, world.Nodes));
+
+    public void SendResponse(ClientResponse response) => world.Clients.SendResponse(response);
+
+    public void SendResponse(CommandAnswer answer) => world.Commands.OnResponse(id, answer);
+
+    /// <inheritdoc/>
+    public void Dispose() => _disk?.Dispose();
+
+    private IReplicaStore OpenStore() =>
+        world.Stores is MemoryStoreFactory memory && Profile.Has(ProtocolFeatures.EncodedRows)
+            ? memory.Open(id, keepsBytes: true)
+            : world.Stores.Open(id);
+
+    // A crash closes the peer's connections, which this node notices unless the link is cut.
+    private bool IsPeerDisconnected(NodeId peer) =>
+        world.Nodes.TryFind(peer, out var other) && !world.Processes[other].IsUp
+        && !world.Network.IsCut(other, position);
+
+    private void ProcessQueuedInputs()
+    {
+        while (_inputQueue.Count > 0 && IsIdle)
+        {
+            ProcessBatch(_inputQueue.Dequeue());
+        }
+    }
+
+    private void ProcessBatch(in QueuedNodeInput first)
+    {
+        try
+        {
+            StepBatch(first);
+        }
+        catch (StoreFailedException failed)
+        {
+            // In-memory state may be partially updated, so recover from disk.
+            Crash(CrashLoss.Unsynced, failed.Message, 0);
+            return;
+        }
+
+        var wait = _disk!.HasUncommittedWrites ? SampleCommitLatency() : TimeSpan.Zero;
+        if (wait > TimeSpan.Zero)
+        {
+            _isCommitting = true;
+            world.Queue.Enqueue(new ScheduledEvent((world.Now + wait).Microseconds, EventClass.Commit, position, Number: _incarnation));
+        }
+        else
+        {
+            FinishBatch();
+        }
+    }
+
+    private void StepBatch(in QueuedNodeInput first)
+    {
+        _disk!.RetainsCommittedValues = _hasCommitLatency || DiskFaults.IsSlow;
+        _batch.Clear();
+        var extraInputs = _inputQueue.Count == 0 ? 0 : Math.Min(_inputQueue.Count, _diskRandom.NextInt32(world.Scenario.Disk.MaxBatch));
+        var (now, fence) = (Clock.Read(world.Now), _node!.CommitFence);
+        _clockOffset = now - world.Now;
+        _batch.AddInput(_node, ConvertToLocalTime(first), now);
+        for (; extraInputs > 0; extraInputs--)
+        {
+            _batch.AddInput(_node, ConvertToLocalTime(_inputQueue.Dequeue()), now);
+        }
+
+        _batch.StepDeferredRequests(_node, now);
+        _hasSentBeforeCommit = Profile.Has(ProtocolFeatures.SendBeforeCommit) && _node.CommitFence == fence;
+    }
+
+    // Node clocks can differ, so a forwarded request carries its arrival time in simulated time, and each node converts
+    // to its own clock. A real host sends the request's age instead.
+    private QueuedNodeInput ConvertToLocalTime(in QueuedNodeInput waiting) => _clockOffset != TimeSpan.Zero && waiting.Input.What is Message.ForwardedRequest forwarded
+        ? waiting with { Input = NodeInput.MessageReceived(waiting.Input.Sender, forwarded with { EnteredAt = Clock.ToLocalTime(forwarded.EnteredAt, world.Now) }) }
+        : waiting;
+
+    private Message ConvertToSimulatedTime(Message message) => _clockOffset != TimeSpan.Zero && message is Message.ForwardedRequest forwarded
+        ? forwarded with { EnteredAt = forwarded.EnteredAt + -_clockOffset }
+        : message;
+
+    private TimeSpan SampleCommitLatency() => world.Scenario.Disk.CommitLatency.Draw(_diskRandom) + DiskFaults.SampleExtraDelay(_diskRandom);
+
+    private void FinishBatch()
+    {
+        if (TryCommit(out var failure))
+        {
+            _hasSentBeforeCommit = false;
+            _batch.ReleaseOutputs(this);
+            return;
+        }
+
+        var fault = DiskFaults.CommitFaultName;
+        var cause = fault is null ? 0 : world.Faults.GetInjectionEventNumber(fault);
+        Crash(CrashLoss.Unsynced, failure, cause);
+        if (fault is not null)
+        {
+            world.Faults.Heal(fault);
+        }
+    }
+
+    // A failed commit crashes the node, because memory and disk disagree and only a restart from disk is safe.
+    private bool TryCommit(out string failure)
+    {
+        failure = "";
+        if (!_disk!.HasUncommittedWrites)
+        {
+            return true;
+        }
+
+        try
+        {
+            _disk.Commit();
+        }
+        catch (Exception exception) when (exception is CommitFailedException or StoreFullException or StoreFailedException)
+        {
+            failure = exception.Message;
+            return false;
+        }
+
+        if (world.Log.IsTracing)
+        {
+            world.Log.AddBatchCommitted(world.Now, position, _batch.StepCount);
+        }
+
+        return true;
+    }
+
+    private void Stop()
+    {
+        _disk?.Dispose();
+        (_disk, _node) = (null, null);
+        _inputQueue.Clear();
+        _serviceQueue?.Clear();
+        _batch.Clear();
+        (_isCommitting, _isCommitDue, _hasSentBeforeCommit, IsPaused) = (false, false, false, false);
+        world.Clients.OnNodeCrashed(id);
+    }
+}

@@ -1,0 +1,12 @@
+namespace DynamoKv.Engine.Simulation.Runtime.Validation;
+
+/// <summary>Error messages that several validators share. They are not logged, so their wording may change.</summary>
+internal static class ValidationMessages
+{
+    /// <summary>Returns an error if the value is not between 0 and 1, or null otherwise.</summary>
+    public static string? ValidateFraction(double value, string name) =>
+        value is >= 0 and <= 1 ? null : $"The {name} must be between 0 and 1, but it is {ScenarioValueFormatter.FormatNumber(value)}.";
+
+    public static string FormatUnknownNode(NodeId node, string known) =>
+        $"Unknown node '{node.Value}'. The nodes in this cluster are {known}.";
+}

@@ -1,0 +1,188 @@
+using DynamoKv.Engine.Simulation.Clients;
+
+namespace DynamoKv.Engine.Simulation.Runtime.Workloads;
+
+/// <summary>Manages a scenario's named clients, routes their responses and aggregates their metrics.</summary>
+internal sealed class NamedClientPool
+{
+    private readonly IClientHost _host;
+    private readonly Dictionary<OperationId, ClientSession> _sessionsByOperation = [];
+    private readonly List<ClientSession> _sessions = [];
+    private readonly LatencyRecorder _getLatencies = new();
+    private readonly LatencyRecorder _putLatencies = new();
+    private readonly ClientScriptRunner _scriptRunner;
+    private WorkloadReport _report;
+
+    public NamedClientPool(IClientHost host, ClientOptions options, int maxRecords)
+    {
+        (_host, Options) = (host, options);
+        AttemptRecorder = new ClientAttemptRecorder(maxRecords);
+        RetryPolicy = options.Retry is { } retry ? new RetryPolicy(retry, host.RootRandom.Stream("retries")) : null;
+        for (var number = 1; number <= (options.Load?.Clients ?? 0); number++)
+        {
+            AddSession(ClientLoad.NameOf(number));
+        }
+
+        if (options.Load is { } load)
+        {
+            ClientLoadStarter.Start(host, this, load);
+        }
+
+        _scriptRunner = new ClientScriptRunner(host, this, options.Script);
+    }
+
+    public ClientOptions Options { get; }
+
+    public ClientAttemptRecorder AttemptRecorder { get; }
+
+    /// <summary>The retry policy, or null if clients never retry.</summary>
+    public RetryPolicy? RetryPolicy { get; }
+
+    /// <summary>The client sessions, with workload clients before script-only clients.</summary>
+    public IReadOnlyList<ClientSession> Sessions => _sessions;
+
+    public ClientScriptRunner ScriptRunner => _scriptRunner;
+
+    public ImmutableArray<string> Names => [.. _sessions.Select(session => session.Name)];
+
+    public WorkloadReport Report => _report;
+
+    public WorkloadLatencies Latencies => new(_getLatencies.Summarize(), _putLatencies.Summarize());
+
+    public long PeekNextOperationNumber() => _report.Asked + 1;
+
+    public ClientSession GetOrAddSession(string name)
+    {
+        foreach (var session in _sessions)
+        {
+            if (session.Name == name)
+            {
+                return session;
+            }
+        }
+
+        return AddSession(name);
+    }
+
+    public void EnqueueOperation(ClientSession session, LogicalOperation logicalOperation)
+    {
+        _report = _report with { Asked = _report.Asked + 1 };
+        session.Enqueue(logicalOperation);
+    }
+
+    public void Submit(ClientSession session, LogicalOperation logicalOperation, int attempt, ClientRequest request)
+    {
+        _sessionsByOperation.Add(request.Operation, session);
+        _host.Submit(session.Name, logicalOperation, attempt, request);
+    }
+
+    /// <summary>Routes a response to its session. Returns false if no named client sent the request.</summary>
+    public bool TryHandleResponse(ClientResponse response)
+    {
+        if (!_sessionsByOperation.Remove(response.Operation, out var session))
+        {
+            return false;
+        }
+
+        session.HandleReply(ClientReply.From(response, needsWriteContext: session.CurrentStep is not null));
+        return true;
+    }
+
+    /// <summary>Routes a real node's response to its session.</summary>
+    public void HandleReply(in ClientReply reply)
+    {
+        if (_sessionsByOperation.Remove(reply.Operation, out var session))
+        {
+            session.HandleReply(reply);
+        }
+    }
+
+    public void OnRequestRejected(OperationId operation, TimeSpan delay)
+    {
+        if (_sessionsByOperation.Remove(operation, out var session))
+        {
+            session.ScheduleRejection(delay);
+        }
+    }
+
+    /// <summary>Returns the script step of an in-flight operation, or null if it has none.</summary>
+    public ScriptStep? FindScriptStep(OperationId operation) => _sessionsByOperation.TryGetValue(operation, out var session) ? session.CurrentStep : null;
+
+    /// <summary>Returns the name of the client waiting for the operation, or null if no named client is.</summary>
+    public string? FindClientName(OperationId operation) => _sessionsByOperation.TryGetValue(operation, out var session) ? session.Name : null;
+
+    public void BreakConnection(OperationId operation)
+    {
+        if (_sessionsByOperation.Remove(operation, out var session))
+        {
+            session.BreakConnectionIf(pending => pending == operation);
+        }
+    }
+
+    public void OnNodeCrashed(NodeId node)
+    {
+        foreach (var session in _sessions)
+        {
+            session.BreakConnectionIf(operation => operation.Entry == node);
+        }
+    }
+
+    public void OnOperationCompleted(LogicalOperation logicalOperation, ClientOutcome outcome, ClientReply? reply)
+    {
+        var isRead = logicalOperation.Definition is ScriptAsk.Get;
+        if (reply is { IsRejection: false })
+        {
+            (isRead ? _getLatencies : _putLatencies).Add(_host.Now - logicalOperation.IntendedStart);
+        }
+
+        _report = outcome != ClientOutcome.Done ? _report with { Others = _report.Others + 1 }
+            : isRead ? _report with { Reads = _report.Reads + 1 }
+            : _report with { Writes = _report.Writes + 1 };
+        if (logicalOperation.Step is { } step)
+        {
+            _scriptRunner.OnStepCompleted(step, outcome, reply);
+        }
+    }
+
+    /// <summary>Returns the context from a script step's response, or null if the step returned none.</summary>
+    public CausalContext? GetStepContext(string step) => _scriptRunner.GetContext(step);
+
+    /// <summary>Returns the index of the node to send an attempt to, or null if no node is up.</summary>
+    public int? SelectEntryNode(LogicalOperation logicalOperation, int attempt, int first)
+    {
+        if (attempt == 1 && logicalOperation.Step?.Via is null && Options.Coordination == Coordination.ClientDriven)
+        {
+            foreach (var primary in _host.GetPrimaries(logicalOperation.Definition.Key))
+            {
+                if (_host.IsUp(_host.Nodes[primary]))
+                {
+                    return _host.Nodes[primary];
+                }
+            }
+        }
+
+        return FindFirstLiveNode(first);
+    }
+
+    // A client whose node is down tries the following nodes in order, and gives up if all are down.
+    private int? FindFirstLiveNode(int first)
+    {
+        for (var tried = 0; tried < _host.Nodes.Count; tried++)
+        {
+            var node = (first + tried) % _host.Nodes.Count;
+            if (_host.IsUp(node))
+            {
+                return node;
+            }
+        }
+
+        return null;
+    }
+
+    private ClientSession AddSession(string name)
+    {
+        var session = new ClientSession(_host, this, _sessions.Count, name);
+        _sessions.Add(session);
+        return session;
+    }
+}
