@@ -22,7 +22,7 @@ public sealed class LoggedTextTests
     [InlineData("a slow disk at A: { dist: constant, value: 5ms } more a commit", "a slow disk on A: each commit is delayed by 5ms")]
     [InlineData(
         "a bad link from A to anyone: delay { dist: exponential, mean: 5ms }, loss 0.3, duplicates 0",
-        "a degraded link from A to any node: extra delay { dist: exponential, mean: 5ms }, loss rate 0.3, duplication rate 0")]
+        "a degraded link from A to any node (extra delay { dist: exponential, mean: 5ms }, 30% message loss)")]
     [InlineData("F joins", "F is joining")]
     [InlineData("F joins, C leaves", "F is joining, C is leaving")]
     public void Rewording_logged_text_is_idempotent(string logged, string shown)
@@ -105,7 +105,7 @@ public sealed class LoggedTextTests
     {
         "cuts" => "A can't hear B",
         "changes" => "A joins",
-        "record" => "A row",
+        "effects" => "delay 1s, loss 0.5, duplicates 0",
         _ => placeholder,
     };
 

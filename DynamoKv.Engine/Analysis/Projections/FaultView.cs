@@ -8,4 +8,6 @@ public sealed record FaultView(string Id, string Description, Instant Since)
 
     /// <summary>The link that the fault degrades, or null for other kinds of fault.</summary>
     public BadLink? Link { get; init; }
+
+    internal NodeEffect? Effect { get; init; }
 }

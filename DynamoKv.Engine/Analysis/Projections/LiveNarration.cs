@@ -23,8 +23,8 @@ internal static class LiveNarration
         WorldEvent.TraceMissing missing => new(
             CaptionTone.Trouble,
             missing.Events is { } count
-                ? FillTemplate(EventsMissing, FormatCount(count, "event", "events"), missing.Node, LoggedText.ForDisplay(missing.Reason))
-                : FillTemplate(EventStreamLost, missing.Node, LoggedText.ForDisplay(missing.Reason)),
+                ? FillTemplate(EventsMissing, FormatCount(count, "event", "events"), missing.Node, missing.Reason)
+                : FillTemplate(EventStreamLost, missing.Node, missing.Reason),
             null),
         _ => null,
     };

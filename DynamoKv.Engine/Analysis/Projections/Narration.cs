@@ -25,7 +25,7 @@ public static class Narration
             TraceEvent.RowDamaged damaged => new CaptionDraft(
                 CaptionTone.Fault, FillTemplate(RowCorrupted, entry.Node, damaged.Key), null),
             TraceEvent.WriteRefused refused => new CaptionDraft(
-                CaptionTone.Fault, FillTemplate(WriteRejected, entry.Node, refused.Key, LoggedText.ForDisplay(refused.Reason)),
+                CaptionTone.Fault, FillTemplate(WriteRejected, entry.Node, refused.Key, refused.DisplayReason),
                 refused.Operation),
             TraceEvent.Started { Incarnation: > 1 } started => new CaptionDraft(
                 CaptionTone.Mended, FillTemplate(NodeStarted, entry.Node, started.Incarnation, FormatKeyCount(started.Keys)), null),

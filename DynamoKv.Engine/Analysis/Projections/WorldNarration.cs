@@ -16,13 +16,13 @@ internal static class WorldNarration
         WorldEvent.NodePaused paused => CreateFaultCaption(FillTemplate(NodePaused, paused.Node)),
         WorldEvent.NodeResumed resumed => CreateRecoveryCaption(FillTemplate(NodeResumed, resumed.Node)),
         WorldEvent.BitFlipped flipped => CreateFaultCaption(FillTemplate(BitFlipped, flipped.Node, flipped.Key)),
-        WorldEvent.FaultInjected fault => CreateFaultCaption(FillTemplate(FaultInjected, FaultWords.Of(fault.Description))),
-        WorldEvent.FaultPlanned planned => CreateFaultCaption(FillTemplate(FaultScheduled, LoggedText.ForDisplay(planned.Plan))),
+        WorldEvent.FaultInjected fault => CreateFaultCaption(FillTemplate(FaultInjected, fault.DisplayDescription)),
+        WorldEvent.FaultPlanned planned => CreateFaultCaption(FillTemplate(FaultScheduled, planned.Plan)),
         WorldEvent.SelectorResolved { Nodes.IsEmpty: true } unmatched => CreateFaultCaption(
-            FillTemplate(SelectorMatchedNoNodes, unmatched.Fault, LoggedText.ForDisplay(unmatched.Selector))),
+            FillTemplate(SelectorMatchedNoNodes, unmatched.Fault, unmatched.Selector)),
         WorldEvent.SelectorResolved resolved => CreateFaultCaption(
-            FillTemplate(SelectorMatched, resolved.Fault, LoggedText.ForDisplay(resolved.Selector), JoinWithAnd(resolved.Nodes))),
-        WorldEvent.FaultPassedOver skipped => CreateFaultCaption(FillTemplate(FaultSkipped, skipped.Fault, LoggedText.ForDisplay(skipped.Reason))),
+            FillTemplate(SelectorMatched, resolved.Fault, resolved.Selector, JoinWithAnd(resolved.Nodes))),
+        WorldEvent.FaultPassedOver skipped => CreateFaultCaption(FillTemplate(FaultSkipped, skipped.Fault, skipped.DisplayReason)),
         WorldEvent.FaultHealed healed => CreateRecoveryCaption(FillTemplate(FaultHealed, GetFaultDescription(healed.Fault, before))),
         _ => null,
     };
@@ -32,7 +32,7 @@ internal static class WorldNarration
         new(CaptionTone.Fault, FillTemplate(GetDropTemplate(dropped.Reason), dropped.Sender, dropped.Receiver), message?.About, IsBackground: message is { About: null });
 
     private static string GetFaultDescription(string fault, ClusterSnapshot before) =>
-        before.Faults.TryGetValue(fault, out var view) ? FaultWords.Of(view.Description) : fault;
+        before.Faults.TryGetValue(fault, out var view) ? view.Description : fault;
 
     private static string GetDropTemplate(DropReason reason) => reason switch
     {

@@ -10,8 +10,7 @@ internal static class FailedResponses
         ClientResponse.Changed => (412, "The stored version does not satisfy the precondition."),
         ClientResponse.TooManySiblings many =>
             (409, $"The key has {many.Count} siblings, and the limit is {many.Limit}."),
-        ClientResponse.Refused refused =>
-            (PassingRefusal.Is(refused) ? 503 : 400, LoggedText.ForDisplay(refused.Reason)),
+        ClientResponse.Refused refused => (refused.IsTransient ? 503 : 400, refused.DisplayReason),
         ClientResponse.Overloaded overloaded => (503,
             $"Node {overloaded.Coordinator} is overloaded, with {overloaded.Limit:N0} operations in progress. "
             + "Retry in a moment."),
@@ -34,7 +33,7 @@ internal static class FailedResponses
         // A conditional write is not submitted if the read that checks its condition fails.
         ClientResponse.TimedOut { Kind: OperationKind.Get } => true,
         // A ring mismatch does not qualify. It precedes deduplication, so a duplicate of the request may still run.
-        ClientResponse.Refused refused => refused.Reason == PassingRefusal.FormatNotInCluster(refused.Coordinator),
+        ClientResponse.Refused refused => refused.Code == RejectionCode.NotInCluster,
         _ => false,
     };
 

@@ -75,7 +75,7 @@ internal sealed class RequestRouter(
             return;
         }
 
-        var reason = PassingRefusal.FormatRingMismatch(sender, scope.Self);
+        var reason = RejectionText.EncodeRingMismatch(sender, scope.Self);
         var refused = new ClientResponse.Refused(message.Operation, scope.Self, Participation.NotAsked(primaries, 0), reason);
         scope.Outbox.Send(sender, new Message.ForwardedResponse(message.Operation, refused));
     }
@@ -97,7 +97,7 @@ internal sealed class RequestRouter(
     private ImmutableArray<NodeId> GetRequestedPrimaries(ClientRequest request) =>
         scope.GetPrimaryReplicas(request.Key) is var all && request.Options.Replicas is { } count && count > 0 && count < all.Length ? all[..count] : all;
 
-    private string? NotInClusterError => scope.Placement is null ? PassingRefusal.FormatNotInCluster(scope.Self) : null;
+    private string? NotInClusterError => scope.Placement is null ? RejectionText.EncodeNotInCluster(scope.Self) : null;
 
     // With hinted handoff, any node can coordinate. A node that is not a replica stores its copy as a hint, which does
     // not count toward a strict quorum.

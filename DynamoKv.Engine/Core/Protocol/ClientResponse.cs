@@ -123,7 +123,16 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
     /// rejection from an invalid request.
     /// </summary>
     public sealed record Refused(OperationId Operation, NodeId Coordinator, Participation Replicas, string Reason)
-        : ClientResponse(Operation, Coordinator, Replicas);
+        : ClientResponse(Operation, Coordinator, Replicas)
+    {
+        /// <summary>The code to base decisions on. Logs and the wire format encode it as a fixed text.</summary>
+        internal RejectionCode Code { get; } = RejectionText.Decode(Reason);
+
+        /// <summary>True if the same request may succeed later.</summary>
+        internal bool IsTransient => Code != RejectionCode.InvalidRequest;
+
+        internal string DisplayReason => LoggedText.ForDisplay(Reason);
+    }
 
     /// <summary>The node has too many operations in flight. The client can retry later.</summary>
     public sealed record Overloaded(OperationId Operation, NodeId Coordinator, Participation Replicas, int Limit)

@@ -16,5 +16,8 @@ public abstract partial record CommandAnswer(long Number)
     public sealed record Done(long Number, string Message) : CommandAnswer(Number);
 
     /// <summary>The command was rejected and had no effect. The reason tells the user how to fix the problem.</summary>
-    public sealed record Refused(long Number, string Reason) : CommandAnswer(Number);
+    public sealed record Refused(long Number, string Reason) : CommandAnswer(Number)
+    {
+        internal string DisplayReason => LoggedText.ForDisplay(Reason);
+    }
 }

@@ -17,7 +17,10 @@ public abstract partial record WorldEvent : TraceEvent
     /// <summary>An in-flight message was deliberately delayed past its scheduled arrival time.</summary>
     public sealed record MessageDelayed(long Number, NodeId Sender, NodeId Receiver, Instant ArrivesAt) : WorldEvent;
 
-    public sealed record NodeCrashed(NodeId Node, CrashLoss Loss, string Cause) : WorldEvent;
+    public sealed record NodeCrashed(NodeId Node, CrashLoss Loss, string Cause) : WorldEvent
+    {
+        internal string DisplayCause => LoggedText.ForDisplay(Cause);
+    }
 
     public sealed record NodeRestarted(NodeId Node) : WorldEvent;
 
@@ -33,6 +36,11 @@ public abstract partial record WorldEvent : TraceEvent
 
         /// <summary>The link that the fault degrades, or null for other kinds of fault.</summary>
         public BadLink? Link { get; init; }
+
+        /// <summary>The effect on a node, or null for other kinds of fault. Logs store only the description.</summary>
+        internal NodeEffect? Effect { get; init; }
+
+        internal string DisplayDescription => LoggedText.ForDisplay(Description);
     }
 
     public sealed record FaultHealed(string Fault) : WorldEvent;

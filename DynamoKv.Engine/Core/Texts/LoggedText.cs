@@ -2,7 +2,8 @@ namespace DynamoKv.Engine.Texts;
 
 /// <summary>
 /// Rewords text that is stored in log entries, such as crash causes, fault descriptions and refusal reasons. The
-/// stored text is part of the log hash and cannot change, so it is translated wherever it is displayed.
+/// stored text is part of the log hash and cannot change. The record that holds such text converts it in a Display
+/// property, and all other code uses that property.
 /// </summary>
 internal static class LoggedText
 {

@@ -47,8 +47,7 @@ internal static class LoggedTranslations
             "a one-way network cut: <senders> cannot send to <receivers>"),
         new("a partition in one direction: <cuts...>", "a one-way network partition: <cuts>"),
         new("a ring of majorities: <cuts...>", "a network partition into overlapping majorities: <cuts>"),
-        new("a bad link from <from> to <to>: delay <delay...>, loss <loss>, duplicates <duplicates>",
-            "a degraded link from <from> to <to>: extra delay <delay>, loss rate <loss>, duplication rate <duplicates>"),
+        new("a bad link from <from> to <to>: <effects...>", "a degraded link from <from> to <to> (<effects>)"),
         new("a wrong clock at <node>: <offset>", "a skewed clock on <node>: offset <offset>"),
         new("a wrong clock at <node>: <offset> and <drift> ppm",
             "a skewed clock on <node>: offset <offset>, drift <drift> ppm"),
@@ -125,6 +124,9 @@ internal static class LoggedTranslations
     // The following templates are used by TranslatePlaceholder to translate placeholder values.
     private static readonly LoggedTemplate ConstantDelay = new("{ dist: constant, value: <time> }", "<time>");
 
+    private static readonly LoggedTemplate LinkEffects =
+        new("delay <delay...>, loss <loss>, duplicates <duplicates>", "<delay><loss><duplicates>");
+
     private static readonly LoggedTemplate[] NetworkCuts =
         [new("<receivers...> can't hear <senders...>", "<senders> cannot send to <receivers>")];
 
@@ -142,10 +144,29 @@ internal static class LoggedTranslations
     {
         "cuts" => TranslateList(value, "; ", NetworkCuts),
         "changes" => TranslateList(value, ", ", MembershipChanges),
+        "effects" => TranslateLinkEffects(value),
         "delay" => ConstantDelay.Translate(value) ?? value,
         "from" or "to" => value == "anyone" ? "any node" : value,
         _ => value,
     };
+
+    private static string? TranslateLinkEffects(string effects) => LinkEffects.Translate(effects, FormatLinkEffect) switch
+    {
+        "" => "no effect",
+        var list => list?.TrimEnd(',', ' '),
+    };
+
+    /// <summary>Returns a list item such as "100 ms extra delay, ", or empty text if the value has no effect.</summary>
+    private static string? FormatLinkEffect(string name, string value) => name == "delay"
+        ? ConstantDelay.Translate(value) switch
+        {
+            null => $"extra delay {value}, ",
+            "0ms" => "",
+            var time => $"{time.Insert(time.TrimEnd('m', 's').Length, " ")} extra delay, ",
+        }
+        : !double.TryParse(value, CultureInfo.InvariantCulture, out var share) ? null
+        : share == 0 ? ""
+        : FormattableString.Invariant($"{share:0.##%} {(name == "loss" ? "message loss" : "duplicate messages")}, ");
 
     private static string? TranslateList(string list, string separator, LoggedTemplate[] templates)
     {

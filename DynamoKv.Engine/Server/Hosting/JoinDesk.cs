@@ -88,7 +88,7 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
             new NodeCommand.StageJoin(default, node, join.Address, join.Tokens, join.Rack), CancellationToken.None).ConfigureAwait(false);
         if (staged is CommandAnswer.Refused refused)
         {
-            return new JoinAnswer(JoinOutcome.Refused, LoggedText.ForDisplay(refused.Reason));
+            return new JoinAnswer(JoinOutcome.Refused, refused.Reason);
         }
 
         var committed = await host.SendCommandAsync(new NodeCommand.CommitPlan(default), CancellationToken.None).ConfigureAwait(false);
@@ -102,7 +102,7 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
         // Usually a concurrent join through another member caused the rejection. The rejection text is meant for
         // administrators, so try to give the joining node a better reason.
         membership = await host.LookAsync(localNode => localNode.MembershipSnapshot(), cancellation).ConfigureAwait(false);
-        return TryDecideFromMembership(membership, node, join) ?? new JoinAnswer(JoinOutcome.Wait, LoggedText.ForDisplay(commitRejection.Reason));
+        return TryDecideFromMembership(membership, node, join) ?? new JoinAnswer(JoinOutcome.Wait, commitRejection.Reason);
     }
 
     private async Task<string?> CheckReachabilityAsync(NodeId node, string address, CancellationToken cancellation)

@@ -1,11 +1,9 @@
-using System.Text.RegularExpressions;
-using DynamoKv.Engine.Projections;
 using static DynamoKv.Engine.Hunting.StoryText;
 
 namespace DynamoKv.Engine.Hunting;
 
 /// <summary>Describes when the faults in a log start and end.</summary>
-internal sealed partial class FaultStory
+internal sealed class FaultStory
 {
     private readonly List<(LogEntry Entry, string Text)> _lines = [];
     private readonly Dictionary<string, string> _endings = [];
@@ -49,8 +47,14 @@ internal sealed partial class FaultStory
             case WorldEvent.NodeResumed resumed:
                 AddNodeLine(entry, resumed.Node, "resumes", "resume");
                 break;
-            case WorldEvent.FaultInjected fault when NodeFault().Match(fault.Description) is { Success: true } match:
-                StartNodeFault(entry, fault.Fault, match.Groups);
+            case WorldEvent.FaultInjected { Effect: NodeEffect.FullDisk full } fault:
+                AddNodeLine(entry, full.Node, "runs out of disk space", "run out of disk space");
+                _nodeEndings[fault.Fault] = (full.Node, "has disk space again", "have disk space again");
+                break;
+            case WorldEvent.FaultInjected { Effect: NodeEffect.Slowdown slow } fault:
+                var delay = $"{DurationText.Exact(slow.Delay)} per {(slow.IsDisk ? "disk write" : "request")}";
+                AddNodeLine(entry, slow.Node, $"slows down by {delay}", $"slow down by {delay}");
+                _nodeEndings[fault.Fault] = (slow.Node, "is back to normal speed", "are back to normal speed");
                 break;
             case WorldEvent.FaultHealed healed when _nodeEndings.Remove(healed.Fault, out var ending):
                 AddNodeLine(entry, ending.Node, ending.Singular, ending.Plural);
@@ -64,21 +68,6 @@ internal sealed partial class FaultStory
 
                 break;
         }
-    }
-
-    private void StartNodeFault(LogEntry entry, string fault, GroupCollection parts)
-    {
-        var node = new NodeId(parts["node"].Value);
-        if (!parts["unit"].Success)
-        {
-            AddNodeLine(entry, node, "runs out of disk space", "run out of disk space");
-            _nodeEndings[fault] = (node, "has disk space again", "have disk space again");
-            return;
-        }
-
-        var delay = $"{parts["amount"]} {parts["unit"]} per {(parts["disk"].Success ? "disk write" : "request")}";
-        AddNodeLine(entry, node, $"slows down by {delay}", $"slow down by {delay}");
-        _nodeEndings[fault] = (node, "is back to normal speed", "are back to normal speed");
     }
 
     // Nodes that do the same thing at the same time share a line.
@@ -123,14 +112,14 @@ internal sealed partial class FaultStory
                 $"Messages from {List(cut.Senders)} to {List(cut.Receivers)} get through again."),
             { Barriers: [var there, var back] } when there.Senders.SequenceEqual(back.Receivers) =>
                 DescribePartition(there.Senders, there.Receivers),
-            { Link: { } link } => DescribeLink(link, FaultWords.Of(fault.Description)),
-            _ when ClockOffset().Match(fault.Description) is { Success: true, Groups: var clock } => (
-                $"The clock of node {clock["node"]} is now {clock["amount"]} {clock["unit"]} "
-                    + $"{(clock["behind"].Success ? "behind" : "ahead")}.",
-                $"The clock of node {clock["node"]} is corrected."),
+            { Link: { } link } => DescribeLink(link, fault.DisplayDescription),
+            { Effect: NodeEffect.ClockSkew { DriftPpm: 0 } clock } => (
+                $"The clock of node {clock.Node} is now {DurationText.Exact(clock.Offset.Duration())} "
+                    + $"{(clock.Offset < TimeSpan.Zero ? "behind" : "ahead")}.",
+                $"The clock of node {clock.Node} is corrected."),
             _ => (
-                $"A fault starts: {FaultWords.Of(fault.Description)}.",
-                $"A fault ends: {FaultWords.Of(fault.Description)}."),
+                $"A fault starts: {fault.DisplayDescription}.",
+                $"A fault ends: {fault.DisplayDescription}."),
         };
         _endings[fault.Fault] = end;
         return start;
@@ -156,12 +145,4 @@ internal sealed partial class FaultStory
         var effects = words[(words.IndexOf('(', StringComparison.Ordinal) + 1)..].TrimEnd(')');
         return ($"{subject} degrades: {effects}.", $"{subject} is back to normal.");
     }
-
-    // These patterns match logged descriptions, which never change because they are part of the log hash.
-    [GeneratedRegex(@"^a (full disk at (?<node>\S+)$|slow (node|(?<disk>disk at)) (?<node>\S+): "
-        + @"(\{ dist: constant, value: )?(?<amount>[0-9.]+)(?<unit>m?s)\b)")]
-    private static partial Regex NodeFault();
-
-    [GeneratedRegex(@"^a wrong clock at (?<node>\S+): (?<behind>-)?(?<amount>[0-9.]+)(?<unit>m?s)$")]
-    private static partial Regex ClockOffset();
 }

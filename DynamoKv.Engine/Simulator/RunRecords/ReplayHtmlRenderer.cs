@@ -178,7 +178,7 @@ internal static class ReplayHtmlRenderer
     // Every frame repeats this list, so its size multiplies the size of the page.
     private static IEnumerable<string> DescribeFaults(ClusterSnapshot snapshot) => snapshot.Faults.Values
         .Take(MaxFaultsPerFrame)
-        .Select(fault => LoggedText.ForDisplay(Truncate(fault.Description, MaxFaultLength)))
+        .Select(fault => Truncate(fault.Description, MaxFaultLength))
         .Concat(snapshot.Faults.Count - MaxFaultsPerFrame is > 0 and var more ? [$"{more} more"] : []);
 
     // Writes each message as [number, sender, receiver, progress, value].

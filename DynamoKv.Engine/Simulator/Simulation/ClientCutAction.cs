@@ -11,7 +11,6 @@ namespace DynamoKv.Engine.Simulation;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClientCutAction(string Fault, ImmutableArray<string> Clients, ImmutableArray<NodeId> Nodes, bool IsOfAnswers = false) : FaultAction(Fault)
 {
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => IsOfAnswers
         ? $"a cut: {ClientListText} can't hear {string.Join(", ", Nodes)}"

@@ -11,11 +11,12 @@ namespace DynamoKv.Engine.Simulation;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClockAction(string Fault, NodeId Node, TimeSpan Offset, double DriftPpm = 0) : FaultAction(Fault)
 {
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => DriftPpm == 0
         ? $"a wrong clock at {Node}: {FormatDuration(Offset)}"
         : $"a wrong clock at {Node}: {FormatDuration(Offset)} and {FormatNumber(DriftPpm)} ppm";
+
+    internal override NodeEffect Effect => new NodeEffect.ClockSkew(Node, Offset, DriftPpm);
 
     /// <inheritdoc/>
     protected override string Words =>

@@ -7,7 +7,6 @@ namespace DynamoKv.Engine.Simulation;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CutsAction(string Fault, string Name, ImmutableArray<LinkBarrier> Cuts) : FaultAction(Fault)
 {
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description =>
         $"{Name}: {string.Join("; ", Cuts.Select(cut => $"{string.Join(", ", cut.Receivers)} can't hear {string.Join(", ", cut.Senders)}"))}";

@@ -1,13 +1,17 @@
 // Scenario actions that inject disk faults.
+using DynamoKv.Engine.Simulation.Latencies;
+
 namespace DynamoKv.Engine.Simulation;
 
 /// <summary>Adds a delay to every commit on a node, on top of the normal disk latency.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SlowDiskAction(string Fault, NodeId Node, Latency Delay) : FaultAction(Fault)
 {
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => $"a slow disk at {Node}: {Delay} more a commit";
+
+    internal override NodeEffect? Effect =>
+        Delay is ConstantLatency delay ? new NodeEffect.Slowdown(Node, delay.Value, IsDisk: true) : null;
 
     /// <inheritdoc/>
     protected override string Words => $"disk: {{ node: {ScenarioValueFormatter.FormatString(Node.Value)}, slow: {Delay} }}";
@@ -17,9 +21,10 @@ public sealed record SlowDiskAction(string Fault, NodeId Node, Latency Delay) : 
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FullDiskAction(string Fault, NodeId Node) : FaultAction(Fault)
 {
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => $"a full disk at {Node}";
+
+    internal override NodeEffect Effect => new NodeEffect.FullDisk(Node);
 
     /// <inheritdoc/>
     protected override string Words => $"disk: {{ node: {ScenarioValueFormatter.FormatString(Node.Value)}, full: true }}";
@@ -41,7 +46,6 @@ public sealed record BitFlipAction(NodeId Node, Key Key) : ScenarioAction
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FailCommitAction(NodeId Node) : FaultAction($"fail-commit-{Node}")
 {
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => $"a failing disk at {Node}: the next commit fails";
 

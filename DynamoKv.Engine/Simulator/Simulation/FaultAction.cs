@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Simulation;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record FaultAction(string Fault) : ScenarioAction
 {
-    /// <summary>A human-readable description of the fault, without a trailing period.</summary>
+    /// <summary>The description in the event log, without a trailing period. It is hashed and must not change.</summary>
     public abstract string Description { get; }
 
     /// <summary>The links that this fault blocks, or empty if the fault blocks none.</summary>
@@ -15,6 +15,10 @@ public abstract record FaultAction(string Fault) : ScenarioAction
 
     /// <summary>The link that this fault degrades, or null if this is not a link fault.</summary>
     public virtual BadLink? Link => null;
+
+    internal virtual NodeEffect? Effect => null;
+
+    internal string DisplayDescription => LoggedText.ForDisplay(Description);
 
     /// <inheritdoc/>
     public sealed override string ToScenarioLine() => $"id: {ScenarioValueFormatter.FormatString(Fault)}, {Words}";

@@ -7,7 +7,6 @@ namespace DynamoKv.Engine.Simulation;
 /// <param name="Groups">Two or more disjoint groups of nodes.</param>
 public sealed record PartitionAction(string Fault, ImmutableArray<ImmutableArray<NodeId>> Groups) : FaultAction(Fault)
 {
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => $"a partition between {string.Join(" and ", Groups.Select(group => string.Join(", ", group)))}";
 
@@ -23,7 +22,6 @@ public sealed record PartitionAction(string Fault, ImmutableArray<ImmutableArray
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CutAction(string Fault, NodeId Sender, ImmutableArray<NodeId> Receivers) : FaultAction(Fault)
 {
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => $"a cut: {string.Join(", ", Receivers)} can't hear {Sender}";
 
@@ -41,7 +39,6 @@ public sealed record CutAction(string Fault, NodeId Sender, ImmutableArray<NodeI
 public sealed record LinkAction(string Fault, NodeId? Sender, NodeId? Receiver, Latency Delay, double Loss, double Duplicate)
     : FaultAction(Fault)
 {
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description =>
         $"a bad link from {Sender?.Value ?? "anyone"} to {Receiver?.Value ?? "anyone"}: "

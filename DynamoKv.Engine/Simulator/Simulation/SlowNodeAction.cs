@@ -7,9 +7,11 @@ namespace DynamoKv.Engine.Simulation;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SlowNodeAction(string Fault, NodeId Node, Latency By) : FaultAction(Fault)
 {
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <inheritdoc/>
     public override string Description => $"a slow node {Node}: {(By is ConstantLatency constant ? FormatDuration(constant.Value) : By)} more a request";
+
+    internal override NodeEffect? Effect =>
+        By is ConstantLatency delay ? new NodeEffect.Slowdown(Node, delay.Value, IsDisk: false) : null;
 
     /// <inheritdoc/>
     protected override string Words => $"slow: {{ node: {FormatString(Node.Value)}, by: {By} }}";

@@ -52,7 +52,7 @@ internal static class DataResults
             call, 409,
             $"The key has {many.Count} siblings, and the limit is {many.Limit}. Read the key, merge the siblings, "
             + "and write the result with the context from that read.", many.Context.Encode()),
-        ClientResponse.Refused refused when PassingRefusal.Is(refused) => CreateRejection(call, refused),
+        ClientResponse.Refused { IsTransient: true } refused => CreateRejection(call, refused),
         ClientResponse.Refused refused => CreateProblem(call, 400, FailedResponses.Describe(refused).Error),
         ClientResponse.Overloaded overloaded => CreateRejection(call, overloaded),
         ClientResponse.QuorumMissed missed => WithRetryAfter(call, CreateQuorumError(call, missed)),

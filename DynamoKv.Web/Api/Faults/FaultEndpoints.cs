@@ -81,7 +81,7 @@ internal static class FaultEndpoints
     {
         call.Http.Response.Headers.Location = $"{call.RouteRoot}/faults/{Uri.EscapeDataString(fault.Id)}";
         return JsonBodyResult.Create(
-            new FaultCreatedAnswer(fault.Id, ToUnixSeconds(fault.ExpiresAt), LoggedText.ForDisplay(fault.Description)),
+            new FaultCreatedAnswer(fault.Id, ToUnixSeconds(fault.ExpiresAt), fault.Description),
             StatusCodes.Status201Created);
     }
 
@@ -108,7 +108,7 @@ internal static class FaultEndpoints
         $"{call.Http.User.Identity?.Name ?? "an anonymous client"} from {call.Http.Connection.RemoteIpAddress ?? IPAddress.None}";
 
     private static FaultInfo ToFaultInfo(InjectedFault fault) =>
-        new(fault.Id, LoggedText.ForDisplay(fault.Description), ToUnixSeconds(fault.ExpiresAt));
+        new(fault.Id, fault.Description, ToUnixSeconds(fault.ExpiresAt));
 
     private static double? ToUnixSeconds(DateTimeOffset? at) => at?.ToUnixTimeMilliseconds() / 1000.0;
 }

@@ -13,8 +13,8 @@ internal sealed class ServerUnreachableException(string message) : Exception(mes
 /// <summary>Thrown when the server rejects a request or returns an unusable response.</summary>
 internal sealed class RequestRejectedException(string message) : Exception(message)
 {
-    /// <summary>True if the server responded with 503, which means that a later retry may succeed.</summary>
-    public bool IsUnavailable { get; init; }
+    /// <summary>The status with which the server rejected the request, if it did.</summary>
+    public HttpStatusCode? Status { get; init; }
 }
 
 /// <summary>
@@ -160,7 +160,7 @@ internal sealed class AdminClient : IDisposable
     };
 
     private static async Task<RequestRejectedException> CreateRejectionExceptionAsync(HttpResponseMessage response) =>
-        new(await FormatErrorMessageAsync(response)) { IsUnavailable = response.StatusCode == HttpStatusCode.ServiceUnavailable };
+        new(await FormatErrorMessageAsync(response)) { Status = response.StatusCode };
 
     // The server's error message is the same for every client, so add a hint for command-line users.
     private static async Task<string> FormatErrorMessageAsync(HttpResponseMessage response) => await ReadErrorMessageAsync(response)

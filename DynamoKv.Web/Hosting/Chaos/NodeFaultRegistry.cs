@@ -42,12 +42,12 @@ internal sealed class NodeFaultRegistry(
         lock (_gate)
         {
             EnsureCanAddFault(fault.Fault);
-            injected = new InjectedFault(fault.Fault, fault.Description, time.GetUtcNow() + length) { Barriers = fault.Barriers };
+            injected = new InjectedFault(fault.Fault, fault.DisplayDescription, time.GetUtcNow() + length) { Barriers = fault.Barriers };
             var undo = ApplyFault(fault, length, isShared);
             _entries.Add(fault.Fault, new Entry(injected, undo, time.CreateTimer(Expire, fault.Fault, length, Timeout.InfiniteTimeSpan)));
         }
 
-        SecurityLogMessages.FaultBegins(_log, injected.Id, LoggedText.ForDisplay(injected.Description), length, caller);
+        SecurityLogMessages.FaultBegins(_log, injected.Id, injected.Description, length, caller);
         return injected;
     }
 
@@ -122,7 +122,7 @@ internal sealed class NodeFaultRegistry(
     private bool EnsureLocalNode(NodeId node, FaultAction fault) => node == settings.Id
         ? true
         : throw new FaultRejectedException(
-            $"Node {settings.Id} cannot inject this fault ({LoggedText.ForDisplay(fault.Description)}) "
+            $"Node {settings.Id} cannot inject this fault ({fault.DisplayDescription}) "
             + $"into another node. Send the request directly to {node}.");
 
     private Action ApplyLinkFaults(FaultAction fault, TimeSpan duration, bool isShared)

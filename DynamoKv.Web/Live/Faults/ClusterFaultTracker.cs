@@ -55,6 +55,6 @@ internal sealed class ClusterFaultTracker
     }
 
     private static string FormatDescription(InjectedFault fault) => fault.ExpiresAt is { } end
-        ? FormattableString.Invariant($"{LoggedText.ForDisplay(fault.Description)}, until {end.UtcDateTime:HH:mm:ss} UTC")
-        : LoggedText.ForDisplay(fault.Description);
+        ? FormattableString.Invariant($"{fault.Description}, until {end.UtcDateTime:HH:mm:ss} UTC")
+        : fault.Description;
 }

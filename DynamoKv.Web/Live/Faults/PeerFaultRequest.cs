@@ -24,7 +24,7 @@ internal sealed record PeerFaultRequest(
         LinkAction { Sender: null, Receiver: null, Loss: 0, Duplicate: 0 } link => new(fault.Fault, [], null, SampleDelay(link.Delay), duration, caller),
         SlowDiskAction disk => new(fault.Fault, [], disk.Node, SampleDelay(disk.Delay), duration, caller),
         _ => throw new FaultRejectedException(
-            $"The web interface cannot inject this fault into a real cluster: {LoggedText.ForDisplay(fault.Description)}. "
+            $"The web interface cannot inject this fault into a real cluster: {fault.DisplayDescription}. "
             + "Use the node's REST API (POST /api/v1/faults) instead."),
     };
 
@@ -38,7 +38,7 @@ internal sealed record PeerFaultRequest(
             return faults.Heal(Id, callerName) ? new PeerFaultResponse($"Fault {Id} was healed.") : new PeerFaultResponse($"Fault {Id} had already ended.");
         }
 
-        return new PeerFaultResponse(LoggedText.ForDisplay(faults.Inject(fault, Lasts, callerName, isShared: true).Description));
+        return new PeerFaultResponse(faults.Inject(fault, Lasts, callerName, isShared: true).Description);
     }
 
     private FaultAction? RequestedFault => !Groups.IsDefaultOrEmpty ? new PartitionAction(Id, Groups)

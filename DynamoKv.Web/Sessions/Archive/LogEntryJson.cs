@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using System.Text.RegularExpressions;
 using DynamoKv.Web.Sessions.Serialization;
 
 namespace DynamoKv.Web.Sessions.Archive;
@@ -8,7 +9,7 @@ namespace DynamoKv.Web.Sessions.Archive;
 /// Serializes log events as JSON for the archive. Unlike the canonical log format, this format includes stored values,
 /// so a run can be displayed without being simulated again. Unknown properties are ignored.
 /// </summary>
-internal static class LogEntryJson
+internal static partial class LogEntryJson
 {
     private static readonly Type[] PolymorphicBaseTypes = [typeof(TraceEvent), typeof(Message), typeof(ClientRequest), typeof(ClientResponse), typeof(NodeCommand), typeof(CommandAnswer)];
 
@@ -26,13 +27,32 @@ internal static class LogEntryJson
     {
         try
         {
-            return JsonSerializer.Deserialize<LogEntry>(line, Options);
+            return JsonSerializer.Deserialize<LogEntry>(line, Options) is { } entry ? RestoreEffect(entry) : null;
         }
         catch (Exception exception) when (exception is JsonException or NotSupportedException)
         {
             return null;
         }
     }
+
+    /// <summary>Restores the values of a clock fault, which stored events have only in their description.</summary>
+    public static LogEntry RestoreEffect(LogEntry entry)
+    {
+        if (entry.What is not WorldEvent.FaultInjected fault
+            || ClockFault().Match(fault.Description) is not { Success: true, Groups: var parts }
+            || !NodeId.TryParse(parts["node"].Value, out var node))
+        {
+            return entry;
+        }
+
+        double Read(string name) =>
+            double.TryParse(parts[name].Value, CultureInfo.InvariantCulture, out var number) ? number : 0;
+        var offset = TimeSpan.FromMilliseconds(Read("ms") + (Read("s") * 1_000));
+        return entry with { What = fault with { Effect = new NodeEffect.ClockSkew(node, offset, Read("ppm")) } };
+    }
+
+    [GeneratedRegex(@"^a wrong clock at (?<node>\S+): ((?<s>-?\d{1,11})s|(?<ms>-?[\d.]{1,14})ms)( and (?<ppm>\S+) ppm)?$")]
+    private static partial Regex ClockFault();
 
     private static void ConfigurePolymorphism(JsonTypeInfo info)
     {

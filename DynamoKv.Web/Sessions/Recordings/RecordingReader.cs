@@ -78,7 +78,7 @@ internal sealed class RecordingReader(RecordingLimits limits, CancellationToken 
             $"This server cannot read the scenario in the recording ({parsed.Problems[0]}). "
             + "Open it with the version of DynamoKv that wrote it.");
         var operations = await ReadListAsync<RecordingOperation>(input, "operations", (_, _) => true);
-        var log = await ReadListAsync<LogEntry>(input, "events", Follows);
+        var log = (await ReadListAsync<LogEntry>(input, "events", Follows)).ConvertAll(LogEntryJson.RestoreEffect);
         if (!(await FillAsync(input)).Buffer.IsEmpty) // Reading to the end also verifies the checksum.
         {
             throw CreateDamageError();

@@ -112,7 +112,7 @@ internal sealed class SimulatedFaultRegistry : IFaultRegistry
         }
         catch (ArgumentException exception)
         {
-            throw new FaultRejectedException(LoggedText.ForDisplay(exception.Message));
+            throw new FaultRejectedException(exception.Message);
         }
     }
 }

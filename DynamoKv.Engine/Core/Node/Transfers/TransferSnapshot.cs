@@ -42,4 +42,7 @@ public enum TransferState
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TransferView(
     NodeId Source, NodeId? InsteadOf, NodeId Target, int Ranges, string Reason, long KeysDone, long? KeysTotal,
-    double KeysPerSecond, double BytesPerSecond, TransferState State, string? Problem);
+    double KeysPerSecond, double BytesPerSecond, TransferState State, string? Problem)
+{
+    internal string DisplayReason => LoggedText.ForDisplay(Reason);
+}

@@ -25,6 +25,9 @@ public sealed record ResultRow(
 {
     /// <summary>False if the row is informational only, with no assertion to check.</summary>
     public bool IsAsserted { get; init; } = true;
+
+    /// <summary>True if the numbers differ by more than the tolerance, so that an agreement needs its reason.</summary>
+    internal bool ExceedsTolerance { get; init; }
 }
 
 /// <summary>The results of an experiment, based on the parts that have completed.</summary>

@@ -86,9 +86,7 @@ public static class ReportText
 
     // Includes the reason only when the numbers alone do not explain the result.
     private static string FormatAgreement(ResultRow row) =>
-        row.Agrees == Agreement.Yes && !row.Reason.Contains("sampling error", StringComparison.Ordinal)
-            ? "yes"
-            : $"{Word(row.Agrees)}: {row.Reason}";
+        row is { Agrees: Agreement.Yes, ExceedsTolerance: false } ? "yes" : $"{Word(row.Agrees)}: {row.Reason}";
 
     private static string FormatCsvRow(params ReadOnlySpan<string> fields) => Csv.Row("\n", fields);
 

@@ -54,7 +54,10 @@ internal static class TailLatencyComparison
                 + FormatInvariant($"The published value itself differs from the exact value by {off:0.0%}. {exactCheck}"));
         return new ResultRow(
             label, ResultRowBuilder.FormatNumber(published), ResultRowBuilder.FormatNumber(exact, "0.###"), ResultRowBuilder.FormatNumber(measuredValue, "0.###"),
-            ResultRowBuilder.FormatInterval(measured.QuantileInterval(TargetQuantile), "0.###"), measured.Count, agrees, reason);
+            ResultRowBuilder.FormatInterval(measured.QuantileInterval(TargetQuantile), "0.###"), measured.Count, agrees, reason)
+        {
+            ExceedsTolerance = measuredError > RelativeTolerance,
+        };
     }
 
     /// <summary>

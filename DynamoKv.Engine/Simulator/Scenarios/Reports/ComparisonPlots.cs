@@ -49,7 +49,7 @@ public static class ComparisonPlots
             Lines = [.. slots.SelectMany(run => lines(run).Select(line => PlotLine.Of($"{run.Run.Name}: {line.What}", line.Values)))],
             Bands = [.. slots.SelectMany(run => run.Run.Faults.Where(fault => fault.From.SinceStart < end).Select(fault =>
                 new PlotBand(
-                    $"{run.Run.Name}: {LoggedText.ForDisplay(fault.What)}",
+                    $"{run.Run.Name}: {fault.What}",
                     fault.From.SinceStart.TotalSeconds, Math.Min(fault.Until.SinceStart.TotalSeconds, end.TotalSeconds))))],
             XRange = (0, Math.Max(1e-6, end.TotalSeconds)),
         };

@@ -42,5 +42,5 @@ public static class RunPlots
 
     private static ImmutableArray<PlotBand> CreateFaultBands(RunOutcome outcome) =>
         [.. outcome.Faults.Select(fault => new PlotBand(
-            LoggedText.ForDisplay(fault.What), fault.From.SinceStart.TotalSeconds, fault.Until.SinceStart.TotalSeconds))];
+            fault.What, fault.From.SinceStart.TotalSeconds, fault.Until.SinceStart.TotalSeconds))];
 }

@@ -29,7 +29,7 @@ internal static class AssertionEvaluator
 
         var (from, until) = (evidence.Log[(int)eventNumbers[0] - 1].At, evidence.Log[(int)eventNumbers[^1] - 1].At);
         return [.. evidence.Faults.Where(fault => fault.From <= until && fault.Until >= from)
-            .Select(fault => LoggedText.ForDisplay(fault.What)).Distinct().Take(MaxReportedFaults)];
+            .Select(fault => fault.What).Distinct().Take(MaxReportedFaults)];
     }
 
     private static AssertionVerdict EvaluateCore(Assertion assertion, RunEvidence evidence) => assertion switch

@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Projections.Series;
 
 namespace DynamoKv.Engine.Scenarios.Running;
@@ -30,6 +29,6 @@ public sealed class FaultFold
 
     /// <summary>Returns the fault periods so far, in start order. Active faults end at the given time.</summary>
     public ImmutableArray<FaultWindow> Windows(Instant now) => [.. _windows.WindowsByStartTime.Select(window => new FaultWindow(
-        window.Fault is { } fault ? $"{fault}: {FaultWords.Of(window.What)}" : window.What,
+        window.Fault is { } fault ? $"{fault}: {window.What}" : window.What,
         window.From, window.Until ?? now, window.Line) { IsOpen = window.Until is null })];
 }

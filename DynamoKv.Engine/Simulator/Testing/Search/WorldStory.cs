@@ -103,7 +103,7 @@ internal static class WorldStory
         ClientResponse.TimedOut when isStored => ", but the quorum times out. The write may take effect",
         ClientResponse.TimedOut => ", but the quorum times out before any node stores the write",
         ClientResponse.Overloaded => ", but the node is overloaded",
-        ClientResponse.Refused refused => $", but is rejected: {LoggedText.ForDisplay(refused.Reason).TrimEnd('.')}",
+        ClientResponse.Refused refused => $", but is rejected: {refused.DisplayReason.TrimEnd('.')}",
         _ => "",
     };
 

@@ -1,3 +1,4 @@
+using System.Net;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
 
@@ -34,7 +35,8 @@ internal static class ClusterBackup
                 using var client = call.Client.WithUrl(node == membership.GetProperty("current_node").GetString() ? call.Client.Url : address);
                 parts.Add(await WriteAsync(call, client, node, folder));
             }
-            catch (Exception error) when (error is ServerUnreachableException or RequestRejectedException { IsUnavailable: true })
+            catch (Exception error) when (error is ServerUnreachableException
+                or RequestRejectedException { Status: HttpStatusCode.ServiceUnavailable })
             {
                 await call.ErrorOutput.WriteLineAsync($"Skipped {node}: {error.Message}");
                 missing.Add(node);

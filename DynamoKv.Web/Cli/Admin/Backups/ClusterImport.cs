@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Http.Headers;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.ImportExport;
@@ -37,10 +38,12 @@ internal static class ClusterImport
         {
             return await call.Client.SendStreamingAsync(HttpMethod.Post, ImportPath + "?overwrite=false", body);
         }
-        catch (RequestRejectedException rejection) when (rejection.Message.Contains("'overwrite'", StringComparison.Ordinal))
+        catch (RequestRejectedException rejection) when (rejection.Status == HttpStatusCode.BadRequest)
         {
+            // Invalid lines are reported in the body of a 200 response, so 400 means that the query was rejected.
             throw new RequestRejectedException(
-                $"Nothing was imported because {call.Client.Url} runs an older version that always overwrites existing keys. "
+                $"Nothing was imported, because {call.Client.Url} rejected the request. {rejection.Message} "
+                + "An older version cannot keep existing keys. "
                 + "Use --url to select a member that runs a newer version, or add --overwrite.");
         }
     }

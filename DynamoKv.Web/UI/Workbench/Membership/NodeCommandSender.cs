@@ -53,7 +53,7 @@ internal sealed class NodeCommandSender(
     {
         if (response is CommandAnswer.Refused refused)
         {
-            tasks.ShowWarning(TextTemplate.Format(MembershipText.CommandRefused, node, LoggedText.ForDisplay(refused.Reason)));
+            tasks.ShowWarning(TextTemplate.Format(MembershipText.CommandRefused, node, refused.DisplayReason));
             return false;
         }
 

@@ -18,7 +18,7 @@ internal sealed class PageTaskRunner(ISnackbar snackbar, Func<Exception, Task> d
     public void ShowWarning(string message) => snackbar.Add(message, Severity.Warning);
 
     public void ReportFailure(Exception error) =>
-        ShowWarning(TextTemplate.Format(RunPageText.RunFailed, LoggedText.ForDisplay(error.Message)));
+        ShowWarning(TextTemplate.Format(RunPageText.RunFailed, error.Message));
 
     /// <summary>Runs an operation and shows a warning if it is rejected.</summary>
     public void Try(Action operation)

@@ -23,6 +23,7 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
         {
             Barriers = action.Barriers,
             Link = action.Link,
+            Effect = action.Effect,
         });
         _activeFaults.Add(action.Fault, new InjectedFault(entry, undo));
     }

@@ -96,7 +96,7 @@ public sealed class RingDiagramTests : ComponentTestBase
         Harness.Controls.Apply(new ClockAction("skew", new NodeId("B"), TimeSpan.FromSeconds(10)));
         AdvanceTicks(1);
         var tag = Assert.Single(RenderDiagram().FindAll(".node-tag"));
-        Assert.Equal("Status of B: clock +10s", tag.GetAttribute("aria-label"));
+        Assert.Equal("Status of B: clock +10 s", tag.GetAttribute("aria-label"));
     }
 
     [Fact]

@@ -27,7 +27,7 @@ public sealed class TopologyViewTests : ViewTestBase
         var (majority, minority) = (TextTemplate.Format(TopologyText.SideAvailability, "A, B, D, E", 100, 100), TextTemplate.Format(TopologyText.SideAvailability, "C", 0, 0));
         Assert.Contains($"{majority} {minority}", view.Markup, StringComparison.Ordinal);
         var fault = Assert.Single(GetLatestSnapshot().Faults.Values);
-        Assert.Equal("a partition between A, B, D, E and C", fault.Description);
+        Assert.Equal("a network partition between A, B, D, E and C", fault.Description);
         Assert.Contains(Session.ReadLog(1, int.MaxValue - 1), entry => entry.What is WorldEvent.FaultInjected injected && injected.Fault == fault.Id);
         Assert.Equal("translate(500 200)", view.Find("[data-node-id=C]").GetAttribute("transform"));
 

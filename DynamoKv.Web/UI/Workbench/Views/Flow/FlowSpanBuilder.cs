@@ -22,7 +22,7 @@ internal sealed class FlowSpanBuilder
             AddNodeIf(_unresponsiveNodes, node.Id, node.IsSilent);
         }
 
-        _faultBands.AddRange(before.Faults.Values.Select(fault => new FlowFaultBand(fault.Id, FaultWords.Of(fault.Description), 0, fault.Since, 0, null) { IsLinkFault = fault.Link is not null }));
+        _faultBands.AddRange(before.Faults.Values.Select(fault => new FlowFaultBand(fault.Id, fault.Description, 0, fault.Since, 0, null) { IsLinkFault = fault.Link is not null }));
     }
 
     public IEnumerable<NodeId> SeenNodes => _seenNodes;
@@ -64,10 +64,10 @@ internal sealed class FlowSpanBuilder
                 ClearMissing(_untracedNodes, shown.Node, entry);
                 break;
             case WorldEvent.TraceMissing { Events: null } lost:
-                MarkMissing(_untracedNodes, lost.Node, entry, LoggedText.ForDisplay(lost.Reason));
+                MarkMissing(_untracedNodes, lost.Node, entry, lost.Reason);
                 break;
             case WorldEvent.TraceMissing missing:
-                _spans.Add(new FlowSpan(missing.Node, FlowSpanKind.Missing, Math.Max(0, entry.Number - 1), entry.At, entry.Number, entry.At) { Reason = LoggedText.ForDisplay(missing.Reason) });
+                _spans.Add(new FlowSpan(missing.Node, FlowSpanKind.Missing, Math.Max(0, entry.Number - 1), entry.At, entry.Number, entry.At) { Reason = missing.Reason });
                 break;
             case WorldEvent.MemberSilent silent:
                 MarkMissing(_unresponsiveNodes, silent.Node, entry, null);
@@ -76,7 +76,7 @@ internal sealed class FlowSpanBuilder
                 ClearMissing(_unresponsiveNodes, reported.Node, entry);
                 break;
             case WorldEvent.FaultInjected fault:
-                _faultBands.Add(new FlowFaultBand(fault.Fault, FaultWords.Of(fault.Description), entry.Number, entry.At, 0, null) { IsLinkFault = fault.Link is not null });
+                _faultBands.Add(new FlowFaultBand(fault.Fault, fault.DisplayDescription, entry.Number, entry.At, 0, null) { IsLinkFault = fault.Link is not null });
                 break;
             case WorldEvent.FaultHealed healed:
                 EndFaultBand(healed.Fault, entry);

@@ -61,8 +61,7 @@ public sealed partial class PlotsView
         var facts = _logProjection.GetStateAt(Context.Session, Context.Cursor);
         _window = GetSelectedWindow(facts.Since ?? Context.Snapshot.Now, Context.Snapshot.Now);
         var buckets = PlotBucket.Split(facts, _window.From, _window.Until);
-        _faults = [.. facts.Faults.Where(fault => fault.From <= _window.Until && (fault.Until is not { } end || end >= _window.From))
-            .Select(fault => fault with { What = FaultWords.Of(fault.What) })];
+        _faults = [.. facts.Faults.Where(fault => fault.From <= _window.Until && (fault.Until is not { } end || end >= _window.From))];
         _gaps = [.. facts.Gaps.Where(gap => gap.From <= _window.Until && (gap.Until is not { } end || end >= _window.From))];
         var timeUntilFresh = facts.Delays.AreKnown ? PredictTimeUntilFresh(facts, Context.Session.Options.Quorum) : null;
         var series = new PlotSeries(buckets, [.. buckets.Select(GetGauges)], [.. Context.Snapshot.Nodes.Keys], _faults, timeUntilFresh)

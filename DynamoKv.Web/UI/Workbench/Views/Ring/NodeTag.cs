@@ -23,17 +23,12 @@ internal static class NodeTag
             lines.Add(TextTemplate.Format(RingText.TagSuspectedBy, suspecting, peers.Count));
         }
 
-        // The log has the offset only in ClockAction.Description, which is hashed and therefore never changes.
-        var prefix = $"a wrong clock at {node.Value}: ";
-        foreach (var fault in snapshot.Faults.Values)
-        {
-            if (fault.Description.StartsWith(prefix, StringComparison.Ordinal))
-            {
-                var offset = fault.Description[prefix.Length..];
-                lines.Add(TextTemplate.Format(RingText.TagClock, offset.StartsWith('-') ? offset : "+" + offset));
-            }
-        }
-
+        lines.AddRange(snapshot.Faults.Values.Select(fault => fault.Effect).OfType<NodeEffect.ClockSkew>()
+            .Where(skew => skew.Node == node)
+            .Select(skew => TextTemplate.Format(
+                RingText.TagClock,
+                (skew.Offset < TimeSpan.Zero ? "" : "+") + DurationText.Exact(skew.Offset)
+                    + (skew.DriftPpm == 0 ? "" : TextTemplate.Format(", {0} ppm", skew.DriftPpm)))));
         return [.. lines];
     }
 }

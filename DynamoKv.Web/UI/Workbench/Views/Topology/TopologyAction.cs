@@ -30,7 +30,7 @@ public sealed record TopologyAction(string Name, string Tooltip, string? Disable
                 ]),
             new(
                 TopologyText.HealButton,
-                faults.Length == 0 ? TopologyText.HealHint : TextTemplate.Format(TopologyText.HealsFaults, string.Join("; ", faults.Select(fault => FaultWords.Of(fault.Description)))),
+                faults.Length == 0 ? TopologyText.HealHint : TextTemplate.Format(TopologyText.HealsFaults, string.Join("; ", faults.Select(fault => fault.Description))),
                 faults.Length == 0 ? TopologyText.NoFaults : null, [.. faults.Select(fault => new HealAction(fault.Id))]),
         ];
     }
