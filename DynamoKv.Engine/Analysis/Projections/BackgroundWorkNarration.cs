@@ -16,7 +16,7 @@ internal static class BackgroundWorkNarration
         TraceEvent.BackgroundPaced paced when paced.P99 > paced.Threshold => new(
             CaptionTone.Fault, FillTemplate(
                 "The p99 latency at {0} is {1}, so {0} throttles background work to {2:0.#} time slices per second.",
-                entry.Node, FormatDuration(paced.P99.Value), paced.SlicesPerSecond), null),
+                entry.Node, DurationText.Rounded(paced.P99.Value), paced.SlicesPerSecond), null),
         TraceEvent.BackgroundPaced paced => new(
             CaptionTone.Mended, FillTemplate(
                 "Latency at {0} is within the limit, so background work may increase to {1:0.#} time slices per second.",

@@ -10,14 +10,6 @@ internal static class CaptionFormat
     public static string FillTemplate(string template, params object?[] parts) => string.Format(
         CultureInfo.InvariantCulture, template, Array.ConvertAll(parts, part => part is Key key ? VisibleText.Of(key.Text) : part));
 
-    public static string FormatDuration(TimeSpan duration) => duration switch
-    {
-        { TotalMilliseconds: < 1 } => FillTemplate("{0:0} µs", duration.TotalMicroseconds),
-        { TotalMilliseconds: < 10 } => FillTemplate("{0:0.#} ms", duration.TotalMilliseconds),
-        { TotalSeconds: < 1 } => FillTemplate("{0:0} ms", duration.TotalMilliseconds),
-        _ => FillTemplate("{0:0.##} s", duration.TotalSeconds),
-    };
-
     public static string JoinWithAnd<T>(IEnumerable<T> parts)
     {
         var texts = parts.Select(part => part?.ToString() ?? string.Empty).ToArray();

@@ -26,7 +26,7 @@ internal static class ClientNarration
     {
         var queueDelay = entry.At - request.Intended;
         var template = request.Attempt > 1 ? RequestRetried : queueDelay > TimeSpan.Zero ? RequestSentLate : RequestSent;
-        return FillTemplate(template, request.Client, request.Operation.Entry, request.Kind.ToString().ToLowerInvariant(), request.Key, request.Attempt, FormatDuration(queueDelay));
+        return FillTemplate(template, request.Client, request.Operation.Entry, request.Kind.ToString().ToLowerInvariant(), request.Key, request.Attempt, DurationText.Rounded(queueDelay));
     }
 
     private static string GetLossTemplate(ClientLoss reason) => reason switch

@@ -18,7 +18,7 @@ internal static class ClientResponseNarration
         {
             ClientResponse.Read read => (CaptionTone.Success, FormatRead(key, read.Versions)),
             ClientResponse.Written => (
-                CaptionTone.Success, FillTemplate(WriteSucceeded, key, FormatDuration(entry.HappenedAt - operation.StartedAt))),
+                CaptionTone.Success, FillTemplate(WriteSucceeded, key, DurationText.Rounded(entry.HappenedAt - operation.StartedAt))),
             ClientResponse.Deleted => (CaptionTone.Success, FillTemplate(DeleteSucceeded, key)),
             ClientResponse.NothingToDelete => (CaptionTone.Success, FillTemplate(NothingToDelete, key)),
             ClientResponse.AlreadyExists => (CaptionTone.Trouble, FillTemplate(AlreadyExists, key)),

@@ -21,7 +21,7 @@ internal static class ReplicaResponseNarration
             var versionsText = isRead ? FormatReturnedVersions(entry, counted, before, operation.Key) : null;
             var caption = delay <= TimeSpan.Zero // In a live cluster, events can be logged out of order.
                 ? FillTemplate(isRead ? ReplicaRespondedAtCompletion : WriteAcknowledgedAtCompletion, counted.Replica, versionsText)
-                : FillTemplate(isRead ? ReplicaRespondedLate : WriteAcknowledgedLate, counted.Replica, FormatDuration(delay), versionsText);
+                : FillTemplate(isRead ? ReplicaRespondedLate : WriteAcknowledgedLate, counted.Replica, DurationText.Rounded(delay), versionsText);
             return new(CaptionTone.Progress, caption, counted.Operation);
         }
 

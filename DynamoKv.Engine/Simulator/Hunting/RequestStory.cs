@@ -89,7 +89,7 @@ internal sealed class RequestStory(ScenarioFile file)
     {
         var wait = request.Ended!.At - request.Sent.At;
         return wait >= FailureStory.LongWait || file.Assertions is [Assertion.Latency]
-            ? $" after {FormatDuration(wait)}"
+            ? $" after {DurationText.Exact(wait)}"
             : "";
     }
 

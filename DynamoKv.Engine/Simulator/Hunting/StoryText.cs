@@ -9,10 +9,6 @@ internal static class StoryText
     public static string FormatTime(TimeSpan time) =>
         string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.000} s");
 
-    public static string FormatDuration(TimeSpan time) => time < TimeSpan.FromSeconds(1)
-        ? string.Create(CultureInfo.InvariantCulture, $"{time.TotalMilliseconds:0.###} ms")
-        : string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.###} s");
-
     public static string Quote(Key key) => key.Text.Length <= MaxQuotedLength
         ? $"'{key}'"
         : $"'{string.Concat(key.Text.EnumerateRunes().Take(MaxQuotedLength))}...'";

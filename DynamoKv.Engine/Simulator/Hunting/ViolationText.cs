@@ -62,7 +62,7 @@ internal static partial class ViolationText
     private static string FormatTime(Match match)
     {
         var time = TimeSpan.FromMilliseconds(double.Parse(match.Groups["ms"].Value, CultureInfo.InvariantCulture));
-        return match.Groups["at"].Success ? $"at {StoryText.FormatTime(time)}" : StoryText.FormatDuration(time);
+        return match.Groups["at"].Success ? $"at {StoryText.FormatTime(time)}" : DurationText.Exact(time);
     }
 
     // Event numbers mean nothing without the log, and the story already shows the rest.

@@ -55,7 +55,7 @@ internal sealed class HuntProgressPrinter(TextWriter output, bool isTerminal, Ti
         // The estimate assumes that every remedy needs its whole budget, but most fail early.
         var bound = progress.Phase == HuntPhase.TryingRemedies ? "up to " : "";
         var left = progress.Fraction is > 0 and var done
-            ? $", {bound}{FormatSeconds(seconds * (1 - done) / done)} left"
+            ? $", {bound}{DurationText.Coarse(TimeSpan.FromSeconds(Math.Ceiling(seconds * (1 - done) / done)))} left"
             : "";
         var detail = progress.Detail.Length == 0 ? "" : $" ({progress.Detail})";
         return string.Create(
@@ -63,11 +63,4 @@ internal sealed class HuntProgressPrinter(TextWriter output, bool isTerminal, Ti
             $"{phase}: {progress.Runs:N0} {(progress.Runs == 1 ? "run" : "runs")}, "
             + $"{Math.Round(rate, rate < 10 ? 1 : 0):#,0.#} per second{left}{detail}");
     }
-
-    private static string FormatSeconds(double seconds) => seconds switch
-    {
-        < 120 => string.Create(CultureInfo.InvariantCulture, $"{Math.Ceiling(seconds):0} s"),
-        < 7_200 => string.Create(CultureInfo.InvariantCulture, $"{seconds / 60:0} min"),
-        _ => string.Create(CultureInfo.InvariantCulture, $"{seconds / 3_600:N0} h"),
-    };
 }

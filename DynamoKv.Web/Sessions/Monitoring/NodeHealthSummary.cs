@@ -69,7 +69,7 @@ public static class NodeHealthSummary
             AddSelfReportedProblems(problems, status);
         }
 
-        var uptime = node.StartedAt is { } start ? $"uptime {FormatDuration(now - start)}, " : "";
+        var uptime = node.StartedAt is { } start ? $"uptime {DurationText.Coarse(now - start)}, " : "";
         var state = uptime + FormatCount(GetLiveKeyCount(node, reported), "key");
         return problems.Count == 0
             ? $"{node.Id} is healthy ({state})."
@@ -144,13 +144,4 @@ public static class NodeHealthSummary
     private static string JoinNames(IEnumerable<NodeId> nodes) => string.Join(", ", nodes);
 
     private static string FormatCount(long count, string noun) => string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count == 1 ? "" : "s")}");
-
-    /// <summary>Formats a duration coarsely, such as "40 s", "12 min", "5 h" or "3 days".</summary>
-    internal static string FormatDuration(TimeSpan time) => time switch
-    {
-        { TotalMinutes: < 2 } => string.Create(CultureInfo.InvariantCulture, $"{Math.Max(0, time.TotalSeconds):0} s"),
-        { TotalHours: < 2 } => string.Create(CultureInfo.InvariantCulture, $"{time.TotalMinutes:0} min"),
-        { TotalDays: < 2 } => string.Create(CultureInfo.InvariantCulture, $"{time.TotalHours:0} h"),
-        _ => string.Create(CultureInfo.InvariantCulture, $"{time.TotalDays:0} days"),
-    };
 }

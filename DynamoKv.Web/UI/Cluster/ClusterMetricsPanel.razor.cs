@@ -75,7 +75,7 @@ public sealed partial class ClusterMetricsPanel
     }
 
     private Metric UptimeMetric => Snapshot.Nodes.Values.Where(node => node.UpSince is not null).MinBy(node => node.UpSince) is { } oldest
-        ? new(ClusterMetricsText.Uptime, NodeHealthSummary.FormatDuration(Now - oldest.StartedAt!.Value), TextTemplate.Format(ClusterMetricsText.LongestUptime, oldest.Id))
+        ? new(ClusterMetricsText.Uptime, DurationText.Coarse(Now - oldest.StartedAt!.Value), TextTemplate.Format(ClusterMetricsText.LongestUptime, oldest.Id))
         : new(ClusterMetricsText.Uptime, null, null);
 
     private Metric HeartbeatMetric

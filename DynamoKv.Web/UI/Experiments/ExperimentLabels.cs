@@ -30,10 +30,6 @@ internal static class ExperimentLabels
     };
 
     public static string Format(ExperimentRunProgress progress) => progress is { PartsPerSecond: { } perSecond, TimeRemaining: { } left }
-        ? TextTemplate.Format(ExperimentText.ProgressRate, progress.CompletedParts, progress.TotalParts, perSecond, FormatTimeRemaining(left))
+        ? TextTemplate.Format(ExperimentText.ProgressRate, progress.CompletedParts, progress.TotalParts, perSecond, DurationText.Coarse(left))
         : TextTemplate.Format(ExperimentText.Progress, progress.CompletedParts, progress.TotalParts);
-
-    private static string FormatTimeRemaining(TimeSpan left) => left.TotalSeconds < 90
-        ? TextTemplate.Format("{0:0} s", left.TotalSeconds)
-        : TextTemplate.Format("{0:0} min", left.TotalMinutes);
 }

@@ -43,7 +43,7 @@ internal sealed class LabHuntSetup
     /// <summary>A sentence that describes the default workload, or null if the run's own workload is used.</summary>
     public string? WorkloadNote => _lacksWorkload
         ? TextTemplate.Format(
-            HuntText.DefaultWorkload, DefaultClients, DefaultKeys, ScenarioDurationFormatter.Format(DefaultDuration))
+            HuntText.DefaultWorkload, DefaultClients, DefaultKeys, DurationText.Exact(DefaultDuration))
         : null;
 
     public ScenarioFile CreateScenario(Assertion guarantee) => !_lacksWorkload

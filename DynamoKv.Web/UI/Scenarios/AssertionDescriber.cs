@@ -26,13 +26,13 @@ public static class AssertionDescriber
         Assertion.NoFalseSiblings => AssertionText.NoFalseSiblings,
         Assertion.SetComplete { MaxLost: 0 } => AssertionText.SetComplete,
         Assertion.SetComplete complete => TextTemplate.Format(AssertionText.SetCompleteMaxLoss, FormatPercent(complete.MaxLost)),
-        Assertion.Converged converged => TextTemplate.Format(AssertionText.Converged, ScenarioDurationFormatter.Format(converged.Within)),
+        Assertion.Converged converged => TextTemplate.Format(AssertionText.Converged, DurationText.Exact(converged.Within)),
         Assertion.MerkleEqual => AssertionText.MerkleEqual,
         Assertion.Durable => AssertionText.Durable,
-        Assertion.HintsDrained drained => TextTemplate.Format(AssertionText.HintsDrained, ScenarioDurationFormatter.Format(drained.By)),
+        Assertion.HintsDrained drained => TextTemplate.Format(AssertionText.HintsDrained, DurationText.Exact(drained.By)),
         Assertion.Siblings siblings => TextTemplate.Format(AssertionText.Siblings, siblings.Max),
         Assertion.Eventually eventually => TextTemplate.Format(
-            eventually.State.Has ? AssertionText.EventuallyHas : AssertionText.EventuallyLacks, eventually.State.Node, eventually.State.Key, ScenarioDurationFormatter.Format(eventually.Within)),
+            eventually.State.Has ? AssertionText.EventuallyHas : AssertionText.EventuallyLacks, eventually.State.Node, eventually.State.Key, DurationText.Exact(eventually.Within)),
         _ => DescribeClientClaim(assertion),
     };
 
@@ -40,14 +40,14 @@ public static class AssertionDescriber
     {
         Assertion.StaleReads { Max: 0 } stale => AppendTimeWindow(AssertionText.StaleNone, stale.Window),
         Assertion.StaleReads stale => AppendTimeWindow(TextTemplate.Format(AssertionText.StaleAtMost, FormatPercent(stale.Max)), stale.Window),
-        Assertion.FreshProbability fresh => TextTemplate.Format(AssertionText.Fresh, ScenarioDurationFormatter.Format(fresh.At), FormatPercent(fresh.Min)),
+        Assertion.FreshProbability fresh => TextTemplate.Format(AssertionText.Fresh, DurationText.Exact(fresh.At), FormatPercent(fresh.Min)),
         Assertion.PbsMatches matches => TextTemplate.Format(AssertionText.Pbs, FormatPercent(matches.Tolerance)),
         Assertion.Available available => AppendTimeWindow(TextTemplate.Format(AssertionText.Available, FormatPercent(available.Min), FormatOperationKind(available.Operation)), available.Window),
         Assertion.Latency latency =>
             AppendTimeWindow(
                 TextTemplate.Format(
                     AssertionText.Latency, latency.Percentile, FormatOperationKind(latency.Operation),
-                    ScenarioDurationFormatter.Format(latency.Max)),
+                    DurationText.Exact(latency.Max)),
                 latency.Window),
         Assertion.Session session => DescribeGuarantee(session.Guarantee),
         Assertion.Linearizable linear => TextTemplate.Format(AssertionText.Linearizable, linear.Key?.Text ?? AssertionText.EveryKey),
@@ -74,7 +74,7 @@ public static class AssertionDescriber
     };
 
     private static string AppendTimeWindow(string claim, TimeWindow window) => window is { From: { } from, Until: { } until }
-        ? TextTemplate.Format(AssertionText.Window, claim, ScenarioDurationFormatter.Format(from.SinceStart), ScenarioDurationFormatter.Format(until.SinceStart))
+        ? TextTemplate.Format(AssertionText.Window, claim, DurationText.Exact(from.SinceStart), DurationText.Exact(until.SinceStart))
         : claim;
 
     private static string FormatPercent(double share) => string.Create(CultureInfo.InvariantCulture, $"{share * 100:0.####}%");

@@ -31,14 +31,6 @@ public static class ScenarioFragments
         return file is null ? new(null, problems[0].Reason) : new(file.Until, null);
     }
 
-    /// <summary>Formats a duration in scenario file syntax.</summary>
-    public static string ConvertDuration(TimeSpan span)
-    {
-        const string Prefix = "settle: ";
-        var line = ScenarioWriter.Write(new ScenarioFile { Name = "x", Settle = span }).Split('\n').FirstOrDefault(line => line.StartsWith(Prefix, StringComparison.Ordinal));
-        return line?[Prefix.Length..] ?? string.Create(CultureInfo.InvariantCulture, $"{new ScenarioFile().Settle.TotalSeconds}s");
-    }
-
     public static string CreateUniqueId(string prefix, IEnumerable<string> taken)
     {
         var names = taken.ToHashSet(StringComparer.Ordinal);

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios.Assertions;
+using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
 
 namespace DynamoKv.Engine.Scenarios.Running;
 
@@ -126,8 +127,6 @@ internal static class ConvergenceAssertions
 
     // A condition that already held at the start counts as met immediately.
     private static TimeSpan GetElapsed(Instant from, Instant until) => until > from ? until - from : TimeSpan.Zero;
-
-    private static string FormatDuration(TimeSpan time) => VerdictFormatter.FormatDuration(time.Ticks / TimeSpan.TicksPerMicrosecond);
 
     private static string FormatLimit(TimeSpan within) => $". The limit is {FormatDuration(within)}.";
 }

@@ -70,6 +70,4 @@ internal static class ServiceAssertions
         };
         return verdict with { Sentence = $"{verdict.Sentence} In the baseline window, the {metric} was {bound.Before}." };
     }
-
-    private static string FormatDuration(TimeSpan time) => VerdictFormatter.FormatDuration(time.Ticks / TimeSpan.TicksPerMicrosecond);
 }

@@ -66,7 +66,7 @@ public sealed class StateViewTests : ViewTestBase
         var context = GetLatestContext(new Selection { Node = new NodeId("A") });
         var view = BunitContext.Render<StateView>(with => with.Add(it => it.Context, context));
         var started = context.Snapshot.Now - context.Snapshot.Nodes[new NodeId("A")].StartedAt!.Value;
-        Assert.Contains(TextTemplate.Format("{0:0.0} s ago", started.TotalSeconds), view.Find("[data-line=Started]").TextContent, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Format("{0:0.##} s ago", started.TotalSeconds), view.Find("[data-line=Started]").TextContent, StringComparison.Ordinal);
         Assert.Matches("● up for [0-9.]+ (s|ms)", view.Find("[data-line=B]").TextContent);
         var summary = TextTemplate.Format(StateText.Summary, "A", "up", context.Snapshot.Nodes[new NodeId("A")].KeyCount);
         Assert.Equal(summary + " " + TextTemplate.Format(StateText.Suspects, "C"), view.Find(".state-view > p > strong").TextContent);

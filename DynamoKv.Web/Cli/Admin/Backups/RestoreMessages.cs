@@ -23,7 +23,7 @@ internal static class RestoreMessages
         { Returning: 0 } => null,
         { Age: null } =>
             $"The backup has no timestamp. {FormatKeysAtRisk(report)} If the backup is "
-            + $"older than {FormatDuration(grace)}, keys deleted since then have reappeared.",
+            + $"older than {DurationText.Coarse(grace)}, keys deleted since then have reappeared.",
         _ when report.HasForgotten || report.Age >= grace =>
             $"{FormatReason(report, grace)}. {FormatKeysAtRisk(report)} Any of these "
             + "keys that were deleted since the backup have reappeared.",
@@ -32,7 +32,7 @@ internal static class RestoreMessages
 
     private static string FormatReason(RestoreReport report, TimeSpan grace) => report.HasForgotten
         ? "This node has already reaped the tombstones of deletes made after the backup"
-        : $"The backup is {FormatDuration(report.Age!.Value)} old, and the cluster reaps tombstones after {FormatDuration(grace)}";
+        : $"The backup is {DurationText.Coarse(report.Age!.Value)} old, and the cluster reaps tombstones after {DurationText.Coarse(grace)}";
 
     private static string FormatKeysAtRisk(RestoreReport report) => report.WasEmpty
         ? string.Create(CultureInfo.InvariantCulture,
@@ -41,11 +41,4 @@ internal static class RestoreMessages
         : string.Create(CultureInfo.InvariantCulture,
             $"The node's database has no record of the backed-up values for "
             + $"{report.Returning:N0} of the backup's {report.Rows:N0} keys.");
-
-    private static string FormatDuration(TimeSpan span) => span.TotalDays >= 2 ? FormatQuantity(span.TotalDays, "days")
-        : span.TotalHours >= 2 ? FormatQuantity(span.TotalHours, "hours")
-        : FormatQuantity(span.TotalMinutes, "minutes");
-
-    private static string FormatQuantity(double number, string unit) =>
-        string.Create(CultureInfo.InvariantCulture, $"{Math.Floor(number):0} {unit}");
 }

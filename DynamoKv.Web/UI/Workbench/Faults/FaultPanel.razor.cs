@@ -95,10 +95,6 @@ public sealed partial class FaultPanel
         return _selectedNode is { } selected ? OnSelect.InvokeAsync(selected) : Task.CompletedTask;
     }
 
-    private static string FormatDuration(TimeSpan time) => time < DefaultDuration
-        ? TextTemplate.Format(FaultText.DurationSeconds, time.TotalSeconds)
-        : TextTemplate.Format(FaultText.DurationMinutes, time.TotalMinutes);
-
     private Task SelectDurationAsync(ChangeEventArgs change) =>
         DurationChanged.InvokeAsync(int.TryParse(change.Value as string, out var seconds) ? TimeSpan.FromSeconds(seconds) : DefaultDuration);
 

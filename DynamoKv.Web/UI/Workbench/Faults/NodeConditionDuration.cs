@@ -1,5 +1,3 @@
-using DynamoKv.Web.Sessions.Monitoring;
-
 namespace DynamoKv.Web.UI.Workbench.Faults;
 
 /// <summary>Computes how long a node has been up, down or paused.</summary>
@@ -10,7 +8,7 @@ public static class NodeConditionDuration
     public static string? Format(NodeView node, Instant now, IReadOnlyDictionary<NodeId, Instant> startTimes)
     {
         Instant? since = node.Condition == NodeCondition.Up ? node.StartedAt : startTimes.TryGetValue(node.Id, out var known) ? known : null;
-        return since is { } startedAt ? NodeHealthSummary.FormatDuration(now - startedAt) : null;
+        return since is { } startedAt ? DurationText.Coarse(now - startedAt) : null;
     }
 
     /// <summary>

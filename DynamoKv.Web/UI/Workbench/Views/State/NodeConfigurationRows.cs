@@ -13,19 +13,19 @@ public static class NodeConfigurationRows
         yield return CreateRow(StateText.Mode, LogEventFormatter.FormatEnum(options.VersionMode));
         yield return CreateRow(StateText.Coordinator, LogEventFormatter.FormatEnum(options.Coordinator));
         yield return CreateRow(StateText.ReadRepair, LogEventFormatter.FormatEnum(options.ReadRepair));
-        yield return CreateRow(StateText.RequestTimeout, StateLabels.FormatDuration(options.RequestTimeout));
-        yield return CreateRow(StateText.SuspicionPeriod, StateLabels.FormatDuration(options.SuspicionPeriod));
+        yield return CreateRow(StateText.RequestTimeout, DurationText.Exact(options.RequestTimeout));
+        yield return CreateRow(StateText.SuspicionPeriod, DurationText.Exact(options.SuspicionPeriod));
         yield return CreateRow(StateText.Handoff, FormatHandoff(options.Handoff));
         yield return CreateRow(
             StateText.GroupRepair,
             options.AntiEntropy is { } repair
-                ? TextTemplate.Format(StateText.AntiEntropyOn, StateLabels.FormatDuration(repair.Every), repair.Leaves)
+                ? TextTemplate.Format(StateText.AntiEntropyOn, DurationText.Exact(repair.Every), repair.Leaves)
                 : StateText.Off);
         yield return CreateRow(
             StateText.Gossip,
             options.Gossip is { } gossip
                 ? TextTemplate.Format(
-                    StateText.GossipOn, StateLabels.FormatDuration(gossip.Every), FormatFailureDetector(gossip))
+                    StateText.GossipOn, DurationText.Exact(gossip.Every), FormatFailureDetector(gossip))
                 : StateText.Off);
     }
 
@@ -50,10 +50,10 @@ public static class NodeConfigurationRows
 
     private static string FormatHandoff(HandoffOptions? handoff) => handoff is null ? StateText.Off : TextTemplate.Format(
         StateText.HandoffOn, handoff.IsSloppy ? StateText.Sloppy : StateText.Strict,
-        StateLabels.FormatDuration(handoff.FallbackAfter), StateLabels.FormatDuration(handoff.DeliverEvery));
+        DurationText.Exact(handoff.FallbackAfter), DurationText.Exact(handoff.DeliverEvery));
 
     private static string FormatFailureDetector(GossipOptions gossip) => gossip.DownAfter is { } timeout
-        ? TextTemplate.Format(StateText.DetectorTimeout, StateLabels.FormatDuration(timeout))
+        ? TextTemplate.Format(StateText.DetectorTimeout, DurationText.Exact(timeout))
         : TextTemplate.Format(StateText.Detector, gossip.PhiThreshold);
 
     private static NodeStateRow CreateRow(string name, string value) => new(StateText.GroupOptions, name, value);

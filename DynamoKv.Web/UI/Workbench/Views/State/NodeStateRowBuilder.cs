@@ -55,7 +55,7 @@ public static class NodeStateRowBuilder
         : peerState.Phi is { } phi && options.Gossip is { DownAfter: null }
             ? TextTemplate.Format(
                 StateText.PhiAt, StateLabels.FormatStatus(peerState.Status), StateLabels.FormatElapsed(since, now), phi,
-                StateLabels.FormatDuration(peerState.Silence ?? TimeSpan.Zero))
+                DurationText.Exact(peerState.Silence ?? TimeSpan.Zero))
             : TextTemplate.Format(StateText.Since, StateLabels.FormatStatus(peerState.Status), StateLabels.FormatElapsed(since, now));
 
     private static IEnumerable<NodeStateRow> BuildOperationRows(NodeMemory memory) => memory.Operations.Select(operation => CreateRow(

@@ -11,27 +11,12 @@ internal static class StateLabels
         _ => MembershipText.PeerUnknown,
     };
 
-    /// <summary>Formats the time between two instants, such as "250 ms", "73.3 s" or "12.5 min".</summary>
-    public static string FormatElapsed(Instant then, Instant now) => FormatRoundedDuration(now - then);
+    /// <summary>Formats the time between two instants, such as "250 ms", "73.3 s" or "12 min".</summary>
+    public static string FormatElapsed(Instant then, Instant now) => DurationText.Rounded(now - then);
 
     public static string FormatTimeAgo(Instant then, Instant now) => TextTemplate.Format(StateText.Ago, FormatElapsed(then, now));
 
     /// <summary>Formats the time until a deadline, such as "in 2.5 s", or "now" if the deadline has passed.</summary>
     public static string FormatTimeUntil(string template, Instant then, Instant now) =>
-        then > now ? TextTemplate.Format(template, FormatRoundedDuration(then - now)) : StateText.Due;
-
-    private static string FormatRoundedDuration(TimeSpan time) => time switch
-    {
-        { Ticks: <= 0 } => FormatDuration(TimeSpan.Zero),
-        { TotalSeconds: < 1 } => TextTemplate.Format("{0:0} ms", time.TotalMilliseconds),
-        { TotalMinutes: < 2 } => TextTemplate.Format("{0:0.0} s", time.TotalSeconds),
-        _ => TextTemplate.Format("{0:0.0} min", time.TotalMinutes),
-    };
-
-    public static string FormatDuration(TimeSpan time) => time switch
-    {
-        { TotalSeconds: < 1 } => TextTemplate.Format("{0:0.###} ms", time.TotalMilliseconds),
-        { TotalMinutes: < 2 } => TextTemplate.Format("{0:0.###} s", time.TotalSeconds),
-        _ => TextTemplate.Format("{0:0.##} min", time.TotalMinutes),
-    };
+        then > now ? TextTemplate.Format(template, DurationText.Rounded(then - now)) : StateText.Due;
 }
