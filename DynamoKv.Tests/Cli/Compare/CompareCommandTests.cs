@@ -115,7 +115,7 @@ public sealed class CompareCommandTests : IDisposable
     [InlineData("results.jsonl", "\n{\"scenario\":\"sm", "Line 2 of")]
     [InlineData("runs/small-seed-42/history.csv", "a,b\n1,2\n", "history.csv' is damaged")]
     [InlineData("../scenario.yaml", "dynamokv: 1\nname: other", "has none of the scenarios")]
-    [InlineData("../scenario.yaml", "nonsense", "is not a valid scenario")]
+    [InlineData("../scenario.yaml", "nonsense", "scenario.yaml: line 1")]
     public async Task Damaged_or_unrelated_input_is_an_error(string path, string text, string message)
     {
         var file = await RunAsRealAsync(Scenario);

@@ -1,7 +1,6 @@
 using DynamoKv.Engine.RunRecords.Comparing;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Storage.Files;
-using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.RealRuns.Calibration;
@@ -118,19 +117,9 @@ internal sealed class ComparisonBuilder(string simulatedPath, string realFolder,
 
     private ScenarioSource[] ReadScenarios()
     {
-        var files = Path.Exists(simulatedPath)
-            ? ScenarioSource.ListFiles(simulatedPath)
-            : throw new SettingException($"The file or folder '{simulatedPath}' does not exist.");
-        return files.Length > 0 ? Array.ConvertAll(files, ReadScenario) : throw new SettingException(
+        var files = ScenarioSource.ListFiles(simulatedPath);
+        return files.Length > 0 ? Array.ConvertAll(files, ScenarioSource.Load) : throw new SettingException(
             $"The folder '{simulatedPath}' contains neither results nor scenarios. "
             + "Specify a scenario file, or the --out folder of 'dynamokv run'.");
-    }
-
-    private static ScenarioSource ReadScenario(string path)
-    {
-        var bytes = File.ReadAllBytes(path);
-        var (file, problems) = ScenarioReader.Read(bytes);
-        return file is not null ? new ScenarioSource(path, bytes, file) : throw new SettingException(
-            $"'{path}' is not a valid scenario. {string.Join(' ', problems.Take(MaxListedNames))}");
     }
 }

@@ -96,21 +96,10 @@ internal sealed class ExperimentBatchRunner(ExperimentArguments arguments, Comma
         }
     }
 
-    private static ScenarioSource ReadScenario(string name)
-    {
-        if (!File.Exists(name))
-        {
-            throw new SettingException(
-                $"'{name}' is neither the name of a published result nor "
-                + $"an existing file. {SpellingSuggestions.FormatHelpHint("experiment")}");
-        }
-
-        var bytes = File.ReadAllBytes(name);
-        var (file, problems) = ScenarioReader.Read(bytes);
-        return file is not null
-            ? new ScenarioSource(name, bytes, file)
-            : throw new SettingException(string.Join('\n', problems.Select(problem => $"{name}: {problem}")));
-    }
+    private static ScenarioSource ReadScenario(string name) => File.Exists(name)
+        ? ScenarioSource.Load(name)
+        : throw InputFile.CreateError($"'{name}' is neither the name of a published result nor an existing file. "
+            + SpellingSuggestions.FormatHelpHint("experiment"));
 
     private async Task<ExperimentReport> MeasureAsync(IExperiment experiment, CancellationToken cancellationToken)
     {

@@ -1,6 +1,5 @@
 using DynamoKv.Engine.Experiments.Published;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli.Experiment;
@@ -45,7 +44,7 @@ internal static class PbsExperimentCommand
 
         if (!File.Exists(path))
         {
-            throw new SettingException($"The file '{path}' does not exist.");
+            throw InputFile.CreateMissingError(path);
         }
 
         var trials = arguments.TrialMultiplier * (arguments.Size == ExperimentSize.Full ? FullTrialCount : QuickTrialCount);
@@ -64,8 +63,7 @@ internal static class PbsExperimentCommand
                 + "its own quorum. Omit these options, or add a sweep over cluster.quorum.r to the scenario.");
         }
 
-        var (file, problems) = ScenarioReader.Read(File.ReadAllBytes(path));
-        return file ?? throw new SettingException(string.Join('\n', problems.Select(problem => $"{path}: {problem}")));
+        return ScenarioSource.Load(path).File;
     }
 
     private static ScenarioFile CreateScenarioFromCsv(string path, ExperimentArguments arguments, TextWriter report)

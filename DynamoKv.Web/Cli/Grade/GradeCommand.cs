@@ -2,10 +2,8 @@ using System.CommandLine;
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Grading;
-using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Cli.Data;
-using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Sessions.Library;
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
 
@@ -102,7 +100,7 @@ internal sealed class GradeCommand : OfflineCommand
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw CreateInputError($"The 'grade' command failed: {error.Message}");
+            throw InputFile.CreateError($"The 'grade' command failed: {error.Message}");
         }
     }
 
@@ -117,7 +115,7 @@ internal sealed class GradeCommand : OfflineCommand
     {
         if (!Directory.Exists(path))
         {
-            throw CreateInputError(File.Exists(path)
+            throw InputFile.CreateError(File.Exists(path)
                 ? $"'{path}' is a file. Specify a folder of submissions. If the file is an archive, extract it."
                 : $"The folder '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
         }
@@ -126,7 +124,7 @@ internal sealed class GradeCommand : OfflineCommand
             || new GradeFolder(outputPath).ResultPaths.Any(
                 moved => RealPath.IsWithin(path, moved) || RealPath.IsWithin(assignmentPath, moved)))
         {
-            throw CreateInputError(
+            throw InputFile.CreateError(
                 $"Results in '{outputPath}' would mix with the input. Choose another folder with --out.");
         }
 
@@ -138,7 +136,7 @@ internal sealed class GradeCommand : OfflineCommand
         }
         catch (GradingException error)
         {
-            throw CreateInputError($"{path}: {error.Message}");
+            throw InputFile.CreateError($"{path}: {error.Message}");
         }
     }
 
@@ -147,9 +145,8 @@ internal sealed class GradeCommand : OfflineCommand
     {
         if (!File.Exists(path))
         {
-            throw CreateInputError(Directory.Exists(path)
-                ? $"'{path}' is a folder. Specify the assignment file first, and then the folder of submissions."
-                : $"The file '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
+            throw !Directory.Exists(path) ? InputFile.CreateMissingError(path) : InputFile.CreateError(
+                $"'{path}' is a folder. Specify the assignment file first, and then the folder of submissions.");
         }
 
         try
@@ -158,7 +155,7 @@ internal sealed class GradeCommand : OfflineCommand
         }
         catch (GradingException error)
         {
-            throw CreateInputError($"{path}: {error.Message}");
+            throw InputFile.CreateError($"{path}: {error.Message}");
         }
     }
 
@@ -172,7 +169,7 @@ internal sealed class GradeCommand : OfflineCommand
             return allowed.Length > 0
                 ? throw new GradingException("Option --allow applies only to a scenario. "
                     + "Use the assignment's 'allow' field, so that students see the same rules.")
-                : new HomeworkGrader(assignment ?? throw CreateInputError(errors.Select(error => $"{path}: {error}")));
+                : new HomeworkGrader(assignment ?? throw InputFile.CreateError(errors.Select(error => $"{path}: {error}")));
         }
 
         if (SubmissionReader.IsSubmission(content))
@@ -180,10 +177,7 @@ internal sealed class GradeCommand : OfflineCommand
             throw new GradingException("The file is a student's submission. Specify your assignment file instead.");
         }
 
-        var (file, problems) = ScenarioReader.Read(content);
-        return file is null
-            ? throw CreateInputError(problems.Select(problem => $"{path}: {problem}"))
-            : new ScenarioGrader(file, [.. allowed], cancellationToken);
+        return new ScenarioGrader(ScenarioSource.Parse(path, content).File, [.. allowed], cancellationToken);
     }
 
     private static void PrintTable(GradeSheet sheet, IEnumerable<string> notes, TextWriter output)
@@ -204,9 +198,6 @@ internal sealed class GradeCommand : OfflineCommand
             output.WriteLine(DataText.EscapeInvisible(note));
         }
     }
-
-    private static SettingException CreateInputError(params IEnumerable<string> lines) =>
-        new(string.Join(Environment.NewLine, lines.Select(DataText.EscapeInvisible)));
 
     // An honest answer to a Fix it challenge takes seconds to judge, and an assignment can have many of them.
     private GradingTimeLimit CreateTimeLimit(ParseResult result, int items) =>

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using DynamoKv.Engine.Hunting;
-using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Hosting.Configuration;
 
@@ -82,7 +81,12 @@ internal sealed class HuntCommand : OfflineCommand
             Assertion = result.GetValue(_assertionOption),
             TriesRemedies = !result.GetValue(_noRemediesOption),
         };
-        var file = ReadScenario(path, options);
+        var file = ScenarioSource.Load(path).File;
+        if (ScenarioHunt.FindProblem(file, options) is { } problem)
+        {
+            throw InputFile.CreateError($"{path}: {problem}");
+        }
+
         using var folder = HuntFolder.Open(result.GetValue(_folderOption) ?? $"hunt-{file.Name}", path);
         if (folder.PreviousResults is { } previous)
         {
@@ -122,31 +126,6 @@ internal sealed class HuntCommand : OfflineCommand
             await writer.WriteLineAsync(DataText.EscapeInvisible(line));
         }
     }
-
-    private static ScenarioFile ReadScenario(string path, HuntOptions options)
-    {
-        if (!File.Exists(path))
-        {
-            throw CreateInputError(Directory.Exists(path)
-                ? $"'{path}' is a folder. The 'hunt' command requires one scenario file."
-                : $"The file '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
-        }
-
-        try
-        {
-            var (file, problems) = ScenarioReader.Read(File.ReadAllBytes(path));
-            return file is null ? throw CreateInputError(problems.Select(problem => $"{path}: {problem}"))
-                : ScenarioHunt.FindProblem(file, options) is { } reason ? throw CreateInputError($"{path}: {reason}")
-                : file;
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw CreateInputError($"Cannot read '{path}': {error.Message}");
-        }
-    }
-
-    private static SettingException CreateInputError(params IEnumerable<string> lines) =>
-        new(string.Join(Environment.NewLine, lines.Select(DataText.EscapeInvisible)));
 
     private static TimeSpan ParseDuration(string text) =>
         CliOptions.ParsePositiveDuration(text) is { } duration && duration <= MaxDuration

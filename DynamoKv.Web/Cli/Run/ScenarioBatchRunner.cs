@@ -185,23 +185,16 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
         var scenarios = new List<ScenarioSource>();
         foreach (var path in files)
         {
-            if (!File.Exists(path))
+            var bytes = InputFile.Read(path);
+            try
             {
-                throw new SettingException(
-                    $"The file or folder '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
-            }
-
-            var bytes = await File.ReadAllBytesAsync(path);
-            var (file, problems) = ScenarioReader.Read(bytes);
-            foreach (var problem in problems)
-            {
-                await context.Error.WriteLineAsync($"{path}: {problem}");
-            }
-
-            if (file is not null)
-            {
+                var file = ScenarioSource.Parse(path, bytes).File;
                 var (seed, repeat) = (arguments.FirstSeed ?? file.Seed, arguments.SeedCount ?? file.Repeat);
                 scenarios.Add(new ScenarioSource(path, bytes, file with { Seed = seed, Repeat = repeat }));
+            }
+            catch (SettingException invalid)
+            {
+                await context.Error.WriteLineAsync(invalid.Message); // Report the errors of every file.
             }
         }
 

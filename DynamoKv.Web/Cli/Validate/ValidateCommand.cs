@@ -4,7 +4,6 @@ using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Scenarios.Text;
 using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Cli.Grade;
-using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli.Validate;
@@ -47,7 +46,7 @@ internal sealed class ValidateCommand : OfflineCommand
         var exitCode = ExitCodes.Success;
         foreach (var file in files)
         {
-            var content = await ReadAsync(file, cancellationToken);
+            var content = InputFile.Read(file, YamlText.MaxLength);
             var (problems, success) = AssignmentReader.IsAssignment(content)
                 ? await CheckAssignmentAsync(content, cancellationToken)
                 : await CheckChallengeAsync(content, cancellationToken);
@@ -86,19 +85,5 @@ internal sealed class ValidateCommand : OfflineCommand
         return (
             await AssignmentTrial.FindProblemsAsync(assignment, GradeCommand.BuiltInSources, cancellationToken),
             unplayed.Length == 0 ? "Valid." : $"Valid, but these items have no solution to play: {unplayed}.");
-    }
-
-    private static async Task<byte[]> ReadAsync(string file, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return new FileInfo(file).Length > YamlText.MaxLength
-                ? throw new SettingException($"'{file}' is larger than {YamlText.MaxLength >> 20} MiB.")
-                : await File.ReadAllBytesAsync(file, cancellationToken);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw new SettingException($"Cannot read '{file}': {error.Message}");
-        }
     }
 }

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Web.Hosting.Configuration;
 
-namespace DynamoKv.Web.Cli.Run;
+namespace DynamoKv.Web.Cli;
 
 /// <summary>A parsed scenario and its original bytes, which are hashed and saved with the results.</summary>
 internal sealed record ScenarioSource(string Path, byte[] Bytes, ScenarioFile File)
@@ -14,6 +15,17 @@ internal sealed record ScenarioSource(string Path, byte[] Bytes, ScenarioFile Fi
     public static string[] ListFiles(string path) => Directory.Exists(path)
         ? [.. Directory.GetFiles(path).Where(HasScenarioExtension).Order(StringComparer.Ordinal)]
         : [path];
+
+    /// <summary>Loads a scenario that the user specified.</summary>
+    /// <exception cref="SettingException">The file is unreadable or invalid. Each error has its own line.</exception>
+    public static ScenarioSource Load(string path) => Parse(path, InputFile.Read(path));
+
+    /// <inheritdoc cref="Load"/>
+    public static ScenarioSource Parse(string path, byte[] bytes)
+    {
+        var (file, problems) = ScenarioReader.Read(bytes);
+        return new(path, bytes, file ?? throw InputFile.CreateError(problems.Select(problem => $"{path}: {problem}")));
+    }
 
     /// <summary>Reads a scenario file. Returns null if the file is not a valid scenario.</summary>
     public static ScenarioSource? Read(string path)
