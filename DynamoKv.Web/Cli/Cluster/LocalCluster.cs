@@ -28,7 +28,7 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
         using var stop = new CancellationTokenSource();
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, signal => HandleStopSignal(signal, stop));
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, signal => HandleStopSignal(signal, stop));
-        var nodes = new List<Process>();
+        var nodes = new List<ChildProcess>();
         try
         {
             for (var number = 1; number <= NodeCount; number++)
@@ -46,15 +46,7 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
         }
         finally
         {
-            foreach (var node in nodes)
-            {
-                if (!node.HasExited)
-                {
-                    node.Kill();
-                }
-
-                node.Dispose();
-            }
+            nodes.ForEach(node => node.Dispose());
         }
     }
 
@@ -138,52 +130,27 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
         ];
     }
 
-    private Process StartNode(int number, ClusterPorts ports, ClusterOutput log)
+    private ChildProcess StartNode(int number, ClusterPorts ports, ClusterOutput log)
     {
         // The last --node-port argument takes precedence, so this one overrides the port in the shared settings.
         var peerPort = $"--node-port={ports.GetPeerPort(number)}";
         var start = ProgramStartInfo.Create([.. BuildNodeArguments(number), peerPort]);
         start.Environment.Remove(CommandLine.NodeIdVariable);
         start.Environment.Remove("PORT");
-        var process = new Process { StartInfo = start };
-        void ForwardOutput(object sender, DataReceivedEventArgs line)
-        {
-            if (line.Data is { Length: > 0 } text)
-            {
-                log.WriteNodeOutput($"node-{number}", text);
-            }
-        }
-
-        process.OutputDataReceived += ForwardOutput;
-        process.ErrorDataReceived += ForwardOutput;
-        process.Start();
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
-        return process;
+        return new ChildProcess(Process.Start(start)!, line => log.WriteNodeOutput($"node-{number}", line));
     }
 
-    private static async Task WaitForNodesToExitAsync(List<Process> nodes, CancellationToken stop)
-    {
-        try
-        {
-            await Task.WhenAll(nodes.Select(node => node.WaitForExitAsync(stop)));
-        }
-        catch (OperationCanceledException)
-        {
-            // The caller checks which nodes are still running.
-        }
-    }
+    private static async Task WaitForNodesToExitAsync(List<ChildProcess> nodes, CancellationToken stop) =>
+        await Task.WhenAll(nodes.Select(Task (node) => node.Exit)).WaitAsync(stop)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    // Stops each node gracefully by closing its standard input.
-    private static async Task<int> StopAllAsync(List<Process> nodes)
+    private static async Task<int> StopAllAsync(List<ChildProcess> nodes)
     {
         using var timeout = new CancellationTokenSource(StopTimeout);
-        foreach (var node in nodes.Where(node => !node.HasExited))
-        {
-            node.StandardInput.Close();
-        }
-
+        nodes.ForEach(node => node.RequestStop());
         await WaitForNodesToExitAsync(nodes, timeout.Token);
-        return nodes.TrueForAll(node => node is { HasExited: true, ExitCode: 0 }) ? 0 : DynamoKvServer.StartupFailureExitCode;
+        return nodes.TrueForAll(node => node.Exit is { IsCompletedSuccessfully: true, Result: 0 })
+            ? ExitCodes.Success
+            : DynamoKvServer.StartupFailureExitCode;
     }
 }

@@ -5,27 +5,16 @@ using DynamoKv.Web.Hosting;
 namespace DynamoKv.Web.RealRuns.Processes;
 
 /// <summary>Runs a scenario node as a child process.</summary>
-internal sealed class ChildNodeProcess : INodeProcess
+internal sealed class ChildNodeProcess : ChildProcess, INodeProcess
 {
     private const int KeptOutputLines = 12;
 
-    private readonly Process _process;
-    private readonly RecentLineBuffer _output = new(KeptOutputLines);
-    private readonly TaskCompletionSource _reachedGate = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly RecentLineBuffer _output;
 
-    private ChildNodeProcess(Process process)
-    {
-        _process = process;
-        process.OutputDataReceived += OnOutput;
-        process.ErrorDataReceived += OnOutput;
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
-        Exit = WaitForExitAsync();
-    }
+    private ChildNodeProcess(Process process, RecentLineBuffer output, TaskCompletionSource gate)
+        : base(process, line => OnOutput(line, output, gate)) => (_output, ReachedGate) = (output, gate.Task);
 
-    public Task ReachedGate => _reachedGate.Task;
-
-    public Task<int> Exit { get; }
+    public Task ReachedGate { get; }
 
     public string RecentOutput => _output.ToString();
 
@@ -37,7 +26,8 @@ internal sealed class ChildNodeProcess : INodeProcess
         try
         {
             await ParentProcessLink.StartAsync(process);
-            return new ChildNodeProcess(process);
+            return new ChildNodeProcess(
+                process, new(KeptOutputLines), new(TaskCreationOptions.RunContinuationsAsynchronously));
         }
         catch (Win32Exception error)
         {
@@ -51,53 +41,15 @@ internal sealed class ChildNodeProcess : INodeProcess
 
     public void OpenGate() => UseInput(input => input.WriteLine());
 
-    public void Pause() => ProcessSignals.Pause(_process);
-
-    public void Resume() => ProcessSignals.Resume(_process);
-
-    public void RequestStop() => UseInput(input => input.Close());
-
-    public void Kill()
+    private static void OnOutput(string line, RecentLineBuffer output, TaskCompletionSource gate)
     {
-        if (!Exit.IsCompleted)
+        if (line == ScenarioNodeArguments.GateLine)
         {
-            _process.Kill();
-        }
-    }
-
-    public void Dispose()
-    {
-        RequestStop(); // Process.Dispose leaves the input pipe open.
-        _process.Dispose();
-    }
-
-    private void UseInput(Action<StreamWriter> use)
-    {
-        try
-        {
-            use(_process.StandardInput);
-        }
-        catch (IOException)
-        {
-            // The process has exited, which Exit reports.
-        }
-    }
-
-    private void OnOutput(object sender, DataReceivedEventArgs line)
-    {
-        if (line.Data == ScenarioNodeArguments.GateLine)
-        {
-            _reachedGate.TrySetResult();
+            gate.TrySetResult();
         }
         else
         {
-            _output.Add(line.Data);
+            output.Add(line);
         }
-    }
-
-    private async Task<int> WaitForExitAsync()
-    {
-        await _process.WaitForExitAsync();
-        return _process.ExitCode;
     }
 }

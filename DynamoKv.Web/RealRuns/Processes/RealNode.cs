@@ -13,7 +13,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     private static readonly TimeSpan ProcessTimeout = TimeSpan.FromSeconds(60);
 
     private readonly RecentLineBuffer _recentOutput = new(200);
-    private Process? _process;
+    private ChildProcess? _process;
 
     public string Id => id;
 
@@ -67,8 +67,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     public async Task<int> RunUntilExitAsync()
     {
         Launch();
-        await _process!.WaitForExitAsync().WaitAsync(ProcessTimeout);
-        return _process.ExitCode;
+        return await _process!.Exit.WaitAsync(ProcessTimeout);
     }
 
     /// <summary>Starts the process without waiting for the node to become ready.</summary>
@@ -81,6 +80,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
             [.. pinning, .. host, AssemblyPath, "node", $"--id={id}", $"--port={ClientAddress.Port}", .. Arguments];
         var start = new ProcessStartInfo(command[0], command[1..])
         {
+            RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
@@ -90,11 +90,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
         }
 
         _process?.Dispose();
-        _process = Process.Start(start)!;
-        _process.OutputDataReceived += (_, line) => _recentOutput.Add(line.Data);
-        _process.ErrorDataReceived += (_, line) => _recentOutput.Add(line.Data);
-        _process.BeginOutputReadLine();
-        _process.BeginErrorReadLine();
+        _process = new ChildProcess(Process.Start(start)!, _recentOutput.Add);
     }
 
     /// <summary>Kills the process without a graceful shutdown (SIGKILL).</summary>
@@ -102,30 +98,29 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     {
         IsUp = false;
         _process!.Kill();
-        await _process.WaitForExitAsync().WaitAsync(ProcessTimeout);
+        await _process.Exit.WaitAsync(ProcessTimeout);
     }
 
     /// <summary>Requests a graceful shutdown (SIGTERM) and returns the exit code.</summary>
     public async Task<int> TerminateAsync()
     {
         IsUp = false;
-        ProcessSignals.Terminate(_process!);
-        await _process!.WaitForExitAsync().WaitAsync(StopTimeout);
-        return _process.ExitCode;
+        _process!.Terminate();
+        return await _process!.Exit.WaitAsync(StopTimeout);
     }
 
     /// <summary>Suspends the process (SIGSTOP).</summary>
     public Task PauseAsync()
     {
         IsUp = false;
-        ProcessSignals.Pause(_process!);
+        _process!.Pause();
         return Task.CompletedTask;
     }
 
     /// <summary>Resumes the suspended process (SIGCONT).</summary>
     public Task ResumeAsync()
     {
-        ProcessSignals.Resume(_process!);
+        _process!.Resume();
         IsUp = true;
         return Task.CompletedTask;
     }
@@ -133,28 +128,23 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     /// <inheritdoc/>
     public void Dispose()
     {
-        if (_process is { HasExited: false } running)
-        {
-            running.Kill(entireProcessTree: true);
-            running.WaitForExit(5_000);
-        }
-
         _process?.Dispose();
+        _process = null;
     }
 
     private static Uri BuildAddress(int port) =>
         new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}"));
 
-    private async Task WaitUntilReadyAsync(Process process)
+    private async Task WaitUntilReadyAsync(ChildProcess process)
     {
         using var client = new HttpClient { Timeout = TimeSpan.FromSeconds(2) };
         using var pollTimer = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
         var watch = Stopwatch.StartNew();
         while (await pollTimer.WaitForNextTickAsync())
         {
-            if (process.HasExited || watch.Elapsed > StartTimeout)
+            if (process.Exit.IsCompleted || watch.Elapsed > StartTimeout)
             {
-                var cause = process.HasExited ? $"exit code {process.ExitCode}" : "no response";
+                var cause = process.Exit.IsCompleted ? $"exit code {await process.Exit}" : "no response";
                 throw new InvalidOperationException($"{id} did not become ready ({cause}):\n{_recentOutput}");
             }
 

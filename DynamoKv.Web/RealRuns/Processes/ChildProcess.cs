@@ -1,0 +1,107 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+
+namespace DynamoKv.Web.RealRuns.Processes;
+
+/// <summary>
+/// Supervises a started process: reads its output, reports its exit and sends it signals. Once the process has exited,
+/// every action does nothing, because its ID may belong to another process.
+/// </summary>
+internal class ChildProcess : IDisposable
+{
+    private readonly Process _process;
+
+    /// <param name="process">A process whose three standard streams are redirected.</param>
+    /// <param name="onOutput">Receives each nonempty line of standard output and standard error.</param>
+    public ChildProcess(Process process, Action<string> onOutput)
+    {
+        _process = process;
+        process.OutputDataReceived += Forward;
+        process.ErrorDataReceived += Forward;
+        process.BeginOutputReadLine();
+        process.BeginErrorReadLine();
+        Exit = WaitForExitAsync();
+
+        void Forward(object sender, DataReceivedEventArgs line)
+        {
+            if (line.Data is { Length: > 0 } text)
+            {
+                onOutput(text);
+            }
+        }
+    }
+
+    public int Id => _process.Id;
+
+    /// <summary>Completes with the exit code, after all output has been read.</summary>
+    public Task<int> Exit { get; }
+
+    /// <summary>Closes standard input, which makes a node that stops with its parent shut down gracefully.</summary>
+    public void RequestStop() => UseInput(input => input.Close());
+
+    /// <summary>Sends SIGTERM.</summary>
+    public void Terminate() => Signal(15);
+
+    /// <summary>Sends SIGSTOP, whose number differs between Linux and the BSD family.</summary>
+    public void Pause() => Signal(OperatingSystem.IsLinux() ? 19 : 17);
+
+    /// <summary>Sends SIGCONT.</summary>
+    public void Resume() => Signal(OperatingSystem.IsLinux() ? 18 : 19);
+
+    public void Kill()
+    {
+        if (!Exit.IsCompleted)
+        {
+            _process.Kill();
+        }
+    }
+
+    /// <summary>Kills the process and its children if it is still running.</summary>
+    public void Dispose()
+    {
+        if (!Exit.IsCompleted)
+        {
+            _process.Kill(entireProcessTree: true);
+            _process.WaitForExit(TimeSpan.FromSeconds(5));
+        }
+
+        RequestStop(); // Process.Dispose leaves the input pipe open.
+        _process.Dispose();
+    }
+
+    protected void UseInput(Action<StreamWriter> use)
+    {
+        try
+        {
+            use(_process.StandardInput);
+        }
+        catch (IOException)
+        {
+            // The process has exited, which Exit reports.
+        }
+    }
+
+    [DllImport("libc", EntryPoint = "kill")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int SendSignal(int process, int signal);
+
+    private void Signal(int signal)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            throw new RealRunException(
+                "Cannot pause or signal a node on Windows, which has no SIGSTOP. Use Linux, macOS or WSL.");
+        }
+
+        if (!_process.HasExited)
+        {
+            _ = SendSignal(Id, signal); // Fails only if the process has just exited, which Exit reports.
+        }
+    }
+
+    private async Task<int> WaitForExitAsync()
+    {
+        await _process.WaitForExitAsync();
+        return _process.ExitCode;
+    }
+}
