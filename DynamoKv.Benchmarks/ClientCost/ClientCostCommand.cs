@@ -1,7 +1,7 @@
 using System.Diagnostics;
+using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Benchmarks.Serving;
 using DynamoKv.Client;
-using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Benchmarks.ClientCost;
 

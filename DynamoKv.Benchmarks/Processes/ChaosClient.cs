@@ -4,7 +4,6 @@ using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text.Json;
 using DynamoKv.Engine.Checking.Histories;
-using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Benchmarks.Processes;
 

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Benchmarks.Processes;
 

@@ -1,5 +1,3 @@
-using DynamoKv.Web.RealRuns.Processes;
-
 namespace DynamoKv.Benchmarks.Processes;
 
 /// <summary>

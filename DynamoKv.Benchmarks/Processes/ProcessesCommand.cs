@@ -1,5 +1,3 @@
-using DynamoKv.Web.RealRuns.Processes;
-
 namespace DynamoKv.Benchmarks.Processes;
 
 /// <summary>Implements the "processes" command, which runs a chaos test on three local nodes.</summary>

@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text.Json;
-using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Benchmarks.Processes;
 

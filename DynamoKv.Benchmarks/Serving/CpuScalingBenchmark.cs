@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using DynamoKv.Web.RealRuns.Processes;
+using DynamoKv.Benchmarks.Processes;
 using static DynamoKv.Benchmarks.Serving.ServeBenchmarkHelpers;
 
 namespace DynamoKv.Benchmarks.Serving;

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using DynamoKv.Web.RealRuns.Processes;
+using DynamoKv.Benchmarks.Processes;
 
 namespace DynamoKv.Benchmarks.Serving;
 

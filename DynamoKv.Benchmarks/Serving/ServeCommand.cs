@@ -1,3 +1,4 @@
+using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Web.RealRuns.Processes;
 using static DynamoKv.Benchmarks.Serving.ServeBenchmarkHelpers;
 

@@ -1,4 +1,4 @@
-using DynamoKv.Web.RealRuns.Processes;
+using DynamoKv.Benchmarks.Processes;
 
 namespace DynamoKv.Benchmarks.Soak;
 

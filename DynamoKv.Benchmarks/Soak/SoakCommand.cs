@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using DynamoKv.Benchmarks.Processes;
-using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Benchmarks.Soak;
 

@@ -1,4 +1,5 @@
 // Tests node processes that change address or start with an invalid configuration.
+using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.RealRuns.Processes;
 

@@ -2,7 +2,6 @@
 using System.Diagnostics;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Tests.Processes;
 

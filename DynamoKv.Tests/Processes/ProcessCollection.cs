@@ -2,9 +2,9 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Tests.Processes;
 

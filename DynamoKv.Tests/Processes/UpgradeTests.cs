@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net.Http.Json;
 using System.Net.Sockets;
+using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Cli;
 using DynamoKv.Tests.Storage;

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Processes;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Web.RealRuns.Processes;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using DynamoKv.Web.RealRuns.Processes;
 
-namespace DynamoKv.Web.RealRuns.Processes;
+namespace DynamoKv.Benchmarks.Processes;
 
 /// <summary>Controls a real node that runs as a separate process.</summary>
 /// <param name="id">The node ID.</param>

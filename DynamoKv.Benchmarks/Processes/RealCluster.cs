@@ -1,4 +1,6 @@
-namespace DynamoKv.Web.RealRuns.Processes;
+using DynamoKv.Web.RealRuns.Processes;
+
+namespace DynamoKv.Benchmarks.Processes;
 
 /// <summary>A cluster of real node processes on this machine.</summary>
 public sealed class RealCluster : IDisposable
