@@ -100,7 +100,7 @@ public sealed class LessonTaskReplayTests
         var busy = Edit("gossip: off", "gossip: { every: 10ms }");
 
         AssertProblem("60 minutes", Lesson, moves with { Until = moves.Until + TimeSpan.FromHours(1) });
-        AssertProblem("simulated events", busy, new([], Instant.After(TimeSpan.FromMinutes(59)), 0));
+        AssertProblem("100,000 events", busy, new([], Instant.After(TimeSpan.FromMinutes(59)), 0));
     }
 
     [Fact]

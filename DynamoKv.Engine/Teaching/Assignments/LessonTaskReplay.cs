@@ -14,13 +14,10 @@ internal sealed class LessonTaskReplay
 
     public static readonly TimeSpan MaxDuration = TimeSpan.FromHours(1);
 
-    private readonly ReplayMemoryLimit _memory = new(MaxEvents);
     private readonly SimulationRun _run;
-    private readonly long _stepLimit;
-    private readonly long _entryLimit;
+    private readonly BoundedReplay _replay;
 
-    private LessonTaskReplay(SimulationRun run) =>
-        (_run, _stepLimit, _entryLimit) = (run, run.Steps + MaxEvents, run.Log.Count + MaxEvents);
+    private LessonTaskReplay(SimulationRun run) => (_run, _replay) = (run, new BoundedReplay(run, MaxEvents));
 
     /// <summary>Extracts the student's moves from a run. Call it at the moment when the task's check passes.</summary>
     /// <param name="step">The index of the task in the lesson.</param>
@@ -86,7 +83,7 @@ internal sealed class LessonTaskReplay
             }
         }
 
-        return ReplayMemoryLimit.FindRingProblem(moves.Actions.Select(move => move.Action));
+        return BoundedReplay.FindRingProblem(moves.Actions.Select(move => move.Action));
     }
 
     // The lesson page offers a control if the solution or a known mistake uses it. The check rules out the mistakes.
@@ -130,25 +127,14 @@ internal sealed class LessonTaskReplay
     /// <param name="hasArrived">Selects the place to stop among the events that are due exactly at the time.</param>
     private string? AdvanceTo(Instant time, Func<bool> hasArrived, CancellationToken cancellation)
     {
-        while (_run.NextAt is { } next && (next < time || (next == time && !hasArrived())))
+        var limit = _replay.Repeat(
+            () => _run.NextAt is { } next && (next < time || (next == time && !hasArrived())) && _run.Step(),
+            cancellation);
+        if (limit is null)
         {
-            if (FindExceededLimit(cancellation) is { } limit)
-            {
-                return limit;
-            }
-
-            _run.Step();
+            _run.RunTo(_run.Steps, time);
         }
 
-        _run.RunTo(_run.Steps, time);
-        return FindExceededLimit(cancellation);
-    }
-
-    private string? FindExceededLimit(CancellationToken cancellation)
-    {
-        cancellation.ThrowIfCancellationRequested();
-        return _run.StoppedBecause is not null || _run.Steps >= _stepLimit || _run.Log.Count >= _entryLimit
-            ? "The task exceeds the limit on simulated events."
-            : _memory.IsExceeded ? ReplayMemoryLimit.Message : null;
+        return limit;
     }
 }

@@ -26,38 +26,17 @@ internal sealed record GradedRun(
     /// <summary>Runs a valid scenario on the calling thread, and checks its assertions.</summary>
     public static GradedRun Simulate(ScenarioFile file, int maxEvents, CancellationToken cancellationToken)
     {
-        var memory = new ReplayMemoryLimit(maxEvents);
         var options = new RunOptions { MaxLogEntries = maxEvents, MaxWaitingEvents = maxEvents };
         using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory(), options);
         var run = runner.Run;
-        var limit = Repeat(() => run.RunUntil(runner.End, maxSteps: 1) > 0);
+        var replay = new BoundedReplay(run, maxEvents);
+        var limit = replay.Repeat(() => run.RunUntil(runner.End, maxSteps: 1) > 0, cancellationToken);
         var judging = limit is null ? runner.BeginJudging() : null;
-        limit ??= Repeat(judging!.GoOn);
+        limit ??= replay.Repeat(judging!.GoOn, cancellationToken);
         return new GradedRun(file, limit is null ? judging!.Outcome : null, limit, run.Nodes, run.Log)
         {
             Performed = [.. run.Interventions.Select(done => done.ToHand())],
         };
-
-        // Returns the limit that stopped the work, or null if the work finished.
-        string? Repeat(Func<bool> work)
-        {
-            for (var hasMore = true; hasMore;)
-            {
-                cancellationToken.ThrowIfCancellationRequested();
-                hasMore = work();
-                if (run.StoppedBecause is not null || run.Steps > maxEvents)
-                {
-                    return Invariant($"The run exceeds the limit of {maxEvents:N0} events.");
-                }
-
-                if (memory.IsExceeded)
-                {
-                    return ReplayMemoryLimit.Message;
-                }
-            }
-
-            return null;
-        }
     }
 
     /// <summary>

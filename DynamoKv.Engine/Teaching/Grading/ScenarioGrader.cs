@@ -173,7 +173,7 @@ internal sealed class ScenarioGrader : ISubmissionGrader
         var actions = own.Faults.Select(fault => fault.What).OfType<PlannedAction.Do>().Select(plain => plain.Action)
             .Concat(own.ByHand.Select(line => line.Action));
         var violation = ScenarioMoveRules.FindViolation(own, start.File, _allowed)
-            ?? ReplayMemoryLimit.FindRingProblem(actions);
+            ?? BoundedReplay.FindRingProblem(actions);
         if (violation is not null)
         {
             throw new GradingException($"Rejected: {violation}");

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Shared.Layout;
@@ -20,8 +21,6 @@ internal sealed class PageHuntRunner(
 
     // Faults can cause retries and repairs without end, so this bounds the memory that a hunt needs.
     private const int MaxEventsWithFaults = 2 * MaxEventsPerRun;
-
-    private const int StepsPerSlice = 2_000;
 
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(250);
 
@@ -66,7 +65,7 @@ internal sealed class PageHuntRunner(
         options = options with { Parallelism = 1, MaxEventsPerRun = maxEvents, Time = time, Yield = YieldAsync };
 
         progress(new HuntProgress(phase, 0, TimeSpan.Zero, null, ""));
-        await RequireSmallRunAsync(HuntSetup.Require(file, options).Scenario, YieldAsync, stop.Token);
+        await RequireSmallRunAsync(HuntSetup.Require(file, options).Scenario, options, stop.Token);
         var hunt = await ScenarioHunt.RunAsync(file, options, Report, stop.Token);
         var reachedTimeLimit = hunt.CanceledIn is not null && deadline.IsCancellationRequested;
         var story = hunt.Minimal is { } found ? await FailureStory.TellAsync(found, options) : [];
@@ -99,20 +98,15 @@ internal sealed class PageHuntRunner(
     }
 
     // The size of a run cannot be read from its scenario, so this simulates the run once.
-    private async Task RequireSmallRunAsync(
-        ScenarioFile file, Func<CancellationToken, ValueTask> yield, CancellationToken cancellation)
+    private async Task RequireSmallRunAsync(ScenarioFile file, HuntOptions options, CancellationToken cancellation)
     {
-        var maxEvents = Math.Min(MaxEventsPerRun, _limits.MaxLogEntries);
-        using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory());
-        for (var isRunning = true; isRunning;)
+        var maxEvents = (int)Math.Min(MaxEventsPerRun, _limits.MaxLogEntries);
+        using var runner = new ScenarioRunner(
+            file, file.Seed, new MemoryStoreFactory(), new RunOptions { MaxLogEntries = maxEvents + 1 });
+        await HuntRunner.AdvanceToEndAsync(runner, options, cancellation);
+        if (runner.Run.Log.Count > maxEvents)
         {
-            await yield(cancellation);
-            cancellation.ThrowIfCancellationRequested();
-            isRunning = runner.Run.RunUntil(runner.End, StepsPerSlice) == StepsPerSlice;
-            if (runner.Run.Log.Count > maxEvents)
-            {
-                throw new ArgumentException(TextTemplate.Format(HuntText.TooManyEvents, maxEvents));
-            }
+            throw new ArgumentException(TextTemplate.Format(HuntText.TooManyEvents, maxEvents));
         }
     }
 }
