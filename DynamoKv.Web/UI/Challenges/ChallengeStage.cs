@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Lessons;
@@ -58,10 +59,10 @@ internal sealed class ChallengeStage : IDisposable
     /// <summary>Shows the latest state of another run, with a timeline from the origin.</summary>
     public void Follow(ScenarioFile scenario, SimulationRun leader, PlaybackPosition origin) => TryShow(origin, () =>
     {
-        if (!IsRunOpen || !TryFollow(leader))
+        if (!IsRunOpen || !LessonRunFactory.TryFollow(_run.Session, leader))
         {
             Open(() => _registry.Create(scenario, null));
-            if (!TryFollow(leader))
+            if (!LessonRunFactory.TryFollow(_run.Session, leader))
             {
                 throw new InvalidOperationException(_run.State.StopReason ?? ChallengeText.NotDrawn);
             }
@@ -107,9 +108,6 @@ internal sealed class ChallengeStage : IDisposable
         _run.Show(session, long.MaxValue);
         _run.Selection = selection with { Message = null };
     }
-
-    private bool TryFollow(SimulationRun leader) =>
-        AuthorizedRun.Unwrap(_run.Session) is SimulationSession session && session.TryFollow(leader);
 
     // A visitor who has signed out may not close runs. Such a run is closed when it has been idle long enough.
     private void Close() => UserFacingErrors.Capture(() =>

@@ -1,8 +1,7 @@
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Engine.Simulation;
-using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Requests;
 using DynamoKv.Web.UI.Workbench.Views;
@@ -61,9 +60,8 @@ internal sealed class LessonRunOpener(
             if (!run.IsOpen || !TryFollowReference(run.Session))
             {
                 CloseDisplayedRun(); // Closing first frees a slot on a server that has reached its limit.
-                var session = registry.Create(lesson.Lesson.Scenario, null);
+                var session = LessonRunFactory.Create(registry, lesson.Lesson, lesson.Speed, _reference!.Player);
                 runs.ClaimOwnership(session.Name);
-                TryFollowReference(session);
                 Display(session);
             }
 
@@ -117,8 +115,8 @@ internal sealed class LessonRunOpener(
     // A teacher may have edited the scenario since the run was opened, so the name is not enough.
     private bool UsesLessonScenario(IClusterSession session) => ReferenceEquals(session.Scenario, lesson.Lesson.Scenario);
 
-    private bool TryFollowReference(IClusterSession session) => UsesLessonScenario(session)
-        && AuthorizedRun.Unwrap(session) is SimulationSession simulation && simulation.TryFollow(_reference!.Player.Run);
+    private bool TryFollowReference(IClusterSession session) =>
+        UsesLessonScenario(session) && LessonRunFactory.TryFollow(session, _reference!.Player.Run);
 
     /// <summary>Gives the student's form the contexts that the scripted requests received.</summary>
     private void CopyStudentContexts()

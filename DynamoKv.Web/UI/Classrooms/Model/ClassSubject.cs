@@ -67,20 +67,13 @@ public sealed class ClassSubjectCatalog(LessonLibrary lessons, ScenarioLibrary l
 
     private static ClassSubject CreateFrom(Lesson lesson) => new(
         LessonPrefix + lesson.Id, SubjectGroup.Lesson, string.Create(CultureInfo.InvariantCulture, $"{lesson.Number}. {lesson.Title}"),
-        registry => OpenLessonRun(registry, lesson))
+        registry => LessonRunFactory.Create(registry, lesson, lesson.Speed))
     {
         LessonId = lesson.Id,
         Views = lesson.Views,
         Steps = [.. lesson.Steps.Where(step => step.HasTask).Select(step => ToClassStep(lesson, step))],
         Predictions = [.. lesson.Steps.OfType<LessonStep.Bet>().Select(prediction => CreateFrom(lesson, prediction))],
     };
-
-    private static IClusterSession OpenLessonRun(IRunRegistry registry, Lesson lesson)
-    {
-        var session = registry.Create(lesson.Scenario, seed: null);
-        session.Controls?.SetSpeed(lesson.Speed);
-        return session;
-    }
 
     private static PredictionDefinition CreateFrom(Lesson lesson, LessonStep.Bet prediction) => new(prediction.Question, [.. prediction.Options.Select(option => option.Text)], prediction.Right)
     {

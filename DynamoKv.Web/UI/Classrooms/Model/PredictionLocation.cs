@@ -23,7 +23,7 @@ public sealed record PredictionLocation(Lesson Lesson, int StepIndex)
         using var player = LessonPlayer.At(Lesson, StepIndex);
         var questionEvent = player.Head;
         player.Play(PredictionStep);
-        var session = runs.Open(() => LessonRunFactory.Create(registry, Lesson, StepIndex, player));
+        var session = runs.Open(() => LessonRunFactory.Create(registry, Lesson, PredictionStep.Speed ?? Lesson.Speed, player));
         return new PredictionRun(session.Name, questionEvent, player.Head)
         {
             ClientNames = player.ClientNames,
