@@ -52,7 +52,7 @@ internal static class HostBenchmark
         var network = new Dictionary<NodeId, NodeHost>();
         var ids = Enumerable.Range(1, nodes).Select(number => new NodeId($"node-{number}")).ToArray();
         var options = hostOptions with { Founders = [.. ids.Select(id => new Founder(new RingMember(id), $"http://{id}"))] };
-        var nodeOptions = NodeOptions.Everything with { Quorum = nodes == 1 ? new Quorum(1, 1, 1) : new Quorum(3, 2, 2) };
+        var nodeOptions = NodeOptions.AllFeatures with { Quorum = nodes == 1 ? new Quorum(1, 1, 1) : new Quorum(3, 2, 2) };
         foreach (var id in ids)
         {
             network.Add(id, new NodeHost(id, nodeOptions, options, stores));

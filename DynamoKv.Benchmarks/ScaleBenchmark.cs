@@ -31,7 +31,7 @@ internal static class ScaleBenchmark
         Name = "hundred nodes",
         Seed = 42,
         Members = [.. Enumerable.Range(1, 100).Select(number => new RingMember(new NodeId($"node-{number}")))],
-        Node = NodeOptions.Everything,
+        Node = NodeOptions.AllFeatures,
         Workload = new WorkloadOptions
         {
             Clients = 64,

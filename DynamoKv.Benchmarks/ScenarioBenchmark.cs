@@ -25,7 +25,7 @@ internal static class ScenarioBenchmark
     {
         using var run = new SimulationRun(scenario, new MemoryStoreFactory(), new RunOptions { IsTracing = isTracing, MaxLogEntries = 5_000_000 });
         run.RunUntil(Instant.After(TimeSpan.FromSeconds(DurationSeconds)));
-        return run.StoppedBecause is null ? run.Workload.Asked : throw new InvalidOperationException(run.StoppedBecause);
+        return run.StopReason is null ? run.Workload.Asked : throw new InvalidOperationException(run.StopReason);
     }
 
     private static Scenario BaselineScenario => new()

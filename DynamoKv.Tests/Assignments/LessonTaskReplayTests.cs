@@ -28,7 +28,7 @@ public sealed class LessonTaskReplayTests
             Lesson, Step, Play(Lesson, Step, acts), [], TestContext.Current.CancellationToken);
 
         Assert.Null(problem);
-        using var replay = ScenarioRunner.Begin(run!, run!.Seed, new MemoryStoreFactory(), new RunOptions());
+        using var replay = ScenarioRunner.CreateRun(run!, run!.Seed, new MemoryStoreFactory(), new RunOptions());
         replay.RunTo(student.Run.Steps, student.Run.Now);
         Assert.Equal(student.Run.LogHash(), replay.LogHash());
     }

@@ -108,7 +108,7 @@ public sealed class CheckCommandTests : IDisposable
         var path = Path.Combine(_folder.Path, "large.csv");
         await using (var file = File.Create(path))
         {
-            file.SetLength(RecordedHistory.MostBytes + 1L);
+            file.SetLength(RecordedHistory.MaxBytes + 1L);
         }
 
         var error = await Assert.ThrowsAsync<SettingException>(() => RunCheckAsync([path]));

@@ -29,12 +29,12 @@ public sealed class ScenarioGraderTests
         var grade = await CreateGrader(StartingPosition).GradeAsync(ScenarioWriter.Write(export));
 
         Assert.Empty(export.Faults);
-        Assert.NotNull(export.ByHand[0].AfterStep);
+        Assert.NotNull(export.ManualActions[0].AfterStep);
         Assert.Equal((true, 1, "Solved with 1 move."), (grade.IsSolved, grade.Points, grade.Reason));
         var graded = Assert.Single(grade.Replays).Scenario;
         Assert.Equal(
             (file.Until, 1, 2, 3),
-            (graded.Until, graded.Faults.Length, graded.Workload!.Script.Length, graded.ByHand.Length));
+            (graded.Until, graded.Faults.Length, graded.Workload!.Script.Length, graded.ManualActions.Length));
     }
 
     [Theory]
@@ -200,7 +200,7 @@ public sealed class ScenarioGraderTests
 
         Assert.True(grade.IsSolved);
         Assert.Contains("Ignored 2 late moves", grade.Reason, StringComparison.Ordinal);
-        Assert.Single(grade.Replays[0].Scenario.ByHand);
+        Assert.Single(grade.Replays[0].Scenario.ManualActions);
     }
 
     [Fact]

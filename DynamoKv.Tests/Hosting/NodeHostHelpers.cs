@@ -12,7 +12,7 @@ internal static class NodeHostHelpers
     public static NodeId Node3 { get; } = new("node-3");
 
     /// <summary>Options with all features enabled and a short gossip interval.</summary>
-    public static NodeOptions FastOptions { get; } = NodeOptions.Everything with
+    public static NodeOptions FastOptions { get; } = NodeOptions.AllFeatures with
     {
         RequestTimeout = TimeSpan.FromSeconds(10), // A busy test process can stall for longer than the default 1 s.
         Gossip = new GossipOptions { Every = TimeSpan.FromMilliseconds(25), DownAfter = TimeSpan.FromSeconds(30) },

@@ -154,7 +154,7 @@ public sealed class FailureSearchTests
 
         var result = await FailureSearch.RunAsync(file, new HuntOptions(), null, TestContext.Current.CancellationToken);
 
-        Assert.Equal(TimeSpan.FromSeconds(3), ScenarioRunner.EndOf(result.Failure!.Scenario));
+        Assert.Equal(TimeSpan.FromSeconds(3), ScenarioRunner.GetDuration(result.Failure!.Scenario));
     }
 
     [Fact]

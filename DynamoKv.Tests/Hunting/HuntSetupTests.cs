@@ -76,7 +76,7 @@ public sealed class HuntSetupTests
         var scenario = ScenarioReader.Require(ScenarioWriter.Write(setup.Scenario));
         var history = ScenarioRunner.RunToEnd(scenario, 1).History;
         var script = scenario.Workload!.Script;
-        Assert.Equal((2, null, 0), (scenario.Workload.Clients, scenario.Background, scenario.ByHand.Length));
+        Assert.Equal((2, null, 0), (scenario.Workload.Clients, scenario.Background, scenario.ManualActions.Length));
         Assert.Equal(["ann", "ann", "Bob #2", "manual"], script.Select(step => step.Client));
         Assert.Equal(new ScriptContext.OfStep(script[0].Id), ((ScriptAsk.Put)script[1].Ask).Context);
         Assert.Equal(3, history.OfKey(Key.Of("cart")).Rows.Count(row => row.IsWrite));

@@ -207,7 +207,7 @@ public sealed partial class LessonDiagramTests
         var first = player.Run.Log.Count;
         player.Run.RunUntil(player.Run.Now + TimeSpan.FromMinutes(1));
 
-        Assert.Null(player.Run.StoppedBecause);
+        Assert.Null(player.Run.StopReason);
         Assert.InRange(first + ((player.Run.Log.Count - first) * lesson.Minutes * lesson.Speed), 0, new SimulationOptions().MaxLogEntries);
     }
 

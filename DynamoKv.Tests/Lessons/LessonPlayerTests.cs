@@ -16,7 +16,7 @@ public sealed class LessonPlayerTests
         using var player = LessonPlayer.At(Lesson, 4);
         var exported = player.ToScenario();
 
-        using var replay = ScenarioRunner.Begin(exported, exported.Seed, new MemoryStoreFactory(), new Engine.Simulation.RunOptions());
+        using var replay = ScenarioRunner.CreateRun(exported, exported.Seed, new MemoryStoreFactory(), new Engine.Simulation.RunOptions());
         replay.RunTo(player.Run.Steps, player.Run.Now);
 
         Assert.Equal(player.Run.LogHash(), replay.LogHash());

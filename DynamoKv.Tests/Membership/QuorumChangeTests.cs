@@ -38,7 +38,7 @@ public sealed class QuorumChangeTests
         Gen.Select(PlacementChanges, NaiveRing.PositionGenerator).Sample((change, position) =>
         {
             var (before, after) = (change.GroupOf(position).Primaries, change.GroupOf(position).Next);
-            var (now, read) = (change.Quorum.Among(change.Current.Members.Length), change.NextQuorum.Among(change.Next!.Members.Length).R);
+            var (now, read) = (change.Quorum.LimitTo(change.Current.Members.Length), change.NextQuorum.LimitTo(change.Next!.Members.Length).R);
             // A write that every read quorum sees is on at least this many replicas, even after earlier quorum changes.
             var fewest = now.N - now.R + 1;
             var moves = RangeMoves.Of(change).Where(move => move.Contains(position)).ToList();
@@ -66,7 +66,7 @@ public sealed class QuorumChangeTests
         {
             var group = change.GroupOf(position);
             ImmutableArray<NodeId> contacted = [.. group.Primaries.Union(group.Next)];
-            var (now, next) = (change.Quorum.Among(change.Current.Members.Length), change.NextQuorum.Among(change.Next!.Members.Length));
+            var (now, next) = (change.Quorum.LimitTo(change.Current.Members.Length), change.NextQuorum.LimitTo(change.Next!.Members.Length));
             var tally = new Tally(new AskedReplicas(contacted, group.Primaries, group.Next, []), now.W, next.W, primariesNeeded: 0);
             foreach (var node in contacted.Where((_, index) => ((succeeding >> index) & 1) == 1))
             {

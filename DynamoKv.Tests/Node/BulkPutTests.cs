@@ -223,7 +223,7 @@ public sealed class BulkPutTests
         var keys = operations.Select(one => Key.Of($"k{one.Key}"));
         return
         [
-            .. puts.Select(put => cluster.Responses[put]).Select(response => $"{response.GetType().Name} {response.GivenContext()}"),
+            .. puts.Select(put => cluster.Responses[put]).Select(response => $"{response.GetType().Name} {response.GetContext()}"),
             .. cluster.NodeIds.Select(cluster.GetStore).SelectMany(
                 disk => keys.Select(key => $"{disk.Read(key).Versions} {ObjectGraphFormatter.Format(disk.HintsOf(key).ToArray())}")),
         ];

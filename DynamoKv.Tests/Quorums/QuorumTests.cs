@@ -9,7 +9,7 @@ public sealed class QuorumTests
     public void Default_quorum_is_N3_R2_W2()
     {
         Assert.Equal(new Quorum(3, 2, 2), Quorum.Default);
-        Assert.Null(Quorum.Default.Problem());
+        Assert.Null(Quorum.Default.Validate());
         Assert.True(Quorum.Default.Overlaps);
     }
 
@@ -26,7 +26,7 @@ public sealed class QuorumTests
     [InlineData(3, 2, 2, 2, 2, null)]
     public void Validation_reports_the_first_out_of_range_value(
         int n, int r, int w, int pr, int pw, string? pattern) =>
-        AssertMessage(pattern, new Quorum(n, r, w, pr, pw).Problem());
+        AssertMessage(pattern, new Quorum(n, r, w, pr, pw).Validate());
 
     [Theory]
     [InlineData(3, 2, 2, null)]
@@ -41,8 +41,8 @@ public sealed class QuorumTests
         Gen.Select(Gen.Int[1, 6], Gen.Int[1, 6], Gen.Int[1, 6], Gen.Int[1, 8]).Where((n, r, w, _) => r <= n && w <= n).Sample((n, r, w, members) =>
         {
             var all = new Quorum(n, r, w, r, w);
-            var few = all.Among(members);
-            Assert.Null(few.Problem());
+            var few = all.LimitTo(members);
+            Assert.Null(few.Validate());
             Assert.Equal(Math.Min(n, members), few.N);
             Assert.True(few.Overlaps || !all.Overlaps);
         });
@@ -52,7 +52,7 @@ public sealed class QuorumTests
     [InlineData(2, "2 replicas.*3 members")]
     [InlineData(3, null)]
     public void Warns_when_the_cluster_has_fewer_members_than_N(int members, string? pattern) =>
-        AssertMessage(pattern, Quorum.Default.Shortage(members));
+        AssertMessage(pattern, Quorum.Default.GetShortageWarning(members));
 
     [Fact]
     public void Quorums_overlap_exactly_when_every_read_set_intersects_every_write_set() =>

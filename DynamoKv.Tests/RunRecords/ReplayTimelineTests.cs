@@ -24,12 +24,12 @@ public sealed class ReplayTimelineTests
                 assert: [ { id: a1, kind: latency, p: 100, max: 100ms, window: [8s, 9s], expect: fail } ]
                 """),
             1, new MemoryStoreFactory());
-        while (!runner.IsOver)
+        while (!runner.IsFinished)
         {
             runner.Advance(TimeSpan.FromSeconds(1));
         }
 
-        var outcome = runner.Judge();
+        var outcome = runner.Evaluate();
         var story = ReplayTimeline.FromLog(runner.Run.Nodes, runner.Run.Log, outcome);
 
         var captionedEvents = story.Frames.Select(frame => frame.Caption.EventNumber).ToArray();

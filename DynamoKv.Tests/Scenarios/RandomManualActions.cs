@@ -87,7 +87,7 @@ internal static class RandomManualActions
             }
 
             var action = AssignNextId(run, SampleActions[random.NextInt32(SampleActions.Length)]);
-            if (action is not null && run.ProblemWith(action) is null)
+            if (action is not null && run.Validate(action) is null)
             {
                 run.Apply(action);
             }

@@ -154,11 +154,11 @@ public sealed class SavedScenarioTests
     [Fact]
     public void Every_action_and_command_type_round_trips_through_a_scenario_file()
     {
-        var file = SmallScenario with { ByHand = [.. RandomManualActions.SampleActions.Select((action, index) => new HandAction(new Instant(index), index, action))] };
+        var file = SmallScenario with { ManualActions = [.. RandomManualActions.SampleActions.Select((action, index) => new HandAction(new Instant(index), index, action))] };
 
         var read = SampleScenarios.Parse(ScenarioWriter.Write(file));
 
-        Assert.Equal(file.ByHand.Select(line => line.ToScenarioLine()), read.ByHand.Select(line => line.ToScenarioLine()));
+        Assert.Equal(file.ManualActions.Select(line => line.ToScenarioLine()), read.ManualActions.Select(line => line.ToScenarioLine()));
         Assert.Empty(GetConcreteSubclasses<ScenarioAction>().Except(RandomManualActions.SampleActions.Select(action => action.GetType())));
         Assert.Empty(GetConcreteSubclasses<NodeCommand>().Except(RandomManualActions.SampleActions.OfType<CommandAction>().Select(action => action.Command.GetType())));
     }
@@ -168,13 +168,13 @@ public sealed class SavedScenarioTests
     {
         HandAction invalid = new(new Instant(500), null, new RestartAction(new NodeId("A")));
         HandAction valid = new(new Instant(900), null, new PauseAction(new NodeId("B")));
-        var file = SmallScenario with { Faults = [], ByHand = [invalid, valid] };
+        var file = SmallScenario with { Faults = [], ManualActions = [invalid, valid] };
         using var run = new SimulationRun(file.ToScenario(), new MemoryStoreFactory());
 
         run.RunUntil(new Instant(1_000));
 
         Assert.Equal(valid.Action, Assert.Single(run.Interventions).Action);
-        Assert.Equal(2, run.ByHandDone);
+        Assert.Equal(2, run.ProcessedManualActionCount);
     }
 
     [Theory]

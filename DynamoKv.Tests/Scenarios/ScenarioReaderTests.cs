@@ -14,7 +14,7 @@ public sealed class ScenarioReaderTests
         var file = SampleScenarios.Parse(SampleScenarios.MinimalScenario);
 
         Assert.Equal(("smallest", 42UL, TimeSpan.FromSeconds(60), 5), (file.Name, file.Seed, file.Until, file.Cluster.Nodes.Length));
-        Assert.Equal(NodeOptions.Everything, file.Cluster.Node);
+        Assert.Equal(NodeOptions.AllFeatures, file.Cluster.Node);
         Assert.Null(file.ToScenario().Clients);
     }
 
@@ -24,7 +24,7 @@ public sealed class ScenarioReaderTests
         var file = SampleScenarios.Parse(SampleScenarios.ComprehensiveScenario);
         var scenario = file.ToScenario();
 
-        Assert.Equal((7UL, Instant.After(TimeSpan.FromSeconds(20))), (scenario.Seed, scenario.CalmAt));
+        Assert.Equal((7UL, Instant.After(TimeSpan.FromSeconds(20))), (scenario.Seed, scenario.HealAllAt));
         Assert.Equal([("A", 8, "r1"), ("B", 8, "r1"), ("C", 8, "r2"), ("D", 8, "r2"), ("E", 16, "r2")], scenario.Members.Select(m => (m.Id.Value, m.Tokens, m.Rack!)));
         Assert.Equal((3, 1, 2, true), (scenario.Node.Quorum.N, scenario.Node.Quorum.R, scenario.Node.Quorum.W, scenario.Node.Handoff!.IsSloppy));
         Assert.Equal((TimeSpan.FromHours(1), 10_000), (scenario.Node.Handoff.MaxAge, scenario.Node.Handoff.MaxHints));
@@ -51,7 +51,7 @@ public sealed class ScenarioReaderTests
 
         run.RunUntil(Instant.After(TimeSpan.FromSeconds(25)));
 
-        Assert.Null(run.StoppedBecause);
+        Assert.Null(run.StopReason);
         Assert.True(run.ClientRecords.Count > 1000);
     }
 

@@ -72,8 +72,8 @@ public sealed class BitFlipTests : IDisposable
         using var run = StartRun(FiveNodeScenario);
         run.RunFor(10);
 
-        Assert.Contains("row for key 'cart:alice'", run.ProblemWith(new BitFlipAction(run.GetCartReplicas()[0], CartKey)), StringComparison.Ordinal);
-        Assert.Contains("node 'Z'", run.ProblemWith(new BitFlipAction(new NodeId("Z"), CartKey)), StringComparison.Ordinal);
+        Assert.Contains("row for key 'cart:alice'", run.Validate(new BitFlipAction(run.GetCartReplicas()[0], CartKey)), StringComparison.Ordinal);
+        Assert.Contains("node 'Z'", run.Validate(new BitFlipAction(new NodeId("Z"), CartKey)), StringComparison.Ordinal);
         Assert.Equal("disk: { node: B, bitflip: \"cart:alice\" }", new BitFlipAction(new NodeId("B"), CartKey).ToScenarioLine());
     }
 

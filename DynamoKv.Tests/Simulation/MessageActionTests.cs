@@ -79,8 +79,8 @@ public sealed class MessageActionTests
     {
         using var run = StartRun(FiveNodeScenario);
         var copy = SendFirstReplicaPut(run);
-        Assert.Contains("not in flight", run.ProblemWith(new DropMessageAction(9_999)), StringComparison.Ordinal);
-        Assert.Contains("greater than zero", run.ProblemWith(new DelayMessageAction(copy.Number, TimeSpan.Zero)), StringComparison.Ordinal);
+        Assert.Contains("not in flight", run.Validate(new DropMessageAction(9_999)), StringComparison.Ordinal);
+        Assert.Contains("greater than zero", run.Validate(new DelayMessageAction(copy.Number, TimeSpan.Zero)), StringComparison.Ordinal);
         run.RunFor(20);
         Assert.Contains("not in flight", Assert.Throws<ArgumentException>(() => run.Apply(new DeliverMessageAction(copy.Number))).Message, StringComparison.Ordinal);
     }

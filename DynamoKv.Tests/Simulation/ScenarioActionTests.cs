@@ -104,7 +104,7 @@ public sealed class ScenarioActionTests
 
         Assert.False(run.Step());
         Assert.Null(run.NextAt);
-        Assert.Contains("limit of 30 events", run.StoppedBecause, StringComparison.Ordinal);
+        Assert.Contains("limit of 30 events", run.StopReason, StringComparison.Ordinal);
         Assert.Throws<ArgumentException>(() => run.PutCart(A));
     }
 

@@ -68,7 +68,7 @@ public sealed class ServiceTimeTests
     public void Slow_node_responds_late_but_is_not_suspected()
     {
         var slow = new NodeId("B");
-        using var run = StartRun(CreateClientScenario(SteadyLoad with { Clients = 50, Pace = new ClientPace.Open(10) }) with { Node = Engine.Node.NodeOptions.Everything });
+        using var run = StartRun(CreateClientScenario(SteadyLoad with { Clients = 50, Pace = new ClientPace.Open(10) }) with { Node = Engine.Node.NodeOptions.AllFeatures });
         run.Apply(new SlowNodeAction("gray", slow, Latency.Constant(Ms(40))));
         run.RunFor(8000);
 

@@ -27,7 +27,7 @@ public sealed class CsvSpellingTests
             var text = SpellHistory(operations, new RandomCsvDialect(random));
 
             Assert.Equal($"{text}\n{Describe(clean)}", $"{text}\n{Describe(RecordedHistoryHelpers.Parse(text))}");
-            outcomes.UnionWith(new RecordedJudge().Judge(clean).Select(one => one.Verdict.Outcome));
+            outcomes.UnionWith(new RecordedJudge().Check(clean).Select(one => one.Verdict.Outcome));
         }
 
         Assert.Equal(3, outcomes.Count);
@@ -118,8 +118,8 @@ public sealed class CsvSpellingTests
     private static string Describe(RecordedHistory recorded) => string.Join(
         '\n',
         recorded.History.Rows.Select(RecordedHistoryHelpers.FormatRow).Concat(
-            new RecordedJudge().Judge(recorded)
-                .Select(one => $"{one.Kind} {one.Verdict.Outcome} {one.Verdict.Breaches}")));
+            new RecordedJudge().Check(recorded)
+                .Select(one => $"{one.Kind} {one.Verdict.Outcome} {one.Verdict.ViolationCount}")));
 
     private sealed record Operation(
         string Client, string Call, string Key, string[] Values, int Start, int? End, string Outcome);

@@ -96,8 +96,8 @@ public sealed class LoggedTextTests
         using var run = SimulationTestHelpers.StartRun(SimulationTestHelpers.FiveNodeScenario);
         var node = run.Nodes[0];
 
-        Assert.Equal($"Cannot resume node {node} because it is not paused.", run.ProblemWith(new ResumeAction(node)));
-        Assert.Equal("The value of 'w' must be between 1 and 3, but it is 4.", new Quorum(3, 2, 4).Problem());
+        Assert.Equal($"Cannot resume node {node} because it is not paused.", run.Validate(new ResumeAction(node)));
+        Assert.Equal("The value of 'w' must be between 1 and 3, but it is 4.", new Quorum(3, 2, 4).Validate());
         Assert.Equal("w is 4: use 1 to 3.", new Quorum(3, 2, 4).GetLoggedValidationError());
     }
 

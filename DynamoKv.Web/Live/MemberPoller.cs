@@ -162,14 +162,14 @@ internal sealed class MemberPoller(
         events.AppendClusterEvents(FaultTracker.ApplyReport(member.Node, response.Faults));
         (member.Address, member.Build, member.ProcessLoad) = (response.Address, response.Build, response.Load);
         var status = response.ToSnapshot(_ringCache);
-        if (member.Snapshot?.LifeBegan != status.LifeBegan)
+        if (member.Snapshot?.StartedAt != status.StartedAt)
         {
             _rateTracker.ResetMember(member.Node);
         }
 
         _rateTracker.RecordCounts(member.Node, Now, response.Answers);
         member.Counters = new MemberCounters(
-            Now, status.LifeBegan, response.Answers, response.Latencies,
+            Now, status.StartedAt, response.Answers, response.Latencies,
                 status.Handoff.Targets.Sum(target => (long)target.Count));
         (member.Snapshot, member.LastResponseAt, member.PolledIncarnation) = (status, Now, status.Incarnation);
         var (isSelf, clockOffset) = (member == members.Self, response.SaidAt - (sentAt + (roundTrip / 2)));
@@ -178,7 +178,7 @@ internal sealed class MemberPoller(
         rows.LoadFirstPageIfNeeded(member);
         var hints = status.Handoff.Targets.Select(target => new KeptFor(target.Target, target.Count, target.Oldest));
         AppendIfChanged(member, new WorldEvent.MemberTold(
-            member.Node, status.Incarnation, status.LifeBegan, status.Store.Keys, [.. hints], status.Suspects)
+            member.Node, status.Incarnation, status.StartedAt, status.Store.Keys, [.. hints], status.Suspects)
         {
             Tombstones = status.Store.Tombstones,
         });

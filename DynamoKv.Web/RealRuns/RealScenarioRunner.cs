@@ -62,7 +62,7 @@ internal static class RealScenarioRunner
         }
 
         var monitor = new MachineLoadMonitor(clock, CpuTimes.Read);
-        var (until, plannedEnd) = (Instant.After(file.Until), Instant.After(ScenarioRunner.EndOf(file)));
+        var (until, plannedEnd) = (Instant.After(file.Until), Instant.After(ScenarioRunner.GetDuration(file)));
         GC.Collect(); // Otherwise, the garbage of the previous run would stall this one.
         clock.Start();
         var interruption = await SuperviseAsync(

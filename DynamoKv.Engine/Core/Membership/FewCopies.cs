@@ -16,7 +16,7 @@ public static class FewCopies
 
     private static double ComputeUnderReplicatedShare(Placement placement, IReadOnlySet<NodeId> unreachable, Func<ImmutableArray<NodeId>, bool> includeRange)
     {
-        var needed = placement.Quorum.Among(placement.Current.Members.Length).R;
+        var needed = placement.Quorum.LimitTo(placement.Current.Members.Length).R;
         var (underReplicated, all) = (0L, 0L);
         foreach (var range in placement.Current.Partitions())
         {

@@ -37,6 +37,6 @@ public static class QuorumFormat
     private static Quorum? ParseQuorum(string text)
     {
         var counts = text.Split(':').Select(count => int.TryParse(count, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1).ToArray();
-        return counts.Length == QuorumValueCount && new Quorum(counts[0], counts[1], counts[2], counts[3], counts[4]) is var quorum && quorum.Problem() is null ? quorum : null;
+        return counts.Length == QuorumValueCount && new Quorum(counts[0], counts[1], counts[2], counts[3], counts[4]) is var quorum && quorum.Validate() is null ? quorum : null;
     }
 }

@@ -35,7 +35,7 @@ public static class RangeMoves
         }
 
         return placement.Quorum.Overlaps
-            && placement.NextQuorum.Among(next.Members.Length).R >= placement.Quorum.Among(placement.Current.Members.Length).R;
+            && placement.NextQuorum.LimitTo(next.Members.Length).R >= placement.Quorum.LimitTo(placement.Current.Members.Length).R;
     }
 
     private static ImmutableArray<RangeMove> Of(HashRing current, HashRing next, (int Before, int After) count, bool preservesOverlap)

@@ -103,7 +103,7 @@ public sealed class DynamoNode
         Reaping = _tombstoneReaping.UnresponsiveVoters,
         BufferedRows = _localReplica.Buffer.Count,
         Admission = _admissionController?.Snapshot(),
-        LifeBegan = _scope.Clocks.ToWallTime(_scope.StartedAt),
+        StartedAt = _scope.Clocks.ToWallTime(_scope.StartedAt),
         Clocks = _scope.UsesSystemClock ? GetClockStatus() : null,
     };
 

@@ -22,7 +22,7 @@ public sealed record NodeOptions
     /// Options that enable hinted handoff, anti-entropy, gossip and tombstone reaping, as a real cluster does by
     /// default.
     /// </summary>
-    public static NodeOptions Everything { get; } = new()
+    public static NodeOptions AllFeatures { get; } = new()
     {
         Handoff = new HandoffOptions(),
         AntiEntropy = new AntiEntropyOptions(),
@@ -99,6 +99,10 @@ public sealed record NodeOptions
     /// The oldest completed operation is evicted first.
     /// </summary>
     public int MaxPendingOperations { get; init; } = 10_000;
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static NodeOptions Everything => AllFeatures;
 }
 
 /// <summary>Specifies how the coordinator of a request is chosen.</summary>

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Exchanges;
 using DynamoKv.Engine.Node.Gossiping;
@@ -21,7 +22,8 @@ public sealed record NodeSnapshot(
     public bool IsMember => Placement?.HasMember(Self) == true;
 
     /// <summary>The time at which the node last started.</summary>
-    public Instant LifeBegan { get; init; }
+    [JsonPropertyName(nameof(LifeBegan))]
+    public Instant StartedAt { get; init; }
 
     public required HandoffSnapshot Handoff { get; init; }
 
@@ -34,7 +36,7 @@ public sealed record NodeSnapshot(
     public AntiEntropySnapshot? AntiEntropy { get; init; }
 
     /// <summary>True while a node that started with an empty disk is still restoring its data from peers.</summary>
-    public bool IsBeingFilled => AntiEntropy is { FilledFrom: [_, ..] };
+    public bool IsRebuilding => AntiEntropy is { FilledFrom: [_, ..] };
 
     /// <summary>The nodes blocking tombstone removal, or null if there are none or they are not reported.</summary>
     public SilentWitnesses? Reaping { get; init; }
@@ -50,4 +52,11 @@ public sealed record NodeSnapshot(
 
     /// <summary>The clock measurements, or null if the node is simulated or too old to report them.</summary>
     internal ClockStatus? Clocks { get; init; }
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never), JsonIgnore]
+    public Instant LifeBegan { get => StartedAt; init => StartedAt = value; }
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool IsBeingFilled => IsRebuilding;
 }

@@ -25,7 +25,7 @@ internal static class RequestOptionsExtensions
     /// </summary>
     public static Quorum GetEffectiveQuorum(this Quorum cluster, RequestOptions request, int members)
     {
-        var capped = cluster.WithOverrides(request).Among(members);
+        var capped = cluster.WithOverrides(request).LimitTo(members);
         return HasNoQuorumOverrides(request) ? capped : capped with
         {
             R = ClampToReplicationFactor(request.Read, cluster) ?? capped.R,

@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Protocol;
 public abstract record ClientResponse(OperationId Operation, NodeId Coordinator, Participation Replicas)
 {
     /// <summary>Returns the context for the client's next write to the key, or null if the response has none.</summary>
-    public CausalContext? GivenContext() => this switch
+    public CausalContext? GetContext() => this switch
     {
         Read read => read.Context,
         Stored stored => stored.Context,
@@ -137,4 +137,8 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
     /// <summary>The node has too many operations in flight. The client can retry later.</summary>
     public sealed record Overloaded(OperationId Operation, NodeId Coordinator, Participation Replicas, int Limit)
         : ClientResponse(Operation, Coordinator, Replicas);
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public CausalContext? GivenContext() => GetContext();
 }

@@ -27,24 +27,34 @@ public sealed record Quorum(int N, int R, int W, int PrimariesRead = 0, int Prim
     };
 
     /// <summary>Caps N, R and W at the member count (at least 1). If R + W > N held before, it still holds.</summary>
-    public Quorum Among(int members) => members >= N
+    public Quorum LimitTo(int members) => members >= N
         ? this
         : new(members, Math.Min(R, members), Math.Min(W, members), Math.Min(PrimariesRead, members), Math.Min(PrimariesWrite, members));
 
     /// <summary>Returns a warning if the member count (at least 1) is less than N, or null otherwise.</summary>
-    public string? Shortage(int members) => members >= N
+    public string? GetShortageWarning(int members) => members >= N
         ? null
         : $"Each key has only {CountedNoun.Format(members, "replica")}. A replication factor of {N} requires {N} members.";
 
     /// <summary>Returns an error message for the first value that is out of range, or null if valid.</summary>
-    public string? Problem() => LoggedText.ForDisplayOrNull(GetLoggedValidationError());
+    public string? Validate() => LoggedText.ForDisplayOrNull(GetLoggedValidationError());
 
     /// <summary>Returns the validation error as it appears in the response to a rejected request.</summary>
     internal string? GetLoggedValidationError() =>
-        Problem("n", N, 1, MaxReplicas) ?? Problem("r", R, 1, N) ?? Problem("w", W, 1, N)
-        ?? Problem("pr", PrimariesRead, 0, R) ?? Problem("pw", PrimariesWrite, 0, W);
+        CheckRange("n", N, 1, MaxReplicas) ?? CheckRange("r", R, 1, N) ?? CheckRange("w", W, 1, N)
+        ?? CheckRange("pr", PrimariesRead, 0, R) ?? CheckRange("pw", PrimariesWrite, 0, W);
 
     // This text is hashed in the event log and must not change. LoggedText rewords it for display.
-    private static string? Problem(string name, int value, int min, int max) =>
+    private static string? CheckRange(string name, int value, int min, int max) =>
         value >= min && value <= max ? null : $"{name} is {value}: use {min} to {max}.";
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Quorum Among(int members) => LimitTo(members);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public string? Shortage(int members) => GetShortageWarning(members);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public string? Problem() => Validate();
 }

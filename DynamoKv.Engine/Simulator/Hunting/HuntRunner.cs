@@ -18,14 +18,14 @@ internal static class HuntRunner
         var limits = new RunOptions { MaxLogEntries = options.MaxEventsPerRun };
         using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory(), limits);
         await AdvanceToEndAsync(runner, options, cancellationToken);
-        var judging = runner.BeginJudging();
-        while (judging.GoOn())
+        var judging = runner.BeginEvaluation();
+        while (judging.Step())
         {
             await YieldAsync(options, cancellationToken);
         }
 
         var outcome = judging.Outcome!;
-        if (outcome.StoppedBecause is null)
+        if (outcome.StopReason is null)
         {
             return outcome;
         }

@@ -24,7 +24,7 @@ internal sealed record HuntSetup(ScenarioFile Scenario, ImmutableArray<string> N
             Workload = HuntWorkload.From(file),
             Background = null,
             Faults = [],
-            ByHand = [],
+            ManualActions = [],
             Assertions = [],
             Repeat = 1,
         };
@@ -145,13 +145,13 @@ internal sealed record HuntSetup(ScenarioFile Scenario, ImmutableArray<string> N
             yield return "The scenario's own faults were replaced by generated ones.";
         }
 
-        if (file.ByHand.Any(line => line.Action is RequestAction))
+        if (file.ManualActions.Any(line => line.Action is RequestAction))
         {
             yield return "The requests in 'by_hand' ran as a script. "
                 + "A write with a recorded context used the context of its client's previous request instead.";
         }
 
-        if (file.ByHand.Any(line => line.Action is not RequestAction))
+        if (file.ManualActions.Any(line => line.Action is not RequestAction))
         {
             yield return "The faults and commands in 'by_hand' were ignored.";
         }

@@ -51,7 +51,7 @@ internal static class HuntWorkload
         var takenIds = (file.Workload?.Script ?? []).Select(step => step.Id).ToHashSet(StringComparer.Ordinal);
         var lastSteps = new Dictionary<(string Client, Key Key), string>();
         var number = 0;
-        foreach (var (at, _, action) in file.ByHand)
+        foreach (var (at, _, action) in file.ManualActions)
         {
             if (action is not RequestAction { Request: var request } manual)
             {

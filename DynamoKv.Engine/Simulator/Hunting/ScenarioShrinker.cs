@@ -55,7 +55,7 @@ internal static class ScenarioShrinker
 
         // The deadlines of other assertions extend the run. A check of the final state must keep that extra time.
         var settle = assertion is Assertion.MerkleEqual or Assertion.Durable
-            ? ScenarioRunner.EndOf(file) - file.Until
+            ? ScenarioRunner.GetDuration(file) - file.Until
             : file.Settle;
         return new HuntFailure(
             file with { Assertions = [assertion], Settle = settle, Title = "", Theme = "", Repeat = 1, Hunt = null },
@@ -169,7 +169,7 @@ internal static class ScenarioShrinker
         await ListShrinker.ShrinkAsync(
             session.File.Faults, faults => session.TrySeedsAsync(session.File with { Faults = faults }));
         await ListShrinker.ShrinkAsync(
-            session.File.ByHand, actions => session.TrySeedsAsync(session.File with { ByHand = actions }));
+            session.File.ManualActions, actions => session.TrySeedsAsync(session.File with { ManualActions = actions }));
     }
 
     private static async Task RemoveOperationsAsync(ShrinkSession session)

@@ -7,13 +7,13 @@ namespace DynamoKv.Engine.Hunting;
 /// <summary>Counts the faults and operations that a scenario lists.</summary>
 internal static class ScenarioSize
 {
-    public static int CountFaults(ScenarioFile file) => file.Faults.Length + file.ByHand.Count(IsFault);
+    public static int CountFaults(ScenarioFile file) => file.Faults.Length + file.ManualActions.Count(IsFault);
 
     /// <summary>Returns the number of operations, or null if the scenario generates its load.</summary>
     public static int? CountOperations(ScenarioFile file) =>
         file.Background is not null || file.Workload is { Clients: > 0 }
             ? null
-            : (file.Workload?.Script.Length ?? 0) + file.ByHand.Count(line => line.Action is RequestAction);
+            : (file.Workload?.Script.Length ?? 0) + file.ManualActions.Count(line => line.Action is RequestAction);
 
     /// <summary>Returns text such as "1 fault, 2 operations" or "3 faults, generated load".</summary>
     public static string Describe(ScenarioFile file, string separator = ", ") =>

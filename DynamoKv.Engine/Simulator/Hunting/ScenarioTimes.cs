@@ -88,7 +88,7 @@ internal static class ScenarioTimes
         return mapped with
         {
             Until = map(file.Until),
-            ByHand = [.. file.ByHand.Select(line => line with { At = Move(line.At) })],
+            ManualActions = [.. file.ManualActions.Select(line => line with { At = Move(line.At) })],
             Faults =
             [
                 .. file.Faults.Select(fault => fault.Start is not FaultStart.At { Time: var start } ? fault : fault with

@@ -43,9 +43,9 @@ internal sealed class ScriptRecorder
         },
 
         // A step count identifies a moment only in the run that it was recorded in.
-        ByHand =
+        ManualActions =
         [
-            .. from line in file.ByHand where line.Action is not RequestAction select line with { AfterStep = null },
+            .. from line in file.ManualActions where line.Action is not RequestAction select line with { AfterStep = null },
         ],
     };
 
@@ -114,7 +114,7 @@ internal sealed class ScriptRecorder
                 _ => step.Ask,
             },
         });
-        if (recorded.Response?.GivenContext() is { } given)
+        if (recorded.Response?.GetContext() is { } given)
         {
             _stepsByContext.TryAdd((recorded.Key, given.Encode()), step.Id);
         }

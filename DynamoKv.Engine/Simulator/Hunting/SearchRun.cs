@@ -59,8 +59,8 @@ internal sealed record SearchRun(
         }
 
         // The deadline of another assertion may have extended the run. It must stay as long without that assertion.
-        var end = ScenarioRunner.EndOf(Scenario);
+        var end = ScenarioRunner.GetDuration(Scenario);
         var single = Scenario with { Assertions = [Scenario.Assertions.First(one => one.Id == verdict.Id)] };
-        return new(ScenarioRunner.EndOf(single) == end ? single : single with { Settle = end - single.Until }, verdict);
+        return new(ScenarioRunner.GetDuration(single) == end ? single : single with { Settle = end - single.Until }, verdict);
     }
 }

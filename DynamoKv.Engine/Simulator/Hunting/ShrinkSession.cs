@@ -45,7 +45,7 @@ internal sealed class ShrinkSession(
     public bool NeedsFault { get; set; }
 
     public static ScenarioFile WithoutFaults(ScenarioFile file) =>
-        file with { Faults = [], ByHand = file.ByHand.RemoveAll(ScenarioSize.IsFault) };
+        file with { Faults = [], ManualActions = file.ManualActions.RemoveAll(ScenarioSize.IsFault) };
 
     /// <summary>Adopts the candidate if it fails with its own seed.</summary>
     public async ValueTask<bool> TryAsync(ScenarioFile candidate)

@@ -40,8 +40,8 @@ internal sealed record RunRecord(
         outcome.Lines, figures ?? RunFigures.Of(outcome.History),
         [.. outcome.Verdicts.Select(VerdictRecord.FromVerdict)])
         {
-            StoppedBecause = outcome.StoppedBecause,
-            IdleSteps = outcome.IdleSteps,
+            StoppedBecause = outcome.StopReason,
+            IdleSteps = outcome.SkippedStepsWarning,
         };
 
     public RunRecord WithMetrics(SweepRun run) => this with

@@ -34,7 +34,7 @@ public static class DemoFile
             },
             Network = new NetworkPart { Options = demo.Network },
             Background = demo.Workload,
-            ByHand = [.. demo.Timeline.Select(planned => new HandAction(planned.At, null, planned.Action))],
+            ManualActions = [.. demo.Timeline.Select(planned => new HandAction(planned.At, null, planned.Action))],
         };
     }
 }

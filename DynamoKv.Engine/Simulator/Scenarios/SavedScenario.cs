@@ -21,7 +21,7 @@ public static class SavedScenario
             Seed = run.Scenario.Seed,
             Repeat = 1,
             Sweep = [],
-            ByHand = [.. run.Interventions.Select(done => done.ToHand()), .. file.ByHand.Skip(run.ByHandDone)],
+            ManualActions = [.. run.Interventions.Select(done => done.ToHand()), .. file.ManualActions.Skip(run.ProcessedManualActionCount)],
         };
     }
 
@@ -68,7 +68,7 @@ public static class SavedScenario
             Settle = TimeSpan.Zero,
             Workload = saved.Workload is { Clients: > 0, Stop: null } load && load.Start >= end ? load with { Stop = saved.Until } : saved.Workload,
             Faults = [.. saved.Faults.Where(fault => !(fault.EarliestStart >= Instant.After(end)))],
-            ByHand = [.. saved.ByHand.Take(run.Interventions.Count)],
+            ManualActions = [.. saved.ManualActions.Take(run.Interventions.Count)],
         });
     }
 

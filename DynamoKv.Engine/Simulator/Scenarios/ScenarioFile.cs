@@ -47,7 +47,7 @@ public sealed record ScenarioFile
     public ImmutableArray<PlannedFault> Faults { get; init; } = [];
 
     /// <summary>The recorded manual actions, in time order.</summary>
-    public ImmutableArray<HandAction> ByHand { get; init; } = [];
+    public ImmutableArray<HandAction> ManualActions { get; init; } = [];
 
     public ImmutableArray<Assertion> Assertions { get; init; } = [];
 
@@ -74,9 +74,13 @@ public sealed record ScenarioFile
         Clients = Workload?.ToOptions(Instant.After(Until)),
         Workload = Background,
         Faults = Faults,
-        ByHand = ByHand,
-        CalmAt = Instant.After(Until),
+        ManualActions = ManualActions,
+        HealAllAt = Instant.After(Until),
     };
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public ImmutableArray<HandAction> ByHand { get => ManualActions; init => ManualActions = value; }
 }
 
 /// <summary>The storage engine that simulated nodes use.</summary>
@@ -111,7 +115,7 @@ public sealed record ClusterPart
 
     public RingOptions Ring { get; init; } = new();
 
-    public NodeOptions Node { get; init; } = NodeOptions.Everything;
+    public NodeOptions Node { get; init; } = NodeOptions.AllFeatures;
 
     internal ProtocolProfile Profile { get; init; } = ProtocolProfile.Plain;
 

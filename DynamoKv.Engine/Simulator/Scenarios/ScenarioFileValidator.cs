@@ -32,7 +32,7 @@ internal static class ScenarioFileValidator
     private static IEnumerable<ScenarioError> FindFileLevelErrors(ScenarioFile file)
     {
         var joins = file.Faults.Where(fault => fault.What is PlannedAction.Do { Action: JoinAction }).ToArray();
-        var nodes = file.Cluster.Nodes.Concat(joins.Select(GetJoiningNode)).Concat(file.ByHand.Select(line => line.Action).Select(GetAddedNode).OfType<NodeId>()).ToHashSet();
+        var nodes = file.Cluster.Nodes.Concat(joins.Select(GetJoiningNode)).Concat(file.ManualActions.Select(line => line.Action).Select(GetAddedNode).OfType<NodeId>()).ToHashSet();
         var mayRejoin = file.Faults.Any(fault => fault.What is PlannedAction.Leave);
         var end = Instant.After(file.Until);
         return

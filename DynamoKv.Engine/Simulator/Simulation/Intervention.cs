@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Simulation;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Intervention(Instant At, long AfterStep, ScenarioAction Action)
 {
-    /// <summary>True if the action came from <see cref="Scenario.ByHand"/> rather than from the user.</summary>
+    /// <summary>True if the action came from <see cref="Scenario.ManualActions"/> rather than from the user.</summary>
     public bool IsPlanned { get; init; }
 
     public HandAction ToHand() => new(At, AfterStep, Action);

@@ -40,16 +40,23 @@ public sealed record Scenario
     public ImmutableArray<PlannedFault> Faults { get; init; } = [];
 
     /// <summary>The time at which all faults end and all nodes restart or resume, or null for never.</summary>
-    public Instant? CalmAt { get; init; }
+    public Instant? HealAllAt { get; init; }
 
     /// <summary>Manual actions from another run, replayed in time order with ties in list order.</summary>
-    public ImmutableArray<HandAction> ByHand { get; init; } = [];
+    public ImmutableArray<HandAction> ManualActions { get; init; } = [];
 
     /// <summary>
     /// The scheduled actions. At the same instant, heals run first, then faults, then client requests, each in list
     /// order. An action that no longer applies, such as crashing a node that is down, is skipped.
     /// </summary>
     public ImmutableArray<TimedAction> Timeline { get; init; } = [];
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public ImmutableArray<HandAction> ByHand { get => ManualActions; init => ManualActions = value; }
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Instant? CalmAt { get => HealAllAt; init => HealAllAt = value; }
 }
 
 /// <summary>An action scheduled at a simulated time.</summary>

@@ -15,7 +15,7 @@ namespace DynamoKv.Engine.Simulation;
 public sealed class SimulationRun : IDisposable
 {
     /// <summary>The number of steps between progress reports from <see cref="RunTo"/>.</summary>
-    public const int StepsBetween = 20_000;
+    public const int ProgressInterval = 20_000;
 
     private readonly RunOptions _options;
     private readonly SimulationWorld _world;
@@ -60,7 +60,7 @@ public sealed class SimulationRun : IDisposable
     public IReadOnlyList<Intervention> Interventions => _stepper.Interventions;
 
     /// <summary>How many of the scenario's recorded manual actions have been applied or skipped.</summary>
-    public int ByHandDone => _stepper.ProcessedActionCount;
+    public int ProcessedManualActionCount => _stepper.ProcessedActionCount;
 
     /// <summary>The event log. Event n is at index n - 1. The log is empty if tracing is disabled.</summary>
     public IReadOnlyList<LogEntry> Log => Entries;
@@ -79,16 +79,16 @@ public sealed class SimulationRun : IDisposable
     public IReadOnlyList<ClientRecord> ClientRecords => _world.Clients.NamedClients?.AttemptRecorder.Attempts ?? [];
 
     /// <summary>The number of attempts not recorded because of <see cref="RunOptions.MaxClientRecords"/>.</summary>
-    public long ClientRecordsMissed => _world.Clients.NamedClients?.AttemptRecorder.DroppedCount ?? 0;
+    public long DroppedClientRecordCount => _world.Clients.NamedClients?.AttemptRecorder.DroppedCount ?? 0;
 
     /// <summary>The names of the active faults, in ordinal order.</summary>
     public ImmutableArray<string> ActiveFaults => _world.Faults.ActiveFaultNames;
 
     /// <summary>The planned faults that were added during the run and have not ended.</summary>
-    public ImmutableArray<FaultInCourse> FaultsInCourse => _world.FaultScheduler.ActiveManualFaults;
+    public ImmutableArray<FaultInCourse> ActivePlannedFaults => _world.FaultScheduler.ActiveManualFaults;
 
     /// <summary>A message that names the limit that stopped the run, or null if the run can continue.</summary>
-    public string? StoppedBecause => _stepper.StopReason;
+    public string? StopReason => _stepper.StopReason;
 
     /// <summary>The number that the next applied command will get.</summary>
     public long NextCommand => _world.Commands.NextCommandNumber;
@@ -104,7 +104,7 @@ public sealed class SimulationRun : IDisposable
     internal IEnumerable<string> UnstartedFaults => _world.FaultScheduler.UnstartedFaultNames;
 
     /// <summary>Returns an error message, or null if the scenario is valid.</summary>
-    public static string? ProblemWith(Scenario scenario)
+    public static string? Validate(Scenario scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
         return ScenarioValidator.GetFirstError(scenario);
@@ -137,7 +137,7 @@ public sealed class SimulationRun : IDisposable
     /// <summary>
     /// Advances to a step and time that were recorded in an identical run. Later events are not processed, even if due.
     /// </summary>
-    /// <param name="told">Receives the step count every <see cref="StepsBetween"/> steps. Throw to cancel.</param>
+    /// <param name="told">Receives the step count every <see cref="ProgressInterval"/> steps. Throw to cancel.</param>
     public void RunTo(long step, Instant now, Action<long>? told = null) => _stepper.RunTo(step, now, told);
 
     /// <summary>Applies an action now and records it as an intervention.</summary>
@@ -149,10 +149,10 @@ public sealed class SimulationRun : IDisposable
     }
 
     /// <summary>Returns an error message, or null if the action can be applied now.</summary>
-    public string? ProblemWith(ScenarioAction action) => _stepper.Validate(action);
+    public string? Validate(ScenarioAction action) => _stepper.Validate(action);
 
     /// <summary>Returns the action with a new operation ID or command number, if the action uses one.</summary>
-    public ScenarioAction Fresh(ScenarioAction action) => _stepper.WithNextId(action);
+    public ScenarioAction WithNextId(ScenarioAction action) => _stepper.WithNextId(action);
 
     /// <summary>Returns the ID for the next request to a node. Applying the request consumes the ID.</summary>
     public OperationId NextOperation(NodeId via) => _world.Clients.PeekNextOperationId(IndexOf(via));
@@ -189,7 +189,7 @@ public sealed class SimulationRun : IDisposable
     public IReadOnlyList<Hint> Hints(NodeId node) => GetSimulatedNode(node).ReadHints();
 
     /// <summary>Returns the time when a planned fault ended, or null if the fault has not ended.</summary>
-    public Instant? EndOfFault(string fault) => _world.FaultScheduler.GetEndTime(fault);
+    public Instant? GetFaultEndTime(string fault) => _world.FaultScheduler.GetEndTime(fault);
 
     /// <summary>Returns the newest key placement known to any node at the time of an event.</summary>
     public Placement PlacementAt(long eventNumber) => _world.Membership.GetPlacementAt(eventNumber);
@@ -267,4 +267,32 @@ public sealed class SimulationRun : IDisposable
     private int IndexOf(NodeId node) => _world.Nodes.Contains(node)
         ? _world.Nodes[node]
         : throw new ArgumentException(ValidationMessages.FormatUnknownNode(node, _world.Nodes.ToString()), nameof(node));
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public ScenarioAction Fresh(ScenarioAction action) => WithNextId(action);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public ImmutableArray<FaultInCourse> FaultsInCourse => ActivePlannedFaults;
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public int ByHandDone => ProcessedManualActionCount;
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public const int StepsBetween = ProgressInterval;
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public string? StoppedBecause => StopReason;
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static string? ProblemWith(Scenario scenario) => Validate(scenario);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public string? ProblemWith(ScenarioAction action) => Validate(action);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Instant? EndOfFault(string fault) => GetFaultEndTime(fault);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public long ClientRecordsMissed => DroppedClientRecordCount;
 }

@@ -41,7 +41,7 @@ internal sealed class SimulationStepper(SimulationWorld world, RunOptions option
         world.Log.Entries.Count >= options.MaxLogEntries || world.Queue.Count > options.MaxWaitingEvents;
 
     private HandAction? NextRecordedAction =>
-        ProcessedActionCount < world.Scenario.ByHand.Length ? world.Scenario.ByHand[ProcessedActionCount] : null;
+        ProcessedActionCount < world.Scenario.ManualActions.Length ? world.Scenario.ManualActions[ProcessedActionCount] : null;
 
     /// <summary>Attaches the observer and records the initial state. Call once, before the first step.</summary>
     public void Start(IRunWatch? observer)
@@ -119,7 +119,7 @@ internal sealed class SimulationStepper(SimulationWorld world, RunOptions option
     {
         while (Steps < step && Step())
         {
-            if (progress is not null && Steps % SimulationRun.StepsBetween == 0)
+            if (progress is not null && Steps % SimulationRun.ProgressInterval == 0)
             {
                 progress(Steps);
             }

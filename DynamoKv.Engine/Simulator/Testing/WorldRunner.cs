@@ -16,7 +16,7 @@ internal static class WorldRunner
         WorldLimits? limits = null)
     {
         // The world ends the planned faults itself, because the engine would also end the faults of the test.
-        var scenario = worldCase.File.ToScenario() with { Clients = null, Workload = null, ByHand = [], CalmAt = null };
+        var scenario = worldCase.File.ToScenario() with { Clients = null, Workload = null, ManualActions = [], HealAllAt = null };
         using var engine = new SimulationWorld(scenario, new MemoryStoreFactory(), new RunOptions());
         return new WorldRun(engine, worldCase, heartbeat ?? new(), limits ?? WorldLimits.Default).Execute(test);
     }

@@ -25,7 +25,7 @@ internal sealed class BoundedReplay(SimulationRun run, int maxEvents)
         {
             cancellation.ThrowIfCancellationRequested();
             hasMore = step();
-            if (run.StoppedBecause is not null || run.Steps > _maxSteps || run.Log.Count > _maxEntries)
+            if (run.StopReason is not null || run.Steps > _maxSteps || run.Log.Count > _maxEntries)
             {
                 return FormattableString.Invariant($"The run exceeds the limit of {maxEvents:N0} events.");
             }

@@ -25,8 +25,8 @@ internal sealed class LessonTaskReplay
     public static LessonStepAnswer.Moves Capture(Lesson lesson, int step, LessonMoment moment, Instant now)
     {
         using var reference = LessonPlayer.At(lesson, step);
-        var actions = (moment.Repeat()?.ByHand ?? []).Skip(reference.Run.Interventions.Count).ToList();
-        foreach (var planned in lesson.Scenario.ByHand.Skip(reference.Run.ByHandDone))
+        var actions = (moment.Repeat()?.ManualActions ?? []).Skip(reference.Run.Interventions.Count).ToList();
+        foreach (var planned in lesson.Scenario.ManualActions.Skip(reference.Run.ProcessedManualActionCount))
         {
             var line = planned.Action.ToScenarioLine();
             actions.Remove(actions.Find(action => action.At == planned.At && action.Action.ToScenarioLine() == line)!);
@@ -111,8 +111,8 @@ internal sealed class LessonTaskReplay
                 return limit;
             }
 
-            var action = _run.Fresh(recorded);
-            if (_run.ProblemWith(action) is { } problem)
+            var action = _run.WithNextId(recorded);
+            if (_run.Validate(action) is { } problem)
             {
                 return $"Move {index + 1} is not possible. {problem}";
             }

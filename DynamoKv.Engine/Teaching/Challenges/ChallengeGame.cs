@@ -132,7 +132,7 @@ internal sealed class ChallengeGame : IDisposable
 
         // The scenario heals every fault at 'until', which would undo the player's moves.
         var until = _challenge.Scenario.Until;
-        return run.StoppedBecause is not null || run.Log.Count > MaxEvents
+        return run.StopReason is not null || run.Log.Count > MaxEvents
                 ? Invariant($"The run would exceed the limit of {MaxEvents:N0} events.")
             : run.Now.SinceStart >= until
                 ? $"The run would reach the time limit of {ScenarioValueFormatter.FormatDuration(until)}."

@@ -4,7 +4,6 @@ using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Simulation;
-using static System.FormattableString;
 
 namespace DynamoKv.Engine.Grading;
 
@@ -31,8 +30,8 @@ internal sealed record GradedRun(
         var run = runner.Run;
         var replay = new BoundedReplay(run, maxEvents);
         var limit = replay.Repeat(() => run.RunUntil(runner.End, maxSteps: 1) > 0, cancellationToken);
-        var judging = limit is null ? runner.BeginJudging() : null;
-        limit ??= replay.Repeat(judging!.GoOn, cancellationToken);
+        var judging = limit is null ? runner.BeginEvaluation() : null;
+        limit ??= replay.Repeat(judging!.Step, cancellationToken);
         return new GradedRun(file, limit is null ? judging!.Outcome : null, limit, run.Nodes, run.Log)
         {
             Performed = [.. run.Interventions.Select(done => done.ToHand())],

@@ -128,7 +128,7 @@ internal sealed class MergedScenario
     // As in the Lab, planned faults start only before 'until', and manual actions run until the end of the run.
     private ScenarioMoves RemoveLateMoves(ScenarioMoves moves, ScenarioFile start)
     {
-        var (until, end) = (Instant.After(start.Until), Instant.After(ScenarioRunner.EndOf(start)));
+        var (until, end) = (Instant.After(start.Until), Instant.After(ScenarioRunner.GetDuration(start)));
         var timely = moves with
         {
             Faults = moves.Faults.RemoveAll(fault => fault.EarliestStart >= until),

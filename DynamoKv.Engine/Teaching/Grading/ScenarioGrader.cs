@@ -186,13 +186,13 @@ internal sealed class ScenarioGrader : ISubmissionGrader
 
         var run = GradedRun.Simulate(merged.File, _maxEvents, cancellationToken);
         var problem = ScenarioGoal.FindProblem(run) ?? ScenarioGoal.FindPreventedRequest(run, start.Performed);
-        var skipped = run.Outcome is null ? 0 : merged.File.ByHand.Length - run.Performed.Count;
+        var skipped = run.Outcome is null ? 0 : merged.File.ManualActions.Length - run.Performed.Count;
         string?[] sentences =
         [
             problem ?? $"Solved with {added}.",
             problem is not null && merged.Added.Count == 0 ? "The file adds no moves." : null,
             .. merged.Notes,
-            run.Outcome?.IdleSteps,
+            run.Outcome?.SkippedStepsWarning,
             skipped == 0 ? null : $"Skipped {FormatCount(skipped, "move", "moves")} in 'by_hand' that did not apply.",
         ];
         var reason = string.Join(' ', sentences.OfType<string>());

@@ -49,7 +49,7 @@ internal static class ScenarioMoveRules
     {
         var (node, quorum) = (start.Cluster.Node, start.Cluster.Node.Quorum);
         options = RestrictedMoves.KeepQuorumOptions(options);
-        return start.ByHand.Any(line => line.Action is CommandAction { Command: NodeCommand.StageQuorum })
+        return start.ManualActions.Any(line => line.Action is CommandAction { Command: NodeCommand.StageQuorum })
             ? options
             : options with
             {

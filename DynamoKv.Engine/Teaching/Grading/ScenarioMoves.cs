@@ -17,7 +17,7 @@ internal sealed record ScenarioMoves(
     public IEnumerable<string> Lines =>
         [.. Faults.Select(Identify), .. Script.Select(Identify), .. ByHand.Select(Identify)];
 
-    public static ScenarioMoves Of(ScenarioFile file) => new(file.Faults, file.Workload?.Script ?? [], file.ByHand);
+    public static ScenarioMoves Of(ScenarioFile file) => new(file.Faults, file.Workload?.Script ?? [], file.ManualActions);
 
     public static string Identify(PlannedFault fault) => fault.ToScenarioLine();
 
@@ -36,7 +36,7 @@ internal sealed record ScenarioMoves(
     public ScenarioFile ApplyTo(ScenarioFile file) => file with
     {
         Faults = Faults,
-        ByHand = ByHand,
+        ManualActions = ByHand,
         Workload = (file.Workload ?? new()) with { Script = Script },
     };
 }

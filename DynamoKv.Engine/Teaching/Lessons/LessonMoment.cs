@@ -60,7 +60,7 @@ public sealed record LessonMoment(IReadOnlyList<LogEntry> Log, long Since, Clust
         return new LessonMoment(run.Log, since, snapshot, new Placement(run.Ring, null, 0), run.Scenario.Node)
         {
             PlacementAt = run.PlacementAt,
-            Judge = () => runner.Judge().Verdicts,
+            Judge = () => runner.Evaluate().Verdicts,
             Repeat = () => SavedScenario.Keep(runner.File, run),
         };
     }

@@ -89,7 +89,7 @@ public sealed class LessonPlayer : IDisposable
                     Play(ask);
                     break;
                 case LessonAct.Act done:
-                    Run.Apply(Run.Fresh(done.Action));
+                    Run.Apply(Run.WithNextId(done.Action));
                     break;
                 case LessonAct.Wait wait:
                     Run.RunUntil(Run.Now + wait.Time);

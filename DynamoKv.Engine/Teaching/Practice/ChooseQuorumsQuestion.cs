@@ -77,7 +77,7 @@ internal sealed class ChooseQuorumsQuestion(int n, ChooseQuorumsQuestion.Require
         }
 
         var pair = new Quorum(n, r, w);
-        return pair.Problem() is not null ? Wrong($"R and W must each be from 1 to N = {n}.")
+        return pair.Validate() is not null ? Wrong($"R and W must each be from 1 to N = {n}.")
             : FindBroken(pair) is { } index
                 ? Wrong($"Requirement {index + 1} is not met. {requirements[index].Objection(pair)}")
             : Right(Solutions.Length == 1

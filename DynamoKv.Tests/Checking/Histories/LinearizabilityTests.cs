@@ -110,7 +110,7 @@ public sealed class LinearizabilityTests
 
         var verdict = SearchChecker.Check(history);
 
-        Assert.Equal(200, verdict.Breaches);
+        Assert.Equal(200, verdict.ViolationCount);
         Assert.Equal(VerdictOutcome.Pass, SearchChecker.Check(history.Without(verdict.Witness)).Outcome);
     }
 

@@ -33,12 +33,12 @@ public sealed class ExternalCheckerTests : IDisposable
     {
         Requires.Program("python3");
         using var runner = new ScenarioRunner(ScenarioReader.Require(ScenarioYaml), 42, new MemoryStoreFactory());
-        while (!runner.IsOver)
+        while (!runner.IsFinished)
         {
             runner.Advance(TimeSpan.FromSeconds(1));
         }
 
-        var metrics = RunFigures.Of(runner.Judge().History);
+        var metrics = RunFigures.Of(runner.Evaluate().History);
         var (all, half) = (metrics.Done + metrics.Failed + metrics.Unknown, 0.5);
         Assert.True(metrics.Stale > 0 && metrics.Done < all && metrics.Attempts > all, $"{metrics}");
         string[] assertions =

@@ -190,7 +190,7 @@ public sealed class RealRunCommandTests : IDisposable
     {
         using var runner = ScenarioRunner.CreateMeasured(file, seed);
         var (outcome, figures, metrics) = SweepCellRunner.Run(runner, null, TestContext.Current.CancellationToken);
-        outcome = outcome with { StoppedBecause = schedule.Interrupted ? RealScenarioRunner.CanceledMessage : null };
+        outcome = outcome with { StopReason = schedule.Interrupted ? RealScenarioRunner.CanceledMessage : null };
         var record = RunRecord.FromOutcome(file.Name, "", outcome, figures).WithMetrics(metrics);
         return new RealRunResult(
             outcome, OverloadRules.Apply(record, file, schedule), [.. runner.Run.Nodes], [.. runner.Run.Log]);

@@ -104,7 +104,7 @@ public sealed class ServerLimitTests(SharedServer server)
         run.RunFor(60_000);
 
         Assert.False(run.Step());
-        Assert.Contains("3 pending events", run.StoppedBecause, StringComparison.Ordinal);
+        Assert.Contains("3 pending events", run.StopReason, StringComparison.Ordinal);
         Assert.Equal(1_000_000, new RunOptions().MaxWaitingEvents);
     }
 

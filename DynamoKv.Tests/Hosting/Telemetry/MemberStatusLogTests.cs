@@ -71,7 +71,7 @@ public sealed class MemberStatusLogTests : IDisposable
         var notice = new UnreachedMemberLogger(_loggerFactory.CreateLogger<UnreachedMemberLogger>(), settings, _time);
         var startedAt = new Instant(AdjustableTimeProvider.StartTime.ToUnixTimeMilliseconds() * 1000);
         NodeSnapshot Seen(PeerStatus b, PeerStatus c) =>
-            CreateSnapshot((NodeB, b, MemberPhase.Joined), (NodeC, c, MemberPhase.Joined)) with { LifeBegan = startedAt };
+            CreateSnapshot((NodeB, b, MemberPhase.Joined), (NodeC, c, MemberPhase.Joined)) with { StartedAt = startedAt };
 
         notice.Update(Seen(PeerStatus.Unknown, PeerStatus.Unknown));
         Assert.Empty(_log.Messages);

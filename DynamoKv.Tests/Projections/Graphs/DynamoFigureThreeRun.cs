@@ -47,6 +47,6 @@ internal sealed class DynamoFigureThreeRun : IDisposable
         var entry = new NodeId(via);
         _run.Apply(new RequestAction(entry, request with { Operation = _run.NextOperation(entry) }));
         _run.RunFor(100);
-        return _run.TakeResponses().Single().GivenContext()!;
+        return _run.TakeResponses().Single().GetContext()!;
     }
 }

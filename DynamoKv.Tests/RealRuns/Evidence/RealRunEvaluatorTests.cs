@@ -314,7 +314,7 @@ public sealed class RealRunEvaluatorTests
 
         Assert.Equal(simulated.Outcome.Verdicts.Select(Summarize), outcome.Verdicts.Select(Summarize));
         Assert.Equal(RunFigures.Of(simulated.Outcome.History), record.Figures);
-        Assert.Equal(simulated.Outcome.IdleSteps, outcome.IdleSteps);
+        Assert.Equal(simulated.Outcome.SkippedStepsWarning, outcome.SkippedStepsWarning);
         Assert.Equal(
             simulated.Metrics.Figures.Where(metric => !ClusterSampler.MessageMetrics.Contains(metric.Key)),
             record.Metrics!.Values.AsEnumerable());

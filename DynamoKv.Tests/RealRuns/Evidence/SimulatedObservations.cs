@@ -26,8 +26,8 @@ internal sealed record SimulatedObservations(RealRunObservations Observed, RunOu
             Nodes = [.. run.Nodes.Select(node => ObserveNode(run, log, node))],
             Attempts = ObserveAttempts(run, log),
             Faults = [.. log.Where(IsFault).Select(entry => new AppliedFault(entry.At, entry.At, entry.At, [entry]))],
-            PlannedFaultEnds = file.Faults.Where(fault => run.EndOfFault(fault.Id) is not null)
-                .ToDictionary(fault => fault.Id, fault => run.EndOfFault(fault.Id)!.Value),
+            PlannedFaultEnds = file.Faults.Where(fault => run.GetFaultEndTime(fault.Id) is not null)
+                .ToDictionary(fault => fault.Id, fault => run.GetFaultEndTime(fault.Id)!.Value),
             UnstartedFaults = [.. run.UnstartedFaults],
         };
         return new SimulatedObservations(observed, outcome, metrics);
@@ -91,7 +91,7 @@ internal sealed record SimulatedObservations(RealRunObservations Observed, RunOu
     {
         Operation = response.Operation,
         Coordinator = response.Coordinator,
-        Context = response.GivenContext(),
+        Context = response.GetContext(),
         Written = (response as ClientResponse.Stored)?.Dot,
         Versions = response is ClientResponse.Read read
             ? [.. read.Versions.Siblings.Select(one => new ObservedVersion(one.Dot, one.Value, one.IsTombstone))]

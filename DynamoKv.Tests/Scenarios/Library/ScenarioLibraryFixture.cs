@@ -39,7 +39,7 @@ public sealed class ScenarioLibraryFixture
     {
         using var runner = new ScenarioRunner(file, seed, new MemoryStoreFactory());
         runner.Advance(runner.End.SinceStart);
-        var outcome = runner.Judge();
+        var outcome = runner.Evaluate();
         return new LibraryRunResult(outcome, FindIncompleteCounterexamples(file, runner, outcome));
     }
 

@@ -16,7 +16,7 @@ public sealed class ScenarioLibraryTests(ScenarioLibraryFixture library) : IClas
         var runs = library.GetRuns(name);
 
         Assert.NotEmpty(runs);
-        Assert.All(runs, run => Assert.True(run.Outcome.IsAsExpected, $"seed {run.Outcome.Seed}: {run.Outcome.StoppedBecause}\n{string.Join('\n', run.Outcome.Verdicts)}"));
+        Assert.All(runs, run => Assert.True(run.Outcome.IsAsExpected, $"seed {run.Outcome.Seed}: {run.Outcome.StopReason}\n{string.Join('\n', run.Outcome.Verdicts)}"));
         Assert.All(runs, run => Assert.Empty(run.IncompleteCounterexamples));
         Assert.All(runs.SelectMany(run => run.Outcome.Verdicts), verdict => Assert.Matches(@"^\S.*\.$", verdict.Sentence));
     }

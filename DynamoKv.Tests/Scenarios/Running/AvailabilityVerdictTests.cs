@@ -59,7 +59,7 @@ public sealed class AvailabilityVerdictTests
               - { id: dark, at: 8s, for: 500ms, crash: { node: all } }
             """), (ulong)seed, new MemoryStoreFactory());
         runner.Advance(runner.End.SinceStart);
-        var (history, counted) = (runner.Judge().History, runner.Run.Workload);
+        var (history, counted) = (runner.Evaluate().History, runner.Run.Workload);
 
         var report = new Availability().Measure(history);
 

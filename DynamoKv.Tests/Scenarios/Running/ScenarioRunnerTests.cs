@@ -12,7 +12,7 @@ public sealed class ScenarioRunnerTests
     {
         var outcome = ScenarioRunner.RunToEnd(SampleScenarios.Parse(SampleScenarios.ComprehensiveScenario), 7);
 
-        Assert.Null(outcome.StoppedBecause);
+        Assert.Null(outcome.StopReason);
         Assert.Equal(12, outcome.Verdicts.Length);
         Assert.True(outcome.IsAsExpected, string.Join('\n', outcome.Verdicts));
     }
@@ -22,10 +22,10 @@ public sealed class ScenarioRunnerTests
     {
         using var runner = new ScenarioRunner(SampleScenarios.Parse(SampleScenarios.ComprehensiveScenario), 7, new MemoryStoreFactory(), new RunOptions { MaxLogEntries = 4_000 });
         runner.Advance(runner.End.SinceStart);
-        var outcome = runner.Judge();
+        var outcome = runner.Evaluate();
 
-        Assert.True(runner.IsOver);
-        Assert.Contains("limit of 4,000 events", outcome.StoppedBecause, StringComparison.Ordinal);
+        Assert.True(runner.IsFinished);
+        Assert.Contains("limit of 4,000 events", outcome.StopReason, StringComparison.Ordinal);
         Assert.True(outcome.History.Rows.Length > 50, $"{outcome.History.Rows.Length} rows.");
         Assert.Equal(12, outcome.Verdicts.Length);
         Assert.NotEqual(true, outcome.IsAsExpected);
@@ -36,10 +36,10 @@ public sealed class ScenarioRunnerTests
     {
         using var runner = new ScenarioRunner(SampleScenarios.Parse(SampleScenarios.ComprehensiveScenario), 7, new MemoryStoreFactory());
         runner.Advance(runner.End.SinceStart / 2);
-        var (now, later) = (runner.Judge(), runner.BeginJudging());
+        var (now, later) = (runner.Evaluate(), runner.BeginEvaluation());
 
         runner.Advance(runner.End.SinceStart);
-        var then = later.ToEnd();
+        var then = later.RunToEnd();
 
         Assert.Equal((now.Hash, now.Lines, now.Ran), (then.Hash, then.Lines, then.Ran));
         Assert.Equal(now.Verdicts.Select(verdict => verdict.ToString()), then.Verdicts.Select(verdict => verdict.ToString()));
@@ -51,20 +51,20 @@ public sealed class ScenarioRunnerTests
     {
         using var runner = new ScenarioRunner(SampleScenarios.Parse(SampleScenarios.ComprehensiveScenario), 7, new MemoryStoreFactory());
         runner.Advance(runner.End.SinceStart);
-        var judging = runner.BeginJudging();
-        List<double> progressValues = [judging.Share];
+        var judging = runner.BeginEvaluation();
+        List<double> progressValues = [judging.Progress];
 
-        while (judging.GoOn())
+        while (judging.Step())
         {
             Assert.Null(judging.Outcome);
-            progressValues.Add(judging.Share);
+            progressValues.Add(judging.Progress);
         }
 
-        Assert.Equal((0, 1), (progressValues[0], judging.Share));
+        Assert.Equal((0, 1), (progressValues[0], judging.Progress));
         Assert.True(progressValues.Count > runner.File.Assertions.Length, $"{progressValues.Count} steps.");
         Assert.Equal(progressValues.Order(), progressValues);
-        Assert.Equal(runner.Judge().Verdicts.Select(verdict => verdict.ToString()), judging.Outcome!.Verdicts.Select(verdict => verdict.ToString()));
-        Assert.False(judging.GoOn());
+        Assert.Equal(runner.Evaluate().Verdicts.Select(verdict => verdict.ToString()), judging.Outcome!.Verdicts.Select(verdict => verdict.ToString()));
+        Assert.False(judging.Step());
     }
 
     [Theory]

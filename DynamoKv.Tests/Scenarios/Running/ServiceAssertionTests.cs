@@ -42,7 +42,7 @@ public sealed class ServiceAssertionTests
                             p => $"kind: recovered, within: {within}ms, max: {max}ms, p: {p}{after}"))]);
         var latencies = GetLatencies(runner, end + within, int.MaxValue);
 
-        var verdicts = runner.Judge().Verdicts;
+        var verdicts = runner.Evaluate().Verdicts;
         var expected = bounds.SelectMany(max => new[] { 50, 90, 99, 100 }.Select(p => latencies.Count(wait => wait <= max) * 100 >= p * latencies.Length)).ToArray();
 
         Assert.Equal(expected, verdicts.Select(verdict => verdict.Outcome == VerdictOutcome.Pass));
@@ -72,7 +72,7 @@ public sealed class ServiceAssertionTests
             ? GetSuccessRate(now) >= GetSuccessRate(before) - by
             : GetP90Latency(now) <= GetP90Latency(before) * (1 + by));
 
-        Assert.Equal(expected, runner.Judge().Verdicts.Select(verdict => verdict.Outcome == VerdictOutcome.Pass));
+        Assert.Equal(expected, runner.Evaluate().Verdicts.Select(verdict => verdict.Outcome == VerdictOutcome.Pass));
     }
 
     [Fact]
@@ -82,7 +82,7 @@ public sealed class ServiceAssertionTests
         using var runner = RunWithAssertions(
             [.. tolerances.Select(by => string.Create(CultureInfo.InvariantCulture, $"kind: no_worse, figure: stale_reads, window: [9s, 12s], than: [0s, 3s], by: {by}"))],
             "cluster: { quorum: { n: 3, r: 1, w: 1, sloppy: false }, hints: off, anti_entropy: off, read_repair: off,");
-        var outcome = runner.Judge();
+        var outcome = runner.Evaluate();
         var reads = outcome.History.Rows.Where(row => row is { Kind: HistoryKind.Read, IsOk: true }).ToArray();
         double GetStaleReadRate(int from, int to) => reads.Where(read => read.Invoked.SinceStart.TotalSeconds >= from && read.Invoked.SinceStart.TotalSeconds < to)
             .Average(read => IsStale(read, outcome.History.Rows) ? 1.0 : 0);
@@ -106,7 +106,7 @@ public sealed class ServiceAssertionTests
 
         var expected = nodes.SelectMany(node => Enumerable.Range(0, 14).Select(second => !IsSuspected(runner, new NodeId(node), second))).ToArray();
 
-        Assert.Equal(expected, runner.Judge().Verdicts.Select(verdict => verdict.Outcome == VerdictOutcome.Pass));
+        Assert.Equal(expected, runner.Evaluate().Verdicts.Select(verdict => verdict.Outcome == VerdictOutcome.Pass));
         Assert.Contains(false, expected);
     }
 
@@ -119,7 +119,7 @@ public sealed class ServiceAssertionTests
     {
         using var runner = RunWithAssertions([assertion, $"{assertion}, expect: fail"]);
 
-        var verdicts = runner.Judge().Verdicts;
+        var verdicts = runner.Evaluate().Verdicts;
 
         Assert.All(verdicts, verdict => Assert.Equal(VerdictOutcome.Unknown, verdict.Outcome));
         Assert.All(verdicts, verdict => MessageAssert.ContainsInOrder(verdict.Sentence, parts));

@@ -58,7 +58,7 @@ public sealed class VacuousAssertionTests
                 - { after: r2.done, id: r3, client: ann, get: { key: k } }
             """), 1);
 
-        Assert.Equal("3 steps never ran: r1 and r2 waited for w1.fail; r3 waited for r2.done.", outcome.IdleSteps);
+        Assert.Equal("3 steps never ran: r1 and r2 waited for w1.fail; r3 waited for r2.done.", outcome.SkippedStepsWarning);
     }
 
     [Theory]
@@ -75,11 +75,11 @@ public sealed class VacuousAssertionTests
 
         if (isReported)
         {
-            MessageAssert.ContainsInOrder(outcome.IdleSteps, "'p1'", " B in more than one group", "omit it from all groups");
+            MessageAssert.ContainsInOrder(outcome.SkippedStepsWarning, "'p1'", " B in more than one group", "omit it from all groups");
         }
         else
         {
-            Assert.Null(outcome.IdleSteps);
+            Assert.Null(outcome.SkippedStepsWarning);
         }
     }
 
@@ -88,7 +88,7 @@ public sealed class VacuousAssertionTests
     [InlineData("by_hand: [ { at: 100s, crash: { node: C } } ]", "4s", "'by_hand'", "not performed")]
     [InlineData("workload: { clients: 1, request: { r: 5 } }", "'workload.request'", "'r'", "1 and 3", "5")]
     public void Warns_about_scenario_entries_that_had_no_effect(string line, params string[] parts) =>
-        MessageAssert.ContainsInOrder(ScenarioRunner.RunToEnd(SampleScenarios.Parse($"{SampleScenarios.MinimalScenario}\nuntil: 3s\nsettle: 1s\n{line}"), 1).IdleSteps, parts);
+        MessageAssert.ContainsInOrder(ScenarioRunner.RunToEnd(SampleScenarios.Parse($"{SampleScenarios.MinimalScenario}\nuntil: 3s\nsettle: 1s\n{line}"), 1).SkippedStepsWarning, parts);
 
     [Theory]
     [InlineData("background: { rate: 50/s, keys: [a, b], stop: 10s }")]
@@ -109,10 +109,10 @@ public sealed class VacuousAssertionTests
         using var runner = new ScenarioRunner(CreateOutageScenario(clients), 1, new MemoryStoreFactory(), new RunOptions { MaxClientRecords = 200 });
         runner.Advance(runner.End.SinceStart);
 
-        var (cut, whole) = (runner.Judge(), ScenarioRunner.RunToEnd(CreateOutageScenario(clients), 1));
+        var (cut, whole) = (runner.Evaluate(), ScenarioRunner.RunToEnd(CreateOutageScenario(clients), 1));
 
         var missing = whole.History.Rows.Length - cut.History.Rows.Length;
-        MessageAssert.ContainsInOrder(cut.StoppedBecause, "limit of 200 ", $" {missing} later attempts");
+        MessageAssert.ContainsInOrder(cut.StopReason, "limit of 200 ", $" {missing} later attempts");
         Assert.NotEqual(true, cut.IsAsExpected);
     }
 

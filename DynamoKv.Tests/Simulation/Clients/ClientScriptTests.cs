@@ -95,7 +95,7 @@ public sealed class ClientScriptTests
 
         Assert.Empty(untraced.Log);
         Assert.Equal(traced.ClientRecords.Take(50).Select(GetComparableFields), untraced.ClientRecords.Select(GetComparableFields));
-        Assert.Equal(traced.ClientRecords.Count - 50, untraced.ClientRecordsMissed);
+        Assert.Equal(traced.ClientRecords.Count - 50, untraced.DroppedClientRecordCount);
         Assert.Equal((traced.Steps, traced.Workload), (untraced.Steps, untraced.Workload));
     }
 

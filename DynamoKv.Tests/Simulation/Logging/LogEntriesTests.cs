@@ -57,7 +57,7 @@ public sealed class LogEntriesTests
               - { id: p1, at: 2s, for: 3s, partition: { groups: [[A, B], [C, D, E]] } }
               - { id: c1, at: 6s, for: 2s, crash: { node: C, lose: disk } }
             """);
-        using var run = ScenarioRunner.Begin(file, file.Seed, new MemoryStoreFactory(), new RunOptions());
+        using var run = ScenarioRunner.CreateRun(file, file.Seed, new MemoryStoreFactory(), new RunOptions());
         run.RunUntil(Instant.After(file.Until));
 
         var events = run.Log.Where((_, index) => !run.Entries.IsTraffic(index)).ToArray();

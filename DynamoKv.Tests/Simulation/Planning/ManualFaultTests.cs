@@ -16,13 +16,13 @@ public sealed class ManualFaultTests
         run.RunFor(100);
         run.Apply(CreateImmediateFault(CrashNodeBAction, 500));
 
-        Assert.Equal(AtMs(600), Assert.Single(run.FaultsInCourse).EndsAt);
-        Assert.Contains("'x' is already active", run.ProblemWith(CreateImmediateFault(new PlannedAction.Pause(new NodeSelector.All()))), StringComparison.Ordinal);
+        Assert.Equal(AtMs(600), Assert.Single(run.ActivePlannedFaults).EndsAt);
+        Assert.Contains("'x' is already active", run.Validate(CreateImmediateFault(new PlannedAction.Pause(new NodeSelector.All()))), StringComparison.Ordinal);
         run.RunFor(499);
         Assert.False(run.IsUp(B));
         run.RunFor(2);
         Assert.True(run.IsUp(B));
-        Assert.Empty(run.FaultsInCourse);
+        Assert.Empty(run.ActivePlannedFaults);
         run.Apply(CreateImmediateFault(CrashNodeBAction));
     }
 
@@ -55,7 +55,7 @@ public sealed class ManualFaultTests
         run.RunFor(1_000);
 
         Assert.DoesNotContain(run.Nodes, run.IsPaused);
-        Assert.Contains("heal fault 'x'", run.ProblemWith(new HealAction("x")), StringComparison.Ordinal);
+        Assert.Contains("heal fault 'x'", run.Validate(new HealAction("x")), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -65,20 +65,20 @@ public sealed class ManualFaultTests
         run.RunFor(100);
         run.Apply(new CrashAction(B, CrashLoss.Memory));
 
-        Assert.Contains("crash node B", run.ProblemWith(CreateImmediateFault(CrashNodeBAction)), StringComparison.Ordinal);
-        Assert.Contains("no effect", run.ProblemWith(CreateImmediateFault(new PlannedAction.BitFlip(new NodeSelector.All()))), StringComparison.Ordinal);
-        Assert.Contains("a later time", run.ProblemWith(new PlanFaultAction(new PlannedFault("x", new FaultStart.At(AtMs(99)), CrashNodeBAction))), StringComparison.Ordinal);
+        Assert.Contains("crash node B", run.Validate(CreateImmediateFault(CrashNodeBAction)), StringComparison.Ordinal);
+        Assert.Contains("no effect", run.Validate(CreateImmediateFault(new PlannedAction.BitFlip(new NodeSelector.All()))), StringComparison.Ordinal);
+        Assert.Contains("a later time", run.Validate(new PlanFaultAction(new PlannedFault("x", new FaultStart.At(AtMs(99)), CrashNodeBAction))), StringComparison.Ordinal);
         // This crash still affects the other nodes.
-        Assert.Null(run.ProblemWith(CreateImmediateFault(new PlannedAction.Crash(new NodeSelector.All(), CrashLoss.Memory))));
+        Assert.Null(run.Validate(CreateImmediateFault(new PlannedAction.Crash(new NodeSelector.All(), CrashLoss.Memory))));
     }
 
     [Fact]
     public void New_faults_can_be_injected_after_all_faults_are_healed()
     {
-        using var run = StartRun(FiveNodeScenario with { CalmAt = AtMs(300) });
+        using var run = StartRun(FiveNodeScenario with { HealAllAt = AtMs(300) });
         run.Apply(CreateImmediateFault(CrashNodeBAction));
         run.RunFor(400);
-        Assert.Empty(run.FaultsInCourse);
+        Assert.Empty(run.ActivePlannedFaults);
         Assert.True(run.IsUp(B));
 
         run.Apply(CreateImmediateFault(CrashNodeBAction, 100));

@@ -149,7 +149,7 @@ public sealed class PlannedFaultTests
             new PlannedFault("p1", FaultAt(100), CreatePartition(B, new NodeId("C"))),
             new PlannedFault("s1", FaultAt(100), new PlannedAction.Pause(new NodeSelector.One(B)), Ms(800)),
             new PlannedFault("late", FaultAt(600), CreatePartition(A, B))) with
-        { CalmAt = AtMs(500) });
+        { HealAllAt = AtMs(500) });
         run.RunUntil(AtMs(499));
         Assert.True(!run.IsUp(A) && run.IsPaused(B) && run.ActiveFaults.Length == 1);
         run.RunUntil(AtMs(2000));

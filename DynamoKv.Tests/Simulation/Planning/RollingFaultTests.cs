@@ -36,7 +36,7 @@ public sealed class RollingFaultTests
                 $"{Scenarios.SampleScenarios.MinimalScenario}\nuntil: 15s\nfaults: [ {{ id: roll, at: 1s, for: 2s, in_turn: 3s, crash: {{ node: all }} }} ]"),
             1);
 
-        Assert.Matches(@"^Fault 'roll'.* 2 nodes .*'until'\): D and E\.$", outcome.IdleSteps);
+        Assert.Matches(@"^Fault 'roll'.* 2 nodes .*'until'\): D and E\.$", outcome.SkippedStepsWarning);
     }
 
     private static SimulationRun RunWithFault(string fault)

@@ -57,7 +57,7 @@ internal static class BatchResponseFactory
         return new BatchAnswer(line.OperationName, line.Key.Text, status)
         {
             Error = error,
-            Context = response.GivenContext()?.Encode(),
+            Context = response.GetContext()?.Encode(),
             Applied = line.Kind == OperationKind.Get ? null : UnappliedWrite.GetField(response),
         };
     }

@@ -54,7 +54,7 @@ internal static class ClusterDtoMapper
     {
         var quorum = session.Options.Quorum;
         var (members, alive) = CountMembers(session, tick);
-        var effectiveQuorum = quorum.Among(Math.Max(1, members));
+        var effectiveQuorum = quorum.LimitTo(Math.Max(1, members));
         return new ReplStatus(
             quorum.N, (quorum.N / 2) + 1, quorum.R, quorum.W, members, alive, viewer.Value, alive >= Math.Max(effectiveQuorum.R, effectiveQuorum.W),
             new SortedDictionary<string, HealthStatus>(tick.Head.Nodes.Keys.ToDictionary(id => id.Value, id => BuildHealthStatus(session, tick, id)), StringComparer.Ordinal),

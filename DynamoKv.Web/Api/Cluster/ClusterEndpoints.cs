@@ -84,7 +84,7 @@ internal static class ClusterEndpoints
             NodeHealthSummary.Describe(session, tick.Head, viewer, session.GetNodeStatus(viewer), tick.Playback.Now),
                 $"{alive} of {members} members are responding.",
             // A member that has not been contacted yet is not counted as down.
-            quorum.Shortage(members), DefaultQuorumCheck.DescribeShortfall(quorum, members - unresponsive, Math.Max(1, members)),
+            quorum.GetShortageWarning(members), DefaultQuorumCheck.DescribeShortfall(quorum, members - unresponsive, Math.Max(1, members)),
             .. NodeHealthSummary.GetRebuildWarnings(session, tick.Head),
             ClockWarnings.Describe(session.GetNodeStatus(viewer)),
         ];

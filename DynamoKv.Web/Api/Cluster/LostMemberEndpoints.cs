@@ -64,7 +64,7 @@ internal static class LostMemberEndpoints
         }
 
         var unavailable = snapshot.Membership.Members.Where(member => member.Status == PeerStatus.Down).Select(member => member.Record.Id).Append(lost).ToHashSet();
-        var (copies, keys) = (placement.Quorum.Among(placement.Current.Members.Length).R, (long)Math.Round(FewCopies.Share(placement, unavailable) * call.Session.KeyCount));
+        var (copies, keys) = (placement.Quorum.LimitTo(placement.Current.Members.Length).R, (long)Math.Round(FewCopies.Share(placement, unavailable) * call.Session.KeyCount));
         return keys == 0
             ? $"Every key still has at least {copies} {(copies == 1 ? "replica" : "replicas")}."
             : string.Create(CultureInfo.InvariantCulture,

@@ -19,7 +19,7 @@ internal static class MembershipDtoMapper
         .. snapshots.SelectMany(snapshot => snapshot.Transfers.Transfers.Select(transfer => (snapshot.Self, Transfer: transfer)))
             .GroupBy(seen => (seen.Transfer.Source, seen.Transfer.InsteadOf, seen.Transfer.Target))
             .Select(seen => ToTransferInfo(seen.OrderByDescending(one => one.Self == one.Transfer.Target).First().Transfer))
-            .Select(transfer => snapshots.Any(snapshot => snapshot.IsBeingFilled && snapshot.Self.Value == transfer.From)
+            .Select(transfer => snapshots.Any(snapshot => snapshot.IsRebuilding && snapshot.Self.Value == transfer.From)
                 ? transfer with { Error = $"the source node {transfer.From} is still rebuilding its own replicas" }
                 : transfer),
         .. snapshots.SelectMany(snapshot => (snapshot.AntiEntropy?.FilledFrom ?? []).Select(source => BuildRebuildInfo(snapshot, source))),

@@ -29,8 +29,8 @@ internal static class QuorumEndpoints
         var snapshot = call.Session.GetNodeStatus(call.GetReportingNode());
         var (quorum, members) = (call.Session.Options.Quorum, Math.Max(1, call.Session.Ring.Members.Length));
         return new QuorumAnswer(
-            ToDto(quorum), snapshot?.Membership.Numbers?.Next is { } next ? ToDto(next) : null, quorum.Among(members).N, members,
-            quorum.Shortage(members) ?? $"Each key has {quorum.N} {(quorum.N == 1 ? "replica" : "replicas")}.");
+            ToDto(quorum), snapshot?.Membership.Numbers?.Next is { } next ? ToDto(next) : null, quorum.LimitTo(members).N, members,
+            quorum.GetShortageWarning(members) ?? $"Each key has {quorum.N} {(quorum.N == 1 ? "replica" : "replicas")}.");
     }
 
     public static QuorumShape ToDto(Quorum quorum) => new(quorum.N, quorum.R, quorum.W, quorum.PrimariesRead, quorum.PrimariesWrite);
@@ -43,7 +43,7 @@ internal static class QuorumEndpoints
             ReadOptionalInteger(body, "n") ?? current.N, ReadOptionalInteger(body, "r") ?? current.R,
             ReadOptionalInteger(body, "w") ?? current.W, ReadOptionalInteger(body, "pr") ?? current.PrimariesRead,
             ReadOptionalInteger(body, "pw") ?? current.PrimariesWrite);
-        if (quorum.Problem() is { } problem)
+        if (quorum.Validate() is { } problem)
         {
             throw ApiException.BadRequest(problem);
         }

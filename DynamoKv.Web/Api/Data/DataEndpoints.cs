@@ -90,7 +90,7 @@ internal static class DataEndpoints
         var message = RequestBody.IsJson(call.Http.Request) ? null : MislabeledJsonDetector.GetWarning(content);
         return failure is null
             ? DataResults.FromPut(call, response, content, message)
-            : DataResults.PreconditionFailed(call, response.GivenContext(), failure);
+            : DataResults.PreconditionFailed(call, response.GetContext(), failure);
     }
 
     public static async Task<IResult> ReadAsync(ApiRequestContext call, RequestOptions options, bool isRaw)
@@ -118,7 +118,7 @@ internal static class DataEndpoints
         OperationDetails.AddIfRequested(call.Http, response);
         return failure is null
             ? DataResults.FromDelete(call, response)
-            : DataResults.PreconditionFailed(call, response.GivenContext(), failure);
+            : DataResults.PreconditionFailed(call, response.GetContext(), failure);
     }
 
     private static RequestOptions ParseWriteOptions(ApiRequestContext call)

@@ -45,7 +45,7 @@ internal static class AdminChangeCommands
                 + SpellingSuggestions.FormatHelpHint("admin quorum"));
         }
 
-        if (new Quorum(n, r, w).Problem() is { } problem)
+        if (new Quorum(n, r, w).Validate() is { } problem)
         {
             throw new SettingException($"Invalid quorum N={n}, R={r}, W={w}: {problem}");
         }

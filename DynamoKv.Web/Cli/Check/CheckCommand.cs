@@ -201,10 +201,10 @@ internal sealed class CheckCommand : OfflineCommand
                 : $"The file '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
         }
 
-        return file.Length <= RecordedHistory.MostBytes ? File.ReadAllBytes(path)
+        return file.Length <= RecordedHistory.MaxBytes ? File.ReadAllBytes(path)
             : throw new SettingException(
                 $"The file '{path}' is {file.Length >> 20:N0} MiB, but the "
-                + $"limit is {RecordedHistory.MostBytes >> 20:N0} MiB. "
+                + $"limit is {RecordedHistory.MaxBytes >> 20:N0} MiB. "
                 + "Split the history by key, keeping all operations on a key in the same file, and check each file.");
     }
 }

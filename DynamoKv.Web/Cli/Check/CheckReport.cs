@@ -13,16 +13,16 @@ internal sealed record CheckReport(string File, string Summary, IReadOnlyList<st
 
     public static CheckReport Create(string file, RecordedHistory recorded, RecordedJudge checker)
     {
-        var verdicts = checker.Judge(recorded);
+        var verdicts = checker.Check(recorded);
         // Excludes initial values, which have no line in the file.
-        HistoryRow[] rows = [.. recorded.Asked.Rows.Where(row => row.BeginLine > 0)];
+        HistoryRow[] rows = [.. recorded.ClientHistory.Rows.Where(row => row.BeginLine > 0)];
         var summary = string.Create(
             CultureInfo.InvariantCulture,
             $"{recorded.FormatName}: {FormatCount(rows.Length, "operation")} by "
             + $"{FormatCount(rows.Select(row => row.Process).OfType<string>().Distinct().Count(), "client")} "
             + $"on {FormatCount(recorded.History.Keys.Length, "key")}, {rows.Count(row => row.Outcome == HistoryOutcome.Info):N0} with an unknown outcome.");
         var checksStaleness = verdicts.Any(one => one is { Kind: "stale_reads", IsAnswerable: true });
-        return new CheckReport(file, summary, recorded.Notes, verdicts, checksStaleness ? new Staleness().Measure(recorded.Asked) : null);
+        return new CheckReport(file, summary, recorded.Notes, verdicts, checksStaleness ? new Staleness().Measure(recorded.ClientHistory) : null);
     }
 
     /// <summary>Formats a verdict as "pass", "fail", "unknown" or, if data is missing, "not checked".</summary>
@@ -93,7 +93,7 @@ internal sealed record CheckReport(string File, string Summary, IReadOnlyList<st
         json.WriteString("outcome", verdict.Verdict.Outcome.ToString().ToLowerInvariant());
         json.WriteBoolean("answerable", verdict.IsAnswerable);
         json.WriteString("sentence", verdict.Verdict.Sentence);
-        json.WriteNumber("breaches", verdict.Verdict.Breaches);
+        json.WriteNumber("breaches", verdict.Verdict.ViolationCount);
         json.WriteStartArray("lines");
         foreach (var line in verdict.Verdict.Lines)
         {

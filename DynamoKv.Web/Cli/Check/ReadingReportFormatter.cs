@@ -9,7 +9,7 @@ internal static class ReadingReportFormatter
     public static string Format(string file, RecordedHistory recorded)
     {
         // Excludes initial values, which have no line in the file.
-        var count = recorded.Asked.Rows.Count(row => row.BeginLine > 0);
+        var count = recorded.ClientHistory.Rows.Count(row => row.BeginLine > 0);
         var operations = VerdictFormatter.FormatCount(count, "operation", "operations");
         return FormatLine($"Read {file} as {recorded.FormatName}: {operations}.")
             + string.Concat(recorded.ReadingReport.Select(line => FormatLine($"  {line}")));

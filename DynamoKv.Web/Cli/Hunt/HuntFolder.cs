@@ -80,7 +80,7 @@ internal sealed class HuntFolder : IDisposable
     {
         using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory());
         runner.Advance(runner.End.SinceStart);
-        var outcome = runner.Judge();
+        var outcome = runner.Evaluate();
         var record = RunRecord.FromOutcome(file.Name, "", outcome);
         return ReplayHtmlRenderer.Render(record, file.Summary, runner.Run.Nodes, runner.Run.Log, outcome);
     }

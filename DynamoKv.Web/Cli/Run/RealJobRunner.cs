@@ -26,7 +26,7 @@ internal sealed class RealJobRunner(
             await errors.WriteLineAsync(string.Create(
                 CultureInfo.InvariantCulture,
                 $"Real run {index + 1:N0} of {jobs.Count:N0}: {job.File.Name}{cell}, seed {job.Seed}, "
-                + $"{ScenarioRunner.EndOf(job.Cell.File).TotalSeconds:0.###} s."));
+                + $"{ScenarioRunner.GetDuration(job.Cell.File).TotalSeconds:0.###} s."));
             if (await TryRunAsync(job, folder, records, stop.Token) is { } reason)
             {
                 await errors.WriteLineAsync(folder is null || records.IsEmpty

@@ -228,7 +228,7 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
                 .RunAsync(jobs, folder, records, cancellationToken);
         }
 
-        var duration = jobs.Aggregate(TimeSpan.Zero, (sum, job) => sum + ScenarioRunner.EndOf(job.Cell.File));
+        var duration = jobs.Aggregate(TimeSpan.Zero, (sum, job) => sum + ScenarioRunner.GetDuration(job.Cell.File));
         var progress = new RunProgressReporter(context.Error, IsTerminal, jobs.Count, duration);
         var options =
             new ParallelOptions { MaxDegreeOfParallelism = arguments.MaxParallelism, CancellationToken = cancellationToken };

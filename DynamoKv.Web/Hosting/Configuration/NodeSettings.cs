@@ -29,7 +29,7 @@ public sealed record NodeSettings(NodeId Id, string Address, int Tokens, string?
     /// <summary>The node host options, including resource limits and the founding members.</summary>
     public NodeHostOptions HostOptions { get; init; } = NodeHostOptions.Default;
 
-    public NodeOptions NodeOptions { get; init; } = NodeOptions.Everything;
+    public NodeOptions NodeOptions { get; init; } = NodeOptions.AllFeatures;
 
     /// <summary>The parent of the per-node data folders, or null to store data in memory only.</summary>
     public string? DataFolder { get; init; }

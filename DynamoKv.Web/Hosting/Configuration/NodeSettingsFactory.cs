@@ -33,12 +33,12 @@ internal static partial class NodeSettingsFactory
                 MaxOpenRequests = settings.Limits.MaxOpenRequests,
                 Founders = createsOwnCluster ? [new(new RingMember(id, node.Tokens, node.Rack), address)] : founders,
             },
-            NodeOptions = NodeOptions.Everything with
+            NodeOptions = NodeOptions.AllFeatures with
             {
                 Quorum = quorum,
                 Reaping = ReapingOptions.OfRealNode,
                 // The founding members serve as gossip seeds, so that the cluster reconnects after a partition.
-                Gossip = NodeOptions.Everything.Gossip! with { Seeds = [.. founders.Select(candidate => candidate.Member.Id)] },
+                Gossip = NodeOptions.AllFeatures.Gossip! with { Seeds = [.. founders.Select(candidate => candidate.Member.Id)] },
             },
             DataFolder = storage.Kind == "memory" ? null : storage.Folder ?? NodeSettings.GetDefaultDataFolder(),
             SyncsEveryCommit = storage.Durability == "full",

@@ -21,7 +21,7 @@ internal static class ScenarioNodeRehearsal
             {
                 Nodes = [First, Second],
                 Features = cluster.Features,
-                Node = NodeOptions.Everything with
+                Node = NodeOptions.AllFeatures with
                 {
                     Quorum = new Quorum(2, 2, 2),
                     VersionMode = cluster.Node.VersionMode,

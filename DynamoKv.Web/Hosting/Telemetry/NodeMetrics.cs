@@ -74,7 +74,7 @@ internal sealed class NodeMetrics
         AddSnapshotGauge("node.incarnation", snapshot => snapshot.Incarnation, "{life}", "The node's current incarnation number.");
         AddSnapshotGauge("transfer.strays", snapshot => snapshot.Transfers.StraysLeft, "{row}",
             "Number of rows stored on this node that belong to other nodes and have not been transferred to them yet.");
-        AddSnapshotGaugeSeries("key.copies", snapshot => MeasureReplicaCount(snapshot, placement => placement.Quorum.Among(placement.Current.Members.Length).N), "{copy}",
+        AddSnapshotGaugeSeries("key.copies", snapshot => MeasureReplicaCount(snapshot, placement => placement.Quorum.LimitTo(placement.Current.Members.Length).N), "{copy}",
             "Effective number of replicas per key: N, or the number of members if that is smaller.");
         AddSnapshotGaugeSeries("key.copies.wanted", snapshot => MeasureReplicaCount(snapshot, placement => placement.Quorum.N), "{copy}",
             "Configured replication factor (N).");

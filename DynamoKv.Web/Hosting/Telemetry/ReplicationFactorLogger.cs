@@ -23,7 +23,7 @@ internal sealed partial class ReplicationFactorLogger(ILogger log, NodeId node, 
         }
 
         var count = members.Count(member => member.IsInCurrentRing);
-        var shortage = count == 0 ? _lastLoggedShortage : quorum.Shortage(count);
+        var shortage = count == 0 ? _lastLoggedShortage : quorum.GetShortageWarning(count);
         if (shortage == _lastLoggedShortage)
         {
             return;

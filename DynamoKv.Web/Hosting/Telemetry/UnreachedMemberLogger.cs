@@ -16,7 +16,7 @@ internal sealed partial class UnreachedMemberLogger(ILogger<UnreachedMemberLogge
 
     public void Update(NodeSnapshot snapshot)
     {
-        if (LiveTime.Now(time) - snapshot.LifeBegan < StartupGracePeriod)
+        if (LiveTime.Now(time) - snapshot.StartedAt < StartupGracePeriod)
         {
             return;
         }

@@ -36,7 +36,7 @@ internal static class CalibrationProbe
             Workload = CreateWorkload(file.Workload ?? new WorkloadPart()),
             Background = null,
             Faults = [],
-            ByHand = [],
+            ManualActions = [],
             Assertions = [],
             Sweep = [],
             Repeat = 1,

@@ -51,7 +51,7 @@ internal sealed class RealRunEvaluator
         var monitor = watch.TakeSnapshot();
         var screen = new VerdictScreen(_run, _audit, monitor);
         var plannedEnd = _run.InterruptedBecause is null ? _run.End : new Instant(long.MaxValue);
-        var checkedOutcome = new Judging(_run.File, CreateSnapshot(), monitor, plannedEnd).ToEnd();
+        var checkedOutcome = new Judging(_run.File, CreateSnapshot(), monitor, plannedEnd).RunToEnd();
         var outcome = checkedOutcome with
         {
             Verdicts = [.. _run.File.Assertions.Zip(checkedOutcome.Verdicts, screen.Apply)],

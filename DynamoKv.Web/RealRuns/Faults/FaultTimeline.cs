@@ -40,8 +40,8 @@ internal sealed class FaultTimeline
             throw new RealRunException(problem);
         }
 
-        var end = Instant.After(ScenarioRunner.EndOf(file));
-        if (file.Faults.IsEmpty && file.ByHand.All(line => line.Action is RequestAction))
+        var end = Instant.After(ScenarioRunner.GetDuration(file));
+        if (file.Faults.IsEmpty && file.ManualActions.All(line => line.Action is RequestAction))
         {
             return new FaultTimeline(file, [], end);
         }
@@ -50,7 +50,7 @@ internal sealed class FaultTimeline
         var options = new RunOptions { IsTracing = false, MaxClientRecords = 0, ActionObserver = recorder };
         using var run = new SimulationRun(file.ToScenario(seed), new MemoryStoreFactory(), options);
         run.RunUntil(end);
-        if (run.StoppedBecause is not null)
+        if (run.StopReason is not null)
         {
             throw new RealRunException(
                 $"The faults cannot be planned, because the simulation of the scenario is overloaded at {run.Now} s. "
@@ -59,8 +59,8 @@ internal sealed class FaultTimeline
 
         return new FaultTimeline(file, recorder.Steps, end)
         {
-            FaultEnds = file.Faults.Where(fault => run.EndOfFault(fault.Id) is not null)
-                .ToImmutableDictionary(fault => fault.Id, fault => run.EndOfFault(fault.Id)!.Value),
+            FaultEnds = file.Faults.Where(fault => run.GetFaultEndTime(fault.Id) is not null)
+                .ToImmutableDictionary(fault => fault.Id, fault => run.GetFaultEndTime(fault.Id)!.Value),
             UnstartedFaults = [.. run.UnstartedFaults],
         };
     }

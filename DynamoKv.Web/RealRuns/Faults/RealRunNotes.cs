@@ -18,7 +18,7 @@ internal static class RealRunNotes
         PlannedAction[] actions =
         [
             .. file.Faults.Select(fault => fault.What),
-            .. file.ByHand.Select(line =>
+            .. file.ManualActions.Select(line =>
                 line.Action is PlanFaultAction plan ? plan.Fault.What : new PlannedAction.Do(line.Action)),
         ];
         foreach (var note in actions.SelectMany(Describe).Distinct())

@@ -30,7 +30,7 @@ internal static class RealRunSupport
         .. WorkloadSupport.FindProblems(file),
         .. file.Faults.SelectMany(fault => FindProblems(file, fault, Instant.Zero, null)
             .Select(problem => $"faults.{fault.Id}: {problem}")),
-        .. file.ByHand.SelectMany((line, index) => FindManualProblems(file, index).Select(problem =>
+        .. file.ManualActions.SelectMany((line, index) => FindManualProblems(file, index).Select(problem =>
             $"by_hand, action {index + 1} (at {FormatDuration(line.At.SinceStart)}): {problem}")),
     ];
 
@@ -61,13 +61,13 @@ internal static class RealRunSupport
 
     private static IEnumerable<string> FindManualProblems(ScenarioFile file, int index)
     {
-        var line = file.ByHand[index];
+        var line = file.ManualActions[index];
         var fault = line.Action is PlanFaultAction plan
             ? plan.Fault
             : new PlannedFault(
                 (line.Action as FaultAction)?.Fault ?? "", FaultStart.Now.Instance, new PlannedAction.Do(line.Action));
         var heal = IsHeldByNodes(fault.What)
-            ? file.ByHand.Skip(index).FirstOrDefault(later => (later.Action as HealAction)?.Fault == fault.Id)
+            ? file.ManualActions.Skip(index).FirstOrDefault(later => (later.Action as HealAction)?.Fault == fault.Id)
             : null;
         return FindProblems(file, fault, line.At, heal?.At);
     }
@@ -92,7 +92,7 @@ internal static class RealRunSupport
         }
 
         var start = fault.EarliestStart ?? from;
-        var latestEnd = start.SinceStart < file.Until ? file.Until : ScenarioRunner.EndOf(file);
+        var latestEnd = start.SinceStart < file.Until ? file.Until : ScenarioRunner.GetDuration(file);
         TimeSpan?[] durations = [fault.For, heal - start, latestEnd - start.SinceStart];
         if (IsHeldByNodes(fault.What) && durations.Min() > MaxFaultDuration)
         {

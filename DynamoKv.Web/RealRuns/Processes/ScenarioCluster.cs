@@ -33,7 +33,7 @@ internal sealed class ScenarioCluster : IScenarioCluster
     {
         (_founderIds, _seed, _machine) = (file.Cluster.Nodes, seed, machine);
         var actions = file.Faults.Select(fault => (fault.What as PlannedAction.Do)?.Action);
-        _plannedJoins = [.. actions.Concat(file.ByHand.Select(step => step.Action)).OfType<JoinAction>()];
+        _plannedJoins = [.. actions.Concat(file.ManualActions.Select(step => step.Action)).OfType<JoinAction>()];
         _folder = RealRunFolder.Create(machine, ScenarioWriter.Write(file with { Sweep = [] }));
         _supervisor = new NodeProcessSupervisor(machine, _folder);
         _client = new ScenarioNodeClient(machine.CreateHttpHandler());

@@ -28,7 +28,7 @@ internal sealed class RealWorkloadDriver : IDisposable
         ScenarioFile file, ulong seed, IScenarioCluster cluster, FaultTimeline timeline, RealRunClock clock)
     {
         _scenario = (file with { Workload = HuntWorkload.From(file), Background = null }).ToScenario(seed);
-        (_cluster, _clock, _end) = (cluster, clock, Instant.After(ScenarioRunner.EndOf(file)));
+        (_cluster, _clock, _end) = (cluster, clock, Instant.After(ScenarioRunner.GetDuration(file)));
         _client = new NodeRequestClient(cluster.AddressOf);
         var nodes = new ClusterEntryNodes(cluster, timeline.Steps);
         _loop = new RealClientLoop(_scenario, nodes, timeline.ClientCuts, _client.SendAsync, clock, MaxAttempts);

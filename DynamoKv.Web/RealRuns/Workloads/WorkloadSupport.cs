@@ -24,7 +24,7 @@ internal static class WorkloadSupport
 
         var cluster = file.Cluster.Node;
         var entries = (file.Workload?.Script ?? []).Select(step => (Place: $"Step '{step.Id}'", step.Via))
-            .Concat(file.ByHand.Select(line => (Place: ByHand, (line.Action as RequestAction)?.Via)));
+            .Concat(file.ManualActions.Select(line => (Place: ByHand, (line.Action as RequestAction)?.Via)));
         var scripted = file.Workload?.Script.Length ?? 0;
         return
         [

@@ -42,7 +42,7 @@ internal static class RecordedPlacements
     }
 
     private static IEnumerable<RingMember> FindJoiningMembers(ScenarioFile file) => file.Faults
-        .Select(fault => (fault.What as PlannedAction.Do)?.Action).Concat(file.ByHand.Select(step => step.Action))
+        .Select(fault => (fault.What as PlannedAction.Do)?.Action).Concat(file.ManualActions.Select(step => step.Action))
         .OfType<JoinAction>().Select(join => new RingMember(join.Node, join.Tokens, join.Rack));
 
     // The order of joins and leaves matters, so the ring is changed rather than built again.

@@ -42,7 +42,7 @@ internal sealed class RunArchiver : IArchivableRun
     /// <summary>The run's archive status. Forks reference this holder, because they can outlive the run.</summary>
     public ArchiveStatusHolder StatusHolder { get; } = new();
 
-    private bool HasPendingActions => _state.Run.ByHandDone < _state.Run.Scenario.ByHand.Length;
+    private bool HasPendingActions => _state.Run.ProcessedManualActionCount < _state.Run.Scenario.ManualActions.Length;
 
     /// <summary>
     /// Saves new user actions. Call this method under the run's lock before acknowledging a change, so that the change

@@ -42,7 +42,7 @@ internal static class RecordingComparison
             ?? throw new RunStoppedException($"Run {run.Name} has no results to compare. Choose another run.");
         return new RunSet("simulated", [CreateRecord(run, outcome)])
         {
-            Scenario = run.SaveAsScenario() is { } saved ? run.Scenario! with { ByHand = saved.ByHand } : run.Scenario,
+            Scenario = run.SaveAsScenario() is { } saved ? run.Scenario! with { ManualActions = saved.ManualActions } : run.Scenario,
             FindHistory = _ => outcome.History,
         };
     }
@@ -50,7 +50,7 @@ internal static class RecordingComparison
     private static RunRecord CreateRecord(IClusterSession run, RunOutcome outcome) =>
         RunRecord.FromOutcome(run.Title, "", outcome) with
         {
-            StoppedBecause = outcome.StoppedBecause ?? (run.EndTime is { } end && outcome.Ran < end.SinceStart
+            StoppedBecause = outcome.StopReason ?? (run.EndTime is { } end && outcome.Ran < end.SinceStart
                 ? $"Run {run.Name} has not reached the end of its scenario."
                 : null),
             Waits = RunFigures.WaitsOf(outcome.History),

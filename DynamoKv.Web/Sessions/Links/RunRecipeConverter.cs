@@ -19,7 +19,7 @@ internal sealed class RunRecipeConverter(Func<string, ScenarioFile?> findBuiltIn
             return new RunRecipe(null, null, null, UrlTextCodec.Encode(ScenarioWriter.Write(file)));
         }
 
-        var actions = file.ByHand.Length == from.File.ByHand.Length ? null : string.Join('\n', file.ByHand.Select(action => action.ToScenarioLine()));
+        var actions = file.ManualActions.Length == from.File.ManualActions.Length ? null : string.Join('\n', file.ManualActions.Select(action => action.ToScenarioLine()));
         return new RunRecipe(
             from.Name ?? (run.Name == RunRegistry.MainName ? null : Demo.Name), file.Seed == from.File.Seed ? null : file.Seed, actions is null ? null : UrlTextCodec.Encode(actions), null);
     }
@@ -51,7 +51,7 @@ internal sealed class RunRecipeConverter(Func<string, ScenarioFile?> findBuiltIn
         var from = recipe.Scenario is null || recipe.Scenario == Demo.Name ? Demo : findBuiltIn(recipe.Scenario)
             ?? throw new InvalidDataException($"The link uses the scenario '{recipe.Scenario}', which this version of DynamoKv does not include. Open the link in a newer version.");
         var seeded = WithoutSweep(from) with { Seed = recipe.Seed ?? from.Seed };
-        return recipe.Acts is null ? seeded : ParseScenario(SavedScenario.WithActs(ScenarioWriter.Write(seeded with { ByHand = [] }), UrlTextCodec.Decode(recipe.Acts).Split('\n')));
+        return recipe.Acts is null ? seeded : ParseScenario(SavedScenario.WithActs(ScenarioWriter.Write(seeded with { ManualActions = [] }), UrlTextCodec.Decode(recipe.Acts).Split('\n')));
     }
 
     /// <summary>Returns true if two scenarios produce the same run apart from manual actions.</summary>
@@ -68,7 +68,7 @@ internal sealed class RunRecipeConverter(Func<string, ScenarioFile?> findBuiltIn
     private static ScenarioFile WithoutSweep(ScenarioFile file) => file with { Repeat = 1, Sweep = [] };
 
     /// <summary>Serializes a scenario without its seed, sweep and manual actions, for comparison.</summary>
-    private static string Normalize(ScenarioFile file) => ScenarioWriter.Write(WithoutSweep(file) with { Seed = 0, ByHand = [] });
+    private static string Normalize(ScenarioFile file) => ScenarioWriter.Write(WithoutSweep(file) with { Seed = 0, ManualActions = [] });
 
     private static ScenarioFile ParseScenario(string text)
     {

@@ -33,7 +33,7 @@ internal sealed class SharedLinkResolver(IRunRegistry registry, PageRunTracker r
     private SimulationSession? FindIdenticalRun(ScenarioFile file, long eventNumber) => registry.All
         .Select(AuthorizedRun.Unwrap).OfType<SimulationSession>()
         .FirstOrDefault(run => run.Name != RunRegistry.MainName
-            && run.GetScenarioWithInterventions().ByHand.Length == file.ByHand.Length
+            && run.GetScenarioWithInterventions().ManualActions.Length == file.ManualActions.Length
             && MatchesUpToEvent(run, file, eventNumber));
 
     /// <summary>Returns the underlying simulation, even if a classroom has reserved the run.</summary>
@@ -47,14 +47,14 @@ internal sealed class SharedLinkResolver(IRunRegistry registry, PageRunTracker r
     private static bool MatchesUpToEvent(SimulationSession run, ScenarioFile file, long eventNumber)
     {
         var current = run.GetScenarioWithInterventions();
-        var isSame = RunRecipeConverter.HaveSameSetup(current, file) && file.ByHand.Length <= current.ByHand.Length
-            && file.ByHand.Zip(current.ByHand).All(pair => FormatAction(pair.First) == FormatAction(pair.First.AfterStep is null ? pair.Second with { AfterStep = null } : pair.Second));
+        var isSame = RunRecipeConverter.HaveSameSetup(current, file) && file.ManualActions.Length <= current.ManualActions.Length
+            && file.ManualActions.Zip(current.ManualActions).All(pair => FormatAction(pair.First) == FormatAction(pair.First.AfterStep is null ? pair.Second with { AfterStep = null } : pair.Second));
         if (!isSame || run.Current.Playback.LastEvent < eventNumber)
         {
             return false;
         }
 
-        return current.ByHand.Length == file.ByHand.Length || eventNumber == 0 || run.ReadLog(eventNumber, 1)[0].At < current.ByHand[file.ByHand.Length].At;
+        return current.ManualActions.Length == file.ManualActions.Length || eventNumber == 0 || run.ReadLog(eventNumber, 1)[0].At < current.ManualActions[file.ManualActions.Length].At;
     }
 
     // A scheduled action has no simulation step number until it is applied.

@@ -20,8 +20,8 @@ public static class ClusterHealth
                 string.Join(", ", unavailable), members - unavailable.Length == 1 ? "is" : "are");
         var hints = snapshot.Nodes.Values.Sum(node => (long)node.HintCount);
         var hintSummary = hints == 0 ? "" : FormatInvariant(" {0:N0} {1} awaiting delivery.", hints, hints == 1 ? "hint is" : "hints are");
-        var effectiveQuorum = quorum.Among(placement.Current.Members.Length);
-        var shortage = quorum.Shortage(placement.Current.Members.Length) is { } sentence ? " " + sentence : "";
+        var effectiveQuorum = quorum.LimitTo(placement.Current.Members.Length);
+        var shortage = quorum.GetShortageWarning(placement.Current.Members.Length) is { } sentence ? " " + sentence : "";
         var replicaSummary = unavailable.Length > 0 && members - unavailable.Length < Math.Max(effectiveQuorum.R, effectiveQuorum.W)
             ? $"No key has enough replicas available for {FormatUnmetQuorums(members - unavailable.Length, effectiveQuorum)}"
             : DescribeReplicaAvailability(GetMinAvailableReplicas(placement, unavailable.ToHashSet(), effectiveQuorum.N), effectiveQuorum);

@@ -17,7 +17,7 @@ public static class DefaultQuorumCheck
     /// <param name="members">The total number of members, which must be at least 1.</param>
     public static string? DescribeShortfall(Quorum quorum, int alive, int members)
     {
-        var needed = quorum.Among(members);
+        var needed = quorum.LimitTo(members);
         return (alive < needed.R, alive < needed.W) switch
         {
             (true, true) => $"Too few members are reachable for reads and writes with the default quorums (R = {needed.R}, W = {needed.W}).",

@@ -36,12 +36,12 @@ public static class NodeHealthSummary
         reported is null ? node.KeyCount : reported.Store.Keys - reported.Store.Tombstones;
 
     /// <summary>Returns an operator warning if the node is rebuilding its replicas; otherwise, null.</summary>
-    public static string? FormatRebuildWarning(NodeSnapshot reported) => reported.IsBeingFilled ? FormatRebuildWarning([reported.Self]) : null;
+    public static string? FormatRebuildWarning(NodeSnapshot reported) => reported.IsRebuilding ? FormatRebuildWarning([reported.Self]) : null;
 
     /// <summary>Returns a warning that covers all rebuilding members, if any. Simulated nodes never rebuild.</summary>
     public static IEnumerable<string> GetRebuildWarnings(IClusterMembers session, ClusterSnapshot cluster) =>
         session.Mode == SessionMode.Live
-        && cluster.Nodes.Keys.Where(node => session.GetNodeStatus(node)?.IsBeingFilled == true).ToArray() is [_, ..] members
+        && cluster.Nodes.Keys.Where(node => session.GetNodeStatus(node)?.IsRebuilding == true).ToArray() is [_, ..] members
             ? [FormatRebuildWarning(members)]
             : [];
 

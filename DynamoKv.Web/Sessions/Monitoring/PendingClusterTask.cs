@@ -40,7 +40,7 @@ public sealed record PendingClusterTask(string What, ImmutableArray<NodeId> Wait
     public static PendingClusterTask? GetPendingRebuild(NodeSnapshot snapshot)
     {
         return snapshot.AntiEntropy is { FilledFrom: [_, ..] sources }
-            ? new PendingClusterTask($"the filling of {snapshot.Self}", GetBlockingNodes(snapshot, sources), snapshot.LifeBegan)
+            ? new PendingClusterTask($"the filling of {snapshot.Self}", GetBlockingNodes(snapshot, sources), snapshot.StartedAt)
             : null;
     }
 

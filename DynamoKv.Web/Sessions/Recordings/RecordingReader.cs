@@ -95,8 +95,8 @@ internal sealed class RecordingReader(RecordingLimits limits, CancellationToken 
             Steps = record.Steps,
             Lines = record.LogLines,
             Hash = record.Hash,
-            StoppedBecause = record.StoppedBecause,
-            IdleSteps = record.IdleSteps,
+            StopReason = record.StoppedBecause,
+            SkippedStepsWarning = record.IdleSteps,
         };
         return new RunRecording(scenario, record, outcome, log) { OperationCount = summary.Operations };
     }

@@ -24,7 +24,7 @@ internal sealed class RecordingWriter(RecordingLimits limits)
         // As in the archive, a verdict's event numbers stand for its counterexample.
         WriteLine(output, Serialize(new RecordingSummary(
             ScenarioWriter.Write(scenario), [.. outcome.Verdicts.Select(verdict => verdict with { Witness = [] })],
-            [.. outcome.Faults], outcome.Ran, recording.OperationCount, history.TellsCausality)));
+            [.. outcome.Faults], outcome.Ran, recording.OperationCount, history.HasCausalContexts)));
         var operations = history.Rows.Select(row => new RecordingOperation(row, row.IsExpiration));
         WriteList(output, operations, limits.MaxBytes / 2);
         WriteList(output, recording.Log, limits.MaxBytes);

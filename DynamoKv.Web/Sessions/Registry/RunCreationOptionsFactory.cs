@@ -22,7 +22,7 @@ internal static class RunCreationOptionsFactory
     /// <summary>Returns options that run a scenario for the given number of events, or to its end.</summary>
     public static RunCreationOptions ForReplayToEvent(ScenarioFile file, long events, ReplayMonitor monitor) => new(file, file.Seed)
     {
-        Replay = run => RunUntilEvent(run, events, Instant.After(ScenarioRunner.EndOf(file)), monitor),
+        Replay = run => RunUntilEvent(run, events, Instant.After(ScenarioRunner.GetDuration(file)), monitor),
         Cancellation = monitor.Cancellation,
     };
 
@@ -43,7 +43,7 @@ internal static class RunCreationOptionsFactory
     {
         while (run.Log.Count < events && run.NextAt <= end && run.Step())
         {
-            if (run.Steps % SimulationRun.StepsBetween == 0)
+            if (run.Steps % SimulationRun.ProgressInterval == 0)
             {
                 monitor.ReportProgress(run.Log.Count, events);
             }

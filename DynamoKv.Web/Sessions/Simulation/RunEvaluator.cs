@@ -46,7 +46,7 @@ internal sealed class RunEvaluator(SimulationState state, StoredRun? stored)
                 cancellation.ThrowIfCancellationRequested();
                 if (timeSlice.IsSliceExpired)
                 {
-                    progress?.Report(evaluation.Judging.Share);
+                    progress?.Report(evaluation.Judging.Progress);
                     await timeSlice.YieldIfDueAsync(cancellation);
                 }
             }
@@ -64,7 +64,7 @@ internal sealed class RunEvaluator(SimulationState state, StoredRun? stored)
     {
         if (!state.IsClosed && _evaluatedAt != state.Position && state.Log.Last <= MaxEventsUnderLock)
         {
-            var outcome = state.Runner.BeginJudging().ToEnd();
+            var outcome = state.Runner.BeginEvaluation().RunToEnd();
             CacheResults(state.Position, outcome, RunFigures.Of(outcome.History));
         }
     }
@@ -87,7 +87,7 @@ internal sealed class RunEvaluator(SimulationState state, StoredRun? stored)
             var position = state.Position;
             return state.IsClosed || _evaluatedAt == position ? null
                 : _currentEvaluation?.Position == position ? _currentEvaluation
-                : _currentEvaluation = new Evaluation(position, state.Runner.BeginJudging());
+                : _currentEvaluation = new Evaluation(position, state.Runner.BeginEvaluation());
         }
     }
 
@@ -96,7 +96,7 @@ internal sealed class RunEvaluator(SimulationState state, StoredRun? stored)
     {
         lock (_stepGate)
         {
-            if (evaluation.Judging.Outcome is not null || evaluation.Judging.GoOn())
+            if (evaluation.Judging.Outcome is not null || evaluation.Judging.Step())
             {
                 return evaluation.Judging.Outcome is null;
             }

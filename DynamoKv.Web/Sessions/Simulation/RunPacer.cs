@@ -46,7 +46,7 @@ internal sealed class RunPacer(SimulationRun run, SimulationOptions options, Tim
     public void FastForward(Func<bool> hasPendingRequests)
     {
         var start = time.GetTimestamp();
-        for (var remainingSteps = options.MaxStepsPerTick; remainingSteps > 0 && hasPendingRequests() && !IsAtEnd && run.StoppedBecause is null;)
+        for (var remainingSteps = options.MaxStepsPerTick; remainingSteps > 0 && hasPendingRequests() && !IsAtEnd && run.StopReason is null;)
         {
             if (time.GetElapsedTime(start) > options.TickInterval / 2)
             {

@@ -90,7 +90,7 @@ internal sealed class SimulationControls(
         driver.Update(() =>
         {
             ApplyAndSave(new PlanFaultAction(fault));
-            active = _run.FaultsInCourse.FirstOrDefault(candidate => candidate.Fault == fault);
+            active = _run.ActivePlannedFaults.FirstOrDefault(candidate => candidate.Fault == fault);
         });
         // The action was instantaneous, such as a bit flip or a join.
         return active ?? new FaultInCourse(fault, null, []);
@@ -145,7 +145,7 @@ internal sealed class SimulationControls(
         var (start, stepsLeft) = (clock.GetTimestamp(), options.MaxStepsPerTick);
         for (; stepsLeft > 0 && clock.GetElapsedTime(start) < MaxLockTime; stepsLeft -= StepsPerClockCheck)
         {
-            if (_run.RunUntil(target, StepsPerClockCheck) < StepsPerClockCheck || _run.StoppedBecause is not null)
+            if (_run.RunUntil(target, StepsPerClockCheck) < StepsPerClockCheck || _run.StopReason is not null)
             {
                 return true;
             }

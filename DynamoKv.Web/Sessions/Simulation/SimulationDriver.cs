@@ -243,7 +243,7 @@ internal sealed class SimulationDriver
     {
         _state.Log.CatchUp();
         _requests.DeliverResponses();
-        if (_state.StopReason is null && _state.Run.StoppedBecause is { } reason)
+        if (_state.StopReason is null && _state.Run.StopReason is { } reason)
         {
             Stop(_state.Log.Last < _options.MaxLogEntries ? reason : string.Create(
                 CultureInfo.InvariantCulture,

@@ -88,7 +88,7 @@ public sealed class SimulationSession : IManagedRun
 
     public ImmutableArray<FaultWindow> FaultWindows => _state.ReadUnderLock(() => _state.Faults.Windows(_state.Run.Now));
 
-    public ImmutableArray<FaultInCourse> ActivePlannedFaults => _state.ReadUnderLock(() => _state.Run.FaultsInCourse);
+    public ImmutableArray<FaultInCourse> ActivePlannedFaults => _state.ReadUnderLock(() => _state.Run.ActivePlannedFaults);
 
     internal RunArchiver Archiver { get; }
 

@@ -24,7 +24,7 @@ internal sealed class SimulationSessionFactory(
         try
         {
             var runOptions = new RunOptions { MaxLogEntries = (int)options.MaxLogEntries };
-            run = ScenarioRunner.Begin(creationOptions.Scenario, creationOptions.Seed, disks.Stores, runOptions);
+            run = ScenarioRunner.CreateRun(creationOptions.Scenario, creationOptions.Seed, disks.Stores, runOptions);
             creationOptions.Replay?.Invoke(run);
             return new SimulationSession(name, creationOptions, run, disks.Folder, options, owner, time, logger, observer);
         }

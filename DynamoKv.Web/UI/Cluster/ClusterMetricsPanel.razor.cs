@@ -42,7 +42,7 @@ public sealed partial class ClusterMetricsPanel
         get
         {
             var placement = Session.PlacementAt(Snapshot.EventNumber);
-            var quorum = Session.Options.Quorum.Among(placement.Current.Members.Length);
+            var quorum = Session.Options.Quorum.LimitTo(placement.Current.Members.Length);
             var liveReplicas = GetMinLiveReplicas(placement, quorum);
             var needed = Math.Max(quorum.R, quorum.W);
             var (hasQuorumForAllKeys, hasQuorumForNoKey) = (liveReplicas >= needed, Snapshot.Nodes.Count - UnavailableNodes.Count() < needed);

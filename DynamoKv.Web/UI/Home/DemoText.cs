@@ -13,7 +13,7 @@ public static class DemoText
         return state.Step switch
         {
             DemoStep.NotStarted when state.PutResponse is { } refused => ClientResponseFormatter.FormatSummary(DemoState.Key, refused),
-            DemoStep.NotStarted when (memberCount ?? snapshot.Nodes.Count) is var count => TextTemplate.Format(GuidedDemoText.Intro, count, state.Quorum.Among(count).N),
+            DemoStep.NotStarted when (memberCount ?? snapshot.Nodes.Count) is var count => TextTemplate.Format(GuidedDemoText.Intro, count, state.Quorum.LimitTo(count).N),
             DemoStep.Saving => FormatPutInFlight(state, snapshot),
             DemoStep.Saved => FormatPutResult(state, snapshot),
             _ when state.PendingRead is not null => FormatReadInFlight(state, snapshot),
@@ -74,7 +74,7 @@ public static class DemoText
             return null;
         }
 
-        var walk = RingSteps.Of(ring, RingPosition.OfKey(DemoState.Key), state.Quorum.Among(ring.Members.Length).N);
+        var walk = RingSteps.Of(ring, RingPosition.OfKey(DemoState.Key), state.Quorum.LimitTo(ring.Members.Length).N);
         return walk.Any(step => step.Verdict == WalkVerdict.SameRack) ? null : TextTemplate.Format(
             GuidedDemoText.TokenExplanation, tokensPerNode, DemoState.Key, JoinNames([.. walk.Where(step => step.Rank is not null).Select(step => step.Token.Node)]));
     }

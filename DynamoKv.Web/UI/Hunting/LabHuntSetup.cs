@@ -3,7 +3,6 @@ using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Simulation.Clients;
-using DynamoKv.Web.UI.Scenarios;
 
 namespace DynamoKv.Web.UI.Hunting;
 
@@ -61,7 +60,7 @@ internal sealed class LabHuntSetup
             },
             Background = null,
             Faults = [],
-            ByHand = [],
+            ManualActions = [],
             Assertions = [guarantee],
         };
 }

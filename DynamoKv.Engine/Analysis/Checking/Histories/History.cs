@@ -6,7 +6,7 @@ public sealed class History
     private ImmutableArray<KeyRows> _keys;
 
     private History(ImmutableArray<HistoryRow> rows, bool tellsCausality) =>
-        (Rows, TellsCausality) = (rows, tellsCausality);
+        (Rows, HasCausalContexts) = (rows, tellsCausality);
 
     public static History Empty { get; } = new([], tellsCausality: true);
 
@@ -19,10 +19,10 @@ public sealed class History
     public IEnumerable<KeyRows> Registers => Keys.Where(key => !key.IsSet);
 
     /// <summary>True if causal contexts are available. False in last-write-wins mode.</summary>
-    public bool TellsCausality { get; }
+    public bool HasCausalContexts { get; }
 
     /// <summary>True if any operation has a client name. Session guarantee checks require client names.</summary>
-    public bool NamesClients => Rows.Any(row => row.Process is not null);
+    public bool HasClientNames => Rows.Any(row => row.Process is not null);
 
     /// <summary>Creates a history from operations in any order.</summary>
     /// <exception cref="ArgumentException">Two rows share a number, or a successful row has no end time.</exception>
@@ -48,7 +48,7 @@ public sealed class History
     }
 
     /// <summary>Returns the history of one key, or the whole history if the key is null.</summary>
-    public History OfKey(Key? key) => key is null ? this : new History([.. Rows.Where(row => row.Key == key)], TellsCausality);
+    public History OfKey(Key? key) => key is null ? this : new History([.. Rows.Where(row => row.Key == key)], HasCausalContexts);
 
     /// <summary>
     /// Returns the history without the given operations. Values from removed writes are also removed from read results,
@@ -75,7 +75,7 @@ public sealed class History
             }
         }
 
-        return Of(rows, TellsCausality);
+        return Of(rows, HasCausalContexts);
     }
 
     private static HistoryRow? StripRemovedWrites(KeyRows key, HistoryRow row, HashSet<int> removed)
@@ -115,4 +115,11 @@ public sealed class History
         var byTime = left.Start.ClockTime.CompareTo(right.Start.ClockTime);
         return byTime != 0 ? byTime : left.Number.CompareTo(right.Number);
     }
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool TellsCausality => HasCausalContexts;
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool NamesClients => HasClientNames;
 }

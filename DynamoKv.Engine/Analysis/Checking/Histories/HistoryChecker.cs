@@ -23,7 +23,7 @@ public abstract class HistoryChecker
         var more = result.Findings.Count - 1;
         return new HistoryVerdict(Name, VerdictOutcome.Fail, sentence + VerdictFormatter.FormatAdditionalViolations(more))
         {
-            Breaches = result.Findings.Count,
+            ViolationCount = result.Findings.Count,
             Example = rows,
             Witness = BuildCounterexample(history, result),
         };

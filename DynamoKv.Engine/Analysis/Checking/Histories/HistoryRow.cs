@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace DynamoKv.Engine.Checking.Histories;
 
 /// <summary>One client operation in a history, from invocation to completion.</summary>
@@ -19,7 +21,8 @@ public sealed record HistoryRow
     /// The requested operation type if it differs from <see cref="Kind"/>. For example, a delete that finds nothing is
     /// recorded as a read.
     /// </summary>
-    public HistoryKind? Meant { get; init; }
+    [JsonPropertyName(nameof(Meant))]
+    public HistoryKind? RequestedKind { get; init; }
 
     /// <summary>True if this row represents a TTL expiration rather than a client request.</summary>
     internal bool IsExpiration { get; init; }
@@ -105,4 +108,8 @@ public sealed record HistoryRow
 
     /// <summary>Returns true if this operation succeeded before the other operation started.</summary>
     internal bool Precedes(HistoryRow other) => End.IsBefore(other.Start);
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never), JsonIgnore]
+    public HistoryKind? Meant { get => RequestedKind; init => RequestedKind = value; }
 }

@@ -25,11 +25,15 @@ public sealed record HistoryVerdict(string Checker, VerdictOutcome Outcome, stri
     public ImmutableArray<HistoryRow> Example { get; init; } = [];
 
     /// <summary>The number of violations.</summary>
-    public int Breaches { get; init; }
+    public int ViolationCount { get; init; }
 
     /// <summary>The sorted event numbers at which the operations in <see cref="Example"/> start and end.</summary>
     public ImmutableArray<long> Lines =>
         [.. Example.SelectMany(row => new[] { row.BeginLine, row.EndLine }).Where(line => line > 0).Distinct().Order()];
 
     public override string ToString() => $"{Checker}: {Outcome.ToString().ToLowerInvariant()}: {Sentence}";
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public int Breaches { get => ViolationCount; init => ViolationCount = value; }
 }

@@ -52,7 +52,7 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
             Operation = request.Operation.ToString(),
             Intent = Client?.Intent,
             Kind = GetKind(),
-            Meant = request is ClientRequest.Delete && Response is ClientResponse.NothingToDelete ? HistoryKind.Delete : null,
+            RequestedKind = request is ClientRequest.Delete && Response is ClientResponse.NothingToDelete ? HistoryKind.Delete : null,
             Key = request.Key,
             Invoked = Client?.Invoked ?? receivedAt,
             Intended = Client?.Intended,

@@ -104,7 +104,7 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
     {
         var quorum = command.Quorum;
         var problem = view().Members.IsEmpty ? $"Node {scope.Self} does not belong to a cluster. Send the command to a cluster member."
-            : quorum.Problem() ?? (quorum == scope.Quorum ? $"The cluster already uses {MembershipPlanFormatter.Format(quorum)}. There is nothing to change." : null);
+            : quorum.Validate() ?? (quorum == scope.Quorum ? $"The cluster already uses {MembershipPlanFormatter.Format(quorum)}. There is nothing to change." : null);
         if (problem is not null)
         {
             return new CommandAnswer.Refused(command.Number, problem);

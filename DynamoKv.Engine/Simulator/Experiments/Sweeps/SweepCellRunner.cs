@@ -27,7 +27,7 @@ internal static class SweepCellRunner
         ScenarioRunner runner, Action<TimeSpan>? onAdvanced, CancellationToken stop)
     {
         var sampler = new ClusterSampler(new ObservedSimulation(runner.Run));
-        while (!runner.IsOver)
+        while (!runner.IsFinished)
         {
             stop.ThrowIfCancellationRequested();
             var before = runner.Run.Now;
@@ -36,7 +36,7 @@ internal static class SweepCellRunner
             onAdvanced?.Invoke(runner.Run.Now - before);
         }
 
-        var outcome = runner.Judge();
+        var outcome = runner.Evaluate();
         var (figures, metrics) = Measure(outcome, sampler);
         return (outcome, figures, metrics);
     }

@@ -29,6 +29,6 @@ internal static class SavedHistoryParser
 
         return History.Of(
             history.Rows.Select(row => row with { Intended = intended.GetValueOrDefault(row.BeginLine, row.Invoked) }),
-            history.TellsCausality);
+            history.HasCausalContexts);
     }
 }

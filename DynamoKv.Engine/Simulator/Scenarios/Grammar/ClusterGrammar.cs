@@ -102,7 +102,7 @@ internal static class ClusterGrammar
         QuorumFields.Define("sloppy", "Whether fallback nodes replace unreachable primary replicas.", ScalarCodecs.Boolean, part => part.IsSloppy,
             (part, sloppy) => part with { IsSloppy = sloppy }))
     {
-        Validator = part => part.Quorum.Problem(),
+        Validator = part => part.Quorum.Validate(),
     };
 
     private static MappingCodec<VersioningSettings> CreateVersionsCodec()

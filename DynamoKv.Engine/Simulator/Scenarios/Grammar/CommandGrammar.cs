@@ -85,7 +85,7 @@ internal static class CommandGrammar
             fields.Define("pw", "Minimum number of primary replicas that must acknowledge a write.",
                 ScalarCodecs.Integer(0, Quorum.MaxReplicas), quorum => quorum.PrimariesWrite, (quorum, pw) => quorum with { PrimariesWrite = pw }))
         {
-            Validator = quorum => quorum.Problem(),
+            Validator = quorum => quorum.Validate(),
         };
     }
 

@@ -24,7 +24,7 @@ public static class HistoryText
     public static string RestToCsv(RunOutcome outcome)
     {
         ArgumentNullException.ThrowIfNull(outcome);
-        return ToCsv(outcome.AtRest);
+        return ToCsv(outcome.FinalState);
     }
 
     private static string ToCsv(IEnumerable<HistoryRow> rows)

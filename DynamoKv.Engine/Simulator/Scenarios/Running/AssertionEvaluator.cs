@@ -88,7 +88,7 @@ internal static class AssertionEvaluator
             Timeliness timeliness when timeliness.FindLateOperations(history) is var (total, late) =>
                 Measurement.FromShare(total - late.Length, total),
             Latency latency => Measurement.FromLatencies(latency.Measure(history), latency.Share),
-            _ => verdict.Outcome == VerdictOutcome.Unknown ? Measurement.None : new Measurement(verdict.Breaches),
+            _ => verdict.Outcome == VerdictOutcome.Unknown ? Measurement.None : new Measurement(verdict.ViolationCount),
         };
 
     private static AssertionVerdict CheckHints(Assertion.HintsDrained drained, RunEvidence evidence)

@@ -28,7 +28,7 @@ internal sealed class AssertionMonitor(ScenarioFile file, IObservedCluster run, 
     // The time of the last planned action. Event-triggered actions can occur until the scenario ends.
     private readonly Instant _lastPlannedActionTime = file.Faults.Select(fault => GetFaultEndTime(fault, Instant.After(file.Until)))
         .Concat(file.Workload?.Script.Select(step => step.Start is ScriptStart.At at ? at.Time : Instant.After(file.Until)) ?? [])
-        .Concat(file.ByHand.Select(hand => hand.Action is PlanFaultAction plan ? GetFaultEndTime(plan.Fault, Instant.After(file.Until), hand.At) : hand.At))
+        .Concat(file.ManualActions.Select(hand => hand.Action is PlanFaultAction plan ? GetFaultEndTime(plan.Fault, Instant.After(file.Until), hand.At) : hand.At))
         .DefaultIfEmpty(Instant.Zero).Max();
 
     private LastActivityTracker _activity = new([.. file.Assertions.OfType<Assertion.Eventually>().Select(eventually => eventually.State.Key).Distinct()]);

@@ -34,10 +34,10 @@ public sealed class Judging
     public RunOutcome? Outcome { get; private set; }
 
     /// <summary>The progress from 0 to 1. Reading the log and evaluating assertions each count for half.</summary>
-    public double Share => Outcome is not null ? 1 : (GetFraction(_entriesRead, _snapshot.Log.Count) + GetFraction(_verdicts.Count, _file.Assertions.Length)) / 2;
+    public double Progress => Outcome is not null ? 1 : (GetFraction(_entriesRead, _snapshot.Log.Count) + GetFraction(_verdicts.Count, _file.Assertions.Length)) / 2;
 
     /// <summary>Performs the next unit of work. Returns false once the outcome is available.</summary>
-    public bool GoOn()
+    public bool Step()
     {
         if (_evidence is null)
         {
@@ -57,9 +57,9 @@ public sealed class Judging
         return Outcome is null;
     }
 
-    public RunOutcome ToEnd()
+    public RunOutcome RunToEnd()
     {
-        while (GoOn())
+        while (Step())
         {
         }
 
@@ -100,16 +100,26 @@ public sealed class Judging
         Seed = _snapshot.Scenario.Seed,
         Verdicts = _verdicts.ToImmutable(),
         History = evidence.ClientHistory,
-        AtRest = [.. evidence.History.Rows.Where(row => row.Operation == RunHistoryCsvParser.FinalReadOperationName)],
+        FinalState = [.. evidence.History.Rows.Where(row => row.Operation == RunHistoryCsvParser.FinalReadOperationName)],
         Faults = evidence.Faults,
         Ran = _snapshot.Now.SinceStart,
         Steps = _snapshot.Steps,
         Lines = _snapshot.Log.Count,
         ConvergenceTime = ConvergenceAssertions.Measure(evidence),
         LazyHash = _snapshot.Hash,
-        StoppedBecause = _snapshot.StopReason,
-        IdleSteps = _snapshot.Now >= _end ? ScenarioRunWarnings.Describe(_file, _snapshot) : null,
+        StopReason = _snapshot.StopReason,
+        SkippedStepsWarning = _snapshot.Now >= _end ? ScenarioRunWarnings.Describe(_file, _snapshot) : null,
     };
 
     private static double GetFraction(int done, int total) => total == 0 ? 1 : (double)done / total;
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool GoOn() => Step();
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public RunOutcome ToEnd() => RunToEnd();
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public double Share => Progress;
 }

@@ -40,12 +40,12 @@ internal sealed record RunEvidence
         ];
         number += unservedRows.Length;
         var sets = history.Keys.Where(key => key.IsSet).Select(key => key.Key).ToHashSet();
-        HistoryRow[] finalReads = [.. Running.StoreInspector.GetSortedKeys(disks).Select(key => CreateFinalRead(disks, key, ++number, run.Now, sets.Contains(key), history.TellsCausality))];
+        HistoryRow[] finalReads = [.. Running.StoreInspector.GetSortedKeys(disks).Select(key => CreateFinalRead(disks, key, ++number, run.Now, sets.Contains(key), history.HasCausalContexts))];
         return new RunEvidence
         {
             File = file,
             Scenario = run.Scenario,
-            History = History.Of(history.Rows.Concat(unservedRows).Concat(finalReads).Concat(CreateEmptyFinalReads(history, disks, number, run.Now)), history.TellsCausality),
+            History = History.Of(history.Rows.Concat(unservedRows).Concat(finalReads).Concat(CreateEmptyFinalReads(history, disks, number, run.Now)), history.HasCausalContexts),
             StoredState = disks,
             Monitor = monitor,
             Faults = faults,
@@ -56,7 +56,7 @@ internal sealed record RunEvidence
     }
 
     /// <summary>The history as clients observed it, excluding the synthetic final reads.</summary>
-    public History ClientHistory => _clientHistory ??= History.Of(History.Rows.Where(row => row.Operation != FinalReadOperation), History.TellsCausality);
+    public History ClientHistory => _clientHistory ??= History.Of(History.Rows.Where(row => row.Operation != FinalReadOperation), History.HasCausalContexts);
 
     private History? _clientHistory;
 
@@ -75,7 +75,7 @@ internal sealed record RunEvidence
     {
         var reads = run.ClientRecords.Where(record => record is { Element: not null, Kind: OperationKind.Get, Operation: not null })
             .Select(record => record.Operation.ToString()!).ToHashSet();
-        return reads.Count == 0 ? history : History.Of(history.Rows.Select(row => reads.Contains(row.Operation) ? row with { Meant = HistoryKind.Add } : row), history.TellsCausality);
+        return reads.Count == 0 ? history : History.Of(history.Rows.Select(row => reads.Contains(row.Operation) ? row with { RequestedKind = HistoryKind.Add } : row), history.HasCausalContexts);
     }
 
     // A retry that found no running node belongs to the same logical operation as the first attempt.
@@ -150,7 +150,7 @@ internal sealed record RunEvidence
             Operation = FinalReadOperation,
             Kind = HistoryKind.Read,
             Key = key.Key,
-            Context = history.TellsCausality ? VectorClock.Empty : null,
+            Context = history.HasCausalContexts ? VectorClock.Empty : null,
             Invoked = new Instant(end.Microseconds + 1),
             Returned = new Instant(end.Microseconds + 2),
             Outcome = HistoryOutcome.Ok,

@@ -58,7 +58,7 @@ public sealed record RunOutcome
     public required History History { get; init; }
 
     /// <summary>Each key's final state, merged from all disks and represented as a read operation.</summary>
-    public ImmutableArray<HistoryRow> AtRest { get; init; } = [];
+    public ImmutableArray<HistoryRow> FinalState { get; init; } = [];
 
     public required ImmutableArray<FaultWindow> Faults { get; init; }
 
@@ -86,14 +86,24 @@ public sealed record RunOutcome
     internal TimeSpan? ConvergenceTime { get; init; }
 
     /// <summary>The reason the run or its recording stopped early, or null if neither did.</summary>
-    public string? StoppedBecause { get; init; }
+    public string? StopReason { get; init; }
 
     /// <summary>Describes the script steps and faults that never ran, or null if all of them ran.</summary>
-    public string? IdleSteps { get; init; }
+    public string? SkippedStepsWarning { get; init; }
 
     /// <summary>True if every assertion had the expected result, false if any did not, null if unknown.</summary>
     public bool? IsAsExpected =>
         Verdicts.Any(verdict => verdict.IsAsExpected == false) ? false
-        : StoppedBecause is not null || Verdicts.Any(verdict => verdict.IsAsExpected is null) ? null
+        : StopReason is not null || Verdicts.Any(verdict => verdict.IsAsExpected is null) ? null
         : true;
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public ImmutableArray<HistoryRow> AtRest { get => FinalState; init => FinalState = value; }
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public string? StoppedBecause { get => StopReason; init => StopReason = value; }
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public string? IdleSteps { get => SkippedStepsWarning; init => SkippedStepsWarning = value; }
 }

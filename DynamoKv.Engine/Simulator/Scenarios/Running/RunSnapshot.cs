@@ -45,12 +45,12 @@ internal sealed record RunSnapshot
         Steps = run.Steps,
         Log = log,
         Hash = run.GetLazyHash(log),
-        StopReason = run.StoppedBecause ?? run.RecordLimitWarning,
+        StopReason = run.StopReason ?? run.RecordLimitWarning,
         ClientNames = run.ClientNames,
         ClientRecords = [.. run.ClientRecords],
         UnservedRequests = [.. run.UnservedRequests],
         UnstartedFaults = [.. run.UnstartedFaults],
         StoredState = Running.StoreInspector.CaptureState(run),
-        FaultEndTimes = run.Scenario.Faults.ToDictionary(fault => fault.Id, fault => run.EndOfFault(fault.Id)),
+        FaultEndTimes = run.Scenario.Faults.ToDictionary(fault => fault.Id, fault => run.GetFaultEndTime(fault.Id)),
     };
 }

@@ -28,7 +28,7 @@ internal static class ScenarioRunWarnings
         : $"{(run.UnstartedFaults.Length == 1 ? "Fault" : "Faults")} {FormatNames([.. run.UnstartedFaults.Select(id => $"'{id}'")])} never started "
             + "because the trigger event or start time did not occur before the end of the run ('until').";
 
-    private static string? DescribeSkippedManualActions(ScenarioFile file, Instant end) => file.ByHand.Any(line => line.At > end)
+    private static string? DescribeSkippedManualActions(ScenarioFile file, Instant end) => file.ManualActions.Any(line => line.At > end)
         ? $"The run ended at {ScenarioValueFormatter.FormatDuration(end.SinceStart)}, so later 'by_hand' actions were not performed."
         : null;
 

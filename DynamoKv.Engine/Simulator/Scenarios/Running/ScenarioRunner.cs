@@ -17,11 +17,11 @@ public sealed class ScenarioRunner : IDisposable
     /// <param name="stores">The node storage. The run takes ownership.</param>
     /// <param name="options">The recording limits. Null allows <see cref="MaxLogEntries"/> events.</param>
     public ScenarioRunner(ScenarioFile file, ulong seed, IStoreFactory stores, RunOptions? options = null)
-        : this(file, Begin(file, seed, stores, options ?? new RunOptions { MaxLogEntries = MaxLogEntries }))
+        : this(file, CreateRun(file, seed, stores, options ?? new RunOptions { MaxLogEntries = MaxLogEntries }))
     {
     }
 
-    /// <summary>Takes ownership of a run created by <see cref="Begin"/>, or of a fork of such a run.</summary>
+    /// <summary>Takes ownership of a run created by <see cref="CreateRun"/>, or of a fork of such a run.</summary>
     /// <exception cref="ArgumentException">The run was not monitored from the start.</exception>
     public ScenarioRunner(ScenarioFile file, SimulationRun run)
     {
@@ -30,21 +30,21 @@ public sealed class ScenarioRunner : IDisposable
         _file = file;
         Run = run;
         _monitor = run.Watch as AssertionMonitor ?? throw new ArgumentException(
-            "The run was not monitored from the start. Create it with ScenarioRunner.Begin.", nameof(run));
-        End = Instant.After(EndOf(file));
+            "The run was not monitored from the start. Create it with ScenarioRunner.CreateRun.", nameof(run));
+        End = Instant.After(GetDuration(file));
     }
 
     /// <summary>Creates a run with a monitor that records the state needed to check the assertions.</summary>
     /// <param name="file">A single scenario, not a parameter sweep.</param>
     /// <param name="stores">The node storage. The run takes ownership.</param>
-    public static SimulationRun Begin(ScenarioFile file, ulong seed, IStoreFactory stores, RunOptions options)
+    public static SimulationRun CreateRun(ScenarioFile file, ulong seed, IStoreFactory stores, RunOptions options)
     {
         ArgumentNullException.ThrowIfNull(file);
-        return new SimulationRun(file.ToScenario(seed), stores, Watched(file, options));
+        return new SimulationRun(file.ToScenario(seed), stores, WithAssertionMonitor(file, options));
     }
 
     /// <summary>Returns the options with a monitor that records the state needed to check the assertions.</summary>
-    public static RunOptions Watched(ScenarioFile file, RunOptions options) =>
+    public static RunOptions WithAssertionMonitor(ScenarioFile file, RunOptions options) =>
         options with { Watch = run => new AssertionMonitor(file, new ObservedSimulation(run)) };
 
     public ScenarioFile File => _file;
@@ -53,7 +53,7 @@ public sealed class ScenarioRunner : IDisposable
 
     public Instant End { get; }
 
-    public bool IsOver => Run.Now >= End || Run.StoppedBecause is not null;
+    public bool IsFinished => Run.Now >= End || Run.StopReason is not null;
 
     /// <summary>Advances simulated time by the given duration, stopping at the end of the run.</summary>
     public void Advance(TimeSpan duration)
@@ -63,15 +63,15 @@ public sealed class ScenarioRunner : IDisposable
     }
 
     /// <summary>Checks the assertions against the run so far, whether or not the run has finished.</summary>
-    public RunOutcome Judge()
+    public RunOutcome Evaluate()
     {
-        var outcome = BeginJudging().ToEnd();
+        var outcome = BeginEvaluation().RunToEnd();
         _ = outcome.Hash; // Compute the hash now so that the outcome does not keep the log in memory.
         return outcome;
     }
 
     /// <summary>Snapshots the run so that another thread can check the assertions while the run continues.</summary>
-    public Judging BeginJudging() => new(_file, RunSnapshot.Capture(Run), _monitor.TakeSnapshot(), End);
+    public Judging BeginEvaluation() => new(_file, RunSnapshot.Capture(Run), _monitor.TakeSnapshot(), End);
 
     /// <summary>Creates an in-memory run that tracks convergence even if no assertion needs it.</summary>
     internal static ScenarioRunner CreateMeasured(ScenarioFile file, ulong seed)
@@ -86,24 +86,44 @@ public sealed class ScenarioRunner : IDisposable
         return new ScenarioRunner(file, new SimulationRun(file.ToScenario(seed), new MemoryStoreFactory(), options));
     }
 
-    internal RunEvidence GatherEvidence() => BeginJudging().CollectEvidence();
+    internal RunEvidence GatherEvidence() => BeginEvaluation().CollectEvidence();
 
     public static RunOutcome RunToEnd(ScenarioFile file, ulong seed, IStoreFactory? stores = null)
     {
         using var runner = new ScenarioRunner(file, seed, stores ?? new MemoryStoreFactory());
         runner.Advance(runner.End.SinceStart);
-        return runner.Judge();
+        return runner.Evaluate();
     }
 
     /// <inheritdoc/>
     public void Dispose() => Run.Dispose();
 
     /// <summary>Returns the simulated duration of a run, extended to cover every assertion's deadline.</summary>
-    public static TimeSpan EndOf(ScenarioFile file) => file.Assertions.Aggregate(file.Until + file.Settle, (end, assertion) => assertion switch
+    public static TimeSpan GetDuration(ScenarioFile file) => file.Assertions.Aggregate(file.Until + file.Settle, (end, assertion) => assertion switch
     {
         Assertion.Converged converged when file.Until + converged.Within > end => file.Until + converged.Within,
         Assertion.Eventually eventually when file.Until + eventually.Within > end => file.Until + eventually.Within,
         Assertion.HintsDrained drained when drained.By > end => drained.By,
         _ => end,
     });
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static SimulationRun Begin(ScenarioFile file, ulong seed, IStoreFactory stores, RunOptions options) =>
+        CreateRun(file, seed, stores, options);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static RunOptions Watched(ScenarioFile file, RunOptions options) => WithAssertionMonitor(file, options);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool IsOver => IsFinished;
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public RunOutcome Judge() => Evaluate();
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Judging BeginJudging() => BeginEvaluation();
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static TimeSpan EndOf(ScenarioFile file) => GetDuration(file);
 }

@@ -12,7 +12,7 @@ internal static class UnderReplicationAssertion
 {
     public static AssertionVerdict Check(Assertion assertion, RunEvidence evidence)
     {
-        if (!evidence.History.TellsCausality)
+        if (!evidence.History.HasCausalContexts)
         {
             return AssertionEvaluator.CreateVerdict(assertion, "durable", VerdictOutcome.Unknown,
                 "This check requires causal contexts, which are not recorded in last-write-wins mode.");

@@ -62,7 +62,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
 
             if (entry.What is TraceEvent.ChangeCompleted)
             {
-                _checker.CheckMembershipChange(GetPrimaryReplicas, _run.Quorum.Among(_run.Ring.Members.Length).R, entry.Number);
+                _checker.CheckMembershipChange(GetPrimaryReplicas, _run.Quorum.LimitTo(_run.Ring.Members.Length).R, entry.Number);
             }
         }
     }
@@ -73,9 +73,9 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
         for (var round = 0; stableRounds < RequiredStableRounds && _checker.Verdict.Holds; round++)
         {
             StepUntil(_run.Now + RoundDuration);
-            var pendingWork = _run.StoppedBecause ?? FindPendingWork();
+            var pendingWork = _run.StopReason ?? FindPendingWork();
             stableRounds = pendingWork is null ? stableRounds + 1 : 0;
-            if (pendingWork is not null && (_run.StoppedBecause is not null || _run.Now - SwarmScenario.Calm > ConvergenceTimeout))
+            if (pendingWork is not null && (_run.StopReason is not null || _run.Now - SwarmScenario.Calm > ConvergenceTimeout))
             {
                 _checker.Verdict.Add(new Violation("SettlesInTime", $"{ConvergenceTimeout.TotalSeconds:0} s after the last fault was healed: {pendingWork}", []));
             }
@@ -152,7 +152,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
         {
             var via = members[round++ % members.Length].Id;
             var get = new RequestAction(via, new ClientRequest.Get(_run.NextOperation(via), history.Key, RequestOptions.None));
-            if (_run.ProblemWith(get) is null)
+            if (_run.Validate(get) is null)
             {
                 _run.Apply(get);
             }

@@ -53,7 +53,7 @@ internal static class SettleCheck
 
     private static string? FindOutdatedView(NodeSnapshot node, Placement placement)
     {
-        if (node.IsBeingFilled || node.Placement?.Epoch != placement.Epoch)
+        if (node.IsRebuilding || node.Placement?.Epoch != placement.Epoch)
         {
             return $"Node {node.Self} is still catching up with the cluster.";
         }

@@ -64,7 +64,7 @@ internal static class SimulatedResponses
         {
             Status = status,
             Error = error,
-            Context = response.GivenContext()?.Encode(),
+            Context = response.GetContext()?.Encode(),
             IsUnapplied = FailedResponses.IsUnapplied(response),
         };
     }

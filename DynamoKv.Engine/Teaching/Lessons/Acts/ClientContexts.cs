@@ -13,7 +13,7 @@ public sealed class ClientContexts
 
     public void Learn(string client, Key key, ClientResponse response)
     {
-        if (response.GivenContext() is { } context)
+        if (response.GetContext() is { } context)
         {
             _contexts[(client, key)] = context;
         }

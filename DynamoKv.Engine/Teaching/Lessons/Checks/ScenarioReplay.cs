@@ -12,7 +12,7 @@ internal static class ScenarioReplay
     /// </summary>
     public static ScenarioRunner RunUntil(ScenarioFile file, Instant until)
     {
-        var timed = file with { ByHand = [.. file.ByHand.Select(line => line with { AfterStep = null })] };
+        var timed = file with { ManualActions = [.. file.ManualActions.Select(line => line with { AfterStep = null })] };
         var runner = new ScenarioRunner(timed, timed.Seed, new MemoryStoreFactory());
         runner.Run.RunUntil(until);
         return runner;

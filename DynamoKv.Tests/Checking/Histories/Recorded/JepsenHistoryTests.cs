@@ -97,7 +97,7 @@ public sealed class JepsenHistoryTests
     {
         var recorded = Parse(Edn("add [a 1]; read [a nil] > [a #{1}]; read [b nil] > [b #{}]"));
 
-        Assert.DoesNotContain(new RecordedJudge().Judge(recorded), one => one.Verdict.Outcome == VerdictOutcome.Fail);
+        Assert.DoesNotContain(new RecordedJudge().Check(recorded), one => one.Verdict.Outcome == VerdictOutcome.Fail);
     }
 
     [Theory]

@@ -54,8 +54,8 @@ public sealed class JepsenSpellingTests
 
     private static (string Kind, VerdictOutcome Outcome, long Breaches)[] Judge(string text) =>
     [
-        .. new RecordedJudge().Judge(RecordedHistoryHelpers.Parse(text))
-            .Select(one => (one.Kind, one.Verdict.Outcome, (long)one.Verdict.Breaches)),
+        .. new RecordedJudge().Check(RecordedHistoryHelpers.Parse(text))
+            .Select(one => (one.Kind, one.Verdict.Outcome, (long)one.Verdict.ViolationCount)),
     ];
 
     // Three clients use two registers or two sets. Most reads return the latest write, and the others are stale.

@@ -17,7 +17,7 @@ internal static class RecordedHistoryHelpers
 
     /// <summary>Checks one guarantee and returns its verdict.</summary>
     public static RecordedVerdict CheckGuarantee(this RecordedHistory recorded, string kind) =>
-        Assert.Single(new RecordedJudge { Only = [kind] }.Judge(recorded));
+        Assert.Single(new RecordedJudge { Only = [kind] }.Check(recorded));
 
     /// <summary>Formats every field that a checker uses, for example "p1-2 Read x 'a' 3-4 Ok".</summary>
     public static string FormatRow(HistoryRow row) => string.Create(

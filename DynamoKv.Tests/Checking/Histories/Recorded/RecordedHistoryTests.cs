@@ -150,10 +150,10 @@ public sealed class RecordedHistoryTests
 
     private static string FormatVerdicts(RecordedHistory recorded) => string.Join(
         '\n',
-        new RecordedJudge().Judge(recorded)
+        new RecordedJudge().Check(recorded)
             .Select(
                 one =>
-                    $"{one.Kind} {one.IsAnswerable} {one.Verdict.Outcome} {one.Verdict.Breaches} {one.Verdict.Sentence.Split(" (line")[0]}"));
+                    $"{one.Kind} {one.IsAnswerable} {one.Verdict.Outcome} {one.Verdict.ViolationCount} {one.Verdict.Sentence.Split(" (line")[0]}"));
 
     /// <summary>
     /// Writes the same history in three formats. Each input step starts or completes a client's operation.

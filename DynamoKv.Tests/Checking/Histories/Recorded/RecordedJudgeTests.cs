@@ -44,7 +44,7 @@ public sealed class RecordedJudgeTests
     [Fact]
     public void A_valid_history_passes_every_applicable_check()
     {
-        var results = new RecordedJudge().Judge(RecordedHistoryHelpers.ParseRows(ValidRows));
+        var results = new RecordedJudge().Check(RecordedHistoryHelpers.ParseRows(ValidRows));
 
         Assert.Equal(
             ["linearizable", "regular", "stale_reads", "read_your_writes", "monotonic_reads", "no_lost_acked_writes"],
@@ -121,7 +121,7 @@ public sealed class RecordedJudgeTests
         var outcome = ScenarioRunner.RunToEnd(file, 5);
 
         var results =
-            new RecordedJudge().Judge(
+            new RecordedJudge().Check(
                 RecordedHistoryHelpers.Parse(
                     HistoryText.ToCsv(outcome.History),
                     new RecordedHistoryOptions { AtRest = HistoryText.RestToCsv(outcome) }));

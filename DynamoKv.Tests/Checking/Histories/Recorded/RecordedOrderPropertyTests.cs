@@ -23,7 +23,7 @@ public sealed class RecordedOrderPropertyTests
             foreach (var (history, recorded) in
                 new[] { (register, register.ParseCsv()), (register, register.ParseEdn()), (set, set.ParseCsv()) })
             {
-                var results = new RecordedJudge().Judge(recorded).Where(result => result.IsAnswerable).ToArray();
+                var results = new RecordedJudge().Check(recorded).Where(result => result.IsAnswerable).ToArray();
                 if (Array.Find(results, result => result.Verdict.Outcome != VerdictOutcome.Pass) is { } wrong)
                 {
                     Assert.Fail($"Seed {seed}, {recorded.Format}: {wrong.Verdict}\n{history}");
@@ -51,7 +51,7 @@ public sealed class RecordedOrderPropertyTests
             AssertSame(expected ? VerdictOutcome.Pass : VerdictOutcome.Fail, verdict.Outcome, "search", history);
             var zones = new ZonedRegister().Check(recorded.History).Outcome;
             AssertSame(verdict.Outcome, zones == VerdictOutcome.Unknown ? verdict.Outcome : zones, "zones", history);
-            var fails = new RecordedJudge().Judge(recorded).Any(one => one.Verdict.Outcome == VerdictOutcome.Fail);
+            var fails = new RecordedJudge().Check(recorded).Any(one => one.Verdict.Outcome == VerdictOutcome.Fail);
             AssertSame(false, expected && fails, "a weaker check fails", history);
             failures += expected ? 0 : 1;
         }
@@ -84,7 +84,7 @@ public sealed class RecordedOrderPropertyTests
 
             int CountViolations(string kind)
             {
-                var count = recorded.CheckGuarantee(kind).Verdict.Breaches;
+                var count = recorded.CheckGuarantee(kind).Verdict.ViolationCount;
                 failed.UnionWith(count > 0 ? [kind] : []);
                 return count;
             }

@@ -93,9 +93,9 @@ public sealed class RecordedOrderTests
         var rows = Enumerable.Range(1, 2_000).Select(value => $"a,put,x,{value},0,0,ok; a,get,x,{value},0,0,ok; ");
         var recorded = ParseRows(string.Concat(rows) + "a,get,x,1,0,0,ok");
 
-        var result = Assert.Single(new RecordedJudge { Only = ["linearizable"], MaxSteps = 20_000 }.Judge(recorded));
+        var result = Assert.Single(new RecordedJudge { Only = ["linearizable"], MaxSteps = 20_000 }.Check(recorded));
 
-        Assert.Equal((VerdictOutcome.Fail, 1), (result.Verdict.Outcome, result.Verdict.Breaches));
+        Assert.Equal((VerdictOutcome.Fail, 1), (result.Verdict.Outcome, result.Verdict.ViolationCount));
     }
 
     [Theory]
@@ -129,7 +129,7 @@ public sealed class RecordedOrderTests
             {:process 0 :type :invoke :f :read :value nil} {:process 0 :type :ok :f :read :value nil}
             """);
 
-        Assert.DoesNotContain(new RecordedJudge().Judge(recorded), one => one.Verdict.Outcome == VerdictOutcome.Fail);
+        Assert.DoesNotContain(new RecordedJudge().Check(recorded), one => one.Verdict.Outcome == VerdictOutcome.Fail);
     }
 
     [Fact]

@@ -152,11 +152,11 @@ internal static class BackupCommands
     {
         var nodeFolder = Path.Combine(folder, node.Value);
         WritableFolder.Prepare(nodeFolder, "--data");
-        var grace = NodeOptions.Everything.Reaping!.Grace;
+        var grace = NodeOptions.AllFeatures.Reaping!.Grace;
         var now = Instant.Zero + (TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch);
         using var stores = new SqliteStoreFactory(folder);
         var report = NodeBackup.Restore(
-            stores, node, BackupFileReader.ReadNonBlankLines(file), VersionRules.For(NodeOptions.Everything.VersionMode),
+            stores, node, BackupFileReader.ReadNonBlankLines(file), VersionRules.For(NodeOptions.AllFeatures.VersionMode),
             new RestoreTerms(now, grace, call.HasOption("deleted-keys-may-return")));
         if (!report.IsRestored)
         {

@@ -25,7 +25,7 @@ public sealed class CausalContextCache(ConcurrentDictionary<Key, (CausalContext 
 
     public void RecordResponse(Key key, ClientResponse response)
     {
-        if (response.GivenContext() is { } context)
+        if (response.GetContext() is { } context)
         {
             _contexts[key] = (context, CurrentEvent);
         }

@@ -11,7 +11,7 @@ public sealed class FalseSiblings : HistoryChecker
 
     private protected override CheckerFindings FindViolations(History history)
     {
-        if (!history.TellsCausality)
+        if (!history.HasCausalContexts)
         {
             return new CheckerFindings { InconclusiveReason = "This check requires causal contexts, which are not recorded in last-write-wins mode." };
         }

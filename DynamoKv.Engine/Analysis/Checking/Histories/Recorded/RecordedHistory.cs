@@ -8,10 +8,10 @@ namespace DynamoKv.Engine.Checking.Histories.Recorded;
 /// </summary>
 public sealed record RecordedHistory(History History, RecordedFormat Format, ImmutableArray<string> Notes)
 {
-    public const int MostBytes = 1 << 30;
+    public const int MaxBytes = 1 << 30;
 
     /// <summary>True if operations record causal contexts. Otherwise, checks rely on operation times.</summary>
-    public bool TellsVersions { get; init; }
+    public bool HasCausalContexts { get; init; }
 
     internal ImmutableArray<string> ReadingReport { get; init; } = [];
 
@@ -24,8 +24,8 @@ public sealed record RecordedHistory(History History, RecordedFormat Format, Imm
     internal string? SyntaxName { get; init; }
 
     /// <summary>The client operations, excluding the reads that capture the final disk state.</summary>
-    public History Asked =>
-        SettledFrom is null ? History : _clientHistory ??= History.Of(History.Rows.Where(row => row.Operation != RunHistoryCsvParser.FinalReadOperationName), History.TellsCausality);
+    public History ClientHistory =>
+        SettledFrom is null ? History : _clientHistory ??= History.Of(History.Rows.Where(row => row.Operation != RunHistoryCsvParser.FinalReadOperationName), History.HasCausalContexts);
 
     private History? _clientHistory;
 
@@ -82,7 +82,7 @@ public sealed record RecordedHistory(History History, RecordedFormat Format, Imm
 
         var rest = new RunHistoryCsvParser(atRest).Parse();
         var rows = rest.History.Rows.Select((row, index) => row with { Number = History.Rows.Length + 1 + index, BeginLine = 0, EndLine = 0 });
-        return this with { History = History.Of(History.Rows.Concat(rows), History.TellsCausality), SettledFrom = rest.SettledFrom };
+        return this with { History = History.Of(History.Rows.Concat(rows), History.HasCausalContexts), SettledFrom = rest.SettledFrom };
     }
 
     private static HistoryValue? FindUnwrittenValue(History history)
@@ -108,4 +108,14 @@ public sealed record RecordedHistory(History History, RecordedFormat Format, Imm
             : RunHistoryCsvParser.HasRunHeader(begin) ? RecordedFormat.Run
             : RecordedFormat.Csv;
     }
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public History Asked => ClientHistory;
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public const int MostBytes = MaxBytes;
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool TellsVersions { get => HasCausalContexts; init => HasCausalContexts = value; }
 }

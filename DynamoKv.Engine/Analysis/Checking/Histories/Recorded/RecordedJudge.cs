@@ -27,13 +27,13 @@ public sealed class RecordedJudge
     public long? MaxSteps { get; init; }
 
     /// <summary>Runs the checks and returns the verdicts in the order of <see cref="Kinds"/>.</summary>
-    public ImmutableArray<RecordedVerdict> Judge(RecordedHistory recorded)
+    public ImmutableArray<RecordedVerdict> Check(RecordedHistory recorded)
     {
         ArgumentNullException.ThrowIfNull(recorded);
-        return [.. Kinds.Where(kind => Only.IsEmpty ? IsApplicable(kind, recorded.History) : Only.Contains(kind)).Select(kind => Judge(kind, recorded))];
+        return [.. Kinds.Where(kind => Only.IsEmpty ? IsApplicable(kind, recorded.History) : Only.Contains(kind)).Select(kind => Check(kind, recorded))];
     }
 
-    private RecordedVerdict Judge(string kind, RecordedHistory recorded)
+    private RecordedVerdict Check(string kind, RecordedHistory recorded)
     {
         if (DescribeMissingData(kind, recorded) is { } missing)
         {
@@ -50,7 +50,7 @@ public sealed class RecordedJudge
             return new RecordedVerdict(kind, new HistoryVerdict(kind, VerdictOutcome.Unknown, reason), true);
         }
 
-        if (kind == "no_resurrection" && verdict.Outcome == VerdictOutcome.Fail && !recorded.TellsVersions)
+        if (kind == "no_resurrection" && verdict.Outcome == VerdictOutcome.Fail && !recorded.HasCausalContexts)
         {
             verdict = RecheckWithoutSiblings(checker, history);
         }
@@ -91,11 +91,11 @@ public sealed class RecordedJudge
     {
         var history = recorded.History;
         return kind == "set_complete" ? history.Keys.Any(key => key.IsSet) ? null : "The history contains no operations that add an element to a set."
-            : !(kind is "no_lost_acked_writes" or "no_resurrection" ? history : recorded.Asked).Registers.Any(key => key.Rows.Any(row => ObservesValue(row, kind)))
+            : !(kind is "no_lost_acked_writes" or "no_resurrection" ? history : recorded.ClientHistory).Registers.Any(key => key.Rows.Any(row => ObservesValue(row, kind)))
                 ? "The history contains no successful reads."
-            : kind is "read_your_writes" or "monotonic_reads" && !history.NamesClients
+            : kind is "read_your_writes" or "monotonic_reads" && !history.HasClientNames
                 ? "The history does not record which client issued each operation."
-            : kind is "monotonic_writes" or "writes_follow_reads" or "no_false_siblings" && !recorded.TellsVersions
+            : kind is "monotonic_writes" or "writes_follow_reads" or "no_false_siblings" && !recorded.HasCausalContexts
                 ? "This check requires causal contexts, which the history does not record."
             : kind == "no_resurrection" && !IsApplicable(kind, history) ? "No delete was acknowledged."
             : null;
@@ -107,14 +107,14 @@ public sealed class RecordedJudge
 
     private (HistoryChecker Checker, History History) CreateChecker(string kind, RecordedHistory recorded) => kind switch
     {
-        "linearizable" => (new LinearizableRegister { MaxSteps = MaxSteps ?? DefaultMaxSteps, StepsAnOperation = MaxSteps is null ? DefaultStepsPerOperation : 0 }, recorded.Asked),
-        "regular" => (new RegularRegister(), recorded.Asked),
-        "stale_reads" => (new Staleness { MaxShare = MaxStale }, recorded.Asked),
-        "no_lost_acked_writes" => (recorded.TellsVersions ? new LostWrites { SettledFrom = recorded.SettledFrom } : new LostByTimes(), recorded.History),
+        "linearizable" => (new LinearizableRegister { MaxSteps = MaxSteps ?? DefaultMaxSteps, StepsPerOperation = MaxSteps is null ? DefaultStepsPerOperation : 0 }, recorded.ClientHistory),
+        "regular" => (new RegularRegister(), recorded.ClientHistory),
+        "stale_reads" => (new Staleness { MaxShare = MaxStale }, recorded.ClientHistory),
+        "no_lost_acked_writes" => (recorded.HasCausalContexts ? new LostWrites { SettledFrom = recorded.SettledFrom } : new LostByTimes(), recorded.History),
         "no_resurrection" => (new Resurrection { SettledFrom = recorded.SettledFrom }, recorded.History),
         "no_false_siblings" => (new FalseSiblings(), recorded.History),
         "set_complete" => (new SetAccounting(), recorded.History),
-        _ => (recorded.TellsVersions ? new SessionChecker(ParseSessionGuarantee(kind)) : new SessionByTimes(ParseSessionGuarantee(kind)), recorded.Asked),
+        _ => (recorded.HasCausalContexts ? new SessionChecker(ParseSessionGuarantee(kind)) : new SessionByTimes(ParseSessionGuarantee(kind)), recorded.ClientHistory),
     };
 
     private static SessionGuarantee ParseSessionGuarantee(string kind) => kind switch
@@ -125,4 +125,8 @@ public sealed class RecordedJudge
         "writes_follow_reads" => SessionGuarantee.WritesFollowReads,
         _ => throw new ArgumentException($"Unknown check '{kind}'. Use one of: {string.Join(", ", Kinds)}.", nameof(kind)),
     };
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public ImmutableArray<RecordedVerdict> Judge(RecordedHistory recorded) => Check(recorded);
 }

@@ -56,7 +56,7 @@ internal sealed class RunHistoryCsvParser(string text)
         var finalRead = _rows.Find(row => row.Operation == FinalReadOperationName);
         return new RecordedHistory(History.Of(_rows, tellsCausality), RecordedFormat.Run, [])
         {
-            TellsVersions = hasContexts,
+            HasCausalContexts = hasContexts,
             SettledFrom = finalRead?.Invoked,
             ReadingReport = [.. table.Describe(), times.Describe()],
         };

@@ -16,7 +16,7 @@ public sealed class LinearizableRegister : HistoryChecker
     public long MaxSteps { get; init; } = 2_000_000;
 
     /// <summary>The steps allowed per operation, so long histories can exceed <see cref="MaxSteps"/>.</summary>
-    public long StepsAnOperation { get; init; }
+    public long StepsPerOperation { get; init; }
 
     /// <inheritdoc/>
     public override string Name => "linearizable";
@@ -28,7 +28,7 @@ public sealed class LinearizableRegister : HistoryChecker
         foreach (var key in history.OfKey(Key).Registers)
         {
             var register = new RegisterHistory(key);
-            var stepLimit = Math.Max(MaxSteps, StepsAnOperation * register.Operations.Length);
+            var stepLimit = Math.Max(MaxSteps, StepsPerOperation * register.Operations.Length);
             var search = new LinearizabilityViolationSearch(register.Operations, new SearchBudget(stepLimit));
             search.Run();
             (operations, keys) = (operations + register.Operations.Length, keys + 1);
@@ -47,4 +47,8 @@ public sealed class LinearizableRegister : HistoryChecker
 
     private protected override Explanation ExplainViolation(History history, Finding finding) =>
         RegisterViolationExplainer.Explain(history, finding.Culprit);
+
+    // Former names, which existing programs may use.
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public long StepsAnOperation { get => StepsPerOperation; init => StepsPerOperation = value; }
 }

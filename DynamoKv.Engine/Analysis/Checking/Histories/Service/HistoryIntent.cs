@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Checking.Histories.Service;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HistoryIntent(ImmutableArray<HistoryRow> Attempts)
 {
-    public HistoryKind Kind { get; } = Attempts.FirstOrDefault(row => row.Meant is not null)?.Meant ?? (Attempts.FirstOrDefault(row => row.IsWrite) ?? Attempts[0]).Kind;
+    public HistoryKind Kind { get; } = Attempts.FirstOrDefault(row => row.RequestedKind is not null)?.RequestedKind ?? (Attempts.FirstOrDefault(row => row.IsWrite) ?? Attempts[0]).Kind;
 
     public Instant IntendedAt => Attempts[0].IntendedAt;
 
@@ -22,7 +22,7 @@ public sealed record HistoryIntent(ImmutableArray<HistoryRow> Attempts)
     public TimeSpan? Wait => DoneBy?.Returned - IntendedAt;
 
     private IEnumerable<HistoryRow> DecidingAttempts =>
-        Attempts.Any(row => row.Meant != HistoryKind.Add) ? Attempts.Where(row => row.Meant != HistoryKind.Add) : Attempts;
+        Attempts.Any(row => row.RequestedKind != HistoryKind.Add) ? Attempts.Where(row => row.RequestedKind != HistoryKind.Add) : Attempts;
 
     /// <summary>Groups a history's rows into logical operations, ordered by start time.</summary>
     public static IEnumerable<HistoryIntent> Of(History history)

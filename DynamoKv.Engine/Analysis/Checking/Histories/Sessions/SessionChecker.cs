@@ -74,8 +74,8 @@ public sealed class SessionChecker(SessionGuarantee guarantee) : HistoryChecker
     }
 
     private static string? DescribeMissingData(History history) =>
-        !history.TellsCausality ? "This check requires causal contexts, which are not recorded in last-write-wins mode."
-        : history.Rows.Length > 0 && !history.NamesClients ? "The history does not record which client issued each operation."
+        !history.HasCausalContexts ? "This check requires causal contexts, which are not recorded in last-write-wins mode."
+        : history.Rows.Length > 0 && !history.HasClientNames ? "The history does not record which client issued each operation."
         : null;
 
     // Skip writes with an unknown outcome and version, unless a read returned them, because they may not have happened.

@@ -4,7 +4,7 @@ using DynamoKv.Engine.Simulation.Runtime.Validation;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Faults;
 
-/// <summary>Runs planned and manually injected faults, and heals them all at <see cref="Scenario.CalmAt"/>.</summary>
+/// <summary>Runs planned and manually injected faults, and heals them all at <see cref="Scenario.HealAllAt"/>.</summary>
 internal sealed class FaultScheduler : IScheduledTask
 {
     private readonly SimulationWorld _world;
@@ -21,7 +21,7 @@ internal sealed class FaultScheduler : IScheduledTask
             runner.Schedule();
         }
 
-        if (world.Scenario.CalmAt is { } calm)
+        if (world.Scenario.HealAllAt is { } calm)
         {
             world.Queue.Enqueue(new ScheduledEvent(calm.Microseconds, EventClass.Heal, Payload: this));
         }
@@ -42,7 +42,7 @@ internal sealed class FaultScheduler : IScheduledTask
     public IEnumerable<string> UnstartedFaultNames => _scenarioFaults.Where(runner => !runner.HasStarted).Select(runner => runner.Name);
 
     public static bool RequiresEventListener(Scenario scenario) =>
-        scenario.Faults.Concat(scenario.ByHand.Select(line => line.Action).OfType<PlanFaultAction>().Select(plan => plan.Fault))
+        scenario.Faults.Concat(scenario.ManualActions.Select(line => line.Action).OfType<PlanFaultAction>().Select(plan => plan.Fault))
             .Any(fault => fault.IsBoundToEvents);
 
     /// <summary>Heals every fault, restarts crashed nodes and resumes paused nodes.</summary>

@@ -10,7 +10,7 @@ internal static class FaultPlanValidator
 
     public static IEnumerable<ScenarioError> Validate(Scenario scenario, NodeTable nodes)
     {
-        if (scenario.CalmAt is { } calm && calm < Instant.Zero)
+        if (scenario.HealAllAt is { } calm && calm < Instant.Zero)
         {
             return [new(ScenarioError.WholeFile, "The time at which all faults are healed cannot be before the start of the run.")];
         }

@@ -28,7 +28,7 @@ internal static class ScenarioValidator
 
     // Scenario.Workload is the 'background' section of a file, and Scenario.Clients is its 'workload' section.
     private static ScenarioError? ValidateSettings(Scenario scenario) =>
-        ScenarioError.FromMessage(ScenarioError.WholeFile, ValidateMembers(scenario) ?? AddPrefix("node.quorum", scenario.Node.Quorum.Problem()))
+        ScenarioError.FromMessage(ScenarioError.WholeFile, ValidateMembers(scenario) ?? AddPrefix("node.quorum", scenario.Node.Quorum.Validate()))
         ?? ScenarioError.FromMessage("network", ValidateNetwork(scenario.Network))
         ?? ScenarioError.FromMessage(ScenarioError.WholeFile, ValidateCapacity(scenario))
         ?? ScenarioError.FromMessage("background", scenario.Workload is { } workload ? ValidateWorkload(workload) : null)
@@ -131,9 +131,9 @@ internal static class ScenarioValidator
     {
         var nodes = CollectAllNodes(scenario);
         var before = Instant.Zero;
-        for (var index = 0; index < scenario.ByHand.Length; index++)
+        for (var index = 0; index < scenario.ManualActions.Length; index++)
         {
-            var (at, _, action) = scenario.ByHand[index];
+            var (at, _, action) = scenario.ManualActions[index];
             var problem = at < before ? "This action is earlier than the previous one. List the actions in chronological order." : ValidateAction(action, scenario, nodes);
             if (problem is not null)
             {
@@ -153,7 +153,7 @@ internal static class ScenarioValidator
     private static NodeTable CollectAllNodes(Scenario scenario)
     {
         var nodes = new NodeTable(scenario.Members);
-        ImmutableArray<ScenarioAction> actions = [.. scenario.Timeline.Select(timed => timed.Action), .. scenario.ByHand.Select(line => line.Action)];
+        ImmutableArray<ScenarioAction> actions = [.. scenario.Timeline.Select(timed => timed.Action), .. scenario.ManualActions.Select(line => line.Action)];
         var planned = scenario.Faults.Concat(actions.OfType<PlanFaultAction>().Select(plan => plan.Fault)).Select(fault => fault.What).OfType<PlannedAction.Do>();
         foreach (var action in actions.Concat(planned.Select(one => one.Action)))
         {

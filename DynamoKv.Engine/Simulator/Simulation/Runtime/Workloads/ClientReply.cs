@@ -21,7 +21,7 @@ internal readonly record struct ClientReply(OperationId Operation, NodeId Coordi
     public static ClientReply From(ClientResponse response, bool needsWriteContext) =>
         new(response.Operation, response.Coordinator, ClientOutcomeClassifier.Classify(response))
         {
-            Context = needsWriteContext || response is ClientResponse.Read ? response.GivenContext() : null,
+            Context = needsWriteContext || response is ClientResponse.Read ? response.GetContext() : null,
             Siblings = response is ClientResponse.Read read ? read.Versions.Siblings : default,
             Written = (response as ClientResponse.Stored)?.Dot,
             IsRejection = response is ClientResponse.Refused or ClientResponse.Overloaded,

@@ -36,7 +36,7 @@ internal static class ClientMarkBuilder
         var (request, response) = (requests[^1].Request, requests[^1].Response);
 
         // A failed request returns no context, so the client keeps the one that it had.
-        var held = requests.Select(one => one.Response?.GivenContext() ?? GetSentContext(one.Request))
+        var held = requests.Select(one => one.Response?.GetContext() ?? GetSentContext(one.Request))
             .LastOrDefault(context => context is not null);
         return new ClientMark(name, FormatContext(held, RingText.HeldContext, RingText.NoContext))
         {
