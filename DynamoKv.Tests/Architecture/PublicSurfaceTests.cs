@@ -1,14 +1,15 @@
 namespace DynamoKv.Tests.Architecture;
 
-/// <summary>Checks that code written against the released engine API still compiles.</summary>
+/// <summary>Checks that code written against the released engine and client APIs still compiles.</summary>
 public sealed class PublicSurfaceTests
 {
-    /// <summary>The path to the file that lists the engine's released public API.</summary>
-    private static readonly string ReleasedApiPath = Repository.GetPath("DynamoKv.Tests/Architecture/released-engine.txt");
-
-    [Fact]
-    public void Released_public_API_has_no_breaking_changes() =>
-        ProblemAssert.None(PublicSurface.FindBreakingChanges(File.ReadLines(ReleasedApiPath), PublicSurface.ListMembers(typeof(Engine.Ring.HashRing).Assembly)));
+    [Theory]
+    [InlineData("engine", typeof(HashRing))]
+    [InlineData("client", typeof(DynamoKv.Client.IDynamoKvClient))]
+    public void Released_public_API_has_no_breaking_changes(string package, Type member) =>
+        ProblemAssert.None(PublicSurface.FindBreakingChanges(
+            File.ReadLines(Repository.GetPath($"DynamoKv.Tests/Architecture/released-{package}.txt")),
+            PublicSurface.ListMembers(member.Assembly)));
 
     [Theory]
     [InlineData("A.B(Int32): Int32", "A.B(Int32): Int32", true)]

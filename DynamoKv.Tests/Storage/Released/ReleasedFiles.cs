@@ -15,13 +15,16 @@ internal static class ReleasedFiles
     public static TheoryData<string> GetCommitsWithFile(string kind) =>
         [.. Directory.GetFiles(Folder, $"*.{kind}.gz").Select(file => Path.GetFileName(file).Split('.')[0])];
 
+    public static FileStream OpenPacked(string commit, string kind) =>
+        File.OpenRead(Path.Combine(Folder, $"{commit}.{kind}.gz"));
+
     /// <summary>
     /// Decompresses a test file into the folder and returns its path. The file kind becomes the file name.
     /// </summary>
     public static string Unpack(string commit, string kind, string folder)
     {
         var path = Path.Combine(Directory.CreateDirectory(folder).FullName, kind);
-        using var source = File.OpenRead(Path.Combine(Folder, $"{commit}.{kind}.gz"));
+        using var source = OpenPacked(commit, kind);
         using var packed = new GZipStream(source, CompressionMode.Decompress);
         using var target = File.Create(path);
         packed.CopyTo(target);
