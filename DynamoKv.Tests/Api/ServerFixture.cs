@@ -1,4 +1,5 @@
 // The in-memory test server and helpers for inspecting its responses.
+using System.Collections.Concurrent;
 using System.Net.Http.Json;
 using System.Text.Json;
 using DynamoKv.Tests.Api.Http;
@@ -16,8 +17,10 @@ namespace DynamoKv.Tests.Api;
 /// <summary>Hosts the whole server in memory. Runs advance at 1,000 times real time, in short ticks.</summary>
 public class ServerFixture : WebApplicationFactory<Program>
 {
+    // Generating the OpenAPI document takes longer than starting a server, so servers of one type share the result.
+    private static readonly ConcurrentDictionary<Type, Lazy<Task<OpenApiResponseValidator>>> Validators = new();
+
     private HttpClient? _client;
-    private OpenApiResponseValidator? _validator;
 
     public HttpClient Client => _client ??= CreateClient(new WebApplicationFactoryClientOptions
     {
@@ -60,8 +63,11 @@ public class ServerFixture : WebApplicationFactory<Program>
     }
 
     /// <summary>Returns the OpenAPI validator that checks every response from <see cref="SendAsync"/>.</summary>
-    public async Task<OpenApiResponseValidator> GetValidatorAsync() => _validator ??= new OpenApiResponseValidator(await (
-        await Services.GetRequiredKeyedService<IOpenApiDocumentProvider>("v1").GetOpenApiDocumentAsync()).SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1));
+    public Task<OpenApiResponseValidator> GetValidatorAsync() => Validators.GetOrAdd(GetType(), _ => new(async () =>
+    {
+        var document = await Services.GetRequiredKeyedService<IOpenApiDocumentProvider>("v1").GetOpenApiDocumentAsync();
+        return new OpenApiResponseValidator(await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1));
+    })).Value;
 
     public Task<BufferedResponse> GetAsync(string path, params (string Name, string Value)[] headers) =>
         SendAsync(HttpMethod.Get, path, null, headers);

@@ -6,7 +6,7 @@ using Json.Schema;
 namespace DynamoKv.Tests.Api.Http;
 
 /// <summary>Tests that the OpenAPI document has the names and types that client generators need.</summary>
-public sealed class OpenApiDocumentTests(ServerFixture server) : IClassFixture<ServerFixture>
+public sealed class OpenApiDocumentTests(SharedServer server)
 {
     private const string DataPath = "/api/v1/data/{key}";
     private const string RunPath = "/api/v1/runs/{run}";
@@ -22,6 +22,8 @@ public sealed class OpenApiDocumentTests(ServerFixture server) : IClassFixture<S
         listKeys listResources listRuns planJoin planLeave planQuorumChange putValue runBatch startExperiment startRun
         syncNodes
         """;
+
+    private static string? _document;
 
     [Fact]
     public async Task Every_operation_has_a_unique_camel_case_id()
@@ -148,7 +150,7 @@ public sealed class OpenApiDocumentTests(ServerFixture server) : IClassFixture<S
     }
 
     private async Task<JsonNode> GetDocumentAsync() =>
-        JsonNode.Parse((await server.GetAsync("/openapi/v1.json")).Text)!;
+        JsonNode.Parse(_document ??= (await server.GetAsync("/openapi/v1.json")).Text)!;
 
     private static List<Operation> GetOperations(JsonNode document) =>
     [

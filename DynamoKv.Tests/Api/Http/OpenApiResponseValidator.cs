@@ -102,8 +102,23 @@ public sealed class OpenApiResponseValidator
                 + " in " + text[..Math.Min(text.Length, 300)];
     }
 
-    private JsonSchema CompileSchema(string schema) => JsonSchema.FromText(
-        new JsonObject { ["allOf"] = new JsonArray(RewriteRefsToDefs(JsonNode.Parse(schema)!)), ["$defs"] = _componentSchemas.DeepClone() }.ToJsonString());
+    // Includes only the components that the schema uses, because compiling all of them takes much longer.
+    private JsonSchema CompileSchema(string schema)
+    {
+        var (root, definitions) = (RewriteRefsToDefs(JsonNode.Parse(schema)!), new JsonObject());
+        AddReferences(root);
+        return JsonSchema.FromText(
+            new JsonObject { ["allOf"] = new JsonArray(root), ["$defs"] = definitions }.ToJsonString());
+
+        void AddReferences(JsonNode node)
+        {
+            var names = Regex.Matches(node.ToJsonString(), @"#/\$defs/(\w+)").Select(match => match.Groups[1].Value);
+            foreach (var name in names.Where(name => !definitions.ContainsKey(name)))
+            {
+                AddReferences(definitions[name] = _componentSchemas[name]!.DeepClone());
+            }
+        }
+    }
 
     private static JsonObject DisallowAdditionalProperties(JsonObject schemas)
     {

@@ -8,8 +8,12 @@ using Microsoft.Extensions.DependencyInjection;
 namespace DynamoKv.Tests.Api.Riak;
 
 [Collection(RiakCollection.Name)]
-public sealed class RiakQuorumTests(RiakServer server)
+public sealed class RiakQuorumTests(RiakServer server, RiakQuorumTests.RecordingServer recorder)
+    : IClassFixture<RiakQuorumTests.RecordingServer>
 {
+    // The server caches the properties of a bucket, so each test has its own bucket.
+    private readonly string _key = $"/buckets/{recorder.Reset()}/keys/k";
+
     [Theory]
     [InlineData("", true, false)]
     [InlineData("?notfound_ok=true&basic_quorum=false", true, false)]
@@ -17,10 +21,7 @@ public sealed class RiakQuorumTests(RiakServer server)
     [InlineData("?notfound_ok=default&basic_quorum=default", true, false)]
     public async Task Get_passes_notfound_ok_and_basic_quorum_to_the_cluster(string query, bool notFoundCounts, bool isBasic)
     {
-        using var harness = new SessionTestHarness();
-        using var recorder = new RecordingServer(harness);
-
-        await recorder.GetAsync("/buckets/b/keys/k" + query);
+        await recorder.GetAsync(_key + query);
 
         Assert.Equal((notFoundCounts, isBasic), (recorder.LastOptions!.NotFoundCounts, recorder.LastOptions.IsBasicQuorum));
     }
@@ -85,10 +86,7 @@ public sealed class RiakQuorumTests(RiakServer server)
     [InlineData("?pr=all", 3, 3)]
     public async Task A_conditional_delete_reads_with_its_own_quorum_parameters(string query, int? expectedR, int? expectedPr)
     {
-        using var harness = new SessionTestHarness();
-        using var recorder = new RecordingServer(harness);
-
-        await recorder.SendAsync(HttpMethod.Delete, "/buckets/b/keys/k" + query, null, ("If-Match", "*"));
+        await recorder.SendAsync(HttpMethod.Delete, _key + query, null, ("If-Match", "*"));
 
         Assert.Equal((expectedR, expectedPr), (recorder.LastOptions!.Read, recorder.LastOptions.PrimariesRead));
     }
@@ -103,10 +101,9 @@ public sealed class RiakQuorumTests(RiakServer server)
     public async Task A_delete_uses_the_rw_property_unless_the_request_overrides_it(
         string properties, string query, int? expectedR, int? expectedW)
     {
-        using var harness = new SessionTestHarness();
-        using var recorder = new RecordingServer(harness) { BucketProperties = await StoreAsync(harness, properties) };
+        recorder.BucketProperties = await StoreAsync(recorder.Harness, properties);
 
-        await recorder.SendAsync(HttpMethod.Delete, "/buckets/b/keys/k" + query);
+        await recorder.SendAsync(HttpMethod.Delete, _key + query);
 
         Assert.Equal((expectedR, expectedW), (recorder.LastOptions!.Read, recorder.LastOptions.Write));
     }
@@ -117,11 +114,8 @@ public sealed class RiakQuorumTests(RiakServer server)
     [InlineData("DELETE", "sloppy=false")]
     public async Task Sloppy_and_timeout_ms_are_passed_to_the_cluster(string method, string query)
     {
-        using var harness = new SessionTestHarness();
-        using var recorder = new RecordingServer(harness);
-
         var body = method == "PUT" ? RiakServer.CreateTextBody("v") : null;
-        await recorder.SendAsync(new HttpMethod(method), $"/buckets/b/keys/k?{query}&timeout_ms=250", body);
+        await recorder.SendAsync(new HttpMethod(method), $"{_key}?{query}&timeout_ms=250", body);
 
         Assert.False(recorder.LastOptions!.IsSloppy);
         Assert.Equal(TimeSpan.FromMilliseconds(250), recorder.LastOptions.Timeout);
@@ -132,11 +126,8 @@ public sealed class RiakQuorumTests(RiakServer server)
     [InlineData("If-None-Match")]
     public async Task A_conditional_put_reads_with_a_higher_quorum_on_request(string header)
     {
-        using var harness = new SessionTestHarness();
-        using var recorder = new RecordingServer(harness);
-
         await recorder.SendAsync(
-            HttpMethod.Put, "/buckets/b/keys/k?r=all&pr=2", RiakServer.CreateTextBody("v"), (header, "*"));
+            HttpMethod.Put, _key + "?r=all&pr=2", RiakServer.CreateTextBody("v"), (header, "*"));
 
         Assert.Equal((3, 2), (recorder.LastOptions!.Read, recorder.LastOptions.PrimariesRead));
     }
@@ -158,13 +149,12 @@ public sealed class RiakQuorumTests(RiakServer server)
     [Fact]
     public async Task Get_returns_503_instead_of_404_when_only_empty_fallback_nodes_respond()
     {
-        using var harness = new SessionTestHarness();
-        using var fallbackOnly = new RecordingServer(harness) { HasOnlyFallbackNodes = true };
+        recorder.HasOnlyFallbackNodes = true;
         const string path = "/types/carts/buckets/b/keys/k";
         using var content = ServerFixture.CreateTextContent("v", "text/plain");
 
-        Assert.Equal(204, (await fallbackOnly.SendAsync(HttpMethod.Put, path, content)).Status);
-        var read = await fallbackOnly.GetAsync(path);
+        Assert.Equal(204, (await recorder.SendAsync(HttpMethod.Put, path, content)).Status);
+        var read = await recorder.GetAsync(path);
 
         Assert.Equal((503, "PR-value unsatisfied: 0/1\n"), (read.Status, read.Text));
     }
@@ -176,22 +166,39 @@ public sealed class RiakQuorumTests(RiakServer server)
     }
 
     /// <summary>A server with a stub cluster that holds no data and records the last request's options.</summary>
-    private sealed class RecordingServer(SessionTestHarness harness) : ServerFixture
+    public sealed class RecordingServer : ServerFixture
     {
         private static readonly NodeId A = new("A");
         private static readonly NodeId D = new("D");
 
+        private int _buckets;
+
+        internal SessionTestHarness Harness { get; } = new();
+
         public RequestOptions? LastOptions { get; private set; }
 
-        public SiblingSet BucketProperties { get; init; } = SiblingSet.Empty;
+        public SiblingSet BucketProperties { get; set; } = SiblingSet.Empty;
 
         /// <summary>True to simulate a cluster in which only fallback nodes respond.</summary>
-        public bool HasOnlyFallbackNodes { get; init; }
+        public bool HasOnlyFallbackNodes { get; set; }
+
+        /// <summary>Forgets the previous test, and returns the name of an unused bucket.</summary>
+        public string Reset()
+        {
+            (LastOptions, BucketProperties, HasOnlyFallbackNodes) = (null, SiblingSet.Empty, false);
+            return $"b{++_buckets}";
+        }
+
+        public override async ValueTask DisposeAsync()
+        {
+            await base.DisposeAsync();
+            Harness.Dispose();
+        }
 
         protected override void ConfigureWebHost(IWebHostBuilder builder)
         {
             base.ConfigureWebHost(builder);
-            builder.ConfigureTestServices(services => services.AddSingleton<IRunRegistry>(new ScriptedSession(harness.Main, Respond)));
+            builder.ConfigureTestServices(services => services.AddSingleton<IRunRegistry>(new ScriptedSession(Harness.Main, Respond)));
         }
 
         private ClientResponse Respond(ClientRequest request)
