@@ -35,6 +35,7 @@ public sealed class MerkleDescentTests
         Assert.Equal(1 + (2 * 12), descent.HashesCompared);
     }
 
+    [Slow]
     [Fact]
     public void Comparison_skips_the_children_of_matching_tree_nodes() =>
         Gen.Select(UpdateGenerator, UpdateGenerator).Sample(

@@ -33,6 +33,7 @@ public sealed class MerkleLeafTests
             },
             iter: 300);
 
+    [Slow]
     [Fact]
     public void New_keys_reuse_the_space_of_removed_keys()
     {

@@ -6,6 +6,7 @@ namespace DynamoKv.Tests.AntiEntropy;
 
 public sealed class MerkleTreeTests
 {
+    [Slow]
     [Fact]
     public void Every_hash_matches_a_full_recomputation_after_random_updates() =>
         Gen.Select(Gen.Int[0, 6], UpdateGenerator).Sample(
@@ -17,6 +18,7 @@ public sealed class MerkleTreeTests
                     && tree.KeyCount == content.Count;
             }, iter: 300);
 
+    [Slow]
     [Fact]
     public void Root_hashes_are_equal_if_and_only_if_the_contents_are_equal() =>
         Gen.Select(UpdateGenerator, UpdateGenerator, Gen.Bool).Sample(

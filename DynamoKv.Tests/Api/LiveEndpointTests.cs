@@ -28,6 +28,7 @@ public sealed class LiveEndpointTests(LiveServerFixture server) : IClassFixture<
         Assert.Equal("DynamoKv: a Dynamo-style key-value cluster.", root["message"].GetString());
     }
 
+    [Slow]
     [Fact]
     public async Task Stats_endpoint_lists_connected_nodes_on_the_first_request()
     {

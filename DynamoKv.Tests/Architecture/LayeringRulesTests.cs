@@ -19,9 +19,11 @@ public sealed class LayeringRulesTests
                 new ArchLoader().LoadNamespacesWithinAssembly(typeof(LayeringRulesTests).Assembly, FixtureRoot)
                     .Build());
 
+    [Slow]
     [Fact]
     public void Assemblies_have_no_forbidden_dependencies() => ProblemAssert.None(LayeringRules.FindViolations(ProductArchitecture.Value, "DynamoKv"));
 
+    [Slow]
     [Fact]
     public void Every_engine_and_web_namespace_belongs_to_a_layer_group() =>
         ProblemAssert.None(LayeringRules.FindUnassignedNamespaces(ProductArchitecture.Value, "DynamoKv"));
@@ -33,6 +35,7 @@ public sealed class LayeringRulesTests
             .Select(parts => $"{(parts[0] == "Web" ? "DynamoKv.Web" : layerGroup.Name)}/{parts[1].Replace('.', '/')}")
             .Where(path => !Directory.Exists(Repository.GetPath(path)))));
 
+    [Slow]
     [Fact]
     public void Layering_check_loads_the_engine_types() =>
         Assert.True(ProductArchitecture.Value.Types.Count(type => type.FullName.StartsWith("DynamoKv.Engine.", StringComparison.Ordinal)) > 50);

@@ -112,6 +112,7 @@ public sealed class AssignmentScorerTests
     public Task Scoring_can_be_canceled() => Assert.ThrowsAnyAsync<OperationCanceledException>(
         () => new AssignmentScorer(Sample).ScoreAsync(Solved, new CancellationToken(canceled: true)));
 
+    [Slow]
     [Fact]
     public async Task The_submission_in_the_manual_earns_the_points_that_the_manual_states()
     {

@@ -26,6 +26,7 @@ public sealed class ChallengeGameTests
             """).Moves,
     ];
 
+    [Slow]
     [Fact]
     public async Task Playing_with_undos_and_refused_moves_matches_the_judge()
     {

@@ -103,6 +103,7 @@ public sealed class ChallengeJudgeTests
         Assert.Equal([true, false], verdict.Goals.Select(goal => goal.IsMet));
     }
 
+    [Slow]
     [Fact]
     public async Task Explaining_shrinks_the_counterexample_without_changing_the_verdict()
     {

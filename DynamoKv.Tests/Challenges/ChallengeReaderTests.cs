@@ -52,6 +52,7 @@ public sealed class ChallengeReaderTests
     public void Reports_text_that_is_not_a_challenge(string text) =>
         Assert.NotEmpty(ChallengeReader.Read(Encoding.UTF8.GetBytes(text)).Problems);
 
+    [Slow]
     [Fact]
     public async Task The_examples_in_the_manual_work()
     {

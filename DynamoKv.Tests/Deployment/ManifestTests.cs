@@ -43,6 +43,7 @@ public sealed class ManifestTests(SharedServer server)
         Assert.Empty(ApiVersionsByKind.Keys.Except(AllManifests.Select(one => one["kind"].Text)));
     }
 
+    [Slow]
     [Fact]
     public void Manifests_pass_strict_Kubernetes_parsing()
     {

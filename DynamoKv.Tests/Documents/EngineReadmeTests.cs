@@ -24,6 +24,7 @@ public sealed class EngineReadmeTests
         await CompileAndRunAsync(Samples);
     }
 
+    [Slow]
     [Fact]
     public async Task Readme_sample_test_fails_on_an_unexpected_verdict()
     {

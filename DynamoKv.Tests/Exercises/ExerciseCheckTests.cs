@@ -16,6 +16,7 @@ public sealed class ExerciseCheckTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
+    [Slow]
     [Theory]
     [MemberData(nameof(References))]
     public Task Reference_solution_passes(string name) =>

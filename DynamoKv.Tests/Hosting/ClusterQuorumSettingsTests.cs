@@ -83,6 +83,7 @@ public sealed class ClusterQuorumSettingsTests : IAsyncLifetime
         Assert.Equal(new Quorum(2, 1, 2), restarted.Options.Quorum);
     }
 
+    [Slow]
     [Fact]
     public async Task Quorum_change_copies_data_before_it_completes()
     {

@@ -66,6 +66,7 @@ public sealed class JoinTests : IAsyncLifetime
         Assert.Equal((JoinOutcome.Wait, true), (third.Outcome, third.Sentence.Contains("waiting for node-2", StringComparison.Ordinal)));
     }
 
+    [Slow]
     [Fact]
     public async Task Join_of_an_unreachable_node_can_be_canceled_without_data_loss()
     {
@@ -149,6 +150,7 @@ public sealed class JoinTests : IAsyncLifetime
         Assert.Equal(["node-1 Joined"], await GetMembersAsync(seed));
     }
 
+    [Slow]
     [Fact]
     public async Task Removed_node_can_rejoin_with_an_empty_disk()
     {

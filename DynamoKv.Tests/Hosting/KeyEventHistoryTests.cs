@@ -32,6 +32,7 @@ public sealed class KeyEventHistoryTests
         Assert.Equal(Enumerable.Range(30, 20).Select(index => new Instant(index)), events.GetEvents(Key.Of("hot")).Select(step => step.At));
     }
 
+    [Slow]
     [Fact]
     public void Eviction_keeps_the_latest_events_for_each_key()
     {

@@ -9,6 +9,7 @@ public sealed class LateRequestTests
     private readonly AdjustableTimeProvider _senderTime = new();
     private readonly AdjustableTimeProvider _receiverTime = new();
 
+    [Slow]
     [Theory]
     [InlineData(OperationKind.Delete)]
     [InlineData(OperationKind.Put)]

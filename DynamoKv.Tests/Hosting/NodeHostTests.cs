@@ -148,6 +148,7 @@ public sealed class NodeHostTests : IAsyncLifetime
         Assert.Equal([true, false, true], new[] { three, tooMany, two }.Select(messages => messages.IsRead));
     }
 
+    [Slow]
     [Fact]
     public async Task Rejects_requests_above_the_in_flight_limit()
     {
@@ -160,6 +161,7 @@ public sealed class NodeHostTests : IAsyncLifetime
         Assert.Equal(0, _host.Figures.OpenRequests);
     }
 
+    [Slow]
     [Fact]
     public async Task Timers_fire_when_the_maximum_batch_size_is_one()
     {

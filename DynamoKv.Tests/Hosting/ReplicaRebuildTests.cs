@@ -33,6 +33,7 @@ public sealed class ReplicaRebuildTests : IAsyncLifetime
         _stores.Dispose();
     }
 
+    [Slow]
     [Fact]
     public async Task Wiping_and_rebuilding_each_disk_in_turn_loses_no_keys()
     {
@@ -46,6 +47,7 @@ public sealed class ReplicaRebuildTests : IAsyncLifetime
         }
     }
 
+    [Slow]
     [Fact]
     public async Task An_unfinished_rebuild_resumes_after_a_restart()
     {
@@ -75,6 +77,7 @@ public sealed class ReplicaRebuildTests : IAsyncLifetime
         Assert.Equal([Node1, Node2], (await GetSnapshotAsync(Node3)).AntiEntropy!.FilledFrom.AsEnumerable());
     }
 
+    [Slow]
     [Fact]
     public async Task Transfer_to_a_joining_node_waits_until_the_source_is_rebuilt()
     {
@@ -96,6 +99,7 @@ public sealed class ReplicaRebuildTests : IAsyncLifetime
         Assert.Equal(expectedKeys, (await GetSnapshotAsync(four)).Store.Keys);
     }
 
+    [Slow]
     [Fact]
     public async Task Rebuild_completes_after_a_failed_member_is_removed()
     {
@@ -115,6 +119,7 @@ public sealed class ReplicaRebuildTests : IAsyncLifetime
         Assert.Equal(KeyCount, (await GetSnapshotAsync(Node3)).Store.Keys);
     }
 
+    [Slow]
     [Fact]
     public async Task A_wiped_member_rebuilds_once_its_cluster_contacts_it()
     {

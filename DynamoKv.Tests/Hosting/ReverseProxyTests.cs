@@ -64,6 +64,7 @@ public sealed class ReverseProxyTests(ReverseProxyTests.ProxiedServer server)
         Assert.DoesNotMatch("\"/(?!kv/)", text);
     }
 
+    [Slow]
     [Fact]
     public async Task The_OpenAPI_document_names_a_server_only_under_a_base_path()
     {

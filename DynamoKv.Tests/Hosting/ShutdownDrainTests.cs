@@ -17,6 +17,7 @@ public sealed class ShutdownDrainTests : IAsyncDisposable
 
     private NodeHost EntryNode => _hosts[2];
 
+    [Slow]
     [Fact]
     public async Task Forwards_requests_to_the_next_replica_after_a_shutdown_announcement()
     {

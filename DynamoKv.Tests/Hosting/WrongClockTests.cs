@@ -48,6 +48,7 @@ public sealed class WrongClockTests : IAsyncDisposable
         }
     }
 
+    [Slow]
     [Fact]
     public async Task Node_that_starts_with_a_fast_clock_does_not_reap_a_live_value()
     {

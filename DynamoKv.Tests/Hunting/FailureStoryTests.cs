@@ -7,6 +7,7 @@ namespace DynamoKv.Tests.Hunting;
 /// <summary>Tests the plain-English story of a failure.</summary>
 public sealed class FailureStoryTests
 {
+    [Slow]
     [Fact]
     public async Task Tells_a_stale_read_in_five_lines()
     {

@@ -34,6 +34,7 @@ public sealed class ScenarioShrinkerTests
 
         """;
 
+    [Slow]
     [Theory]
     [InlineData("stale-read-under-partition", 1, 2)]
     [InlineData("buffered-writes-lose-the-unflushed", 2, 1)]
@@ -49,6 +50,7 @@ public sealed class ScenarioShrinkerTests
         Assert.Equal(operations, ScenarioSize.CountOperations(minimal));
     }
 
+    [Slow]
     [Theory]
     [InlineData(Clients + "rate: { closed: true, think: 80ms } }\n")]
     [InlineData(Clients + "rate: { open: 30/s }, put: { modify: replace } }\n")]
@@ -70,10 +72,10 @@ public sealed class ScenarioShrinkerTests
 
     [Theory]
     [InlineData("on: { event: versions.stored, nth: 4 }, partition: { shape: isolate, node: event.node }")]
-    [InlineData("every: 700ms, between: [0s, 2s], for: 600ms, partition: { shape: halves }")]
-    [InlineData("at: 333ms, for: 1s, partition: { shape: asymmetric }")]
-    [InlineData("at: 333ms, for: 1s, cut: { from: all, to: \"replica(cart:alice, 3)\" }")]
-    [InlineData("every: 700ms, between: [0s, 2s], for: 400ms, crash: { node: C }")]
+    [SlowData("every: 700ms, between: [0s, 2s], for: 600ms, partition: { shape: halves }")]
+    [SlowData("at: 333ms, for: 1s, partition: { shape: asymmetric }")]
+    [SlowData("at: 333ms, for: 1s, cut: { from: all, to: \"replica(cart:alice, 3)\" }")]
+    [SlowData("every: 700ms, between: [0s, 2s], for: 400ms, crash: { node: C }")]
     public async Task Replaces_triggers_and_selectors_with_times_and_names(string fault)
     {
         var file = Parse($"{WeakQuorums}{Load}faults: [{{ id: chaos, {fault} }}]");
@@ -86,6 +88,7 @@ public sealed class ScenarioShrinkerTests
         Assert.All(remaining.What.Selectors, selector => Assert.True(selector.IsLiteral));
     }
 
+    [Slow]
     [Fact]
     public async Task Keeps_random_latencies_if_the_failure_needs_them()
     {
@@ -145,6 +148,7 @@ public sealed class ScenarioShrinkerTests
         Assert.Equal(new ScriptStart.At(Instant.After(TimeSpan.FromSeconds(4))), remaining.Start);
     }
 
+    [Slow]
     [Fact]
     public async Task The_result_does_not_depend_on_parallelism()
     {

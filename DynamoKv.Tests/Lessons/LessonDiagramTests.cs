@@ -12,7 +12,7 @@ namespace DynamoKv.Tests.Lessons;
 
 public sealed partial class LessonDiagramTests
 {
-    public static TheoryData<string> LessonNames => [.. LessonFiles.Names];
+    public static TheoryData<string> LessonNames => LessonFiles.Names.SlowExcept("n-r-w");
 
     [Fact]
     public void Each_step_initially_shows_a_key_that_its_text_mentions()

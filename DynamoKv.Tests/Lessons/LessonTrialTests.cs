@@ -9,7 +9,7 @@ namespace DynamoKv.Tests.Lessons;
 
 public sealed class LessonTrialTests
 {
-    public static TheoryData<string> LessonNames => [.. LessonFiles.Names];
+    public static TheoryData<string> LessonNames => LessonFiles.Names.SlowExcept("n-r-w");
 
     [Theory]
     [MemberData(nameof(LessonNames))]

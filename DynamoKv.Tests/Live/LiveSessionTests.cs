@@ -176,6 +176,7 @@ public sealed class LiveSessionTests : IAsyncDisposable
         Assert.Contains("n1, n2, n3", exception.Message, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task A_hint_for_an_unreachable_replica_is_visible_from_another_member()
     {

@@ -41,6 +41,7 @@ public sealed class LiveTraceTests : IAsyncDisposable
         await _cluster.WaitUntilAsync(N1, _ => ListenerCount == 0);
     }
 
+    [Slow]
     [Fact]
     public async Task Operation_from_another_member_is_logged_completely_and_in_causal_order()
     {
@@ -71,6 +72,7 @@ public sealed class LiveTraceTests : IAsyncDisposable
         Assert.All(log, entry => Assert.True(entry.Cause < entry.Number));
     }
 
+    [Slow]
     [Fact]
     public async Task Messages_of_an_operation_are_reconstructed_from_sender_and_receiver_traces()
     {
@@ -93,6 +95,7 @@ public sealed class LiveTraceTests : IAsyncDisposable
             GetObservedMessages());
     }
 
+    [Slow]
     [Fact]
     public async Task Snapshot_starts_with_existing_rows_and_follows_later_writes()
     {
@@ -105,6 +108,7 @@ public sealed class LiveTraceTests : IAsyncDisposable
         await _cluster.WaitUntilAsync(N2, tick => HasValue(tick.Head, first, "tea", "black"));
     }
 
+    [Slow]
     [Fact]
     public async Task Broken_trace_stream_is_reported_as_a_gap()
     {

@@ -12,6 +12,7 @@ public sealed class MisbehavingPeerTests
 {
     private static readonly NodeId SilentPeer = new("mute");
 
+    [Slow]
     [Fact]
     public async Task Stalled_peer_does_not_block_messages_to_other_peers()
     {

@@ -188,6 +188,7 @@ public sealed class BulkPutTests
         Assert.InRange(cluster.Snapshot(A).PendingOperations, 1, 20);
     }
 
+    [Slow]
     [Fact]
     public void Batched_and_single_puts_have_the_same_outcome_under_faults()
     {

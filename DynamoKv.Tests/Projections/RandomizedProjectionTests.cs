@@ -7,6 +7,7 @@ namespace DynamoKv.Tests.Projections;
 
 public sealed class RandomizedProjectionTests
 {
+    [Slow]
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -45,6 +46,7 @@ public sealed class RandomizedProjectionTests
         }
     }
 
+    [Slow]
     [Fact]
     public void Snapshot_is_the_same_whether_events_are_applied_in_batches_or_one_at_a_time()
     {

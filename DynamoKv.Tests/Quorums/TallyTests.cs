@@ -180,6 +180,7 @@ public sealed class TallyTests
         Assert.Equal(TallyState.Reached, tally.State);
     }
 
+    [Slow]
     [Fact]
     public void Tally_matches_a_naive_set_based_implementation() =>
         Gen.Select(

@@ -25,9 +25,9 @@ public sealed class RingShareDistributionTests
     // coefficient of variation to within 1.6% (one sigma), so the tolerance is 6%.
     [Theory]
     [InlineData(10, 1)]
-    [InlineData(10, 16)]
-    [InlineData(10, 150)]
-    [InlineData(40, 20)]
+    [SlowData(10, 16)]
+    [SlowData(10, 150)]
+    [SlowData(40, 20)]
     public void Variation_of_ring_shares_matches_the_beta_distribution(int members, int tokens)
     {
         var deviations = Enumerable.Range(0, 2_000 / members).SelectMany(seed => ComputeShares(seed, members, tokens))

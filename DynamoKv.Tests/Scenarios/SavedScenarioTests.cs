@@ -22,6 +22,7 @@ public sealed class SavedScenarioTests
           - { id: n1, every: { dist: exponential, mean: 1s }, between: [0s, 5s], for: 300ms, pause: { node: "random(1)" } }
         """);
 
+    [Slow]
     [Fact]
     public void Saved_run_with_manual_actions_replays_with_the_same_log_hash() =>
         Gen.ULong.Sample(
@@ -76,6 +77,7 @@ public sealed class SavedScenarioTests
         Assert.Equal((TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(10)), (saved.Workload!.Start, saved.Workload.Stop));
     }
 
+    [Slow]
     [Fact]
     public void Every_library_scenario_can_be_saved_mid_run()
     {

@@ -52,6 +52,7 @@ public sealed class YamlSyntaxErrorTests
         MessageAssert.ContainsInOrder(problems[0].ToString(), parts);
     }
 
+    [Slow]
     [Fact]
     public void Reader_does_not_throw_after_any_single_character_edit() =>
         Gen.Select(Gen.Int[0, ValidScenario.Length - 1], Gen.OneOf(Gen.Const(""), Gen.Char["{}[]\"':,-# \t&*!|>%@`\n"].Select(character => character.ToString())), Gen.Bool).Sample(

@@ -17,6 +17,7 @@ public sealed class AdmissionControlTests
         Increase = 2,
     };
 
+    [Slow]
     [Fact]
     public void Admission_control_lowers_client_p99_latency_but_slows_hinted_handoff()
     {

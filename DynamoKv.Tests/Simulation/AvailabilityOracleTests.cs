@@ -11,6 +11,7 @@ public sealed class AvailabilityOracleTests
     private const int TrialCount = 1500;
     private const double OutageProbability = 0.3;
 
+    [Slow]
     [Theory]
     [InlineData(3, 2, 2)]
     [InlineData(3, 1, 3)]

@@ -60,8 +60,8 @@ public sealed class DeterminismTests
 
     [Theory]
     [InlineData(1)]
-    [InlineData(2)]
-    [InlineData(3)]
+    [SlowData(2)]
+    [SlowData(3)]
     public void In_memory_and_sqlite_stores_produce_the_same_log(ulong seed)
     {
         var folder = Directory.CreateTempSubdirectory("dynamokv-simulation-");

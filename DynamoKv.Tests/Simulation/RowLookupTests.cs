@@ -6,6 +6,7 @@ namespace DynamoKv.Tests.Simulation;
 
 public sealed class RowLookupTests
 {
+    [Slow]
     [Fact]
     public void Single_row_lookup_matches_a_full_scan_throughout_random_runs()
     {

@@ -33,6 +33,16 @@ public sealed class ReplicaStoreModelTests
     }
 
     [Fact]
+    public void Sqlite_store_matches_the_dictionary_model_for_one_long_sequence()
+    {
+        using var folder = new TemporaryFolder();
+        using var factory = new SqliteStoreFactory(
+            folder.Path, new SqliteStoreOptions { Durability = SqliteDurability.Normal, FoldAfterRows = 3 });
+        AssertMatchesModel(OperationGenerator.Array[200].Generate(new PCG(1, 1), null, out _), factory);
+    }
+
+    [Slow]
+    [Fact]
     public void Memory_store_matches_the_dictionary_model() =>
         OperationGenerator.Array[1, 60].Sample(
             operations =>
@@ -42,6 +52,7 @@ public sealed class ReplicaStoreModelTests
             },
             iter: 1_000);
 
+    [Slow]
     [Fact]
     public void Memory_store_with_serialized_rows_matches_the_dictionary_model() =>
         OperationGenerator.Array[1, 60].Sample(
@@ -52,6 +63,7 @@ public sealed class ReplicaStoreModelTests
             },
             iter: 1_000);
 
+    [Slow]
     [Fact]
     public void Sqlite_store_matches_the_dictionary_model() =>
         OperationGenerator.Array[1, 60].Sample(
@@ -64,6 +76,7 @@ public sealed class ReplicaStoreModelTests
             },
             iter: 100);
 
+    [Slow]
     [Fact]
     public void Sqlite_store_matches_the_dictionary_model_during_memtable_flushes() =>
         OperationGenerator.Array[1, 60].Sample(

@@ -13,6 +13,7 @@ public sealed class CsvSpellingTests
     private static readonly (string Suffix, decimal PerMillisecond)[] Units =
         [("", 1), ("_ms", 1), (" (s)", 0.001m), ("_us", 1_000), (" time [\u00B5s]", 1_000), ("Nanos", 1_000_000)];
 
+    [Slow]
     [Fact]
     public void Every_spelling_of_a_history_gives_the_same_operations_and_verdicts()
     {

@@ -43,6 +43,7 @@ public sealed class TextDecodingTests
     }
 
     /// <summary>Byte sequences that look different in an editor must also be displayed differently.</summary>
+    [Slow]
     [Fact]
     public void Different_invalid_byte_sequences_are_displayed_differently() =>
         Gen.Select(Gen.Byte.Array[0, 20], Gen.Byte.Array[0, 20])

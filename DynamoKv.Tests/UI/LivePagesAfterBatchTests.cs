@@ -47,6 +47,7 @@ public sealed class LivePagesAfterBatchTests() : LivePageTestBase(FastLiveOption
         Assert.DoesNotContain(KeyText.NoVersionsSeen, page.Markup, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task The_key_shown_on_the_ring_is_never_evicted_from_the_view()
     {

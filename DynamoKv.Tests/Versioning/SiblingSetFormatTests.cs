@@ -30,6 +30,7 @@ public sealed class SiblingSetFormatTests
     public void Random_bytes_are_accepted_only_when_canonical() =>
         Gen.Byte.Array[0, 60].Sample(AssertCanonicalOrRejected, iter: PropertyIterations.Fuzz);
 
+    [Slow]
     [Fact]
     public void Decode_rejects_every_truncated_encoding() =>
         TestVersions.SiblingSetGenerator.Sample(

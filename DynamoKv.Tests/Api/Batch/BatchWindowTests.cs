@@ -76,8 +76,8 @@ public sealed class BatchWindowTests
 
     [Theory]
     [InlineData(0, 0, 3)] // No value size has been observed yet.
-    [InlineData(1 << 20, 100, 3)]
-    [InlineData(100, 100, 384)]
+    [SlowData(1 << 20, 100, 3)]
+    [SlowData(100, 100, 384)]
     public async Task Gets_reserve_capacity_based_on_the_size_of_earlier_values(int bytes, int completedGets, int expectedInFlight)
     {
         var expected = new ReadSizeEstimator();

@@ -11,6 +11,7 @@ namespace DynamoKv.Tests.Api.Batch;
 
 public sealed class LiveBatchTests(LiveServerFixture server) : IClassFixture<LiveServerFixture>
 {
+    [Slow]
     [Fact]
     public async Task Batch_lines_for_the_same_key_stay_in_order_across_fast_and_slow_paths()
     {
@@ -34,6 +35,7 @@ public sealed class LiveBatchTests(LiveServerFixture server) : IClassFixture<Liv
         Assert.Equal(Enumerable.Range(0, 300).Select(number => $"{number}"), lines.Where((_, index) => index % 5 == 2).Select(line => line.GetProperty("value").GetString()));
     }
 
+    [Slow]
     [Fact]
     public async Task A_batch_larger_than_the_in_flight_limit_returns_all_results_in_order()
     {
@@ -57,6 +59,7 @@ public sealed class LiveBatchTests(LiveServerFixture server) : IClassFixture<Liv
         }, iter: 5_000);
     }
 
+    [Slow]
     [Fact]
     public async Task Batches_wait_for_node_capacity_while_single_requests_proceed()
     {

@@ -88,6 +88,7 @@ public sealed class ClusterEndpointTests(SharedServer server)
         Assert.True(info["merkle_tree"].GetBoolean());
     }
 
+    [Slow]
     [Fact]
     public async Task The_root_url_returns_json_or_html_depending_on_the_accept_header()
     {
@@ -217,6 +218,7 @@ public sealed class ClusterEndpointTests(SharedServer server)
         Assert.Empty(traced.Keys.Intersect(other.Keys));
     }
 
+    [Slow]
     [Fact]
     public async Task A_new_simulator_reports_all_nodes_alive_in_its_first_status()
     {

@@ -24,6 +24,7 @@ public sealed class MembershipEndpointTests(SharedServer server)
         Assert.Equal(["from", "to", "ring_share", "keys"], plan.GetProperty("moves")[0].GetPropertyNames());
     }
 
+    [Slow]
     [Fact]
     public async Task Committed_joins_and_leaves_update_the_ring()
     {

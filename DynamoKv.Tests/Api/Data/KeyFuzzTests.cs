@@ -25,6 +25,7 @@ public sealed class KeyFuzzTests(ListeningServer server) : IClassFixture<Listeni
     [InlineData("\u0001\u007f")]
     public async Task Keys_with_special_characters_round_trip(string key) => await AssertRoundTripsAsync(key);
 
+    [Slow]
     [Fact]
     public void Any_valid_key_round_trips() =>
         Gen.String[Gen.Char['\u0001', '\uffff'], 1, 40].Where(text => Key.TryCreate(text, out _, out _))

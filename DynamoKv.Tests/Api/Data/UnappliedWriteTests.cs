@@ -9,11 +9,11 @@ public sealed class UnappliedWriteTests(ScriptedServer scripted, ServerFixture s
 
     [Theory]
     [InlineData("not sent", true)]
-    [InlineData("overloaded", true)]
-    [InlineData("no cluster", true)]
-    [InlineData("partly stored", false)]
-    [InlineData("ring mismatch", false)]
-    [InlineData("timed out", false)]
+    [SlowData("overloaded", true)]
+    [SlowData("no cluster", true)]
+    [SlowData("partly stored", false)]
+    [SlowData("ring mismatch", false)]
+    [SlowData("timed out", false)]
     public async Task A_failed_write_reports_whether_it_is_certainly_unapplied(string failure, bool isUnapplied)
     {
         var node = new NodeId("A");

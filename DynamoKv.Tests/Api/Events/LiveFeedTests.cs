@@ -12,6 +12,7 @@ public sealed class LiveFeedTests : IAsyncDisposable
     private readonly LiveServerFixture _server = new();
     private readonly CancellationTokenSource _timeout = new(TimeSpan.FromSeconds(30));
 
+    [Slow]
     [Fact]
     public async Task A_heartbeat_frame_covers_all_members()
     {
@@ -48,6 +49,7 @@ public sealed class LiveFeedTests : IAsyncDisposable
         Assert.Contains("n3", fault.GetProperty("description").GetString(), StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task A_new_member_is_reported_in_a_membership_frame()
     {
@@ -61,6 +63,7 @@ public sealed class LiveFeedTests : IAsyncDisposable
         Assert.Contains("n4 is a member", member.GetProperty("description").GetString(), StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task A_slow_websocket_client_is_disconnected()
     {
@@ -79,6 +82,7 @@ public sealed class LiveFeedTests : IAsyncDisposable
         Assert.Equal((WebSocketCloseStatus.PolicyViolation, "The client is not reading frames fast enough."), stuck.CloseResult);
     }
 
+    [Slow]
     [Fact]
     public async Task Websocket_connections_beyond_the_limit_get_503()
     {

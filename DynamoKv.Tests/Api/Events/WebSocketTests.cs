@@ -22,6 +22,7 @@ public sealed class WebSocketTests : IDisposable
         Assert.Equal(["is_alive", "failure_count"], frame.GetProperty("nodes")[0].GetProperty("health_status").GetPropertyNames());
     }
 
+    [Slow]
     [Fact]
     public async Task A_client_operation_is_broadcast_to_every_websocket()
     {
@@ -39,6 +40,7 @@ public sealed class WebSocketTests : IDisposable
         }
     }
 
+    [Slow]
     [Fact]
     public async Task A_node_crash_is_reported_in_a_fault_frame()
     {
@@ -51,6 +53,7 @@ public sealed class WebSocketTests : IDisposable
         Assert.Equal("C", frame.GetProperty("node_id").GetString());
     }
 
+    [Slow]
     [Fact]
     public async Task The_feed_sends_heartbeat_frames()
     {

@@ -35,6 +35,7 @@ public sealed class HttpProtocolTests : IClassFixture<HttpProtocolTests.ShortIdl
     public async Task Rejects_an_empty_conditional_header(string header) => Assert.Contains(
         " 400 ", await GetStatusLineAsync($"DELETE /api/v1/data/none HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n{header}\r\n\r\n"), StringComparison.Ordinal);
 
+    [Slow]
     [Fact]
     public async Task Rejects_a_transfer_encoding_other_than_chunked()
     {
@@ -45,6 +46,7 @@ public sealed class HttpProtocolTests : IClassFixture<HttpProtocolTests.ShortIdl
         Assert.Equal(404, (await _server.GetAsync("/api/v1/data/transfer")).Status);
     }
 
+    [Slow]
     [Fact]
     public async Task A_batch_ends_with_a_408_result_when_the_client_goes_idle()
     {

@@ -25,6 +25,7 @@ public sealed class NdjsonLineReaderTests
     }
 
     // Rescanning the line from its start after each read would scan a terabyte.
+    [Slow]
     [Theory]
     [InlineData("\n")]
     [InlineData("\r")]

@@ -65,6 +65,7 @@ public sealed class RequestBodyDecoderTests(ServerFixture server) : IClassFixtur
         Assert.Equal(404, (await server.GetAsync("/api/v1/data/broken")).Status);
     }
 
+    [Slow]
     [Theory]
     [InlineData("gzip")]
     [InlineData("br")]
@@ -77,6 +78,7 @@ public sealed class RequestBodyDecoderTests(ServerFixture server) : IClassFixtur
         (await SendAsync("POST", "/api/v1/data:batch", bomb, "application/x-ndjson", contentEncoding)).AssertProblem(413, "200 times");
     }
 
+    [Slow]
     [Fact]
     public async Task A_truncated_batch_returns_results_for_complete_lines_and_then_an_error()
     {

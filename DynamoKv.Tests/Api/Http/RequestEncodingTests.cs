@@ -6,6 +6,7 @@ namespace DynamoKv.Tests.Api.Http;
 public sealed class RequestEncodingTests(ServerFixture server) : IClassFixture<ServerFixture>
 {
     /// <summary>PowerShell and .NET programs often write a byte order mark, and some write UTF-16.</summary>
+    [Slow]
     [Fact]
     public async Task Accepts_a_body_with_a_byte_order_mark()
     {

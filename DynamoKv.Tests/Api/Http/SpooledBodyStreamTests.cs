@@ -31,6 +31,7 @@ public sealed class SpooledBodyStreamTests : IDisposable
         Assert.Empty(_log.Entries);
     }
 
+    [Slow]
     [Theory]
     [InlineData(0)]
     [InlineData(200_000)]

@@ -5,6 +5,7 @@ namespace DynamoKv.Tests.Api.Http;
 
 public sealed partial class UnknownQueryParameterTests(SharedServer server)
 {
+    [Slow]
     [Fact]
     public async Task Every_documented_route_rejects_an_undeclared_parameter()
     {

@@ -114,6 +114,7 @@ public sealed class ConditionalImportTests(ServerFixture server) : IClassFixture
         Assert.Equal(["n"], await ReadValuesAsync(run, "my/new"));
     }
 
+    [Slow]
     [Fact]
     public async Task Counts_imported_keys_whose_tombstones_may_have_been_reaped()
     {

@@ -158,6 +158,7 @@ public sealed class RiakBadInputTests(RiakServer server)
         Assert.Equal(300, (await server.GetAsync(path, ("Accept", "*/*"))).Status);
     }
 
+    [Slow]
     [Fact]
     public async Task Returns_503_with_a_riak_error_message_when_the_quorum_is_unreachable()
     {

@@ -20,6 +20,7 @@ public sealed class ClassroomRunEndpointTests(ServerFixture server) : IClassFixt
         }
     }
 
+    [Slow]
     [Fact]
     public async Task Requests_that_would_change_a_classroom_run_return_409()
     {

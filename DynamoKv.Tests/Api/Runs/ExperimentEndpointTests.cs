@@ -32,6 +32,7 @@ public sealed class ExperimentEndpointTests(ServerFixture server) : IClassFixtur
         (await server.GetAsync(started["url"].GetString() + "/export/means")).AssertProblem(404, "'means'", "csv or json.");
     }
 
+    [Slow]
     [Fact]
     public async Task A_parameter_sweep_can_be_run_exported_and_deleted()
     {
@@ -61,6 +62,7 @@ public sealed class ExperimentEndpointTests(ServerFixture server) : IClassFixtur
         (await server.GetAsync(url)).AssertProblem(404, "Experiment '", "not found");
     }
 
+    [Slow]
     [Fact]
     public async Task A_canceled_experiment_keeps_its_progress_and_can_be_resumed()
     {

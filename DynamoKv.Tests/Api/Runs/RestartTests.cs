@@ -13,6 +13,7 @@ namespace DynamoKv.Tests.Api.Runs;
 
 public sealed class RestartTests
 {
+    [Slow]
     [Fact]
     public async Task Keys_survive_a_restart_with_the_same_data_folder()
     {

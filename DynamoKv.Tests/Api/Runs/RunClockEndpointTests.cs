@@ -14,8 +14,8 @@ public sealed class RunClockEndpointTests : IDisposable
 
     [Theory]
     [InlineData("/api/v1/data/k", "/api/v1/data/k")]
-    [InlineData("/api/v1/data/k", "/api/v1/data/k?r=3")]
-    [InlineData("/buckets/b/keys/k", "/buckets/b/keys/k")]
+    [SlowData("/api/v1/data/k", "/api/v1/data/k?r=3")]
+    [SlowData("/buckets/b/keys/k", "/buckets/b/keys/k")]
     public async Task A_value_in_the_main_run_expires_while_the_client_waits(string write, string read)
     {
         using var value = ServerFixture.CreateTextContent("v", "text/plain");
@@ -39,6 +39,7 @@ public sealed class RunClockEndpointTests : IDisposable
         Assert.Equal(0, (await _server.GetAsync("/api/v1/faults"))["faults"].GetArrayLength());
     }
 
+    [Slow]
     [Fact]
     public async Task A_ttl_above_the_catch_up_limit_is_reported_and_a_seek_expires_the_value()
     {
@@ -58,9 +59,9 @@ public sealed class RunClockEndpointTests : IDisposable
 
     [Theory]
     [InlineData("", null, false)]
-    [InlineData("?clock=on_demand", "real_time", false)]
-    [InlineData("?clock=real_time", null, true)]
-    [InlineData("", "real_time", true)]
+    [SlowData("?clock=on_demand", "real_time", false)]
+    [SlowData("?clock=real_time", null, true)]
+    [SlowData("", "real_time", true)]
     public async Task Time_passes_in_a_created_run_only_if_it_opts_in(string query, string? clock, bool passes)
     {
         var created = await _server.PostAsync("/api/v1/runs" + query, clock is null ? null : new { clock });
@@ -71,14 +72,15 @@ public sealed class RunClockEndpointTests : IDisposable
         Assert.InRange(now, passes ? 10 : 0, passes ? 60 : 0);
     }
 
+    [Slow]
     [Fact]
     public async Task An_unknown_clock_is_rejected() =>
         (await _server.PostAsync("/api/v1/runs?clock=wall", null)).AssertProblem(400, "real_time or on_demand");
 
     [Theory]
     [InlineData("/health/ready")]
-    [InlineData("/api/v1/info")]
-    [InlineData("/api/v1/experiments")]
+    [SlowData("/api/v1/info")]
+    [SlowData("/api/v1/experiments")]
     public async Task Polling_a_route_that_does_not_use_the_run_does_not_advance_it(string path)
     {
         await _server.GetAsync("/api/v1/status");

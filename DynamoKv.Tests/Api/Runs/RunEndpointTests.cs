@@ -137,6 +137,7 @@ public sealed class RunEndpointTests(ServerFixture server) : IClassFixture<Serve
         (await small.PostAsync("/api/v1/runs", null)).AssertProblem(503, "40 open runs");
     }
 
+    [Slow]
     [Fact]
     public async Task The_openapi_document_lists_every_route_for_the_main_run_and_named_runs()
     {
@@ -163,6 +164,7 @@ public sealed class RunEndpointTests(ServerFixture server) : IClassFixture<Serve
         Assert.Equal(["run", "key", "r", "pr", "timeout_ms", "raw", "via", "If-Match", "If-None-Match", "If-Modified-Since"], named);
     }
 
+    [Slow]
     [Fact]
     public async Task The_api_reference_page_is_served_without_a_cdn()
     {

@@ -126,6 +126,7 @@ public sealed class ScenarioRunEndpointTests(ServerFixture server) : IClassFixtu
         Assert.Equal(log, SplitLines(await server.GetAsync(again + "/log"))[..log.Length]);
     }
 
+    [Slow]
     [Fact]
     public async Task A_run_can_be_exported_as_a_shiviz_log_or_as_offline_html()
     {
@@ -146,6 +147,7 @@ public sealed class ScenarioRunEndpointTests(ServerFixture server) : IClassFixtu
         (await server.GetAsync(run + "/export/pdf")).AssertProblem(404, "log, scenario, shiviz or html");
     }
 
+    [Slow]
     [Fact]
     public async Task A_closed_run_is_archived_and_can_be_reopened_and_forked()
     {

@@ -8,6 +8,7 @@ public sealed class CounterexampleTests
 {
     private const int HistoryCount = 1_000;
 
+    [Slow]
     [Fact]
     public void Random_histories_stop_failing_once_the_counterexample_is_removed() =>
         RandomHistories.OperationLists.Sample(
@@ -26,6 +27,7 @@ public sealed class CounterexampleTests
             seed: "8AZwYzhkmO37", // Regression seed: the last read of a set returned an element that was never added.
             iter: HistoryCount);
 
+    [Slow]
     [Fact]
     public void Every_checker_rejects_at_least_one_random_history()
     {

@@ -16,6 +16,7 @@ public sealed class LinearizabilityTests
     private static readonly LinearizableRegister SearchChecker = new();
     private static readonly ZonedRegister ZoneChecker = new();
 
+    [Slow]
     [Fact]
     public void The_search_based_and_zone_based_linearizability_checkers_agree() =>
         RandomHistories.OperationLists.Sample(

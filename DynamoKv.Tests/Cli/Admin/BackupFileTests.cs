@@ -38,6 +38,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.True(store.Incarnation > 1, "A restore must start a new incarnation.");
     }
 
+    [Slow]
     [Fact]
     public async Task Cluster_backup_can_be_verified_and_used_to_start_a_new_cluster()
     {
@@ -79,8 +80,8 @@ public sealed class BackupFileTests : IAsyncLifetime
 
     [Theory]
     [InlineData("my diary")]
-    [InlineData("{\n  \"DynamoKv\": {}\n}")]
-    [InlineData("""{"key":"of another service"}""")]
+    [SlowData("{\n  \"DynamoKv\": {}\n}")]
+    [SlowData("""{"key":"of another service"}""")]
     public async Task Backup_does_not_overwrite_an_unrelated_file(string other)
     {
         Assert.Equal(0, (await _fixture.RunAsAdminAsync("backup", "--export", "--out", BackupPath)).Code);
@@ -92,6 +93,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.Equal(other, await File.ReadAllTextAsync(BackupPath, TestContext.Current.CancellationToken));
     }
 
+    [Slow]
     [Fact]
     public async Task Restore_rejects_a_truncated_backup_a_store_in_use_and_the_wrong_node()
     {
@@ -111,6 +113,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.Contains("'node-1', not 'node-2'", wrong.Errors, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Import_skips_identical_and_newer_values_unless_overwrite_is_set()
     {
@@ -131,6 +134,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.Equal(["milk"], await _fixture.Host.GetValuesAsync("cart"));
     }
 
+    [Slow]
     [Theory]
     [InlineData("no json", "not valid JSON at byte 1")]
     [InlineData("{\"key\":\"k\",\"valeu\":\"v\"}", "'valeu'. Did you mean 'value'?")]
@@ -150,6 +154,7 @@ public sealed class BackupFileTests : IAsyncLifetime
     /// <summary>
     /// Notepad writes a byte order mark, and ">" in Windows PowerShell writes UTF-16. Both use CRLF line endings.
     /// </summary>
+    [Slow]
     [Fact]
     public async Task Imports_UTF8_and_UTF16_exports_with_a_BOM_but_rejects_Latin1()
     {
@@ -172,6 +177,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.Matches("UTF-8.*0xE4", ansi.Errors);
     }
 
+    [Slow]
     [Fact]
     public async Task Restores_a_backup_that_was_converted_to_UTF16_with_CRLF_line_endings()
     {
@@ -219,6 +225,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.Equal(0, (await AdminCommandFixture.RunAsync(null, restore)).Code); // The store already contains all the rows.
     }
 
+    [Slow]
     [Theory]
     [InlineData("{\"dynamokv_backup\":1}", "--overwrite")]
     [InlineData("{\"key\":\"a\",\"value\":\"1\"}", "--deleted-keys-may-return")]
@@ -230,6 +237,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.Contains(option, refused.Message, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Backup_endpoint_returns_409_in_the_simulator()
     {

@@ -19,6 +19,7 @@ public sealed class ClusterBackupTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    [Slow]
     [Theory]
     [InlineData(3, "every write .* 3 of its replicas")]
     [InlineData(2, "write quorum is 2, .* may be missing")]
@@ -32,6 +33,7 @@ public sealed class ClusterBackupTests : IDisposable
         Assert.EndsWith(check.Errors, backup.Errors, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Backup_fails_if_N_members_are_unavailable()
     {
@@ -42,6 +44,7 @@ public sealed class ClusterBackupTests : IDisposable
         Assert.Contains("backup failed because node-2, node-3", backup.Errors, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Theory]
     [InlineData(503, 0, "Skipped node-2: It says no.")]
     [InlineData(403, 1, "It says no.")]

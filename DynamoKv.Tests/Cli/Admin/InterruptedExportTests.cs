@@ -27,6 +27,7 @@ public sealed class InterruptedExportTests : IDisposable
         _folder.Dispose();
     }
 
+    [Slow]
     [Theory]
     [InlineData(10, false)] // The export fails before any line is sent.
     [InlineData(100_000, true)]

@@ -44,6 +44,7 @@ public sealed class CompareCommandTests : IDisposable
         Assert.DoesNotContain("Warning", output);
     }
 
+    [Slow]
     [Fact]
     public async Task Disagreement_exits_with_1_and_keys_stay_text_in_both_reports()
     {
@@ -111,11 +112,11 @@ public sealed class CompareCommandTests : IDisposable
 
     [Theory]
     [InlineData("results.jsonl", "", "contains no runs")]
-    [InlineData("results.jsonl", "{}", "Line 1 of")]
-    [InlineData("results.jsonl", "\n{\"scenario\":\"sm", "Line 2 of")]
-    [InlineData("runs/small-seed-42/history.csv", "a,b\n1,2\n", "history.csv' is damaged")]
-    [InlineData("../scenario.yaml", "dynamokv: 1\nname: other", "has none of the scenarios")]
-    [InlineData("../scenario.yaml", "nonsense", "scenario.yaml: line 1")]
+    [SlowData("results.jsonl", "{}", "Line 1 of")]
+    [SlowData("results.jsonl", "\n{\"scenario\":\"sm", "Line 2 of")]
+    [SlowData("runs/small-seed-42/history.csv", "a,b\n1,2\n", "history.csv' is damaged")]
+    [SlowData("../scenario.yaml", "dynamokv: 1\nname: other", "has none of the scenarios")]
+    [SlowData("../scenario.yaml", "nonsense", "scenario.yaml: line 1")]
     public async Task Damaged_or_unrelated_input_is_an_error(string path, string text, string message)
     {
         var file = await RunAsRealAsync(Scenario);

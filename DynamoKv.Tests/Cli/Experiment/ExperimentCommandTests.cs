@@ -85,6 +85,7 @@ public sealed class ExperimentCommandTests
         Assert.Contains($"expected result | {ReportText.NothingAsserted} | {ReportText.NothingAsserted} |", markdown, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Increasing_the_trial_count_does_not_reuse_earlier_results()
     {
@@ -120,6 +121,7 @@ public sealed class ExperimentCommandTests
         await Assert.ThrowsAsync<SettingException>(() => RunAsync(new StringWriter(), arguments));
 
     /// <summary>Regression test: results of the old scenario were reused after the scenario changed.</summary>
+    [Slow]
     [Fact]
     public async Task Reruns_the_experiment_when_the_scenario_changes()
     {

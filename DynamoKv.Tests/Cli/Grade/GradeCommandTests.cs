@@ -203,6 +203,7 @@ public sealed class GradeCommandTests : IDisposable
         Assert.StartsWith($"Invalid value '{value}' for {name}.", error.Message, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task A_folder_with_too_many_files_is_refused()
     {

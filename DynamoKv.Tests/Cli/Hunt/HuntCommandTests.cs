@@ -53,6 +53,7 @@ public sealed class HuntCommandTests : IDisposable
         Assert.Equal(1, (await RunCommandWorkspace.RunAsync(Path.Combine(Folder, "original.yaml"))).Code);
     }
 
+    [Slow]
     [Fact]
     public async Task The_output_and_the_files_do_not_depend_on_parallelism()
     {

@@ -51,6 +51,7 @@ public sealed class RealRunCommandTests : IDisposable
         Assert.Contains("Scenario time", files["runs/small-seed-2/latency.svg"], StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task The_failure_rate_counts_only_runs_that_kept_their_schedule()
     {

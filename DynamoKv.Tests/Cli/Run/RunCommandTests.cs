@@ -144,6 +144,7 @@ public sealed class RunCommandTests : IDisposable
             file => Assert.DoesNotMatch("(src|href|url)\\s*[=(]\\s*[\"']?https?:", file.Value));
     }
 
+    [Slow]
     [Fact]
     public async Task Merged_shards_are_byte_identical_to_an_unsharded_run()
     {
@@ -191,6 +192,7 @@ public sealed class RunCommandTests : IDisposable
         Assert.Equal(completeResults, _workspace.ReadResultFiles("out"));
     }
 
+    [Slow]
     [Fact]
     public async Task Resume_with_more_seeds_extends_the_existing_results()
     {

@@ -91,6 +91,7 @@ public sealed class RunMetricsTests : IDisposable
         Assert.Contains("different version", errors, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Runs_of_an_older_version_resume_and_merge_with_missing_metrics()
     {

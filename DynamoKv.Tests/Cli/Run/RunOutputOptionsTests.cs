@@ -12,6 +12,7 @@ public sealed class RunOutputOptionsTests : IDisposable
 
     public void Dispose() => _workspace.Dispose();
 
+    [Slow]
     [Fact]
     public async Task Resuming_with_the_keep_all_option_adds_the_missing_histories()
     {
@@ -40,6 +41,7 @@ public sealed class RunOutputOptionsTests : IDisposable
         Assert.Equal(omitted > 0, run.Errors.Contains($" {omitted} more runs ", StringComparison.Ordinal));
     }
 
+    [Slow]
     [Fact]
     public async Task Resumed_and_merged_sweeps_match_an_uninterrupted_sweep()
     {
@@ -58,6 +60,7 @@ public sealed class RunOutputOptionsTests : IDisposable
         Assert.Equal(_workspace.ReadResultFiles("whole"), _workspace.ReadResultFiles("joined"));
     }
 
+    [Slow]
     [Fact]
     public async Task Resuming_with_the_keep_all_option_preserves_failed_run_histories()
     {

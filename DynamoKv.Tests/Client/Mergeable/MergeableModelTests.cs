@@ -17,6 +17,7 @@ public sealed class MergeableModelTests
     public void A_shared_counter_is_exact_under_faults() =>
         Gen.ULong.Sample(seed => Run(CheckCounterAsync, seed), iter: Cases);
 
+    [Slow]
     [Fact]
     public void A_shared_set_loses_no_add_and_restores_no_removed_element_under_faults() =>
         Gen.ULong.Sample(seed => Run(CheckSetAsync, seed), iter: Cases);

@@ -89,6 +89,7 @@ public sealed class HttpNodeTransportTests(ListeningServer server) : IClassFixtu
         Assert.Equal(new CausalContext(VectorClock.Empty, null).Encode(), batched.Context.Token);
     }
 
+    [Slow]
     [Fact]
     public async Task A_tombstone_is_not_returned_as_a_sibling()
     {

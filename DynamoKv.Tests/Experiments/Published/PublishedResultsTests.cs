@@ -32,6 +32,7 @@ public sealed class PublishedResultsTests
         Assert.Equal(Agreement.Yes, report.Agrees);
     }
 
+    [Slow]
     [Fact]
     public void Read_inversion_rates_match_the_reference_values()
     {
@@ -51,6 +52,7 @@ public sealed class PublishedResultsTests
         Assert.Equal(6, Assert.Single(report.Plots).Lines[0].Points.Length);
     }
 
+    [Slow]
     [Fact]
     public void Partitioning_strategy_3_balances_load_better_than_strategies_1_and_2()
     {
@@ -70,10 +72,12 @@ public sealed class PublishedResultsTests
         Assert.Equal(Agreement.Yes, report.Agrees);
     }
 
+    [Slow]
     [Fact]
     public void Gossip_round_count_matches_an_independent_simulation() =>
         Assert.Equal(Agreement.Yes, RunExperiment(new GossipRounds(6, 100)).Agrees);
 
+    [Slow]
     [Fact]
     public void Ring_ownership_and_availability_match_the_formulas()
     {
@@ -99,6 +103,7 @@ public sealed class PublishedResultsTests
             // Each trial is one write and four reads.
             curve => Assert.Equal(100_000, curve.Sum(part => part.Trials) * 5));
 
+    [Slow]
     [Fact]
     public void Report_is_inconclusive_when_some_results_are_missing()
     {

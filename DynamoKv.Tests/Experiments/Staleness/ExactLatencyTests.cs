@@ -10,6 +10,7 @@ public sealed class ExactLatencyTests
 
     // The PBS paper gives 3.35 as the shape parameter for Yammer writes, but the authors' code uses 3.5. The remaining
     // outlier is sampling noise in a flat part of the tail.
+    [Slow]
     [Fact]
     public void Published_latencies_are_within_two_percent_except_for_four_known_outliers()
     {

@@ -34,6 +34,7 @@ public sealed class StalenessExperimentTests
         }
     }
 
+    [Slow]
     [Theory]
     [InlineData("LNKD-DISK", 10, 20)]
     [InlineData("YMMR", 50, 400)]

@@ -53,6 +53,7 @@ public sealed class WarsModelTests
         }
     }
 
+    [Slow]
     [Fact]
     public void Every_read_is_fresh_when_the_quorums_overlap()
     {
@@ -62,6 +63,7 @@ public sealed class WarsModelTests
         }
     }
 
+    [Slow]
     [Fact]
     public void Staleness_matches_the_analytical_solution_when_only_writes_have_latency()
     {
@@ -77,6 +79,7 @@ public sealed class WarsModelTests
         }
     }
 
+    [Slow]
     [Fact]
     public void Write_latency_is_determined_by_the_W_fastest_replicas()
     {

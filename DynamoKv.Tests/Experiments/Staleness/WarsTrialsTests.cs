@@ -26,6 +26,7 @@ public sealed class WarsTrialsTests
         Assert.True(fresh.StandardErrorsFrom(expected) < 4, $"{fresh.Share} of {expected}");
     }
 
+    [Slow]
     [Fact]
     public void Staleness_approaches_the_published_model_as_the_cluster_grows()
     {

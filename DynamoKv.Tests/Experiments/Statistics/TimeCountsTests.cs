@@ -18,6 +18,7 @@ public sealed class TimeCountsTests
         Assert.True(double.IsNaN(TimeCounts.Sum([]).Quantile(0.5)));
     }
 
+    [Slow]
     [Fact]
     public void Interval_covers_the_true_percentile_when_slow_samples_are_correlated()
     {

@@ -66,11 +66,11 @@ public sealed class NodeFaultTests
 
     [Theory]
     [InlineData("""{"for": "11m", "disk": {"node": "node-1", "full": true}}""", "at most 10m")]
-    [InlineData("""{"for": "-1s", "disk": {"node": "node-1", "full": true}}""", "greater than 0s")]
-    [InlineData("""{"disk": {"node": "node-2", "full": true}}""", "directly to node-2")]
-    [InlineData("""{"clock": {"node": "node-2", "offset": "1s"}}""", "directly to node-2")]
-    [InlineData("""{"partition": {"groups": [["node-2"], ["node-3"]]}}""", "node-1 is not involved")]
-    [InlineData("""{"link": {"from": "node-2", "to": "node-3", "loss": 1}}""", "node-1 is not involved")]
+    [SlowData("""{"for": "-1s", "disk": {"node": "node-1", "full": true}}""", "greater than 0s")]
+    [SlowData("""{"disk": {"node": "node-2", "full": true}}""", "directly to node-2")]
+    [SlowData("""{"clock": {"node": "node-2", "offset": "1s"}}""", "directly to node-2")]
+    [SlowData("""{"partition": {"groups": [["node-2"], ["node-3"]]}}""", "node-1 is not involved")]
+    [SlowData("""{"link": {"from": "node-2", "to": "node-3", "loss": 1}}""", "node-1 is not involved")]
     public async Task Rejects_a_fault_with_an_invalid_duration_or_for_another_node(string fault, string reason)
     {
         await using var node = await ChaosTestNode.StartAsync("--enable-chaos");
@@ -79,6 +79,7 @@ public sealed class NodeFaultTests
         Assert.Empty((await node.SendAsync(HttpMethod.Get, "/api/v1/faults"))["faults"].EnumerateArray());
     }
 
+    [Slow]
     [Fact]
     public async Task Fault_endpoints_require_the_chaos_scope()
     {
@@ -94,6 +95,7 @@ public sealed class NodeFaultTests
         Assert.Contains(node.SecurityLog, line => line.Contains("by the-troublemaker from", StringComparison.Ordinal));
     }
 
+    [Slow]
     [Fact]
     public async Task Readiness_check_reports_a_full_disk_until_the_fault_is_healed()
     {
@@ -112,11 +114,11 @@ public sealed class NodeFaultTests
 
     [Theory]
     [InlineData("""{"partition": {"groups": [["node-2", "node-1"], ["node-3"], ["node-4"]]}}""", "Block node-3 Both, Block node-4 Both")]
-    [InlineData("""{"cut": {"from": "node-1", "to": ["node-2", "node-3"]}}""", "Drop node-2 Outgoing, Drop node-3 Outgoing")]
-    [InlineData("""{"cut": {"from": "node-2", "to": "node-1"}}""", "Drop node-2 Incoming")]
-    [InlineData("""{"link": {"loss": "50%", "delay": "20ms"}}""", "Delay all Both, Drop all Both")]
-    [InlineData("""{"link": {"from": "node-1", "duplicate": 1}}""", "Duplicate all Outgoing")]
-    [InlineData("""{"link": {"from": "node-2", "to": "node-1", "delay": "1s"}}""", "Delay node-2 Incoming")]
+    [SlowData("""{"cut": {"from": "node-1", "to": ["node-2", "node-3"]}}""", "Drop node-2 Outgoing, Drop node-3 Outgoing")]
+    [SlowData("""{"cut": {"from": "node-2", "to": "node-1"}}""", "Drop node-2 Incoming")]
+    [SlowData("""{"link": {"loss": "50%", "delay": "20ms"}}""", "Delay all Both, Drop all Both")]
+    [SlowData("""{"link": {"from": "node-1", "duplicate": 1}}""", "Duplicate all Outgoing")]
+    [SlowData("""{"link": {"from": "node-2", "to": "node-1", "delay": "1s"}}""", "Delay node-2 Incoming")]
     public async Task Network_fault_affects_only_the_links_of_the_local_node(string fault, string links)
     {
         await using var node = await ChaosTestNode.StartAsync("--enable-chaos");

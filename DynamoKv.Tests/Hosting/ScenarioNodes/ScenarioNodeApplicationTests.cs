@@ -60,6 +60,7 @@ public sealed class ScenarioNodeApplicationTests : IAsyncDisposable
         Assert.InRange(write.Duration.TotalMilliseconds, 19.99, double.MaxValue);
     }
 
+    [Slow]
     [Fact]
     public async Task Nodes_join_leave_and_restart_with_an_empty_disk()
     {

@@ -7,6 +7,7 @@ namespace DynamoKv.Tests.Hosting.Security;
 
 public sealed class FrameAncestorsTests
 {
+    [Slow]
     [Fact]
     public async Task Listed_sites_may_frame_the_pages_but_not_the_API()
     {

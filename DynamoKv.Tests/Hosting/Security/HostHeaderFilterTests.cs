@@ -43,6 +43,7 @@ public sealed class HostHeaderFilterTests(SharedServer server)
         (await server.GetAsync("/metrics", ("Host", "evil.example"))).AssertProblem(400, "DynamoKv:Hosts");
     }
 
+    [Slow]
     [Fact]
     public async Task Wildcard_host_matches_only_subdomains()
     {

@@ -44,10 +44,10 @@ public sealed class RouteScopeTests(SharedServer server)
 
     [Theory]
     [InlineData("/api/v1/data/{key}", "get", "read")]
-    [InlineData("/api/v1/data/{key}", "put", "write")]
-    [InlineData("/api/v1/runs", "post", "admin")]
-    [InlineData("/api/v1/runs/{run}/faults", "post", "chaos")]
-    [InlineData("/api/v1/data:batch", "post", "read|write")]
+    [SlowData("/api/v1/data/{key}", "put", "write")]
+    [SlowData("/api/v1/runs", "post", "admin")]
+    [SlowData("/api/v1/runs/{run}/faults", "post", "chaos")]
+    [SlowData("/api/v1/data:batch", "post", "read|write")]
     public async Task OpenAPI_document_declares_the_bearer_scheme_and_required_scopes(string path, string method, string expected)
     {
         var document = await server.GetAsync("/openapi/v1.json");
@@ -59,6 +59,7 @@ public sealed class RouteScopeTests(SharedServer server)
         Assert.Equal(expected, string.Join('|', alternatives));
     }
 
+    [Slow]
     [Fact]
     public async Task Every_OpenAPI_operation_except_health_and_info_declares_a_scope()
     {

@@ -66,6 +66,7 @@ public sealed class ServerLimitTests(SharedServer server)
         Assert.Equal("", await SendLivenessRequestAsync(third));
     }
 
+    [Slow]
     [Fact]
     public async Task Page_request_returns_503_at_the_Blazor_circuit_limit()
     {

@@ -41,6 +41,7 @@ public sealed class NodeServerTests : IDisposable
         }
     }
 
+    [Slow]
     [Fact]
     public async Task Single_node_serves_put_get_and_delete()
     {
@@ -64,6 +65,7 @@ public sealed class NodeServerTests : IDisposable
         await WithTimeout(app.StopAsync(Cancellation));
     }
 
+    [Slow]
     [Fact]
     public async Task Node_without_a_ring_is_live_but_not_ready()
     {
@@ -80,6 +82,7 @@ public sealed class NodeServerTests : IDisposable
         await WithTimeout(app.StopAsync(Cancellation));
     }
 
+    [Slow]
     [Fact]
     public async Task Status_endpoints_report_a_replica_rebuild_in_progress()
     {
@@ -100,6 +103,7 @@ public sealed class NodeServerTests : IDisposable
         await WithTimeout(app.StopAsync(Cancellation));
     }
 
+    [Slow]
     [Fact]
     public async Task Operation_rates_count_every_request_in_a_large_burst()
     {
@@ -159,6 +163,7 @@ public sealed class NodeServerTests : IDisposable
         Assert.Equal(2, await WithTimeout(DynamoKvServer.RunAsync(["node", "--id=node-1", "--port=0", $"--data={file}"])));
     }
 
+    [Slow]
     [Fact]
     public async Task Key_history_lists_each_put_exactly_once()
     {

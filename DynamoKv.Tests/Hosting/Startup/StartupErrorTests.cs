@@ -40,6 +40,7 @@ public sealed class StartupErrorTests : IDisposable
     public void Rejects_an_HTTPS_certificate_with_a_missing_or_mismatched_key(string? key, string expected) =>
         Assert.Contains(expected, Assert.Throws<SettingException>(() => DynamoKvServer.ValidateStartup(BuildArguments(key))).Message, StringComparison.Ordinal);
 
+    [Slow]
     [Theory]
     [InlineData("https", "--ca <file>")]
     [InlineData("http", "Use https://")]

@@ -66,6 +66,7 @@ public sealed class MetricsEndpointTests : IDisposable
         await WithTimeout(app.StopAsync(Cancellation));
     }
 
+    [Slow]
     [Fact]
     public async Task Write_that_fails_its_precondition_is_counted_as_a_write()
     {
@@ -198,6 +199,7 @@ public sealed class MetricsEndpointTests : IDisposable
         Assert.DoesNotContain(samples, sample => sample.Labels.Contains("otel_metric_overflow", StringComparison.Ordinal));
     }
 
+    [Slow]
     [Fact]
     public async Task Node_exports_the_remaining_lifetime_of_its_node_certificate()
     {

@@ -24,6 +24,7 @@ public sealed class OperatorLogTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    [Slow]
     [Fact]
     public async Task A_clean_restart_logs_no_recovery_message()
     {

@@ -59,6 +59,7 @@ public sealed class ServerLoggingTests : IDisposable
         FindEntry("Application started");
     }
 
+    [Slow]
     [Fact]
     public async Task Trace_level_application_logs_contain_no_values_keys_or_tokens()
     {
@@ -80,6 +81,7 @@ public sealed class ServerLoggingTests : IDisposable
         Assert.Empty(_log.Entries.Where(line => Secrets.Any(secret => line.Text.Contains(secret, StringComparison.Ordinal))).Select(line => line.Category + ": " + line.Text));
     }
 
+    [Slow]
     [Fact]
     public async Task Node_logs_that_seeds_added_after_its_first_start_are_ignored()
     {

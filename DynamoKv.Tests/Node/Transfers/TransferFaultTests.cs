@@ -9,6 +9,7 @@ public sealed class TransferFaultTests
     private static readonly NodeId C = TransferTestCluster.ToNodeId('C');
     private static readonly NodeId E = TransferTestCluster.ToNodeId('E');
 
+    [Slow]
     [Fact]
     public void Transfers_lose_no_data_despite_crashes_and_network_faults() =>
         Gen.Select(Gen.Int[0, 1_000_000], Gen.Int[0, 40], Gen.Bool).Sample(

@@ -6,6 +6,7 @@ namespace DynamoKv.Tests.Projections.States;
 
 public sealed class NodeMemoryTests
 {
+    [Slow]
     [Fact]
     public void Reconstructed_state_matches_the_node_in_randomized_runs()
     {

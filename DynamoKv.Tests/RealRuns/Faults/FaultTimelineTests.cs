@@ -13,8 +13,8 @@ public sealed class FaultTimelineTests
 
     [Theory]
     [InlineData("a-storm-of-faults", 2)]
-    [InlineData("a-rolling-restart", 1)]
-    [InlineData("swizzle-clog", 1)]
+    [SlowData("a-rolling-restart", 1)]
+    [SlowData("swizzle-clog", 1)]
     public void Has_the_same_fault_events_as_the_simulated_run(string name, ulong seed)
     {
         Requires.Signals();

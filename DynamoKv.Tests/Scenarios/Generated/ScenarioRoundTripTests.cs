@@ -12,6 +12,7 @@ public sealed class ScenarioRoundTripTests
 
     private static readonly string[] SectionsWithUserDefinedKeys = ["racks", "weights", "sweep"];
 
+    [Slow]
     [Fact]
     public void Random_scenario_is_unchanged_by_a_write_and_read_round_trip() => Gen.ULong.Sample(
         seed =>
@@ -25,6 +26,7 @@ public sealed class ScenarioRoundTripTests
         },
         iter: Iterations);
 
+    [Slow]
     [Fact]
     public void Random_scenario_parses_identically_from_json_and_yaml() => Gen.ULong.Sample(
         seed =>

@@ -18,7 +18,7 @@ public sealed class ReleasedHashTests
         .Select(line => line.Split(' '))
         .ToDictionary(fields => fields[0], fields => fields[1..]);
 
-    public static TheoryData<string> Scenarios => [.. ScenarioLibraryFixture.ScenarioNames];
+    public static TheoryData<string> Scenarios => ScenarioLibraryFixture.ScenarioNames.SlowExcept("figure-three");
 
     public static TheoryData<string> RandomRuns => [.. PinnedHashes.Keys.Where(name => name.StartsWith(RandomRunPrefix, StringComparison.Ordinal))];
 

@@ -7,6 +7,7 @@ namespace DynamoKv.Tests.Scenarios.Reports;
 
 public sealed class ShivizLogTests
 {
+    [Slow]
     [Fact]
     public void Run_with_many_faults_exports_valid_ShiViz_vector_clocks()
     {

@@ -34,9 +34,9 @@ public sealed class AvailabilityVerdictTests
     // The simulated clients keep their own counters, while the history is derived independently from the log.
     [Theory]
     [InlineData("last_read", 1)]
-    [InlineData("last_read", 2)]
-    [InlineData("add_to_set", 3)]
-    [InlineData("add_to_set", 4)]
+    [SlowData("last_read", 2)]
+    [SlowData("add_to_set", 3)]
+    [SlowData("add_to_set", 4)]
     public void History_operation_counts_match_the_client_counters(string modify, int seed)
     {
         var puts = modify == "add_to_set" ? "{ modify: add_to_set }" : "{ context: last_read }";

@@ -31,6 +31,7 @@ public sealed class ScenarioRunnerTests
         Assert.NotEqual(true, outcome.IsAsExpected);
     }
 
+    [Slow]
     [Fact]
     public void Evaluation_uses_a_snapshot_even_if_the_run_continues()
     {
@@ -46,6 +47,7 @@ public sealed class ScenarioRunnerTests
         Assert.Equal(now.History.Rows.Length, then.History.Rows.Length);
     }
 
+    [Slow]
     [Fact]
     public void Incremental_evaluation_matches_a_full_evaluation()
     {

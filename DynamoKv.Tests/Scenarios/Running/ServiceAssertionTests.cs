@@ -27,9 +27,9 @@ public sealed class ServiceAssertionTests
 
     [Theory]
     [InlineData("slow", 0, 5_000)]
-    [InlineData("slow", 1_000, 5_000)]
-    [InlineData("down", 0, 9_000)]
-    [InlineData("", 0, 9_000)]
+    [SlowData("slow", 1_000, 5_000)]
+    [SlowData("down", 0, 9_000)]
+    [SlowData("", 0, 9_000)]
     public void Recovery_assertion_passes_only_if_latency_recovers_after_the_fault(string fault, int within, int end)
     {
         int[] bounds = [8, 12, 20, 60, 300, 1_000];
@@ -53,9 +53,9 @@ public sealed class ServiceAssertionTests
 
     [Theory]
     [InlineData("availability", "[3s, 5s]", 3_000, 5_000)]
-    [InlineData("latency, p: 90", "[3s, 5s]", 3_000, 5_000)]
-    [InlineData("latency, p: 90", "[6s, 8s]", 6_000, 8_000)]
-    [InlineData("availability", "[8s, 9s]", 8_000, 9_000)]
+    [SlowData("latency, p: 90", "[3s, 5s]", 3_000, 5_000)]
+    [SlowData("latency, p: 90", "[6s, 8s]", 6_000, 8_000)]
+    [SlowData("availability", "[8s, 9s]", 8_000, 9_000)]
     public void Baseline_assertion_compares_availability_and_latency(string metric, string window, int from, int to)
     {
         double[] tolerances = [0, 0.01, 0.05, 0.2, 1];
@@ -91,6 +91,7 @@ public sealed class ServiceAssertionTests
         Assert.Contains(outcome.Verdicts, verdict => verdict.Outcome == VerdictOutcome.Fail);
     }
 
+    [Slow]
     [Fact]
     public void Suspicion_assertion_fails_while_a_peer_suspects_the_node()
     {
@@ -112,9 +113,9 @@ public sealed class ServiceAssertionTests
 
     [Theory]
     [InlineData("kind: recovered, within: 60s", "No operations", "60000.0 ms after the last fault")]
-    [InlineData("kind: no_worse, window: [1s, 2s], than: [90s, 99s]", "baseline window", "no matching operations")]
-    [InlineData("kind: no_worse, figure: stale_reads, window: [90s, 99s], than: [0s, 3s]", "No read", "window")]
-    [InlineData("kind: nobody_suspects, node: B, window: [90s, 99s]", "No messages", "to B ", "window")]
+    [SlowData("kind: no_worse, window: [1s, 2s], than: [90s, 99s]", "baseline window", "no matching operations")]
+    [SlowData("kind: no_worse, figure: stale_reads, window: [90s, 99s], than: [0s, 3s]", "No read", "window")]
+    [SlowData("kind: nobody_suspects, node: B, window: [90s, 99s]", "No messages", "to B ", "window")]
     public void Verdict_is_unknown_when_the_window_has_no_data(string assertion, params string[] parts)
     {
         using var runner = RunWithAssertions([assertion, $"{assertion}, expect: fail"]);

@@ -7,6 +7,7 @@ namespace DynamoKv.Tests.Sessions.Archive;
 
 public sealed class LogEntryJsonTests
 {
+    [Slow]
     [Fact]
     public void Every_log_entry_of_a_complex_run_round_trips_through_json()
     {

@@ -116,6 +116,7 @@ public sealed class ExperimentSchedulerTests : IDisposable
         Assert.Equal(2, small.GetAll().Count);
     }
 
+    [Slow]
     [Fact]
     public async Task Only_one_server_per_data_folder_runs_experiments()
     {

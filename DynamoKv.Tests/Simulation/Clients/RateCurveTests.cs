@@ -26,6 +26,7 @@ public sealed class RateCurveTests
     /// The test integrates the rate in 1 ms steps. An operation must arrive each time the integral reaches a whole
     /// number.
     /// </summary>
+    [Slow]
     [Fact]
     public void Arrival_times_match_the_integral_of_the_rate() => PaceGenerator.Sample(
         pace =>

@@ -16,6 +16,7 @@ public sealed class SetWorkloadTests
         Puts = PutMode.AddToSet,
     };
 
+    [Slow]
     [Fact]
     public void Dotted_versions_lose_no_acknowledged_set_elements()
     {

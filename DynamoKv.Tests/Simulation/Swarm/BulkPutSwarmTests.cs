@@ -50,6 +50,7 @@ public sealed class BulkPutSwarmTests
     public void Checker_tolerates_log_entries_lost_in_a_crash_during_a_commit(ulong seed) =>
         Assert.Null(SwarmKind.BulkWrites.RunSeed(seed).FailureReport);
 
+    [Slow]
     [Fact]
     public void Former_replica_is_never_chosen_as_its_own_fallback() =>
         Assert.Null(SwarmKind.BulkWrites.RunSeed(3814).FailureReport);

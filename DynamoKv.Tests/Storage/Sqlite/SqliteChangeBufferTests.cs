@@ -17,6 +17,7 @@ public sealed class SqliteChangeBufferTests : SqliteStoreTestBase
     private DeterministicRandom _random = new(1_996);
     private int _writeCount;
 
+    [Slow]
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
@@ -54,6 +55,7 @@ public sealed class SqliteChangeBufferTests : SqliteStoreTestBase
         Assert.InRange(roundsWithChanges, 10, 12);
     }
 
+    [Slow]
     [Fact]
     public void Database_files_copied_during_a_merge_contain_all_committed_rows()
     {
@@ -71,6 +73,7 @@ public sealed class SqliteChangeBufferTests : SqliteStoreTestBase
         Assert.True(oldestBlocks.Count > 3, $"Only {oldestBlocks.Count} merges finished.");
     }
 
+    [Slow]
     [Fact]
     public void Database_stops_growing_under_steady_overwrites()
     {
@@ -83,6 +86,7 @@ public sealed class SqliteChangeBufferTests : SqliteStoreTestBase
         Assert.InRange(SumBlockBytes(store), store.Statistics.Bytes / 4, store.Statistics.Bytes * 0.6);
     }
 
+    [Slow]
     [Fact]
     public void Random_overwrites_write_few_pages_per_row()
     {
@@ -119,6 +123,7 @@ public sealed class SqliteChangeBufferTests : SqliteStoreTestBase
         Assert.InRange(pages, 1, 8);
     }
 
+    [Slow]
     [Fact]
     public void Trickle_of_idle_flushes_does_not_accumulate_blocks()
     {
@@ -137,6 +142,7 @@ public sealed class SqliteChangeBufferTests : SqliteStoreTestBase
         Assert.Equal(_model, store.Scan(null, 100_000));
     }
 
+    [Slow]
     [Fact]
     public void Corrupted_change_reads_as_damaged_before_and_after_it_is_merged()
     {
@@ -184,6 +190,7 @@ public sealed class SqliteChangeBufferTests : SqliteStoreTestBase
         Assert.Equal(RowState.Damaged, store.Read(key).State);
     }
 
+    [Slow]
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -29,6 +29,7 @@ public sealed class SqliteCheckpointSchedulerTests : SqliteStoreTestBase
         Assert.InRange(WalPageCount, LogPageLimit, LogPageLimit + MaxPagesPerCommit);
     }
 
+    [Slow]
     [Fact]
     public void Writes_to_the_main_table_use_the_lower_checkpoint_threshold()
     {
@@ -69,6 +70,7 @@ public sealed class SqliteCheckpointSchedulerTests : SqliteStoreTestBase
         Assert.InRange(WalPageCount, CommitCount, long.MaxValue);
     }
 
+    [Slow]
     [Fact]
     public void Write_ahead_log_is_reset_at_47_MiB_by_default()
     {

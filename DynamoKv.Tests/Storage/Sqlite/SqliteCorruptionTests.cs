@@ -133,6 +133,7 @@ public sealed class SqliteCorruptionTests : SqliteStoreTestBase
         Assert.Equal(key is null ? [] : [ToKey(key)], store.DamagedKeys);
     }
 
+    [Slow]
     [Fact]
     public void Bit_flip_in_a_multi_row_commit_damages_only_one_row()
     {

@@ -36,8 +36,8 @@ public sealed class SqliteDiskFullFlushTests : SqliteStoreTestBase
 
     [Theory]
     [InlineData(0)]
-    [InlineData(2)]
-    [InlineData(5)]
+    [SlowData(2)]
+    [SlowData(5)]
     public void Commit_that_fails_to_flush_does_not_lose_earlier_rows(int pagesLeft)
     {
         // Keep the rows below the size threshold for long rows, whose flush would be postponed instead of failing.
@@ -78,8 +78,8 @@ public sealed class SqliteDiskFullFlushTests : SqliteStoreTestBase
 
     [Theory]
     [InlineData(1_000)]
-    [InlineData(10)]
-    [InlineData(3)]
+    [SlowData(10)]
+    [SlowData(3)]
     public void Rows_can_be_permanently_removed_while_the_disk_is_full(int flushAfterRows)
     {
         using (var store = OpenStore(new() { MaxPages = 60, FoldAfterRows = flushAfterRows, TidyRows = 1 }))

@@ -95,6 +95,7 @@ public sealed class SqliteLongRowTests : SqliteStoreTestBase
         Assert.Equal([("bad", CreateValue(ValueTooLargeForLog, 2)), ("good", CreateValue(ValueTooLargeForLog))], ScanAll(store));
     }
 
+    [Slow]
     [Fact]
     public void Long_row_write_that_fails_on_a_full_disk_has_no_effect()
     {

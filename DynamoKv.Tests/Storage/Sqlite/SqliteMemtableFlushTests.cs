@@ -152,6 +152,7 @@ public sealed class SqliteMemtableFlushTests : SqliteStoreTestBase
         }
     }
 
+    [Slow]
     [Fact]
     public void Database_files_copied_after_any_commit_contain_all_committed_rows()
     {

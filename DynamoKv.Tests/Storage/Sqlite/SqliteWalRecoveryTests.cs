@@ -24,6 +24,7 @@ public sealed class SqliteWalRecoveryTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    [Slow]
     [Fact]
     public void Recovery_restores_exactly_the_commits_that_precede_the_damage()
     {
@@ -44,6 +45,7 @@ public sealed class SqliteWalRecoveryTests : IDisposable
         Assert.InRange(recoveries, MinRecoveryCount, int.MaxValue);
     }
 
+    [Slow]
     [Theory]
     [InlineData(1)]
     [InlineData(2)]

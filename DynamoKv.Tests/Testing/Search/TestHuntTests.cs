@@ -15,6 +15,7 @@ public sealed class TestHuntTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    [Slow]
     [Fact]
     public async Task Union_cart_passes_and_the_report_counts_every_kind_of_fault()
     {
@@ -67,6 +68,7 @@ public sealed class TestHuntTests : IDisposable
         await Simulate.ReplayAsync(failure.Case, HuntedPrograms.UnionCart, _folder.Path);
     }
 
+    [Slow]
     [Fact]
     public async Task Concurrent_hunts_report_the_same_failure()
     {
@@ -145,6 +147,7 @@ public sealed class TestHuntTests : IDisposable
         Assert.StartsWith("The test escaped", misuse.Message, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Deadlock_is_misuse() => await Assert.ThrowsAsync<SimulationMisuseException>(
         () => HuntAsync(_ => new TaskCompletionSource().Task));

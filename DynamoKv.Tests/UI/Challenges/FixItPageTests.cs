@@ -12,6 +12,7 @@ public sealed class FixItPageTests : ChallengePageTestBase
 {
     private static readonly TimeSpan HuntTimeout = TimeSpan.FromMinutes(3);
 
+    [Slow]
     [Fact]
     public void Wrong_settings_get_a_counterexample_that_opens_in_the_lab()
     {

@@ -96,6 +96,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
         Assert.Empty(page.FindAll(".desk-problem"));
     }
 
+    [Slow]
     [Fact]
     public void A_revealed_prediction_can_be_demonstrated_again_in_the_same_run()
     {
@@ -151,6 +152,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
         AdvanceUntil(page, () => Cursor.RunName != previous && Harness.Runs.Find(previous) is null);
     }
 
+    [Slow]
     [Fact]
     public void A_demonstration_does_not_control_the_run_that_replaces_it()
     {
@@ -177,6 +179,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
         Assert.Matches($"^lab/{Cursor.RunName}[?].*class={_classroom.Code.Text}", link.GetAttribute("href"));
     }
 
+    [Slow]
     [Fact]
     public void The_teacher_controls_the_class_even_without_the_class_url_parameter()
     {

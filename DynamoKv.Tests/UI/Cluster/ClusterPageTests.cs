@@ -58,6 +58,7 @@ public sealed class ClusterPageTests : LivePageTestBase
                     GetMetricText(page, ClusterMetricsText.Quorum, "figure-more")));
     }
 
+    [Slow]
     [Fact]
     public void Metrics_of_an_unreachable_member_are_shown_as_unknown()
     {
@@ -80,6 +81,7 @@ public sealed class ClusterPageTests : LivePageTestBase
         page.WaitForAssertion(() => Assert.Equal("unknown", GetNodeRows(page)[2].QuerySelector("[data-label=Memory]")!.TextContent));
     }
 
+    [Slow]
     [Fact]
     public async Task Shows_the_operation_rate_error_count_and_uptime()
     {

@@ -53,6 +53,7 @@ public sealed class HomePageTests : ComponentTestBase
         await ClickAsync(GuidedDemoText.StartOver, GuidedDemoText.AskSave);
     }
 
+    [Slow]
     [Fact]
     public async Task A_reopened_page_resumes_the_guided_tour()
     {
@@ -92,6 +93,7 @@ public sealed class HomePageTests : ComponentTestBase
         Assert.DoesNotContain("<tea>", page.Find(".stage-box").TextContent, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task A_value_is_available_again_after_all_its_replicas_crash_and_restart()
     {
@@ -223,12 +225,12 @@ public sealed class HomePageTests : ComponentTestBase
 
     private void AdvanceUntil(IRenderedComponent<HomePage> page, Func<bool> condition)
     {
-        for (var turn = 0; turn < 100 && !condition(); turn++)
+        for (var turn = 0; turn < 500 && !condition(); turn++)
         {
             AdvanceTicks(5);
             try
             {
-                page.WaitForState(condition, TimeSpan.FromMilliseconds(150));
+                page.WaitForState(condition, TimeSpan.FromMilliseconds(30));
             }
             catch (WaitForFailedException)
             {

@@ -58,6 +58,7 @@ public sealed class HuntDialogTests : ComponentTestBase
         _page.WaitForAssertion(() => Assert.Empty(_page.FindAll(".hunt")));
     }
 
+    [Slow]
     [Fact]
     public async Task Editing_a_failure_keeps_the_draft_in_which_it_was_found()
     {
@@ -72,6 +73,7 @@ public sealed class HuntDialogTests : ComponentTestBase
         Assert.Equal(PageHuntScenarios.Failing, drafts.Find(ScenarioEditorPage.NewScenarioId)!.Text);
     }
 
+    [Slow]
     [Fact]
     public async Task A_search_that_finds_nothing_says_what_it_tried_and_can_continue()
     {

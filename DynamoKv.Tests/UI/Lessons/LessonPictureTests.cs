@@ -22,7 +22,7 @@ public sealed class LessonPictureTests : LessonPageTestBase
     /// <summary>The browser's storage. The pages import its module only once, so all renders share it.</summary>
     private BunitJSModuleInterop _storage = null!;
 
-    public static TheoryData<string> LessonNames => [.. LessonFiles.Names];
+    public static TheoryData<string> LessonNames => LessonFiles.Names.SlowExcept("n-r-w");
 
     // Set DYNAMOKV_PICTURE_TEXT to a folder to get the text of every picture.
     [Theory]

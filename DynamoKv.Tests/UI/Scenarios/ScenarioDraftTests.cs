@@ -119,6 +119,7 @@ public sealed class ScenarioDraftTests
     [InlineData("dynamokv: 1\nname: x\nfaults:\n  # within\n  - { id: f1, at: 1s, crash: { node: A } }\n", true)]
     public void Detects_comments_that_a_form_edit_would_lose(string text, bool losesComments) => Assert.Equal(losesComments, new ScenarioDraft(text).MayLoseComments);
 
+    [Slow]
     [Fact]
     public void Every_built_in_scenario_round_trips_through_the_form() => Assert.All(
         new BuiltInScenarios(BuiltInScenarios.DefaultRoot).All,

@@ -9,6 +9,7 @@ public sealed class QuorumPanelTests : ComponentTestBase
 {
     private static readonly QuorumMetricsCache MetricsCache = new(new BuiltInScenarios(BuiltInScenarios.DefaultRoot));
 
+    [Slow]
     [Theory]
     [InlineData(3, 2, 2)]
     [InlineData(3, 1, 3)]

@@ -124,6 +124,7 @@ public sealed class CsvHistoryTests
         Assert.Equal(VerdictOutcome.Pass, recorded.CheckGuarantee("stale_reads").Verdict.Outcome);
     }
 
+    [Slow]
     [Theory]
     [InlineData(33)]
     [InlineData(80)]

@@ -28,6 +28,7 @@ public sealed class JepsenSpellingTests
             $"12:00:01,5{{GMT}}\tINFO\t[worker 9] jepsen.util: {ToLog(entry, "\t")}"),
     ];
 
+    [Slow]
     [Fact]
     public void Every_spelling_of_a_jepsen_history_gets_the_same_verdicts()
     {

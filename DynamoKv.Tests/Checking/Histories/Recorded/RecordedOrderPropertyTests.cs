@@ -12,6 +12,7 @@ public sealed class RecordedOrderPropertyTests
         1,
         1_000 * int.Parse(Environment.GetEnvironmentVariable("DYNAMOKV_TIMES") ?? "1", CultureInfo.InvariantCulture));
 
+    [Slow]
     [Fact]
     public void A_linearizable_history_fails_no_check()
     {
@@ -59,6 +60,7 @@ public sealed class RecordedOrderPropertyTests
         Assert.InRange(failures, Seeds.Count() / 10, Seeds.Count() * 9 / 10);
     }
 
+    [Slow]
     [Fact]
     public void The_weaker_register_checks_agree_with_brute_force_when_times_are_equal()
     {
@@ -93,6 +95,7 @@ public sealed class RecordedOrderPropertyTests
         Assert.Equal(5, failed.Count);
     }
 
+    [Slow]
     [Fact]
     public void The_set_check_agrees_with_brute_force_when_times_are_equal()
     {

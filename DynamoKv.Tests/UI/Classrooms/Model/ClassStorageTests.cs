@@ -60,6 +60,7 @@ public sealed class ClassStorageTests : IDisposable
         Assert.False(restored[0].IsTeacherKey(lostKey));
     }
 
+    [Slow]
     [Fact]
     public async Task Only_the_first_server_in_a_data_folder_stores_and_restores_classes()
     {
