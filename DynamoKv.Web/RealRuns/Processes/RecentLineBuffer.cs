@@ -5,16 +5,11 @@ internal sealed class RecentLineBuffer(int capacity)
 {
     private readonly Queue<string> _lines = new();
 
-    /// <summary>Adds a line and drops the oldest line if the buffer is full. Null is ignored.</summary>
-    public void Add(string? line)
+    /// <summary>Adds a line and drops the oldest line if the buffer is full.</summary>
+    public void Add(string line)
     {
         lock (_lines)
         {
-            if (line is null)
-            {
-                return;
-            }
-
             if (_lines.Count == capacity)
             {
                 _lines.Dequeue();

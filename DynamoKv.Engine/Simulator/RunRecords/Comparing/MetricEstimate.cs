@@ -7,9 +7,6 @@ namespace DynamoKv.Engine.RunRecords.Comparing;
 /// <param name="Runs">The number of runs that measured the metric.</param>
 internal sealed record MetricEstimate(double Value, Interval? Interval, int Runs)
 {
-    /// <summary>Whether the interval includes the variation between runs, rather than only that within one.</summary>
-    public bool IsAcrossRuns => Runs > 1;
-
     /// <summary>Estimates a percentage from the counts of each run. Returns null if nothing was counted.</summary>
     public static MetricEstimate? FromShares(IEnumerable<Proportion> runs)
     {

@@ -90,13 +90,5 @@ internal sealed class DisplayedRun(BrowserUrlSync urlSync, TimeProvider time) : 
         }
     }
 
-    /// <summary>Returns the run's state for lesson checks, limited to the events after the given event.</summary>
-    public LessonMoment GetLessonMomentSince(long eventNumber) => new(
-        new LazyEventList(Session, (int)State.Cursor), eventNumber, State.Snapshot, Session.PlacementAt(State.Cursor),
-        Session.Options)
-    {
-        PlacementAt = Session.PlacementAt,
-    };
-
     public void Dispose() => _viewer?.Dispose();
 }

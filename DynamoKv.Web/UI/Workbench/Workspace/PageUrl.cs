@@ -26,9 +26,6 @@ internal sealed class PageUrl(
 
     public void NavigateTo(string address, bool replace = false) => navigation.NavigateTo(address, replace: replace);
 
-    /// <summary>Navigates to the page's current URL, so that the page receives updated parameters.</summary>
-    public void NavigateToSelf(long? eventNumber) => NavigateTo(buildUrl(eventNumber), replace: true);
-
     /// <summary>
     /// Refreshes the run and updates the URL, which includes the event number while paused. Skips an unchanged URL,
     /// because rewriting it could override a link that the user just followed.
