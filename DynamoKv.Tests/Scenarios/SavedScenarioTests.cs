@@ -156,12 +156,18 @@ public sealed class SavedScenarioTests
     [Fact]
     public void Every_action_and_command_type_round_trips_through_a_scenario_file()
     {
-        var file = SmallScenario with { ManualActions = [.. RandomManualActions.SampleActions.Select((action, index) => new HandAction(new Instant(index), index, action))] };
+        ScenarioAction[] actions = [.. RandomManualActions.SampleActions, new LoadAction(2.5)];
+        var file = SmallScenario with
+        {
+            Workload = null,
+            Background = DemoScenario.Create().Workload,
+            ManualActions = [.. actions.Select((action, index) => new HandAction(new Instant(index), index, action))],
+        };
 
         var read = SampleScenarios.Parse(ScenarioWriter.Write(file));
 
         Assert.Equal(file.ManualActions.Select(line => line.ToScenarioLine()), read.ManualActions.Select(line => line.ToScenarioLine()));
-        Assert.Empty(GetConcreteSubclasses<ScenarioAction>().Except(RandomManualActions.SampleActions.Select(action => action.GetType())));
+        Assert.Empty(GetConcreteSubclasses<ScenarioAction>().Except(actions.Select(action => action.GetType())));
         Assert.Empty(GetConcreteSubclasses<NodeCommand>().Except(RandomManualActions.SampleActions.OfType<CommandAction>().Select(action => action.Command.GetType())));
     }
 

@@ -73,7 +73,9 @@ internal static class ScenarioFileValidator
 
     // Requests from background clients are logged only when a node accepts them, so lost requests would go uncounted.
     private static ScenarioError? ValidateBackground(ScenarioFile file) =>
-        file.Background is null ? null
+        file.Background is null ? file.ManualActions.Any(line => line.Action is LoadAction)
+            ? new ScenarioError("by_hand", ValidationMessages.LoadNeedsBackground)
+            : null
         : file.Cluster.Service is not null
             ? new ScenarioError("background", "background: This section cannot be combined with cluster.service, "
                 + "because requests that overloaded nodes reject would not be counted. Use 'workload' instead.")

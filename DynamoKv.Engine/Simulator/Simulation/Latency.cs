@@ -22,6 +22,10 @@ public abstract record Latency
     /// <summary>True if every sample is zero, so no event needs to be scheduled for the delay.</summary>
     public virtual bool IsZero => false;
 
+    /// <summary>The median delay. It is estimated from samples unless the distribution states it.</summary>
+    internal virtual TimeSpan Median =>
+        Enumerable.Repeat(new DeterministicRandom(0), 1_001).Select(Draw).Order().ElementAt(500);
+
     public abstract TimeSpan Draw(DeterministicRandom random);
 
     /// <summary>Formats the distribution, for example "{ dist: exponential, mean: 5ms }".</summary>

@@ -11,4 +11,7 @@ internal enum RestrictedMove
 
     /// <summary>Destroys or corrupts stored data.</summary>
     Disks,
+
+    /// <summary>Changes the rate of the workload.</summary>
+    Load,
 }

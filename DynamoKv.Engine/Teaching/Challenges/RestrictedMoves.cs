@@ -15,7 +15,7 @@ internal static class RestrictedMoves
     public static ScenarioValueCodec<ImmutableArray<RestrictedMove>> Codec { get; } =
         new ListCodec<RestrictedMove>(ScalarCodecs.Choice(
             ("quorums", RestrictedMove.Quorums), ("membership", RestrictedMove.Membership),
-            ("disks", RestrictedMove.Disks)));
+            ("disks", RestrictedMove.Disks), ("load", RestrictedMove.Load)));
 
     public static ImmutableArray<RestrictedMove> Of(LessonAct move) => move switch
     {
@@ -32,6 +32,7 @@ internal static class RestrictedMoves
         CommandAction command => Of(command.Command),
         CrashAction { Loss: CrashLoss.Disk } or BitFlipAction => [RestrictedMove.Disks],
         StartNodeAction or JoinAction or LeaveAction => [RestrictedMove.Membership],
+        LoadAction => [RestrictedMove.Load],
         CrashAction or RestartAction or PauseAction or ResumeAction or HealAction or MessageAction
             or PartitionAction or CutAction or CutsAction or LinkAction or ClientCutAction
             or SlowNodeAction or ClockAction or SlowDiskAction or FullDiskAction or FailCommitAction => [],
@@ -90,6 +91,7 @@ internal static class RestrictedMoves
     {
         RestrictedMove.Quorums => "Changing N, R, W or another quorum setting is not allowed.",
         RestrictedMove.Membership => "Changing the membership is not allowed.",
+        RestrictedMove.Load => "Changing the load is not allowed.",
         _ => "Destroying or corrupting a disk is not allowed.",
     };
 }

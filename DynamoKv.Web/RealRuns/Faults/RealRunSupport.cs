@@ -105,6 +105,8 @@ internal static class RealRunSupport
     {
         PlannedAction.SlowNode or PlannedAction.Do { Action: SlowNodeAction } => SlowNode,
         PlannedAction.BitFlip or PlannedAction.Do { Action: BitFlipAction } => BitFlip,
+        PlannedAction.Do { Action: LoadAction } =>
+            "A real run cannot change the rate of its workload. Remove this action.",
         PlannedAction.FailCommit or PlannedAction.Do { Action: FailCommitAction } => FailedCommit,
         PlannedAction.Pause or PlannedAction.Do { Action: PauseAction } when OperatingSystem.IsWindows() =>
             "Pausing a process requires SIGSTOP, which Windows does not have. Use a partition instead.",

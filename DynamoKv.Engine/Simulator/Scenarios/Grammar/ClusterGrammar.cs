@@ -13,7 +13,8 @@ internal static class ClusterGrammar
 
     public static MappingCodec<ClusterPart> Cluster { get; } = new(
         "cluster", "Nodes and their settings.", ClusterFields.Defaults,
-        ClusterFields.Define("nodes", "List of node names, or a number of nodes. With `count`, nodes are named A to Z, or n001, n002 and so on if there are more than 26.",
+        ClusterFields.Define(
+            "nodes", "List of node names, or a number of nodes. With a number, nodes are named A to Z, or n001, n002 and so on if there are more than 26.",
             NameCodecs.ClusterNodes, part => part.Nodes, (part, nodes) => part with { Nodes = nodes }),
         ClusterFields.Define("racks", "Groups of nodes that can fail together.", new DictionaryCodec<System.Collections.Immutable.ImmutableArray<Primitives.NodeId>>("rack name", NameCodecs.NodeList),
             part => part.Racks, (part, racks) => part with { Racks = racks }),

@@ -94,6 +94,12 @@ internal static class ManualActionGrammar
         DefineAction("start", "Starts a node that is not yet a member.", [TargetNodeField], x => new StartNodeAction(x.TargetNode!.Value)),
         DefineAction("join", "Adds a node to the cluster.", [TargetNodeField, .. FaultDetailFields.JoinFields], x => new JoinAction(x.TargetNode!.Value, x.Tokens, x.Rack)),
         DefineAction("leave", "Decommissions a node.", [TargetNodeField], x => new LeaveAction(x.TargetNode!.Value)),
+        DefineAction("load", "Changes the rate of the `background` workload.",
+            [
+                ArgumentFields.Define("rate", "Requests per second. 0 stops the workload.",
+                    ScalarCodecs.Rate, x => x.Rate, (x, rate) => x with { Rate = rate }, isRequired: true),
+            ],
+            x => new LoadAction(x.Rate)),
     ];
 
     private static IEnumerable<MappingField<ActionEntry>> MessageActions =>
@@ -183,6 +189,8 @@ internal static class ManualActionGrammar
 
     private sealed record ActionArguments : FaultParameters
     {
+        public double Rate { get; init; }
+
         public NodeId? TargetNode { get; init; }
 
         public NodeId? Sender { get; init; }

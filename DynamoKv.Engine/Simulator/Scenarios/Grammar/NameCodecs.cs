@@ -24,21 +24,30 @@ internal static class NameCodecs
 
     private sealed class ClusterNodesCodec : ScenarioValueCodec<ImmutableArray<NodeId>>
     {
+        private static readonly ScenarioValueCodec<int> Count = ScalarCodecs.Integer(1, ClusterPart.MaxNodes);
+
         private static readonly MappingCodec<int> NodeCountCodec = new(
             "cluster.nodes", "Nodes with generated names: A to Z, or n001 and so on.", 5,
-            new MappingFieldFactory<int>(5).Define("count", "Number of nodes.", ScalarCodecs.Integer(1, ClusterPart.MaxNodes), count => count, (_, count) => count, isRequired: true));
+            new MappingFieldFactory<int>(5)
+                .Define("count", "Number of nodes.", Count, count => count, (_, count) => count, isRequired: true));
 
-        public override string ExpectedInput => "a list of node names (such as [A, B, C]) or a node count (such as { count: 5 })";
+        public override string ExpectedInput => "a list of node names (such as [A, B, C]) or a node count (such as 5)";
 
-        public override string TypeName => "node list or `{ count: 5 }`";
+        public override string TypeName => "node list, number or `{ count: 5 }`";
 
-        public override JsonObject BuildJsonSchema() => ScalarCodecs.CreateAnyOfSchema(NodeList.BuildJsonSchema(), NodeCountCodec.BuildJsonSchema());
+        public override JsonObject BuildJsonSchema() => ScalarCodecs.CreateAnyOfSchema(
+            NodeList.BuildJsonSchema(), Count.BuildJsonSchema(), NodeCountCodec.BuildJsonSchema());
 
         public override ImmutableArray<NodeId> Parse(TextNode node, ScenarioParseContext scope)
         {
             if (node is TextNode.Mapping)
             {
                 return ClusterPart.Named(NodeCountCodec.Parse(node, scope));
+            }
+
+            if (node is TextNode.Scalar)
+            {
+                return ClusterPart.Named(Math.Max(1, Count.Parse(node, scope)));
             }
 
             var names = NodeList.Parse(node, scope);

@@ -17,6 +17,8 @@ internal sealed record LognormalLatency : Latency
 
     protected internal override string Words => $"dist: lognormal, median: {FormatDuration(_median)}, sigma: {FormatNumber(_sigma)}";
 
+    internal override TimeSpan Median => _median;
+
     public override TimeSpan Draw(DeterministicRandom random) =>
         LatencySampling.FromMicroseconds(_median.TotalMicroseconds * Math.Exp(_sigma * LatencySampling.NextNormal(random)));
 }

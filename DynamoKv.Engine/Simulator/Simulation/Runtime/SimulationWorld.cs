@@ -99,7 +99,7 @@ internal sealed class SimulationWorld : IDisposable
                 Processes[next.Node].OnCommitDue(next.Number);
                 break;
             case EventClass.Client when next.Payload is null:
-                Clients.OnWorkloadArrival();
+                Clients.OnWorkloadArrival(next.Number);
                 break;
             default:
                 RunScheduledEvent(next);
@@ -123,6 +123,7 @@ internal sealed class SimulationWorld : IDisposable
             case StartNodeAction start: Membership.StartNode(start.Node); break;
             case JoinAction join: Membership.Join(join); break;
             case LeaveAction leave: Membership.Leave(leave); break;
+            case LoadAction load: Clients.SetWorkloadRate(load.Rate); break;
             case CommandAction command: Commands.Submit(command); break;
             case BitFlipAction flip: GetProcess(flip.Node).FlipBit(flip.Key); break;
             case HealAction heal when FaultScheduler.TryHealManualFault(heal.Fault): break;

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Simulation.Runtime.Nodes;
+using DynamoKv.Engine.Simulation.Runtime.Workloads;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Validation;
 
@@ -19,6 +20,8 @@ internal static class ScenarioActionValidator
         RequestAction request => ValidateNodeExists(nodes, request.Via) ?? ValidateEntryNode(request),
         StartNodeAction or JoinAction or LeaveAction => null, // These actions can be validated only when they run.
         CommandAction command => ValidateNodeExists(nodes, command.Node),
+        LoadAction load => load.Rate is 0 or (>= 0.001 and <= WorkloadClients.MaxRate) ? null
+            : "The rate of a 'load' action must be 0, or between 0.001 and 1,000,000 requests per second.",
         HealAction or MessageAction => null,
         PlanFaultAction => null, // FaultPlanValidator validates this action because it needs the scenario.
         BitFlipAction flip => ValidateNodeExists(nodes, flip.Node),
@@ -43,6 +46,7 @@ internal static class ScenarioActionValidator
         BitFlipAction flip => world.GetProcess(flip.Node).ReadRows().Any(row => row.Key == flip.Key)
             ? null
             : $"{flip.Node} has no whole row of '{flip.Key}' on its disk: there is no bit to flip.",
+        LoadAction when world.Scenario.Workload is null => ValidationMessages.LoadNeedsBackground,
         MessageAction message => world.Messages.Validate(message),
         PlanFaultAction plan => world.FaultScheduler.ValidateManualFault(plan.Fault),
         HealAction heal => world.Faults.IsActive(heal.Fault) || world.FaultScheduler.IsManualFaultActive(heal.Fault) ? null : $"No fault '{heal.Fault}' is in force: there is nothing to heal.",

@@ -118,7 +118,9 @@ internal sealed class ClientRouter
 
     public TimeSpan SampleClientLatency(NodeId node) => _link?.SampleLatency(node) ?? TimeSpan.Zero;
 
-    public void OnWorkloadArrival() => _workload!.OnArrival();
+    public void OnWorkloadArrival(long rateVersion) => _workload!.OnArrival(rateVersion);
+
+    public void SetWorkloadRate(double rate) => _workload!.SetRate(rate);
 
     public void SendResponse(ClientResponse response)
     {

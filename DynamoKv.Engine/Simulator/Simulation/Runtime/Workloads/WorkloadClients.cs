@@ -25,10 +25,12 @@ internal sealed class WorkloadClients
     private readonly LatencyRecorder _putLatencies = new();
     private WorkloadReport _report;
     private long _putCount;
+    private double _rate;
+    private long _rateVersion;
 
     public WorkloadClients(SimulationWorld world, ClientRouter router, WorkloadOptions options)
     {
-        (_world, _router, _options) = (world, router, options);
+        (_world, _router, _options, _rate) = (world, router, options, options.OperationsPerSecond);
         _random = world.RootRandom.Stream("workload");
         _values = options.Values.IsDefaultOrEmpty ? [] : [.. options.Values.Select(WriteContent.Text)];
         _lastReadContexts = new CausalContext?[options.Clients, options.Keys.Length];
@@ -54,9 +56,24 @@ internal sealed class WorkloadClients
 
     public WorkloadLatencies Latencies => new(_getLatencies.Summarize(), _putLatencies.Summarize());
 
-    /// <summary>Sends one request and schedules the next arrival.</summary>
-    public void OnArrival()
+    /// <summary>Replaces the next arrival with one that is drawn at the new rate.</summary>
+    public void SetRate(double rate)
     {
+        (_rate, _rateVersion) = (rate, _rateVersion + 1);
+        if (rate > 0)
+        {
+            ScheduleNextArrival(_world.Now > _options.Start ? _world.Now : _options.Start);
+        }
+    }
+
+    /// <summary>Sends one request and schedules the next arrival, unless the rate has changed since.</summary>
+    public void OnArrival(long rateVersion)
+    {
+        if (rateVersion != _rateVersion)
+        {
+            return;
+        }
+
         var client = _random.NextInt32(_options.Clients);
         var key = _random.NextInt32(_options.Keys.Length);
         var kindSample = _random.NextDouble();
@@ -144,11 +161,11 @@ internal sealed class WorkloadClients
 
     private void ScheduleNextArrival(Instant from)
     {
-        var gap = -Math.Log(LatencySampling.NextPositive(_random)) / _options.OperationsPerSecond;
+        var gap = -Math.Log(LatencySampling.NextPositive(_random)) / _rate;
         var next = from + LatencySampling.FromMicroseconds(gap * 1_000_000);
         if (_options.Stop is not { } stop || next < stop)
         {
-            _world.Queue.Enqueue(new ScheduledEvent(next.Microseconds, EventClass.Client));
+            _world.Queue.Enqueue(new ScheduledEvent(next.Microseconds, EventClass.Client, Number: _rateVersion));
         }
     }
 
