@@ -45,7 +45,7 @@ public class ServerFixture : WebApplicationFactory<Program>
     }
 
     /// <summary>Creates a run for the exclusive use of one test and returns its base path.</summary>
-    public string CreateIsolatedRun() => "/api/v1/runs/" + Runs.Create(null).Name;
+    public string CreateIsolatedRun() => "/api/v1/runs/" + Runs.CreateDemo(null).Name;
 
     public async Task<BufferedResponse> SendAsync(HttpMethod method, string path, HttpContent? content = null, params (string Name, string Value)[] headers)
     {

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Archive.Runs;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
@@ -11,9 +12,16 @@ internal sealed class SessionTestHarness : IDisposable
 {
     private readonly RunStorageManager _storageManager;
 
-    public SessionTestHarness(SimulationOptions? options = null, RunArchive? archive = null)
+    /// <param name="usesCarts">
+    /// True for the product's default run, instead of the small demo that starts at time 0.
+    /// </param>
+    public SessionTestHarness(SimulationOptions? options = null, RunArchive? archive = null, bool usesCarts = false)
     {
-        var effectiveOptions = (options ?? new SimulationOptions { Speed = 1 }) with { StoresInMemory = true };
+        var effectiveOptions = (options ?? new SimulationOptions { Speed = 1 }) with
+        {
+            StoresInMemory = true,
+            DefaultScenario = usesCarts ? CartsScenario.Create : (seed, quorum, _) => DemoFile.Create(seed, quorum),
+        };
         _storageManager = new RunStorageManager(effectiveOptions);
         var storedRuns = archive is null ? null : new RunArchiveService(archive, effectiveOptions.Retention, Time, NullLogger<RunArchiveService>.Instance);
         Runs = new RunRegistry(effectiveOptions, _storageManager, Time, NullLogger<RunRegistry>.Instance, observer: null, storedRuns);

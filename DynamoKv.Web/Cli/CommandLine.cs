@@ -19,6 +19,7 @@ internal static class CommandLine
     {
         ["--port"] = PortKey,
         ["--data"] = $"{ServerOptions.SectionName}:Simulation:DataFolder",
+        ["--nodes"] = $"{ServerOptions.SectionName}:Simulation:Nodes",
     };
 
     /// <summary>Adds command-line settings, including the simulator's --port and --data options.</summary>

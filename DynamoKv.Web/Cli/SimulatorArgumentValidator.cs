@@ -32,8 +32,8 @@ internal static class SimulatorArgumentValidator
                 continue; // A host that forwards its whole configuration passes each section name with an empty value.
             }
 
-            // "port" is a configuration key, but "data" is only an option, so "data=folder" would have no effect.
-            if (!IsKnownSetting(key, options) || name.Equals("data", StringComparison.OrdinalIgnoreCase))
+            // "port" is a configuration key, but "data=folder" and "nodes=3" would have no effect.
+            if (!IsKnownSetting(key, options) || name.ToLowerInvariant() is "data" or "nodes")
             {
                 throw CreateUnknownOptionError(root, name, key, options);
             }

@@ -94,7 +94,10 @@ internal sealed class BrowserRunPersistence(SimulationOptions options, RunRegist
                 return null; // The page reports that the run does not exist.
             }
 
-            var run = target.Recipe == RunRecipe.Default ? runs.Main : runs.RestartFromScenario(target.Name, recipes.ToScenario(target.Recipe));
+            // A link to an event that names no scenario refers to the demo of version 0.1.0, not to the default run.
+        var run = target.Recipe == RunRecipe.Default && target.Head == 0
+            ? runs.Main
+            : runs.RestartFromScenario(target.Name, recipes.ToScenario(target.Recipe));
             run.Controls!.SetSpeed(target.Speed);
             // Stop just below the log size limit, because reaching it would replace the run.
             await RunFastForwarder.AdvanceToEventAsync(run, Math.Min(target.Head, options.MaxLogEntries - 1), reportProgress);

@@ -1,5 +1,6 @@
 // Tests safeguards against mistakes that would overwrite a good backup or restore into the wrong folder.
 using DynamoKv.Tests.Api;
+using DynamoKv.Tests.Hosting.Chaos;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Tests.Cli.Admin;
@@ -30,11 +31,9 @@ public sealed class BackupSafeguardTests(AdminCommandFixture fixture) : IClassFi
     [Fact]
     public async Task Repeated_exports_of_an_empty_cluster_keep_the_last_nonempty_export()
     {
-        using var server = new ServerFixture();
-        server.UseKestrel(0);
-        server.StartServer();
+        await using var node = await ChaosTestNode.StartAsync([]);
         await File.WriteAllTextAsync(_backupPath, ExportLine, TestContext.Current.CancellationToken);
-        string[] arguments = ["backup", "--export", "--out", _backupPath, "--url", server.ClientOptions.BaseAddress.GetLeftPart(UriPartial.Authority)];
+        string[] arguments = ["backup", "--export", "--out", _backupPath, "--url", node.Address];
 
         var first = await AdminCommandFixture.RunAsync(null, arguments);
         await AdminCommandFixture.RunAsync(null, arguments);

@@ -80,7 +80,7 @@ internal static class RunEndpoints
         var isRealTime = IsRealTime(call.Query.GetText(ClockParameter.Name));
         if (!playToEnd && call.Http.Request.ContentLength is null or 0 && call.Http.Request.ContentType is null)
         {
-            return BuildCreatedResponse(call, WithClock(call.Runs.Create(seed), isRealTime));
+            return BuildCreatedResponse(call, WithClock(call.Runs.CreateDemo(seed), isRealTime));
         }
 
         var request = await StartRunRequest.ReadAsync(call.Http, PlayParameter.Name, ClockParameter.Name);
@@ -97,7 +97,8 @@ internal static class RunEndpoints
             throw ApiException.BadRequest($"The '{PlayParameter.Name}' option requires a scenario, because the demo runs indefinitely.");
         }
 
-        var session = request.File is { } file ? call.Runs.Create(file, seed ?? request.Seed) : call.Runs.Create(seed ?? request.Seed);
+        var session = request.File is { } file ? call.Runs.Create(file, seed ?? request.Seed)
+            : call.Runs.CreateDemo(seed ?? request.Seed);
         if (!playToEnd)
         {
             return BuildCreatedResponse(call, WithClock(session, isRealTime));

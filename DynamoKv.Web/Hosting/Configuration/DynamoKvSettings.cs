@@ -2,6 +2,7 @@
 // as the initializer and its valid range as an attribute. appsettings.json describes the settings.
 using System.ComponentModel.DataAnnotations;
 using System.Net;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Web.Sessions.Simulation;
@@ -24,11 +25,13 @@ internal sealed class DynamoKvSettings
     public TelemetrySection Watching { get; init; } = new();
 
     public bool IsNode => Mode == "node";
-    private int MaxReplicas => IsNode ? 16 : DemoScenario.Create().Members.Length;
+    private int MaxReplicas => IsNode ? 16 : Math.Clamp(Simulation.Nodes, 5, 16);
 
     /// <summary>Returns the valid range if the setting's maximum depends on other settings, or else null.</summary>
     public RangeAttribute? GetDependentRange(string path) => path switch
     {
+        "DynamoKv:Simulation:Nodes" when Simulation.Nodes != CartsScenario.DefaultNodeCount =>
+            new(1, Math.Max(1, Simulation.MaxNodes)),
         "DynamoKv:Quorum:N" => new(1, MaxReplicas),
         "DynamoKv:Quorum:R" or "DynamoKv:Quorum:W" => new(1, Quorum.N >= 1 ? Quorum.N : MaxReplicas),
         _ => null,
@@ -47,6 +50,7 @@ internal sealed class SimulationSection
     [Range(typeof(long), "0", "9223372036854775807")] public long Seed { get; init; } = 42;
     [Range(SimulationOptions.MinSpeed, SimulationOptions.MaxSpeed)]
     public double Speed { get; init; } = SimulationOptions.DefaultSpeed;
+    [Range(1, 1_000)] public int Nodes { get; init; } = CartsScenario.DefaultNodeCount;
     public string? DataFolder { get; init; }
     [Range(1, 1_000)] public int MaxRuns { get; init; } = 400;
     [Range(1, 1_000)] public int MaxRunsOfPage { get; init; } = 4;

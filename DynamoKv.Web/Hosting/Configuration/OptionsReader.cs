@@ -40,6 +40,7 @@ public static class OptionsReader
     {
         Quorum = quorum,
         Seed = (ulong)settings.Simulation.Seed,
+        NodeCount = settings.Simulation.Nodes,
         Speed = settings.Simulation.Speed,
         DataFolder = settings.Simulation.DataFolder,
         MaxRuns = settings.Simulation.MaxRuns,

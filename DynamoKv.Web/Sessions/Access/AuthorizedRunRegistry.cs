@@ -59,6 +59,8 @@ public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccesso
     /// <inheritdoc/>
     public IClusterSession Create(ulong? seed) => CreateOwn(() => registry.Create(seed));
 
+    public IClusterSession CreateDemo(ulong? seed) => CreateOwn(() => registry.CreateDemo(seed));
+
     /// <inheritdoc/>
     public IClusterSession Create(ScenarioFile file, ulong? seed) => CreateOwn(() => registry.Create(file, seed));
 

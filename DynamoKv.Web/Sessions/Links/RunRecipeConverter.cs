@@ -11,6 +11,8 @@ internal sealed class RunRecipeConverter(Func<string, ScenarioFile?> findBuiltIn
 {
     private static ScenarioFile Demo { get; } = DemoFile.Create(new SimulationOptions().Seed, Quorum.Default);
 
+    private static ScenarioFile Carts { get; } = CartsScenario.Create(Demo.Seed, Quorum.Default);
+
     public RunRecipe CreateRecipe(SimulationSession run)
     {
         var file = run.GetScenarioWithInterventions();
@@ -48,7 +50,7 @@ internal sealed class RunRecipeConverter(Func<string, ScenarioFile?> findBuiltIn
             return ParseScenario(UrlTextCodec.Decode(recipe.Text));
         }
 
-        var from = recipe.Scenario is null || recipe.Scenario == Demo.Name ? Demo : findBuiltIn(recipe.Scenario)
+        var from = recipe.Scenario is null || recipe.Scenario == Demo.Name ? Demo : FindNamed(recipe.Scenario)
             ?? throw new InvalidDataException($"The link uses the scenario '{recipe.Scenario}', which this version of DynamoKv does not include. Open the link in a newer version.");
         var seeded = WithoutSweep(from) with { Seed = recipe.Seed ?? from.Seed };
         return recipe.Acts is null ? seeded : ParseScenario(SavedScenario.WithActs(ScenarioWriter.Write(seeded with { ManualActions = [] }), UrlTextCodec.Decode(recipe.Acts).Split('\n')));
@@ -61,9 +63,11 @@ internal sealed class RunRecipeConverter(Func<string, ScenarioFile?> findBuiltIn
     private (string? Name, ScenarioFile File)? FindBaseScenario(ScenarioFile file)
     {
         var isDemo = file.Name == Demo.Name;
-        var from = isDemo ? Demo : findBuiltIn(file.Name);
+        var from = isDemo ? Demo : FindNamed(file.Name);
         return from is not null && Normalize(from) == Normalize(file) ? (isDemo ? null : file.Name, from) : null;
     }
+
+    private ScenarioFile? FindNamed(string name) => name == Carts.Name ? Carts : findBuiltIn(name);
 
     private static ScenarioFile WithoutSweep(ScenarioFile file) => file with { Repeat = 1, Sweep = [] };
 

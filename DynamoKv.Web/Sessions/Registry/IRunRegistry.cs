@@ -17,10 +17,14 @@ public interface IRunRegistry
 
     IClusterSession? Find(string name);
 
-    /// <summary>Starts a run of the demo scenario.</summary>
+    /// <summary>Starts a run of the default scenario, which already has data to show.</summary>
     /// <exception cref="RunLimitException">The server has reached its limit of open runs.</exception>
     /// <exception cref="SimulationRequiredException">This server is a node of a real cluster.</exception>
     IClusterSession Create(ulong? seed);
+
+    /// <summary>Starts a run of the demo, which programs rely on to be empty and at time 0.</summary>
+    /// <inheritdoc cref="Create(ulong?)" path="/exception"/>
+    IClusterSession CreateDemo(ulong? seed) => Create(seed);
 
     /// <summary>Starts a single run of a scenario, ignoring its sweep and repeats.</summary>
     /// <param name="seed">The seed, or null to use the scenario's seed.</param>

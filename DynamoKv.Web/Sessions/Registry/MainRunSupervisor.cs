@@ -118,25 +118,28 @@ internal sealed class MainRunSupervisor
             return StartNew(null);
         }
 
-        if (GetReasonNotToRestore(stored) is { } reason)
+        var file = ScenarioReader.Read(archive.GetScenarioText(stored.Id)!).File;
+        if (GetReasonNotToRestore(stored, file) is { } reason)
         {
             return StartNew($"A new cluster was started because {reason}. {DescribeArchiveLocation(stored)}");
         }
 
-        return ScenarioReader.Read(archive.GetScenarioText(stored.Id)!).File is { } file
+        return file is not null
             ? new RestoringRun(stored, file, time)
             : StartNew(
                 "A new cluster was started because the previous one was saved by an incompatible version of "
                 + $"DynamoKv. {DescribeArchiveLocation(stored)}");
     }
 
-    private string? GetReasonNotToRestore(StoredRun stored)
+    private string? GetReasonNotToRestore(StoredRun stored, ScenarioFile? file)
     {
         var (seed, n, r, w) = (_options.Seed, _options.Quorum.N, _options.Quorum.R, _options.Quorum.W);
         var hasOtherQuorum = stored.Quorum is { } quorum && (quorum.N, quorum.R, quorum.W) != (n, r, w);
         return stored.StoppedBecause is not null ? "the previous one had stopped"
             : stored.Seed != seed || hasOtherQuorum ? string.Create(
                 CultureInfo.InvariantCulture, $"the settings changed (now seed {seed}, N = {n}, R = {r}, W = {w})")
+            : file is not null && file.Cluster.Nodes.Length != _options.NodeCount
+                ? $"the settings changed (now {CountedNoun.Format(_options.NodeCount, "node")})"
             : null;
     }
 
@@ -150,7 +153,7 @@ internal sealed class MainRunSupervisor
             SessionLogMessages.MainRunReplaced(_logger, reason);
         }
 
-        var plan = RunCreationOptionsFactory.ForDemo(_options.Seed, _options.Quorum);
+        var plan = RunCreationOptionsFactory.ForDefaultRun(_options, _options.Seed);
         return _sessions.Create(Name, plan with { ReplacementReason = reason, IsTransient = !_ownsDataFolder }, _observer);
     }
 

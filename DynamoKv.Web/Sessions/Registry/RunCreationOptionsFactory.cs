@@ -10,7 +10,12 @@ namespace DynamoKv.Web.Sessions.Registry;
 /// <summary>Builds the creation options for demo runs and for runs that are replayed before they open.</summary>
 internal static class RunCreationOptionsFactory
 {
-    public static RunCreationOptions ForDemo(ulong seed, Quorum quorum) => new(DemoFile.Create(seed, quorum), seed);
+    public static RunCreationOptions ForDefaultRun(SimulationOptions options, ulong seed)
+    {
+        var file = options.DefaultScenario(seed, options.Quorum, options.NodeCount);
+        return new(file,
+            seed) { Replay = file.Name == CartsScenario.Name ? run => run.RunUntil(CartsScenario.ReadyAt) : null };
+    }
 
     /// <summary>
     /// Returns options that replay an archived run to where it was saved. The replay throws

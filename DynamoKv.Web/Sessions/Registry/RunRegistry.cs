@@ -72,7 +72,12 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
 
     public IDisposable Protect(IClusterSession run, string reason) => _reservations.Protect(run.Name, reason);
 
-    public IClusterSession Create(ulong? seed) => Add(RunCreationOptionsFactory.ForDemo(seed ?? _options.Seed, _options.Quorum));
+    public IClusterSession Create(ulong? seed) =>
+        Add(RunCreationOptionsFactory.ForDefaultRun(_options, seed ?? _options.Seed));
+
+    /// <inheritdoc/>
+    public IClusterSession CreateDemo(ulong? seed) =>
+        Add(new RunCreationOptions(DemoFile.Create(seed ?? _options.Seed, _options.Quorum), seed ?? _options.Seed));
 
     public IClusterSession Create(ScenarioFile file, ulong? seed)
     {

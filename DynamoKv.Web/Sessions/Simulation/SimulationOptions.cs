@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Archive.Runs;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Experiments;
 
 namespace DynamoKv.Web.Sessions.Simulation;
@@ -19,6 +20,12 @@ public sealed record SimulationOptions
 
     /// <summary>The seed of the main run, and the default seed of other runs.</summary>
     public ulong Seed { get; init; } = 42;
+
+    /// <summary>The number of nodes in the default run.</summary>
+    public int NodeCount { get; init; } = CartsScenario.DefaultNodeCount;
+
+    /// <summary>Creates the scenario of the default run from a seed, a quorum and a number of nodes.</summary>
+    internal Func<ulong, Quorum, int, ScenarioFile> DefaultScenario { get; init; } = CartsScenario.Create;
 
     public double Speed { get; init; } = DefaultSpeed;
 

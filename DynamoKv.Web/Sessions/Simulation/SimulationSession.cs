@@ -178,6 +178,10 @@ public sealed class SimulationSession : IManagedRun
     /// <summary>Returns the scenario with all user actions added, so that it reproduces this run.</summary>
     internal ScenarioFile GetScenarioWithInterventions() => _state.ReadUnderLock(() => SavedScenario.Keep(Scenario, _state.Run));
 
+    /// <summary>Returns the applied actions that follow the first <paramref name="skipped"/> ones.</summary>
+    internal Intervention[] ReadInterventions(int skipped) =>
+        _state.ReadUnderLock(() => _state.Run.Interventions.Skip(skipped).ToArray());
+
     /// <summary>
     /// Advances to exactly the state of another run of the same scenario and seed. Returns false without changing
     /// anything if this run has stopped, has diverged from the other run, or is ahead of it.

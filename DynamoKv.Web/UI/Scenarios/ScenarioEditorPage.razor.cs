@@ -88,6 +88,8 @@ public sealed partial class ScenarioEditorPage
     // title.
     private string? GenerateScenarioText(string title) =>
         title == DemoName ? ScenarioWriter.Write(DemoFile.Create(DemoScenario.DefaultSeed, Quorum.Default))
+        : title == CartsScenario.Name
+        ? ScenarioWriter.Write(CartsScenario.Create(DemoScenario.DefaultSeed, Quorum.Default))
         : Lessons.All.Select(entry => entry.Lesson?.Scenario).FirstOrDefault(file => file?.Name == title) is { } scenario ? ScenarioWriter.Write(scenario)
         : null;
 

@@ -36,7 +36,8 @@ public sealed class ClassSubjectCatalog(LessonLibrary lessons, ScenarioLibrary l
     private const string DemoId = "demo";
     private const string LessonPrefix = "lesson:";
 
-    private static ClassSubject Demo { get; } = new(DemoId, SubjectGroup.Demo, "", registry => registry.Create(null));
+    private static ClassSubject Demo { get; } = new(DemoId, SubjectGroup.Demo, "", registry =>
+        registry.CreateDemo(null));
 
     /// <summary>Returns the subjects in display order: the demo, lessons, then scenarios.</summary>
     /// <exception cref="IOException">The scenario folder cannot be read.</exception>
