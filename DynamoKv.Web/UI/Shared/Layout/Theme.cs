@@ -5,8 +5,7 @@ namespace DynamoKv.Web.UI.Shared.Layout;
 /// <summary>The light and dark UI themes. Node colors are defined in app.css because they encode data.</summary>
 public static class Theme
 {
-    private static readonly string[] Fonts =
-        ["Segoe UI", "-apple-system", "Roboto", "Noto Sans", "Liberation Sans", "system-ui", "sans-serif"];
+    private static readonly string[] Fonts = ["Inter", "system-ui", "sans-serif"];
 
     public static MudTheme Current { get; } = new()
     {
