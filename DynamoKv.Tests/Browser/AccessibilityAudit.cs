@@ -48,8 +48,6 @@ internal static class AccessibilityAudit
     public static async Task<string[]> FindSeriousViolationsAsync(ILocator part, bool isRecheck = false)
     {
         await PreparePageAsync(part.Page);
-        // The floating playback bar can overlap an element, making axe report the click target as too small.
-        await part.Page.EvaluateAsync("() => document.querySelectorAll('.lab-now').forEach(player => { player.style.position = 'static'; })");
         return await part.EvaluateAsync<string[]>(FindViolationsScript, isRecheck);
     }
 
@@ -58,6 +56,7 @@ internal static class AccessibilityAudit
     /// </summary>
     private static async Task PreparePageAsync(IPage page)
     {
+        await PictureGeometry.WaitUntilSettledAsync(page);
         if (!await page.EvaluateAsync<bool>("() => 'axe' in window"))
         {
             await page.EvaluateAsync(AxeScript);

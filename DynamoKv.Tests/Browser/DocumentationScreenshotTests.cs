@@ -135,7 +135,7 @@ public sealed class DocumentationScreenshotTests(BrowserFixture fixture) : Brows
     [Theory]
     [InlineData("play-light.png", ColorScheme.Light)]
     [InlineData("play-dark.png", ColorScheme.Dark)]
-    public async Task The_readme_screenshots_exist(string name, ColorScheme scheme)
+    public async Task The_home_page_screenshots_exist(string name, ColorScheme scheme)
     {
         var path = Repository.GetPath($"docs/images/{name}");
         if (ShouldRetakeScreenshots)
@@ -149,6 +149,25 @@ public sealed class DocumentationScreenshotTests(BrowserFixture fixture) : Brows
             await watched.Page.GetByText(TextTemplate.Format(GuidedDemoText.DoSave, "milk", "cart:you")).ClickAsync();
             await watched.Page.GetByText(new Regex("^Crash [A-E]$")).ClickAsync();
             await Assertions.Expect(watched.Page.Locator(".headline")).ToContainTextAsync("is down");
+            await watched.Page.ScreenshotAsync(new PageScreenshotOptions { Path = path });
+        }
+
+        Assert.True(new FileInfo(path) is { Exists: true, Length: > 10_000 }, $"{path} is missing: take it with {RetakeVariableName}=1.");
+    }
+
+    [Theory]
+    [InlineData("lab-overview-light.png", ColorScheme.Light)]
+    [InlineData("lab-overview-dark.png", ColorScheme.Dark)]
+    public async Task The_overview_screenshots_exist(string name, ColorScheme scheme)
+    {
+        var path = Repository.GetPath($"docs/images/{name}");
+        if (ShouldRetakeScreenshots)
+        {
+            var run = fixture.Runs.Create(null);
+            await using var watched = await MonitoredBrowserPage.OpenAsync(
+                fixture, $"/lab/{run.Name}?e={run.LastEvent}", new() { ColorScheme = scheme });
+            await Assertions.Expect(watched.Page.Locator("[data-size]")).ToHaveCountAsync(4);
+            await watched.Page.EvaluateAsync(WaitForStablePageScript);
             await watched.Page.ScreenshotAsync(new PageScreenshotOptions { Path = path });
         }
 

@@ -66,12 +66,13 @@ public sealed class EmbeddedPictureBrowserTests(BrowserFixture fixture) : Browse
                 new() { Permissions = ["clipboard-read", "clipboard-write"] });
         var page = author.Page;
         await WorkbenchPageDriver.WaitUntilReadyAsync(page);
+        await page.GetByRole(AriaRole.Button, new() { Name = LabText.ShareLabel }).ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = PictureText.Present, Exact = true }).ClickAsync();
         var caption = await page.Locator(".picture-caption").InnerTextAsync();
         Assert.NotEmpty(caption);
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
         await page.GetByRole(AriaRole.Link, new() { Name = PictureText.OpenLab }).ClickAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = WorkbenchText.MoreLabel }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = LabText.ShareLabel }).ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = PictureText.CopyEmbed }).ClickAsync();
         await Expect(page.GetByText(PictureText.FramingBlocked)).ToBeVisibleAsync();
         author.AssertNoErrors();

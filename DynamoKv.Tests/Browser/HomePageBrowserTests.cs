@@ -1,5 +1,6 @@
 // Tests what a single user sees and does on the Play page in a real browser.
 using System.Text.RegularExpressions;
+using DynamoKv.Tests.Browser.Workbench;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -74,6 +75,7 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
         var page = watched.Page;
         await HomePageDriver.WaitUntilLoadedAsync(page);
         await Expect(page.Locator(".ring-surface[data-gestures]")).ToHaveCountAsync(1);
+        await PictureGeometry.WaitUntilSettledAsync(page);
         var ring = (await HomePageDriver.GetRing(page).BoundingBoxAsync())!;
 
         await page.Mouse.MoveAsync(ring.X + (ring.Width * 0.15f), ring.Y + (ring.Height * 0.57f));
@@ -120,7 +122,8 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
         await HomePageDriver.WaitUntilRunningAsync(page);
         await HomePageDriver.OpenPrivateRunAsync(page);
 
-        var faults = HomePageDriver.GetPanel(page, FaultText.FaultsTitle);
+        await WorkbenchPageDriver.OpenDrawerAsync(page, LabText.TabNodes);
+        var faults = page.Locator(".node-tools");
         await HomePageDriver.GetNodeRow(page, "E").ClickAsync();
         await HomePageDriver.GetButton(faults, "Crash").ClickAsync();
         await Expect(HomePageDriver.GetNodeRow(page, "E", "down")).ToBeVisibleAsync();

@@ -58,7 +58,7 @@ internal static partial class HomePageDriver
         await page.WaitForURLAsync(new Regex("/lab/"));
         // The URL changes before the new run is rendered.
         await Expect(page.GetByRole(AriaRole.Status).GetByText(new Regex("^run-"))).ToBeVisibleAsync();
-        await WaitUntilRunningAsync(page);
+        await WaitUntilLoadedAsync(page);
     }
 
     /// <summary>Pauses playback and returns the current event number.</summary>

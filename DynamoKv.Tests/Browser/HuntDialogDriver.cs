@@ -35,6 +35,11 @@ internal static class HuntDialogDriver
         await Expect(page.Locator(".verdict-button.is-fail")).ToHaveAttributeAsync("aria-pressed", "true");
         await Expect(page).ToHaveURLAsync(new Regex(@"/lab/.*[?&]e=\d+"));
         await Expect(page.Locator(".hunt")).ToHaveCountAsync(0);
+
+        var (step, violation) = (page.Locator(".story-step").First, page.Url);
+        await step.PressAsync("Enter");
+        await Expect(step).ToHaveAttributeAsync("aria-current", "step");
+        await Expect(page).Not.ToHaveURLAsync(violation);
     }
 
     public static ILocator GetButton(IPage page, string name) =>

@@ -9,12 +9,12 @@ public sealed class RingMessageLabelBrowserTests(BrowserFixture fixture) : Brows
         async () => {
           const { arrange } = await import('/js/labels.js');
           const label = (x, y, width = 50) => ({ at: [x, y], width, height: 24 });
-          const disc = [100, 100, 46];
+          const disc = { at: [100, 100], width: 92, height: 92 };
           return {
-            free: arrange([label(300, 300)], [disc], []),
-            near: arrange([label(160, 100)], [disc], []),
-            crossing: arrange([label(300, 300), label(320, 305)], [disc], []),
-            word: arrange([label(300, 300)], [disc], [label(310, 300)]),
+            free: arrange([label(300, 300)], [disc]),
+            near: arrange([label(160, 100)], [disc]),
+            crossing: arrange([label(300, 300), label(320, 305)], [disc]),
+            word: arrange([label(300, 300)], [{ ...disc, at: [300, 300] }]),
           };
         }
         """;
@@ -27,9 +27,8 @@ public sealed class RingMessageLabelBrowserTests(BrowserFixture fixture) : Brows
         var positions = await watched.Page.EvaluateAsync<Dictionary<string, double[][]>>(ArrangeLabelsScript);
 
         Assert.Equal([300, 300], positions["free"][0]);
-        // The offset is the radius (46), the margin (3) and half the label width.
-        Assert.Equal([174, 100], positions["near"][0]);
-        Assert.Null(positions["crossing"][0]);
+        Assert.Equal([184, 100], positions["near"][0]);
+        Assert.Equal([300, 260], positions["crossing"][0]);
         Assert.Equal([320, 305], positions["crossing"][1]);
         Assert.Null(positions["word"][0]);
     }

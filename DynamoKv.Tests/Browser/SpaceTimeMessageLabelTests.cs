@@ -79,7 +79,8 @@ public sealed class SpaceTimeMessageLabelTests(BrowserFixture fixture) : Browser
         var labelCount = 0;
         for (var part = 1; part <= SampleCount; part++)
         {
-            await watched.Page.GotoAsync($"{fixture.Address}/lab/{run.Name}?e={run.LastEvent * part / SampleCount}&v=flow");
+            await watched.Page.GotoAsync(
+                $"{fixture.Address}/lab/{run.Name}?e={run.LastEvent * part / SampleCount}&v=flow&sel=flow:all");
             await Assertions.Expect(watched.Page.Locator(".flow-host[data-placed]")).ToBeVisibleAsync();
             var result = await watched.Page.EvaluateAsync<LabelOverlapResult>(FindOverlapsScript);
             Assert.Empty(result.Crossed);

@@ -1,5 +1,6 @@
 // Tests that each visitor to a public server gets a separate run.
 using System.Text.RegularExpressions;
+using DynamoKv.Tests.Browser.Workbench;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -20,8 +21,9 @@ public sealed class VisitorIsolationBrowserTests(BrowserFixture fixture) : Brows
 
         await using var other = await MonitoredBrowserPage.OpenAsync(fixture.Browser, server.Address, $"/lab/{run}");
         await Expect(other.Page.GetByText(WorkbenchText.OtherUsersRun)).ToBeVisibleAsync();
+        await WorkbenchPageDriver.OpenDrawerAsync(other.Page, LabText.TabNodes);
         await HomePageDriver.GetNodeRow(other.Page, "C").ClickAsync();
-        await HomePageDriver.GetButton(HomePageDriver.GetPanel(other.Page, FaultText.FaultsTitle), "Crash").ClickAsync();
+        await HomePageDriver.GetButton(other.Page.Locator(".node-tools"), "Crash").ClickAsync();
         // The visitor now has a private fork of the run.
         await Expect(other.Page).ToHaveURLAsync(new Regex($@"/lab/{run}\?b=run-\d+"));
         await Expect(other.Page.GetByText(WorkbenchText.OtherUsersRun)).ToHaveCountAsync(0);

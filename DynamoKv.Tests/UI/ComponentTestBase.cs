@@ -7,6 +7,8 @@ using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Home;
 using DynamoKv.Web.UI.Settings;
 using DynamoKv.Web.UI.Workbench.Player;
+using DynamoKv.Web.UI.Workbench.Views.Ring;
+using DynamoKv.Web.UI.Workbench.Views.Ring.Animation;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI;
@@ -14,9 +16,9 @@ namespace DynamoKv.Tests.UI;
 /// <summary>
 /// A base class for bUnit tests. Provides an in-memory simulation that has already run for a few seconds.
 /// </summary>
-public abstract class ComponentTestBase : IAsyncLifetime
+public abstract class ComponentTestBase(bool usesCarts = false) : IAsyncLifetime
 {
-    internal SessionTestHarness Harness { get; } = new();
+    internal SessionTestHarness Harness { get; } = new(usesCarts: usesCarts);
 
     private protected BunitContext BunitContext { get; } = new();
 
@@ -31,6 +33,7 @@ public abstract class ComponentTestBase : IAsyncLifetime
         BunitContext.JSInterop.Mode = JSRuntimeMode.Loose;
         BunitContext.JSInterop.SetupModule("./js/motion.js").Mode = JSRuntimeMode.Loose;
         BunitContext.JSInterop.SetupModule("./js/bands.js").Mode = JSRuntimeMode.Loose;
+        BunitContext.JSInterop.SetupModule("./js/size.js").Mode = JSRuntimeMode.Loose;
         BunitContext.JSInterop.SetupModule("./js/nodes.js").Mode = JSRuntimeMode.Loose;
         BunitContext.JSInterop.SetupModule("./js/page.js").Mode = JSRuntimeMode.Loose;
         BunitContext.JSInterop.SetupModule("./js/settings.js").Mode = JSRuntimeMode.Loose;
@@ -46,7 +49,7 @@ public abstract class ComponentTestBase : IAsyncLifetime
         BunitContext.Services.AddSingleton<IRunRegistry>(Harness.Runs);
         BunitContext.Services.AddSingleton<TimeProvider>(Harness.Time);
         Viewer = new RunViewer(Harness.Main, Harness.Time);
-        AdvanceTicks(40);
+        AdvanceTicks(usesCarts ? 0 : 40);
         return ValueTask.CompletedTask;
     }
 
@@ -73,4 +76,11 @@ public abstract class ComponentTestBase : IAsyncLifetime
             Viewer.Advance();
         }
     }
+
+    /// <summary>Renders the ring picture of a layout, outside a view.</summary>
+    private protected IRenderedComponent<RingPicture> RenderRing(
+        Action<ComponentParameterCollectionBuilder<RingPicture>> configure) =>
+        BunitContext.Render<RingPicture>(with =>
+            configure(with.Add(it => it.State, Viewer.State).Add(it => it.Run, Harness.Main)
+                .Add(it => it.Subject, new MessageFocus())));
 }

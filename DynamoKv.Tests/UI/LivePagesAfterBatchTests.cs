@@ -9,7 +9,7 @@ public sealed class LivePagesAfterBatchTests() : LivePageTestBase(FastLiveOption
     [Fact]
     public async Task The_flow_view_shows_a_batch_as_one_request_until_it_is_expanded()
     {
-        var page = await OpenAsync("/lab/main?v=flow");
+        var page = await OpenAsync("/lab/main?v=flow&sel=flow:all");
         Assert.Empty(page.FindAll(".flow-unfold"));
 
         await PutBatchAsync(GetKeysNotStoredOn(N3).Take(20));

@@ -29,6 +29,7 @@ public sealed class LivePartialViewTests : LivePageTestBase
 
         // Each of the two replicas holds two siblings.
         page.WaitForAssertion(() => Assert.Equal(4, page.FindAll(".state-grid .is-chosen ~ td .state-value").Count));
+        page.OpenDrawer(LabText.TabViews);
         Assert.Contains(TextTemplate.Format(VersionsText.ReconcileUse, "v"), page.Find(".reconcile").TextContent, StringComparison.Ordinal);
     }
 
@@ -78,6 +79,7 @@ public sealed class LivePartialViewTests : LivePageTestBase
         BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("/lab/main?v=state");
         var page = BunitContext.Render<Routes>();
         page.WaitForElement(".state-node[data-node=n3]");
+        page.OpenDrawer(LabText.TabViews);
         await page.InteractAsync(it => it.Find(".state-node[data-node=n3]").Click());
         page.WaitForAssertion(() => Assert.Equal(
             (TextTemplate.Format(StateText.NoResponseYet, "n3"), "unknown"),

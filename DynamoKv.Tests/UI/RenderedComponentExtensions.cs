@@ -1,3 +1,4 @@
+using AngleSharp.Dom;
 using Bunit;
 using Microsoft.AspNetCore.Components;
 
@@ -21,4 +22,18 @@ internal static class RenderedComponentExtensions
     /// </summary>
     public static void WaitForRenders<TPage>(this IRenderedComponent<TPage> page)
         where TPage : IComponent => page.Interact(_ => { });
+
+    /// <summary>Opens a drop-down menu unless it is open, and returns its buttons and links.</summary>
+    public static IReadOnlyList<IElement> OpenMenu(this IRenderedComponent<IComponent> page, string id)
+    {
+        page.Interact(it => it.FindAll($"[aria-controls={id}][aria-expanded=false]").SingleOrDefault()?.Click());
+        return page.FindAll($"#{id} :is(button, a)");
+    }
+
+    public static void OpenDrawer(this IRenderedComponent<IComponent> page, string tab)
+    {
+        page.WaitForElement(".drawer-button");
+        page.Interact(it => it.FindAll(".drawer-button[aria-expanded=false]").SingleOrDefault()?.Click());
+        page.Interact(it => it.FindAll(".drawer-tabs button").Single(button => button.TextContent == tab).Click());
+    }
 }

@@ -191,7 +191,7 @@ steps:
     speed: 0.25
     shows: { key: "cart:ann" }
     text: |
-      B has stored `jam`, so all three replicas of `cart:ann` agree. The meter still lists B's earlier response.
+      B has stored `jam`, so all three replicas of `cart:ann` agree. The quorum box still lists B's earlier response.
 
       Read repair quickly fixes keys that clients read often. A key that is never read stays stale, which lessons 8 and 9 address.
     play: [ { wait: 600ms } ]

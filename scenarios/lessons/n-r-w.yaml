@@ -85,7 +85,7 @@ steps:
     text: |
       The replicas catch up. Then the owner sets `price:milk` to `$3`, this time with W = 2.
 
-      D's meter has reached its mark. B and A hold `$3` and form the *write quorum*. C still holds `$2`.
+      D has counted enough acknowledgements. B and A hold `$3` and form the *write quorum*. C still holds `$2`.
     play:
       - { wait: 700ms }
       - { put: { key: "price:milk", value: "$3", as: owner, via: D, w: 2 } }
@@ -244,14 +244,14 @@ steps:
     speed: 0.3
     shows: { key: "price:milk" }
     text: |
-      W = 3 would make reads with R = 1 safe. Try it while C is cut off: put `$6` under `price:milk` with W = 3, and watch the meter.
+      W = 3 would make reads with R = 1 safe. Try it while C is cut off: put `$6` under `price:milk` with W = 3, and watch the quorum box.
     allow: [get, put]
     check:
       see: any
       of:
         - { see: answered, op: put, key: "price:milk", quorum: 3, outcome: unknown }
         - { see: answered, op: put, key: "price:milk", quorum: 3, outcome: failed }
-    says: "The meter never reaches 3, so you get an error, although some replicas may keep the value. One unreachable replica now blocks every write to this key. Larger quorums cost *availability*."
+    says: "The count never reaches 3, so you get an error, although some replicas may keep the value. One unreachable replica now blocks every write to this key. Larger quorums cost *availability*."
     otherwise: "Set W to 3 and put `$6` under `price:milk`."
     mistakes:
       - when: { see: answered, op: put, key: "price:milk" }

@@ -64,7 +64,7 @@ steps:
     title: "Hash onto a ring"
     shows: { key: "cart:amy", tokens: true }
     text: |
-      *Consistent hashing* bends the range of hash values into a *ring*. Each key sits at its hash. Each node also gets a position, called its *token*: the small mark on the ring in the node's color.
+      *Consistent hashing* bends the range of hash values into a *ring*. Each key sits at its hash. Each node also gets a position, called its *token*: the disc with its name on the ring.
 
       To find a key's node, go clockwise to the next token. From `cart:amy`, that is C's token, marked 1.
     lasts: 0s

@@ -73,7 +73,7 @@ steps:
     text: |
       Zoe saves `cart:zoe` again, this time with *replication*: the key gets *N* = 3 copies, called *replicas*.
 
-      Node E acts as the *coordinator*. It stores the value, sends it to C and A, and counts acknowledgements on its meter. Once it has a *quorum* of *W* = 2, it reports success to Zoe.
+      Node E acts as the *coordinator*. It stores the value, sends it to C and A, and counts the acknowledgements. Once it has a *quorum* of *W* = 2, it reports success to Zoe.
     play:
       - { put: { key: "cart:zoe", value: tea, as: zoe, via: E, context: none } }
     picture: { shows: ["Coordinator E, W = 2: 2 of 3 acknowledged", "In flight from E to A: tea", "Response: OK"] }
@@ -120,7 +120,7 @@ steps:
     speed: 0.1
     shows: { key: "cart:you" }
     text: |
-      Your turn. Put the value `milk` under the key `cart:you`, and watch the coordinator's meter fill.
+      Your turn. Put the value `milk` under the key `cart:you`, and watch the quorum box fill.
     allow: [get, put]
     check: { see: answered, op: put, key: "cart:you" }
     says: "Your cart is saved. Its replicas are A, B and C. Each key has its own set of replicas, and lesson 2 shows how they are chosen."

@@ -39,7 +39,7 @@ internal sealed class StudentClusterControls(LessonPageDriver driver)
         _ => FaultText.CrashDisk,
     };
 
-    private ILocator GetNode(NodeId node) => Picture.Locator($"svg.ring .node:has(.node-letter:text-is('{node}'))");
+    private ILocator GetNode(NodeId node) => Picture.Locator($"svg.ring .node:has(.badge-name:text-is('{node}'))");
 
     private async Task ClickNodeButtonAsync(NodeId node, string name)
     {

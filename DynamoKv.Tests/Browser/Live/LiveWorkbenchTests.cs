@@ -21,24 +21,24 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveClusterFixtur
     private const string SummarizeViewScript =
         """
         view => {
-          const pane = [...document.querySelectorAll('.pane')].find(one => one.querySelector('h2').textContent === view);
+          const pane = document.getElementById(`view-${view.toLowerCase()}`).closest('.pane');
           const all = (what, say) => [...pane.querySelectorAll(what)].map(say);
           const text = element => element.textContent.trim();
-          const isTable = pane.querySelector('.pane-head [aria-pressed]').getAttribute('aria-pressed') === 'true';
+          const isTable = pane.querySelector('.has-table') !== null;
           const parts = {
             Ring: isTable
               ? all('table:first-of-type tbody tr', row => text(row.cells[0]) + ': ' + text(row.cells[1]).split(/[ ,]+/)[1] + '; ' + text(row.cells[row.cells.length - 1]))
-              : all('.node', node => node.getAttribute('aria-label').match(/^Node (.*?: \w+)/)[1] + '; ' + ([...node.querySelectorAll('.slip title')].map(text).join(', ') || '–')),
+              : all('.node', node => node.getAttribute('aria-label').match(/^Node (.*?: \w+)/)[1] + '; ' + ([...node.querySelectorAll('.slip-value')].map(text).join(', ') || '–')),
             Flow: isTable
               ? [...all('.flow-row-call th', text), ...all('.flow-row-message th', text), ...all('.flow-row-mark a', text), 'gaps ' + all('.flow-row-span', text).length]
               : [...all('.flow-call title', title => text(title).split(' ')[0]), ...all('[data-message]:not([data-message=own])', line => line.dataset.message),
                 ...all('.flow-dot', dot => dot.dataset.event), 'gaps ' + all('.flow-span:not(.flow-key .flow-span)', text).length],
             Versions: isTable // the older ones are folded in the picture
-              ? all('tr[data-dot]', row => row).filter(row => text(row.cells[9]).startsWith('current')).map(row => row.dataset.dot)
-              : all('.version.is-current', version => version.dataset.dot),
+              ? all('tr[data-dot]', row => row).filter(row => text(row.cells[9]).startsWith('current')).map(row => text(row.cells[1]))
+              : all('.version.is-current', version => text(version.querySelector('.slip-value'))),
             Merkle: isTable
-              ? all('tr[data-place]', row => row.dataset.place + ' ' + (text(row.cells[6]) === 'different'))
-              : all('.merkle-box', box => box.dataset.place + ' ' + box.classList.contains('is-different')),
+              ? all('tr[data-place]', row => text(row.cells[0]) + ' ' + (text(row.cells[6]) === 'different'))
+              : all('.merkle-box', box => box.ariaLabel.split(/, (equal|different)/)[0] + ' ' + box.classList.contains('is-different')),
             Plots: isTable
               ? all('table.plot-twin', table => table.querySelectorAll('thead th').length - 1 + ' lines')
               : all('.chart-picture', chart => chart.querySelectorAll('g[class^=line-]').length + ' lines'),
@@ -64,6 +64,24 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveClusterFixtur
             await AssertTablesMatchDiagramsAsync(page, views);
         }
 
+        watched.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task A_request_to_the_api_appears_in_all_four_pictures()
+    {
+        await using var watcher = await LiveClusterFixture.OpenClusterPageAsync(fixture, cluster.Nodes[0]);
+        await using var watched = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[0], "/lab/main");
+        var page = watched.Page;
+        await WorkbenchPageDriver.WaitUntilReadyAsync(page);
+        await cluster.PutAsync(cluster.Nodes[1], "cart-curl", "plums");
+
+        await Expect(page.Locator(".node .slip-value")).ToHaveTextAsync(["plums", "plums", "plums"]);
+        await Expect(page.Locator("#view-flow + .view-now")).ToContainTextAsync("Client: put cart-curl succeeded");
+        await Expect(page.Locator(".version.is-current").First).ToContainTextAsync("plums");
+        await Expect(page.Locator(".merkle-key")).ToHaveTextAsync("cart-curl");
+        await Expect(page.Locator(".lab-settings [aria-controls]")).ToHaveCountAsync(0);
+        ProblemAssert.None(await PictureGeometry.FindProblemsAsync(page, "overview"));
         watched.AssertNoErrors();
     }
 
@@ -122,7 +140,8 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveClusterFixtur
     {
         await using var planning = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[1], "/cluster");
         await using var watched = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[0], "/lab/main?v=ring");
-        var (members, ring) = (HomePageDriver.GetPanel(planning.Page, "Members"), WorkbenchPageDriver.GetPane(watched.Page, "Ring"));
+        var (members, ring) = (HomePageDriver.GetPanel(planning.Page, "Members"), watched.Page.Locator(".lab"));
+        await WorkbenchPageDriver.OpenDrawerAsync(watched.Page, LabText.TabViews);
         await Expect(planning.Page.Locator("html[data-keys=heard]")).ToHaveCountAsync(1);
         await Expect(ring.GetByText(RingText.ChangeNone)).ToBeVisibleAsync();
         await planning.Page.GetByLabel(LiveText.GateLabel).FillAsync("dynamokv");
@@ -169,7 +188,8 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveClusterFixtur
     {
         var killed = cluster.Nodes[2];
         await using var watched = await LiveClusterFixture.OpenClusterPageAsync(fixture, cluster.Nodes[0]);
-        await using var flow = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[0], "/lab/main?v=flow,ring");
+        await using var flow = await LiveClusterFixture.OpenPageAsync(
+            fixture, cluster.Nodes[0], "/lab/main?v=flow,ring&sel=flow:all");
         await WorkbenchPageDriver.WaitUntilReadyAsync(flow.Page);
         var health = watched.Page.Locator(".cluster-health");
         await Expect(health).ToContainTextAsync("All 3 members are up. Every key has all 3 replicas available");
@@ -256,7 +276,7 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveClusterFixtur
                 "Ring" => Expect(pane.Locator(".node.is-up")).ToHaveCountAsync(3),
                 "Flow" => Expect(pane.Locator(".flow-message").First).ToBeAttachedAsync(),
                 "Versions" => Expect(pane.Locator(".version.is-current")).ToHaveCountAsync(1),
-                "Merkle" => Expect(pane.GetByText("are in sync in this range")).ToBeVisibleAsync(),
+                "Merkle" => Expect(pane.GetByText("match in this range")).ToBeVisibleAsync(),
                 "State" => Expect(pane.GetByText("● up, phi").First).ToBeVisibleAsync(),
                 "Log" => Expect(pane.Locator("tr[data-number]").First).ToBeVisibleAsync(),
                 "Topology" => Expect(pane.Locator(".wire.is-open")).ToHaveCountAsync(3),
@@ -301,7 +321,8 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveClusterFixtur
         }
     }
 
-    private static string BuildViewsPath(string[] views) => $"/lab/main?v={string.Join(',', views).ToLowerInvariant()}&k=cart-views&sel=node:node-2";
+    private static string BuildViewsPath(string[] views) =>
+        $"/lab/main?v={string.Join(',', views).ToLowerInvariant()}&k=cart-views&sel=node:node-2,flow:all";
 
     private async Task NavigateAsync(IPage page, string path)
     {

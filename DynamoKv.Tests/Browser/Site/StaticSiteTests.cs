@@ -60,7 +60,7 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new Regex("^Write “milk”") }).ClickAsync();
         await Expect(page.Locator("svg.ring")).ToContainTextAsync("milk");
         var moment = await HomePageDriver.PauseAsync(page);
-        await page.WaitForURLAsync(new Regex($"[?&]e={moment}&did="));
+        await page.WaitForURLAsync(new Regex($"[?&]e={moment}&s=carts&did="));
         var link = page.Url;
 
         await LoadAsync(page, () => page.ReloadAsync());
@@ -192,7 +192,7 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
 
     private static async Task<byte[]> DownloadAsync(IPage page, string exportName)
     {
-        await page.Locator("[aria-controls=lab-more]").ClickAsync();
+        await page.Locator("[aria-controls=lab-share]").ClickAsync();
         var download = await page.RunAndWaitForDownloadAsync(
             () => page.GetByRole(AriaRole.Link,
                 new PageGetByRoleOptions { Name = TextTemplate.Format(WorkbenchText.SaveAs, exportName) }).ClickAsync());

@@ -10,18 +10,6 @@ public sealed class InitialViewportTests(BrowserFixture fixture) : BrowserTest
     private const string PlaybackBarSelector = ".lab-now";
 
     [Fact]
-    public async Task On_a_laptop_the_ring_node_list_and_fault_buttons_are_visible_without_scrolling()
-    {
-        await using var watched = await OpenAsync("/lab/main", 1280, 720);
-        var bottom = await GetTopAsync(watched.Page, PlaybackBarSelector);
-
-        Assert.InRange(await GetBottomAsync(watched.Page, "svg.ring"), 0, bottom);
-        Assert.InRange(await GetBottomAsync(watched.Page, ".nodes"), 0, bottom);
-        Assert.InRange(await GetBottomAsync(watched.Page, ".faults .which"), 0, bottom);
-        watched.AssertNoErrors();
-    }
-
-    [Fact]
     public async Task On_a_phone_the_playback_bar_stays_at_the_bottom_of_the_screen()
     {
         await using var watched = await OpenAsync(CreatePausedRunPath(), 375, 740);
@@ -29,10 +17,7 @@ public sealed class InitialViewportTests(BrowserFixture fixture) : BrowserTest
         Assert.Equal(740, await GetBottomAsync(page, PlaybackBarSelector));
         Assert.InRange(await GetTopAsync(page, PlaybackBarSelector), 580, 740);
 
-        // Scrolling should leave the buttons above the playback bar.
-        await page.Locator(".faults .which").EvaluateAsync("buttons => buttons.scrollIntoView({ block: 'end' })");
-        Assert.InRange(await GetBottomAsync(page, ".faults .which"), 0, await GetTopAsync(page, PlaybackBarSelector));
-        Assert.InRange(await GetTopAsync(page, "svg.ring"), 0, 740); // The whole ring is visible above the buttons.
+        Assert.InRange(await GetBottomAsync(page, ".ring-picture"), 0, await GetTopAsync(page, PlaybackBarSelector));
         await HomePageDriver.GetPlaybackButton(page, "Play").ClickAsync();
         await Expect(HomePageDriver.GetPlaybackButton(page, "Pause")).ToBeVisibleAsync();
         watched.AssertNoErrors();
@@ -41,19 +26,19 @@ public sealed class InitialViewportTests(BrowserFixture fixture) : BrowserTest
     [Theory]
     [InlineData(375)]
     [InlineData(1280)]
-    public async Task A_new_caption_does_not_shift_the_ring_or_the_fault_buttons(int width)
+    public async Task A_new_caption_does_not_shift_the_ring_or_the_controls(int width)
     {
         var start = CreatePausedRunPath();
         await using var watched = await OpenAsync(start, width, 740);
         var page = watched.Page;
-        await Expect(page.Locator(".view-now")).ToHaveCountAsync(0);
-        var before = (await GetTopAsync(page, "svg.ring"), await GetTopAsync(page, ".faults .which"));
+        await Expect(page.Locator("#view-ring + .view-now")).ToHaveCountAsync(0);
+        var before = (await GetTopAsync(page, "svg.ring"), await GetTopAsync(page, ".lab-controls"));
 
         await WorkbenchPageDriver.NavigateAsync(page, fixture, $"{start}&k=cart:mum");
 
         // This caption takes two lines on a phone.
-        await Expect(page.Locator(".view-now")).ToContainTextAsync(RingText.LeadNotWritten);
-        Assert.Equal(before, (await GetTopAsync(page, "svg.ring"), await GetTopAsync(page, ".faults .which")));
+        await Expect(page.Locator("#view-ring + .view-now")).ToContainTextAsync(RingText.LeadNotWritten);
+        Assert.Equal(before, (await GetTopAsync(page, "svg.ring"), await GetTopAsync(page, ".lab-controls")));
         watched.AssertNoErrors();
     }
 
@@ -61,7 +46,8 @@ public sealed class InitialViewportTests(BrowserFixture fixture) : BrowserTest
     public async Task A_lesson_shows_the_whole_ring_above_the_playback_bar()
     {
         await using var watched = await OpenAsync("/lessons/n-r-w", 1280, 720);
-        Assert.InRange(await GetBottomAsync(watched.Page, ".ring-box"), 0, await GetTopAsync(watched.Page, ".lesson-timeline"));
+        Assert.InRange(await GetBottomAsync(watched.Page, ".ring-picture"), 0,
+            await GetTopAsync(watched.Page, ".lesson-timeline"));
         watched.AssertNoErrors();
     }
 
@@ -76,7 +62,7 @@ public sealed class InitialViewportTests(BrowserFixture fixture) : BrowserTest
     private string CreatePausedRunPath()
     {
         var run = fixture.Runs.Create(null);
-        run.Controls!.AdvanceTo(Instant.Zero + TimeSpan.FromSeconds(1), TestContext.Current.CancellationToken);
+        run.Controls!.AdvanceTo(run.Now + TimeSpan.FromSeconds(1), TestContext.Current.CancellationToken);
         return $"/lab/{run.Name}?e=1";
     }
 

@@ -12,8 +12,8 @@ public sealed class RingOwnershipTooltipTests(BrowserFixture fixture) : BrowserT
     private const string HoverAtQuarterScript =
         """
         () => {
-          const [ring, line] = [document.querySelector('svg.ring'), document.querySelector('.ring-line')];
-          const { x, y } = new DOMPoint(270 + line.r.baseVal.value, 270).matrixTransform(ring.getScreenCTM());
+          const ring = document.querySelector('.bands');
+          const { x, y } = new DOMPoint(504, 270).matrixTransform(ring.getScreenCTM());
           document.querySelector('.band').dispatchEvent(new PointerEvent('pointermove', { clientX: x, clientY: y, bubbles: true }));
           return document.querySelector('.ring-says')?.textContent;
         }
@@ -29,9 +29,9 @@ public sealed class RingOwnershipTooltipTests(BrowserFixture fixture) : BrowserT
             fixture, "/help",
             new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = width, Height = 760 } });
         await WorkbenchPageDriver.NavigateAsync(watched.Page, fixture, $"/lab/{run.Name}?e={WorkbenchPageDriver.FormatNumber(run.LastEvent)}");
-        await watched.Page.GetByLabel("Ownership").CheckAsync();
         await Assertions.Expect(watched.Page.Locator(".band")).ToHaveCountAsync(5);
 
+        await PictureGeometry.WaitUntilSettledAsync(watched.Page);
         var tooltip = await watched.Page.WaitForFunctionAsync(HoverAtQuarterScript, null, new PageWaitForFunctionOptions { PollingInterval = 300 });
 
         var text = await tooltip.JsonValueAsync<string>();

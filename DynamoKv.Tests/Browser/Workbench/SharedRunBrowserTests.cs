@@ -16,6 +16,8 @@ public sealed class SharedRunBrowserTests(BrowserFixture fixture) : BrowserTest
         await WorkbenchPageDriver.WaitUntilReadyAsync(left.Page);
         await WorkbenchPageDriver.WaitUntilReadyAsync(right.Page);
 
+        await WorkbenchPageDriver.OpenDrawerAsync(left.Page, LabText.TabNodes);
+        await WorkbenchPageDriver.OpenDrawerAsync(right.Page, LabText.TabNodes);
         var leftPosition = await HomePageDriver.PauseAsync(left.Page);
         await left.Page.Keyboard.PressAsync("ArrowLeft");
         await HomePageDriver.ExpectEventAsync(left.Page, leftPosition - 1);
@@ -31,7 +33,8 @@ public sealed class SharedRunBrowserTests(BrowserFixture fixture) : BrowserTest
         await Expect(HomePageDriver.GetNodeRow(right.Page, "E", "down")).ToBeVisibleAsync();
 
         await HomePageDriver.GetNodeRow(right.Page, "E").ClickAsync();
-        var restarts = new[] { left.Page, right.Page }.Select(page => HomePageDriver.GetButton(HomePageDriver.GetPanel(page, FaultText.FaultsTitle), "Restart")).ToArray();
+        var restarts = new[] { left.Page, right.Page }.Select(
+            page => HomePageDriver.GetButton(page.Locator(".node-tools"), "Restart")).ToArray();
         await Task.WhenAll(restarts.Select(ClickIfAvailableAsync));
         foreach (var watched in new[] { left, right })
         {
@@ -41,7 +44,8 @@ public sealed class SharedRunBrowserTests(BrowserFixture fixture) : BrowserTest
             watched.AssertNoErrors();
         }
 
-        Assert.InRange(run.Controls!.ScenarioLines.Count(line => line.Contains("restart", StringComparison.Ordinal)), 1, 2);
+        Assert.InRange(run.Controls!.ScenarioLines.Count(
+            line => line.Contains("restart: { node: E", StringComparison.Ordinal)), 1, 2);
     }
 
     [Fact]
@@ -56,7 +60,7 @@ public sealed class SharedRunBrowserTests(BrowserFixture fixture) : BrowserTest
         await HomePageDriver.ExpectOtherEventAsync(page, 0);
         var leftPosition = await HomePageDriver.PauseAsync(page);
         await page.Keyboard.PressAsync("Shift+Digit6");
-        await WorkbenchPageDriver.WaitForViewsAsync(page, "Ring", "Log");
+        await WorkbenchPageDriver.WaitForViewsAsync(page, "Flow", "Versions", "Merkle", "Log");
         var link = page.Url;
 
         await using var second = await first.RestartAsync(() => Expect(page.GetByText(ShellText.StoppedTitle)).ToBeVisibleAsync());
@@ -65,7 +69,7 @@ public sealed class SharedRunBrowserTests(BrowserFixture fixture) : BrowserTest
 
         await WorkbenchPageDriver.WaitUntilReadyAsync(page);
         await HomePageDriver.ExpectEventAsync(page, leftPosition);
-        await WorkbenchPageDriver.WaitForViewsAsync(page, "Ring", "Log");
+        await WorkbenchPageDriver.WaitForViewsAsync(page, "Flow", "Versions", "Merkle", "Log");
         Assert.Equal(link, page.Url);
     }
 

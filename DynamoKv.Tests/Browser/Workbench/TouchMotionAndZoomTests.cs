@@ -1,5 +1,6 @@
 // Tests the workbench with touch input, reduced motion and 200% zoom.
 using System.Text.RegularExpressions;
+using DynamoKv.Engine.Scenarios;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -25,22 +26,23 @@ public sealed class TouchMotionAndZoomTests(BrowserFixture fixture) : BrowserTes
     {
         var run = WorkbenchPageDriver.CreateRun(fixture);
         await using var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, $"/lab/{run.Name}?e={run.LastEvent}&v=ring,flow",
+            fixture, $"/lab/{run.Name}?e={run.LastEvent}&v=ring,flow&sel=flow:all",
             new BrowserNewContextOptions { HasTouch = true, IsMobile = true, ViewportSize = new ViewportSize { Width = 375, Height = 800 } });
         var page = watched.Page;
         await WorkbenchPageDriver.WaitUntilReadyAsync(page);
 
         await page.Locator(".pane .node").Nth(2).TapAsync();
-        await Expect(page.Locator(".inspector h3")).ToHaveTextAsync(new[] { "Node C" });
+        await Expect(page.Locator(".node-menu strong")).ToHaveTextAsync("Node C");
 
         var flow = WorkbenchPageDriver.GetPane(page, "Flow");
         await flow.Locator(".flow-svg").ScrollIntoViewIfNeededAsync();
         var message = await TapAnyMessageAsync(page);
-        await Expect(page.Locator(".inspector h3")).ToContainTextAsync(new[] { $"Message #{message}" });
+        await Expect(page.Locator(".flow-menu")).ToContainTextAsync($"#{message}");
         await Expect(flow.GetByRole(AriaRole.Button, new() { NameRegex = new Regex("^Drop") })).ToBeDisabledAsync();
         await HomePageDriver.GetButton(flow, FlowText.GoToSent).TapAsync();
         await flow.GetByRole(AriaRole.Button, new() { NameRegex = new Regex("^Drop") }).TapAsync();
         await Expect(page).ToHaveURLAsync(new Regex("b=run-[0-9]+"));
+        await WorkbenchPageDriver.OpenDrawerAsync(page, LabText.TabEvents);
         await Expect(HomePageDriver.GetPanel(page, PlaybackText.ScenarioTitle).GetByText(new Regex("drop")).First).ToBeVisibleAsync();
 
         await HomePageDriver.GetPlaybackButton(page, "Pause").TapAsync();
@@ -57,12 +59,12 @@ public sealed class TouchMotionAndZoomTests(BrowserFixture fixture) : BrowserTes
     [InlineData(ReducedMotion.NoPreference)]
     public async Task Messages_are_animated_only_when_reduced_motion_is_off(ReducedMotion motionPreference)
     {
-        var run = fixture.Runs.Create(seed: 9);
+        var run = fixture.Runs.CreateDemo(seed: 9);
         run.Controls!.SetSpeed(1);
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help", new BrowserNewContextOptions { ReducedMotion = motionPreference });
         var page = watched.Page;
         await page.AddInitScriptAsync(RecordCanvasDrawsScript);
-        await WorkbenchPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}");
+        await WorkbenchPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?v=ring");
         // Each path ends in one of three shapes: a symbol, a value label or a dot.
         var maxStaticPositions = 3 * run.Ring.Members.Length * (run.Ring.Members.Length - 1);
         if (motionPreference == ReducedMotion.NoPreference)
@@ -92,9 +94,12 @@ public sealed class TouchMotionAndZoomTests(BrowserFixture fixture) : BrowserTes
         var page = watched.Page;
         await WorkbenchPageDriver.WaitUntilReadyAsync(page);
         await WorkbenchPageDriver.AssertNoHorizontalOverflowAsync(page, "ring, flow and versions");
+        await page.GetByLabel(WorkbenchText.MoreLabel).ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Next anomaly" }).ClickAsync();
         await HomePageDriver.GetPlaybackButton(page, "Step back").ClickAsync();
+        await WorkbenchPageDriver.OpenDrawerAsync(page, LabText.TabNodes);
         await HomePageDriver.GetNodeRow(page, "B").ClickAsync();
+        await WorkbenchPageDriver.OpenDrawerAsync(page, LabText.TabViews);
         await Expect(page.Locator(".inspector h3")).ToContainTextAsync(new[] { "Node B" });
         await page.Keyboard.PressAsync("t");
         await Expect(WorkbenchPageDriver.GetPane(page, "Flow").GetByRole(AriaRole.Table).First).ToBeVisibleAsync();

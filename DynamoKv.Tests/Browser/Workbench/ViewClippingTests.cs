@@ -76,7 +76,7 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
         async () => {
           const { start } = await import('/js/motion.js');
           const box = document.createElement('div');
-          box.innerHTML = '<canvas></canvas><svg width="700" height="700"><g class="slip"><rect x="300" y="340" width="200" height="60" /></g></svg>';
+          box.innerHTML = '<canvas></canvas><svg width="700" height="700"><g class="node"><rect x="300" y="340" width="200" height="60" /></g></svg>';
           Object.assign(box.style, { position: 'fixed', top: 0, left: 0 });
           for (const part of box.children) Object.assign(part.style, { position: 'absolute', top: 0, left: 0, width: '700px', height: '700px' });
           document.body.append(box);
@@ -108,7 +108,7 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
     [Fact]
     public async Task On_a_laptop_the_flow_diagram_keeps_a_readable_height_and_fits_above_the_playback_bar()
     {
-        await using var watched = await OpenAsync("flow", 1280, 720);
+        await using var watched = await OpenAsync("flow&sel=flow:all", 1280, 720);
         await watched.Page.WaitForFunctionAsync(
             """
             () => {
@@ -150,7 +150,7 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
 
         await Expect(page.Locator(".scrub-stop").First).ToBeVisibleAsync();
         Assert.True(await page.EvaluateAsync<bool>(
-            "() => document.querySelector('.scrub-stop').getBoundingClientRect().top >= document.querySelector('.caption-now').getBoundingClientRect().bottom"));
+            "() => document.querySelector('.scrub-stop').getBoundingClientRect().bottom <= document.querySelector('.caption-now').getBoundingClientRect().top"));
         watched.AssertNoErrors();
     }
 
@@ -168,6 +168,7 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
             await WorkbenchPageDriver.NavigateAsync(watched.Page, fixture, $"/lab/{run.Name}?v={views}&k=cart:alice&sel=node:A");
             await WorkbenchPageDriver.WaitForViewsAsync(watched.Page, [.. views.Split(',').Select(view => $"{char.ToUpperInvariant(view[0])}{view[1..]}")]);
             await Expect(watched.Page.Locator(".lab-views .pane-body :is(table, svg)").First).ToBeVisibleAsync();
+            await PictureGeometry.WaitUntilSettledAsync(watched.Page);
             Assert.Empty(await watched.Page.EvaluateAsync<string[]>(FindClippedContentScript));
         }
 

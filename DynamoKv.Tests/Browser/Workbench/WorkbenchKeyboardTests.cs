@@ -40,7 +40,8 @@ public sealed class WorkbenchKeyboardTests(BrowserFixture fixture) : BrowserTest
         await keys.PressAsync("[");
         await Expect(speed).ToHaveTextAsync(before);
 
-        string[] shown = ["2 Flow", "Shift+Digit3 Flow Versions", "Shift+Digit4 Flow Versions Merkle", "Shift+Digit5 Versions Merkle State", "Shift+Digit3 Merkle State",
+        string[] shown = ["2 Flow", "Shift+Digit3 Flow Versions", "Shift+Digit4 Flow Versions Merkle",
+            "Shift+Digit5 Flow Versions Merkle State", "Shift+Digit3 Flow Merkle State",
             "6 Log", "7 Plots", "Shift+Digit7 Plots", "8 Topology", "1 Ring"];
         foreach (var (key, views) in shown.Select(line => line.Split(' ')).Select(fields => (fields[0], fields[1..])))
         {
@@ -52,6 +53,7 @@ public sealed class WorkbenchKeyboardTests(BrowserFixture fixture) : BrowserTest
         await Expect(WorkbenchPageDriver.GetPane(page, "Ring").GetByRole(AriaRole.Table).First).ToBeVisibleAsync();
         await keys.PressAsync("t");
         await keys.PressAsync("2");
+        await page.Locator(".flow-all").PressAsync("Enter");
         await keys.PressAsync("y");
         await Expect(WorkbenchPageDriver.GetPane(page, "Flow").GetByRole(AriaRole.Button, new() { Name = "Arrange by cause" })).ToBeVisibleAsync();
         await keys.PressAsync("?");
@@ -59,8 +61,10 @@ public sealed class WorkbenchKeyboardTests(BrowserFixture fixture) : BrowserTest
         await keys.PressAsync("Escape");
         await Expect(page.GetByRole(AriaRole.Dialog)).ToHaveCountAsync(0);
 
+        await WorkbenchPageDriver.OpenDrawerAsync(page, LabText.TabNodes);
         await HomePageDriver.GetNodeRow(page, "B").FocusAsync();
         await keys.PressAsync("Enter");
+        await WorkbenchPageDriver.OpenDrawerAsync(page, LabText.TabViews);
         await Expect(page.Locator(".inspector h3")).ToHaveTextAsync("Node B");
         await keys.PressAsync("Escape");
         await Expect(page.Locator(".inspector h3")).ToHaveCountAsync(0);
@@ -95,6 +99,7 @@ public sealed class WorkbenchKeyboardTests(BrowserFixture fixture) : BrowserTest
 
         await keys.PressAsync("k");
         await Expect(page.Locator(".mud-snackbar").GetByText(FaultText.ChooseFirst).First).ToBeVisibleAsync();
+        await WorkbenchPageDriver.OpenDrawerAsync(page, LabText.TabNodes);
         await HomePageDriver.GetNodeRow(page, "E").FocusAsync();
         await keys.PressAsync("Enter");
         await keys.PressAsync("k");
@@ -159,6 +164,7 @@ public sealed class WorkbenchKeyboardTests(BrowserFixture fixture) : BrowserTest
             await WorkbenchPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?e={at}&v=flow&sel=msg:{number}");
             await keys.PressAsync(key);
             await Expect(page).ToHaveURLAsync(new Regex("b=run-[0-9]+"));
+            await WorkbenchPageDriver.OpenDrawerAsync(page, LabText.TabEvents);
             await Expect(HomePageDriver.GetPanel(page, PlaybackText.ScenarioTitle).GetByText(new Regex($"{name}")).First).ToBeVisibleAsync();
         }
 

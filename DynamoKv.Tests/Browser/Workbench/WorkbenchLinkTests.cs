@@ -108,6 +108,7 @@ public sealed class WorkbenchLinkTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.GetByText($"saved at event {last}")).ToBeVisibleAsync();
 
         await page.GetByRole(AriaRole.Button, new() { Name = WorkbenchText.Reopen }).ClickAsync();
+        await WorkbenchPageDriver.OpenDrawerAsync(page, LabText.TabEvents);
         await Expect(page.Locator(".branch.is-here .branch-name")).ToHaveTextAsync(branch.Name);
         await HomePageDriver.ExpectEventAsync(page, 30);
         await Expect(page.Locator(".note-bad")).ToHaveCountAsync(0);
@@ -171,9 +172,10 @@ public sealed class WorkbenchLinkTests(BrowserFixture fixture) : BrowserTest
 
     private static async Task WaitForViewsAndPositionAsync(IPage page, WorkbenchUrl url)
     {
-        await WorkbenchPageDriver.WaitForViewsAsync(page, [.. url.Views.Select(kind => ViewCatalog.Find(kind)!.Title)]);
+        await WorkbenchPageDriver.WaitForViewsAsync(page, [.. url.Views.Select(kind => kind.ToString())]);
         await HomePageDriver.ExpectEventAsync(page, url.Event!.Value);
-        await Expect(page.Locator(".branch.is-here .branch-name")).ToHaveTextAsync(url.Branch ?? url.Run);
+        await Expect(page.Locator(".where-run")).ToHaveTextAsync(url.Branch ?? url.Run);
+        await WorkbenchPageDriver.OpenDrawerAsync(page, LabText.TabViews);
     }
 
     private static async Task WaitForUrlStateAsync(IPage page, WorkbenchUrl url)
@@ -190,7 +192,7 @@ public sealed class WorkbenchLinkTests(BrowserFixture fixture) : BrowserTest
     private static Task<string> CapturePageStateAsync(IPage page) => page.EvaluateAsync<string>(
         """
         () => [location.pathname + location.search,
-          ...['.place-event', '.branch.is-here', '.lab-views h2', '.inspector', '.side-right [aria-pressed=true]', '.caption-now', '.note-past']
+          ...['.place-event', '.where-run', '.lab-views h2', '.inspector', '.node[aria-pressed=true] > title', '.caption-now', '.note-past']
             .map(what => [...document.querySelectorAll(what)].map(element => element.textContent.trim()).join(' | '))].join('\n')
         """);
 }

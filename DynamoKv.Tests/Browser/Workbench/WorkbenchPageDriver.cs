@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Architecture;
+using DynamoKv.Web.UI.Workbench.Views;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -8,7 +9,7 @@ namespace DynamoKv.Tests.Browser.Workbench;
 /// <summary>Helpers that create runs and drive the workbench page through its roles and labels.</summary>
 internal static class WorkbenchPageDriver
 {
-    /// <summary>The view titles, in the order of their number-key shortcuts.</summary>
+    /// <summary>The view names, in the order of their number-key shortcuts.</summary>
     public static readonly string[] ViewTitles = ["Ring", "Flow", "Versions", "Merkle", "State", "Log", "Plots", "Topology"];
 
     /// <summary>
@@ -22,7 +23,7 @@ internal static class WorkbenchPageDriver
         return run;
     }
 
-    public static ILocator GetPane(IPage page, string view) => HomePageDriver.GetPanel(page, view);
+    public static ILocator GetPane(IPage page, string view) => HomePageDriver.GetPanel(page, GetTitle(view));
 
     /// <summary>Opens a path on the server and waits until keyboard shortcuts are active.</summary>
     public static async Task NavigateAsync(IPage page, BrowserFixture fixture, string path)
@@ -39,7 +40,8 @@ internal static class WorkbenchPageDriver
     }
 
     /// <summary>Waits until exactly the given views are open, in the given order.</summary>
-    public static Task WaitForViewsAsync(IPage page, params string[] views) => Expect(page.Locator(".lab-views .pane-head h2")).ToHaveTextAsync(views);
+    public static Task WaitForViewsAsync(IPage page, params string[] views) =>
+        Expect(page.Locator(".lab-views .pane-head h2")).ToHaveTextAsync(views.Select(GetTitle));
 
     /// <summary>Fails if the page is wider than the viewport, and lists the overflowing elements.</summary>
     public static async Task AssertNoHorizontalOverflowAsync(IPage page, string description)
@@ -54,4 +56,20 @@ internal static class WorkbenchPageDriver
     }
 
     public static string FormatNumber(long number) => number.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Opens a tab of the drawer, and returns the focus to the page.</summary>
+    public static async Task OpenDrawerAsync(IPage page, string tab)
+    {
+        if (await page.Locator(".drawer-button").GetAttributeAsync("aria-expanded") == "false")
+        {
+            await page.Locator(".drawer-button").PressAsync("Enter");
+        }
+
+        var button = HomePageDriver.GetButton(page.Locator(".drawer-tabs"), tab);
+        await button.PressAsync("Enter");
+        await Expect(button).ToHaveAttributeAsync("aria-pressed", "true");
+        await button.BlurAsync();
+    }
+
+    private static string GetTitle(string view) => ViewCatalog.Find(Enum.Parse<ViewKind>(view))!.Title;
 }

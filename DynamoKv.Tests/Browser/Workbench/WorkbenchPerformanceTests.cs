@@ -52,7 +52,8 @@ public sealed class WorkbenchPerformanceTests(BrowserFixture fixture, ITestOutpu
         var calls = 0;
         // Ignore short WebSocket frames, which are keep-alive pings.
         page.WebSocket += (_, socket) => socket.FrameSent += (_, frame) => calls += frame.Binary?.Length > 3 ? 1 : 0;
-        await WorkbenchPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?e={run.LastEvent}&v=flow");
+        await WorkbenchPageDriver.NavigateAsync(
+            page, fixture, $"/lab/{run.Name}?e={run.LastEvent}&v=flow&sel=flow:all");
         await page.Locator(".flow-depth").ClickAsync();
         await page.GetByRole(AriaRole.Option, new() { Name = "5,000" }).ClickAsync();
         await Expect(page.GetByRole(AriaRole.Listbox)).ToBeHiddenAsync();
@@ -109,10 +110,11 @@ public sealed class WorkbenchPerformanceTests(BrowserFixture fixture, ITestOutpu
         await Expect(watched.Page.GetByLabel($"Ring with {nodes.ToString(CultureInfo.InvariantCulture)} nodes", new() { Exact = false })).ToBeVisibleAsync();
         var time = clock.Elapsed.TotalMilliseconds;
 
-        Assert.Equal(nodes, await watched.Page.Locator(".pane .node-dot, .pane .node").CountAsync());
+        Assert.Equal(nodes, await watched.Page.Locator(".pane .node").CountAsync());
         ReportMetric($"a ring of {nodes:N0} nodes with {run.Ring.Tokens.Length:N0} tokens opens in {time:0} ms", time < 2_000);
         var last = run.Current.Head.Nodes.Keys.Last();
         // With this many nodes, the list renders only the visible rows.
+        await WorkbenchPageDriver.OpenDrawerAsync(watched.Page, LabText.TabNodes);
         await Expect(HomePageDriver.GetNodeRow(watched.Page, last.Value)).ToHaveCountAsync(0);
         await watched.Page.Locator(".node-list").EvaluateAsync("list => { list.scrollTop = list.scrollHeight; }");
         await Expect(HomePageDriver.GetNodeRow(watched.Page, last.Value)).ToBeVisibleAsync();

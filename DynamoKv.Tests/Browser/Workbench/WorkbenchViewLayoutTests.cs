@@ -110,7 +110,7 @@ public sealed class WorkbenchViewLayoutTests(BrowserFixture fixture) : BrowserTe
         await WorkbenchPageDriver.WaitUntilReadyAsync(page);
         await page.WaitForFunctionAsync("""
             () => {
-              const frame = document.querySelector('.versions-view .board-picture').getBoundingClientRect();
+              const frame = document.querySelector('.versions-view .picture').getBoundingClientRect();
               const cards = [...document.querySelectorAll('.version')].map(card => card.getBoundingClientRect());
               return cards.length > 0 && cards.every(card => card.left >= frame.left && card.right <= frame.right && card.top >= frame.top && card.bottom <= frame.bottom);
             }

@@ -115,7 +115,7 @@ internal sealed class StageControls(IRenderedComponent<IComponent> page)
         }
     }
 
-    private void Select(NodeId node) => Use(".node-letter", node.Value, letter => letter.Closest(".node")!.Click());
+    private void Select(NodeId node) => Use(".badge-name", node.Value, letter => letter.Closest(".node")!.Click());
 
     private void ClickInMenu(NodeId node, string name)
     {

@@ -203,7 +203,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
         SetUpBrowserIdentity("0123456789abcdef", "id-1", classroom);
         var page = Open($"/lab/{run.Name}?class={classroom.Code}");
         page.WaitForElement(".lab");
-        var fork = page.FindAll("button").Single(button => button.TextContent == "Fork here (F)");
+        var fork = page.OpenMenu("lab-more").Single(button => button.TextContent == "Fork here (F)");
         var reason = fork.GetAttribute("title");
         Assert.True(fork.HasAttribute("disabled"));
         Assert.Matches("Only the teacher.*fork the run once", reason);
@@ -245,6 +245,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
         await page.InvokeAsync(() => page.FindComponent<WorkbenchPage>().Instance.Workspace.Faults.Apply(new CrashAction(new NodeId("C"), CrashLoss.Memory)));
         Harness.Time.Advance(TimeSpan.FromMilliseconds(200));
         Assert.True(run.LastEvent > before);
-        Assert.False(page.FindAll("button").Single(button => button.TextContent == "Fork here (F)").HasAttribute("disabled"));
+        Assert.False(
+            page.OpenMenu("lab-more").Single(button => button.TextContent == "Fork here (F)").HasAttribute("disabled"));
     }
 }

@@ -56,7 +56,8 @@ public sealed class DemoPromptTests : ComponentTestBase
             (StateAfterWrite, "What if D crashes now?", "Crash D", "Write acknowledged by 2 of 3 replicas."),
             (dead, "Is cart:you lost?", "Read cart:you", "D is down. “milk” is still stored on B and C."),
             (found, "What happens when D restarts?", "Restart D", "cart:you survived: B and C returned “milk”."),
-            (found.WithNodeStates(Snapshot), "What else can go wrong?", "Start lesson 1", "D restarted with its data intact. The other nodes send it any writes it missed."),
+            (found.WithNodeStates(Snapshot), "What else can go wrong?", "Find out in the Lab",
+                "D restarted with its data intact. The other nodes send it any writes it missed."),
         ];
 
         Assert.All(story, step =>

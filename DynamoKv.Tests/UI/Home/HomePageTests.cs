@@ -69,7 +69,7 @@ public sealed class HomePageTests : ComponentTestBase
         {
             await ClickTourButtonAsync(before, GuidedDemoText.StartOver, GuidedDemoText.AskSave);
             await ClickTourButtonAsync(before, "Write", "What if");
-            var selected = before.Find(".node.is-selected .node-letter").TextContent;
+            var selected = before.Find(".node.is-selected .badge-name").TextContent;
             // The node named in the question is selected.
             Assert.Contains(
                 TextTemplate.Format(GuidedDemoText.AskCrash, selected), before.Find(".play").TextContent, StringComparison.Ordinal);
@@ -85,7 +85,8 @@ public sealed class HomePageTests : ComponentTestBase
         var page = BunitContext.Render<HomePage>();
         var put = new ClientRequest.Put(default, Engine.Primitives.Key.Of("cart"), RequestOptions.None, WriteContent.Text("<tea>"), Context: null, OnlyIfAbsent: false);
         var response = Harness.Main.SubmitAsync(via: null, put, watcher: null, TestContext.Current.CancellationToken);
-        AdvanceUntil(page, () => page.FindAll(".slip").Count(label => label.TextContent.Contains("<tea>", StringComparison.Ordinal)) == 3);
+        AdvanceUntil(page, () => page.FindAll(".node .slip")
+            .Count(label => label.TextContent.Contains("<tea>", StringComparison.Ordinal)) == 3);
         Assert.Contains("cart", page.Find(".headline").TextContent, StringComparison.Ordinal);
         Assert.IsType<ClientResponse.Written>(await response);
 
@@ -139,7 +140,7 @@ public sealed class HomePageTests : ComponentTestBase
         await ClickTourButtonAsync(page, "Read", " restarts?");
 
         Assert.Matches("^cart:you survived: [A-E] and [A-E] returned", page.Find(".headline").TextContent);
-        Assert.Equal("R = 2", page.Find(".meter-label").TextContent);
+        Assert.Equal("✓ R = 2 reached", page.Find(".meter-label").TextContent);
         Assert.Empty(page.FindAll(".meter-slot.is-fallback"));
     }
 

@@ -20,7 +20,8 @@ public sealed class PicturePageTests : ComponentTestBase
     {
         var page = Open("lab/main?e=30&v=flow&k=tea");
 
-        page.Interact(it => it.FindAll("button").Single(button => button.TextContent == PictureText.Present).Click());
+        page.Interact(
+            it => it.OpenMenu("lab-share").Single(button => button.TextContent == PictureText.Present).Click());
 
         page.WaitForElement(".picture-page");
         var context = page.FindComponent<ViewPane>().Instance.Context;
@@ -38,7 +39,7 @@ public sealed class PicturePageTests : ComponentTestBase
             () => page.FindComponent<PicturePage>().Instance.Workspace.Keyboard.OnKeyAsync("Escape"));
 
         page.WaitForElement(".lab");
-        Assert.EndsWith("lab/main?e=30", Navigation.Uri, StringComparison.Ordinal);
+        Assert.EndsWith("lab/main?e=30&v=ring", Navigation.Uri, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -80,10 +80,10 @@ public sealed class RecordingPagesTests : ComponentTestBase
 
         Assert.Contains(RecordingText.Mode, page.Find(".where-mode").TextContent, StringComparison.Ordinal);
         Assert.Contains(Overload, page.Find(".recording-notice").TextContent, StringComparison.Ordinal);
-        var fork = FindButton(page, ShortcutText.Fork);
+        var fork = page.OpenMenu("lab-more").Single(button => button.TextContent == "Fork here (F)");
         Assert.True(fork.HasAttribute("disabled"));
         Assert.Equal(RecordedSession.RealRunReason, fork.GetAttribute("title"));
-        Assert.True(page.FindAll(".request .button-row button")[0].HasAttribute("disabled"));
+        Assert.Empty(page.FindAll(".request, .lab-settings"));
     }
 
     [Fact]
@@ -205,9 +205,6 @@ public sealed class RecordingPagesTests : ComponentTestBase
             RecordingText.VerdictsInconclusive, page.WaitForElement(".agreement", Patience).TextContent.Trim());
         Assert.Contains("not reached the end", page.Find(".comparison-warning").TextContent, StringComparison.Ordinal);
     }
-
-    private static IElement FindButton(IRenderedComponent<Routes> page, string text) =>
-        page.FindAll(".lab-head button").First(button => button.TextContent.Contains(text, StringComparison.Ordinal));
 
     private static IElement FindSection(IRenderedComponent<Routes> page, string heading) =>
         page.Find($"section[aria-labelledby={heading}]");

@@ -22,7 +22,7 @@ public sealed partial class WorkbenchPageTests : ComponentTestBase
         Assert.Equal(5, page.FindAll(".pane .node").Count);
         Assert.NotNull(page.Find(".request"));
         Assert.NotNull(page.Find(".transport"));
-        Assert.Equal(ViewCatalog.All.Count, page.FindAll(".view-button").Count);
+        Assert.Equal(1 + (2 * ViewCatalog.All.Count), page.OpenMenu("lab-views").Count);
     }
 
     [Fact]
@@ -64,7 +64,7 @@ public sealed partial class WorkbenchPageTests : ComponentTestBase
         var page = Open("/lab/main");
 
         Assert.NotNull(Harness.Main.EndTime); // The end is thousands of days away.
-        Assert.DoesNotContain(page.FindAll(".lab-acts button"), button => button.TextContent == WorkbenchText.ToEnd);
+        Assert.DoesNotContain(page.OpenMenu("lab-more"), button => button.TextContent == WorkbenchText.ToEnd);
     }
 
     [Fact]
@@ -79,7 +79,10 @@ public sealed partial class WorkbenchPageTests : ComponentTestBase
         await FindRunToEndButtons(page).Single().ClickAsync();
 
         // Check the run first, because each page query after a render parses all the markup again.
-        await page.WaitForStateAsync(() => run.Now == run.EndTime && page.FindAll(".verdict-button").Count == 1 && !FindRunToEndButtons(page).Any());
+        await page.WaitForStateAsync(() => run.Now == run.EndTime && page.FindAll(".verdict-button").Count == 1);
+        page.OpenMenu("lab-more");
+        await page.WaitForAssertionAsync(() =>
+            Assert.DoesNotContain(WorkbenchText.ToEnd, page.Find("#lab-more").TextContent, StringComparison.Ordinal));
         Assert.Equal(VerdictOutcome.Pass, Assert.Single(run.CheckAssertions()).Outcome);
     }
 
@@ -142,22 +145,24 @@ public sealed partial class WorkbenchPageTests : ComponentTestBase
 
         for (var turn = 0; turn < 2; turn++) // The first anomaly is the crash.
         {
-            Assert.DoesNotContain("Replicas for lost:", page.Markup, StringComparison.Ordinal);
-            page.FindAll(".lab-acts button").Single(button => button.TextContent.StartsWith("Next anomaly", StringComparison.Ordinal)).Click();
+            Assert.DoesNotContain("k=lost", CurrentUrl, StringComparison.Ordinal);
+            page.OpenMenu("lab-more")
+                .Single(button => button.TextContent.StartsWith("Next anomaly", StringComparison.Ordinal)).Click();
         }
 
-        Assert.Contains("Replicas for lost:", page.Markup, StringComparison.Ordinal);
+        Assert.Contains("k=lost", CurrentUrl, StringComparison.Ordinal);
     }
 
     private static IEnumerable<AngleSharp.Dom.IElement> FindRunToEndButtons(IRenderedComponent<Routes> page) =>
-        page.FindAll(".lab-acts button").Where(button => button.TextContent == WorkbenchText.ToEnd);
+        page.OpenMenu("lab-more").Where(button => button.TextContent == WorkbenchText.ToEnd);
 
     [Fact]
     public void Shortcut_button_labels_match_the_keyboard_help()
     {
-        var named = Open("/lab/main").FindAll(".lab-acts button").Select(button => ShortcutLabelRegex().Match(button.TextContent)).Where(name => name.Success).ToArray();
+        var named = Open("/lab/main").OpenMenu("lab-more")
+            .Select(button => ShortcutLabelRegex().Match(button.TextContent)).Where(name => name.Success).ToArray();
 
-        Assert.Equal(["N", "F", "C", "V"], named.Select(name => name.Groups[2].Value));
+        Assert.Equal(["N", "F", "V"], named.Select(name => name.Groups[2].Value));
         Assert.All(named, name => Assert.Equal(
             DefaultShortcuts.All.Single(line => DefaultShortcuts.GetKeyLabels(line).Contains(name.Groups[2].Value)).Description, name.Groups[1].Value));
     }
@@ -166,7 +171,6 @@ public sealed partial class WorkbenchPageTests : ComponentTestBase
     public void The_overflow_menu_closes_on_escape_or_after_a_command()
     {
         var page = Open("/lab/main");
-        Assert.Equal(6, page.FindAll(".lab-acts button").Count(button => button.Closest("[hidden]") is null));
 
         page.Find("[aria-controls=lab-more]").Click();
         Assert.False(page.Find("#lab-more").HasAttribute("hidden"));

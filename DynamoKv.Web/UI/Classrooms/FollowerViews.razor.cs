@@ -43,6 +43,7 @@ public sealed partial class FollowerViews
         new(frame.Session, frame.State, SelectionSerializer.Parse(frame.Cursor.Selection, frame.Cursor.SelectedKey), _viewHost)
         {
             Stage = frame.Stage,
+            IsCompact = ViewKinds.Count > 2,
             IsTableView = _tableViews.Contains(kind),
             UsesCausalSpacing = frame.Cursor.IsCausal,
             ActionsDisabledReason = ClassroomText.ReadOnlyWhileFollowing,

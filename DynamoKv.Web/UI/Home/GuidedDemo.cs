@@ -4,6 +4,7 @@ using DynamoKv.Web.UI.Workbench.Captions;
 using DynamoKv.Web.UI.Workbench.Faults;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Requests;
+using DynamoKv.Web.UI.Workbench.Views;
 using DynamoKv.Web.UI.Workbench.Views.Ring;
 using DynamoKv.Web.UI.Workbench.Workspace;
 
@@ -92,7 +93,7 @@ internal sealed class GuidedDemo(
         {
             run.Selection = run.Selection with
             {
-                Key = run.Selection.Key ?? new ExampleKeySelector().SelectKey(run.State.Snapshot),
+                Key = run.Selection.Key ?? InformativeKeyFinder.Find(run.Session, run.State.Snapshot),
                 Node = run.Selection.Node ?? (run.NodeStatuses is [var first, ..] ? first.Self : null),
             };
             return;

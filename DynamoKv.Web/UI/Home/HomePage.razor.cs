@@ -63,7 +63,8 @@ public sealed partial class HomePage : IAsyncDisposable
             var hidesKeys = IsSimplified && _demo.ShowsDemoKey && plan.Step == DemoStep.NotStarted && RequestedEvent is null;
             var selected = hidesKeys ? null : Run.Selection.Key;
             var requests = hidesKeys ? RingRequests.None
-                : _requests.GetAt(Session, State.Cursor, selected, RingClientNames.For(Session, null));
+                : _requests.GetAt(
+                    Session, State.Cursor, selected, new RingClientNames(Workspace.Requests.GetOperations(Session)));
             var key = (snapshot.Nodes, snapshot.Faults, placement, (object?)_ringPreview.GetPreviewRing(placement.Current),
                 selected, IsSimplified, plan.Step, plan.ExplainsPlacement, requests);
             if (_ringLayout is null || _layoutCacheKey != key)

@@ -56,7 +56,10 @@ internal sealed class FailureOpener(
 
         // A verdict about the final state may cite no event, so the run then opens at its end.
         var violation = verdict?.Lines.Max() ?? run.Current.Playback.LastEvent;
-        navigation.NavigateTo(new WorkbenchUrl(run.Name, null, violation, [ViewKind.Flow], Selection.None).Format());
+        var key = run.SnapshotAt(violation).Operations.Where(one => one.EndedAt is not null)
+            .MaxBy(one => one.EndedAt)?.Key;
+        navigation.NavigateTo(
+            new WorkbenchUrl(run.Name, null, violation, ViewCatalog.Overview, new() { Key = key }).Format());
     }
 
     /// <summary>Opens the scenario as a new draft, so that the user's other drafts are kept.</summary>

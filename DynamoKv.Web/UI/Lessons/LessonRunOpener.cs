@@ -106,6 +106,7 @@ internal sealed class LessonRunOpener(
         Stage = new StageOptions
         {
             ClientNames = _reference.Player.ClientNames,
+            HasSingleUser = true,
             ShowsTokens = focus.ShowsTokens ?? StageOptions.Default.ShowsTokens,
             ShowsBackground = focus.ShowsBackground ?? StageOptions.Default.ShowsBackground,
         };

@@ -12,7 +12,7 @@ namespace DynamoKv.Web.UI.Pictures;
 /// <summary>Shows only the views of a run, for a workbench URL that has the <c>picture</c> parameter.</summary>
 public sealed partial class PicturePage : IAsyncDisposable
 {
-    private readonly ExampleKeySelector _exampleKey = new();
+    private SubjectSelector _subject = null!;
     private ViewArrangement _views = null!;
     private WorkspaceViewHost _viewHost = null!;
     private CaptionSelector _captions = null!;
@@ -41,6 +41,7 @@ public sealed partial class PicturePage : IAsyncDisposable
     protected override void OnInitialized()
     {
         _link = ReadLink();
+        _subject = new SubjectSelector(Time);
         _captions = new CaptionSelector(Time);
         Workspace = RunWorkspace.Create(
             Services, new(StateHasChanged, InvokeAsync, DispatchExceptionAsync, number => CreateUrl(number).Format()));
@@ -90,7 +91,8 @@ public sealed partial class PicturePage : IAsyncDisposable
         var context = _viewHost.CreateViewContext(kind) with
         {
             Stage = StageOptions.Default,
-            DefaultKey = _exampleKey.SelectKey(State.Snapshot),
+            DefaultKey = _subject.Key,
+            DefaultOperation = _subject.Operation,
         };
         return !IsEmbedded ? context : context with
         {

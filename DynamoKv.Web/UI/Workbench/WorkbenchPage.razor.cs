@@ -4,6 +4,8 @@ using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Shared.Layout;
+using DynamoKv.Web.UI.Workbench.Controls;
+using DynamoKv.Web.UI.Workbench.Faults;
 using DynamoKv.Web.UI.Workbench.Navigation;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Shortcuts;
@@ -16,7 +18,8 @@ namespace DynamoKv.Web.UI.Workbench;
 /// <summary>The workbench page. Its URL contains the run, fork, views, selection and paused event.</summary>
 public sealed partial class WorkbenchPage : IAsyncDisposable
 {
-    private readonly ExampleKeySelector _exampleKey = new();
+    private SubjectSelector _subject = null!;
+    private DrawerTab? _drawerTab;
     private ViewArrangement _views = null!;
     private WorkspaceViewHost _viewHost = null!;
     private ScenarioChecker _checker = null!;
@@ -50,14 +53,23 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
     private long? RequestedEvent => PageUrl.ParseEvent(EventQuery);
 
     /// <summary>The key to show while none is selected. In a class, only the teacher chooses keys.</summary>
-    private Key? DefaultKey => Class is null ? _exampleKey.SelectKey(State.Snapshot) : null;
+    private Key? DefaultKey => Class is null ? _subject.Key : null;
+
+    private string? Summary =>
+        Class is null && Session.Scenario is { Summary.Length: > 0 } file && !DemoFile.IsEndless(file) ? file.Summary
+            : null;
+
+    /// <summary>The selection that reproduces what the user sees, including the subject that the page chose.</summary>
+    private Selection ShownSelection =>
+        Selection with { Key = Selection.Key ?? DefaultKey, Operation = Selection.Operation
+            ?? (State.IsPlaying ? null : _subject.Operation) };
 
     /// <summary>A real cluster has no scenario to hunt in, and opening a failure would leave a class.</summary>
     private bool CanHunt =>
         Class is null && !IsRealRun && Session.Scenario is not null && Permissions.CanHunt;
 
     private WorkbenchUrl Moment =>
-        new(Run, Branch, State.Cursor, _views.VisibleViews, Selection with { Key = Selection.Key ?? DefaultKey });
+        new(Run, Branch, State.Cursor, _views.VisibleViews, ShownSelection);
 
     private string? PositionLabel => State switch
     {
@@ -87,6 +99,7 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
         Workspace = RunWorkspace.Create(Services, new(StateHasChanged, InvokeAsync, DispatchExceptionAsync, BuildUrl));
         var (run, playback, tasks, keyboard) = (Workspace.Run, Workspace.Playback, Workspace.Tasks, Workspace.Keyboard);
         _views = new ViewArrangement(run, Workspace.Url, StateHasChanged);
+        _subject = new SubjectSelector(Time);
         _viewHost = WorkspaceViewHost.Attach(Workspace, _views);
         _checker = new ScenarioChecker(run, playback, tasks, StateHasChanged);
         _navigator = new EventNavigator(run, playback, _views, _checker, tasks);
@@ -104,6 +117,8 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
         keyboard.Bind(ShortcutAction.NextAnomaly, _navigator.GoToNextAnomaly);
         keyboard.Bind(ShortcutAction.NextVerdict, _navigator.GoToNextFailedAssertion);
         keyboard.Bind(ShortcutAction.Fork, Fork);
+        keyboard.Bind(ShortcutAction.Partition, _ => FocusFaultAsync(FaultPanel.PartitionFieldId));
+        keyboard.Bind(ShortcutAction.Link, _ => FocusFaultAsync(FaultPanel.NetworkFieldId));
     }
 
     protected override void OnParametersSet()
@@ -126,13 +141,32 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
 
         Workspace.Run.Show((Branch is null ? null : Runs.Find(Branch)) ?? Runs.Find(Run), RequestedEvent);
         _missingRun.Update(Run, Branch);
-        _views.ReadQuery(ViewsQuery, SelectionQuery, KeyQuery);
+        _views.ReadQuery(
+            ViewsQuery ?? (Class is null ? ViewCatalog.Format(ViewCatalog.Overview) : null), SelectionQuery, KeyQuery);
         _views.CounterexampleVerdict = Failures.TakeViolation(Run) ?? _views.CounterexampleVerdict;
         _predictions.ContinueInDisplayedRun();
     }
 
     protected override Task OnAfterRenderAsync(bool firstRender) =>
         firstRender ? Workspace.StartAsync(() => Keys, Layout) : Task.CompletedTask;
+
+    private void UpdateSubject()
+    {
+        if (Class is null)
+        {
+            _subject.Update(Session, State, Selection, Workspace.Requests.GetLatestOperation(Session));
+        }
+    }
+
+    private ViewContext CreateViewContext(ViewKind kind) =>
+        _viewHost.CreateViewContext(kind) with { DefaultKey = DefaultKey, DefaultOperation = _subject.Operation };
+
+    private async Task FocusFaultAsync(string fieldId)
+    {
+        _drawerTab = Workspace.Faults.IsSupported ? DrawerTab.Faults : _drawerTab;
+        StateHasChanged();
+        await Workspace.Focus.FocusAsync(fieldId);
+    }
 
     private string BuildUrl(long? eventNumber) =>
         new WorkbenchUrl(Run, Branch, eventNumber, _views.VisibleViews, Selection) { ClassroomCode = Class }.Format();
@@ -167,11 +201,7 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
             Workspace.Playback.TogglePlayback();
         }
 
-        if (Selection.Key is null && DefaultKey is { } key)
-        {
-            _views.SelectKey(key);
-        }
-
+        _views.Select(ShownSelection);
         await _exporter.CopyLinkAsync(Recipes.GetShareQueryString(Session));
     }
 

@@ -54,6 +54,7 @@ public sealed class LiveFaultToolsTests : LivePageTestBase
         BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("/lab/main?v=merkle&k=tea");
         var page = BunitContext.Render<Routes>();
 
+        page.OpenDrawer(LabText.TabViews);
         page.WaitForAssertion(() => Assert.Contains(LiveText.NoMessageActions, page.Find(".merkle-acts").TextContent, StringComparison.Ordinal));
         var corrupt = page.FindAll(".merkle-acts button").Single(button => button.TextContent.StartsWith("Corrupt", StringComparison.Ordinal));
         Assert.True(corrupt.HasAttribute("disabled"));

@@ -34,17 +34,16 @@ public sealed class NodeToolbarTests : ViewTestBase
     }
 
     [Fact]
-    public void The_ring_and_flow_views_show_the_tools_once_a_node_is_selected()
+    public void The_tools_appear_once_a_node_is_selected()
     {
-        Assert.Empty(BunitContext.Render<RingView>(with => with.Add(it => it.Context, GetLatestContext())).FindAll(".node-tools"));
-        Assert.Single(BunitContext.Render<RingView>(with => with.Add(it => it.Context, GetLatestContext(NodeCSelection) with { HasTools = true })).FindAll(".node-tools"));
-        // A read-only viewer gets no tools.
-        Assert.Empty(BunitContext.Render<RingView>(with => with.Add(it => it.Context, GetLatestContext(NodeCSelection))).FindAll(".node-tools"));
-        var flow = BunitContext.Render<FlowView>(with => with.Add(it => it.Context, GetLatestContext()));
-        Assert.Empty(flow.FindAll(".node-tools"));
-        flow.FindAll(".flow-marker")[2].KeyDown("Enter");
+        int CountToolbars(ViewContext context) =>
+            BunitContext.Render<NodeToolbar>(with => with.Add(it => it.Context, context)).FindAll(".node-tools").Count;
+        Assert.Equal(0, CountToolbars(GetLatestContext() with { HasTools = true }));
+        Assert.Equal(1, CountToolbars(GetLatestContext(NodeCSelection) with { HasTools = true }));
+        Assert.Equal(0, CountToolbars(GetLatestContext(NodeCSelection))); // A read-only viewer gets no tools.
+        BunitContext.Render<SpaceTimeView>(with => with.Add(it => it.Context, GetLatestContext()))
+            .FindAll(".flow-marker")[2].KeyDown("Enter");
         Assert.Equal([NodeCSelection], Host.Selections);
-        Assert.Single(BunitContext.Render<FlowView>(with => with.Add(it => it.Context, GetLatestContext(NodeCSelection) with { HasTools = true })).FindAll(".node-tools"));
     }
 
     [Fact]

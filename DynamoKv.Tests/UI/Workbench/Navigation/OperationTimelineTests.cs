@@ -27,7 +27,7 @@ public sealed class OperationTimelineTests : ViewTestBase
         marks.Find(".scrub-stop.is-fault").Click();
         Assert.Equal(injectedAt, seekTarget);
         Assert.Equal("a1: a read was stale: go to event 7", marks.Find(".scrub-stop.is-violation").GetAttribute("aria-label"));
-        Assert.Equal("!", marks.Find(".scrub-stop.is-violation").TextContent);
+        Assert.Equal("! a1: a read was stale", marks.Find(".scrub-stop.is-violation").TextContent);
     }
 
     [Fact]

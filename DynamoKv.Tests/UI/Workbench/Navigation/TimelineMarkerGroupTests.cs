@@ -13,7 +13,7 @@ public sealed class TimelineMarkerGroupTests
         var stops = TimelineMarkerGroup.GroupMarkers(marks, length: 1_000);
 
         Assert.Equal([(100, 2), (500, 1)], stops.Select(stop => (stop.FirstEvent, stop.Markers.Length)));
-        Assert.Equal("!2", stops[0].ButtonText);
+        Assert.Equal("! c1: a crash +1", stops[0].ButtonText);
         Assert.Contains("c1: a crash; a1: stale", stops[0].Description, StringComparison.Ordinal);
         Assert.Equal("p1: a partition: go to event 500", stops[1].Description);
     }

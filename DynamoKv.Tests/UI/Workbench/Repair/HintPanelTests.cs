@@ -40,10 +40,9 @@ public sealed class HintPanelTests : ComponentTestBase
     {
         var down = CreateHint();
         var scene = RingLayout.Create(Harness.Main.Ring, Snapshot, TeaKey, 3);
-        var diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
-        Assert.Equal(["green", "hint for " + down.Value],
-            diagram.FindAll(".slip.is-hint .slip-value").Select(line => line.TextContent));
-        Assert.Empty(diagram.FindAll(".node-hints")); // For the selected key, the value label shows the hint instead.
+        var diagram = RenderRing(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
+        Assert.Equal(["hint for " + down.Value, "green"],
+            diagram.FindAll(".node:has(.is-hint) :is(.node-role, .slip-value)").Select(line => line.TextContent));
         var (replicas, holder) = (string.Join(", ", scene.Keys.Single(key => key.IsSelected).PreferenceList),
             HintTableRow.FromSnapshot(Snapshot).First(line => line.Keys.Contains(TeaKey)).Holder);
         Assert.Equal($"Replicas for tea: {replicas}. {down} is down. {holder} holds a hint for {down}.", RingSummaryText.Format(scene));
@@ -53,13 +52,13 @@ public sealed class HintPanelTests : ComponentTestBase
     }
 
     [Fact]
-    public void Without_a_selected_key_the_ring_shows_a_hint_badge_with_its_target()
+    public void Without_a_selected_key_the_ring_shows_the_targets_of_hints()
     {
         var down = CreateHint();
         var scene = RingLayout.Create(Harness.Main.Ring, Snapshot, null, 3);
-        var diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
-        Assert.EndsWith(" → " + down.Value, diagram.Find(".node-hints text").TextContent, StringComparison.Ordinal);
-        Assert.Contains(TextTemplate.Format(RingText.HintsFor, "", down), diagram.Find(".node-hints title").TextContent, StringComparison.Ordinal);
+        var diagram = RenderRing(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
+        Assert.Contains(TextTemplate.Format(RingText.HintsFor, "", down), diagram.Find(".node-note")
+            .TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -68,7 +67,7 @@ public sealed class HintPanelTests : ComponentTestBase
         var down = CreateHint();
         var other = DynamoKv.Engine.Primitives.Key.Of("cart:you");
         var scene = RingLayout.Create(Harness.Main.Ring, Snapshot, other, 3).Simplify(other);
-        var diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
+        var diagram = RenderRing(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
         Assert.Empty(diagram.FindAll(".node-hints, .slip"));
         Assert.DoesNotContain(TextTemplate.Format(RingText.HintsFor, "", down), diagram.Markup, StringComparison.Ordinal);
     }
@@ -80,9 +79,9 @@ public sealed class HintPanelTests : ComponentTestBase
         Harness.Controls.Apply(new CutAction("c", new NodeId("B"), [new NodeId("D")]));
         AdvanceTicks(1);
         var scene = RingLayout.Create(Harness.Main.Ring, Snapshot, null, 3);
-        var diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
-        Assert.Equal(2, diagram.FindAll(".wall:not(.is-one-way)").Count);
-        Assert.Single(diagram.FindAll(".wall.is-one-way"));
+        var diagram = RenderRing(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
+        Assert.Equal(2, diagram.FindAll(".wall").Count);
+        Assert.Single(diagram.FindAll(".is-one-way"));
         Assert.Equal(["A", "B"], scene.Nodes.Single(mark => mark.View.Id.Value == "D").BlockedSenders.Select(node => node.Value));
     }
 

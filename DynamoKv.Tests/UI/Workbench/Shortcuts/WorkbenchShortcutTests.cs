@@ -74,6 +74,7 @@ public sealed class WorkbenchShortcutTests : ComponentTestBase
         await PressKeysAsync(page, "f");
         var fork = Assert.Single(Harness.Runs.All, run => run != Harness.Main);
         Assert.Contains($"b={fork.Name}", CurrentUrl, StringComparison.Ordinal);
+        page.OpenDrawer(LabText.TabEvents);
         page.WaitForElement(".branches");
         Assert.Equal(RunBranchFinder.FindLastSharedEvent(Harness.Main, fork), Math.Min(Harness.Main.LastEvent, fork.LastEvent));
     }
@@ -148,7 +149,7 @@ public sealed class WorkbenchShortcutTests : ComponentTestBase
         var module = BunitContext.JSInterop.SetupModule("./js/export.js");
         module.Mode = JSRuntimeMode.Loose;
         var page = Open("/lab/main?e=30");
-        await page.FindAll(".exports li button").Single(button => button.TextContent == "CSV").ClickAsync(new());
+        await page.OpenMenu("lab-share").First(button => button.TextContent == "CSV").ClickAsync(new());
         Assert.Equal(["ring", "csv", "main-ring-30"], module.Invocations["exportView"].Single().Arguments);
         Assert.NotEmpty(page.FindAll("svg.ring"));
     }

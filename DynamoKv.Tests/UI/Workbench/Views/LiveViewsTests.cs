@@ -12,7 +12,7 @@ public sealed class LiveViewsTests : LivePageTestBase
     [Fact]
     public async Task The_flow_view_shows_a_gap_while_a_member_is_disconnected()
     {
-        var page = await OpenAsync("/lab/main?v=flow");
+        var page = await OpenAsync("/lab/main?v=flow&sel=flow:all");
         await Harness.SubmitAsync(LiveClusterHarness.N1, LiveClusterHarness.Put("tea", "black"));
         Harness.Network.Isolate(LiveClusterHarness.N3);
         page.WaitForAssertion(() => Assert.Contains("no trace from n3", page.FindAll(".flow-span.is-missing text").Select(text => text.TextContent)));
@@ -43,6 +43,7 @@ public sealed class LiveViewsTests : LivePageTestBase
     public async Task The_member_list_shows_each_members_uptime()
     {
         var page = await OpenAsync("/lab/main");
+        page.OpenDrawer(LabText.TabNodes);
         page.WaitForAssertion(() => Assert.Equal(3, page.FindAll(".node-life").Count(uptime => uptime.TextContent.TrimEnd().EndsWith(" s", StringComparison.Ordinal))));
     }
 
@@ -51,11 +52,13 @@ public sealed class LiveViewsTests : LivePageTestBase
     {
         var (first, second, nonReplica) = Harness.GetPlacement("tea");
         var page = await OpenAsync("/lab/main?v=merkle&k=tea");
+        page.OpenDrawer(LabText.TabViews);
         page.WaitForAssertion(() => Assert.Equal(
-            TextTemplate.Format(MerkleText.NowSame, first, second) + " " + TextTemplate.Format(MerkleText.CostHashesOnly, 16), page.Find(".merkle-view .view-now").TextContent));
-        Assert.Contains("Past trees are not stored", page.Find(".merkle-view").TextContent, StringComparison.Ordinal);
+            TextTemplate.Format(MerkleText.NowSame, first, second) + " " + TextTemplate.Format(
+                MerkleText.CostHashesOnly, 16), page.Find(".view-now").TextContent));
+        Assert.Contains("Past trees are not stored", page.Find(".view-details").TextContent, StringComparison.Ordinal);
         Assert.Contains("keys: 1", page.Find(".merkle-cost").TextContent, StringComparison.Ordinal);
-        Assert.Equal(7, page.FindAll(".merkle-box.is-equal").Count); // The root and the two levels below it.
+        Assert.Single(page.FindAll(".merkle-box.is-equal")); // Equal roots end the comparison.
 
         Harness.Network.Isolate(second);
         await page.InteractAsync(it => it.FindAll("button").Single(button => button.TextContent == MerkleText.Refresh).Click());
@@ -103,6 +106,7 @@ public sealed class LiveViewsTests : LivePageTestBase
     public async Task The_ring_view_previews_a_removal_planned_on_another_member()
     {
         var page = await OpenAsync("/lab/main?v=ring");
+        page.OpenDrawer(LabText.TabViews);
         page.WaitForAssertion(() => Assert.Contains(RingText.ChangeNone, page.Find(".ring-change").TextContent, StringComparison.Ordinal));
         await Harness[LiveClusterHarness.N1].SendCommandAsync(LiveClusterHarness.N2, new NodeCommand.StageLeave(default, LiveClusterHarness.N3), CancellationToken.None);
         page.WaitForAssertion(() =>
@@ -120,6 +124,7 @@ public sealed class LiveViewsTests : LivePageTestBase
     public async Task The_ring_view_previews_the_share_of_an_unresponsive_joining_node()
     {
         var page = await OpenAsync("/lab/main?v=ring");
+        page.OpenDrawer(LabText.TabViews);
         await Harness[LiveClusterHarness.N1].SendCommandAsync(
             LiveClusterHarness.N2, new NodeCommand.StageJoin(default, LiveClusterHarness.N4, "http://n4", 8, null),
             CancellationToken.None);
@@ -129,7 +134,7 @@ public sealed class LiveViewsTests : LivePageTestBase
             Assert.Contains("n4: 0.0%", page.Find(".change-shares").TextContent, StringComparison.Ordinal);
         });
 
-        await page.InteractAsync(it => it.FindAll("button").First(button => button.TextContent == "Table").Click());
+        await page.InteractAsync(it => it.Find(".pane-table").Click());
         page.WaitForAssertion(() =>
         {
             var row = page.FindAll(".ring-table tbody tr").Single(row => row.QuerySelector("th")!.TextContent == "n4");
@@ -141,9 +146,10 @@ public sealed class LiveViewsTests : LivePageTestBase
     public async Task Simulator_only_actions_are_disabled_with_a_reason_on_a_real_cluster()
     {
         var page = await OpenAsync("/lab/main?v=merkle&k=tea");
+        page.OpenDrawer(LabText.TabViews);
         page.WaitForAssertion(() => Assert.Contains("real cluster", page.Find(".merkle-acts").TextContent, StringComparison.Ordinal));
         Assert.All(page.FindAll(".merkle-acts button"), button => Assert.True(button.HasAttribute("disabled")));
-        Assert.Empty(page.FindAll(".faults"));
+        Assert.Empty(page.FindAll("#lab-faults"));
     }
 
     private static FlowDiagramData GetFlowData(IRenderedComponent<Routes> page) =>

@@ -190,7 +190,7 @@ public sealed class LogViewTests : ViewTestBase
 
         var row = RenderWithAllEvents(context).Find($"tr[data-number='{entry.Number}']");
         var inspected = SelectionInspector.BuildSections(Session, context.Snapshot, null, context.Selection);
-        var flow = BunitContext.Render<FlowView>(with => with.Add(it => it.Context, context));
+        var flow = BunitContext.Render<SpaceTimeView>(with => with.Add(it => it.Context, context));
         flow.Find("input[type=checkbox]").Change(true);
 
         Assert.Equal(route, row.Children[3].TextContent);

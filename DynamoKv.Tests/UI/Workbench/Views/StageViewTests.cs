@@ -28,8 +28,8 @@ public sealed class StageViewTests : ViewTestBase
     private static readonly Key AliceKey = Key.Of("cart:alice");
 
     [Theory]
-    [InlineData(ViewKind.Flow, ".flow-svg")]
-    [InlineData(ViewKind.Versions, ".version-clock")]
+    [InlineData(ViewKind.Flow, ".request-flow")]
+    [InlineData(ViewKind.Versions, ".clock-entry")]
     [InlineData(ViewKind.Merkle, ".merkle-box")]
     [InlineData(ViewKind.State, ".state-grid")]
     [InlineData(ViewKind.Log, ".log-story")]
@@ -41,8 +41,8 @@ public sealed class StageViewTests : ViewTestBase
 
         var pane = Render(kind, GetLatestContext(new Selection { Key = AliceKey, Node = A }));
 
-        Assert.NotEmpty(pane.FindAll($".pane.is-on-stage .view-on-stage {picture}"));
-        Assert.Single(pane.FindAll(".view-on-stage > p"));
+        Assert.NotEmpty(pane.FindAll($".pane.is-on-stage {picture}"));
+        Assert.Single(pane.FindAll(".view-on-stage > p, .pane-head > p"));
         Assert.Empty(pane.FindAll("input, select, .sub-panel, .view-legend, .flow-legend, .node-tools, .topology-menu"));
     }
 
@@ -58,13 +58,11 @@ public sealed class StageViewTests : ViewTestBase
     public void Figure_3_fits_with_every_version_and_its_vector_clock()
     {
         using var example = new DynamoFigureThreeRun();
-
-        var layout = VersionStageLayout.Create(example.Graph);
-
         Assert.Equal(
-            example.Graph.Versions.Select(version => version.Written.Version.Clock.ToString()),
-            layout.Versions.Select(version => string.Concat(version.Box.ClockLines)));
-        Assert.Equal([0, 1, 2, 2, 3], layout.Versions.Select(version => version.Row));
+            ["Sx: 1 Sy: 0 Sz: 0", "Sx: 2 Sy: 0 Sz: 0", "Sx: 2 Sy: 1 Sz: 0", "Sx: 2 Sy: 0 Sz: 1", "Sx: 3 Sy: 1 Sz: 1"],
+            RenderVersions(example.Graph, 680, 440).FindAll(".version")
+                .Select(card =>
+                    string.Join(' ', card.QuerySelectorAll(".clock-entry").Select(entry => entry.TextContent))));
     }
 
     [Fact]

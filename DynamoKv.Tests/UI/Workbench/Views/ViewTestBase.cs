@@ -1,11 +1,17 @@
+using Bunit;
+using DynamoKv.Engine.Projections.Graphs;
+using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Views;
+using DynamoKv.Web.UI.Workbench.Views.Versions;
 
 namespace DynamoKv.Tests.UI.Workbench.Views;
 
 /// <summary>A base class for view tests. Provides a simulation that has already run for a few seconds.</summary>
 public abstract class ViewTestBase : ComponentTestBase
 {
+    private protected const double CardWidth = 140;
+
     private protected RecordingViewHost Host { get; } = new();
 
     private protected IClusterSession Session => Harness.Main;
@@ -27,4 +33,13 @@ public abstract class ViewTestBase : ComponentTestBase
         var head = Session.LastEvent;
         return Enumerable.Range(0, count).Select(index => index switch { 0 => 0, 1 => head, _ => random.NextInt32((int)head + 1) });
     }
+
+    private protected VersionLayout LayOut(VisibleVersionGraph visible, double width) =>
+        VersionLayout.Create(
+            visible, width, new VersionCard(visible.Graph, GetLatestContext(), CardWidth, isDetailed: false));
+
+    private protected IRenderedComponent<DrawingView> RenderVersions(VersionGraph graph, double width, double height) =>
+        BunitContext.Render<DrawingView>(with =>
+            with.Add(it => it.Drawing, new VersionPainter(graph, GetLatestContext()).Paint(new Extent(width, height))
+                .Drawing));
 }

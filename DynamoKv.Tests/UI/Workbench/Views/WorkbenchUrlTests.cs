@@ -32,10 +32,11 @@ public sealed class WorkbenchUrlTests
     [Fact]
     public void A_url_omits_parameters_that_have_their_default_value()
     {
-        Assert.Equal("lab/main", new WorkbenchUrl("main", null, null, ViewCatalog.Parse(null), Selection.None).Format());
+        Assert.Equal("lab/main", new WorkbenchUrl("main", null, null, ViewCatalog.Overview, Selection.None).Format());
         Assert.Equal(
             "lab/main?b=run-2&e=40&sel=msg%3A3&k=a%26b",
-            new WorkbenchUrl("main", "run-2", 40, [ViewKind.Ring], new Selection { Message = 3, Key = Key.Of("a&b") }).Format());
+            new WorkbenchUrl("main", "run-2", 40, ViewCatalog.Overview,
+                new Selection { Message = 3, Key = Key.Of("a&b") }).Format());
     }
 
     [Fact]
@@ -53,7 +54,7 @@ public sealed class WorkbenchUrlTests
         Assert.Equal([ViewKind.Ring], ViewCatalog.Toggle([ViewKind.Ring], ViewKind.Ring));
         Assert.Equal([ViewKind.Flow], ViewCatalog.Toggle([ViewKind.Ring, ViewKind.Flow], ViewKind.Ring));
         Assert.Equal(
-            [ViewKind.Flow, ViewKind.State, ViewKind.Log],
-            ViewCatalog.Toggle([ViewKind.Ring, ViewKind.Flow, ViewKind.State], ViewKind.Log));
+            [ViewKind.Flow, ViewKind.Versions, ViewKind.Merkle, ViewKind.Log],
+            ViewCatalog.Toggle(ViewCatalog.Overview, ViewKind.Log));
     }
 }

@@ -45,7 +45,7 @@ internal sealed class ThumbnailCanvas
     /// <summary>Draws a value label, which is yellow unless the value is an old one.</summary>
     public void AddValue(string text, Point center, bool isOld = false)
     {
-        var width = (text.Sum(CharacterWidth.EstimateBold) * 13) + 12;
+        var width = PictureFont.Bold.Measure(text) + 12;
         AddBox(isOld ? "blank" : "written", center.X - (width / 2), center.Y - 10, width, 20);
         Labels.Add((isOld ? "" : "on-written", center, text));
     }

@@ -48,8 +48,6 @@ public sealed partial class Board : IAsyncDisposable
     [Parameter]
     public EventCallback<BoardDropPosition> Dropped { get; set; }
 
-    private string? Style => ContentSize is { } size ? TextTemplate.Format("--content: {0:0}px", size.Height) : null;
-
     [Inject]
     private IJSRuntime Browser { get; set; } = null!;
 

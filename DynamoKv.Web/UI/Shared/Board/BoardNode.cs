@@ -7,7 +7,7 @@ namespace DynamoKv.Web.UI.Shared.Board;
 internal sealed class BoardNode : SvgNodeModel
 {
     public BoardNode(BoardItem item)
-        : base(item.Id, new Point(item.X, item.Y))
+        : base(item.Id, new(item.X, item.Y))
     {
         ControlledSize = true; // Otherwise links could not be drawn until the browser measured the node.
         Item = item;

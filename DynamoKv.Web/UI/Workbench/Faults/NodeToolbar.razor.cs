@@ -9,10 +9,7 @@ namespace DynamoKv.Web.UI.Workbench.Faults;
 /// <summary>The toolbar for the selected node in a diagram. Hidden while no node is selected.</summary>
 public sealed partial class NodeToolbar
 {
-    private const string ElementId = "node-tools";
-
     private NodeId? _currentNodeId;
-    private bool _hasRendered;
     private NodeId? _linkTarget;
     private Key _requestedKey;
     private string? _keyText;
@@ -20,21 +17,13 @@ public sealed partial class NodeToolbar
     private string? _errorMessage;
     private ClientResponse? _response;
     private bool _isWaiting;
-    private bool _shouldScrollIntoView; // The toolbar may be below the viewport.
 
     [Parameter, EditorRequired]
     public ViewContext Context { get; set; } = null!;
 
-    /// <summary>True to keep the page from scrolling to the toolbar when the user selects a node.</summary>
-    [Parameter]
-    public bool IsAutoScrollDisabled { get; set; }
-
     /// <summary>Restricts the available actions. Null allows all actions.</summary>
     [CascadingParameter]
     public LessonActionGate? Gate { get; set; }
-
-    [Inject]
-    private IJSRuntime Browser { get; set; } = null!;
 
     private NodeView? Node => Context.HasTools && HasAllowedActions && Context.Selection.Node is { } id && Context.Snapshot.Nodes.TryGetValue(id, out var node) ? node : null;
 
@@ -53,23 +42,7 @@ public sealed partial class NodeToolbar
     {
         if (_currentNodeId != Context.Selection.Node)
         {
-            _shouldScrollIntoView = _hasRendered && !IsAutoScrollDisabled;
             (_currentNodeId, _linkTarget, _keyText, _response, _errorMessage) = (Context.Selection.Node, null, null, null, null);
-        }
-    }
-
-    /// <inheritdoc/>
-    protected override async Task OnAfterRenderAsync(bool firstRender)
-    {
-        _hasRendered = true;
-        if (_shouldScrollIntoView && Node is not null)
-        {
-            _shouldScrollIntoView = false;
-            await SafeJsInterop.TryInvokeAsync(async () =>
-            {
-                await using var page = await Browser.InvokeAsync<IJSObjectReference>("import", "./js/page.js");
-                await page.InvokeVoidAsync("bring", ElementId);
-            });
         }
     }
 

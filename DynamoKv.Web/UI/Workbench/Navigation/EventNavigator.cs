@@ -9,6 +9,8 @@ namespace DynamoKv.Web.UI.Workbench.Navigation;
 internal sealed class EventNavigator(
     DisplayedRun run, PlaybackController playback, ViewArrangement views, ScenarioChecker checker, PageTaskRunner tasks)
 {
+    private const int MaxEventsPerRequest = 20_000;
+
     public void GoToNextAnomaly()
     {
         var violations = TimelineMarker.GetFailedVerdicts(checker.Verdicts).SelectMany(verdict => verdict.Lines).ToHashSet();
@@ -50,8 +52,20 @@ internal sealed class EventNavigator(
                 : ViewCatalog.Toggle(views.VisibleViews, ViewKind.Flow);
             playback.Seek(verdict.Lines.Max());
             var key = verdict.Lines.Select(GetEventKey).FirstOrDefault(found => found is not null);
-            views.Select(run.Selection with { Key = key ?? run.Selection.Key });
+            views.Select(run.Selection with { Key = key ?? run.Selection.Key, ShowsAllMessages = true });
         }
+    }
+
+    /// <summary>Moves to a moment. If a client sent a request then, shows that request with its response.</summary>
+    public void GoToMoment(Instant time)
+    {
+        var number = run.Session.EventAt(time);
+        var request = run.Session.SnapshotAt(number).Operations
+            .FindLast(one => one.StartedAt == time || one.EndedAt == time);
+        var response = request?.StartedAt != time ? null : run.Session.ReadLog(number, MaxEventsPerRequest)
+            .FirstOrDefault(entry => (entry.What as TraceEvent.ClientAnswered)?.Response.Operation == request.Id);
+        playback.Seek(response?.Number ?? number);
+        views.Select(run.Selection with { Operation = request?.Id, Message = null });
     }
 
     public void StepOperation(bool isForward)

@@ -13,7 +13,9 @@ public sealed record TimelineMarkerGroup(ImmutableArray<TimelineMarker> Markers)
 
     public bool HasViolation => Markers.Any(mark => mark.IsViolation);
 
-    public string ButtonText => TextTemplate.Format("{0}{1}", HasViolation ? "!" : "▾", Markers.Length == 1 ? null : Markers.Length);
+    public string ButtonText =>
+        TextTemplate.Format(Markers.Length == 1 ? "{0}{1}" : "{0}{1} +{2}", HasViolation ? "! "
+            : "", Markers[0].Text, Markers.Length - 1);
 
     public string Description => Markers.Length == 1
         ? TextTemplate.Format(WorkbenchText.MarkerLabel, Markers[0].Text, FirstEvent)

@@ -28,6 +28,7 @@ public sealed partial class RequestPanel
     private long _responseEvent; // The response is hidden when the cursor is before this event.
     private bool _isWaiting;
     private Key? _lastSelectedKey;
+    private Quorum? _lastQuorum;
 
     [Parameter, EditorRequired]
     public ClusterSnapshot Snapshot { get; set; } = null!;
@@ -38,6 +39,16 @@ public sealed partial class RequestPanel
     /// <summary>True if sloppy quorums are enabled, which weakens the guarantee of R + W &gt; N.</summary>
     [Parameter]
     public bool IsSloppy { get; set; }
+
+    /// <summary>True to lay out the form as one row, with its options in a menu.</summary>
+    [Parameter]
+    public bool IsToolbar { get; set; }
+
+    private MudBlazor.Size ButtonSize => IsToolbar ? MudBlazor.Size.Small : MudBlazor.Size.Medium;
+
+    private bool HasResponseToRead =>
+        _errorMessage is not null
+            || (_response is not (null or ClientResponse.Stored) && Snapshot.EventNumber >= _responseEvent);
 
     private string QuorumOverlapText => _readQuorum + _writeQuorum <= Quorum.N ? RequestText.NoOverlap
         : IsSloppy ? RequestText.OverlapSloppy
@@ -98,8 +109,11 @@ public sealed partial class RequestPanel
     /// <inheritdoc/>
     protected override void OnParametersSet()
     {
-        _readQuorum = _readQuorum == 0 ? Quorum.R : _readQuorum;
-        _writeQuorum = _writeQuorum == 0 ? Quorum.W : _writeQuorum;
+        if (Quorum != _lastQuorum)
+        {
+            (_lastQuorum, _readQuorum, _writeQuorum) = (Quorum, Quorum.R, Quorum.W);
+        }
+
         if (SelectedKey is { } key && key != _lastSelectedKey)
         {
             var isFirst = _lastSelectedKey is null; // The page's initial selection must not overwrite the user's input.
@@ -115,9 +129,12 @@ public sealed partial class RequestPanel
         ? _isWaiting ? Task.CompletedTask : GetAsync()
         : Key.TryCreate(_keyText, out var key, out _errorMessage) ? OnKeySelected.InvokeAsync(key) : Task.CompletedTask;
 
+    /// <summary>Fills an empty key field, so that a write cannot go to a key that the page chose later.</summary>
+    private void AdoptDefaultKey() => _keyText = _keyText.Length == 0 ? DefaultKey?.Text ?? "" : _keyText;
+
     private Task GetAsync()
     {
-        _keyText = _keyText.Length == 0 && DefaultKey is { } defaultKey ? defaultKey.Text : _keyText;
+        AdoptDefaultKey();
         return SendRequestAsync(key => new ClientRequest.Get(default, key, new RequestOptions(Read: GetQuorumOverride(_readQuorum, Quorum.R))));
     }
 

@@ -7,6 +7,10 @@ namespace DynamoKv.Web.UI.Workbench.Requests;
 internal sealed class RequestSender(RunPermissions permissions, RunForker forks, PageTaskRunner tasks)
 {
     private (string? Run, OperationId Operation) _latest;
+    private ImmutableHashSet<OperationId> _sent = [];
+
+    /// <summary>Returns the requests that this page has sent to a run.</summary>
+    public ImmutableHashSet<OperationId> GetOperations(IClusterRun run) => _latest.Run == run.Name ? _sent : [];
 
     public OperationId? GetLatestOperation(IClusterRun run) => _latest.Run == run.Name ? _latest.Operation : null;
 
@@ -31,13 +35,16 @@ internal sealed class RequestSender(RunPermissions permissions, RunForker forks,
         }
 
         var response = await pending;
-        _latest = (session.Name, response.Operation); // A real cluster reports the ID only in the response.
+        Remember(session, response.Operation); // A real cluster reports the ID only in the response.
         return response;
 
         void OnStarted(OperationId operation)
         {
-            _latest = (session.Name, operation);
+            Remember(session, operation);
             onStarted?.Invoke(operation);
         }
     }
+
+    private void Remember(IClusterRun run, OperationId operation) =>
+        (_sent, _latest) = (GetOperations(run).Add(operation), (run.Name, operation));
 }

@@ -18,6 +18,9 @@ public static class SelectionSerializer
     private const string KeyValue = "key";
     private const string RingField = "ring";
     private const string OwnersValue = "owners";
+    private const string VersionField = "version";
+    private const string FlowField = "flow";
+    private const string AllValue = "all";
 
     public static string Format(Selection selection) => string.Join(',', FormatFields(selection));
 
@@ -66,6 +69,16 @@ public static class SelectionSerializer
             yield return $"{PlotField}:{PlotKinds.WordOf(plot)}";
         }
 
+        if (selection.Version is { } version)
+        {
+            yield return $"{VersionField}:{version}";
+        }
+
+        if (selection.ShowsAllMessages)
+        {
+            yield return $"{FlowField}:{AllValue}";
+        }
+
         if (selection.ShowsOwnership)
         {
             yield return $"{RingField}:{OwnersValue}";
@@ -85,6 +98,8 @@ public static class SelectionSerializer
         MessageField when ParseNumber(value) is { } number => selection with { Message = number },
         EventField when ParseNumber(value) is { } number => selection with { Event = number },
         PlotField when PlotKinds.Of(value) is { } plot => selection with { Plot = plot },
+        VersionField when Dot.TryParse(value, out var version) => selection with { Version = version },
+        FlowField when value == AllValue => selection with { ShowsAllMessages = true },
         RingField when value == OwnersValue => selection with { ShowsOwnership = true },
         PredictionField when value == KeyValue => selection with { PredictionKey = selection.Key },
         _ => selection,

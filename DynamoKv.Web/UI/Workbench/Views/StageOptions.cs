@@ -11,6 +11,9 @@ public sealed record StageOptions
     /// <summary>The name of the client that sent each scripted request.</summary>
     public ImmutableDictionary<OperationId, string> ClientNames { get; init; } = [];
 
+    /// <summary>True if every request without a named client comes from the viewer, as in a private lesson.</summary>
+    public bool HasSingleUser { get; init; }
+
     /// <summary>False to draw the nodes without the ring and its tokens, before a lesson introduces them.</summary>
     public bool ShowsTokens { get; init; } = true;
 

@@ -32,17 +32,15 @@ internal sealed class ViewArrangement(DisplayedRun run, PageUrl url, Action rend
     /// <summary>Shows the named views for a lesson without updating the URL. An empty list has no effect.</summary>
     public void ShowByName(IReadOnlyCollection<string> names) => VisibleViews = names.Count > 0 ? ViewCatalog.FromNames(names) : VisibleViews;
 
-    public void ShowOnly(ViewKind kind)
+    public void Show(IReadOnlyList<ViewKind> kinds)
     {
-        VisibleViews = [kind];
+        VisibleViews = kinds;
         url.Sync();
     }
 
-    public void Toggle(ViewKind kind)
-    {
-        VisibleViews = ViewCatalog.Toggle(VisibleViews, kind);
-        url.Sync();
-    }
+    public void ShowOnly(ViewKind kind) => Show([kind]);
+
+    public void Toggle(ViewKind kind) => Show(ViewCatalog.Toggle(VisibleViews, kind));
 
     public void ToggleTable(ViewKind kind)
     {
@@ -72,7 +70,7 @@ internal sealed class ViewArrangement(DisplayedRun run, PageUrl url, Action rend
 
     public void Select(Selection selection)
     {
-        run.Selection = selection;
+        run.Selection = selection.AlignedAfter(run.Selection, run.State.Snapshot);
         url.Sync();
         render();
     }
@@ -81,11 +79,17 @@ internal sealed class ViewArrangement(DisplayedRun run, PageUrl url, Action rend
 
     public void SelectKey(Key key) => Select(run.Selection with { Key = key });
 
+    /// <summary>
+    /// Selects a key and releases the selected request, so that the views show the key's next request.
+    /// </summary>
+    public void FollowKey(Key key) =>
+        Select(run.Selection with { Key = key, Operation = null, Message = null, Version = null });
+
     public void ClearSelection()
     {
         if (run.IsOpen && run.Selection != Selection.None)
         {
-            Select(Selection.None);
+            Select(new Selection { ShowsAllMessages = run.Selection.ShowsAllMessages });
         }
     }
 

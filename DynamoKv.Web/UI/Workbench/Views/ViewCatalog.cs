@@ -13,7 +13,11 @@ namespace DynamoKv.Web.UI.Workbench.Views;
 /// <summary>The registry of workbench views, in the order of their keyboard shortcuts.</summary>
 public static class ViewCatalog
 {
-    public const int MaxVisibleViews = 3;
+    public const int MaxVisibleViews = 4;
+
+    /// <summary>The four pictures, on which the Lab opens.</summary>
+    public static IReadOnlyList<ViewKind> Overview { get; } =
+        [ViewKind.Ring, ViewKind.Flow, ViewKind.Versions, ViewKind.Merkle];
 
     public static IReadOnlyList<ViewDescriptor> All { get; } =
     [

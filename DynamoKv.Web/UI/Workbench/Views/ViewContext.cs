@@ -38,6 +38,18 @@ public sealed record ViewContext(IClusterSession Session, ViewerState State, Sel
     /// <summary>The key that views show while no key is selected, or null if there is none.</summary>
     public Key? DefaultKey { get; init; }
 
+    /// <summary>The request that views show while none is selected, or null for the key's latest request.</summary>
+    public OperationId? DefaultOperation { get; init; }
+
+    /// <summary>The requests that the viewer sent.</summary>
+    public ImmutableHashSet<OperationId> OwnOperations { get; init; } = [];
+
+    /// <summary>True if the view shares the window with several others, so that its summary must be brief.</summary>
+    public bool IsCompact { get; init; }
+
+    /// <summary>The key that all views show.</summary>
+    public Key? Key => Selection.Key ?? DefaultKey;
+
     /// <summary>Whether client requests can be sent. False for a scenario preview.</summary>
     public bool CanSendRequests { get; init; } = true;
 

@@ -20,21 +20,24 @@ public sealed record WorkbenchUrl(string Run, string? Branch, long? Event, IRead
     public string Recipe { get; init; } = "";
 
     /// <summary>Formats the workbench URL, omitting parameters that have their default values.</summary>
-    public string Format() => Format(TextTemplate.Format("lab/{0}", Uri.EscapeDataString(Run)), []);
+    public string Format() => Format(
+        TextTemplate.Format("lab/{0}", Uri.EscapeDataString(Run)), [], opensOnOverview: Picture is null
+            && ClassroomCode is null);
 
     /// <summary>Formats the URL of a lesson page, which passes the run as a query parameter.</summary>
     public string FormatForLesson(string lesson)
     {
         var parts = new List<string>();
         AddQueryParameter(parts, "run", Run);
-        return Format(TextTemplate.Format("lessons/{0}", Uri.EscapeDataString(lesson)), parts);
+        return Format(TextTemplate.Format("lessons/{0}", Uri.EscapeDataString(lesson)), parts, opensOnOverview: false);
     }
 
-    private string Format(string path, List<string> parts)
+    private string Format(string path, List<string> parts, bool opensOnOverview)
     {
         AddQueryParameter(parts, "b", Branch);
         AddQueryParameter(parts, "e", Event is { } number ? TextTemplate.Format("{0}", number) : null);
-        AddQueryParameter(parts, "v", Views.SequenceEqual(ViewCatalog.Parse(null)) ? null : ViewCatalog.Format(Views));
+        AddQueryParameter(parts, "v", Views.SequenceEqual(
+            opensOnOverview ? ViewCatalog.Overview : ViewCatalog.Parse(null)) ? null : ViewCatalog.Format(Views));
         AddQueryParameter(parts, "sel", SelectionSerializer.Format(Selection));
         AddQueryParameter(parts, "k", Selection.Key?.Text);
         AddQueryParameter(parts, "class", ClassroomCode);

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Workbench.Requests;
@@ -24,6 +25,14 @@ internal sealed class RunForker(
 
     public void OpenNewRun() =>
         tasks.Try(() => url.NavigateTo(PageUrl.GetWorkbenchUrl(runs.Open(() => registry.Create(null)))));
+
+    /// <summary>Opens a new run of a scenario at a simulated time. The displayed run stays open.</summary>
+    public async Task OpenNewRunAsync(ScenarioFile file, Instant start)
+    {
+        var session = runs.Open(() => registry.Create(file, null));
+        await Task.Run(() => session.Controls!.AdvanceTo(start, tasks.PageClosedToken), tasks.PageClosedToken);
+        url.NavigateTo(PageUrl.GetWorkbenchUrl(session));
+    }
 
     /// <summary>Returns the run to act on, forking if necessary, and starts playback to show the effect.</summary>
     /// <param name="apply">Modifies the run before it is played or displayed.</param>

@@ -50,6 +50,8 @@ internal sealed class WorkspaceViewHost(RunWorkspace workspace, ViewArrangement 
             WritesDisabledReason = permissions.WritesDisabledReason,
             CommandsDisabledReason = permissions.CommandsDisabledReason,
             HasTools = true,
+            IsCompact = views.VisibleViews.Count > 2,
+            OwnOperations = workspace.Requests.GetOperations(run.Session),
             FaultsDisabledReason = permissions.CanInjectFaults ? null : permissions.FaultsDisabledReason ?? FaultText.NoControls,
             ProcessControlDisabledReason = permissions.ProcessFaultsDisabledReason,
             Contexts = run.Contexts,

@@ -4,7 +4,7 @@ import { lineTo } from './line.js';
 
 const hoverDelay = 120; // milliseconds; ignores a pointer that is only passing over
 
-export function watch(bands, receiver) {
+export function watch(bands, receiver, center) {
   let [hoverTimer, lastReported] = [0, null];
   const { say: invoke, end: disconnect } = lineTo(receiver);
   const report = turn => {
@@ -13,9 +13,8 @@ export function watch(bands, receiver) {
   };
   const onPoint = event => {
     const { x, y } = new DOMPoint(event.clientX, event.clientY).matrixTransform(bands.getScreenCTM().inverse());
-    const { width, height } = bands.ownerSVGElement.viewBox.baseVal;
     clearTimeout(hoverTimer);
-    hoverTimer = setTimeout(report, hoverDelay, (Math.atan2(x - width / 2, height / 2 - y) / (2 * Math.PI) + 1) % 1);
+    hoverTimer = setTimeout(report, hoverDelay, (Math.atan2(x - center, center - y) / (2 * Math.PI) + 1) % 1);
   };
   const onLeave = () => {
     clearTimeout(hoverTimer);

@@ -3,7 +3,7 @@
 import { withRecipe } from './address.js';
 
 const inlinedProperties = ['fill', 'fill-opacity', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'opacity', 'display', 'visibility',
-  'font-family', 'font-size', 'font-weight', 'text-anchor', 'text-decoration', 'paint-order', 'vector-effect'];
+  'font-family', 'font-size', 'font-weight', 'text-anchor', 'text-decoration', 'paint-order', 'vector-effect', 'stroke-linejoin', 'rx'];
 
 function save(blob, name) {
   const link = document.createElement('a');

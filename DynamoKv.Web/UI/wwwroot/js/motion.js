@@ -12,18 +12,18 @@ const dimmedAlpha = 0.3;
 const maxCrosses = 12;
 const maxLabels = 12; // with more messages in flight, each is drawn as a dot
 const textHeight = 18;
-const smallCanvasWidth = 420;
 const pingKind = 6;
 const backgroundKind = 9;
 const otherKeyLabel = 2;
 const minStoppedProgress = 0.3; // messages that have just left a node would hide each other
 
-// Each node position is [x, y, radius]. undeliveredLabel is the text beside the cross that marks a lost message.
+// Each node position is [x, y, half width, half height], and size is the picture's width.
+// undeliveredLabel is the text beside the cross that marks a lost message.
 export function start(canvas, nodePositions, size, undeliveredLabel) {
   const motion = new Motion(canvas, nodePositions, size, undeliveredLabel);
   return {
     frame: f => motion.frame(f),
-    place: p => motion.place(p),
+    place: (positions, width) => motion.place(positions, width),
     background: b => motion.background(b),
     stop: () => motion.stop(),
   };
@@ -96,10 +96,12 @@ class Motion {
     for (const [messageId, message] of this.messages) if (message.isLost) this.messages.delete(messageId);
   }
 
-  // Updates the node positions after a membership change.
-  place(nodePositions) {
-    this.places = nodePositions;
-    this.messages.clear();
+  // Updates the node positions after a membership change or a resize.
+  place(nodePositions, size) {
+    if (nodePositions.length !== this.places.length) [this.messages, this.crosses] = [new Map(), []];
+    [this.places, this.size] = [nodePositions, size];
+    this.crosses = this.crosses.map(lost => ({ ...lost, path: this.path(lost.message), at: pointOn(this.path(lost.message), 0.62) }));
+    this.wake();
   }
 
   background(isShown) {
@@ -148,9 +150,9 @@ class Motion {
       if (this.rate === 0) heading(context, path, 0.62);
     }
     const ground = this.ground();
-    if (!this.skipsMotion() || this.isOwnTold()) clear(context, ground); // trails would cross out the nodes' values and the quorum meter
-    const fixedLabels = this.drawCrosses(context, style);
-    this.drawLabels(context, style, labels, ground, fixedLabels);
+    const fixedLabels = this.drawCrosses(context, style, ground);
+    clear(context, ground); // trails and crosses would cover the text
+    this.drawLabels(context, style, labels, [...ground, ...fixedLabels]);
     return this.rate > 0 && this.messages.size > 0;
   }
 
@@ -170,9 +172,9 @@ class Motion {
 
   end(messageId, message) {
     this.messages.delete(messageId);
-    if (message.isLost && !message.isBackground) {
+    if (message.isLost && !message.isBackground && !message.isOtherKey) {
       const at = pointOn(this.path(message), message.arrivesAt > message.sentAt ? 0.62 : 0.5);
-      this.crosses = [...this.crosses.filter(lost => lost.messageId !== messageId), { messageId, at, path: this.path(message), request: message.request, until: performance.now() + crossMilliseconds }].slice(-maxCrosses);
+      this.crosses = [...this.crosses.filter(lost => lost.messageId !== messageId), { messageId, message, at, path: this.path(message), request: message.request, until: performance.now() + crossMilliseconds }].slice(-maxCrosses);
     }
   }
 
@@ -192,58 +194,40 @@ class Motion {
     const isOwn = this.isOwn(message);
     // With reduced motion, the whole path is drawn at once and the message appears at its end.
     const at = pointOn(path, skipsMotion ? (message.isLost ? 0.62 : 1) : traveled);
-    if (!isOwn && this.isOwnTold()) {
+    if (!isOwn && (this.isOwnTold() || message.isOtherKey)) {
       dot(context, at, 3, dimmedAlpha);
       return undefined;
     }
     trail(context, path, skipsMotion ? 1 : traveled, isOwn);
     if (this.rate === 0) heading(context, path, skipsMotion ? 1 : traveled);
-    const labelScale = this.grown() * (isOwn ? highlightScale : 1);
+    const labelScale = isOwn ? highlightScale : 1;
     const height = slipHeight * labelScale;
     context.font = slipFont(labelScale, style);
     const alternatives = skipsMotion ? [] : [-0.15, 0.15, -0.3, 0.3, -0.5, 0.5].map(shift => pointOn(path, clamp(traveled + shift)));
     return { message, at, alternatives, grown: labelScale, height, width: message.isSlip ? Math.max(height, context.measureText(message.sign).width + 14 * labelScale) : height };
   }
 
-  // Returns the circles that labels must avoid: the nodes, and a row of circles for each value label and the quorum meter.
-  // With reduced motion, the circles are fixed, so that a label does not move when a value arrives.
-  ground() {
-    if (this.skipsMotion()) {
-      return this.places.flatMap(([x, y, radius]) => [[x, y, radius], [x - radius * 0.35, y + radius * 0.95, radius * 0.4], [x + radius * 0.35, y + radius * 0.95, radius * 0.4]]);
-    }
-    return [...this.places, ...this.slips().flatMap(({ at: [x, y], width, height }) => {
-      const count = Math.max(2, Math.ceil(width / height * 2));
-      return Array.from({ length: count }, (_, index) => [x + (index / (count - 1) - 0.5) * (width - height * 0.8), y, height / 2]);
-    })];
-  }
-
-  // Returns the scale factor that keeps labels readable on a small canvas.
-  grown() {
-    return Math.max(1, Math.min(1.5, smallCanvasWidth / this.canvas.clientWidth));
-  }
-
-  drawLabels(context, style, labels, ground, fixedLabels) {
-    const labelPositions = labels.length > maxLabels ? [] : arrange(labels, ground, fixedLabels);
+  drawLabels(context, style, labels, obstacles) {
+    const labelPositions = labels.length > maxLabels ? [] : arrange(labels, obstacles);
     const textColor = style.getPropertyValue('--text');
     labels.forEach(({ message, at, grown: labelScale, width }, index) => {
       context.strokeStyle = context.fillStyle = textColor;
       if (!labelPositions[index]) dot(context, at, 3, 1);
-      else if (message.isSlip) slip(context, labelPositions[index], labelScale, width, message.sign, style, message.isOtherKey);
+      else if (message.isSlip) slip(context, labelPositions[index], labelScale, width, message.sign, style);
       else sign(context, labelPositions[index], labelScale, message.sign, textColor, style.getPropertyValue('--surface'));
     });
   }
 
   // Returns the boxes that the crosses and their labels occupy.
-  drawCrosses(context, style) {
+  drawCrosses(context, style, ground) {
     context.strokeStyle = style.getPropertyValue('--look-lost');
     context.fillStyle = context.strokeStyle;
-    context.font = `700 ${15 * this.grown()}px ${style.fontFamily}`;
+    context.font = `600 13px ${style.fontFamily}`;
     context.textAlign = 'center';
     context.textBaseline = 'middle';
     const width = context.measureText(this.undelivered).width;
     const sideOffset = width / 2 + 16;
     const occupied = [];
-    const valueLabels = this.crosses.length > 0 ? this.slips() : [];
     const getAlpha = request => this.isOwnTold() && request !== this.own.request ? dimmedAlpha : 1;
     for (const { at: [x, y], request } of this.crosses) {
       context.globalAlpha = getAlpha(request);
@@ -254,7 +238,7 @@ class Motion {
     for (const { at: [x, y], request } of this.crosses) {
       if (occupied.some(other => other.width === width && Math.hypot(other.at[0] - x, other.at[1] - y) < width)) continue; // a nearby cross already has the label
       const candidates = [[0, 22], [0, -22], [sideOffset, 0], [-sideOffset, 0]].map(([dx, dy]) => ({ at: [x + dx, y + dy], width, height: textHeight }));
-      const position = candidates.map(candidate => arrange([candidate], this.places, [...occupied, ...valueLabels])[0]).find(found => found);
+      const position = candidates.map(candidate => arrange([candidate], [...occupied, ...ground])[0]).find(found => found);
       if (!position) continue;
       context.globalAlpha = getAlpha(request);
       context.strokeText(this.undelivered, ...position); // outlined because a partition line may run behind the text
@@ -265,12 +249,12 @@ class Motion {
     return occupied;
   }
 
-  // Returns the boxes of the nodes' value labels and the quorum meter, which the labels of lost messages must avoid.
-  slips() {
+  // Returns the boxes of the nodes, the insets and the labels, which messages must not cover.
+  ground() {
     if (this.messages.size === 0 && this.crosses.length === 0) return [];
     const canvasBox = this.canvas.getBoundingClientRect();
     const unit = this.size / canvasBox.width;
-    return [...this.canvas.parentElement.querySelectorAll('.slip rect, .meter-frame')].map(element => {
+    return [...this.canvas.parentElement.querySelectorAll('.node, .soft, .key-name, .walk-stop')].map(element => {
       const { x, y, width, height } = element.getBoundingClientRect();
       return { at: [(x + width / 2 - canvasBox.x) * unit, (y + height / 2 - canvasBox.y) * unit], width: width * unit, height: height * unit };
     }).filter(box => box.height > 0);
@@ -278,11 +262,11 @@ class Motion {
 
   // The path curves slightly to the right so that a request and its response do not overlap.
   path(message) {
-    const [fromX, fromY, radius] = this.places[message.sender];
+    const [fromX, fromY, halfWidth, halfHeight = halfWidth] = this.places[message.sender];
     const [toX, toY] = this.places[message.receiver];
     const length = Math.hypot(toX - fromX, toY - fromY) || 1;
     const [stepX, stepY] = [(toX - fromX) / length, (toY - fromY) / length];
-    const gap = Math.min(radius + 8, length * 0.3);
+    const gap = Math.min(halfWidth / Math.abs(stepX) + 4, halfHeight / Math.abs(stepY) + 4, length * 0.48);
     return {
       from: [fromX + stepX * gap, fromY + stepY * gap],
       to: [toX - stepX * gap, toY - stepY * gap],
@@ -291,10 +275,10 @@ class Motion {
   }
 
   fit() {
-    const pixels = Math.round(this.canvas.clientWidth * devicePixelRatio);
-    if (this.canvas.width !== pixels || this.canvas.height !== pixels) {
+    const [pixels, height] = [this.canvas.clientWidth, this.canvas.clientHeight].map(side => Math.round(side * devicePixelRatio));
+    if (this.canvas.width !== pixels || this.canvas.height !== height) {
       this.canvas.width = pixels;
-      this.canvas.height = pixels;
+      this.canvas.height = height;
     }
     return pixels / this.size;
   }

@@ -2,7 +2,7 @@
 
 import { lineTo } from './line.js';
 
-const minDragFraction = 0.2; // of the picture's width; a shorter drag is probably a slipped click
+const minDragFraction = 0.12; // of the picture's width; a shorter drag is probably a slipped click
 
 export function watch(surface, receiver) {
   const { say: invoke, end: disconnect } = lineTo(receiver);
@@ -26,7 +26,8 @@ function watchDrags(surface, listen, invoke) {
     const box = surface.getBoundingClientRect();
     return [(event.clientX - box.x) / box.width, (event.clientY - box.y) / box.height];
   };
-  const distanceTo = ([x, y]) => Math.hypot(x - start[0], y - start[1]);
+  const rise = y => (y - start[1]) * surface.clientHeight / surface.clientWidth;
+  const distanceTo = ([x, y]) => Math.hypot(x - start[0], rise(y));
   const cancel = () => {
     line?.remove();
     start = line = undefined;
@@ -40,7 +41,7 @@ function watchDrags(surface, listen, invoke) {
     if (!start) return;
     const at = locate(event);
     line ??= surface.appendChild(Object.assign(document.createElement('div'), { className: 'drag-line' }));
-    const angle = Math.atan2(at[1] - start[1], at[0] - start[0]);
+    const angle = Math.atan2(rise(at[1]), at[0] - start[0]);
     Object.assign(line.style, { left: `${start[0] * 100}%`, top: `${start[1] * 100}%`, width: `${distanceTo(at) * 100}%`, rotate: `${angle}rad` });
   });
   listen(document, 'pointerup', event => {

@@ -1,6 +1,6 @@
 // Canvas drawing functions for messages: value labels, symbols, trails and the crosses that mark lost messages.
 
-export const slipHeight = 24;
+export const slipHeight = 20;
 
 export function pointOn({ from, bend, to }, progress) {
   const remaining = 1 - progress;
@@ -9,7 +9,7 @@ export function pointOn({ from, bend, to }, progress) {
 
 export function trail(context, path, progress, isHighlighted) {
   context.globalAlpha = isHighlighted ? 1 : 0.35;
-  context.lineWidth = isHighlighted ? 4 : 2;
+  context.lineWidth = isHighlighted ? 2.5 : 1.5;
   context.beginPath();
   context.moveTo(...path.from);
   for (let step = 1; step <= 12; step++) context.lineTo(...pointOn(path, progress * step / 12));
@@ -35,9 +35,9 @@ export function heading(context, path, progress) {
   context.globalAlpha = 1;
 }
 
-export function clear(context, circles) {
+export function clear(context, boxes) {
   context.globalCompositeOperation = 'destination-out';
-  for (const [x, y, radius] of circles) dot(context, [x, y], radius, 1);
+  for (const { at: [x, y], width, height } of boxes) context.fillRect(x - width / 2, y - height / 2, width, height);
   context.globalCompositeOperation = 'source-over';
 }
 
@@ -50,19 +50,19 @@ export function dot(context, [x, y], radius, alpha) {
 }
 
 export function slipFont(scale, style) {
-  return `700 ${15 * scale}px ${style.fontFamily}`;
+  return `600 ${13 * scale}px ${style.fontFamily}`;
 }
 
-// Draws an in-flight value in the same style as the value label on a node. Only the selected key is yellow.
-export function slip(context, [x, y], scale, width, text, style, isOtherKey) {
-  const textColor = style.getPropertyValue(isOtherKey ? '--quiet' : '--on-slip');
+// Draws an in-flight value in the same style as the value label on a node.
+export function slip(context, [x, y], scale, width, text, style) {
+  const textColor = style.getPropertyValue('--on-slip');
   context.font = slipFont(scale, style);
   const height = slipHeight * scale;
-  context.fillStyle = style.getPropertyValue(isOtherKey ? '--selected' : '--slip');
+  context.fillStyle = style.getPropertyValue('--slip');
   context.strokeStyle = textColor;
   context.lineWidth = 1.5;
   context.beginPath();
-  context.roundRect(x - width / 2, y - height / 2, width, height, 2);
+  context.roundRect(x - width / 2, y - height / 2, width, height, 4);
   context.fill();
   context.stroke();
   drawCenteredText(context, [x, y], text, textColor);
@@ -70,7 +70,7 @@ export function slip(context, [x, y], scale, width, text, style, isOtherKey) {
 
 // Draws a round symbol, such as the one for a request or an acknowledgement.
 export function sign(context, [x, y], scale, text, textColor, backgroundColor) {
-  context.font = `700 ${16 * scale}px sans-serif`;
+  context.font = `600 ${13 * scale}px sans-serif`;
   context.fillStyle = backgroundColor;
   context.lineWidth = 1.5;
   context.beginPath();

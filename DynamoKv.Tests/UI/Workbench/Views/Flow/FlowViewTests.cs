@@ -42,7 +42,8 @@ public sealed class FlowViewTests : FlowViewTestBase
             .ToDictionary(message => $"{message.Number}", message => message.Operation);
         var chosen = requests.Values.First();
 
-        var view = BunitContext.Render<FlowView>(with => with.Add(it => it.Context, CreateContextAt(Harness.Main.LastEvent, new Selection { Operation = chosen })));
+        var view = BunitContext.Render<SpaceTimeView>(with =>
+            with.Add(it => it.Context, CreateContextAt(Harness.Main.LastEvent, new Selection { Operation = chosen })));
 
         var drawn = view.FindAll(".flow-message").Where(message => requests.ContainsKey(message.GetAttribute("data-message")!)).ToArray();
         Assert.Contains(drawn, IsDimmed);
@@ -64,7 +65,7 @@ public sealed class FlowViewTests : FlowViewTestBase
         var other = Assert.Single(coordinating!.Replicas.RemoveRange(GetPrimaryReplicas(coordinating.Key)));
 
         var context = CreateContextAt(number, new Selection { Operation = coordinating.Operation });
-        var view = BunitContext.Render<FlowView>(with => with.Add(it => it.Context, context));
+        var view = BunitContext.Render<SpaceTimeView>(with => with.Add(it => it.Context, context));
         Assert.Contains(" " + TextTemplate.Format(FlowText.LeadFallback, other, crashed), view.Find(".view-now").TextContent, StringComparison.Ordinal);
     }
 
@@ -73,7 +74,8 @@ public sealed class FlowViewTests : FlowViewTestBase
     {
         AdvanceTicks(20);
         var node = new NodeId("B");
-        var view = BunitContext.Render<FlowView>(with => with.Add(it => it.Context, CreateContextAt(Harness.Main.LastEvent)));
+        var view = BunitContext.Render<SpaceTimeView>(
+            with => with.Add(it => it.Context, CreateContextAt(Harness.Main.LastEvent)));
         Harness.Controls.Apply(
             new RequestAction(
                 node,
@@ -82,7 +84,7 @@ public sealed class FlowViewTests : FlowViewTestBase
                 "A"));
         AdvanceTicks(5);
         view.Render(with => with.Add(it => it.Context, CreateContextAt(Harness.Main.LastEvent)));
-        Assert.Equal(2, view.FindAll(".flow-names text").Count(name => name.TextContent.Trim() == "A"));
+        Assert.Equal(2, view.FindAll(".flow-names text").Count(name => name.TextContent.Trim() is "A" or "Client A"));
     }
 
     [Slow]
@@ -92,8 +94,10 @@ public sealed class FlowViewTests : FlowViewTestBase
         InjectFaults();
         foreach (var moment in SampleEventNumbers(60))
         {
-            var diagram = BunitContext.Render<FlowView>(with => with.Add(view => view.Context, CreateContextAt(moment)));
-            var table = BunitContext.Render<FlowView>(with => with.Add(view => view.Context, CreateContextAt(moment) with { IsTableView = true }));
+            var diagram = BunitContext.Render<SpaceTimeView>(
+                with => with.Add(view => view.Context, CreateContextAt(moment)));
+            var table = BunitContext.Render<SpaceTimeView>(
+                with => with.Add(view => view.Context, CreateContextAt(moment) with { IsTableView = true }));
             Assert.Equal(
                 diagram.FindAll(".flow-message").Select(message => message.GetAttribute("data-message")),
                 table.FindAll(".flow-row-message th").Select(number => number.TextContent.Trim()));
@@ -108,7 +112,8 @@ public sealed class FlowViewTests : FlowViewTestBase
     public void Message_labels_are_drawn_on_top_of_lines_and_dots()
     {
         InjectFaults();
-        var diagram = BunitContext.Render<FlowView>(with => with.Add(view => view.Context, CreateContextAt(Harness.Main.LastEvent)));
+        var diagram = BunitContext.Render<SpaceTimeView>(
+            with => with.Add(view => view.Context, CreateContextAt(Harness.Main.LastEvent)));
         var isLabelInDrawOrder = diagram.Find(".flow-plot")
             .QuerySelectorAll(".flow-lane, .flow-drop-line, .flow-line, .flow-dot, .flow-word")
             .Select(one => one.ClassList.Contains("flow-word"))
@@ -164,7 +169,8 @@ public sealed class FlowViewTests : FlowViewTestBase
         InjectFaults();
         Harness.Controls.SetSpeed(30);
         AdvanceTicks(20);
-        var view = BunitContext.Render<FlowView>(with => with.Add(it => it.Context, CreateContextAt(Harness.Main.LastEvent)));
+        var view = BunitContext.Render<SpaceTimeView>(
+            with => with.Add(it => it.Context, CreateContextAt(Harness.Main.LastEvent)));
         view.Find("input[type=checkbox]").Change(true);
         await view.ChooseAsync(FlowText.Depth, "5000");
 
@@ -194,11 +200,12 @@ public sealed class FlowViewTests : FlowViewTestBase
             .First(entry => Harness.Main.SnapshotAt(entry.Number).InFlight.Values.Any(message => message.Message is Engine.Protocol.Message.ReplicaPut)).Number;
         var message = Harness.Main.SnapshotAt(moment).InFlight.Values.First(one => one.Message is Engine.Protocol.Message.ReplicaPut).Number;
         var context = CreateContextAt(moment, new Selection { Message = message });
-        var view = BunitContext.Render<FlowView>(with => with.Add(it => it.Context, context));
+        var view = BunitContext.Render<SpaceTimeView>(with => with.Add(it => it.Context, context));
         FindButton(view, "Drop (X)").Click();
         Assert.Equal([new DropMessageAction(message)], ((RecordingFlowHost)context.Host).Actions);
 
-        var late = BunitContext.Render<FlowView>(with => with.Add(it => it.Context, CreateContextAt(moment + 60, new Selection { Message = message })));
+        var late = BunitContext.Render<SpaceTimeView>(
+            with => with.Add(it => it.Context, CreateContextAt(moment + 60, new Selection { Message = message })));
         Assert.True(FindButton(late, "Drop (X)").HasAttribute("disabled"));
         Assert.Equal(TextTemplate.Format(FlowText.NotInFlight, message), late.Find(".flow-acts span").GetAttribute("title"));
     }
@@ -230,6 +237,6 @@ public sealed class FlowViewTests : FlowViewTestBase
 
     private static bool IsDimmed(IElement message) => DimmingSelectors.Any(rule => message.Matches(rule));
 
-    private static IElement FindButton(IRenderedComponent<FlowView> view, string name) =>
+    private static IElement FindButton(IRenderedComponent<SpaceTimeView> view, string name) =>
         view.FindAll(".flow-acts button").Single(button => button.TextContent.Trim() == name);
 }

@@ -33,22 +33,24 @@ public sealed class MerkleTreesViewTests : ViewTestBase
             Assert.Equal(digests[0] == digests[1], roots[0] == roots[1]);
             // The view picks two replicas that differ, if such a pair exists.
             Assert.Equal(replicas.Select(DigestAt).Distinct().Count() == 1, digests[0] == digests[1]);
-            var table = view.FindAll(".merkle-table tbody tr").Select(row => (row.GetAttribute("data-place"), row.Children[^1].TextContent)).ToArray();
+            var table = view.FindAll(".merkle-table tbody tr")
+                .Select(row => $"{row.Children[0].TextContent}, {row.Children[^1].TextContent}").ToArray();
             view.Render(with => with.Add(it => it.Context, context));
             if (digests[0] == digests[1])
             {
                 Assert.Matches(
                     @"1 key in sync \(cart:alice\)\. .*16 bytes of hashes\D+[0-9]+ bytes\.$|Replicas . and .(, in this range)?: " + MerkleText.RangeEmpty,
                     view.Find(".view-now").TextContent);
-                var drawn = view.FindAll(".merkle-box").Select(box => box.GetAttribute("data-place"));
-                Assert.Equal(digests[0] == 0 ? [] : table.Select(row => row.Item1), drawn);
+                var drawn = view.FindAll(".merkle-box").Select(box => box.GetAttribute("aria-label")!.Split('.')[0]);
+                Assert.Equal(digests[0] == 0 ? [] : table, drawn);
                 Assert.Empty(view.FindAll(".is-different"));
                 continue;
             }
 
             var boxes = view.FindAll(".merkle-box");
-            Assert.Equal(table.Select(row => row.Item1), boxes.Select(box => box.GetAttribute("data-place")));
-            Assert.Equal(table.Select(row => row.Item2 == MerkleText.StateDiffers), boxes.Select(
+            Assert.Equal(table.Take(boxes.Count), boxes.Select(box => box.GetAttribute("aria-label")!.Split('.')[0]));
+            Assert.Equal(table.Take(boxes.Count)
+                .Select(row => row.EndsWith(MerkleText.StateDiffers, StringComparison.Ordinal)), boxes.Select(
                 box => box.ClassList.Contains("is-different")));
 
             ulong DigestAt(NodeId node) => context.Snapshot.Nodes[node].Rows.GetValueOrDefault(AliceKey)?.Digest ?? 0;
@@ -62,7 +64,8 @@ public sealed class MerkleTreesViewTests : ViewTestBase
         FindButton(view, MerkleText.First).Click();
         Assert.Empty(view.FindAll(".is-different, .is-equal"));
         FindButton(view, MerkleText.Next).Click();
-        Assert.Contains("different hashes at root", view.Find(".merkle-view > .verdict").TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            "different hashes at root", view.Find(".view-details > .verdict").TextContent, StringComparison.Ordinal);
         Assert.NotEmpty(view.FindAll(".merkle-box.is-different"));
         FindButton(view, MerkleText.LastStep).Click();
         Assert.True(FindButton(view, MerkleText.Next).HasAttribute("disabled"));
@@ -136,17 +139,14 @@ public sealed class MerkleTreesViewTests : ViewTestBase
         var run = LessonRunFactory.Create(Harness.Runs, lesson, step, player);
         var exchangeStart = player.Run.Log.Last(entry => entry.What is TraceEvent.ExchangeStarted).Number;
         var view = BunitContext.Render<MerkleTreesView>(with => with.Add(it => it.Context, CreateContextAt(exchangeStart)));
-        string[] differingPositions = [.. GetTreePositions(".merkle-box")];
         Assert.NotEmpty(view.FindAll(".merkle-box.is-different"));
 
         view.Render(with => with.Add(it => it.Context, CreateContextAt(run.LastEvent - 1)));
 
-        Assert.Equal(differingPositions, GetTreePositions(".merkle-box.is-equal"));
-        var roots = view.Find(".merkle-box").QuerySelectorAll(".merkle-hash").Select(hash => hash.TextContent[2..]);
-        Assert.Single(roots.Distinct());
-        Assert.Contains("same hash at root", view.Find(".merkle-view > .verdict").TextContent, StringComparison.Ordinal);
+        Assert.Matches(@"^D (\w{4}) = C \1$", Assert.Single(view.FindAll(".merkle-box text")).TextContent);
+        Assert.Contains(
+            "same hash at root", view.Find(".view-details > .verdict").TextContent, StringComparison.Ordinal);
 
-        IEnumerable<string> GetTreePositions(string boxes) => view.FindAll(boxes).Select(box => box.GetAttribute("data-place")!);
 
         ViewContext CreateContextAt(long cursor)
         {
@@ -167,8 +167,10 @@ public sealed class MerkleTreesViewTests : ViewTestBase
             $@"1 key differs \(cart:alice\)\. .*[0-9,]+ bytes of hashes\D+only [0-9,]+ bytes\. {TextTemplate.Format(MerkleText.Down, down)}$",
             view.Find(".view-now").TextContent);
         Assert.StartsWith(
-            TextTemplate.Format(MerkleText.WhenUp, down, ""), view.Find(".merkle-view > .verdict").TextContent, StringComparison.Ordinal);
-        Assert.Equal(2, view.Find(".merkle-box.is-different").QuerySelectorAll(".merkle-hash").Length);
+            TextTemplate.Format(MerkleText.WhenUp, down, ""), view.Find(".view-details > .verdict")
+                .TextContent, StringComparison.Ordinal);
+        Assert.Equal(AliceKey.Text, view.Find(".merkle-key").TextContent);
+        Assert.Single(view.FindAll(".merkle-ends > rect")); // The difference is under the key's own marker.
     }
 
     [Fact]
@@ -196,7 +198,7 @@ public sealed class MerkleTreesViewTests : ViewTestBase
     }
 
     [Fact]
-    public void Repair_buttons_appear_above_the_trees_in_a_repair_lesson()
+    public void Repair_buttons_appear_with_the_trees_in_a_repair_lesson()
     {
         AdvanceTicks(20);
         var step = LessonFiles.Load("merkle-trees").Steps.First(one => one.Id == "even-out");
@@ -205,8 +207,10 @@ public sealed class MerkleTreesViewTests : ViewTestBase
                 with =>
                     with.Add(it => it.Value, LessonActionGate.ForStep(step))
                         .AddChildContent<MerkleTreesView>(inner => inner
-            .Add(it => it.Context, GetLatestContext(new Selection { Key = AliceKey }))));
-        Assert.Equal(["Preview", "Repair"], view.FindAll(".merkle-choice + .button-row button").Select(button => button.TextContent.Trim()));
+            .Add(it => it.Context,
+                GetLatestContext(new Selection { Key = AliceKey }) with { Stage = StageOptions.Default })));
+        Assert.Equal(["Preview", "Repair"], view.FindAll(".merkle-choice .button-row button")
+            .Select(button => button.TextContent.Trim()));
         Assert.Single(view.FindAll("button"), button => button.TextContent.Trim() == "Repair");
     }
 

@@ -35,16 +35,16 @@ public sealed partial class EvenLoadTests : ViewTestBase
     }
 
     [Fact]
-    public void The_lesson_shows_ownership_bands_until_the_user_turns_them_off()
+    public void The_lesson_shows_the_shares_until_the_user_turns_them_off()
     {
         using var player = LessonPlayer.At(Lesson, 1);
         var view = BunitContext.Render<RingView>(with => with.Add(it => it.Context, CreateContext(player)));
-        Assert.Equal(view.Instance.Context.Snapshot.Nodes.Count, view.FindAll(".band").Count);
+        Assert.Equal(view.Instance.Context.Snapshot.Nodes.Count, view.FindAll(".ring-shares .badge").Count);
 
         view.FindAll(".ring-switch input")[^1].Change(false);
         view.Render(with => with.Add(it => it.Context, CreateContext(player)));
 
-        Assert.Empty(view.FindAll(".band"));
+        Assert.False(Assert.Single(Host.Selections).ShowsOwnership);
         var later = Selection.None.WithStepFocus(Lesson.FocusAt(3), isAnswered: false);
         // The setting is preserved in links.
         Assert.True(SelectionSerializer.Parse(SelectionSerializer.Format(later), null).ShowsOwnership);

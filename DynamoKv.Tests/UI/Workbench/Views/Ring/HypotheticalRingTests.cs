@@ -11,27 +11,24 @@ public sealed class HypotheticalRingTests : ViewTestBase
     public void The_token_slider_previews_a_hypothetical_ring()
     {
         var view = Render();
-        Assert.Empty(view.FindAll(".band"));
-        Assert.Empty(view.FindAll(".ring-says"));
+        Assert.Empty(view.FindAll(".ring-preview"));
         view.Find(".ring-places input").Input("150");
         var ring = HashRing.Build(Session.Ring.Members.Select(member => member with { Tokens = 150 }), Session.Ring.Options);
-        // With this many tokens, the ring shows bands instead of individual markers.
-        Assert.Empty(view.FindAll(".token"));
         Assert.Equal(
             ring.Members.Select(member => RingDisplayData.GetOrCreate(ring).BandPaths[member.Id]), view.FindAll(".band").Select(band => band.GetAttribute("d")));
-        Assert.Equal(TextTemplate.Format(RingText.Preview, 150, 8), view.Find(".ring-says").TextContent);
+        Assert.Equal(TextTemplate.Format(RingText.Preview, 150, 8), view.Find(".ring-preview").TextContent);
         var shares = ring.Shares().Select(share => share.Share * 100).ToArray();
         Assert.Equal(TextTemplate.Format(RingText.Spread, shares.Min(), shares.Max()), view.Find(".ring-spread").TextContent);
         var replicas = ring.PreferenceListOf(FirstStoredKey, 3);
         Assert.NotEqual(Session.Ring.PreferenceListOf(FirstStoredKey, 3), replicas);
         Assert.Equal(TextTemplate.Format(RingText.LeadPreview, FirstStoredKey, string.Join(", ", replicas)), view.Find(".view-now").TextContent);
-        Assert.Equal(3, view.FindAll(".walk-stop").Count);
+        Assert.Equal(replicas.Select(node => node.Value), view.FindAll(".magnifier .badge-name")
+            .Select(name => name.TextContent).Reverse().Distinct());
         Assert.Equal(replicas, view.FindAll(".walk-steps .is-taken strong").Select(step => new NodeId(step.TextContent[..1])));
         Assert.Contains("750 tokens", view.Find(".ring-notes").TextContent, StringComparison.Ordinal);
 
         view.Find(".ring-more button").Click();
-        Assert.Equal(40, view.FindAll(".token").Count);
-        Assert.Empty(view.FindAll(".ring-says"));
+        Assert.Empty(view.FindAll(".ring-preview"));
         Assert.StartsWith(
             TextTemplate.Format(
                 RingText.Lead, FirstStoredKey, string.Join(", ", Session.Ring.PreferenceListOf(FirstStoredKey, 3))),
@@ -39,13 +36,10 @@ public sealed class HypotheticalRingTests : ViewTestBase
     }
 
     [Fact]
-    public void Ownership_bands_are_toggled_by_a_checkbox()
+    public void A_checkbox_turns_on_the_list_of_shares()
     {
-        var view = Render();
-        view.FindAll(".ring-more input[type=checkbox]")[1].Change(true);
-        Assert.Equal(5, view.FindAll(".band").Count);
-        view.FindAll(".ring-more input[type=checkbox]")[1].Change(false);
-        Assert.Empty(view.FindAll(".band"));
+        Render().FindAll(".ring-more input[type=checkbox]")[1].Change(true);
+        Assert.True(Assert.Single(Host.Selections).ShowsOwnership);
     }
 
     [Fact]
@@ -64,15 +58,13 @@ public sealed class HypotheticalRingTests : ViewTestBase
             TextTemplate.Format(RingText.PointKey, key, position.Value, Session.Ring.PreferenceList(position, 1)[0], range.Start.Value, range.End.Value),
             view.Find(".ring-says").TextContent);
 
-        view.Find(".token").TriggerEvent("onpointerenter", new Microsoft.AspNetCore.Components.Web.PointerEventArgs());
-        Assert.Matches("^Position [0-9A-F]{8}: node [A-E] owns the range [0-9A-F]{8} to [0-9A-F]{8} ", view.Find(".ring-says").TextContent);
     }
 
     [Fact]
     public async Task Hovering_over_a_range_shows_its_owner_and_share()
     {
         var view = Render();
-        view.FindAll(".ring-more input[type=checkbox]")[1].Change(true);
+        view.Render(with => with.Add(it => it.Context, GetLatestContext(new Selection { ShowsOwnership = true })));
         var range = Session.Ring.Partitions()[7];
         var middle = new RingPosition(range.Start.Value + (uint)(range.Length / 2));
         await view.InvokeAsync(() => view.FindComponent<RingOwnershipBands>().Instance.PointAt(RingGeometry.ToTurns(middle)));

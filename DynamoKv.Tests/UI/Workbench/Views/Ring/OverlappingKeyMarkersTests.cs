@@ -16,7 +16,7 @@ public sealed class OverlappingKeyMarkersTests : ComponentTestBase
     public void Clicking_cycles_through_overlapping_keys()
     {
         Key? selected = null;
-        var diagram = BunitContext.Render<RingDiagram>(with => with
+        var diagram = RenderRing(with => with
             .Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, CreateLayout(null)).Add(it => it.KeySelected, key => selected = key));
         var (place, visited) = (1, new List<Key>()); // The pointer hits the marker that is drawn last.
 
@@ -24,7 +24,7 @@ public sealed class OverlappingKeyMarkersTests : ComponentTestBase
         Assert.All([YourCartKey, CarolCartKey], key => Assert.Contains(key.Text, diagram.Find(".ring-says").TextContent, StringComparison.Ordinal));
         for (var click = 0; click < 3; click++)
         {
-            diagram.FindAll(".key-dot")[place].QuerySelector("circle.key-hit")!.Click();
+            diagram.Find(".key-dot[aria-label='cart:you']").Click();
             visited.Add(selected!.Value);
             diagram.Render(with => with.Add(it => it.Scene, CreateLayout(selected)));
         }
@@ -36,13 +36,13 @@ public sealed class OverlappingKeyMarkersTests : ComponentTestBase
     public void An_overlapping_key_can_be_selected_by_keyboard_or_by_its_label()
     {
         var selected = new List<Key>();
-        var diagram = BunitContext.Render<RingDiagram>(with => with
+        var diagram = RenderRing(with => with
             .Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, CreateLayout(null)).Add(it => it.KeySelected, selected.Add));
 
         foreach (var index in (int[])[0, 1])
         {
             diagram.FindAll(".key-dot")[index].KeyDown("Enter");
-            diagram.FindAll(".key-dot")[index].QuerySelector("rect.key-hit")!.Click();
+            diagram.FindAll(".key-dot")[index].QuerySelector(".key-name")!.Click();
         }
 
         Assert.Equal([CarolCartKey, CarolCartKey, YourCartKey, YourCartKey], selected);
@@ -66,7 +66,7 @@ public sealed class OverlappingKeyMarkersTests : ComponentTestBase
             [.. new[] { CarolCartKey, YourCartKey, AliceCartKey }.Select(
                 key =>
                     new KeyMark(
-                        key, RingPosition.OfKey(key), RingGeometry.GetKeyPoint(RingPosition.OfKey(key)), [], [], 1,
+                        key, RingPosition.OfKey(key), [], [], 1,
                         key == selected))],
     };
 }

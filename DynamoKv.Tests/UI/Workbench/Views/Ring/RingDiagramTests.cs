@@ -18,7 +18,7 @@ public sealed class RingDiagramTests : ComponentTestBase
         var table = BunitContext.Render<RingTable>(with => with.Add(it => it.Scene, Layout));
         var tables = table.FindAll("tbody");
         Assert.Equal(
-            diagram.FindAll(".node-letter").Select(letter => letter.TextContent),
+            diagram.FindAll(".node .badge-name").Select(letter => letter.TextContent),
             tables[0].QuerySelectorAll("th").Select(cell => cell.TextContent.Trim()));
         Assert.Equal(
             diagram.FindAll(".key-dot title").Select(title => title.TextContent.Split(':')[..2]),
@@ -28,9 +28,10 @@ public sealed class RingDiagramTests : ComponentTestBase
     [Fact]
     public void The_replicas_of_the_selected_key_are_numbered_in_preference_order()
     {
-        var numbered = RenderDiagram().FindAll(".node").Where(node => node.QuerySelector(".node-badge") is not null)
-            .OrderBy(node => node.QuerySelector(".node-badge text")!.TextContent)
-            .Select(node => node.QuerySelector(".node-letter")!.TextContent);
+        var numbered = RenderDiagram().FindAll(".node").Where(
+            node => node.QuerySelector(".node-role")!.TextContent.StartsWith("replica", StringComparison.Ordinal))
+            .OrderBy(node => node.QuerySelector(".node-role")!.TextContent)
+            .Select(node => node.QuerySelector(".badge-name")!.TextContent);
         Assert.Equal(Layout.Keys.Single(key => key.IsSelected).PreferenceList.Select(node => node.Value), numbered);
     }
 
@@ -40,7 +41,8 @@ public sealed class RingDiagramTests : ComponentTestBase
         Harness.Controls.Apply(new CrashAction(new NodeId("C"), CrashLoss.Memory));
         AdvanceTicks(1);
         var node = RenderDiagram().Find(".node.is-down");
-        Assert.Equal("down", Assert.Single(RenderDiagram().FindAll(".node-word")).TextContent);
+        Assert.EndsWith(
+            "down", Assert.Single(RenderDiagram().FindAll(".node-role.ink-bad")).TextContent, StringComparison.Ordinal);
         Assert.Contains("Node C: down", node.GetAttribute("aria-label"), StringComparison.Ordinal);
     }
 
@@ -48,7 +50,7 @@ public sealed class RingDiagramTests : ComponentTestBase
     public void A_node_can_be_selected_with_the_keyboard()
     {
         NodeId? selected = null;
-        var diagram = BunitContext.Render<RingDiagram>(with => with
+        var diagram = RenderRing(with => with
             .Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, Layout).Add(it => it.NodeSelected, node => selected = node));
         diagram.FindAll(".node")[1].KeyDown("Enter");
         Assert.Equal(new NodeId("B"), selected);
@@ -71,7 +73,9 @@ public sealed class RingDiagramTests : ComponentTestBase
     public void Gossip_and_pings_are_hidden_by_default()
     {
         var isBackgroundShown = false;
-        var legend = BunitContext.Render<RingLegend>(with => with.Add(it => it.OnBackgroundShownChanged, isShown => isBackgroundShown = isShown));
+        var legend = BunitContext.Render<RingDisplayOptions>(with => with
+            .Add(it => it.Ring, Harness.Main.Ring).Add(it => it.DisplayedRing, Harness.Main.Ring)
+            .Add(it => it.IsBackgroundShownChanged, isShown => isBackgroundShown = isShown));
         Assert.False(legend.Find("input").HasAttribute("checked"));
         legend.Find("input").Change(true);
         Assert.True(isBackgroundShown);
@@ -79,7 +83,7 @@ public sealed class RingDiagramTests : ComponentTestBase
 
     [Fact]
     public void The_animation_layer_is_hidden_from_screen_readers() => Assert.Equal(
-        "true", BunitContext.Render<MotionLayer>(with => with.Add(it => it.NodePositions, [])).Find("canvas").GetAttribute("aria-hidden"));
+        "true", RenderDiagram().Find("canvas").GetAttribute("aria-hidden"));
 
     [Fact]
     public void A_partition_is_labeled_with_its_sides()
@@ -95,8 +99,8 @@ public sealed class RingDiagramTests : ComponentTestBase
     {
         Harness.Controls.Apply(new ClockAction("skew", new NodeId("B"), TimeSpan.FromSeconds(10)));
         AdvanceTicks(1);
-        var tag = Assert.Single(RenderDiagram().FindAll(".node-tag"));
-        Assert.Equal("Status of B: clock +10 s", tag.GetAttribute("aria-label"));
+        var tag = Assert.Single(RenderDiagram().FindAll(".node-note.ink-bad"));
+        Assert.Equal("clock +10 s", tag.TextContent);
     }
 
     [Fact]
@@ -108,15 +112,6 @@ public sealed class RingDiagramTests : ComponentTestBase
         Assert.Empty(NodeTag.GetLines(a.Id, snapshot));
     }
 
-    [Fact]
-    public void A_narrow_label_keeps_the_whole_hint_line()
-    {
-        var hint = new StoredValueLabel(default, "milk") { HintTarget = new NodeId("C") };
-        var label = BunitContext.Render<NodeValueLabel>(with => with
-            .Add(it => it.Value, hint).Add(it => it.AllowSecondLine, true).Add(it => it.MaxWidth, 60.0));
-        Assert.Equal(["milk", "hint for C"], label.FindAll(".slip-value").Select(line => line.TextContent));
-    }
-
-    private IRenderedComponent<RingDiagram> RenderDiagram() => BunitContext.Render<RingDiagram>(with => with
+    private IRenderedComponent<RingPicture> RenderDiagram() => RenderRing(with => with
         .Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, Layout));
 }

@@ -1,5 +1,6 @@
 // Tests the coordinates of elements on the ring.
 using DynamoKv.Web.UI.Shared;
+using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Workbench.Views.Ring;
 
 namespace DynamoKv.Tests.UI.Workbench.Views.Ring;
@@ -13,22 +14,9 @@ public sealed class RingGeometryTests
     [InlineData(0xC0000000u, 30, 270)]
     public void Positions_increase_clockwise_from_the_top(uint position, double x, double y)
     {
-        var place = RingGeometry.GetKeyPoint(new RingPosition(position));
+        var place = RingGeometry.Center.Orbit(RingGeometry.ToTurns(new RingPosition(position)), 240);
         Assert.Equal(x, place.X, 3);
         Assert.Equal(y, place.Y, 3);
-    }
-
-    [Theory]
-    [InlineData(2)]
-    [InlineData(5)]
-    [InlineData(9)]
-    [InlineData(60)]
-    public void Nodes_fit_inside_the_ring_without_touching_it_or_each_other(int count)
-    {
-        var centers = Enumerable.Range(0, count).Select(index => RingGeometry.GetNodePoint(index, count)).ToArray();
-        var radius = RingGeometry.DiscRadius * RingGeometry.GetDiscScale(count);
-        Assert.All(centers, place => Assert.True(Distance(place, RingGeometry.Center) + radius < RingGeometry.InnerRadius + 0.1));
-        Assert.True(Distance(centers[0], centers[1]) > 2 * radius);
     }
 
     [Fact]
@@ -41,7 +29,4 @@ public sealed class RingGeometryTests
     [Fact]
     public void Every_marker_shape_has_a_distinct_outline() =>
         Assert.Equal(5, Enum.GetValues<MarkerShape>().Select(shape => RingGeometry.BuildMarkerPath(shape, new Point(0, 0), 5)).Distinct().Count());
-
-    private static double Distance(Point one, Point other) => Math.Sqrt(
-        ((one.X - other.X) * (one.X - other.X)) + ((one.Y - other.Y) * (one.Y - other.Y)));
 }

@@ -35,8 +35,8 @@ public sealed class RingLayoutTests : ComponentTestBase
         var mark = scene.Keys.Single(key => key.IsSelected);
         Assert.Equal((AliceKey, RingPosition.OfKey(AliceKey)), (mark.Key, mark.Position));
         Assert.All(scene.Nodes, node => Assert.True(node is { PreferenceRank: null, ValueLabels.IsEmpty: true }));
-        var diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
-        Assert.Empty(diagram.FindAll(".walk, .walk-stop"));
+        var diagram = RenderRing(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
+        Assert.Empty(diagram.FindAll(".walk-range, .walk-stop"));
         Assert.Equal(AliceKey.Text, diagram.Find(".key-dot.is-selected").GetAttribute("aria-label"));
         Assert.Contains(RingText.WalkHiddenForQuestion, BunitContext.Render<KeyWalk>(with => with.Add(it => it.Scene, scene)).Markup, StringComparison.Ordinal);
     }
@@ -49,7 +49,7 @@ public sealed class RingLayoutTests : ComponentTestBase
         var scene = RingLayout.Create(new Placement(ring, next, 1), Snapshot, AliceKey, 3);
         Assert.All(scene.Keys, key => Assert.Equal(next.PreferenceList(key.Position, 3), key.NextPreferenceList));
         Assert.All(scene.Keys, key => Assert.Equal(key.NextPreferenceList.Contains(new NodeId("F")), key.IsMoving));
-        var diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, ring).Add(it => it.Scene, scene));
+        var diagram = RenderRing(with => with.Add(it => it.Ring, ring).Add(it => it.Scene, scene));
         Assert.Equal(new NodeId("F"), Assert.Single(scene.PendingMembers).Id);
         Assert.Equal(scene.Nodes.Length + 1, diagram.FindAll(".band-next").Count);
         Assert.Equal(scene.Keys.Count(key => key.IsMoving), diagram.FindAll(".key-dot.is-moving").Count);
@@ -63,9 +63,9 @@ public sealed class RingLayoutTests : ComponentTestBase
     public void Nodes_are_labeled_as_starting_when_a_run_begins()
     {
         var scene = RingLayout.Create(Harness.Main.Ring, Harness.Main.SnapshotAt(0), AliceKey, 3);
-        var diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
+        var diagram = RenderRing(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
         Assert.Equal(5, diagram.FindAll(".node.is-up").Count);
-        Assert.Empty(diagram.FindAll(".node-word"));
+        Assert.Empty(diagram.FindAll(".node-role.ink-bad"));
         Assert.All(diagram.FindAll(".node"), node => Assert.Contains(": starting,", node.GetAttribute("aria-label"), StringComparison.Ordinal));
         // In a real cluster, members do not necessarily start at the same time.
         Assert.Equal(RingText.Polling, NodeConditionFormatter.GetLabel(NodeView.Unheard(new NodeId("A")) with { IsTraced = false }));
@@ -77,10 +77,10 @@ public sealed class RingLayoutTests : ComponentTestBase
         var key = Key.Of("cart:you");
         var whole = RingLayout.Create(Harness.Main.Ring, Snapshot, key, 3);
         Assert.Empty(Assert.Single(whole.Simplify(key).Keys).Holders);
-        var diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.ShowTokenRanges, value: true)
+        var diagram = RenderRing(with => with.Add(it => it.Ring, Harness.Main.Ring)
             .Add(it => it.Scene, whole.Simplify(key)));
         Assert.Single(diagram.FindAll(".key-dot.is-selected"));
-        Assert.Equal(40, diagram.FindAll(".token").Count);
+        Assert.Equal(40, diagram.Find(".token").GetAttribute("d")!.Count('M'));
         Assert.Empty(diagram.FindAll(".walk-stop"));
 
         diagram.Render(with => with.Add(it => it.Scene, whole.Simplify(key, hasWalk: true)));
@@ -103,8 +103,8 @@ public sealed class RingLayoutTests : ComponentTestBase
         var scene = RingLayout.Create(ring, ClusterSnapshot.Before(ring.Members.Select(member => member.Id)), null, 3);
         Assert.Equal(detail, RingDisplayData.GetOrCreate(ring).Detail);
         Assert.Equal(detail == RingDetail.Tokens ? ring.Tokens.Length : 0, scene.Tokens.Length);
-        var diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, ring).Add(it => it.Scene, scene));
-        Assert.Equal(scene.Tokens.Length, diagram.FindAll(".token").Count);
+        var diagram = RenderRing(with => with.Add(it => it.Ring, ring).Add(it => it.Scene, scene));
+        Assert.Equal(nodes, diagram.FindAll(".band").Count);
         Assert.Equal(nodes, RingDisplayData.GetOrCreate(ring).BandPaths.Count);
     }
 
@@ -113,8 +113,8 @@ public sealed class RingLayoutTests : ComponentTestBase
     {
         var ring = BuildRing(1_000, 150);
         var scene = RingLayout.Create(ring, ClusterSnapshot.Before(ring.Members.Select(member => member.Id)), null, 3);
-        var diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, ring).Add(it => it.Scene, scene));
-        Assert.Equal(1_000, diagram.FindAll(".node-dot").Count);
+        var diagram = RenderRing(with => with.Add(it => it.Ring, ring).Add(it => it.Scene, scene));
+        Assert.Equal(1_000, diagram.FindAll(".node").Count);
         Assert.True(diagram.Markup.Length < 700_000, $"The diagram markup has {diagram.Markup.Length} characters.");
     }
 
@@ -139,7 +139,8 @@ public sealed class RingLayoutTests : ComponentTestBase
             BuildRing(6, 8), ClusterSnapshot.Before([.. "ABCDEF".Select(name => new NodeId(name.ToString()))]), null,
             3) with
         { Transfers = [.. links.Links] };
-        Assert.Single(BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, BuildRing(6, 8)).Add(it => it.Scene, scene)).FindAll(".transfer-line"));
+        Assert.Single(RenderRing(with => with.Add(it => it.Ring, BuildRing(6, 8)).Add(it => it.Scene, scene))
+            .FindAll(".transfer-line"));
         Assert.Empty(links.Apply(new LogEntry(2, Instant.Zero, f, 1, new TraceEvent.TransferCompleted(b, 9, "F joins"))).Links);
         Assert.Empty(links.Apply(new LogEntry(2, Instant.Zero, null, 0, new WorldEvent.NodeCrashed(f, CrashLoss.Memory, "test"))).Links);
     }

@@ -13,7 +13,7 @@ namespace DynamoKv.Tests.UI.Workbench.Views.Ring;
 public sealed class RingRequestsTests : ViewTestBase
 {
     private static readonly Key Tea = Key.Of("tea");
-    private static readonly RingClientNames You = new("you");
+    private static readonly RingClientNames You = new([]);
 
     private ImmutableArray<NodeId> Replicas => Session.Ring.PreferenceListOf(Tea, 3);
 
@@ -28,7 +28,7 @@ public sealed class RingRequestsTests : ViewTestBase
             $"Client you: put tea green without context, sent to {Replicas[0]}. Response: OK. Holds context {response.GetContext()!.Clock}.",
             view.Find(".client-card").GetAttribute("aria-label"));
         Assert.Equal(3, view.FindAll(".meter-slot.is-filled").Count);
-        Assert.Equal("W = 2", view.Find(".meter-label").TextContent);
+        Assert.Equal("✓ W = 2 reached", view.Find(".meter-label").TextContent);
         Assert.Single(view.FindAll(".client-line"));
     }
 
@@ -42,9 +42,9 @@ public sealed class RingRequestsTests : ViewTestBase
         }
 
         var view = RenderStage(new StageOptions { ClientNames = names });
-        Assert.Equal(["Ben", "Cy", "Dan"], view.FindAll(".client-name strong").Select(name => name.TextContent));
-        Assert.Equal("Ben", view.Find(".is-latest strong").TextContent);
-        Assert.All(view.FindAll(".client-context"), context => Assert.Equal("no context", context.TextContent));
+        Assert.Equal(["Ben", "Cy", "Dan"], view.FindAll(".client-name").Select(name => name.TextContent));
+        Assert.Equal("Ben", view.Find(".is-latest .client-name").TextContent);
+        Assert.All(view.FindAll(".client-context"), context => Assert.Equal("holds no context", context.TextContent));
     }
 
     [Fact]
@@ -84,8 +84,8 @@ public sealed class RingRequestsTests : ViewTestBase
         Harness.Controls.Apply(new CrashAction(Replicas[2], CrashLoss.Memory));
         await PutAsync("green", new RequestOptions(Write: 3, IsSloppy: false));
         var view = RenderStage();
-        Assert.Equal("W = 3 failed", view.Find(".quorum-meter.is-failed .meter-label").TextContent);
-        Assert.Single(view.FindAll(".client-response.is-failed"));
+        Assert.Equal("✕ W = 3 failed", view.Find(".quorum-meter.is-failed .meter-label").TextContent);
+        Assert.Single(view.FindAll(".client-response.ink-bad"));
         Assert.Equal(
             $"Not delivered from {Replicas[0]} to {Replicas[2]}: green.", view.Find(".ring-messages").TextContent);
 
@@ -109,7 +109,7 @@ public sealed class RingRequestsTests : ViewTestBase
         string[] expected =
             [$"{Replicas[0]} returned black", $"{Replicas[1]} returned black", $"{Replicas[2]} returned green (old)"];
         Assert.Equal(expected.Order(), Latest.Quorum!.Slots.Select(slot => slot.Description).Order());
-        Assert.Equal("green", RenderStage().Find(".quorum-card .is-old").TextContent);
+        Assert.Equal("green", RenderStage().Find(".quorum-meter .is-old").TextContent);
 
         var table = BunitContext.Render<RingView>(with =>
             with.Add(it => it.Context, GetLatestContext(new Selection { Key = Tea }) with { IsTableView = true }));
@@ -141,36 +141,19 @@ public sealed class RingRequestsTests : ViewTestBase
         await PutAsync("green");
         var view = BunitContext.Render<RingView>(
             with => with.Add(it => it.Context, GetLatestContext(new Selection { Key = Tea, PredictionKey = Tea })));
-        Assert.Empty(view.FindAll(".quorum-meter, .quorum-card, .client-line"));
+        Assert.Empty(view.FindAll(".quorum-meter, .client-line"));
     }
 
     [Fact]
     public async Task A_stage_omits_the_panels_and_can_omit_the_ring()
     {
         await PutAsync("green");
-        Assert.Empty(RenderStage().FindAll(".ring-panels, .ring-more, .node-tools"));
+        Assert.Empty(RenderStage().FindAll(".view-details"));
         Assert.NotEmpty(RenderStage().FindAll(".token"));
 
         var bare = RenderStage(new StageOptions { ShowsTokens = false });
-        Assert.Empty(bare.FindAll(".ring-line, .token, .key-dot, .walk, .walk-stop, .node-badge"));
-        Assert.Equal(3, bare.FindAll(".slip").Count);
-    }
-
-    [Fact]
-    public async Task The_line_from_the_client_avoids_the_other_nodes()
-    {
-        foreach (var entry in Snapshot.Nodes.Keys)
-        {
-            await SendAsync(SessionTestHarness.CreateGet("tea"), entry);
-            var scene = RingLayout.Create(Session.Ring, Snapshot, Tea, 3) with { Requests = Latest };
-            var line = ClientLine.Route(scene);
-            Assert.All(scene.Nodes, node =>
-            {
-                var distance = line.Min(point => double.Hypot(point.X - node.Location.X, point.Y - node.Location.Y));
-                Assert.InRange(distance, RingGeometry.DiscRadius,
-                    node.View.Id == entry ? RingGeometry.DiscRadius + 10 : RingGeometry.Size);
-            });
-        }
+        Assert.Empty(bare.FindAll(".band, .token, .key-dot, .walk, .walk-stop"));
+        Assert.Equal(3, bare.FindAll(".node .slip").Count);
     }
 
     [Fact]
@@ -182,8 +165,9 @@ public sealed class RingRequestsTests : ViewTestBase
         var context = GetLatestContext(new Selection { Key = Tea, ShowsOwnership = true });
         var view = BunitContext.Render<RingView>(
             with => with.Add(it => it.Context, context with { Stage = StageOptions.Default }));
-        Assert.Equal(Session.Ring.Members.Length, view.FindAll(".ring-shares li").Count);
-        Assert.All(view.FindAll(".ring-shares li"), row => Assert.Matches(@"\d+%\s*\d+ keys?", row.TextContent));
+        Assert.Equal(Session.Ring.Members.Length, view.FindAll(".ring-shares .badge").Count);
+        Assert.All(view.FindAll(".ring-shares .badge + text"), row =>
+            Assert.Matches(@"\d+% · \d+ keys?", row.TextContent));
     }
 
     [Fact]
@@ -218,7 +202,8 @@ public sealed class RingRequestsTests : ViewTestBase
 
     private IRenderedComponent<RingView> RenderStage(StageOptions? stage = null) => BunitContext.Render<RingView>(
         with => with.Add(it => it.Context,
-            GetLatestContext(new Selection { Key = Tea }) with { Stage = stage ?? StageOptions.Default }));
+            GetLatestContext(
+                new Selection { Key = Tea }) with { Stage = stage ?? new StageOptions { HasSingleUser = true } }));
 
     private Task<ClientResponse> PutAsync(string value, RequestOptions? options = null) =>
         SendAsync(

@@ -52,19 +52,6 @@ public sealed class RingViewTests : ViewTestBase
     }
 
     [Fact]
-    public void Without_a_selection_the_first_key_written_is_used_as_the_example()
-    {
-        var example = new ExampleKeySelector();
-        Assert.Equal("cart:alice", example.SelectKey(GetLatestContext().Snapshot)?.Text);
-        // The example key stays the same after its put drops out of the recent operations.
-        Assert.Equal("cart:alice", example.SelectKey(GetLatestContext().Snapshot with { Operations = [] })?.Text);
-        var view = Render(GetLatestContext() with { DefaultKey = example.SelectKey(GetLatestContext().Snapshot) });
-        Assert.Contains("cart:alice", view.Find(".key-dot.is-selected").GetAttribute("aria-label"), StringComparison.Ordinal);
-        Assert.Equal(3, view.FindAll(".walk-stop").Count);
-        Assert.Empty(Render(GetLatestContext()).FindAll(".walk-stop"));
-    }
-
-    [Fact]
     public void The_table_view_shows_a_zero_future_share_for_a_leaving_node()
     {
         var stagedRing = StageLeaveAndGetRing();
@@ -100,7 +87,8 @@ public sealed class RingViewTests : ViewTestBase
                         key =>
                             (key.Text, string.Join(" → ", GetReplicas(Session.PlacementAt(eventNumber).Current, key)))),
                 keys.Select(row => (GetCellText(row, 0), GetCellText(row, 2))));
-            Assert.Equal(nodes.Select(row => GetCellText(row, 0)), diagram.FindAll(".node-letter").Select(letter => letter.TextContent));
+            Assert.Equal(nodes.Select(row => GetCellText(row, 0)), diagram.FindAll(".node .badge-name")
+                .Select(letter => letter.TextContent));
             Assert.Equal(
                 nodes.Select(row => $"Node {GetCellText(row, 0)}: {GetCellText(row, 1).Split(' ')[1].TrimEnd(',')}"),
                 diagram.FindAll(".node").Select(node => node.GetAttribute("aria-label")!.Split(',')[0]));

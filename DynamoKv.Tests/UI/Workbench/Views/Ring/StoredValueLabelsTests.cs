@@ -20,8 +20,8 @@ public sealed class StoredValueLabelsTests : ComponentTestBase
     {
         var milk = WriteVersion(SiblingSet.Empty, A, "milk", 1);
         var held = StoredValueLabels.Collect(CreateSnapshot((A, milk), (B, WriteVersion(milk, A, "oat", 2))), DrinkKey, VersionMode.Dotted);
-        Assert.Equal([("milk", true)], held[A].Select(one => (one.LabelText, one.IsOutdated)));
-        Assert.Equal([("oat", false)], held[B].Select(one => (one.LabelText, one.IsOutdated)));
+        Assert.Equal([("milk", true)], held[A].Select(one => (one.DistinctText, one.IsOutdated)));
+        Assert.Equal([("oat", false)], held[B].Select(one => (one.DistinctText, one.IsOutdated)));
         Assert.False(held.ContainsKey(C));
         Assert.Equal("milk (old)", held[A][0].Description);
     }
@@ -66,9 +66,9 @@ public sealed class StoredValueLabelsTests : ComponentTestBase
                 .SetItem(C, cluster.Nodes[C] with { Hints = hint }),
         };
         var held = StoredValueLabels.Collect(cluster, DrinkKey, VersionMode.Dotted);
-        Assert.Equal(["milk", "oat"], held[A].Select(one => one.LabelText));
+        Assert.Equal(["milk", "oat"], held[A].Select(one => one.DistinctText));
         Assert.Equal((true, true, "deleted (in memory only)"), (held[B][0].IsDeleted, held[B][0].IsInMemory, held[B][0].Description));
-        Assert.Equal("deleted for A", Assert.Single(held[C]).LabelText);
+        Assert.Equal("deleted (hint for A)", Assert.Single(held[C]).Description);
     }
 
     [Theory]
@@ -80,22 +80,6 @@ public sealed class StoredValueLabelsTests : ComponentTestBase
     public void A_value_label_is_truncated_to_ten_characters(string value, string label) =>
         Assert.Equal(label, StoredValueLabel.Truncate(value, StoredValueLabel.MaxLabelLength));
 
-    [Theory]
-    [InlineData("milk", "milk")]
-    [InlineData("milk, tea, honey", "milk, tea,|honey")]
-    [InlineData("bread, milk, eggs, ham, cheese", "bread, milk,|eggs, ham, ch…")]
-    [InlineData("buttermilkfromann", "buttermil…")]
-    public void A_value_wraps_to_two_lines_when_it_does_not_fit_on_one(string text, string lines) =>
-        Assert.Equal(lines.Split('|'), new StoredValueLabel(default, text).LabelLines);
-
-    [Theory]
-    [InlineData("milk, tea", 6, null, "milk, tea")]
-    [InlineData("milk, bread, tea", 13, null, "milk, bread,|tea")]
-    [InlineData("milk, bread, eggs, cheese, tea", 27, null, "…tea")]
-    [InlineData("milk, bread, tea", 13, "B", "…tea|hint for B")]
-    public void A_sibling_label_starts_at_the_first_difference_if_the_value_does_not_fit(string text, int common, string? target, string lines) =>
-        Assert.Equal(lines.Split('|'), new StoredValueLabel(default, text) { CommonPrefixLength = common, HintTarget = target is null ? null : new NodeId(target) }.LabelLines);
-
     [Fact]
     public void The_diagram_and_table_show_the_value_that_a_put_stored_on_each_replica()
     {
@@ -104,41 +88,28 @@ public sealed class StoredValueLabelsTests : ComponentTestBase
         var scene = RingLayout.Create(Harness.Main.Ring, Snapshot, DrinkKey, 3);
         var holders = scene.Keys.Single(key => key.IsSelected).Holders;
         Assert.Equal(3, holders.Length);
-        var diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
+        var diagram = RenderRing(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
         var labeledNodes = diagram.FindAll(".node").Where(node => node.QuerySelector(".slip") is not null).ToArray();
-        Assert.Equal(holders.Select(node => node.Value), labeledNodes.Select(node => node.QuerySelector(".node-letter")!.TextContent));
-        Assert.All(labeledNodes, node => Assert.Equal(["buttermilk", "from Ann"], node.QuerySelectorAll(".slip-value").Select(line => line.TextContent)));
-        Assert.All(labeledNodes, node => Assert.Equal("buttermilk from Ann", node.QuerySelector(".slip title")!.TextContent));
+        Assert.Equal(holders.Select(node => node.Value),
+            labeledNodes.Select(node => node.QuerySelector(".badge-name")!.TextContent));
+        Assert.All(labeledNodes, node => Assert.StartsWith(
+            "buttermilk from", node.QuerySelector(".slip-value")!.TextContent, StringComparison.Ordinal));
+        Assert.All(labeledNodes, node =>
+            Assert.EndsWith("buttermilk from Ann", node.QuerySelector("title")!.TextContent, StringComparison.Ordinal));
         var table = BunitContext.Render<RingTable>(with => with.Add(it => it.Scene, scene));
         Assert.Equal(3, table.FindAll("td.held").Count(cell => cell.TextContent == "buttermilk from Ann"));
 
         Harness.Controls.Apply(new CrashAction(holders[0], CrashLoss.Memory));
         AdvanceTicks(1);
         scene = RingLayout.Create(Harness.Main.Ring, Snapshot, DrinkKey, 3);
-        diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
+        diagram = RenderRing(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
         Assert.NotNull(diagram.Find(".node.is-down .slip.is-away"));
         Assert.Equal(2, diagram.FindAll(".slip:not(.is-away)").Count);
     }
 
     [Theory]
-    [InlineData(7)]
-    [InlineData(10)]
-    public void Value_labels_still_fit_in_a_larger_cluster(int nodes)
-    {
-        var ring = HashRing.Build([.. Enumerable.Range(0, nodes).Select(number => new RingMember(new NodeId($"{(char)('A' + number)}")))], new RingOptions());
-        var rows = WriteVersion(SiblingSet.Empty, A, "milk and honey", 1);
-        var scene = RingLayout.Create(ring, CreateSnapshot([.. ring.Members.Select(member => (member.Id, rows))]), DrinkKey, 3);
-        var diagram = BunitContext.Render<RingDiagram>(with => with.Add(it => it.Ring, ring).Add(it => it.Scene, scene));
-
-        Assert.All(diagram.FindAll(".slip text"), labelText => Assert.StartsWith("mi", labelText.TextContent, StringComparison.Ordinal));
-        Assert.Equal(nodes, diagram.FindAll(".slip").Count);
-        Assert.All(diagram.FindAll(".slip rect"), label =>
-            Assert.InRange(double.Parse(label.GetAttribute("width")!, CultureInfo.InvariantCulture), 30, RingGeometry.GetMaxValueLabelWidth(nodes)));
-    }
-
-    [Theory]
     [InlineData("milk, bread, tea", "milk, bread, ham", "…tea", "…ham")]
-    [InlineData("milk, bread", "milk, bread, ham", "…bread", "…bread, h…")]
+    [InlineData("milk, bread", "milk, bread, ham", "…bread", "…bread, ham")]
     [InlineData("milk, tea", "milk, ham", "milk, tea", "milk, ham")]
     public void Sibling_labels_show_where_the_values_differ(string one, string other, string oneLabel, string otherLabel)
     {
@@ -147,7 +118,7 @@ public sealed class StoredValueLabelsTests : ComponentTestBase
                 (A, WriteVersion(SiblingSet.Empty, A, one, 1)), (B, WriteVersion(SiblingSet.Empty, B, other, 1))),
             DrinkKey, VersionMode.Dotted);
 
-        Assert.Equal((oneLabel, otherLabel), (held[A][0].LabelText, held[B][0].LabelText));
+        Assert.Equal((oneLabel, otherLabel), (held[A][0].DistinctText, held[B][0].DistinctText));
     }
 
     private static ClusterSnapshot CreateSnapshot(params (NodeId Node, SiblingSet Versions)[] rows)

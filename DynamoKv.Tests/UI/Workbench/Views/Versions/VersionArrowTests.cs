@@ -26,8 +26,7 @@ public sealed partial class VersionArrowTests : ViewTestBase
 
         var view = BunitContext.Render<VersionsView>(with => with.Add(it => it.Context, GetLatestContext(new Selection { Key = key })));
 
-        Assert.Equal(isBlind, view.Find(".version-edge").ClassList.Contains("is-blind"));
-        Assert.Equal(isBlind, view.Find(".view-legend").TextContent.Contains("dashed arrow", StringComparison.Ordinal));
+        Assert.Equal(isBlind, view.Find(".version-edge").ClassList.Contains("is-dashed"));
     }
 
     [Fact]
@@ -37,13 +36,13 @@ public sealed partial class VersionArrowTests : ViewTestBase
         var siblings = example.Graph.Versions.Select(version => version with { Parents = [], IsCurrent = true }).ToImmutableArray();
         var fold = new VisibleVersionGraph(example.Graph with { Versions = MakeConcurrent(siblings) }, 3, [.. siblings.Select(version => version.Written.Dot)]);
 
-        var layout = VersionLayout.Create(fold, 3 * VersionBox.Width);
+        var layout = LayOut(fold, 4 * CardWidth);
 
         var frame = Assert.Single(layout.Frames);
         Assert.Equal((2, "5 concurrent siblings"), (layout.Versions.DistinctBy(version => version.Row).Count(), frame.Label));
         Assert.All(layout.Versions, version => Assert.True(version.Y > frame.Y && version.Bottom < frame.Y + frame.Height));
         Assert.EndsWith(VersionPaths.Format(frame.Y - 3), Assert.Single(layout.EdgesFromHidden).Path, StringComparison.Ordinal);
-        Assert.Empty(VersionLayout.Create(fold, 6 * VersionBox.Width).Frames);
+        Assert.Empty(LayOut(fold, 6 * CardWidth).Frames);
     }
 
     [Fact]
@@ -55,7 +54,7 @@ public sealed partial class VersionArrowTests : ViewTestBase
         var (first, last) = (versions[1] with { Parents = [parent] }, versions[4] with { Parents = [parent] });
         var graph = example.Graph with { Versions = [versions[0], first, versions[2], versions[3], last] };
 
-        var layout = VersionLayout.Create(VisibleVersionGraph.ShowAll(graph), maxColumns: 1, VersionBox.Width);
+        var layout = LayOut(VisibleVersionGraph.ShowAll(graph), CardWidth);
 
         var path = layout.Edges.Single(edge => edge.To == last.Written.Dot).Path;
         var (from, detourX) = (ExtractCoordinate(StartXRegex(), path), ExtractCoordinate(DetourXRegex(), path));
@@ -70,7 +69,7 @@ public sealed partial class VersionArrowTests : ViewTestBase
         using var example = new DynamoFigureThreeRun();
         var chain = example.Graph with { Versions = [.. example.Graph.Versions.Select((version, index) => version with { IsCurrent = index > 0 })] };
 
-        var layout = VersionLayout.Create(VisibleVersionGraph.ShowAll(chain), 6 * VersionBox.Width);
+        var layout = LayOut(VisibleVersionGraph.ShowAll(chain), 6 * CardWidth);
 
         Assert.Single(layout.Edges);
         Assert.Equal([0, 1, 1, 1, 1], layout.Versions.Select(version => version.Row));

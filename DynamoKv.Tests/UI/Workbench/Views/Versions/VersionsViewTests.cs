@@ -4,6 +4,7 @@ using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Tests.Projections.Graphs;
+using DynamoKv.Tests.Storage;
 using DynamoKv.Web.UI.Workbench.Views;
 using DynamoKv.Web.UI.Workbench.Views.Ring;
 using DynamoKv.Web.UI.Workbench.Views.Versions;
@@ -42,17 +43,9 @@ public sealed class VersionsViewTests : ViewTestBase
             if (turn % 10 == 0)
             {
                 view.Render(with => with.Add(it => it.Context, context));
-                var fold = VisibleVersionGraph.ShowRecent(expected, 550);
-                Assert.Equal(fold.Graph.Versions.Select(version => version.Written.Dot.ToString()), view.FindAll("g.version").Select(box => box.GetAttribute("data-dot")));
                 Assert.Equal(
-                    expected.Total, fold.HiddenCount + fold.Graph.Versions.Count(version => version.Written.Ordinal > 0));
-                var diagram =
-                    BunitContext.Render<VersionGraphDiagram>(
-                        with =>
-                            with.Add(it => it.Layout, VersionLayout.Create(VisibleVersionGraph.ShowAll(expected), 6_000))
-                                .Add(it => it.IsLastWriteWins, true));
-                Assert.Equal(expected.Versions.Sum(version => version.Parents.Length), diagram.FindAll("path.version-edge").Count);
-                Assert.Equal(expected.Lost.Count(), diagram.FindAll(".version-lost").Count);
+                    expected.Current.Select(VersionLabels.FormatAccessibleLabel),
+                    view.FindAll(".version.is-current").Select(card => card.GetAttribute("aria-label")));
                 Assert.Empty(view.FindAll(".version-lost")); // No write is lost here, because siblings are kept.
             }
         }
@@ -61,18 +54,11 @@ public sealed class VersionsViewTests : ViewTestBase
     [Fact]
     public async Task Without_a_selection_the_view_keeps_showing_the_same_key()
     {
-        var view = RenderView();
-        var shown = GetDisplayedKey(view);
-        var longest = await CreateSiblingsAsync();
+        var view = BunitContext.Render<VersionsView>(
+            with => with.Add(it => it.Context, GetLatestContext(new Selection { Key = Keys[0] })));
+        await CreateSiblingsAsync();
         view.Render(with => with.Add(it => it.Context, GetLatestContext()));
-
-        Assert.Equal(longest.Text, GetDisplayedKey(RenderView())); // A newly opened view starts with a different key.
-        Assert.NotEqual(longest.Text, shown);
-        Assert.Equal(shown, GetDisplayedKey(view));
-
-        IRenderedComponent<VersionsView> RenderView() => BunitContext.Render<VersionsView>(with => with.Add(it => it.Context, GetLatestContext()));
-
-        static string? GetDisplayedKey(IRenderedComponent<VersionsView> view) => view.Find("select").GetAttribute("value");
+        Assert.Equal("Versions of cart:alice", view.Find("svg").GetAttribute("aria-label"));
     }
 
     [Fact]
@@ -93,20 +79,22 @@ public sealed class VersionsViewTests : ViewTestBase
         var view = BunitContext.Render<VersionsView>(with => with.Add(it => it.Context, GetLatestContext(new Selection { Key = Key.Of("twice") })));
 
         // The vector clocks alone would suggest that one sibling precedes the other.
-        Assert.All(view.FindAll(".version-clock"), clock => Assert.Matches(@"^\([A-E],[0-9]+\) saw none$", clock.TextContent));
-        Assert.Equal(2, view.FindAll(".version-clock").Count);
+        Assert.Equal(2, view.FindAll(".version-note")
+            .Count(note => Regex.IsMatch(note.TextContent, @"^\([A-E],[0-9]+\) saw none$")));
+        Assert.Equal(VersionsText.NoteDots, view.Find(".footnote").TextContent);
     }
 
     [Fact]
     public void Figure_3_is_laid_out_as_in_the_Dynamo_paper()
     {
         using var example = new DynamoFigureThreeRun();
-        var layout = VersionLayout.Create(VisibleVersionGraph.ShowAll(example.Graph), 600);
+        var layout = LayOut(VisibleVersionGraph.ShowAll(example.Graph), 600);
         Assert.Equal([0, 1, 2, 2, 3], layout.Versions.Select(version => version.Row));
         Assert.Equal(5, layout.Edges.Length);
         var middle = layout.Width / 2;
         Assert.Equal([middle, middle], [layout.Versions[0].CenterX, layout.Versions[4].CenterX]);
-        Assert.True(layout.Versions[2].X + VersionBox.Width < layout.Versions[3].X, "The third version should be to the left of the fourth.");
+        Assert.True(layout.Versions[2].X + CardWidth < layout.Versions[3].X,
+            "The third version should be to the left of the fourth.");
         Assert.Equal(2 * middle, layout.Versions[2].CenterX + layout.Versions[3].CenterX, 6);
     }
 
@@ -117,32 +105,22 @@ public sealed class VersionsViewTests : ViewTestBase
         var (lost, last) = (example.Graph.Versions[2], example.Graph.Versions[3]);
         var graph = example.Graph with
         {
-            Versions = [lost with { Parents = [], IsCurrent = false, LostTo = last.Written.Dot }, last with { Parents = [], IsCurrent = true }],
+            Versions = [lost with { Parents = [], IsCurrent = false, IsOrderedByTimestamp = true,
+                LostTo = last.Written.Dot }, last with { Parents = [], IsCurrent = true }],
         };
 
-        Assert.Equal(2, VisibleVersionGraph.ShowRecent(graph, 550).Graph.Versions.Length);
+        Assert.Equal(2, VisibleVersionGraph.ShowRecent(graph, hasParents: true).Graph.Versions.Length);
     }
 
     [Fact]
-    public void Older_versions_are_collapsed_by_default()
+    public void Older_versions_are_collapsed_if_they_do_not_fit()
     {
         using var example = new DynamoFigureThreeRun();
-        var fold = VisibleVersionGraph.ShowRecent(example.Graph, 550);
-        Assert.Equal([3, 4, 5], fold.Graph.Versions.Select(version => version.Written.Ordinal));
-        Assert.Equal(2, fold.HiddenCount);
-        // Two versions do not fit side by side at this width.
-        Assert.Single(VisibleVersionGraph.ShowRecent(example.Graph, 200).Graph.Versions);
-        Assert.Equal(fold.Graph.Versions.Take(2).Select(version => version.Written.Dot), fold.ChildrenOfHidden);
-
-        var wasExpanded = false;
-        var diagram = BunitContext.Render<VersionGraphDiagram>(with => with
-            .Add(it => it.Layout, VersionLayout.Create(fold, 600))
-            .Add(it => it.ExpandRequested, () => wasExpanded = true));
-        Assert.Equal("2 older versions", diagram.Find(".version-older text").TextContent);
-        Assert.Equal(2, diagram.FindAll(".is-from-older").Count);
-        Assert.Equal(2, diagram.FindAll(".is-superseded text:last-of-type").Count(text => text.TextContent == VersionsText.Superseded));
-        diagram.Find(".version-older").Click();
-        Assert.True(wasExpanded);
+        Assert.Empty(RenderVersions(example.Graph, 700, 450).FindAll(".version-older"));
+        Assert.Equal(
+            "2 older versions", RenderVersions(example.Graph, 320, 320).Find(".version-older text").TextContent);
+        Assert.Equal(
+            "4 older versions", RenderVersions(example.Graph, 200, 200).Find(".version-older text").TextContent);
     }
 
     [Fact]
@@ -151,9 +129,9 @@ public sealed class VersionsViewTests : ViewTestBase
         using var example = new DynamoFigureThreeRun();
         foreach (var availableWidth in (double[])[200, 340, 560])
         {
-            var layout = VersionLayout.Create(VisibleVersionGraph.ShowAll(example.Graph), availableWidth);
-            Assert.True(layout.Width * VersionLayout.MinScale <= availableWidth, $"{layout.Width} of {availableWidth}");
-            Assert.All(layout.Versions, version => Assert.InRange(version.X, 0, layout.Width - VersionBox.Width));
+            var layout = LayOut(VisibleVersionGraph.ShowAll(example.Graph), availableWidth);
+            Assert.True(layout.Width <= availableWidth, $"{layout.Width} of {availableWidth}");
+            Assert.All(layout.Versions, version => Assert.InRange(version.X, 0, layout.Width - CardWidth));
             Assert.All(layout.Versions, version => Assert.InRange(version.Bottom, 0, layout.Height));
         }
     }
@@ -164,7 +142,7 @@ public sealed class VersionsViewTests : ViewTestBase
     public void An_arrow_that_spans_several_rows_avoids_the_versions_in_between(double availableWidth)
     {
         using var example = new DynamoFigureThreeRun();
-        var layout = VersionLayout.Create(VisibleVersionGraph.ShowAll(example.Graph), availableWidth);
+        var layout = LayOut(VisibleVersionGraph.ShowAll(example.Graph), availableWidth);
         var far = layout.Edges.Where(edge => GetRow(edge.To) - GetRow(edge.From) > 1).ToArray();
 
         Assert.Equal(availableWidth < 300, far.Length > 0);
@@ -173,7 +151,7 @@ public sealed class VersionsViewTests : ViewTestBase
             var between = layout.Versions.Where(version => version.Row > GetRow(edge.From) && version.Row < GetRow(edge.To));
             var detourX = double.Parse(Regex.Match(edge.Path, @"H[\d.]+Q([\d.]+)").Groups[1].Value, CultureInfo.InvariantCulture);
             Assert.InRange(detourX, 0, layout.Width);
-            Assert.All(between, version => Assert.False(detourX >= version.X && detourX <= version.X + VersionBox.Width));
+            Assert.All(between, version => Assert.False(detourX >= version.X && detourX <= version.X + CardWidth));
         });
 
         int GetRow(Dot dot) => layout.Versions.Single(version => version.Version.Written.Dot == dot).Row;
@@ -194,44 +172,40 @@ public sealed class VersionsViewTests : ViewTestBase
     public void A_version_box_wraps_long_text_without_truncating_it()
     {
         using var example = new DynamoFigureThreeRun();
-        var graph = example.Graph;
-        var last = graph.Versions[^1];
         const string Cart = "milk, bread, tea, ham and a birthday cake with candles";
-        var version = last.Written.Version;
-        var written =
-            last.Written with
-            {
-                Version = new Sibling(
-                version.Dot, version.Past, System.Text.Encoding.UTF8.GetBytes(Cart), version.ContentType,
-                version.WrittenAt, false)
-            };
-        var box = VersionBox.Create(graph, last with { Written = written });
-
-        Assert.True(box.ValueLines.Length > 1);
-        Assert.Equal(Cart, string.Concat(box.ValueLines.SelectMany(line => line).Select(word => word.Text)));
-        Assert.All(box.ValueLines.SelectMany(line => line), word => Assert.True(word.IsNew));
-        Assert.Equal(written.Version.Clock.ToString(), string.Concat(box.ClockLines));
-        Assert.True(box.ClockLines.Length > 1);
-        // No clock entry is split across lines.
-        Assert.All(box.ClockLines, line => Assert.Equal(line.Count(letter => letter == '('), line.Count(letter => letter == ')')));
-        Assert.True(box.Height > VersionBox.Create(graph, last).Height);
-        Assert.All(VersionBox.Create(graph, graph.Versions[0]).ValueLines.SelectMany(line => line), word => Assert.False(word.IsNew));
+        var last = example.Graph.Versions[^1];
+        var version =
+            last with { Parents = [],
+                Written = last.Written with { Version = TestRows.CreateValue(Cart).Siblings[0] } };
+        var picture = RenderVersions(example.Graph with { Versions = [version] }, 620, 440);
+        Assert.Equal(Cart, string.Join(' ', picture.FindAll(".slip-value").Select(line => line.TextContent)));
     }
 
     [Fact]
-    public void A_version_box_has_the_color_of_the_node_that_wrote_it()
+    public void Under_last_write_wins_a_card_shows_the_timestamp_instead_of_the_clock()
+    {
+        using var example = new DynamoFigureThreeRun();
+        var graph = example.Graph with { Versions = [example.Graph.Versions[0] with { IsOrderedByTimestamp = true }] };
+        var picture = RenderVersions(graph, 320, 240);
+        Assert.Matches(@"^timestamp \d+\.\d{3} s$", picture.Find(".version-note").TextContent);
+        Assert.Empty(picture.FindAll(".clock-entry"));
+    }
+
+    [Fact]
+    public void A_clock_entry_has_the_color_of_its_node()
     {
         AdvanceTicks(100);
         var ring = BunitContext.Render<RingView>(with => with.Add(it => it.Context, GetLatestContext()));
-        var hues = ring.FindAll(".node").ToDictionary(node => node.QuerySelector(".node-letter")!.TextContent, GetHueClass);
+        var hues = ring.FindAll(".node")
+            .ToDictionary(node => node.QuerySelector(".badge-name")!.TextContent, GetHueClass);
         var writers = new HashSet<string>();
         foreach (var key in Keys)
         {
             var view = BunitContext.Render<VersionsView>(with => with.Add(it => it.Context, GetLatestContext(new Selection { Key = key })));
-            foreach (var box in view.FindAll("g.version"))
+            foreach (var box in view.FindAll(".clock-entry"))
             {
-                var writer = box.GetAttribute("data-dot")![..1];
-                Assert.Equal(hues[writer], GetHueClass(box.QuerySelector(".version-side")!.ParentElement!));
+                var writer = box.TextContent[..1];
+                Assert.Equal(hues[writer], GetHueClass(box));
                 writers.Add(writer);
             }
         }

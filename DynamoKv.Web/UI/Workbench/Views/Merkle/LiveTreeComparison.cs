@@ -5,7 +5,7 @@ namespace DynamoKv.Web.UI.Workbench.Views.Merkle;
 
 /// <summary>
 /// Compares the Merkle trees of two members of a real cluster. The list of ranges comes from the members' polled
-/// status. The trees are fetched only on demand.
+/// status. The trees are fetched again when a reported root hash changes.
 /// </summary>
 /// <param name="cancellation">Canceled when the view closes.</param>
 internal sealed class LiveTreeComparison(CancellationToken cancellation)
@@ -15,6 +15,7 @@ internal sealed class LiveTreeComparison(CancellationToken cancellation)
     private List<RangeSummary> _ranges = [];
     private RingRange? _selected;
     private (ReplicaPair Pair, RingPosition Position)? _latestRequest;
+    private RangeSummary? _fetchedSummary;
 
     /// <summary>The comparison of the fetched trees, or null unless both members returned the same range.</summary>
     public MerkleMatch? Comparison { get; private set; }
@@ -53,7 +54,10 @@ internal sealed class LiveTreeComparison(CancellationToken cancellation)
                 ?? _ranges.Find(summary => summary.Range.Contains(focus)))?.Range;
         }
 
-        var isUpToDate = _latestRequest == (pair, _selected?.End ?? focus);
+        var current = _ranges.ElementAtOrDefault(RangeIndex);
+        var isUpToDate = _latestRequest == (pair, _selected?.End ?? focus)
+            && (IsFetching || current == _fetchedSummary);
+        _fetchedSummary = isUpToDate ? _fetchedSummary : current;
         return isUpToDate ? Task.CompletedTask : FetchAsync(cluster, pair, focus);
     }
 

@@ -3,34 +3,40 @@ using DynamoKv.Web.UI.Workbench.Views.Ring;
 namespace DynamoKv.Web.UI.Workbench.Views.Merkle;
 
 /// <summary>
-/// The label below a differing Merkle leaf. Shows the key and each replica's value, or, if several keys differ, their
-/// count and the first keys.
+/// The label below a difference between two Merkle trees. Shows the key and each replica's values, or, if several keys
+/// differ, their count and the first keys.
 /// </summary>
-public sealed record MerkleLeafLabel(string Title, string FirstLine, string SecondLine)
+/// <param name="Key">The key that the label selects.</param>
+internal sealed record MerkleLeafLabel(Key Key, string Title, ImmutableArray<(NodeId? Node, string Text)> Lines)
 {
-    public const double Height = 58;
-
-    private const int MaxLineLength = 24;
-    private const double FontSize = 14;
-    private const double Margin = 16;
-
-    public double Width => Margin + (FontSize * new[] { Title, FirstLine, SecondLine }.Max(line => line.Sum(CharacterWidth.EstimateBold)));
-
-    /// <summary>Creates the label for a leaf. At least one key must differ.</summary>
-    public static MerkleLeafLabel Create(
-        IReadOnlyList<Key> keys, (NodeId Node, SiblingSet? Held) left, (NodeId Node, SiblingSet? Held) right, Instant now)
+    /// <summary>Returns null if the snapshot has no row in the range that is known to differ.</summary>
+    public static MerkleLeafLabel? Create(ClusterSnapshot snapshot, ReplicaPair pair, RingRange range)
     {
-        return keys.Count == 1
-            ? new MerkleLeafLabel(Truncate(keys[0].Text), Truncate(FormatReplicaValue(left, now)), Truncate(FormatReplicaValue(right, now)))
-            : new MerkleLeafLabel(MerkleLabels.FormatKeyCount(keys.Count), Truncate(keys[0].Text), keys.Count == 2 ? Truncate(keys[1].Text) : "…");
+        if (!snapshot.Nodes.TryGetValue(pair.Left, out var left)
+            || !snapshot.Nodes.TryGetValue(pair.Right, out var right))
+        {
+            return null;
+        }
+
+        static bool IsKnown(NodeView node, Key key) => node.IsWhole || node.Rows.ContainsKey(key);
+        Key[] keys = [.. left.Rows.Keys.Union(right.Rows.Keys).Where(key =>
+            left.Rows.GetValueOrDefault(key)?.Digest != right.Rows.GetValueOrDefault(key)?.Digest
+            && IsKnown(left, key) && IsKnown(right, key) && range.Contains(RingPosition.OfKey(key)))];
+        return keys switch
+        {
+            [] => null,
+            [var key] => new(key, TextTemplate.FormatKey(key),
+                [Describe(left, key, snapshot.Now), Describe(right, key, snapshot.Now)]),
+            _ => new(
+                keys[0], MerkleLabels.FormatKeyCount(keys.Length),
+                [(null, TextTemplate.FormatKey(keys[0])),
+                    (null, keys.Length == 2 ? TextTemplate.FormatKey(keys[1]) : "…")]),
+        };
     }
 
-    private static string FormatReplicaValue((NodeId Node, SiblingSet? Held) replica, Instant now)
-    {
-        var first = replica.Held is { } held ? StoredValueLabel.FromVersion(held.Siblings[0], now).Text : MerkleText.ReplicaMissing;
-        var text = TextTemplate.Format(MerkleText.ReplicaValue, replica.Node, first);
-        return replica.Held is { Count: > 1 and var count } ? $"{text} {TextTemplate.Format(RingText.ValueLabelMore, count - 1)}" : text;
-    }
-
-    private static string Truncate(string text) => StoredValueLabel.Truncate(VisibleText.Of(text), MaxLineLength);
+    private static (NodeId?, string) Describe(NodeView node, Key key, Instant now) => (node.Id, TextTemplate.Format(
+        MerkleText.ReplicaValue, node.Id,
+        !node.Rows.TryGetValue(key, out var row) ? MerkleText.ReplicaMissing
+        : row.Count > 2 ? TextTemplate.Format(RingText.ValueLabelVersions, row.Count)
+        : TextTemplate.FormatList(row.Siblings.Select(version => StoredValueLabel.FromVersion(version, now).Text))));
 }

@@ -53,13 +53,13 @@ public sealed partial class MerkleTreesView : IDisposable
     /// <inheritdoc/>
     protected override async Task OnParametersSetAsync()
     {
-        var (finder, selection) = (Finder, Context.Selection);
+        var (finder, selection) = (Finder, Context.Selection with { Key = Context.Key });
         var keyChanged = selection.Key != _previousSelection.Key
             || (_wasClusterEmpty && finder.FirstStoredKey is not null);
         var nodesChanged = (selection.Node, selection.ComparedNode) != (_previousSelection.Node, _previousSelection.ComparedNode);
         _previousSelection = selection;
         _stepLimit = Context.IsOnStage ? null : _stepLimit;
-        if (_pair is null || keyChanged || (nodesChanged && finder.SelectedPair is not null))
+        if (_pair is null || keyChanged || (nodesChanged && (finder.SelectedPair is not null || !Context.IsOnStage)))
         {
             _pair = finder.SelectedPair ?? finder.FindDefault();
             _stepLimit = null;
@@ -134,7 +134,7 @@ public sealed partial class MerkleTreesView : IDisposable
     private Key? ChooseKeyToCorrupt(NodeId node)
     {
         var rows = Context.Snapshot.Nodes.GetValueOrDefault(node)?.Rows;
-        return Context.Selection.Key is { } selected && rows?.ContainsKey(selected) == true ? selected
+        return Context.Key is { } selected && rows?.ContainsKey(selected) == true ? selected
             : _simulated.SelectedRange is { Range: var range }
                 ? rows?.Keys.Where(key => range.Contains(RingPosition.OfKey(key))).Cast<Key?>().FirstOrDefault()
                 : null;
@@ -160,6 +160,20 @@ public sealed partial class MerkleTreesView : IDisposable
         return elsewhere == 0 ? summary : summary + " " + TextTemplate.Format(
             elsewhere == 1 ? MerkleText.ElsewhereOne : MerkleText.ElsewhereMany, elsewhere);
     }
+
+    private string Summarize(MerkleMatch match, ReplicaPair pair)
+    {
+        var count = _simulated.SelectedRange?.DifferingKeys;
+        var brief = match.Cells[0].IsEqual ? MerkleText.BriefSame
+            : count switch { null => MerkleText.BriefDiffers, 1 => MerkleText.BriefOne, _ => MerkleText.BriefMany };
+        return Context.IsCompact ? TextTemplate.Format(brief, pair.Left, pair.Right, count)
+            : Context.IsOnStage ? DescribeOnStage(match, pair)
+            : DescribeResult(match, pair);
+    }
+
+    private (Drawing, Extent) Paint(MerkleScene scene, Extent size) => new MerklePainter(scene, size)
+        .Paint(range =>
+            MerkleLeafLabel.Create(_simulated.Exchange?.StartSnapshot ?? Context.Snapshot, scene.Pair, range));
 
     /// <summary>Counts the differing keys in all shared ranges, and names a key only if it is the only one.</summary>
     private string DescribeOnStage(MerkleMatch match, ReplicaPair pair) =>
@@ -192,9 +206,10 @@ public sealed partial class MerkleTreesView : IDisposable
         return TextTemplate.Format(template, hashBytes, copyBytes);
     }
 
-    private string DescribeStep(MerkleMatch match, ReplicaPair pair)
+    private string DescribeStep(MerkleMatch match, int completed, ReplicaPair pair)
     {
-        var step = MerkleLabels.FormatStep(match, VisibleStepCount, pair.Left, pair.Right);
-        return VisibleStepCount > 0 && FindDownNode(pair) is { } down ? TextTemplate.Format(MerkleText.WhenUp, down, step) : step;
+        var step = MerkleLabels.FormatStep(match, completed, pair.Left, pair.Right);
+        return completed > 0 && FindDownNode(pair) is { } down ? TextTemplate.Format(MerkleText.WhenUp, down, step)
+            : step;
     }
 }

@@ -10,7 +10,7 @@ internal sealed class ReplicaPairFinder(ViewContext context)
         context.Snapshot.Nodes.Values.SelectMany(node => node.Rows.Keys).Cast<Key?>().FirstOrDefault();
 
     /// <summary>The ring position of the selected key, the first stored key, or an arbitrary key.</summary>
-    public RingPosition FocusPosition => RingPosition.OfKey(context.Selection.Key ?? FirstStoredKey ?? Key.Of("a"));
+    public RingPosition FocusPosition => RingPosition.OfKey(context.Key ?? FirstStoredKey ?? Key.Of("a"));
 
     /// <summary>The pair that the user selected, or null unless it consists of two different members.</summary>
     public ReplicaPair? SelectedPair =>
@@ -43,7 +43,7 @@ internal sealed class ReplicaPairFinder(ViewContext context)
     /// <param name="skipKeysInFlight">Whether to skip keys with messages in flight, which will converge soon.</param>
     public ReplicaPair? FindDivergent(bool skipKeysInFlight)
     {
-        var keys = context.Selection.Key is { } selected
+        var keys = context.Key is { } selected
             ? [selected]
             : context.Snapshot.Nodes.Values.SelectMany(node => node.Rows.Keys.Take(MaxKeysSearchedPerNode)).Distinct();
         ReplicaPair? fallback = null;
@@ -65,7 +65,8 @@ internal sealed class ReplicaPairFinder(ViewContext context)
         return fallback;
     }
 
-    private NodeId[] OrderUpNodesFirst(IEnumerable<NodeId> nodes) => [.. nodes.OrderBy(node => !IsUp(node))];
+    private NodeId[] OrderUpNodesFirst(IEnumerable<NodeId> nodes) =>
+        [.. nodes.OrderBy(node => (!IsUp(node), context.IsOnStage || node != context.Selection.Node))];
 
     private bool IsUp(NodeId node) => context.Snapshot.Nodes.GetValueOrDefault(node)?.Condition == NodeCondition.Up;
 

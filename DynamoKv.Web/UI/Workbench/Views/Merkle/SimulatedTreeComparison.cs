@@ -13,6 +13,7 @@ internal sealed class SimulatedTreeComparison
 
     private ReplicaPair _pair;
     private ClusterSnapshot? _snapshot;
+    private object? _comparedInputs;
     private ImmutableArray<Key> _differingKeys = [];
     private (IClusterLog Log, long Cursor, bool ShowsPresent, ReplicaPair Pair)? _exchangeCacheKey;
 
@@ -28,8 +29,6 @@ internal sealed class SimulatedTreeComparison
 
     /// <summary>The nonempty ranges and the selected range. Ranges that differ come first.</summary>
     public ImmutableArray<(int Index, string Label)> RangeOptions { get; private set; } = [];
-
-    public ImmutableArray<int> VisiblePositionsWhenEqual { get; private set; } = MerkleWindow.TopCellIndexes;
 
     /// <summary>
     /// The anti-entropy exchange that ends at the paused cursor, if any. The view then compares the trees from before
@@ -56,20 +55,29 @@ internal sealed class SimulatedTreeComparison
 
         var isNewSubject = resetRange || pair != _pair || (isNewRun && context.IsOnStage);
         (_pair, _snapshot) = (pair, Exchange?.StartSnapshot ?? context.Snapshot);
+        object inputs =
+            (GetRows(pair.Left), GetRows(pair.Right), session.PlacementAt(context.Cursor), session.Options.Quorum);
+        if (!isNewSubject && inputs.Equals(_comparedInputs))
+        {
+            return;
+        }
+
+        _comparedInputs = inputs;
         AllRangesComparison = ReplicaComparison.Of(
             _snapshot, session.PlacementAt(context.Cursor), pair.Left, pair.Right,
             session.Options.Quorum.N, session.Options.AntiEntropy?.Leaves ?? DefaultLeafCount);
         if (isNewSubject || RangeIndex >= AllRangesComparison.Ranges.Length)
         {
-            RangeIndex = ChooseDefaultRange(AllRangesComparison, context.Selection.Key);
+            RangeIndex = ChooseDefaultRange(AllRangesComparison, context.Key);
         }
 
-        if (context.IsOnStage && SelectedRange is { DifferingKeys: 0 } && DifferingKeysElsewhere > 0)
+        if (context is { IsOnStage: true, IsCompact: false } && SelectedRange is { DifferingKeys: 0 }
+            && DifferingKeysElsewhere > 0)
         {
-            (RangeIndex, isNewSubject) = (ChooseDefaultRange(AllRangesComparison, selected: null), true);
+            RangeIndex = ChooseDefaultRange(AllRangesComparison, selected: null);
         }
 
-        CompareRange(AllRangesComparison, isNewSubject || isNewRun ? null : RangeComparison, context.IsOnStage);
+        SelectRange(RangeIndex);
         Key[] keys = [.. GetKeys(pair.Left).Union(GetKeys(pair.Right))];
         _differingKeys = [.. keys.Where(key => GetRow(pair.Left, key)?.Digest != GetRow(pair.Right, key)?.Digest)];
         RangeOptions = BuildRangeOptions(AllRangesComparison, keys);
@@ -78,18 +86,9 @@ internal sealed class SimulatedTreeComparison
     public void SelectRange(int index)
     {
         RangeIndex = index;
-        CompareRange(AllRangesComparison!, previous: null, isOnStage: false);
+        RangeComparison = AllRangesComparison is { Ranges.IsEmpty: false } all
+            ? all.DescentOf(index, MaxComparedTreeNodes) : null;
     }
-
-    /// <summary>Returns a label for each visible leaf that differs, by the leaf's position in the tree.</summary>
-    public ImmutableDictionary<int, MerkleLeafLabel> GetDifferingLeafLabels(MerkleWindow window, Instant now) =>
-        (from leaf in window.LayoutCells
-         where !leaf.IsEqual && (leaf.IsLeaf || leaf.Level == window.CutLevel)
-         let keys = _differingKeys.Where(key => leaf.Range.Contains(RingPosition.OfKey(key))).ToArray()
-         where keys.Length > 0
-         select KeyValuePair.Create(leaf.Place, MerkleLeafLabel.Create(
-             keys, (_pair.Left, GetRow(_pair.Left, keys[0])), (_pair.Right, GetRow(_pair.Right, keys[0])), now)))
-        .ToImmutableDictionary();
 
     /// <summary>Chooses the selected key's range, the most different range, or the fullest range.</summary>
     private static int ChooseDefaultRange(ReplicaComparison replicas, Key? selected)
@@ -104,20 +103,6 @@ internal sealed class SimulatedTreeComparison
             .FirstOrDefault().Index;
     }
 
-    /// <summary>Keeps repaired tree nodes visible, so the user can see that they now match.</summary>
-    private void CompareRange(ReplicaComparison replicas, MerkleMatch? previous, bool isOnStage)
-    {
-        VisiblePositionsWhenEqual = previous is null ? MerkleWindow.TopCellIndexes
-            : previous.Cells[0].IsEqual ? VisiblePositionsWhenEqual
-            : [.. (isOnStage ? MerkleWindow.ForStage(previous) : MerkleWindow.Create(previous, previous.Steps.Length))
-                .LayoutCells.Select(cell => cell.Place)];
-        RangeComparison = replicas.Ranges.Length == 0 ? null : replicas.DescentOf(RangeIndex, MaxComparedTreeNodes);
-        if (RangeComparison?.Cells[0].IsEqual == true)
-        {
-            RangeComparison = replicas.MatchAt(RangeIndex, VisiblePositionsWhenEqual);
-        }
-    }
-
     private ImmutableArray<(int Index, string Label)> BuildRangeOptions(ReplicaComparison replicas, Key[] keys)
     {
         var differing = _differingKeys.ToHashSet();
@@ -129,8 +114,11 @@ internal sealed class SimulatedTreeComparison
                 [.. keysByRange[range.Index]], [.. keysByRange[range.Index].Where(differing.Contains)])))];
     }
 
-    private IEnumerable<Key> GetKeys(NodeId node) => _snapshot?.Nodes.GetValueOrDefault(node)?.Rows.Keys ?? [];
+    private ImmutableSortedDictionary<Key, SiblingSet>? GetRows(NodeId node) =>
+        _snapshot?.Nodes.GetValueOrDefault(node)?.Rows;
+
+    private IEnumerable<Key> GetKeys(NodeId node) => GetRows(node)?.Keys ?? [];
 
     private SiblingSet? GetRow(NodeId node, Key key) =>
-        _snapshot?.Nodes.GetValueOrDefault(node)?.Rows.GetValueOrDefault(key);
+        GetRows(node)?.GetValueOrDefault(key);
 }

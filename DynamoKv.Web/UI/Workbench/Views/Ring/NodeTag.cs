@@ -3,7 +3,7 @@ namespace DynamoKv.Web.UI.Workbench.Views.Ring;
 /// <summary>Builds the tag that shows how many peers mark a node as down and how far its clock is off.</summary>
 internal static class NodeTag
 {
-    /// <summary>With more nodes than this, tags would overlap.</summary>
+    /// <summary>With more nodes than this, too few nodes have a card that could show a tag.</summary>
     private const int MaxNodes = 10;
 
     /// <summary>Returns the lines of a node's tag, or none if there is nothing to report.</summary>
@@ -19,8 +19,7 @@ internal static class NodeTag
         var suspecting = peers.Count(peer => peer.Suspects.Contains(node));
         if (suspecting > 0)
         {
-            lines.Add(RingText.TagSuspected);
-            lines.Add(TextTemplate.Format(RingText.TagSuspectedBy, suspecting, peers.Count));
+            lines.Add(TextTemplate.Format(RingText.TagSuspected, suspecting, peers.Count));
         }
 
         lines.AddRange(snapshot.Faults.Values.Select(fault => fault.Effect).OfType<NodeEffect.ClockSkew>()

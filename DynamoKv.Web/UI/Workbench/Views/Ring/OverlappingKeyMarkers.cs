@@ -29,6 +29,6 @@ public static class OverlappingKeyMarkers
     public static double GetDistance(KeyMark first, KeyMark second)
     {
         var turns = Math.Abs(RingGeometry.ToTurns(first.Position) - RingGeometry.ToTurns(second.Position));
-        return Math.Min(turns, 1 - turns) * 2 * Math.PI * RingGeometry.KeyRadius;
+        return Math.Min(turns, 1 - turns) * 2 * Math.PI * RingGeometry.BandRadius;
     }
 }

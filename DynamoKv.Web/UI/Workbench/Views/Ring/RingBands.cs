@@ -7,7 +7,7 @@ public static class RingBands
     public const int SegmentCount = 1_440;
 
     /// <summary>The radius of the inner band, which shows ownership after a pending membership change.</summary>
-    public const double InnerRadius = 225;
+    public const double InnerRadius = 221;
 
     public static ImmutableDictionary<NodeId, string> BuildPaths(HashRing ring, RingDetail detail, double radius)
     {

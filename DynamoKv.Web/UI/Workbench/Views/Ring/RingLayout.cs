@@ -3,39 +3,12 @@ using DynamoKv.Web.UI.Workbench.Views.Ring.Clients;
 
 namespace DynamoKv.Web.UI.Workbench.Views.Ring;
 
-/// <summary>A node in the ring diagram.</summary>
-/// <param name="Share">The fraction of the ring for which the node is the first replica.</param>
-/// <param name="PreferenceRank">The 1-based rank in the selected key's preference list, or null.</param>
-public sealed record NodeMark(NodeView View, NodeStyle Style, Point Location, int TokenCount, double Share, int? PreferenceRank)
-{
-    public RingMemberStatus MemberStatus { get; init; }
-
-    /// <summary>True if the node's share differs from the mean by more than 15% (Dynamo paper, section 6).</summary>
-    public bool IsOutOfBalance { get; init; }
-
-    /// <summary>The node's share after the pending membership change, or null if no change is pending.</summary>
-    public double? NextShare { get; init; }
-
-    /// <summary>The node's versions and hints for the selected key. Empty if no key is selected.</summary>
-    public ImmutableArray<StoredValueLabel> ValueLabels { get; init; } = [];
-
-    /// <summary>The hints that the node holds, grouped by intended replica.</summary>
-    public ImmutableArray<KeptFor> Hints { get; init; } = [.. View.KeptHints];
-
-    /// <summary>The nodes whose messages cannot reach this node because of a partition or a cut link.</summary>
-    public ImmutableArray<NodeId> BlockedSenders { get; init; } = [];
-
-    /// <summary>The lines of the tag above the node, such as "clock -10s". Empty if the node has no tag.</summary>
-    public ImmutableArray<string> TagLines { get; init; } = [];
-}
-
 /// <summary>A key in the ring diagram.</summary>
 /// <param name="Holders">The nodes that have the key on disk, ordered by name.</param>
 /// <param name="MaxVersionCount">The largest number of versions on any one node.</param>
 public sealed record KeyMark(
     Key Key,
     RingPosition Position,
-    Point Location,
     ImmutableArray<NodeId> PreferenceList,
     ImmutableArray<NodeId> Holders,
     int MaxVersionCount,
@@ -46,17 +19,18 @@ public sealed record KeyMark(
 
     /// <summary>True if the pending membership change alters the key's preference list.</summary>
     public bool IsMoving => !NextPreferenceList.SequenceEqual(PreferenceList);
+
+    public string Description => PreferenceList.IsEmpty
+        ? TextTemplate.FormatKey(Key)
+        : TextTemplate.Format(RunPageText.KeyDotLabel, Key, string.Join(" → ", PreferenceList))
+            + (IsMoving ? ". " + TextTemplate.Format(RingText.MovesTo, string.Join(" → ", NextPreferenceList)) : "");
 }
 
 /// <summary>A joining member that has not reported any state yet.</summary>
 public readonly record struct PendingMemberMark(NodeId Id, NodeStyle Style, double NextShare);
 
 /// <summary>A token (virtual node) in the ring diagram.</summary>
-public readonly record struct TokenMark(Token Token, NodeStyle Style)
-{
-    /// <summary>The marker's offset toward the center, which keeps nearby markers from hiding each other.</summary>
-    public int StackLevel { get; init; }
-}
+public readonly record struct TokenMark(Token Token, NodeStyle Style);
 
 /// <summary>The immutable layout shared by the ring diagram and its table view.</summary>
 /// <param name="Nodes">All nodes, ordered by name.</param>
@@ -69,9 +43,6 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     /// <summary>False to draw only the nodes, without the ring, its tokens and its keys.</summary>
     public bool HasRing { get; private init; } = true;
 
-    /// <summary>The lines that mark where the network is cut.</summary>
-    public ImmutableArray<RingPartitionLine> Barriers { get; init; } = [];
-
     /// <summary>The what-if ring that this layout shows, or null if it shows the cluster's actual ring.</summary>
     public HashRing? WhatIfRing { get; init; }
 
@@ -81,7 +52,7 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     /// <summary>The members that exist only in the pending ring, ordered by name.</summary>
     public ImmutableArray<PendingMemberMark> PendingMembers { get; init; } = [];
 
-    /// <summary>The token markers. Empty if there are too many tokens to distinguish.</summary>
+    /// <summary>The tokens that the table lists. Empty if there are too many.</summary>
     public ImmutableArray<TokenMark> Tokens { get; init; } = [];
 
     /// <summary>The clockwise steps that find the selected key's replicas. Empty if no key is selected.</summary>
@@ -90,16 +61,8 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     /// <summary>The source and target of each active transfer, as reported by the nodes.</summary>
     public ImmutableArray<(NodeId Source, NodeId Target)> Transfers { get; init; } = [];
 
-    /// <summary>True if nodes show hint badges. Nodes show values instead while a key is selected.</summary>
-    public bool ShowsHintBadges => !Keys.Any(key => key.IsSelected) && Nodes.Any(node => node.Hints.Any(hints => hints.Count > 0));
-
     /// <summary>True if there are so many nodes that each is drawn as a dot.</summary>
     public bool DrawsNodesAsDots => Nodes.Length > MaxDiscNodes;
-
-    private const int MaxStackLevels = 3;
-
-    /// <summary>The width of a token marker, as a fraction of the circle.</summary>
-    private const double TokenMarkerWidth = 10 / (2 * Math.PI * RingGeometry.BandRadius);
 
     public const int MaxDiscNodes = 60;
 
@@ -133,7 +96,8 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
         Walk = [],
     };
 
-    public NodeStyle GetStyle(NodeId node) => Nodes.FirstOrDefault(mark => mark.View.Id == node)?.Style ?? default;
+    public NodeStyle GetStyle(NodeId node) => Nodes.FirstOrDefault(mark => mark.View.Id == node)?.Style
+        ?? PendingMembers.FirstOrDefault(member => member.Id == node).Style;
 
     /// <summary>Creates the layout of a snapshot.</summary>
     /// <param name="selected">The key whose preference list is shown, or null.</param>
@@ -161,7 +125,6 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
         var nodes = CreateNodeMarks(placement, snapshot, preferenceList, held);
         return new RingLayout(nodes, keys, all.Count)
         {
-            Barriers = RingPartitionLine.FromSnapshot(snapshot),
             PendingRing = placement.Next,
             PendingMembers = placement.Next is { } next ? CreatePendingMemberMarks(next, snapshot) : [],
             Tokens = CreateTokenMarks(ring, nodes),
@@ -194,7 +157,7 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
         var position = RingPosition.OfKey(key);
         var group = placement.GroupOf(position, replicationFactor);
         var versions = holders.Select(node => snapshot.Nodes[node].Rows[key].Siblings.Length).DefaultIfEmpty(0).Max();
-        return new KeyMark(key, position, RingGeometry.GetKeyPoint(position), group.Primaries, [.. holders], versions, isSelected)
+        return new KeyMark(key, position, group.Primaries, [.. holders], versions, isSelected)
         {
             NextPreferenceList = group.Next,
         };
@@ -205,11 +168,12 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     {
         var facts = RingDisplayData.GetOrCreate(placement.Current);
         var next = placement.Next is { } planned ? RingDisplayData.GetOrCreate(planned) : null;
+        var current = held.Values.SelectMany(labels => labels).Where(label => !label.IsOutdated)
+            .Select(label => label.Dot).ToHashSet();
         var hasBarriers = snapshot.Faults.Values.Any(fault => !fault.Barriers.IsEmpty);
-        return [.. snapshot.Nodes.Values.Select((view, index) => new NodeMark(
+        return [.. snapshot.Nodes.Values.Select(view => new NodeMark(
             view,
             NodeStyle.ForNode(view),
-            RingGeometry.GetNodePoint(index, snapshot.Nodes.Count),
             facts.TokenCounts.GetValueOrDefault(view.Id),
             facts.OwnershipShares.GetValueOrDefault(view.Id),
             preferenceList.IndexOf(view.Id) is >= 0 and var place ? place + 1 : null)
@@ -218,6 +182,9 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
             IsOutOfBalance = facts.IsOutOfBalance(view.Id),
             NextShare = next?.OwnershipShares.GetValueOrDefault(view.Id),
             ValueLabels = held.GetValueOrDefault(view.Id, []),
+            LacksVersions = StoredValueLabels.ExcludeHints(
+                held.GetValueOrDefault(view.Id, [])) is { IsEmpty: false } own
+                && !current.IsSubsetOf(own.Select(label => label.Dot)),
             TagLines = NodeTag.GetLines(view.Id, snapshot),
             BlockedSenders = hasBarriers ? [.. snapshot.Nodes.Keys.Where(other => snapshot.IsCut(other, view.Id))] : [],
         })];
@@ -238,14 +205,7 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
         }
 
         var styles = nodes.ToDictionary(node => node.View.Id, node => node.Style);
-        var marks = ImmutableArray.CreateBuilder<TokenMark>();
-        foreach (var token in ring.Tokens.Where(token => styles.ContainsKey(token.Node)))
-        {
-            var turn = RingGeometry.ToTurns(token.Position);
-            var taken = marks.TakeLast(MaxStackLevels).Where(other => turn - RingGeometry.ToTurns(other.Token.Position) < TokenMarkerWidth).Select(other => other.StackLevel).ToArray();
-            marks.Add(new TokenMark(token, styles[token.Node]) { StackLevel = Enumerable.Range(0, MaxStackLevels).FirstOrDefault(level => !taken.Contains(level)) });
-        }
-
-        return marks.ToImmutable();
+        return [.. ring.Tokens.Where(token => styles.ContainsKey(token.Node))
+            .Select(token => new TokenMark(token, styles[token.Node]))];
     }
 }

@@ -25,6 +25,10 @@ public sealed partial class RingOwnershipBands : IAsyncDisposable
     [Parameter]
     public EventCallback<RingHoverTarget> HoverTargetChanged { get; set; }
 
+    /// <summary>True to let the keyboard step through the ranges, which adds a tab stop for each node.</summary>
+    [Parameter]
+    public bool IsFocusable { get; set; }
+
     [Inject]
     private IJSRuntime Browser { get; set; } = null!;
 
@@ -38,7 +42,8 @@ public sealed partial class RingOwnershipBands : IAsyncDisposable
 
     /// <inheritdoc/>
     protected override Task OnAfterRenderAsync(bool firstRender) =>
-        firstRender ? _hoverScript.EnsureStartedAsync(Browser, () => [_bands, _hoverScript.CreateCallbackTarget(this)]) : Task.CompletedTask;
+        firstRender ? _hoverScript.EnsureStartedAsync(Browser, () =>
+            [_bands, _hoverScript.CreateCallbackTarget(this), RingGeometry.Center.X]) : Task.CompletedTask;
 
     private bool OwnsHoveredRange(NodeId node) => HoverTarget.Position is { } position && RingSteps.OwnerOf(Ring, position) == node;
 

@@ -4,6 +4,7 @@ using DynamoKv.Web.UI.Workbench.Faults;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Views.Ring.Actions;
 using DynamoKv.Web.UI.Workbench.Views.Ring.Animation;
+using DynamoKv.Web.UI.Workbench.Views.Ring.Painting;
 using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.UI.Workbench.Views.Ring;
@@ -11,10 +12,10 @@ namespace DynamoKv.Web.UI.Workbench.Views.Ring;
 /// <summary>The interactive ring picture that the ring view and the home page share.</summary>
 public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
 {
-    private const int MaxListedShares = 12;
-
     private readonly BrowserScript _gestures = new("./js/nodes.js", "watch");
     private readonly MotionFrameBuilder _frameBuilder = new();
+    private readonly LastResult<RingFrame> _frames = new();
+    private RingFrame _frame = null!;
     private ElementReference _surface;
     private MotionLayer? _motionLayer;
     private (MotionLayer Layer, bool ShowsBackground)? _configured;
@@ -37,21 +38,12 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
     [Parameter, EditorRequired]
     public MessageFocus Subject { get; set; } = null!;
 
-    /// <summary>True to scale the picture to its parent, which must have a definite height.</summary>
+    /// <summary>True to explain the gestures and offer to heal a partition, on a page without fault controls.</summary>
     [Parameter]
-    public bool FillsParent { get; set; }
+    public bool ShowsHints { get; set; }
 
     [Parameter]
-    public NodeId? SelectedNode { get; set; }
-
-    [Parameter]
-    public bool ShowTokenRanges { get; set; }
-
-    [Parameter]
-    public bool ShowOwnership { get; set; }
-
-    [Parameter]
-    public object LegendSectionId { get; set; } = RingLegend.DefaultSectionId;
+    public Selection Selection { get; set; } = Selection.None;
 
     /// <summary>Decides which actions the picture offers.</summary>
     [Parameter]
@@ -66,15 +58,13 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
     [Parameter]
     public EventCallback<Key> KeySelected { get; set; }
 
-    [Parameter]
-    public EventCallback<int?> TokenPreviewRequested { get; set; }
-
     [Inject]
     private IJSRuntime Browser { get; set; } = null!;
 
-    private Point[] NodePositions => [.. Scene.Nodes.Select(node => node.Location)];
+    private HashRing DisplayedRing => Scene.WhatIfRing ?? Ring;
 
-    private bool ListsShares => FillsParent && ShowOwnership && Scene.HasRing && Scene.Nodes.Length <= MaxListedShares;
+    /// <summary>A picture for students and audiences is magnified sooner than one in the Lab.</summary>
+    private Extent FullSize => !ShowsHints ? new(760, 580) : Scene.HasRing ? new(750, 490) : new(720, 465);
 
     private bool CanPartition => Scene.Nodes.Length > 1 && IsAllowed(new PartitionAction("", []));
 
@@ -90,6 +80,7 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
             return;
         }
 
+        await motion.PlaceNodesAsync();
         if (_configured != (motion, Subject.ShowsBackground))
         {
             _configured = (motion, Subject.ShowsBackground);
@@ -108,9 +99,9 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
     [JSInvokable]
     public Task SplitAsync(double fromX, double fromY, double toX, double toY)
     {
-        const double Size = RingGeometry.Size;
+        var (width, height) = _frame.Size;
         var partition = RingActions.SplitAlong(
-            new Point(fromX * Size, fromY * Size), new Point(toX * Size, toY * Size), Scene, State.Snapshot);
+            new Point(fromX * width, fromY * height), new Point(toX * width, toY * height), _frame, State.Snapshot);
         return partition is not null && IsAllowed(partition) ? OnAction.InvokeAsync(partition) : Task.CompletedTask;
     }
 
@@ -139,6 +130,14 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
             await _gestures.InvokeVoidAsync("focusMenu");
         }
     }
+
+    private RingFrame Arrange(Extent size) => _frame = _frames.Get(
+        (Scene, size, Selection), () => new RingPacker(Scene, new RingInsets(Scene, DisplayedRing, Selection))
+            .Pack(size));
+
+    private Task SelectAsync(PictureTarget target) => target.Node is { } node ? OpenMenuAsync(node)
+        : KeySelected.InvokeAsync(target.IsFromKeyboard ? target.Key!.Value
+            : OverlappingKeyMarkers.GetNextSelection(Scene, target.Key!.Value));
 
     private NodeActionOption[] GetOptions(NodeView node) =>
         [.. RingActions.ForNode(node, State.Snapshot).Where(option => IsAllowed(option.Action))];

@@ -12,7 +12,7 @@ public sealed partial class RingView : IAnimatedView
 {
     private readonly KeyRequestTracker _requests = new();
     private readonly IncrementalLogProjection<TransferLinks> _transfers = new(() => TransferLinks.None, (links, entries) => links.Apply(entries));
-    private readonly object _legendSectionId = new();
+    private readonly LastResult<string?> _summary = new();
     private readonly RingTokenPreview _tokenPreview = new();
     private RingPicture? _picture;
     private RingLayout? _scene;
@@ -46,16 +46,16 @@ public sealed partial class RingView : IAnimatedView
         get
         {
             var (placement, preview) = ((object)Context.Session.PlacementAt(Context.Cursor), (object?)_tokenPreview.GetPreviewRing(Placement.Current));
-            var requests = _requests.GetAt(
-                Context.Session, Context.Cursor, DisplayedKey, RingClientNames.For(Context.Session, Context.Stage));
+            var requests = _requests.GetAt(Context);
             var hasRing = Context.Stage?.ShowsTokens ?? true;
             var cacheKey = (Context.Snapshot.Nodes, Context.Snapshot.Faults, placement, (object?)Context.StagedRing,
-                preview, DisplayedKey,
+                preview, Context.Key,
                 Context.Selection.IsKeyHiddenForPrediction, requests, hasRing);
             if (_scene is null || _sceneCacheKey != cacheKey)
             {
                 _sceneCacheKey = cacheKey;
-                _scene = _tokenPreview.BuildLayout(Placement, Context.Snapshot, DisplayedKey, Context.Session.Options.Quorum.N, Context.Session.Options.VersionMode) with
+                _scene = _tokenPreview.BuildLayout(Placement, Context.Snapshot, Context.Key,
+                    Context.Session.Options.Quorum.N, Context.Session.Options.VersionMode) with
                 {
                     Transfers = [.. _transfers.GetStateAt(Context.Session, Context.Cursor).Links],
                     Requests = requests,
@@ -71,10 +71,8 @@ public sealed partial class RingView : IAnimatedView
         }
     }
 
-    private Key? DisplayedKey => Context.Selection.Key ?? Context.DefaultKey;
-
     private MessageFocus Subject =>
-        new(DisplayedKey, Context.Stage is not null, Context.Stage?.ShowsBackground ?? _isBackgroundShown);
+        new(Context.Key, Context.Stage is not null, Context.Stage?.ShowsBackground ?? _isBackgroundShown);
 
     /// <inheritdoc/>
     public ValueTask PushFrameAsync(IRunPlaybackView viewer) =>

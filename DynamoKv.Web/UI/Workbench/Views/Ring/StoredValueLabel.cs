@@ -8,9 +8,6 @@ public sealed record StoredValueLabel(Dot Dot, string Text)
 {
     public const int MaxLabelLength = 10;
 
-    private const int MaxHintLabelLength = 8;
-    private const int MaxLineLength = 14;
-
     /// <summary>True if any node stores a version that supersedes this version.</summary>
     public bool IsOutdated { get; init; }
 
@@ -25,33 +22,7 @@ public sealed record StoredValueLabel(Dot Dot, string Text)
     /// <summary>The length of the prefix that all siblings share, which the label omits.</summary>
     public int CommonPrefixLength { get; init; }
 
-    private string DistinctText => CommonPrefixLength == 0 ? Text : "…" + Text[CommonPrefixLength..];
-
-    /// <summary>The text of the value label, such as "milk" or "honey for C".</summary>
-    public string LabelText => HintTarget is { } target
-        ? TextTemplate.Format(RingText.ValueLabelHintFor, Truncate(DistinctText, MaxHintLabelLength),
-            TruncateStart(target.Value, MaxHintLabelLength))
-        : Truncate(DistinctText, MaxLabelLength);
-
-    /// <summary>The label text on up to two lines. The shared prefix is kept if the full value fits.</summary>
-    public ImmutableArray<string> LabelLines =>
-        (this with { CommonPrefixLength = 0 }).WrappedLines is var whole && whole.Any(line => line.EndsWith('…')) ? WrappedLines : whole;
-
-    private ImmutableArray<string> WrappedLines
-    {
-        get
-        {
-            var text = DistinctText;
-            if (HintTarget is { } target)
-            {
-                return [Truncate(text, MaxLineLength),
-                    TextTemplate.Format(RingText.ValueLabelHintLine, TruncateStart(target.Value, MaxHintLabelLength))];
-            }
-
-            var end = LabelText != text ? text.LastIndexOf(' ', Math.Min(MaxLineLength, text.Length - 1)) : -1;
-            return end <= 0 ? [LabelText] : [text[..end], Truncate(text[(end + 1)..], MaxLineLength)];
-        }
-    }
+    public string DistinctText => CommonPrefixLength == 0 ? Text : "…" + Text[CommonPrefixLength..];
 
     /// <summary>The full value with its annotations, such as "milk (old)" or "honey (hint for C)".</summary>
     public string Description
@@ -88,8 +59,4 @@ public sealed record StoredValueLabel(Dot Dot, string Text)
 
         return text;
     }
-
-    // Keeps the end of a name, because node names usually differ there (node-1, node-2).
-    private static string TruncateStart(string name, int maxLength) =>
-        name.Length <= maxLength ? name : "…" + name[^(maxLength - 1)..];
 }

@@ -29,17 +29,10 @@ public static class VersionLabels
         return string.Join("; ", own.Length == 0 ? hints : hints.Prepend(TextTemplate.FormatList(own)));
     }
 
-    /// <summary>
-    /// Formats the vector clock. If plain clocks would hide a conflict, formats the dot and context separately, such as
-    /// "(C,4) saw (B,1)".
-    /// </summary>
-    public static string FormatClock(VersionGraph graph, WrittenVersion version)
-    {
-        var seen = version.Seen.IsEmpty ? VersionsText.SawNothing : version.Seen.ToString().Trim('[', ']');
-        return FindFalselyDominatedSibling(graph) is not null
-            ? TextTemplate.Format(VersionsText.WriteSaw, version.Dot.Actor.Node, version.Dot.Counter, seen)
-            : version.Version.Clock.ToString();
-    }
+    /// <summary>Formats a write's dot and context separately, such as "(C,4) saw (B,1)".</summary>
+    public static string FormatDot(WrittenVersion version) => TextTemplate.Format(
+        VersionsText.WriteSaw, version.Dot.Actor.Node, version.Dot.Counter,
+        version.Seen.IsEmpty ? VersionsText.SawNothing : version.Seen.ToString().Trim('[', ']'));
 
     /// <summary>
     /// Finds a sibling that plain vector clocks would wrongly discard, along with the sibling that appears to supersede

@@ -4,11 +4,11 @@ using DynamoKv.Engine.Projections.Graphs;
 namespace DynamoKv.Web.UI.Workbench.Views.Versions;
 
 /// <summary>A version box and its position in the graph; X and Y are the top-left corner.</summary>
-public sealed record PlacedVersion(GraphVersion Version, int Row, double X, double Y, VersionBox Box)
+public sealed record PlacedVersion(GraphVersion Version, int Row, double X, double Y, Extent Box)
 {
-    public double CenterX => X + (Box.ActualWidth / 2);
+    public double CenterX => X + (Box.Width / 2);
 
-    public double Right => X + Box.ActualWidth;
+    public double Right => X + Box.Width;
 
     public double Bottom => Y + Box.Height;
 }
@@ -26,15 +26,12 @@ public sealed record VersionLayout(ImmutableArray<PlacedVersion> Versions, Immut
 {
     public const double GapX = 16;
 
-    public const double GapY = 38;
+    public const double GapY = 26;
 
     /// <summary>The margin around the graph, wide enough for an arrow to pass through.</summary>
-    public const double Margin = 10;
+    public const double Margin = 8;
 
-    public const double CollapsedCardHeight = 34;
-
-    /// <summary>The minimum scale to which a row may be shrunk to fit the viewport.</summary>
-    public const double MinScale = 0.85;
+    public const double CollapsedCardHeight = 18;
 
     /// <summary>The arrows from the card of collapsed older versions. Empty if no versions are collapsed.</summary>
     public ImmutableArray<VersionEdge> EdgesFromHidden { get; init; } = [];
@@ -47,24 +44,16 @@ public sealed record VersionLayout(ImmutableArray<PlacedVersion> Versions, Immut
     public static double GetWidth(int versions, double boxWidth) =>
         (2 * Margin) + (versions * boxWidth) + ((versions - 1) * GapX);
 
-    /// <summary>Returns the number of version boxes that fit side by side, which is at least 1.</summary>
-    public static int GetColumnCount(double availableWidth) =>
-        Math.Max(1, (int)(((availableWidth / MinScale) + GapX - (2 * Margin)) / (VersionBox.Width + GapX)));
-
     /// <summary>Lays out the visible versions, wrapping any layer that is wider than the available width.</summary>
-    public static VersionLayout Create(VisibleVersionGraph visible, double availableWidth) =>
-        Create(visible, GetColumnCount(availableWidth), VersionBox.Width);
-
-    /// <summary>Lays out the visible versions with at most the given number of boxes per row.</summary>
-    public static VersionLayout Create(VisibleVersionGraph visible, int maxColumns, double boxWidth)
+    internal static VersionLayout Create(VisibleVersionGraph visible, double availableWidth, VersionCard card)
     {
         var graph = DetachSiblings(visible.Graph);
         var layers = AssignLayers(graph.Versions);
         var widest = layers.Count == 0 ? 1 : layers.Values.CountBy(layer => layer).Max(row => row.Value);
-        var columns = Math.Min(maxColumns, widest);
-        var width = GetWidth(columns, boxWidth);
+        var columns = Math.Clamp((int)((availableWidth + GapX - (2 * Margin)) / (card.Width + GapX)), 1, widest);
+        var width = GetWidth(columns, card.Width);
         var top = visible.HiddenCount == 0 ? Margin : Margin + CollapsedCardHeight + GapY;
-        var placed = PlaceBoxes(graph, layers, columns, boxWidth, top);
+        var placed = PlaceBoxes(graph, layers, columns, card, top);
         ImmutableArray<SiblingFrame> frames = [.. placed.Values.OrderBy(box => box.Row)
             .GroupBy(box => layers[box.Version.Written.Dot])
             .Where(layer => layer.Count() > columns).Select(layer => new SiblingFrame([.. layer]))];
@@ -140,10 +129,10 @@ public sealed record VersionLayout(ImmutableArray<PlacedVersion> Versions, Immut
     }
 
     private static Dictionary<Dot, PlacedVersion> PlaceBoxes(
-        VersionGraph graph, Dictionary<Dot, int> layers, int columns, double boxWidth, double top)
+        VersionGraph graph, Dictionary<Dot, int> layers, int columns, VersionCard card, double top)
     {
         var placed = new Dictionary<Dot, PlacedVersion>();
-        var (width, rowIndex) = (GetWidth(columns, boxWidth), 0);
+        var (width, rowIndex) = (GetWidth(columns, card.Width), 0);
         foreach (var layer in graph.Versions.GroupBy(one => layers[one.Written.Dot]).OrderBy(layer => layer.Key))
         {
             var ordered = layer.OrderBy(version => GetMeanParentX(version, placed, width))
@@ -153,12 +142,12 @@ public sealed record VersionLayout(ImmutableArray<PlacedVersion> Versions, Immut
             top += isFramed ? SiblingFrame.LabelHeight : 0;
             foreach (var row in ordered.Chunk(columns))
             {
-                var left = (width - (row.Length * boxWidth) - ((row.Length - 1) * GapX)) / 2;
+                var left = (width - (row.Length * card.Width) - ((row.Length - 1) * GapX)) / 2;
                 foreach (var version in row)
                 {
                     placed[version.Written.Dot] = new PlacedVersion(
-                        version, rowIndex, left, top, VersionBox.Create(graph, version, boxWidth));
-                    left += boxWidth + GapX;
+                        version, rowIndex, left, top, card.Measure(version));
+                    left += card.Width + GapX;
                 }
 
                 top = row.Max(version => placed[version.Written.Dot].Bottom) + gap;

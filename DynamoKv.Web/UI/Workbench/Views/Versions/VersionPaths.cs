@@ -5,7 +5,7 @@ internal static class VersionPaths
 {
     private const double CornerRadius = 8;
     private const double BoxClearance = VersionLayout.GapX / 2; // Centered in the gap between two boxes.
-    private const double MinEdgeInset = 12;
+    private const double MaxStartOffset = 44;
 
     /// <summary>
     /// Builds an arrow to the top edge of a box or frame. The arrow is routed around intermediate rows so that it does not
@@ -18,14 +18,23 @@ internal static class VersionPaths
         var end = to.Y - 3;
         if (between.Length == 0)
         {
-            var pull = VersionLayout.GapY * 0.55;
-            return $"M{Format(x)} {Format(y)}C{Format(x)} {Format(y + pull)} {Format(to.CenterX)} {Format(end - pull)} {Format(to.CenterX)} {Format(end)}";
+            var lean = Math.Clamp((to.CenterX - x) / 3, -MaxStartOffset, MaxStartOffset);
+            var (tail, tip) = (new Point(x + lean, y + 1), new Point(to.CenterX - (lean / 2), end));
+            return $"M{tail}L{tip}{BuildHead(tail, tip)}";
         }
 
         var channelX = FindChannelX(between, x, to.CenterX);
         var (upper, lower) = (between.Min(box => box.Y) - (VersionLayout.GapY / 2), to.Y - (VersionLayout.GapY / 2));
-        x = Math.Clamp(channelX, x - (VersionBox.Width / 2) + MinEdgeInset, x + (VersionBox.Width / 2) - MinEdgeInset);
-        return $"M{Format(x)} {Format(y)}{BuildBend(x, channelX, upper, lower)}{BuildBend(channelX, to.CenterX, lower, end)}V{Format(end)}";
+        x = Math.Clamp(channelX, x - MaxStartOffset, x + MaxStartOffset);
+        return $"M{Format(x)} {Format(y)}{BuildBend(x, channelX, upper, lower)}{BuildBend(channelX, to.CenterX, lower, end)}V{Format(end)}"
+            + BuildHead(new Point(to.CenterX, y), new Point(to.CenterX, end));
+    }
+
+    private static string BuildHead(Point tail, Point tip)
+    {
+        var neck = tip.Toward(tail, 7 / tip.DistanceTo(tail));
+        var (x, y) = ((neck.Y - tip.Y) / 2, (tip.X - neck.X) / 2);
+        return $"M{neck.Offset(x, y)}L{tip}M{neck.Offset(-x, -y)}L{tip}";
     }
 
     /// <summary>Builds a path segment that runs down, across and down again, with rounded corners.</summary>

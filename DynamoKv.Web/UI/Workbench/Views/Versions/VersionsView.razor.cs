@@ -6,18 +6,14 @@ namespace DynamoKv.Web.UI.Workbench.Views.Versions;
 /// <summary>Shows the selected key's version history up to the cursor and lets the user resolve siblings.</summary>
 public sealed partial class VersionsView
 {
-    /// <summary>The maximum number of keys per node in the key selector.</summary>
-    public const int MaxKeys = 200;
-
     /// <summary>The width that is assumed until the browser reports the actual width.</summary>
     private const double DefaultWidth = 550;
 
+    private readonly LastResult<VersionGraph> _graphs = new();
+    private readonly LastResult<(Drawing, Extent)> _wholeGraph = new();
     private IReadOnlyList<Dot> _comparedDots = [];
     private IncrementalLogProjection<VersionHistory>? _historyProjection;
     private VersionGraph? _graph;
-    private VersionLayout? _stageLayout;
-    private IReadOnlyList<Key> _keys = [];
-    private (object Nodes, long Cursor, Key? Key, bool IsOnStage) _graphCacheKey;
     private double _availableWidth = DefaultWidth;
     private bool _showsAllVersions;
 
@@ -26,9 +22,18 @@ public sealed partial class VersionsView
 
     private bool IsLastWriteWins => Context.Session.Options.VersionMode == VersionMode.LastWriteWins;
 
+    private object PictureInputs => (_graph, Context.Selection, Context.OwnOperations, Context.Stage);
+
+    private string Label => TextTemplate.Format(VersionsText.Caption, _graph?.Key);
+
+    private string EmptyReason => _graph is null ? VersionsText.NoKey
+        : TextTemplate.Format(Context.IsLive ? VersionsText.NotReported : VersionsText.NotWritten, _graph.Key);
+
     /// <summary>A sentence that describes what a read would return, or null if the key has no versions.</summary>
     private string? Summary => _graph?.Current.ToArray() switch
     {
+        [_] when Context.IsCompact => VersionsText.BriefOne,
+        { Length: > 1 and var count } when Context.IsCompact => TextTemplate.Format(VersionsText.BriefSeveral, count),
         [{ Written.Version.IsTombstone: true } only] => TextTemplate.Format(
             VersionsText.LeadDeleted, _graph.Key, VersionLabels.FormatName(only.Written)),
         [var only] => TextTemplate.Format(VersionsText.LeadOne, _graph.Key, VersionLabels.FormatName(only.Written)),
@@ -42,70 +47,43 @@ public sealed partial class VersionsView
     /// <inheritdoc/>
     protected override void OnParametersSet()
     {
-        var cacheKey = (
-            Context.Snapshot.Nodes, Context.Cursor, Context.Selection.Key ?? Context.DefaultKey, Context.IsOnStage);
-        if (_graph is not null && cacheKey.Equals(_graphCacheKey))
-        {
-            return;
-        }
-
-        _graphCacheKey = cacheKey;
-        var shown = Context.Selection.Key ?? Context.DefaultKey ?? RetainedKey;
-        _keys = GetSelectableKeys(Context.Snapshot, shown);
-        _graph = (shown ?? FindKeyWithMostSiblings()) is { } key ? BuildGraph(key) : null;
-        _stageLayout = Context.IsOnStage && _graph is { Versions.IsEmpty: false }
-            ? VersionStageLayout.Create(_graph)
-            : null;
+        var retained = _graph is { Versions.IsEmpty: false } ? _graph.Key : (Key?)null;
+        _graph = (Context.Key ?? retained ?? InformativeKeyFinder.Find(Context.Session, Context.Snapshot)) is { } key
+            ? BuildGraph(key) : null;
         _comparedDots = [.. _comparedDots.Where(dot => _graph?.Find(dot) is not null)];
-        if (_graph is not null)
-        {
-            // Fetch the key's rows, because this view may have chosen the key itself.
-            Context.Session.RequestKeyRows(_graph.Key);
-        }
     }
-
-    private static IReadOnlyList<Key> GetSelectableKeys(ClusterSnapshot snapshot, Key? selectedKey)
-    {
-        var keys = new SortedSet<Key>(snapshot.Nodes.Values.SelectMany(node => node.Rows.Keys.Take(MaxKeys)).Take(MaxKeys * 2));
-        if (selectedKey is { } key)
-        {
-            keys.Add(key);
-        }
-
-        return [.. keys];
-    }
-
-    /// <summary>The previously displayed key, if a node still stores it. Prevents unexpected key changes.</summary>
-    private Key? RetainedKey => _graph is { Key: var key } && Context.Snapshot.Nodes.Values.Any(node => node.Rows.ContainsKey(key)) ? key : null;
-
-    private Key? FindKeyWithMostSiblings() =>
-        _keys.Count == 0 ? null : _keys.MaxBy(key => Context.Snapshot.Nodes.Values.Max(node => node.Rows.GetValueOrDefault(key)?.Count ?? 0));
 
     private VersionGraph BuildGraph(Key key)
     {
         if (_historyProjection is null || _graph?.Key != key)
         {
-            _historyProjection = new IncrementalLogProjection<VersionHistory>(() => new VersionHistory(key), (history, entries) => history.Apply(entries));
+            _historyProjection = new(() => new VersionHistory(key), (history, entries) => history.Apply(entries));
+            _showsAllVersions = false;
         }
 
-        return VersionGraph.Of(_historyProjection.GetStateAt(Context.Session, Context.Cursor), Context.Snapshot, Context.Session.Options.VersionMode);
+        Context.Session.RequestKeyRows(key);
+        var history = _historyProjection.GetStateAt(Context.Session, Context.Cursor);
+        return _graphs.Get(
+            (history, Context.Snapshot.Nodes), () =>
+                VersionGraph.Of(history, Context.Snapshot, Context.Session.Options.VersionMode));
     }
 
-    private void SelectKey(ChangeEventArgs change)
+    /// <summary>Selects a version and the request that wrote it, or expands the older versions.</summary>
+    private void Select(PictureTarget target)
     {
-        if (Key.TryCreate(change.Value as string, out var key, out _))
+        if (target.Version is not { } dot)
         {
-            Context.Host.Select(Context.Selection with { Key = key });
+            _showsAllVersions = true;
+            return;
         }
+
+        _comparedDots = _comparedDots.Contains(dot) ? [.. _comparedDots.Except([dot])]
+            : [.. _comparedDots.TakeLast(1), dot];
+        var written = Context.Selection.Version == dot ? null : _graph?.Find(dot)?.Written;
+        Context.Host.Select(
+            Context.Selection with { Key = _graph?.Key, Version = written?.Dot, Operation = written?.Operation,
+                Message = null });
     }
-
-    private void Resize(BoardSize size) => _availableWidth = size.Width;
-
-    private void ToggleOlderVersions() => _showsAllVersions = !_showsAllVersions;
-
-    private void ToggleComparedVersion(Dot dot) => _comparedDots = _comparedDots.Contains(dot)
-        ? [.. _comparedDots.Where(other => other != dot)]
-        : [.. _comparedDots.TakeLast(1), dot];
 
     /// <summary>Sends the put through the key's first available replica, which coordinates the write.</summary>
     private Task<ClientResponse?> SendPutAsync(WriteContent content, CausalContext context)

@@ -9,16 +9,19 @@ public sealed record VisibleVersionGraph(VersionGraph Graph, int HiddenCount, Im
     public static VisibleVersionGraph ShowAll(VersionGraph graph) => new(graph, 0, []);
 
     /// <summary>
-    /// Shows the current versions, their parents, and the versions they overwrote under last-write-wins. If these do
-    /// not fit side by side, shows only the current versions.
+    /// Shows the current versions and, optionally, their parents and the versions that they overwrote under
+    /// last-write-wins.
     /// </summary>
-    public static VisibleVersionGraph ShowRecent(VersionGraph graph, double availableWidth)
+    public static VisibleVersionGraph ShowRecent(VersionGraph graph, bool hasParents)
     {
         var current = graph.Current.ToArray();
         var shown = current.Select(version => version.Written.Dot).ToHashSet();
-        var lost = graph.Versions.Where(version => !version.IsCurrent && version.LostTo is { } to && shown.Contains(to)).Select(version => version.Written.Dot).ToArray();
+        var lost = graph.Versions
+            .Where(version => version is { IsCurrent: false, IsOrderedByTimestamp: true } && version.LostTo is { } to
+                && shown.Contains(to))
+            .Select(version => version.Written.Dot).ToArray();
         var replaced = current.SelectMany(version => version.Parents).Distinct().ToArray();
-        shown.UnionWith(Math.Max(current.Length + lost.Length, replaced.Length) > VersionLayout.GetColumnCount(availableWidth) ? [] : replaced.Concat(lost));
+        shown.UnionWith(hasParents ? replaced.Concat(lost) : []);
         var hiddenCount = graph.Versions.Length - shown.Count + graph.LeftOut;
         if (shown.Count == 0 || hiddenCount == 0)
         {

@@ -53,7 +53,7 @@ internal sealed class FlowLaneLayout
             var (first, minRows) = (top + FirstRowOffset, GetMinRows(group));
             var packed = PackIntoRows(group.Select(call => (call.Bar, call.X1, call.X2)), first, viewport, Math.Clamp(minRows + rows, minRows, MaxRows));
             var taken = Math.Max(packed.Max(call => call.Bar.Row) + 1, minRows);
-            all.Add(new FlowLane(group.Key, null, first));
+            all.Add(new FlowLane(ClientDisplayName.Format(group.Key), null, first));
             calls.AddRange(packed);
             top += RowHeight * taken;
             rows -= taken - minRows;

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.UI.Workbench.Faults;
+using DynamoKv.Web.UI.Workbench.Views.Ring.Painting;
 
 namespace DynamoKv.Web.UI.Workbench.Views.Ring.Actions;
 
@@ -11,12 +12,12 @@ public static class RingActions
         NodeToolbarActions.ForNode(node, snapshot).Where(option => option.DisabledReason is null);
 
     /// <summary>Returns the partition along a line, or null if all nodes are on the same side of the line.</summary>
-    public static PartitionAction? SplitAlong(Point from, Point to, RingLayout scene, ClusterSnapshot snapshot)
+    public static PartitionAction? SplitAlong(Point from, Point to, RingFrame frame, ClusterSnapshot snapshot)
     {
-        var side = scene.Nodes
+        var side = snapshot.Nodes.Keys.Zip(frame.Nodes, (id, box) => (Id: id, Location: box.Center))
             .Where(node => (to.X - from.X) * (node.Location.Y - from.Y) > (to.Y - from.Y) * (node.Location.X - from.X))
-            .Select(node => node.View.Id).ToHashSet();
-        return side.Count == 0 || side.Count == scene.Nodes.Length ? null
+            .Select(node => node.Id).ToHashSet();
+        return side.Count == 0 || side.Count == snapshot.Nodes.Count ? null
             : FaultActionFactory.CreatePartition(snapshot, side);
     }
 

@@ -35,7 +35,7 @@ public enum MessageStyle
 /// <param name="Reset">True to discard the messages of earlier frames.</param>
 /// <param name="Messages">
 /// One row per message: number, sender index, receiver index, style, send time, arrival time, 1 if dropped, and the
-/// label: 0 for a symbol, 1 for a value of the selected key, or 2 for a value of another key.
+/// label: 0 for a symbol, 1 for a value of the selected key, or 2 for a message about another key.
 /// </param>
 /// <param name="Lost">The IDs of messages that were dropped after their animation started.</param>
 public sealed record MotionFrame(

@@ -160,15 +160,13 @@ public sealed class MotionFrameBuilder
         [
             sent.Number, indexes[sent.Sender], indexes[sent.Receiver], (int)MotionFrame.GetStyle(sent.Message),
             sent.SentAt.Microseconds, end.Microseconds, sent.ArrivesAt is null ? 1 : 0,
-            RingMessageLabel.Create(sent.Message).CarriesValue
-                ? EncodeValueLabel(Focus.IsAboutKey(sent.Message, snapshot))
-                : 0,
+            EncodeLabel(RingMessageLabel.Create(sent.Message).CarriesValue, Focus.IsAboutKey(sent.Message, snapshot)),
         ];
     }
 
-    /// <summary>In the workbench, every value is yellow until the user selects a key.</summary>
-    private int EncodeValueLabel(bool isAboutKey) =>
-        isAboutKey || Focus is { Key: null, HidesOtherKeys: false } ? 1 : 2;
+    /// <summary>Every value is yellow until a key is selected.</summary>
+    private int EncodeLabel(bool carriesValue, bool isAboutKey) =>
+        !isAboutKey && Focus.Key is not null ? 2 : carriesValue ? 1 : 0;
 
     /// <summary>Animates a real message from the current time, because members report messages after arrival.</summary>
     private double[] EncodeMessage(
@@ -181,9 +179,8 @@ public sealed class MotionFrameBuilder
         return
         [
             seen.Number, indexes[seen.Node], indexes[seen.Receiver], (int)MotionFrame.GetStyle(seen.What), start.Microseconds, end.Microseconds, 0,
-            RingMessageLabel.Create(seen.What).CarriesValue
-                ? EncodeValueLabel(Focus.IsAboutKey(seen.Operation, state.Snapshot))
-                : 0,
+            EncodeLabel(
+                RingMessageLabel.Create(seen.What).CarriesValue, Focus.IsAboutKey(seen.Operation, state.Snapshot)),
         ];
     }
 

@@ -1,4 +1,5 @@
 using DynamoKv.Web.UI.Shared.Interop;
+using DynamoKv.Web.UI.Workbench.Views.Ring.Painting;
 using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.UI.Workbench.Views.Ring.Animation;
@@ -8,25 +9,21 @@ public sealed partial class MotionLayer : IAsyncDisposable
 {
     private readonly BrowserScript _script = new("./js/motion.js", "start");
     private ElementReference _canvas;
-    private Point[] _lastSentPositions = [];
+    private RingFrame? _sentFrame;
 
-    /// <summary>The positions of the nodes, ordered by node name.</summary>
     [Parameter, EditorRequired]
-    public IReadOnlyList<Point> NodePositions { get; set; } = [];
+    public RingFrame Frame { get; set; } = null!;
 
     [Inject]
     private IJSRuntime Browser { get; set; } = null!;
 
     /// <summary>Sends a frame and waits for the browser to receive it, so a slow browser gets fewer frames.</summary>
-    public async ValueTask PushAsync(MotionFrame frame)
-    {
-        if (IsReady && !NodePositions.SequenceEqual(_lastSentPositions))
-        {
-            await _script.InvokeVoidAsync("place", (object)CaptureNodePositions());
-        }
+    public ValueTask PushAsync(MotionFrame frame) => _script.InvokeVoidAsync("frame", frame);
 
-        await _script.InvokeVoidAsync("frame", frame);
-    }
+    /// <summary>Sends the positions of the nodes if they have moved, for example after a resize.</summary>
+    public ValueTask PlaceNodesAsync() => _sentFrame?.Size == Frame.Size && _sentFrame.Nodes.SequenceEqual(Frame.Nodes)
+        ? ValueTask.CompletedTask
+        : _script.InvokeVoidAsync("place", CaptureNodePositions(), Frame.Size.Width);
 
     public ValueTask ShowBackgroundAsync(bool isShown) => _script.InvokeVoidAsync("background", isShown);
 
@@ -37,7 +34,8 @@ public sealed partial class MotionLayer : IAsyncDisposable
 
     /// <inheritdoc/>
     protected override Task OnAfterRenderAsync(bool firstRender) => firstRender
-        ? _script.EnsureStartedAsync(Browser, () => [_canvas, CaptureNodePositions(), RingGeometry.Size, RingText.NotDelivered])
+        ? _script.EnsureStartedAsync(
+            Browser, () => [_canvas, CaptureNodePositions(), Frame.Size.Width, RingText.NotDelivered])
         : Task.CompletedTask;
 
     /// <inheritdoc/>
@@ -45,8 +43,7 @@ public sealed partial class MotionLayer : IAsyncDisposable
 
     private double[][] CaptureNodePositions()
     {
-        _lastSentPositions = [.. NodePositions];
-        var radius = RingGeometry.DiscRadius * RingGeometry.GetDiscScale(_lastSentPositions.Length);
-        return [.. _lastSentPositions.Select(position => new[] { position.X, position.Y, radius })];
+        _sentFrame = Frame;
+        return [.. Frame.Nodes.Select(box => new[] { box.Center.X, box.Center.Y, box.Width / 2, box.Height / 2 })];
     }
 }

@@ -26,6 +26,17 @@ public sealed record ClientMark(string Name, string Context)
     /// <summary>True for the client that sent the key's latest request.</summary>
     public bool IsLatest { get; init; }
 
+    public bool IsWaiting { get; init; }
+
+    /// <summary>The operation alone, such as "put".</summary>
+    public string Verb { get; init; } = "";
+
+    public string OutcomeSymbol => Entry is null || IsWaiting ? "" : HasFailed ? "✕" : "✓";
+
+    public string Outcome => JoinWords(OutcomeSymbol, Response.TrimEnd(':'));
+
+    public string OutcomeInk => IsWaiting ? "ink-quiet" : HasFailed ? "ink-bad" : "ink-good";
+
     public string RequestDescription => JoinWords(Request, Value, SentContext);
 
     public string ResponseDescription => JoinWords(Response, string.Join(", ", ReturnedValues));

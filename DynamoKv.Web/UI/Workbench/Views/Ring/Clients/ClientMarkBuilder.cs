@@ -6,7 +6,6 @@ namespace DynamoKv.Web.UI.Workbench.Views.Ring.Clients;
 internal static class ClientMarkBuilder
 {
     private const int MaxClients = 3;
-    private const int MaxValues = 3;
     private const int MaxValueLength = 24;
     private const int MaxDecodedBytes = 200;
     private const int MaxClockLength = 40;
@@ -19,17 +18,9 @@ internal static class ClientMarkBuilder
             .Select(client => Describe(client.Key, [.. client]) with { IsLatest = client.Key == recent[0] })];
     }
 
-    /// <summary>Formats the first few values. The last item counts the others.</summary>
-    public static ImmutableArray<string> FormatValues(SiblingSet versions)
-    {
-        var shown = versions.Siblings.Length > MaxValues ? MaxValues - 1 : MaxValues;
-        ImmutableArray<string> values = [.. versions.Siblings.Take(shown)
-            .Select(
-                version => StoredValueLabel.Truncate(ClientResponseFormatter.FormatValue(version), MaxValueLength))];
-        return versions.Siblings.Length > shown
-            ? values.Add(TextTemplate.Format(RingText.ValueLabelMore, versions.Siblings.Length - shown))
-            : values;
-    }
+    public static ImmutableArray<string> FormatValues(SiblingSet versions) =>
+        [.. versions.Siblings.Select(
+            version => StoredValueLabel.Truncate(ClientResponseFormatter.FormatValue(version), MaxValueLength))];
 
     private static ClientMark Describe(string name, TracedRequest[] requests)
     {
@@ -41,6 +32,8 @@ internal static class ClientMarkBuilder
         return new ClientMark(name, FormatContext(held, RingText.HeldContext, RingText.NoContext))
         {
             Entry = request.Operation.Entry,
+            Verb = request.Kind.ToString().ToLowerInvariant(),
+            IsWaiting = !requests[^1].HasEnded,
             Request = TextTemplate.Format("{0} {1}", request.Kind.ToString().ToLowerInvariant(),
                 StoredValueLabel.Truncate(TextTemplate.FormatKey(request.Key), MaxValueLength)),
             Value = request is ClientRequest.Put put ? FormatContent(put.Content) : null,

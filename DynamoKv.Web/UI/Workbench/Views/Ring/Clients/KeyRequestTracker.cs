@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Workbench.Views.Flow.Request;
+
 namespace DynamoKv.Web.UI.Workbench.Views.Ring.Clients;
 
 /// <summary>
@@ -12,43 +14,56 @@ internal sealed class KeyRequestTracker
     private const int MaxRequests = 64;
 
     private readonly List<TracedRequest> _requests = [];
+    private readonly Dictionary<long, TracedRequest> _requestsByMessage = [];
+    private readonly LastResult<RingRequests> _result = new();
     private (IClusterLog Log, Key Key)? _subject;
     private WorldEvent.ClientAsked? _lastAsked;
     private long _readThrough;
     private long _lastChange;
-    private RingRequests? _result;
-    private RingClientNames? _names;
+    private TracedRequest? _shown;
+
+    public RingRequests GetAt(ViewContext context) => GetAt(
+        context.Session, context.Cursor, context.Key, new RingClientNames(context.OwnOperations, context.Stage),
+        context.Selection with { Operation = context.Selection.Operation ?? context.DefaultOperation });
 
     /// <summary>Returns the requests as of an event. Returns the same instance until they change.</summary>
-    public RingRequests GetAt(IClusterSession session, long cursor, Key? key, RingClientNames names)
+    /// <param name="focus">The message or operation whose request is shown instead of the latest request.</param>
+    public RingRequests GetAt(
+        IClusterSession session, long cursor, Key? key, RingClientNames names, Selection? focus = null)
     {
-        if (key is not { } selected)
+        if (key is not { } selected || Read(session, cursor, selected) is not [.., var latest])
         {
             return RingRequests.None;
         }
 
-        if (_subject != (session, selected) || cursor < _lastChange || cursor - _readThrough > MaxLookBack)
+        var shown = _shown = (focus?.Message is { } number ? _requests.Find(one => one.HasMessage(number)) : null)
+            ?? (focus?.Operation is { } operation ? Find(operation) : null) ?? latest;
+        return _result.Get((shown, _lastChange, names), () =>
+        {
+            var clients = ClientMarkBuilder.Build(_requests[..(_requests.IndexOf(shown) + 1)], names);
+            var meter = QuorumMeterBuilder.Build(shown, session);
+            return new RingRequests(clients, meter, [.. shown.LostMessages])
+            {
+                Flow = RequestFlowBuilder.Build(shown, clients.First(client => client.IsLatest), meter, session),
+                LastWrite = _requests.FindLast(
+                    one => !one.IsReading && one.Answers.Exists(ack => ack.IsSuccess))?.Request,
+            };
+        });
+    }
+
+    /// <summary>Returns the key's recent requests as of an event, oldest first.</summary>
+    public IReadOnlyList<TracedRequest> Read(IClusterSession session, long cursor, Key key)
+    {
+        if (_subject != (session, key) || cursor < _lastChange || cursor - _readThrough > MaxLookBack)
         {
             _requests.Clear();
-            (_subject, _lastAsked, _result, _lastChange) = ((session, selected), null, null, 0);
+            _requestsByMessage.Clear();
+            (_subject, _lastAsked, _lastChange) = ((session, key), null, 0);
             _readThrough = Math.Max(0, cursor - MaxLookBack);
         }
 
-        ReadThrough(session, cursor, selected);
-        if (_result is null || _names != names)
-        {
-            _names = names;
-            _result = _requests is [.., var latest]
-                ? new RingRequests(ClientMarkBuilder.Build(_requests, names), QuorumMeterBuilder.Build(latest, session),
-                    [.. latest.LostMessages])
-                {
-                    LastWrite = _requests.FindLast(one => !one.IsReading && one.Answers.Exists(ack => ack.IsSuccess))
-                        ?.Request,
-                }
-                : RingRequests.None;
-        }
-
-        return _result;
+        ReadThrough(session, cursor, key);
+        return _requests;
     }
 
     private void ReadThrough(IClusterSession log, long cursor, Key key)
@@ -63,7 +78,7 @@ internal sealed class KeyRequestTracker
                 var hasExpired = _requests is [.., var latest] && latest.TryExpire(entry.At, timeout);
                 if (Apply(entry, key) || hasExpired)
                 {
-                    (_lastChange, _result) = (entry.Number, null);
+                    _lastChange = entry.Number;
                 }
             }
 
@@ -82,11 +97,16 @@ internal sealed class KeyRequestTracker
                 return true;
             case TraceEvent.RequestEntered { Request: var request } when request.Key == key:
                 var client = _lastAsked?.Operation == request.Operation ? _lastAsked.Client : null;
-                _requests.Add(new TracedRequest(request) { Client = client });
-                _requests.RemoveRange(0, Math.Max(0, _requests.Count - MaxRequests));
+                _requests.Add(new TracedRequest(request) { Client = client, Entries = { entry } });
+                _requests.RemoveRange(_requests[0] == _shown ? 1 : 0, Math.Max(0, _requests.Count - MaxRequests));
                 return true;
             case WorldEvent.MessageDropped dropped:
-                return _requests is [.., var latest] && latest.TryRecordLoss(dropped.Number);
+                return EndMessage(dropped.Number, entry);
+            case WorldEvent.MessageDelivered delivered:
+                return EndMessage(delivered.Number, entry);
+            case WorldEvent.MessageDelayed delayed when _requestsByMessage.TryGetValue(delayed.Number, out var sender):
+                sender.Apply(entry);
+                return true;
             case WorldEvent.NodeCrashed crashed:
                 _requests.FindAll(one => one.Request.Operation.Entry == crashed.Node).ForEach(one => one.Abandon());
                 return true;
@@ -96,8 +116,20 @@ internal sealed class KeyRequestTracker
             default:
                 var traced = TracedRequest.GetOperation(entry.What) is { } operation ? Find(operation) : null;
                 traced?.Apply(entry);
+                if (traced is not null && entry.What is WorldEvent.MessageSent sent)
+                {
+                    _requestsByMessage[sent.Number] = traced;
+                }
+
                 return traced is not null;
         }
+    }
+
+    private bool EndMessage(long number, LogEntry entry)
+    {
+        _requestsByMessage.Remove(number, out var traced);
+        traced?.Apply(entry);
+        return traced is not null;
     }
 
     private TracedRequest? Find(OperationId operation) => _requests.FindLast(one => one.Request.Operation == operation);

@@ -1,19 +1,14 @@
-using DynamoKv.Web.Sessions.Archive;
-
 namespace DynamoKv.Web.UI.Workbench.Views.Ring.Clients;
 
 /// <summary>Names the client of each request.</summary>
-/// <param name="Unnamed">The name for requests that neither the script nor the event log attributes.</param>
-/// <param name="Scripted">The clients of a lesson's scripted requests, or null outside a lesson.</param>
-internal sealed record RingClientNames(string Unnamed, ImmutableDictionary<OperationId, string>? Scripted = null)
+/// <param name="Own">The requests that the viewer sent.</param>
+internal sealed record RingClientNames(ImmutableHashSet<OperationId> Own, StageOptions? Stage = null)
 {
-    public static RingClientNames For(IClusterSession session, StageOptions? stage) =>
-        new(
-            session.Mode == SessionMode.Live || RecordedSession.FindRecording(session) is not null
-                ? RingText.ClientUnnamed
-                : RingText.ClientYou,
-            stage?.ClientNames);
-
     public string GetName(TracedRequest traced) =>
-        Scripted?.GetValueOrDefault(traced.Request.Operation) ?? traced.Client ?? Unnamed;
+        FindName(traced.Request.Operation, traced.Client) ?? RingText.ClientUnnamed;
+
+    /// <param name="logged">The client's name in the event log, if any.</param>
+    public string? FindName(OperationId operation, string? logged) =>
+        Stage?.ClientNames.GetValueOrDefault(operation) ?? logged
+        ?? (Own.Contains(operation) || Stage is { HasSingleUser: true } ? RingText.ClientYou : null);
 }

@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Workbench.Views.Flow.Request;
+
 namespace DynamoKv.Web.UI.Workbench.Views.Ring.Clients;
 
 /// <summary>What the ring shows about the recent requests for the selected key.</summary>
@@ -11,6 +13,9 @@ public sealed record RingRequests(
 
     /// <summary>The user's client before it has sent a request.</summary>
     public static RingRequests Idle { get; } = new([new ClientMark(RingText.ClientYou, RingText.NoContext)], null, []);
+
+    /// <summary>The messages and events of the request whose quorum is shown, or null if there is none.</summary>
+    internal RequestFlow? Flow { get; init; }
 
     /// <summary>The latest of the recent writes that some node stored, or null if there is none.</summary>
     public ClientRequest? LastWrite { get; init; }

@@ -11,6 +11,14 @@ internal sealed class TracedRequest(ClientRequest request)
     /// <summary>The client's name in the log, or null if the client is unnamed.</summary>
     public string? Client { get; set; }
 
+    /// <summary>The log entries of the request, starting with its arrival.</summary>
+    public List<LogEntry> Entries { get; } = [];
+
+    public bool HasEnded => Response is not null || IsAbandoned;
+
+    /// <summary>Caches the state of the cluster when the request arrived.</summary>
+    public ClusterSnapshot? InitialSnapshot { get; set; }
+
     public NodeId? Coordinator { get; private set; }
 
     /// <summary>The number of the event at which the coordinator chose the replicas.</summary>
@@ -57,7 +65,8 @@ internal sealed class TracedRequest(ClientRequest request)
         WorldEvent.MessageSent sent => sent.Message.About,
         TraceEvent.Coordinating coordinating => coordinating.Operation,
         TraceEvent.AnswerCounted counted => counted.Operation,
-        TraceEvent.VersionsStored { Reason: StoreReason.Coordinated } stored => stored.Operation,
+        WorldEvent.MessageSeen seen => seen.Operation,
+        TraceEvent.VersionsStored stored => stored.Operation,
         TraceEvent.HintKept kept => kept.Operation,
         TraceEvent.FallbackAsked asked => asked.Operation,
         TraceEvent.OperationSettled settled => settled.Response.Operation,
@@ -68,8 +77,12 @@ internal sealed class TracedRequest(ClientRequest request)
 
     public void Apply(LogEntry entry)
     {
+        Entries.Add(entry);
         switch (entry.What)
         {
+            case WorldEvent.MessageDropped dropped:
+                LostMessages.AddRange(_sent.Where(sent => sent.Number == dropped.Number));
+                break;
             case TraceEvent.Coordinating coordinating:
                 (Coordinator, CoordinatedAt) = (entry.Node, entry.Number);
                 (_coordinatedSince, IsPastTimeout) = (entry.At, false);
@@ -81,7 +94,7 @@ internal sealed class TracedRequest(ClientRequest request)
                 Answers.Add(counted);
                 Required = counted.Required;
                 break;
-            case TraceEvent.VersionsStored:
+            case TraceEvent.VersionsStored { Reason: StoreReason.Coordinated }:
                 StartWriting();
                 break;
             case TraceEvent.HintKept kept when entry.Node is { } holder && Request is not ClientRequest.Get:
@@ -107,6 +120,9 @@ internal sealed class TracedRequest(ClientRequest request)
         }
     }
 
+    public bool HasMessage(long number) => Entries.Exists(entry =>
+        ((entry.What as WorldEvent.MessageSent)?.Number ?? (entry.What as WorldEvent.MessageSeen)?.Number) == number);
+
     public void Abandon() => IsAbandoned = Response is null;
 
     /// <summary>Records the time. Returns true only for the first call after the timeout has passed.</summary>
@@ -116,18 +132,6 @@ internal sealed class TracedRequest(ClientRequest request)
         var expires = !IsPastTimeout && _coordinatedSince is { } since && now - since >= timeout;
         IsPastTimeout |= expires;
         return expires;
-    }
-
-    /// <summary>Records that the network dropped a message. Returns false if another request sent it.</summary>
-    public bool TryRecordLoss(long number)
-    {
-        var message = _sent.Find(sent => sent.Number == number);
-        if (message is not null)
-        {
-            LostMessages.Add(message);
-        }
-
-        return message is not null;
     }
 
     private void RecordMessage(MessageView sent)

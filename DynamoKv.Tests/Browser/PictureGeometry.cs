@@ -1,0 +1,60 @@
+using Microsoft.Playwright;
+
+namespace DynamoKv.Tests.Browser;
+
+/// <summary>Measures the rendered text of every picture on a page.</summary>
+internal static class PictureGeometry
+{
+    private const string IsSettledScript =
+        """
+        () => document.fonts.status === 'loaded' && [...document.querySelectorAll('.picture-surface')].every(surface => {
+          const [width, height] = (surface.dataset.size ?? '').split('x').map(Number);
+          return !surface.checkVisibility() || Math.abs(width - surface.clientWidth) <= 1 && Math.abs(height - surface.clientHeight) <= 1;
+        })
+        """;
+
+    private const string FindProblemsScript =
+        """
+        () => {
+          const problems = [];
+          const intersects = (a, b) =>
+            Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0.5 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 0.5;
+          const contains = (a, b) => b.left >= a.left - 1 && b.right <= a.right + 1 && b.top >= a.top - 1 && b.bottom <= a.bottom + 1;
+          for (const svg of [...document.querySelectorAll('svg.picture')].filter(one => one.checkVisibility())) {
+            const pane = svg.closest('.pane, .stage-box, .follow-pane');
+            const overlays = [...pane.querySelectorAll('button, p:not(.visually-hidden, .ring-says)')].filter(one => one.checkVisibility());
+            const texts = [...svg.querySelectorAll('text')].map(element => {
+              const { left, right, top, bottom } = element.getBoundingClientRect();
+              const size = parseFloat(getComputedStyle(element).fontSize) * element.getScreenCTM().a;
+              return { element, size, left, right, top: (top + bottom - size) / 2, bottom: (top + bottom + size) / 2 };
+            });
+            const shapes = [...svg.querySelectorAll('rect:not(.focus-frame)')];
+            const isScrolled = svg.closest('.is-tall') !== null;
+            texts.forEach((text, index) => {
+              const report = problem => problems.push(`"${text.element.textContent}" ${problem}`);
+              const later = shapes.filter(shape => text.element.compareDocumentPosition(shape) & Node.DOCUMENT_POSITION_FOLLOWING);
+              const card = text.element.closest('.node, .node-details, .version, .client-card, .quorum-meter')?.querySelector(':scope > rect');
+              const frames = [svg, card, isScrolled ? null : pane, text.element.closest('.slip, .badge, .clock-entry')?.querySelector('rect')];
+              if (text.size < 11.95) report(`is ${text.size.toFixed(1)} px`);
+              if (frames.some(frame => frame && !contains(frame.getBoundingClientRect(), text))) report('is clipped');
+              if ([...later, ...isScrolled ? [] : overlays].some(other => intersects(other.getBoundingClientRect(), text))) report('is covered');
+              for (const other of texts.slice(index + 1).filter(one => intersects(one, text))) report(`overlaps "${other.element.textContent}"`);
+            });
+          }
+          for (const summary of document.querySelectorAll('.pane-head .view-now')) {
+            if (summary.scrollHeight > summary.clientHeight + 2) problems.push(`"${summary.textContent}" is clipped`);
+          }
+          return problems;
+        }
+        """;
+
+    /// <summary>Waits until every picture has been laid out for its current size.</summary>
+    public static Task WaitUntilSettledAsync(IPage page) => page.WaitForFunctionAsync(IsSettledScript);
+
+    /// <summary>Lists the text that overlaps other text, is covered or clipped, or is smaller than 12 pixels.</summary>
+    public static async Task<IEnumerable<string>> FindProblemsAsync(IPage page, string description)
+    {
+        var found = await page.WaitForFunctionAsync($"() => ({IsSettledScript})() && ({FindProblemsScript})()");
+        return (await found.JsonValueAsync<string[]>()).Select(problem => $"{description}: {problem}");
+    }
+}

@@ -1,0 +1,51 @@
+namespace DynamoKv.Web.UI.Shared.Drawings;
+
+/// <summary>Draws the marks that look the same in every picture: values, node names and footnotes.</summary>
+internal static class DrawingMarks
+{
+    public const double ValuePadding = 10;
+    public const double BadgeSize = 22;
+
+    private const double MaxNameWidth = 52;
+
+    public static double MeasureValue(string text) => PictureFont.Bold.Measure(text) + ValuePadding;
+
+    public static double MeasureBadge(string name) =>
+        name.Length <= 2 ? BadgeSize : PictureFont.SmallBold.Measure(FitName(name)) + 12;
+
+    /// <summary>Shortens a node's name at its start, because names usually differ at the end.</summary>
+    public static string FitName(string name) => Enumerable.Range(0, name.Length)
+        .Select(start => start == 0 ? name : "…" + name[start..])
+        .First(text => PictureFont.SmallBold.Measure(text) <= MaxNameWidth);
+
+    /// <summary>Adds a yellow value label, and returns its right edge.</summary>
+    public static double Value(this Drawing drawing, Point start, string text, double maxWidth, string cssClass = "")
+    {
+        var shown = PictureFont.Bold.Fit(text, maxWidth - ValuePadding);
+        var box = new Bounds(start.X, start.Y - 10, MeasureValue(shown), 20);
+        var label = drawing.Group("slip " + cssClass);
+        label.Rect(box, "slip-paper");
+        label.CenteredText(box.Center, shown, PictureFont.Bold, "slip-value");
+        return box.Right;
+    }
+
+    /// <summary>Adds a node's name in the node's color, and returns its right edge.</summary>
+    public static double Badge(this Drawing drawing, Point start, string name, NodeStyle style, string cssClass = "")
+    {
+        var box = new Bounds(start.X, start.Y - (BadgeSize / 2), MeasureBadge(name), BadgeSize);
+        var badge = drawing.Group($"badge {style.HueClass} {cssClass}");
+        badge.Rect(box, "badge-disc", BadgeSize / 2);
+        badge.CenteredText(box.Center, FitName(name), PictureFont.SmallBold, "badge-name");
+        return box.Right;
+    }
+
+    /// <summary>Adds centered lines of text at the bottom of a picture.</summary>
+    public static void Footnote(this Drawing drawing, Extent size, IReadOnlyList<string> lines)
+    {
+        foreach (var (index, line) in lines.Index())
+        {
+            var y = size.Height - ((lines.Count - index - 0.5) * PictureFont.LineHeight) - 1;
+            drawing.CenteredText(new Point(size.Width / 2, y), line, PictureFont.Small, "footnote ink-quiet");
+        }
+    }
+}

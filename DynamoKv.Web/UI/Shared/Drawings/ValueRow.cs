@@ -1,0 +1,39 @@
+namespace DynamoKv.Web.UI.Shared.Drawings;
+
+/// <summary>Draws values side by side. Long values are shortened, and those that do not fit are counted.</summary>
+internal static class ValueRow
+{
+    private const double Gap = 3;
+    private const double MinValueWidth = 56;
+    private const double CountWidth = 22;
+
+    public static double Measure(IEnumerable<string> values) =>
+        values.Sum(text => DrawingMarks.MeasureValue(text) + Gap);
+
+    /// <summary>Returns the position at which more content can follow.</summary>
+    public static Point Values(
+        this Drawing drawing, Point start, double width, params (string Text, string CssClass)[] values)
+    {
+        var widths = values.Select(value => DrawingMarks.MeasureValue(value.Text) + Gap).ToArray();
+        double GetRoom(int shown) => width + Gap - (shown < values.Length ? CountWidth : 0);
+        var count = values.Length;
+        while (count > 1 && widths.Take(count).Sum(one => Math.Min(one, MinValueWidth)) > GetRoom(count))
+        {
+            count--;
+        }
+
+        var limit = GetRoom(count);
+        while (limit > 0 && widths.Take(count).Sum(one => Math.Min(one, limit)) > GetRoom(count))
+        {
+            limit--;
+        }
+
+        foreach (var (text, cssClass) in values.Take(count))
+        {
+            start = start with { X = drawing.Value(start, text, limit - Gap, cssClass) + Gap };
+        }
+
+        var more = count < values.Length ? TextTemplate.Format("+{0}", values.Length - count) : "";
+        return start with { X = drawing.Text(start, more, PictureFont.SmallBold, "slip-more") + 2 };
+    }
+}
