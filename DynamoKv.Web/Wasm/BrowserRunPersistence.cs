@@ -67,7 +67,8 @@ internal sealed class BrowserRunPersistence(SimulationOptions options, RunRegist
     private async Task SaveStateAsync()
     {
         var open = runs.All.OfType<SimulationSession>().Where(run => !run.IsTemporary).ToArray();
-        var named = RunLink.Parse(navigation.ToBaseRelativePath(navigation.Uri)).Run;
+        var url = navigation.ToBaseRelativePath(navigation.Uri);
+        var named = RunLink.ShowsRun(url) ? RunLink.Parse(url).Run : null;
         var shown = open.FirstOrDefault(run => run.Name == named);
         var text = KeptRunJson.Serialize([.. open.Select(run => new KeptRun(run.Name, GetRecipe(run), run.Current.Playback.LastEvent, run.Current.Playback.Speed))]);
         await Module.InvokeVoidAsync("keep", text == _lastSavedJson ? null : text, navigation.Uri, shown is null ? "" : GetRecipe(shown).ToQueryString());
@@ -95,9 +96,9 @@ internal sealed class BrowserRunPersistence(SimulationOptions options, RunRegist
             }
 
             // A link to an event that names no scenario refers to the demo of version 0.1.0, not to the default run.
-        var run = target.Recipe == RunRecipe.Default && target.Head == 0
-            ? runs.Main
-            : runs.RestartFromScenario(target.Name, recipes.ToScenario(target.Recipe));
+            var run = target.Recipe == RunRecipe.Default && target.Head == 0
+                ? runs.Main
+                : runs.RestartFromScenario(target.Name, recipes.ToScenario(target.Recipe));
             run.Controls!.SetSpeed(target.Speed);
             // Stop just below the log size limit, because reaching it would replace the run.
             await RunFastForwarder.AdvanceToEventAsync(run, Math.Min(target.Head, options.MaxLogEntries - 1), reportProgress);

@@ -33,6 +33,13 @@ internal sealed record RunLink(string Run, long? Event, RunRecipe Recipe)
         };
     }
 
+    /// <summary>Returns true if the page at a relative URL shows a run.</summary>
+    public static bool ShowsRun(string url)
+    {
+        var (path, parts) = SplitUrl(url);
+        return path is "" or "lab" || IsWorkbenchPath(path) || parts.Select(GetParameterName).Contains(RunParameter);
+    }
+
     /// <summary>
     /// Points a relative URL at a run on this server, dropping the parameters that recreate it. An embedded picture
     /// keeps them, because its frame reloads after a server restart.
