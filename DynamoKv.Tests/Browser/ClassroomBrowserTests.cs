@@ -221,7 +221,8 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
 
     private static async Task<long> PauseAndWaitForStudentsAsync(IPage teacher, params IPage[] students)
     {
-        await HomePageDriver.WaitUntilRunningAsync(teacher);
+        await HomePageDriver.WaitUntilLoadedAsync(teacher);
+        await Expect(teacher.Locator(".transport-place")).ToContainTextAsync(new Regex(@"event \d\d"));
         var at = await HomePageDriver.PauseAsync(teacher);
         foreach (var student in students)
         {

@@ -72,7 +72,7 @@ public sealed class SpaceTimeMessageLabelTests(BrowserFixture fixture) : Browser
     [InlineData(375)]
     public async Task No_label_overlaps_an_arrow_in_the_diagram_of_a_run(int width)
     {
-        var run = fixture.Runs.Create(null);
+        var run = fixture.Runs.CreateDemo(null);
         run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(6)), TestContext.Current.CancellationToken);
         await using var watched = await MonitoredBrowserPage.OpenAsync(
             fixture, "/help", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = width, Height = 900 } });

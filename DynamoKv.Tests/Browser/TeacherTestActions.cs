@@ -21,6 +21,6 @@ internal static class TeacherTestActions
     {
         await GetButton(page, ClassroomText.Present).ClickAsync();
         await Expect(page.GetByText(ClassroomText.Presenting)).ToBeVisibleAsync();
-        await HomePageDriver.WaitUntilRunningAsync(page);
+        await HomePageDriver.WaitUntilLoadedAsync(page);
     }
 }

@@ -84,7 +84,7 @@ public sealed class TopologyBrowserTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.Locator("[data-link='A:B'] .wire-word")).ToHaveTextAsync("✕ A → B");
 
         Assert.Equal(before, await page.Locator(".board-pane").GetAttributeAsync("transform"));
-        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = WorkbenchText.MoreLabel }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = LabText.ShareLabel }).ClickAsync();
         var saved = await page.RunAndWaitForDownloadAsync(() => page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Save Topology as SVG" }).ClickAsync());
         var svg = await File.ReadAllTextAsync(await saved.PathAsync(), TestContext.Current.CancellationToken);
         Assert.Equal(["A", "B", "C", "D", "E"], await page.EvaluateAsync<string[]>(ListVisibleNodesScript, svg));

@@ -13,9 +13,8 @@ public sealed record TimelineMarkerGroup(ImmutableArray<TimelineMarker> Markers)
 
     public bool HasViolation => Markers.Any(mark => mark.IsViolation);
 
-    public string ButtonText =>
-        TextTemplate.Format(Markers.Length == 1 ? "{0}{1}" : "{0}{1} +{2}", HasViolation ? "! "
-            : "", Markers[0].Text, Markers.Length - 1);
+    public string ButtonText => TextTemplate.Format(
+        Markers.Length == 1 ? "{0}{1}" : "{0}{1} +{2}", HasViolation ? "! " : "", Markers[0].Text, Markers.Length - 1);
 
     public string Description => Markers.Length == 1
         ? TextTemplate.Format(WorkbenchText.MarkerLabel, Markers[0].Text, FirstEvent)
