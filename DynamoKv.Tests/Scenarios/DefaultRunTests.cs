@@ -3,6 +3,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Browser;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Hosting;
+using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
 using Microsoft.Extensions.DependencyInjection;
@@ -32,8 +33,8 @@ public sealed class DefaultRunTests
     public async Task Every_node_of_the_default_run_accepts_a_strict_write_to_all_replicas()
     {
         using var harness = new SessionTestHarness(usesCarts: true);
-        var put = SessionTestHarness.CreatePut(
-            "cart:home", "tea") with { Options = new RequestOptions(Write: 3, IsSloppy: false) };
+        var strict = new RequestOptions(Write: 3, IsSloppy: false);
+        var put = SessionTestHarness.CreatePut("cart:home", "tea") with { Options = strict };
         var responses = harness.Main.Ring.Members.Select(member => harness.SubmitAsync(put, member.Id)).ToArray();
         harness.Controls.AdvanceTo(harness.Main.Now + TimeSpan.FromSeconds(2), TestContext.Current.CancellationToken);
         Assert.All(await Task.WhenAll(responses), response => Assert.IsType<ClientResponse.Written>(response));

@@ -28,11 +28,10 @@ internal static class CartsScenario
     {
         var demo = DemoFile.Create(seed, quorum);
         var (nodes, options) = (ClusterPart.Named(nodeCount), demo.Cluster.Node);
-        var cluster =
-            demo.Cluster with { Nodes = nodes,
-                Node = options with { Gossip = options.Gossip! with { Seeds = [nodes[0]] } } };
-        var firstPut = ((RequestAction)demo.ManualActions[0].Action)
-            .Request with { Operation = new OperationId(nodes[0], 1) };
+        var gossip = options.Gossip! with { Seeds = [nodes[0]] };
+        var cluster = demo.Cluster with { Nodes = nodes, Node = options with { Gossip = gossip } };
+        var demoPut = (RequestAction)demo.ManualActions[0].Action;
+        var firstPut = demoPut.Request with { Operation = new OperationId(nodes[0], 1) };
         var ring = HashRing.Build(cluster.Nodes.Select(node => new RingMember(node, cluster.Tokens)), cluster.Ring);
         var workload = demo.Background!;
         return demo with

@@ -97,7 +97,8 @@ internal static class RunEndpoints
             throw ApiException.BadRequest($"The '{PlayParameter.Name}' option requires a scenario, because the demo runs indefinitely.");
         }
 
-        var session = request.File is { } file ? call.Runs.Create(file, seed ?? request.Seed)
+        var session = request.File is { } file
+            ? call.Runs.Create(file, seed ?? request.Seed)
             : call.Runs.CreateDemo(seed ?? request.Seed);
         if (!playToEnd)
         {

@@ -201,7 +201,8 @@ internal sealed class CheckCommand : OfflineCommand
                 : $"The file '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
         }
 
-        return file.Length <= RecordedHistory.MaxBytes ? File.ReadAllBytes(path)
+        return file.Length <= RecordedHistory.MaxBytes
+            ? File.ReadAllBytes(path)
             : throw new SettingException(
                 $"The file '{path}' is {file.Length >> 20:N0} MiB, but the "
                 + $"limit is {RecordedHistory.MaxBytes >> 20:N0} MiB. "

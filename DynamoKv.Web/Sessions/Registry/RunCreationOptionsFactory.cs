@@ -13,8 +13,10 @@ internal static class RunCreationOptionsFactory
     public static RunCreationOptions ForDefaultRun(SimulationOptions options, ulong seed)
     {
         var file = options.DefaultScenario(seed, options.Quorum, options.NodeCount);
-        return new(file,
-            seed) { Replay = file.Name == CartsScenario.Name ? run => run.RunUntil(CartsScenario.ReadyAt) : null };
+        return new(file, seed)
+        {
+            Replay = file.Name == CartsScenario.Name ? run => run.RunUntil(CartsScenario.ReadyAt) : null,
+        };
     }
 
     /// <summary>

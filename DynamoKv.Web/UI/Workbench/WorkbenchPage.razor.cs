@@ -56,13 +56,17 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
     private Key? DefaultKey => Class is null ? _subject.Key : null;
 
     private string? Summary =>
-        Class is null && Session.Scenario is { Summary.Length: > 0 } file && !DemoFile.IsEndless(file) ? file.Summary
+        Class is null && Session.Scenario is { Summary.Length: > 0 } file && !DemoFile.IsEndless(file)
+            ? file.Summary
             : null;
 
     /// <summary>The selection that reproduces what the user sees, including the subject that the page chose.</summary>
     private Selection ShownSelection =>
-        Selection with { Key = Selection.Key ?? DefaultKey, Operation = Selection.Operation
-            ?? (State.IsPlaying ? null : _subject.Operation) };
+        Selection with
+        {
+            Key = Selection.Key ?? DefaultKey,
+            Operation = Selection.Operation ?? (State.IsPlaying ? null : _subject.Operation),
+        };
 
     /// <summary>A real cluster has no scenario to hunt in, and opening a failure would leave a class.</summary>
     private bool CanHunt =>

@@ -15,8 +15,8 @@ internal static class ScenarioVariant
         var start = isDefault ? CartsScenario.ReadyAt : Instant.Zero;
         var background = basis.Background
             ?? (basis.Workload is null && wanted.Rate > 0 ? DemoScenario.Create(seed).Workload : null);
-        ScenarioAction?[] carried = [background is not null && wanted.Rate is { } rate ? new LoadAction(rate)
-            : null, wanted.NetworkFault];
+        var load = background is not null && wanted.Rate is { } rate ? new LoadAction(rate) : null;
+        ScenarioAction?[] carried = [load, wanted.NetworkFault];
         var handoff = file.Cluster.Node.Handoff;
         var variant = basis with
         {
@@ -30,17 +30,21 @@ internal static class ScenarioVariant
                 {
                     Gossip = basis.Cluster.Node.Gossip,
                     Quorum = wanted.Quorum,
-                    Handoff = wanted.IsSloppy == old.IsSloppy ? handoff
+                    Handoff = wanted.IsSloppy == old.IsSloppy
+                        ? handoff
                         : (handoff ?? new()) with { IsSloppy = wanted.IsSloppy },
                 },
             },
             Network = wanted.BaseLatency == old.BaseLatency ? file.Network : file.Network with
             {
-                Options = file.Network.Options with { Latency = Latency.Lognormal(
-                    TimeSpan.FromMilliseconds(wanted.BaseLatency), 0.4) },
+                Options = file.Network.Options with
+                {
+                    Latency = Latency.Lognormal(TimeSpan.FromMilliseconds(wanted.BaseLatency), 0.4),
+                },
             },
             Background = background,
-            Workload = basis.Workload is { } workload && wanted.Rate != old.Rate ? WithRate(workload, wanted.Rate ?? 0)
+            Workload = basis.Workload is { } workload && wanted.Rate != old.Rate
+                ? WithRate(workload, wanted.Rate ?? 0)
                 : basis.Workload,
 
             // Recorded actions belong to the steps of the old run.

@@ -25,8 +25,8 @@ internal sealed class TrafficMeter
             // Start a window earlier, so that the arrival of each completed request is known.
             _readThrough = Math.Min(
                 cursor, Math.Max(log.EventAt(now + (-2 * window)), Math.Max(log.FirstEvent - 1, cursor - MaxEvents)));
-            (_log, _since) = (log, log.ReadLog(Math.Max(_readThrough, log.FirstEvent), 1) is [var first] ? first.At
-                : now);
+            _log = log;
+            _since = log.ReadLog(Math.Max(_readThrough, log.FirstEvent), 1) is [var first] ? first.At : now;
             _started.Clear();
             _completed.Clear();
         }

@@ -20,7 +20,8 @@ internal static class ScenarioActionValidator
         RequestAction request => ValidateNodeExists(nodes, request.Via) ?? ValidateEntryNode(request),
         StartNodeAction or JoinAction or LeaveAction => null, // These actions can be validated only when they run.
         CommandAction command => ValidateNodeExists(nodes, command.Node),
-        LoadAction load => load.Rate is 0 or (>= 0.001 and <= WorkloadClients.MaxRate) ? null
+        LoadAction load => load.Rate is 0 or (>= 0.001 and <= WorkloadClients.MaxRate)
+            ? null
             : "The rate of a 'load' action must be 0, or between 0.001 and 1,000,000 requests per second.",
         HealAction or MessageAction => null,
         PlanFaultAction => null, // FaultPlanValidator validates this action because it needs the scenario.

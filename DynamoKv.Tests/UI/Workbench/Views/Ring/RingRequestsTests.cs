@@ -202,8 +202,10 @@ public sealed class RingRequestsTests : ViewTestBase
 
     private IRenderedComponent<RingView> RenderStage(StageOptions? stage = null) => BunitContext.Render<RingView>(
         with => with.Add(it => it.Context,
-            GetLatestContext(
-                new Selection { Key = Tea }) with { Stage = stage ?? new StageOptions { HasSingleUser = true } }));
+            GetLatestContext(new Selection { Key = Tea }) with
+            {
+                Stage = stage ?? new StageOptions { HasSingleUser = true },
+            }));
 
     private Task<ClientResponse> PutAsync(string value, RequestOptions? options = null) =>
         SendAsync(

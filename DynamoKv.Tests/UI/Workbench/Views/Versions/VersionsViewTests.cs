@@ -175,8 +175,11 @@ public sealed class VersionsViewTests : ViewTestBase
         const string Cart = "milk, bread, tea, ham and a birthday cake with candles";
         var last = example.Graph.Versions[^1];
         var version =
-            last with { Parents = [],
-                Written = last.Written with { Version = TestRows.CreateValue(Cart).Siblings[0] } };
+            last with
+            {
+                Parents = [],
+                Written = last.Written with { Version = TestRows.CreateValue(Cart).Siblings[0] }
+            };
         var picture = RenderVersions(example.Graph with { Versions = [version] }, 620, 440);
         Assert.Equal(Cart, string.Join(' ', picture.FindAll(".slip-value").Select(line => line.TextContent)));
     }

@@ -94,8 +94,8 @@ internal sealed class MerklePainter
             : cell.IsEqual ? ["= " + MerkleLabels.FormatKeyCount(cell.LeftKeys)]
             : [$"{mine} {sign} {theirs}"];
         var group = _drawing.Group(
-            cell.IsEqual ? "merkle-box is-equal"
-                : "merkle-box is-different", MerkleLabels.FormatTooltip(_scene.Match, cell, _scene.Steps, left, right));
+            cell.IsEqual ? "merkle-box is-equal" : "merkle-box is-different",
+            MerkleLabels.FormatTooltip(_scene.Match, cell, _scene.Steps, left, right));
         if (wordings.FirstOrDefault(
             text => PictureFont.SmallBold.Measure(text) + 18 <= GetPitch(cell.Level)) is { } label)
         {
@@ -116,8 +116,8 @@ internal sealed class MerklePainter
         var end = Locate(place).Offset(0, SubtreeHeight);
         drawing.Line(Locate(place), end, "stroke is-dashed " + GetInk(place));
         drawing.Circle(end, hasKey ? 5 : 4, hasKey ? "key-core" : "solid ink-bad");
-        if ((label ?? (hasKey ? new MerkleLeafLabel(_scene.Key!.Value, TextTemplate.FormatKey(_scene.Key.Value), [])
-            : null)) is not { } shown)
+        var own = hasKey ? new MerkleLeafLabel(_scene.Key!.Value, TextTemplate.FormatKey(_scene.Key.Value), []) : null;
+        if ((label ?? own) is not { } shown)
         {
             return;
         }

@@ -22,7 +22,8 @@ internal sealed record MerkleScene(MerkleMatch Match, int Steps, ReplicaPair Pai
     public Dictionary<int, MerkleCell> FindCompared()
     {
         var places = Match.Steps.Take(Steps)
-            .SelectMany(step => step.Differs ? new[] { step.Place, 2 * step.Place, (2 * step.Place) + 1 }
+            .SelectMany(step => step.Differs
+                ? new[] { step.Place, 2 * step.Place, (2 * step.Place) + 1 }
                 : [step.Place]).ToHashSet();
         return Match.Cells.Where(cell => places.Contains(cell.Place)).ToDictionary(cell => cell.Place);
     }

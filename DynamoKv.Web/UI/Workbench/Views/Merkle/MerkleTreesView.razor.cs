@@ -164,7 +164,8 @@ public sealed partial class MerkleTreesView : IDisposable
     private string Summarize(MerkleMatch match, ReplicaPair pair)
     {
         var count = _simulated.SelectedRange?.DifferingKeys;
-        var brief = match.Cells[0].IsEqual ? MerkleText.BriefSame
+        var brief = match.Cells[0].IsEqual
+            ? MerkleText.BriefSame
             : count switch { null => MerkleText.BriefDiffers, 1 => MerkleText.BriefOne, _ => MerkleText.BriefMany };
         return Context.IsCompact ? TextTemplate.Format(brief, pair.Left, pair.Right, count)
             : Context.IsOnStage ? DescribeOnStage(match, pair)
@@ -209,7 +210,8 @@ public sealed partial class MerkleTreesView : IDisposable
     private string DescribeStep(MerkleMatch match, int completed, ReplicaPair pair)
     {
         var step = MerkleLabels.FormatStep(match, completed, pair.Left, pair.Right);
-        return completed > 0 && FindDownNode(pair) is { } down ? TextTemplate.Format(MerkleText.WhenUp, down, step)
+        return completed > 0 && FindDownNode(pair) is { } down
+            ? TextTemplate.Format(MerkleText.WhenUp, down, step)
             : step;
     }
 }

@@ -43,7 +43,8 @@ public sealed record NodeMark(NodeView View, NodeStyle Style, int TokenCount, do
             NodeConditionFormatter.FormatKeyCount(View)),
         RingMemberStatuses.Format(MemberStatus) is { } standing ? ", " + standing : "",
         Hints.IsEmpty ? "" : ", " + HintSummary,
-        ValueLabels.IsEmpty ? ""
+        ValueLabels.IsEmpty
+            ? ""
             : ". " + TextTemplate.Format(
                 RingText.Holds, TextTemplate.FormatList(ValueLabels.Select(held => held.Description))),
         TagLines.IsEmpty ? "" : ". " + TextTemplate.Format(RingText.TagsLabel, View.Id, string.Join(' ', TagLines)));

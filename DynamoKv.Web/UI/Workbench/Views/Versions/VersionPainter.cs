@@ -105,7 +105,8 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
         if (count > 0)
         {
             var text = TextTemplate.Format(count == 1 ? VersionsText.OlderOne : VersionsText.Older, count);
-            var older = context.IsOnStage ? drawing.Group("version-older")
+            var older = context.IsOnStage
+                ? drawing.Group("version-older")
                 : drawing.Button("version-older", text, default, isSelected: false);
             var box = Bounds.Around(center, PictureFont.Small.Measure(text) + 20, VersionLayout.CollapsedCardHeight);
             older.Rect(box.Grow(1), "focus-frame", 10);
@@ -119,7 +120,8 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
         0 => VersionsText.NoteNone,
         1 when graph.Versions[0].IsOrderedByTimestamp => VersionsText.NoteTimestamp,
         1 => graph.Versions.Length == 1 ? VersionsText.NoteFirst : VersionsText.NoteSupersedes,
-        _ => VersionLabels.FindFalselyDominatedSibling(graph) is null ? VersionsText.NoteConcurrent
+        _ => VersionLabels.FindFalselyDominatedSibling(graph) is null
+            ? VersionsText.NoteConcurrent
             : VersionsText.NoteDots,
     };
 }

@@ -77,12 +77,18 @@ public sealed partial class VersionsView
             return;
         }
 
-        _comparedDots = _comparedDots.Contains(dot) ? [.. _comparedDots.Except([dot])]
+        _comparedDots = _comparedDots.Contains(dot)
+            ? [.. _comparedDots.Except([dot])]
             : [.. _comparedDots.TakeLast(1), dot];
         var written = Context.Selection.Version == dot ? null : _graph?.Find(dot)?.Written;
         Context.Host.Select(
-            Context.Selection with { Key = _graph?.Key, Version = written?.Dot, Operation = written?.Operation,
-                Message = null });
+            Context.Selection with
+            {
+                Key = _graph?.Key,
+                Version = written?.Dot,
+                Operation = written?.Operation,
+                Message = null
+            });
     }
 
     /// <summary>Sends the put through the key's first available replica, which coordinates the write.</summary>

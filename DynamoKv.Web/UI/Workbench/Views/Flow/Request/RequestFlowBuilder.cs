@@ -19,8 +19,9 @@ internal static class RequestFlowBuilder
         ];
 
         var response = traced.Entries.Find(entry => entry.What is TraceEvent.ClientAnswered && !traced.IsAbandoned);
-        var flow = new RequestFlow(traced.Request, client, meter, traced.Entries[0].HappenedAt, response is null ? null
-            : Since(response.HappenedAt))
+        var flow = new RequestFlow(
+            traced.Request, client, meter, traced.Entries[0].HappenedAt,
+            response is null ? null : Since(response.HappenedAt))
         {
             Arrows = CollectMessages(traced.Entries),
             Stores = Mark(what => what switch
@@ -49,23 +50,27 @@ internal static class RequestFlowBuilder
             {
                 WorldEvent.MessageSent sent =>
                     Create(sent.Number, sent.Sender, sent.Receiver, MotionFrame.GetStyle(sent.Message)) with
-                {
-                    ArrivesAt = sent.ArrivesAt,
-                    State = sent.ArrivesAt is null ? FlowMessageState.Dropped : FlowMessageState.InFlight,
-                },
+                    {
+                        ArrivesAt = sent.ArrivesAt,
+                        State = sent.ArrivesAt is null ? FlowMessageState.Dropped : FlowMessageState.InFlight,
+                    },
                 WorldEvent.MessageSeen seen =>
                     Create(seen.Number, seen.Node, seen.Receiver, MotionFrame.GetStyle(seen.What)) with
-                {
-                    SentAt = entries.Find(cause => cause.Number == entry.Cause)?.HappenedAt ?? seen.LeftAt,
-                    EndAt = entry.HappenedAt,
-                    State = FlowMessageState.Delivered,
-                },
+                    {
+                        SentAt = entries.Find(cause => cause.Number == entry.Cause)?.HappenedAt ?? seen.LeftAt,
+                        EndAt = entry.HappenedAt,
+                        State = FlowMessageState.Delivered,
+                    },
                 WorldEvent.MessageDelayed delayed => hops[delayed.Number] with { ArrivesAt = delayed.ArrivesAt },
                 WorldEvent.MessageDelivered delivered =>
                     hops[delivered.Number] with { EndAt = entry.At, State = FlowMessageState.Delivered },
                 WorldEvent.MessageDropped dropped =>
-                    hops[dropped.Number] with { EndAt = entry.At, State = FlowMessageState.Dropped,
-                        DropReason = dropped.Reason },
+                    hops[dropped.Number] with
+                    {
+                        EndAt = entry.At,
+                        State = FlowMessageState.Dropped,
+                        DropReason = dropped.Reason
+                    },
                 _ => null,
             };
             if (hop is not null)

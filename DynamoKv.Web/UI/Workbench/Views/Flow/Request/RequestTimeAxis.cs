@@ -42,8 +42,8 @@ internal sealed class RequestTimeAxis
             Enumerable.InfiniteSequence(Math.Ceiling(start / step), 1)
             .Select(index => index * step).TakeWhile(time => time <= end).DefaultIfEmpty(start);
         axis.Line(new Point(_left - 14, y), new Point(size.Width - 12, y), "stroke ink-faint is-thin");
-        foreach (var time in _cut is var (from, to) ? GetTicks(to, _duration).Concat(GetTicks(0, from))
-            : GetTicks(0, _duration))
+        var ticks = _cut is var (from, to) ? GetTicks(to, _duration).Concat(GetTicks(0, from)) : GetTicks(0, _duration);
+        foreach (var time in ticks)
         {
             var label = TextTemplate.Format(step < 1 ? "{0:0.##} ms" : "{0:0} ms", time);
             if (space.Take(

@@ -17,7 +17,8 @@ public static class RingActions
         var side = snapshot.Nodes.Keys.Zip(frame.Nodes, (id, box) => (Id: id, Location: box.Center))
             .Where(node => (to.X - from.X) * (node.Location.Y - from.Y) > (to.Y - from.Y) * (node.Location.X - from.X))
             .Select(node => node.Id).ToHashSet();
-        return side.Count == 0 || side.Count == snapshot.Nodes.Count ? null
+        return side.Count == 0 || side.Count == snapshot.Nodes.Count
+            ? null
             : FaultActionFactory.CreatePartition(snapshot, side);
     }
 

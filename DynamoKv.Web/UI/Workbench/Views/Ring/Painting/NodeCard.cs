@@ -23,8 +23,8 @@ internal static class NodeCard
         var left = card.Badge(head, node.View.Id.Value, node.Style, node.IsAbsent ? "is-absent" : "") + 4;
         var role = PictureFont.Small.Choose(
             box.Right - left - 3, GetRoles(node, scene, box.Height >= Tall.Height || node.ValueLabels.IsEmpty));
-        card.Text(head with { X = left }, role, PictureFont.Small, node.IsAbsent ? "node-role ink-bad"
-            : "node-role ink-quiet");
+        var roleClass = node.IsAbsent ? "node-role ink-bad" : "node-role ink-quiet";
+        card.Text(head with { X = left }, role, PictureFont.Small, roleClass);
 
         var (row, width, isTall) =
             (head.Offset(0, RowHeight + 2), box.Width - (2 * Padding), box.Height >= Tall.Height);

@@ -11,7 +11,8 @@ internal static class NodeDisc
         var name = DrawingMarks.FitName(node.View.Id.Value);
         name = DrawingMarks.MeasureBadge(name) <= box.Width ? name : Abbreviate(node.View.Id);
         var diameter = node.IsInvolved ? box.Width : Math.Min(box.Width, Math.Max(28, DrawingMarks.MeasureBadge(name)));
-        var disc = drawing.Group(node.IsAbsent || node.MemberStatus == RingMemberStatus.Outside ? "badge is-absent"
+        var disc = drawing.Group(node.IsAbsent || node.MemberStatus == RingMemberStatus.Outside
+            ? "badge is-absent"
             : "badge");
         disc.Circle(box.Center, diameter / 2, "badge-disc");
         disc.CenteredText(box.Center, box.Width < Small ? "" : name, PictureFont.SmallBold, "badge-name");

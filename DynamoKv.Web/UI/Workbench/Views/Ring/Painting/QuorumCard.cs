@@ -69,7 +69,8 @@ internal static class QuorumCard
                 ? [TextTemplate.Format(RingText.ValueLabelVersions, slot.Values.Length)]
                 : slot.Values;
             at = card.Values(at, room, [.. values.Select(value => (value, slot.IsOutdated ? "is-old" : ""))]);
-            var full = slot.Replaces is { } replica ? TextTemplate.Format(RingText.ValueLabelHintFor, note, replica)
+            var full = slot.Replaces is { } replica
+                ? TextTemplate.Format(RingText.ValueLabelHintFor, note, replica)
                 : note;
             card.Text(at, PictureFont.Small.Choose(box.Right - at.X - 2, full, note), PictureFont.Small, "ink-quiet");
         }

@@ -53,8 +53,8 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
 
         if (scene.Requests.Quorum is { } meter)
         {
-            yield return QuorumCard.Create(meter, scene, width,
-                isDetailed) with { Corner = isDetailed ? TopRight : new(corner == new Point(0, 1) ? 1 : 0, 1) };
+            var free = isDetailed ? TopRight : new(corner == new Point(0, 1) ? 1 : 0, 1);
+            yield return QuorumCard.Create(meter, scene, width, isDetailed) with { Corner = free };
         }
     }
 }

@@ -67,7 +67,8 @@ internal sealed class RingPacker(RingLayout scene, RingInsets insets)
 
         var nameWidth = scene.Nodes.Select(node => DrawingMarks.MeasureBadge(node.View.Id.Value)).DefaultIfEmpty()
             .Max();
-        var discs = scene.DrawsNodesAsDots ? null
+        var discs = scene.DrawsNodesAsDots
+            ? null
             : PlaceDiscs(frame, Math.Max(nameWidth, NodeDisc.Large), tiers: 1)
                 ?? Enumerable.Range(1, MaxTiers).Select(tiers => PlaceDiscs(frame, NodeDisc.Small, tiers))
                     .FirstOrDefault(found => found is not null);

@@ -10,13 +10,14 @@ internal static class ShareList
     {
         var members = scene.Nodes.Where(node => node.TokenCount > 0).ToArray();
         var capacity = Math.Min(MaxRows, (int)(maxHeight / Pitch) - 2);
-        var shown = members.Length <= capacity ? members
+        var shown = members.Length <= capacity
+            ? members
             : [.. members.OrderByDescending(node => node.Share).Take(capacity)];
         return new RingInset(new Extent(width, Pitch * (shown.Length + 1)), default, (drawing, box) =>
         {
             var list = drawing.Group("ring-shares");
-            list.Text(box.At(6, 12), shown == members ? RingText.SharesTitle
-                : RingText.SharesLargest, PictureFont.Small, "ink-quiet");
+            var title = shown == members ? RingText.SharesTitle : RingText.SharesLargest;
+            list.Text(box.At(6, 12), title, PictureFont.Small, "ink-quiet");
             foreach (var (index, node) in shown.Index())
             {
                 var at = box.At(6, 12 + ((index + 1) * Pitch));

@@ -7,8 +7,10 @@ internal static class TokenMagnifier
     private const double KeyWidth = 22;
 
     public static RingInset Create(RingLayout scene, double width) =>
-        new(new Extent(width, 66), new Point(1, 0), (drawing, box) =>
-            Paint(drawing, box, scene)) { IsMagnifier = true };
+        new(new Extent(width, 66), new Point(1, 0), (drawing, box) => Paint(drawing, box, scene))
+        {
+            IsMagnifier = true,
+        };
 
     private static void Paint(Drawing drawing, Bounds box, RingLayout scene)
     {
