@@ -87,8 +87,8 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
             key.IsMoving ? "key-dot is-moving" : "key-dot", key.Description, new(Key: key.Key), key.IsSelected);
         var center = frame.At(turn);
         mark.Circle(center, key.IsSelected ? 6 : OverlappingKeyMarkers.HitDistance, "focus-frame");
-        mark.Circle(center, key.IsSelected ? 6 : key.IsMoving ? 4 : 2.5, key.IsSelected ? "key-core" : key.IsMoving
-            ? "hollow" : "solid");
+        var (radius, fill) = key.IsSelected ? (6, "key-core") : key.IsMoving ? (4, "hollow") : (2.5, "solid");
+        mark.Circle(center, radius, fill);
         if (!key.IsSelected && scene.Keys.Length > MaxLabeledKeys)
         {
             return;

@@ -116,15 +116,22 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
     {
         var (start, end) = (from.Center, to.Center);
         var others = frame.Nodes.Concat(frame.Insets.Select(inset => inset.Box)).Except([from, to]).ToArray();
-        bool IsBlocked(Point point) =>
-            !Bounds.Around(point, 4, 4).IsInside(frame.Size)
-                || Array.Exists(others, Bounds.Around(point, 14, 14).Overlaps);
-        var curve = Bends.Select(offset => offset / start.DistanceTo(end))
+        var curves = Bends.Select(offset => offset / start.DistanceTo(end))
             .Select(share => start.Toward(end, 0.5).Offset((start.Y - end.Y) * share, (end.X - start.X) * share))
-            .Select(bend => (Tail: from.Grow(2).EdgeToward(bend), Bend: bend, Tip: to.Grow(3).EdgeToward(bend)))
-            .MinBy(one => Enumerable.Range(1, 19).Select(step => step / 20.0)
-                .Count(share =>
-                    IsBlocked(one.Tail.Toward(one.Bend, share).Toward(one.Bend.Toward(one.Tip, share), share))));
+            .Select(bend => new Curve(from.Grow(2).EdgeToward(bend), bend, to.Grow(3).EdgeToward(bend)));
+        var curve = curves.FirstOrDefault(one => CountBlockedPoints(one, others) == 0)
+            ?? curves.MinBy(one => CountBlockedPoints(one, others))!;
         drawing.Arrow(curve.Tail, curve.Tip, cssClass, curve.Bend);
+    }
+
+    private int CountBlockedPoints(Curve curve, Bounds[] boxes) =>
+        Enumerable.Range(1, 19).Select(step => curve.At(step / 20.0)).Count(point =>
+            !Bounds.Around(point, 4, 4).IsInside(frame.Size)
+                || Array.Exists(boxes, Bounds.Around(point, 14, 14).Overlaps));
+
+    /// <summary>A quadratic Bézier curve.</summary>
+    private sealed record Curve(Point Tail, Point Bend, Point Tip)
+    {
+        public Point At(double share) => Tail.Toward(Bend, share).Toward(Bend.Toward(Tip, share), share);
     }
 }
