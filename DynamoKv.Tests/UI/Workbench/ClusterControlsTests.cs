@@ -77,6 +77,15 @@ public sealed class ClusterControlsTests : LabTestBase
     }
 
     [Fact]
+    public async Task A_new_run_does_not_show_the_caption_of_the_old_run()
+    {
+        Open();
+        var old = Read(".caption-words").Single();
+        await ChooseAsync("lab-nodes", LabText.NodesLabel, "50");
+        Assert.NotEqual(old, Read(".caption-words").Single());
+    }
+
+    [Fact]
     public async Task The_load_of_named_clients_changes_in_a_new_run()
     {
         var run = Harness.Runs.Create(
