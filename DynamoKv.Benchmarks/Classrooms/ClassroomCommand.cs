@@ -87,7 +87,7 @@ internal sealed class BenchmarkClassroom
             Classroom.Apply(classroom => classroom.Join(ClassSecret.Hash(member), $"Follower {index + 1}"));
         }
 
-        _session = Classroom.Runs.StartTeacherRun(() => services.GetRequiredService<IRunRegistry>().Create(null));
+        _session = Classroom.Runs.StartTeacherRun(() => services.GetRequiredService<IRunRegistry>().CreateDemo(null));
         _session.Controls!.AdvanceTo(_session.Now + TimeSpan.FromSeconds(60));
         Classroom.TakeControl(this);
     }
