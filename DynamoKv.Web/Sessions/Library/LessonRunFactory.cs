@@ -9,7 +9,7 @@ namespace DynamoKv.Web.Sessions.Library;
 /// <summary>Opens the runs that lessons and classes display, and keeps them identical to a player's run.</summary>
 internal static class LessonRunFactory
 {
-    /// <summary>Creates a run of the lesson in the player's state, or at its start if there is no player.</summary>
+    /// <summary>Creates a run of the lesson in the player's state, or at its start without a player.</summary>
     /// <exception cref="RunLimitException">The maximum number of runs is already open.</exception>
     public static IClusterSession Create(IRunRegistry registry, Lesson lesson, double speed, LessonPlayer? player = null)
     {

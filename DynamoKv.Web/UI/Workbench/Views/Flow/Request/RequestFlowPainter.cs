@@ -1,4 +1,5 @@
 using DynamoKv.Web.UI.Workbench.Views.Ring.Animation;
+using DynamoKv.Web.UI.Workbench.Views.Ring.Clients;
 
 namespace DynamoKv.Web.UI.Workbench.Views.Flow.Request;
 
@@ -117,14 +118,21 @@ internal sealed class RequestFlowPainter
         var outcome = _flow.Quorum is not { IsReached: true } quorum || client.IsWaiting || client.HasFailed
             ? PictureFont.Bold.Fit(brief, room)
             : PictureFont.Bold.Choose(
-                room, TextTemplate.Format(
-                    quorum.IsRead ? FlowText.AfterResponses : FlowText.AfterAcknowledgements, brief, quorum.Threshold),
+                room, TextTemplate.Format(GetOutcomeTemplate(quorum), brief, quorum.Threshold),
                 $"{brief}, {quorum.Threshold}", brief);
         var length = PictureFont.Bold.Measure(outcome);
         var x = Math.Max(
             end.X + 2, Math.Min(_axis.GetX(_flow.RespondedAt ?? 0) - (length / 2), Size.Width - length - 8));
         drawing.Text(end with { X = x }, outcome, PictureFont.Bold, "request-outcome " + client.OutcomeInk);
     }
+
+    private static string GetOutcomeTemplate(QuorumMeter quorum) => (quorum.IsRead, quorum.Required) switch
+    {
+        (true, 1) => FlowText.AfterOneResponse,
+        (true, _) => FlowText.AfterResponses,
+        (false, 1) => FlowText.AfterOneAcknowledgement,
+        (false, _) => FlowText.AfterAcknowledgements,
+    };
 
     private void PaintMilestones()
     {

@@ -1,6 +1,6 @@
 namespace DynamoKv.Web.UI.Workbench.Views.Ring.Painting;
 
-/// <summary>The positions of the ring, its nodes and the boxes beside it.</summary>
+/// <summary>The positions of the ring, its nodes and its insets.</summary>
 /// <param name="Size">The size of the picture. It is taller than the available space if nothing else fits.</param>
 /// <param name="Radius">The radius of the middle of the band.</param>
 public sealed record RingFrame(Extent Size, Point Center, double Radius)

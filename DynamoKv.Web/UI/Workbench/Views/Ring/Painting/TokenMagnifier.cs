@@ -19,7 +19,7 @@ internal static class TokenMagnifier
         var title = PictureFont.Small.Choose(box.Width - 16, RingText.MagnifierTitle, RingText.MagnifierShort);
         card.Text(box.At(8, 12), title, PictureFont.Small, "ink-quiet");
 
-        // Skipped tokens are omitted if there is no room for them.
+        // Skipped tokens are omitted if they do not fit.
         var room = box.Width - KeyWidth - 8;
         var capacity = (int)(room / MinPitch);
         var steps = scene.Walk.Where(step => step.Rank is not null || scene.Walk.Length <= capacity).Take(capacity)
