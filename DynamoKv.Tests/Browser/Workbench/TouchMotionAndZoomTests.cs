@@ -1,6 +1,5 @@
 // Tests the workbench with touch input, reduced motion and 200% zoom.
 using System.Text.RegularExpressions;
-using DynamoKv.Engine.Scenarios;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

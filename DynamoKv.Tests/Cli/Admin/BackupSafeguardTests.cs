@@ -1,5 +1,4 @@
 // Tests safeguards against mistakes that would overwrite a good backup or restore into the wrong folder.
-using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Hosting.Chaos;
 using DynamoKv.Web.Hosting.Configuration;
 

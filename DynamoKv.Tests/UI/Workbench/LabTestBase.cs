@@ -1,6 +1,5 @@
 using Bunit;
 using DynamoKv.Tests.Processes;
-using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Workbench;
 using DynamoKv.Web.UI.Workbench.Workspace;

@@ -5,7 +5,6 @@ using DynamoKv.Web.UI.Workbench.Faults;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Requests;
 using DynamoKv.Web.UI.Workbench.Views;
-using DynamoKv.Web.UI.Workbench.Views.Ring;
 using DynamoKv.Web.UI.Workbench.Workspace;
 
 namespace DynamoKv.Web.UI.Home;

@@ -9,7 +9,6 @@ using DynamoKv.Web.UI.Workbench.Faults;
 using DynamoKv.Web.UI.Workbench.Requests;
 using DynamoKv.Web.UI.Workbench.Views;
 using DynamoKv.Web.UI.Workbench.Views.Flow;
-using DynamoKv.Web.UI.Workbench.Views.Ring;
 using Microsoft.AspNetCore.Components;
 using Key = DynamoKv.Engine.Primitives.Key;
 

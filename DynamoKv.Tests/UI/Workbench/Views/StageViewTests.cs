@@ -7,7 +7,6 @@ using DynamoKv.Web.UI.Lessons;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Views;
 using DynamoKv.Web.UI.Workbench.Views.Merkle;
-using DynamoKv.Web.UI.Workbench.Views.Versions;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Workbench.Views;

@@ -1,6 +1,4 @@
-using DynamoKv.Engine.Lessons;
 using DynamoKv.Web.Sessions.Monitoring;
-using DynamoKv.Web.Sessions.Queries;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Workbench.Player;
 using DynamoKv.Web.UI.Workbench.Requests;

@@ -1,7 +1,6 @@
 // Tests the ring diagram and its table view.
 using Bunit;
 using DynamoKv.Web.UI.Workbench.Views.Ring;
-using DynamoKv.Web.UI.Workbench.Views.Ring.Animation;
 
 namespace DynamoKv.Tests.UI.Workbench.Views.Ring;
 

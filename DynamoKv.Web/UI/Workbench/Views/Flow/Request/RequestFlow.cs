@@ -1,4 +1,3 @@
-using DynamoKv.Web.UI.Workbench.Views.Ring.Animation;
 using DynamoKv.Web.UI.Workbench.Views.Ring.Clients;
 
 namespace DynamoKv.Web.UI.Workbench.Views.Flow.Request;
