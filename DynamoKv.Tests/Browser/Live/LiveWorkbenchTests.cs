@@ -276,7 +276,7 @@ public sealed class LiveWorkbenchTests(BrowserFixture fixture, LiveClusterFixtur
                 "Ring" => Expect(pane.Locator(".node.is-up")).ToHaveCountAsync(3),
                 "Flow" => Expect(pane.Locator(".flow-message").First).ToBeAttachedAsync(),
                 "Versions" => Expect(pane.Locator(".version.is-current")).ToHaveCountAsync(1),
-                "Merkle" => Expect(pane.GetByText("match in this range")).ToBeVisibleAsync(),
+                "Merkle" => Expect(pane.GetByText("equal roots")).ToBeVisibleAsync(),
                 "State" => Expect(pane.GetByText("● up, phi").First).ToBeVisibleAsync(),
                 "Log" => Expect(pane.Locator("tr[data-number]").First).ToBeVisibleAsync(),
                 "Topology" => Expect(pane.Locator(".wire.is-open")).ToHaveCountAsync(3),
