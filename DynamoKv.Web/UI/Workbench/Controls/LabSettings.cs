@@ -14,4 +14,8 @@ internal sealed record LabSettings(
     public double AddedDelay => NetworkFault?.Delay.Median.TotalMilliseconds ?? 0;
 
     public double Loss => NetworkFault?.Loss ?? 0;
+
+    /// <summary>Returns true if the action injects a fault of the latency control.</summary>
+    public static bool IsNetworkFault(ScenarioAction action) =>
+        action is LinkAction link && link.Fault.StartsWith(NetworkFaultName, StringComparison.Ordinal);
 }

@@ -30,6 +30,6 @@ internal sealed class LabSettingsReader(IClusterSession session)
             session.Options.Handoff is { IsSloppy: true },
             _baseLatency, applied.OfType<LoadAction>().LastOrDefault()?.Rate ?? InitialRate,
             applied.OfType<LinkAction>().LastOrDefault(link => state.Snapshot.Faults.ContainsKey(link.Fault)
-                && link.Fault.StartsWith(LabSettings.NetworkFaultName, StringComparison.Ordinal)));
+                && LabSettings.IsNetworkFault(link)));
     }
 }

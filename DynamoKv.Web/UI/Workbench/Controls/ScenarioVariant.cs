@@ -62,7 +62,6 @@ internal static class ScenarioVariant
         : workload.Script.IsEmpty ? null
         : workload with { Clients = 0 };
 
-    private static bool IsCarried(HandAction line, Instant start) => line.At == start && (line.Action is LoadAction
-        || (line.Action as LinkAction)?.Fault.StartsWith(
-            LabSettings.NetworkFaultName, StringComparison.Ordinal) == true);
+    private static bool IsCarried(HandAction line, Instant start) =>
+        line.At == start && (line.Action is LoadAction || LabSettings.IsNetworkFault(line.Action));
 }
