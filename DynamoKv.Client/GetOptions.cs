@@ -10,6 +10,12 @@ public sealed record GetOptions
     public int? PrimaryReadQuorum { get; init; }
 
     /// <summary>
+    /// Whether fallback nodes and rebuilding replicas count toward R. If this read and the earlier writes use false,
+    /// and R + W > N, the read returns the latest acknowledged write or fails. Default: the cluster's setting.
+    /// </summary>
+    public bool? SloppyQuorum { get; init; }
+
+    /// <summary>
     /// How long the coordinator waits for a quorum, rounded up to whole milliseconds. The server allows at most one
     /// minute. Default: the cluster's setting.
     /// </summary>

@@ -33,6 +33,7 @@ internal static class NodeRequests
         var query = AddParameter("", "r", options?.ReadQuorum);
         query = AddParameter(query, "pr", options?.PrimaryReadQuorum);
         query = AddParameter(query, "timeout_ms", GetMilliseconds(options?.QuorumTimeout));
+        query = AddParameter(query, "sloppy", FormatFlag(options?.SloppyQuorum));
         return Create(HttpMethod.Get, $"{root}/data/{EscapeKey(key)}{query}");
     }
 
@@ -43,7 +44,7 @@ internal static class NodeRequests
         query = AddParameter(query, "pw", options?.PrimaryWriteQuorum);
         query = AddParameter(query, "timeout_ms", GetMilliseconds(options?.QuorumTimeout));
         query = AddParameter(query, "ttl_seconds", value is null ? null : GetTtlSeconds(options));
-        query = AddParameter(query, "sloppy", options?.SloppyQuorum is { } sloppy ? (sloppy ? "true" : "false") : null);
+        query = AddParameter(query, "sloppy", FormatFlag(options?.SloppyQuorum));
         var request = Create(
             value is null ? HttpMethod.Delete : HttpMethod.Put, $"{root}/data/{EscapeKey(context.Key)}{query}");
 
@@ -173,4 +174,6 @@ internal static class NodeRequests
             : text;
 
     private static DynamoKvException Invalid(string message) => new(DynamoKvError.InvalidRequest, message);
+
+    private static string? FormatFlag(bool? flag) => flag is { } isSet ? (isSet ? "true" : "false") : null;
 }

@@ -23,8 +23,7 @@ namespace DynamoKv.Web.Hosting;
 /// </para>
 /// <para>
 /// Differences from the simulator: a delayed message waits in its sender, so it is lost if the sender crashes and held
-/// while the sender is paused. A full disk fails whole commits, so the node is unavailable until the fault ends. A node
-/// with an empty disk rebuilds its replica at once, instead of waiting for the next round of anti-entropy.
+/// while the sender is paused. A full disk fails whole commits, so the node is unavailable until the fault ends.
 /// </para>
 /// </remarks>
 /// <param name="ScenarioPath">A scenario file without a sweep.</param>

@@ -63,6 +63,8 @@ internal sealed record CoveragePoint(string Name, Func<TraceEvent, bool> Matches
         new("a member joined", what => what is TraceEvent.MemberChanged { Phase: MemberPhase.Joined }),
         new("a member left", what => what is TraceEvent.MemberChanged { Phase: MemberPhase.Removed }),
         new("a write was rejected because of a stale ring", what => what is WorldEvent.MessageSent { Message: Message.ReplicaPutRefused { Reason: RefusalReason.StaleRing } }),
+        new("a rebuilding replica rejected a strict read", what =>
+            what is WorldEvent.MessageSent { Message: Message.ReplicaGetRefused { Reason: RefusalReason.Rebuilding } }),
         new("a read was rejected because of a stale ring", what => what is WorldEvent.MessageSent { Message: Message.ReplicaGetRefused { Reason: RefusalReason.StaleRing } }),
         new("a peer was marked as down", what => what is TraceEvent.PeerStatusChanged { Status: PeerStatus.Down }),
         new("a transfer started", what => what is TraceEvent.TransferStarted),

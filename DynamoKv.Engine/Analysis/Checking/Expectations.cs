@@ -18,6 +18,9 @@ internal sealed record Expectations
     /// <summary>True if rows are buffered in memory and can be lost in a crash (Dynamo paper, section 6.1).</summary>
     public required bool MayLoseBufferedRows { get; init; }
 
+    /// <summary>True if a node that lost its disk refuses strict reads until it is rebuilt.</summary>
+    public bool RebuildsReplicas { get; init; }
+
     /// <summary>True if causality alone determines which versions are kept as siblings or dropped.</summary>
     public bool PreservesCausality => Mode == VersionMode.Dotted;
 

@@ -3,6 +3,9 @@ namespace DynamoKv.Engine.DataApi;
 /// <summary>Decides how the data API reports a response that is not a success.</summary>
 internal static class FailedResponses
 {
+    private const string RefusedReadAdvice = " A replica refuses a read if its row is corrupt, or if the read is "
+        + "strict and the replica is rebuilding. Run 'admin status', start any stopped members, and retry.";
+
     /// <summary>Returns the HTTP status and a short message.</summary>
     public static (int Status, string Error) Describe(ClientResponse response) => response switch
     {
@@ -16,7 +19,8 @@ internal static class FailedResponses
             + "Retry in a moment."),
         ClientResponse.QuorumMissed missed => (503,
             $"The {(missed.Kind == OperationKind.Get ? "read" : "write")} quorum was not reached. "
-            + DescribeReplicaResponses(missed.Replicas)),
+            + DescribeReplicaResponses(missed.Replicas)
+            + (missed is { Kind: OperationKind.Get, Replicas.Failed: [_, ..] } ? RefusedReadAdvice : "")),
         ClientResponse.TimedOut timedOut => (504,
             $"No quorum was reached within {timedOut.Waited.TotalMilliseconds:N0} ms. "
             + (timedOut.Kind == OperationKind.Get ? "The read failed." : "The outcome of the write is unknown.")),

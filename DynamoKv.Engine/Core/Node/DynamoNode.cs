@@ -51,8 +51,8 @@ public sealed class DynamoNode
         _router = new RequestRouter(_scope, _coordinator, _peerProber, responses);
         _peerProber.PeerRecovered = _handoff.OnPeerRecovered;
         hints.HintStored = _handoff.OnHintStored;
-        _antiEntropy = new AntiEntropyRole(_scope, _localReplica);
         _membership = new MembershipRole(_scope, _localReplica);
+        _antiEntropy = new AntiEntropyRole(_scope, _localReplica, _membership.History);
         _membership.FailureDetector.PeerRecovered = _handoff.OnPeerRecovered;
         _transfers = new TransferRole(_scope, _localReplica);
         _tombstoneReaping = new TombstoneReapingRole(_scope, _localReplica);
@@ -120,6 +120,10 @@ public sealed class DynamoNode
     /// <summary>The state shared by the node's components. Exposed for tests.</summary>
     internal NodeScope Scope => _scope;
 
+    internal ClusterHistoryTracker History => _membership.History;
+
+    internal ulong MembershipDigest => _membership.View.Digest;
+
     /// <summary>True while a client is waiting for an operation that this node coordinates.</summary>
     internal bool IsCoordinating => _coordinator.InFlightCount > 0;
 
@@ -149,9 +153,10 @@ public sealed class DynamoNode
     private void Start(Instant now, Outbox outbox)
     {
         _scope.StartedAt = now;
+        var previousStart = new Instant(_localReplica.Store.Incarnation * 1_000); // Incarnations are milliseconds.
         _localReplica.DotGenerator.StartIncarnation();
         outbox.Trace(new TraceEvent.Started(_localReplica.DotGenerator.Incarnation, _localReplica.Statistics.Keys));
-        _membership.OnStarted(); // Start membership first, because the other components need the key placement.
+        _membership.OnStarted(previousStart); // The other components need the key placement.
         _handoff.OnStarted();
         _transfers.OnStarted();
         _antiEntropy.OnStarted();

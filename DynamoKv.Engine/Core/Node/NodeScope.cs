@@ -33,6 +33,17 @@ internal sealed class NodeScope(NodeId self, NodeOptions options, RingCatalogue 
     /// <summary>Reports whether this node is still rebuilding an empty disk. Null if rebuilds are disabled.</summary>
     public Func<bool>? IsRebuilding { get; set; }
 
+    /// <summary>True if <see cref="ProtocolFeatures.ReplicaRebuild"/> is enabled.</summary>
+    public bool RebuildsReplicas { get; set; }
+
+    /// <summary>
+    /// Reports whether this node may have lost acknowledged writes of a key, given the reader's membership epoch.
+    /// </summary>
+    public Func<Key, long, bool> MayHaveLostWrites { get; set; } = static (_, _) => false;
+
+    /// <summary>A real node's client address, which is empty if unknown. Null in the simulator.</summary>
+    public string? AdvertisedAddress { get; set; }
+
     public Instant StartedAt { get; set; }
 
     public NodeCounters Counters { get; set; } = new();

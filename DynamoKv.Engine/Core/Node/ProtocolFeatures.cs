@@ -32,4 +32,7 @@ internal enum ProtocolFeatures
 
     /// <summary>A client request that is alone in its batch is processed as if batching were disabled.</summary>
     SingleRequestBypass = 256,
+
+    /// <summary>A node that lost its disk rebuilds it at once, and refuses strict reads (docs/adr/0052).</summary>
+    ReplicaRebuild = 512,
 }

@@ -17,7 +17,8 @@ internal sealed record ProtocolProfile(ProtocolFeatures Features)
     public static ProtocolProfile Production { get; } = new(
         ProtocolFeatures.RequestBatching | ProtocolFeatures.BulkPuts | ProtocolFeatures.RowDigests
         | ProtocolFeatures.EncodedRows | ProtocolFeatures.SendBeforeCommit | ProtocolFeatures.ScanThrottling
-        | ProtocolFeatures.ClockChecks | ProtocolFeatures.DisconnectDetection | ProtocolFeatures.SingleRequestBypass);
+        | ProtocolFeatures.ClockChecks | ProtocolFeatures.DisconnectDetection | ProtocolFeatures.SingleRequestBypass
+        | ProtocolFeatures.ReplicaRebuild);
 
     /// <summary>The limits that apply if <see cref="ProtocolFeatures.ScanThrottling"/> is enabled.</summary>
     public ScanThrottle ScanThrottle { get; init; } = ScanThrottle.Production;
@@ -30,6 +31,7 @@ internal sealed record ProtocolProfile(ProtocolFeatures Features)
     {
         scope.ScanThrottle = Has(ProtocolFeatures.ScanThrottling) ? ScanThrottle : ScanThrottle.Unbounded;
         scope.SendsDigests = Has(ProtocolFeatures.RowDigests);
+        scope.RebuildsReplicas = Has(ProtocolFeatures.ReplicaRebuild);
         scope.UsesSystemClock = Has(ProtocolFeatures.ClockChecks);
         scope.IsPeerDisconnecting =
             Has(ProtocolFeatures.DisconnectDetection) ? isPeerDisconnecting : static _ => false;

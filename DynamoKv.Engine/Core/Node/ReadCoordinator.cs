@@ -35,9 +35,15 @@ internal sealed class ReadCoordinator(
 
         _pendingReads.Add(operation.Id, read);
         var isReplica = operation.Replicas.Nodes.Contains(scope.Self);
-        var localRow = isReplica ? local.Read(operation.Key) : null;
+        var isStrict = scope.RebuildsReplicas && !operation.IsSloppy;
+        var isRebuilding = isStrict && scope.MayHaveLostWrites(operation.Key, scope.RingEpoch);
+        var localRow = isReplica && !isRebuilding ? local.Read(operation.Key) : null;
         read.RowSentAsDigest = scope.SendsDigests ? localRow : null;
-        var message = new Message.ReplicaGet(operation.Id, operation.Key, scope.RingEpoch) { Digest = read.RowSentAsDigest?.Digest ?? 0 };
+        var message = new Message.ReplicaGet(operation.Id, operation.Key, scope.RingEpoch)
+        {
+            Digest = read.RowSentAsDigest?.Digest ?? 0,
+            IsStrict = isStrict,
+        };
         foreach (var replica in operation.Replicas.Nodes)
         {
             if (replica != scope.Self)
@@ -49,6 +55,9 @@ internal sealed class ReadCoordinator(
         if (isReplica)
         {
             ProcessResponse(operation.Id, scope.Self, localRow is null ? null : hints.MergeWithHints(localRow, operation.Key));
+            CoreInvariant.Assert(
+                !isRebuilding || read.QuorumCounter.SucceededCount == 0,
+                "a rebuilding replica must not count toward a strict read", read.QuorumCounter.SucceededCount);
         }
     }
 

@@ -29,6 +29,11 @@ internal sealed class ReplicaRole(NodeScope scope, LocalReplica local, HintManag
 
     private Message CreateReadResponse(Message.ReplicaGet get)
     {
+        if (get.IsStrict && scope.MayHaveLostWrites(get.Key, get.RingEpoch))
+        {
+            return new Message.ReplicaGetRefused(get.Operation, RefusalReason.Rebuilding);
+        }
+
         if (local.HasDigest(get.Key, get.Digest) && local.Store.HintsOf(get.Key).Count == 0)
         {
             return new Message.ReplicaGetMatched(get.Operation, get.Digest);

@@ -11,6 +11,9 @@ public abstract partial record Message
 
         /// <summary>The send time on a real node's wall clock, or zero if not set.</summary>
         internal Instant SenderWallTime { get; init; }
+
+        /// <summary>Null if the sender does not rebuild replicas or runs an older release.</summary>
+        internal ClusterHistory? History { get; init; }
     }
 
     /// <summary>Sends the sender's membership view and requests the receiver's view.</summary>

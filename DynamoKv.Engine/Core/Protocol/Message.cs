@@ -60,6 +60,9 @@ public abstract partial record Message
         /// its versions.
         /// </summary>
         public ulong Digest { get; init; }
+
+        /// <summary>True if a replica that has not rebuilt the key must refuse the request.</summary>
+        internal bool IsStrict { get; init; }
     }
 
     /// <summary>Returns a replica's versions of a key, or an empty set if it has none.</summary>
@@ -95,4 +98,7 @@ public enum RefusalReason
 
     /// <summary>The coordinator's membership epoch is older than the replica's.</summary>
     StaleRing,
+
+    /// <summary>The read is strict, and the replica has not rebuilt the key since it lost its disk.</summary>
+    Rebuilding,
 }

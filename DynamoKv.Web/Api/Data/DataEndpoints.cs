@@ -42,7 +42,8 @@ internal static class DataEndpoints
             .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance).RequireAuthorization(AccessPolicies.Write);
         routes.MapApi(
             "GET", KeyRoutePattern, GetAsync, ApiQueryParameters.ReadQuorum, ApiQueryParameters.PrimaryReadQuorum,
-            ApiQueryParameters.Timeout, ApiQueryParameters.RawValue, ApiQueryParameters.ViaNode)
+            ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout, ApiQueryParameters.RawValue,
+            ApiQueryParameters.ViaNode)
             .Describe<GetAnswer>(ApiTag.Data, "getValue", "Read a value",
                 "Returns the value and its context. If the key has concurrent versions, returns 300 with all "
                 + "siblings. A 404 response also returns a context, in the X-Dynamo-Context header. If the key has a "
@@ -57,7 +58,8 @@ internal static class DataEndpoints
             .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance);
         routes.MapApi(
             "HEAD", KeyRoutePattern, GetAsync, ApiQueryParameters.ReadQuorum, ApiQueryParameters.PrimaryReadQuorum,
-            ApiQueryParameters.Timeout, ApiQueryParameters.RawValue, ApiQueryParameters.ViaNode)
+            ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout, ApiQueryParameters.RawValue,
+            ApiQueryParameters.ViaNode)
             .Describe<GetAnswer>(ApiTag.Data, "getValue", "Read a value's headers",
                 "Same as GET, but returns no body.", 400, 404, 409, 412, 503, 504)
             .ProducesResponse<GetAnswer>(StatusCodes.Status300MultipleChoices, "application/json")
@@ -103,7 +105,9 @@ internal static class DataEndpoints
     private static Task<IResult> GetAsync(ApiRequestContext call)
     {
         var options = new RequestOptions(
-            Read: ParseQuorumParameter(call, ApiQueryParameters.ReadQuorum, 1), PrimariesRead: ParseQuorumParameter(call, ApiQueryParameters.PrimaryReadQuorum, 0), Timeout: ParseTimeout(call));
+            Read: ParseQuorumParameter(call, ApiQueryParameters.ReadQuorum, 1),
+            PrimariesRead: ParseQuorumParameter(call, ApiQueryParameters.PrimaryReadQuorum, 0),
+            Timeout: ParseTimeout(call), IsSloppy: ParseSloppy(call));
         return ReadAsync(call, options, call.Query.GetFlag(ApiQueryParameters.RawValue.Name));
     }
 
@@ -121,18 +125,18 @@ internal static class DataEndpoints
             : DataResults.PreconditionFailed(call, response.GetContext(), failure);
     }
 
-    private static RequestOptions ParseWriteOptions(ApiRequestContext call)
+    private static RequestOptions ParseWriteOptions(ApiRequestContext call) => new(
+        IsSloppy: ParseSloppy(call),
+        Write: ParseQuorumParameter(call, ApiQueryParameters.WriteQuorum, 1),
+        PrimariesWrite: ParseQuorumParameter(call, ApiQueryParameters.PrimaryWriteQuorum, 0),
+        Timeout: ParseTimeout(call));
+
+    private static bool? ParseSloppy(ApiRequestContext call)
     {
         var isSloppy = call.Query.GetOptionalFlag(ApiQueryParameters.Sloppy.Name);
-        if (WriteLimits.FindSloppyProblem(isSloppy, call.Session.Options) is { } problem)
-        {
-            throw ApiException.BadRequest(problem);
-        }
-
-        return new RequestOptions(
-            Write: ParseQuorumParameter(call, ApiQueryParameters.WriteQuorum, 1),
-            PrimariesWrite: ParseQuorumParameter(call, ApiQueryParameters.PrimaryWriteQuorum, 0),
-            Timeout: ParseTimeout(call), IsSloppy: isSloppy);
+        return WriteLimits.FindSloppyProblem(isSloppy, call.Session.Options) is { } problem
+            ? throw ApiException.BadRequest(problem)
+            : isSloppy;
     }
 
     private static int? ParseQuorumParameter(ApiRequestContext call, QueryParameter parameter, int low) =>

@@ -28,8 +28,8 @@ internal static class ApiQueryParameters
     public static readonly QueryParameter Timeout = new("timeout_ms", ApiValueKind.Number,
         "How long the coordinator waits for a quorum, in milliseconds (1 to 60000). A simulation uses simulated time.");
     public static readonly QueryParameter Sloppy = new("sloppy", ApiValueKind.Flag,
-        "Whether fallback nodes can accept the write for unresponsive primary replicas (hinted handoff). Default: the "
-        + "cluster setting.");
+        "Whether fallback nodes can replace unresponsive primary replicas. With false (a strict quorum), a replica "
+        + "that is rebuilding does not count toward a read either. Default: the cluster setting.");
     public static readonly QueryParameter TimeToLive = new(
         "ttl_seconds", ApiValueKind.Number,
         "The time to live in seconds (1 to 315360000). By default, the value does not expire.");

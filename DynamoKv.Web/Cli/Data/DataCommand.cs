@@ -9,7 +9,7 @@ internal abstract class DataCommand : CliCommand
 {
     private const int MaxQuorum = 1_000; // The server checks the quorum against the replication factor.
 
-    private static readonly string[] CommandSpecificOptions = ["--ttl", "--context", "--prefix", "-r", "-w"];
+    private static readonly string[] CommandSpecificOptions = ["--strict", "--ttl", "--context", "--prefix", "-r", "-w"];
 
     protected DataCommand(string name, string description, params Option[] options)
         : base(name, description) => AddOptions(
@@ -37,8 +37,14 @@ internal abstract class DataCommand : CliCommand
     protected static Argument<string> CreateKeyArgument() =>
         new("key") { Description = "The key. If it starts with '-', put '--' before it." };
 
-    protected static Option<int?> CreateQuorumOption(string name, string description) =>
-        CliOptions.CreatePositiveInteger(name, MaxQuorum, $"{description} Default: the cluster's setting.");
+    protected static Option[] CreateQuorumOptions(string name, string description) =>
+    [
+        CliOptions.CreatePositiveInteger(name, MaxQuorum, $"{description} Default: the cluster's setting."),
+        CliOptions.CreateFlag("--strict", "Use a strict quorum, in which only the key's primary replicas count."),
+    ];
+
+    protected static bool? GetSloppyQuorum(DataCommandContext context) =>
+        context.Arguments.GetValue<bool>("--strict") ? false : null;
 
     protected abstract Task<int> ExecuteAsync(DataCommandContext context, CancellationToken cancellationToken);
 
@@ -72,7 +78,8 @@ internal abstract class DataCommand : CliCommand
     // The value is omitted because it may be a secret, as in --token=abc.
     protected override SettingException CreateUnknownArgumentError(string argument, string name) => new(name switch
     {
-        "--json" => "Option --json does not take a value.",
+        "--json" or "--strict" when Options.Any(option => option.Name == name) =>
+            $"Option {name} does not take a value.",
         _ when CommandSpecificOptions.Contains(name) => $"Option {name} does not apply to '{Name}'. {HelpHint}",
         _ => $"Unknown option '{DataText.EscapeInvisible(name)}'. "
             + SpellingSuggestions.FormatSuggestion(name, Options.Select(option => option.Name).Where(IsLong), HelpHint)

@@ -9,7 +9,7 @@ namespace DynamoKv.Web.Cli.Data;
 internal abstract class DataWriteCommand(string name, string description, params Option[] options) : DataCommand(
     name,
     description,
-    [CreateContextOption(), CreateQuorumOption("-w", "Number of replicas that must store the write."), .. options])
+    [CreateContextOption(), .. CreateQuorumOptions("-w", "Number of replicas that must store the write."), .. options])
 {
     /// <summary>Sends the write and reports its outcome.</summary>
     protected static async Task<int> WriteAsync(
@@ -20,7 +20,11 @@ internal abstract class DataWriteCommand(string name, string description, params
         var target = context.Arguments.GetValue<string>("--context") is { } token
             ? KeyContext.FromToken(context.Key, token)
             : KeyContext.Blind(context.Key);
-        var writeOptions = new WriteOptions { WriteQuorum = context.Arguments.GetValue<int?>("-w") };
+        var writeOptions = new WriteOptions
+        {
+            WriteQuorum = context.Arguments.GetValue<int?>("-w"),
+            SloppyQuorum = GetSloppyQuorum(context),
+        };
 
         // A signal does not undo a write that was sent, so the command survives the signal to report that.
         var interrupted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

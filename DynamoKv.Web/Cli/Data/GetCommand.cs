@@ -8,7 +8,7 @@ namespace DynamoKv.Web.Cli.Data;
 internal sealed class GetCommand : DataCommand
 {
     public GetCommand()
-        : base("get", "Print the value of a key.", CreateQuorumOption("-r", "Number of replicas that must respond.")) =>
+        : base("get", "Print the value of a key.", CreateQuorumOptions("-r", "Number of replicas that must respond.")) =>
         Add(CreateKeyArgument());
 
     protected override string UsageNotes => """
@@ -23,7 +23,11 @@ internal sealed class GetCommand : DataCommand
 
     protected override async Task<int> ExecuteAsync(DataCommandContext context, CancellationToken cancellationToken)
     {
-        var options = new GetOptions { ReadQuorum = context.Arguments.GetValue<int?>("-r") };
+        var options = new GetOptions
+        {
+            ReadQuorum = context.Arguments.GetValue<int?>("-r"),
+            SloppyQuorum = GetSloppyQuorum(context),
+        };
         var read = await context.Client.GetAsync(context.Key, options, cancellationToken);
         if (context.IsJsonOutput)
         {

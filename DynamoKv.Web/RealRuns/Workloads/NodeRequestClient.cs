@@ -88,8 +88,13 @@ internal sealed class NodeRequestClient(Func<NodeId, Uri> addressOf) : IDisposab
         return client;
     }
 
-    private static GetOptions ToGetOptions(RequestOptions options) =>
-        new() { ReadQuorum = options.Read, PrimaryReadQuorum = options.PrimariesRead, QuorumTimeout = options.Timeout };
+    private static GetOptions ToGetOptions(RequestOptions options) => new()
+    {
+        ReadQuorum = options.Read,
+        PrimaryReadQuorum = options.PrimariesRead,
+        QuorumTimeout = options.Timeout,
+        SloppyQuorum = options.IsSloppy,
+    };
 
     private static Task<WriteResponse> WriteAsync(
         DynamoKvClient client, ClientRequest request, CancellationToken cancellationToken)

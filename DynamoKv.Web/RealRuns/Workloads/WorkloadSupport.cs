@@ -80,8 +80,6 @@ internal static class WorkloadSupport
                 "the HTTP API has no 'n' per request. Set 'cluster.quorum.n' instead."),
             ((sendsGet || mayReadInWrite) && (!options.NotFoundCounts || options.IsBasicQuorum),
                 "the HTTP API has no 'notfound_ok' or 'basic_quorum'. Remove these options."),
-            (sendsGet && cluster.IsSloppy(options) != cluster.IsSloppy(RequestOptions.None),
-                "the HTTP API has no 'sloppy' for reads. Set 'cluster.quorum.sloppy' instead."),
             (mayReadInWrite && ((options.Read ?? quorum.R) != quorum.R
                     || (options.PrimariesRead ?? quorum.PrimariesRead) != quorum.PrimariesRead),
                 "a delete or an 'only_if_absent' put may read first, but the HTTP API has no 'r' or 'pr' for writes. "

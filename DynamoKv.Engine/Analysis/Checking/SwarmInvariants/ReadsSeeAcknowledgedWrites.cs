@@ -2,17 +2,22 @@ namespace DynamoKv.Engine.Checking.SwarmInvariants;
 
 /// <summary>
 /// Checks that with strict quorums and R + W > N, a read reflects every write that was acknowledged before the read
-/// started, unless a disk has lost data or one of the <see cref="UnreachableOwnerExemptions"/> applies.
+/// started, unless a disk has lost data or one of the <see cref="UnreachableOwnerExemptions"/> applies. If
+/// replicas are rebuilt, a write with W > 1 must also survive one lost disk.
 /// </summary>
 internal sealed class ReadsSeeAcknowledgedWrites(CausalLedger ledger, RunVerdict verdict) : Invariant(ledger, verdict)
 {
     private readonly Dictionary<OperationId, ReadStart> _inFlightReads = [];
     private readonly UnreachableOwnerExemptions _exemptions = new(ledger);
     private bool _hasLostData;
+    private bool _hasLostDisk;
 
     public override void CheckEvent(LogEntry entry)
     {
-        _hasLostData |= Expectations.CanLoseStoredData(entry.What);
+        var isTolerated = !_hasLostDisk && Expectations is { RebuildsReplicas: true, MayLoseBufferedRows: false }
+            && entry.What is WorldEvent.NodeCrashed { Loss: CrashLoss.Disk };
+        _hasLostDisk |= isTolerated;
+        _hasLostData |= !isTolerated && Expectations.CanLoseStoredData(entry.What);
         _exemptions.ProcessEvent(entry);
         switch (entry.What)
         {
@@ -45,6 +50,7 @@ internal sealed class ReadsSeeAcknowledgedWrites(CausalLedger ledger, RunVerdict
         foreach (var write in history.Writes)
         {
             if (Expectations.MustOverlap(write.AcknowledgingQuorum, terms)
+                && (!_hasLostDisk || write.AcknowledgingQuorum.Count > 1)
                 && began.RequiredWrites.Contains(write.Index) && !returned.Contains(write.Index)
                 && !UnreachableOwnerExemptions.IsReadFromOldRing(read.Replicas, write, began.UnawareMembers)
                 && !_exemptions.IsAwaitingHandoff(read.Replicas, write, began.EventNumber))

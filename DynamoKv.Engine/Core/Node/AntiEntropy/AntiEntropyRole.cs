@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Exchanges;
+using DynamoKv.Engine.Node.Gossiping;
 
 namespace DynamoKv.Engine.Node.AntiEntropy;
 
@@ -21,13 +22,13 @@ internal sealed class AntiEntropyRole
     private long _exchangeCount;
     private bool _isPaused;
 
-    public AntiEntropyRole(NodeScope scope, LocalReplica local)
+    public AntiEntropyRole(NodeScope scope, LocalReplica local, ClusterHistoryTracker history)
     {
         (_scope, _localReplica, _options) = (scope, local, scope.Options.AntiEntropy);
         var options = _options ?? new AntiEntropyOptions();
         _forestManager = new MerkleForestManager(scope, local, options);
         _responder = new AntiEntropyResponder(scope, local, _forestManager, options);
-        _rebuild = new ReplicaRebuild(scope, local.Store, _forestManager);
+        _rebuild = new ReplicaRebuild(scope, local.Store, _forestManager, history);
     }
 
     private TimeSpan CheckInterval => _rebuild.IsUrgent && ReplicaRebuild.CheckInterval < _options!.Every ? ReplicaRebuild.CheckInterval : _options!.Every;
@@ -42,7 +43,6 @@ internal sealed class AntiEntropyRole
         _lastPeer = _scope.Self; // Start with the next node in ID order, so that different nodes pick different peers.
         _forestManager.OnStarted();
         _rebuild.OnStarted();
-        _scope.IsRebuilding = () => _rebuild.RemainingSources.Any();
         _scope.PlacementChanged += OnPlacementChanged;
         _scope.Outbox.Schedule(CheckInterval * _scope.Random.Stream("anti-entropy").NextDouble(), new NodeTimer.ExchangeDue());
     }
@@ -112,6 +112,7 @@ internal sealed class AntiEntropyRole
     private void HandleExchangeDue(NodeTimer.ExchangeDue due)
     {
         _rebuild.FinishIfComplete();
+        _rebuild.RequestHistory();
         _scope.Outbox.Schedule(CheckInterval, due);
         if (!_isPaused && _forestManager.IsReady && _currentExchange is null && SelectNextPeer() is { } peer
             && _scope.TryAdmitBackgroundWork(BackgroundWorkKind.AntiEntropy))

@@ -1,11 +1,14 @@
+using DynamoKv.Engine.Node.Gossiping;
+
 namespace DynamoKv.Engine.Node.AntiEntropy;
 
 /// <summary>Tracks the rebuild of a replica that started with an empty disk (docs/adr/0052).</summary>
 /// <remarks>
 /// The replica may lack writes that it acknowledged on an earlier disk until it has synchronized with every peer. A
-/// marker on disk, written only by real nodes, preserves this state across restarts.
+/// marker on disk preserves this state across restarts.
 /// </remarks>
-internal sealed class ReplicaRebuild(NodeScope scope, IReplicaStore store, MerkleForestManager trees)
+internal sealed class ReplicaRebuild(
+    NodeScope scope, IReplicaStore store, MerkleForestManager trees, ClusterHistoryTracker history)
 {
     public const string MarkerName = "filling";
 
@@ -26,7 +29,33 @@ internal sealed class ReplicaRebuild(NodeScope scope, IReplicaStore store, Merkl
     /// <summary>True if the rebuild still needs data, so anti-entropy should run as soon as possible.</summary>
     public bool IsUrgent => IsActive && (scope.Placement is null || RemainingSources.Any());
 
-    public void OnStarted() => IsActive = store.ReadNote(MarkerName) is not null;
+    // Only peers can tell a new cluster from a lost disk. Wait for at least one, and for all that can be reached.
+    private bool IsFirstDisk => history.MayBeFirstDisk && trees.Peers.Any(history.HasHeardFrom) && trees.Peers.All(
+        peer => history.HasHeardFrom(peer) || scope.IsPeerDisconnecting(peer) || scope.IsPresumedLost(peer));
+
+    /// <summary>Marks a store that may lack data, before its node starts.</summary>
+    public static void Mark(IReplicaStore store) => store.WriteNote(MarkerName, new byte[] { 1 });
+
+    public void OnStarted()
+    {
+        IsActive = scope.RebuildsReplicas && store.ReadNote(MarkerName) is not null;
+        scope.IsRebuilding = () => RemainingSources.Any();
+        scope.MayHaveLostWrites = (key, epoch) => IsActive && !IsFirstDisk && !IsRebuilt(key, epoch);
+        history.RolledBack = Restart;
+        RequestHistory();
+    }
+
+    /// <summary>Asks the peers whether they remember another disk, without waiting for a gossip round.</summary>
+    public void RequestHistory()
+    {
+        foreach (var peer in history.MayBeFirstDisk ? RemainingSources : [])
+        {
+            if (!history.HasHeardFrom(peer))
+            {
+                scope.RequestMembership?.Invoke(peer);
+            }
+        }
+    }
 
     /// <summary>Records that this node has all the data that a peer held when their exchange started.</summary>
     public void MarkSynchronized(NodeId peer)
@@ -56,6 +85,11 @@ internal sealed class ReplicaRebuild(NodeScope scope, IReplicaStore store, Merkl
             return;
         }
 
+        if (!history.MayBeFirstDisk && !scope.Placement.Current.HasMember(scope.Self))
+        {
+            return; // The peers may complete this node's join because of transfers to its earlier disk.
+        }
+
         try
         {
             store.WriteNote(MarkerName, null);
@@ -66,6 +100,17 @@ internal sealed class ReplicaRebuild(NodeScope scope, IReplicaStore store, Merkl
             // The next periodic check tries again.
         }
     }
+
+    private void Restart()
+    {
+        Mark(store);
+        IsActive = true;
+        _synchronizedPeers.Clear();
+    }
+
+    // A node with an outdated ring does not know which peers hold the key.
+    private bool IsRebuilt(Key key, long epoch) => scope.Placement is not null && epoch <= scope.RingEpoch
+        && !RemainingSources.Intersect(scope.GetPrimaryReplicas(key)).Any();
 
     // Skip a lost member to avoid a deadlock. Its removal waits for this node's transfers, which wait for the rebuild.
     private bool IsLostAndLeaving(Placement placement, NodeId peer) => placement.Next is { } next && !next.HasMember(peer) && scope.IsPresumedLost(peer);

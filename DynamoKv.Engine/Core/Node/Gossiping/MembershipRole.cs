@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.AntiEntropy;
+
 namespace DynamoKv.Engine.Node.Gossiping;
 
 /// <summary>Maintains the membership through gossip and runs failure detection (Dynamo paper, section 4.8).</summary>
@@ -26,6 +28,7 @@ internal sealed class MembershipRole
         _options = scope.Options.Gossip ?? new GossipOptions();
         _peerSelector = new GossipPeerSelector(scope, _options);
         FailureDetector = new FailureDetector(scope, _options);
+        History = new ClusterHistoryTracker(scope, local);
         _planner = new MembershipPlanner(scope, local, () => View, MergeView);
     }
 
@@ -33,8 +36,10 @@ internal sealed class MembershipRole
 
     public FailureDetector FailureDetector { get; }
 
+    public ClusterHistoryTracker History { get; }
+
     /// <summary>Loads the stored membership, or the founding members if none is stored, and starts gossip.</summary>
-    public void OnStarted()
+    public void OnStarted(Instant previousStart)
     {
         if (_scope.Options.Gossip is null)
         {
@@ -47,7 +52,9 @@ internal sealed class MembershipRole
         _scope.LostPeerDetector = FailureDetector.IsPresumedLost;
         View = WithDefaultQuorum(LoadStoredView(), QuorumRecord.Founded(_scope.Options.Quorum));
         _planner.OnStarted();
+        History.OnStarted(View, previousStart);
         UpdatePlacement(View);
+        History.CreateIdentityIfAgreed(View);
         AdvanceHeartbeat();
         _scope.Outbox.Schedule(_peerSelector.GetInitialDelay(), new NodeTimer.GossipDue());
     }
@@ -72,13 +79,19 @@ internal sealed class MembershipRole
             return; // The membership is fixed when gossip is disabled.
         }
 
+        if (!History.TryMerge(message, sender))
+        {
+            return;
+        }
+
         _scope.Clocks.RecordPeerTime(sender, message.SenderWallTime);
         SupersedeEarlierIncarnation(message.View);
         MergeView(message.View);
+        History.CreateIdentityIfAgreed(View);
         FailureDetector.RecordDirectContact(sender);
         if (message is Message.Gossip)
         {
-            _scope.Outbox.Send(sender, new Message.GossipReply(View));
+            _scope.Outbox.Send(sender, new Message.GossipReply(View) { History = History.Current });
         }
         else
         {
@@ -96,6 +109,9 @@ internal sealed class MembershipRole
         AdvanceHeartbeat();
         FailureDetector.UpdateAllStatuses();
         CompleteChangeIfReady();
+        History.CountGossipRound();
+        History.CreateIdentityIfAgreed(View);
+        UpdateMemberRecords();
         _scope.Counters.GossipRounds++;
         foreach (var partner in _peerSelector.SelectPeers(View))
         {
@@ -142,6 +158,18 @@ internal sealed class MembershipRole
         }
     }
 
+    // A disk that has no cluster identity and is still marked may hold the founders' list instead of the real ring.
+    private void UpdateMemberRecords()
+    {
+        if (_scope.AdvertisedAddress is { } address
+            && MemberRecordUpdates.Find(View, _scope.Self, address).ToList() is [_, ..] records
+            && (History.Current is { ClusterId: not 0 }
+                || _localReplica.Store.ReadNote(ReplicaRebuild.MarkerName) is null))
+        {
+            MergeView(View.With(records));
+        }
+    }
+
     // Gossips immediately with a peer whose membership view differs, subject to a rate limit.
     private void GossipOnDemand(NodeId peer)
     {
@@ -155,7 +183,7 @@ internal sealed class MembershipRole
     private void SendGossip(NodeId peer)
     {
         _roundTripTracker.RecordRequest(peer, _scope.Now);
-        _scope.Outbox.Send(peer, new Message.Gossip(View));
+        _scope.Outbox.Send(peer, new Message.Gossip(View) { History = History.Current });
     }
 
     private void MergeView(MembershipView other)
@@ -207,7 +235,11 @@ internal sealed class MembershipRole
             _scope.Outbox.Trace(new TraceEvent.QuorumChanged(quorum.Current, quorum.Next));
         }
 
-        UpdatePlacement(View);
+        if (!MemberRecordUpdates.HaveSameRing(before, View))
+        {
+            UpdatePlacement(View);
+        }
+
         AdvanceHeartbeat();
     }
 

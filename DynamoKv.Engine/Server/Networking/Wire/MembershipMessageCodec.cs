@@ -21,6 +21,7 @@ internal static class MembershipMessageCodec
         writer.EndMessage(view);
         writer.WriteInstant(2, message.SentAt);
         writer.WriteInstant(3, message.SenderWallTime);
+        WriteHistory(writer, 4, message.History);
         writer.EndMessage(mark);
     }
 
@@ -30,14 +31,27 @@ internal static class MembershipMessageCodec
         {
             SentAt = reader.ReadInstant(2),
             SenderWallTime = reader.ReadInstant(3),
+            History = ReadHistory(ref reader, 4),
         },
         EnvelopeField.GossipReply => new Message.GossipReply(ReadView(reader.ReadMessage(1)))
         {
             SentAt = reader.ReadInstant(2),
             SenderWallTime = reader.ReadInstant(3),
+            History = ReadHistory(ref reader, 4),
         },
         _ => null,
     };
+
+    public static void WriteHistory(WireWriter writer, int field, ClusterHistory? history)
+    {
+        if (history is not null)
+        {
+            writer.WriteBytes(field, history.Encode());
+        }
+    }
+
+    public static ClusterHistory? ReadHistory(ref WireReader reader, int field) =>
+        reader.TrySeekField(field) ? ClusterHistory.Decode(reader.ReadBytes(field)) : null;
 
     private static int GetFieldNumber(Message.OfMembership message) => message switch
     {

@@ -23,6 +23,7 @@ internal static class OperationMessageCodec
                 writer.WriteKey(2, get.Key);
                 writer.WriteInt64(3, get.RingEpoch);
                 writer.WriteFixed64(4, get.Digest);
+                writer.WriteBool(5, get.IsStrict);
                 break;
             case Message.ReplicaGetAnswered answered: writer.WriteSiblingSet(2, answered.Versions); break;
             case Message.ReplicaGetMatched matched: writer.WriteFixed64(2, matched.Digest); break;
@@ -55,7 +56,11 @@ internal static class OperationMessageCodec
         EnvelopeField.ReplicaPutRefused => new Message.ReplicaPutRefused(reader.OperationIdField(1), reader.ReadEnum<RefusalReason>(2)),
         EnvelopeField.BulkPut => BulkPutCodec.ReadPut(ref reader),
         EnvelopeField.BulkPutAnswered => BulkPutCodec.ReadResponse(ref reader),
-        EnvelopeField.ReplicaGet => new Message.ReplicaGet(reader.OperationIdField(1), reader.ReadKey(2), reader.ReadInt64(3)) { Digest = reader.ReadFixed64(4) },
+        EnvelopeField.ReplicaGet => new Message.ReplicaGet(reader.OperationIdField(1), reader.ReadKey(2), reader.ReadInt64(3))
+        {
+            Digest = reader.ReadFixed64(4),
+            IsStrict = reader.ReadBool(5),
+        },
         EnvelopeField.ReplicaGetAnswered => new Message.ReplicaGetAnswered(reader.OperationIdField(1), reader.ReadSiblingSet(2)),
         EnvelopeField.ReplicaGetMatched => new Message.ReplicaGetMatched(reader.OperationIdField(1), reader.ReadFixed64(2)),
         EnvelopeField.ReplicaGetRefused => new Message.ReplicaGetRefused(reader.OperationIdField(1), reader.ReadEnum<RefusalReason>(2)),

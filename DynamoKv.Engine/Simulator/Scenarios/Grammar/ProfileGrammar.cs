@@ -36,7 +36,9 @@ internal static class ProfileGrammar
         Define("clock_checks", ProtocolFeatures.ClockChecks,
             "Whether a node keeps tombstones and expired hints while its clock disagrees with a peer's clock."),
         Define("disconnect_detection", ProtocolFeatures.DisconnectDetection,
-            "Whether a node stops forwarding requests to a crashed peer without waiting for a timeout."));
+            "Whether a node stops forwarding requests to a crashed peer without waiting for a timeout."),
+        Define("replica_rebuild", ProtocolFeatures.ReplicaRebuild,
+            "Whether a node that lost its disk runs anti-entropy at once, and refuses strict reads until it is rebuilt."));
 
     private static MappingField<FeatureOverrides> Define(string name, ProtocolFeatures feature, string summary) =>
         Fields.DefineOptional(

@@ -123,7 +123,7 @@ internal sealed partial class LogEntries
 
     private static object? GetPayload(Message message) => message switch
     {
-        Message.ReplicaPutAcknowledged or Message.ReplicaGet { Digest: 0 } => null,
+        Message.ReplicaPutAcknowledged or Message.ReplicaGet { Digest: 0, IsStrict: false } => null,
         Message.ReplicaPut { Replaces.Digest: 0 } put => put.Versions,
         Message.ForwardedRequest forwarded => forwarded.Request,
         Message.ForwardedResponse forwarded => forwarded.Response,
@@ -155,7 +155,7 @@ internal sealed partial class LogEntries
                 BeginMessage(writer, MessageKind.ForwardedResponse, forwarded.Operation);
                 writer.WritePayloadReference();
                 break;
-            case Message.ReplicaGet { Digest: 0 } get:
+            case Message.ReplicaGet { Digest: 0, IsStrict: false } get:
                 BeginMessage(writer, MessageKind.Get, get.Operation);
                 writer.WriteKey(get.Key);
                 writer.WriteSignedVarint(get.RingEpoch);

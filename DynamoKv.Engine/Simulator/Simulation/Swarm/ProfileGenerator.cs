@@ -12,7 +12,10 @@ internal static class ProfileGenerator
             SwarmProfile.Mixed when scenario.Seed % 2 == 0 => DrawFeatures(scenario.Seed),
             _ => ProtocolProfile.Production.Features,
         };
-        return plan with { Scenario = scenario with { Profile = scenario.Profile with { Features = features } } };
+        var rebuilds = features.HasFlag(ProtocolFeatures.ReplicaRebuild) && scenario.Node.AntiEntropy is not null;
+        return new SwarmPlan(
+            scenario with { Profile = scenario.Profile with { Features = features } },
+            plan.Expectations with { RebuildsReplicas = rebuilds });
     }
 
     // Each feature has its own stream, so adding or removing one does not change the others.

@@ -17,19 +17,19 @@ internal sealed class OperationParser(Uri address, NodeOptions cluster)
         new RequestOptions(
             Read: ParseQuorum("r", options?.ReadQuorum, 1),
             PrimariesRead: ParseQuorum("pr", options?.PrimaryReadQuorum, 0),
-            Timeout: ParseTimeout(options?.QuorumTimeout)));
+            Timeout: ParseTimeout(options?.QuorumTimeout),
+            IsSloppy: ParseSloppy(options?.SloppyQuorum)));
 
     /// <summary>Parses a put, or a delete if the value is null.</summary>
     public ClientRequest ParseWrite(
         string key, string? token, BinaryData? value, string contentType, WriteOptions? options)
     {
         var parsedKey = ParseKey(key);
-        Require(WriteLimits.FindSloppyProblem(options?.SloppyQuorum, cluster));
         var quorum = new RequestOptions(
             Write: ParseQuorum("w", options?.WriteQuorum, 1),
             PrimariesWrite: ParseQuorum("pw", options?.PrimaryWriteQuorum, 0),
             Timeout: ParseTimeout(options?.QuorumTimeout),
-            IsSloppy: options?.SloppyQuorum);
+            IsSloppy: ParseSloppy(options?.SloppyQuorum));
         return value is null
             ? new ClientRequest.Delete(default, parsedKey, quorum, ParseContext(token))
             : new ClientRequest.Put(
@@ -44,6 +44,12 @@ internal sealed class OperationParser(Uri address, NodeOptions cluster)
         { IfAbsent: true } => new WriteConditions(IfMatch: null, EntityTagCondition.Parse("*")),
         _ => null,
     };
+
+    private bool? ParseSloppy(bool? isSloppy)
+    {
+        Require(WriteLimits.FindSloppyProblem(isSloppy, cluster));
+        return isSloppy;
+    }
 
     private Key ParseKey(string text) => Key.TryCreate(text, out var key, out var error) ? key : throw Reject(error);
 

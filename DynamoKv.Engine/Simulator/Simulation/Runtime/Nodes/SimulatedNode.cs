@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.AntiEntropy;
 using DynamoKv.Engine.Simulation.Events;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
@@ -17,6 +18,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     private long _incarnation;
     private bool _isCommitting;
     private bool _isCommitDue;
+    private bool _isDiskErased;
     private bool _hasSentBeforeCommit; // True if a real node would already have sent this batch's requests.
     private TimeSpan _clockOffset; // The local clock's offset from simulated time when the batch was processed.
 
@@ -46,7 +48,14 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     {
         _incarnation++;
         Clock.Reset();
-        _disk = new SimulatedDisk(OpenStore(), DiskFaults);
+        var store = OpenStore();
+        if (_isDiskErased && Profile.Has(ProtocolFeatures.ReplicaRebuild))
+        {
+            ReplicaRebuild.Mark(store);
+            store.Commit();
+        }
+
+        (_disk, _isDiskErased) = (new SimulatedDisk(store, DiskFaults), false);
         var nodeRandom = world.RootRandom.Stream(string.Create(CultureInfo.InvariantCulture, $"node/{id}/{_incarnation}"));
         _node = new DynamoNode(id, world.Scenario.Node, world.GetInitialRings(id), _disk, nodeRandom);
         Profile.ApplyTo(_node.Scope, IsPeerDisconnected);
@@ -66,6 +75,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         if (loss == CrashLoss.Disk)
         {
             world.Stores.Erase(id);
+            _isDiskErased = true;
             DiskFaults.ClearAllCorruption();
         }
 

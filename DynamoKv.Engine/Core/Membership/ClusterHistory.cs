@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text;
+
+namespace DynamoKv.Engine.Membership;
+
+/// <summary>The facts that members store and gossip to recognize each other's disks (docs/adr/0068).</summary>
+/// <param name="ClusterId">The cluster's random identity, or 0 if it is not known yet.</param>
+/// <param name="ReapedUntil">The time of the latest delete whose tombstone any member has reaped.</param>
+/// <param name="Disks">One record per member, sorted by node ID.</param>
+internal sealed record ClusterHistory(ulong ClusterId, Instant ReapedUntil, ImmutableArray<DiskRecord> Disks)
+{
+    private const string Header = "history/1";
+
+    public static ClusterHistory Empty { get; } = new(0, Instant.Zero, []);
+
+    public DiskRecord Find(NodeId node) => Disks.FirstOrDefault(disk => disk.Node == node) with { Node = node };
+
+    public bool IsFromOtherCluster(ulong clusterId) => ClusterId != 0 && clusterId != 0 && ClusterId != clusterId;
+
+    /// <summary>Merges two histories of one cluster. Commutative, associative and idempotent.</summary>
+    public ClusterHistory Merge(ClusterHistory other)
+    {
+        CoreInvariant.Assert(
+            !IsFromOtherCluster(other.ClusterId), "a cluster's identity must never change", other.ClusterId);
+        return Equals(other) ? this : Merge(other.Disks) with
+        {
+            ClusterId = Math.Max(ClusterId, other.ClusterId),
+            ReapedUntil = ReapedUntil >= other.ReapedUntil ? ReapedUntil : other.ReapedUntil,
+        };
+    }
+
+    public ClusterHistory Merge(IEnumerable<DiskRecord> disks) => this with
+    {
+        Disks =
+        [
+            .. Disks.Concat(disks).GroupBy(disk => disk.Node).OrderBy(group => group.Key)
+                .Select(group => group.Aggregate((left, right) => left.Merge(right))),
+        ],
+    };
+
+    public bool Equals(ClusterHistory? other) => other is not null && ClusterId == other.ClusterId
+        && ReapedUntil == other.ReapedUntil && Disks.AsSpan().SequenceEqual(other.Disks.AsSpan());
+
+    public override int GetHashCode() => ClusterId.GetHashCode();
+
+    /// <summary>Encodes the history as lines of a name, a hexadecimal ID and a time in microseconds.</summary>
+    public byte[] Encode() => Encoding.UTF8.GetBytes(string.Join('\n', Disks
+        .Select(disk => FormatLine(disk.Node.Value, disk.FirstDisk, disk.ChangedAt))
+        .Prepend(FormatLine(Header, ClusterId, ReapedUntil))));
+
+    /// <exception cref="FormatException">The bytes are not an encoded history.</exception>
+    public static ClusterHistory Decode(ReadOnlySpan<byte> bytes)
+    {
+        var lines = Encoding.UTF8.GetString(bytes).Split('\n').Select(ParseLine).ToList();
+        return lines[0].Name == Header && lines.Skip(1).All(line => NodeId.IsValid(line.Name))
+            ? new ClusterHistory(lines[0].Id, lines[0].Time, [])
+                .Merge(lines.Skip(1).Select(line => new DiskRecord(new NodeId(line.Name), line.Id, line.Time)))
+            : throw CreateFormatError();
+    }
+
+    private static string FormatLine(string name, ulong id, Instant time) =>
+        FormattableString.Invariant($"{name}\t{id:x}\t{time.Microseconds}");
+
+    private static (string Name, ulong Id, Instant Time) ParseLine(string line) =>
+        line.Split('\t') is [var name, var idText, var timeText]
+        && ulong.TryParse(idText, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var id)
+        && long.TryParse(timeText, CultureInfo.InvariantCulture, out var time)
+            ? (name, id, new Instant(time))
+            : throw CreateFormatError();
+
+    private static FormatException CreateFormatError() => new($"The cluster history is not in the {Header} format.");
+}

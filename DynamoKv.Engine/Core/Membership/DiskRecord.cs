@@ -1,0 +1,15 @@
+namespace DynamoKv.Engine.Membership;
+
+/// <summary>What the cluster remembers about one member's disk.</summary>
+/// <param name="FirstDisk">The random ID of the member's only known disk, or <see cref="MaybeReplaced"/>.</param>
+/// <param name="ChangedAt">When the member last reported a change to its disk. It never decreases.</param>
+internal readonly record struct DiskRecord(NodeId Node, ulong FirstDisk, Instant ChangedAt)
+{
+    /// <summary>The member has had several disks, or its first disk is unknown.</summary>
+    public const ulong MaybeReplaced = 0;
+
+    public DiskRecord Merge(DiskRecord other) => new(
+        Node,
+        FirstDisk == other.FirstDisk ? FirstDisk : MaybeReplaced,
+        ChangedAt >= other.ChangedAt ? ChangedAt : other.ChangedAt);
+}
