@@ -32,16 +32,16 @@ internal sealed class AdminClient : IDisposable
     private readonly AdminConnectionOptions _options;
     private readonly string? _token;
     private readonly HttpClient _httpClient;
+    private string[] _candidates;
 
     public AdminClient(string? url, string? token, AdminConnectionOptions? options = null)
     {
         _options = options ?? AdminConnectionOptions.Default;
         _token = token;
-        var text = url ?? DefaultUrl;
-        Url = NormalizeUrl(text, text);
+        _candidates = ParseUrls(url);
+        Url = _candidates[0];
         _httpClient = new HttpClient(_options.CreateHandler())
         {
-            BaseAddress = new Uri(Url),
             Timeout = Timeout.InfiniteTimeSpan, // Only non-streaming requests have a timeout.
         };
         if (!string.IsNullOrEmpty(token))
@@ -52,11 +52,19 @@ internal sealed class AdminClient : IDisposable
         }
     }
 
-    public string Url { get; }
+    /// <summary>The server that receives the requests. If there are several, the first request selects one.</summary>
+    public string Url { get; private set; }
+
+    /// <summary>Receives a note if the selected server is not the first one.</summary>
+    public TextWriter Notes { get; init; } = TextWriter.Null;
+
+    /// <summary>Parses the value of --url, which lists servers separated by commas.</summary>
+    public static string[] ParseUrls(string? urls) =>
+        urls is null ? [DefaultUrl] : [.. urls.Split(',').Select(url => NormalizeUrl(url.Trim(), urls))];
 
     /// <summary>Validates a server's URL, and returns its authority and base path.</summary>
     /// <param name="optionValue">The whole value of --url, for the error message.</param>
-    public static string NormalizeUrl(string url, string optionValue)
+    private static string NormalizeUrl(string url, string optionValue)
     {
         if (!Uri.TryCreate(url, UriKind.Absolute, out var address)
             || address.Scheme is not ("http" or "https")
@@ -82,6 +90,7 @@ internal sealed class AdminClient : IDisposable
     /// <summary>Sends a request without buffering the response body. The caller must dispose the response.</summary>
     public async Task<HttpResponseMessage> SendStreamingAsync(HttpMethod method, string path, HttpContent? body)
     {
+        await SelectServerAsync();
         using var request = new HttpRequestMessage(method, BuildUri(path)) { Content = body };
         var response = await TranslateNetworkErrorsAsync(() => _httpClient.SendAsync(request, HttpCompletionOption.ResponseHeadersRead));
         if (response.IsSuccessStatusCode)
@@ -110,8 +119,37 @@ internal sealed class AdminClient : IDisposable
     private Uri BuildUri(string path) =>
         new(Url + path, new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true });
 
+    // Probes first, because a command that timed out may have taken effect and must not be repeated elsewhere.
+    private async Task SelectServerAsync()
+    {
+        (var candidates, _candidates) = (_candidates, []);
+        var (errors, selected) = (new List<string>(), candidates.Length > 1 ? null : Url);
+        foreach (var url in candidates.Length > 1 ? candidates : [])
+        {
+            try
+            {
+                using var probe = new AdminClient(url, _token, _options with { Timeout = _options.ConnectTimeout });
+                await probe.GetAsync("/health/ready");
+                selected = url;
+                break;
+            }
+            catch (Exception error) when (error is ServerUnreachableException or RequestRejectedException)
+            {
+                errors.Add(error.Message);
+                selected ??= error is RequestRejectedException ? url : null;
+            }
+        }
+
+        if (selected != Url)
+        {
+            Url = selected ?? throw new ServerUnreachableException(string.Join(Environment.NewLine, errors));
+            await Notes.WriteLineAsync($"{errors[0]} Using {Url} instead.");
+        }
+    }
+
     private async Task<JsonElement> SendAsync(HttpMethod method, string path, HttpContent? body)
     {
+        await SelectServerAsync();
         using var timeout = new CancellationTokenSource(_options.Timeout);
         using var request = new HttpRequestMessage(method, BuildUri(path)) { Content = body };
         request.Headers.Accept.ParseAdd("application/json");
@@ -139,9 +177,10 @@ internal sealed class AdminClient : IDisposable
         {
             return await send();
         }
-        catch (OperationCanceledException)
+        catch (OperationCanceledException canceled)
         {
-            throw new ServerUnreachableException($"{Url} did not respond within {_options.Timeout.TotalSeconds:0.#} s.");
+            var waited = canceled.InnerException is TimeoutException ? _options.ConnectTimeout : _options.Timeout;
+            throw new ServerUnreachableException($"{Url} did not respond within {waited.TotalSeconds:0.#} s.");
         }
         catch (Exception error) when (error is HttpRequestException or IOException or SocketException)
         {
@@ -154,7 +193,7 @@ internal sealed class AdminClient : IDisposable
     {
         HttpRequestError.SecureConnectionError =>
             " Specify a trusted certificate with --ca <file>, or use http:// if the server does not use TLS.",
-        HttpRequestError.ResponseEnded when _httpClient.BaseAddress!.Scheme == Uri.UriSchemeHttp =>
+        HttpRequestError.ResponseEnded when new Uri(Url).Scheme == Uri.UriSchemeHttp =>
             " Use https:// if the server uses TLS.",
         _ => "",
     };

@@ -36,7 +36,8 @@ internal sealed class AdminCommand : CliCommand
 
     public static Option[] CreateCommonOptions() =>
     [
-        CliOptions.CreateString("--url", "value", $"URL of the server. Default: {AdminClient.DefaultUrl}."),
+        CliOptions.CreateString("--url", "value",
+            $"URL of a server, or several URLs separated by commas. Default: {AdminClient.DefaultUrl}."),
         CliOptions.CreateString("--token-file", "value",
             "File that contains the access token. "
             + $"Default: read the access token from the {AdminClient.TokenEnvironmentVariable} environment variable."),
@@ -53,7 +54,10 @@ internal sealed class AdminCommand : CliCommand
         var options = result.CommandResult.Children.OfType<OptionResult>().Where(given => !given.Implicit).ToDictionary(
             given => given.Option.Name[2..], given => given.Tokens is [.., var last] ? last.Value : "true");
         using var client = new AdminClient(
-            options.GetValueOrDefault("url"), ReadToken(options, context), AdminConnectionOptions.Parse(options));
+            options.GetValueOrDefault("url"), ReadToken(options, context), AdminConnectionOptions.Parse(options))
+        {
+            Notes = context.Error,
+        };
         try
         {
             return await _handler(new AdminCommandContext(client, arguments, options, context.Output, context.Error));

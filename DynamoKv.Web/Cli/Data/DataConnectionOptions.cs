@@ -21,9 +21,7 @@ internal sealed class DataConnectionOptions
 
     public static Option[] CreateOptions() =>
     [
-        CliOptions.CreateString("--url", "value",
-            $"URL of a server, or several URLs separated by commas. Default: {AdminClient.DefaultUrl}."),
-        .. AdminCommand.CreateCommonOptions().Where(option => option.Name is "--token-file" or "--ca"),
+        .. AdminCommand.CreateCommonOptions().Where(option => option.Name is "--url" or "--token-file" or "--ca"),
         CliOptions.CreateString("--timeout", "value", "Time to wait for each attempt, in seconds. Default: 30."),
     ];
 
@@ -42,10 +40,9 @@ internal sealed class DataConnectionOptions
             throw new SettingException("The access token contains invalid characters.");
         }
 
-        var urls = _values.GetValueOrDefault("url", AdminClient.DefaultUrl);
-        foreach (var url in urls.Split(',', StringSplitOptions.TrimEntries))
+        foreach (var url in AdminClient.ParseUrls(_values.GetValueOrDefault("url")))
         {
-            options.Nodes.Add(new Uri(AdminClient.NormalizeUrl(url, urls)));
+            options.Nodes.Add(new Uri(url));
         }
 
         options.TrustedRoots.AddRange(connection.TrustedRoots ?? []);
