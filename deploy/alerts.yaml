@@ -10,6 +10,22 @@ groups:
         annotations:
           summary: "{{ if $labels.peer }}Node {{ $labels.peer }} is down{{ else }}Node {{ $labels.instance }} cannot serve requests{{ end }}"
           description: "{{ if $labels.peer }}Start the node. If its machine has failed permanently, use 'dynamokv admin replace' or 'dynamokv admin forget'.{{ else }}The process is running. Run 'dynamokv health' against the node to find the cause.{{ end }}"
+      - alert: DynamoKvLinkBroken
+        expr: dynamokv_peer_link_broken == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Replica traffic {{ $labels.direction }} {{ $labels.peer }} is failing on {{ $labels.instance }}"
+          description: Run 'dynamokv health' against the node. It names the node-to-node port to check in your firewall.
+      - alert: DynamoKvSettingsDiffer
+        expr: dynamokv_peer_settings_conflicts > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} and {{ $labels.peer }} disagree on a setting that must match"
+          description: Run 'dynamokv admin status' to find the setting, and restart the members with the same value.
       - alert: DynamoKvSilent
         expr: absent(dynamokv_node_working)
         for: 2m
@@ -32,7 +48,7 @@ groups:
           severity: warning
         annotations:
           summary: "Hints for {{ $labels.target }} have been pending for more than 40 minutes"
-          description: Hints expire after one hour, and anti-entropy must then repair the missed writes. Start the node, or remove it with 'dynamokv admin forget' if it has failed permanently.
+          description: By default, hints expire after one hour, and anti-entropy must then repair the missed writes. Start the node, or remove it with 'dynamokv admin forget' if it has failed permanently.
       - alert: DynamoKvClockSkew
         expr: max(abs(dynamokv_peer_clock_offset_seconds)) > 30
         for: 2m

@@ -62,6 +62,23 @@ internal abstract class ServerCommand : CliCommand
             + "'normal': they survive a process crash but not a power failure. Default: full.")
         .WithCompletions(() => ["full", "normal"]);
 
+    protected static SettingOption[] CreateReplicationOptions() =>
+    [
+        new("--strict-quorum", SectionPrefix + "Replication:Sloppy",
+            "Use strict quorums unless a request specifies sloppy=true. Use the same value on all members.", "false"),
+        new SettingOption("--read-repair", SectionPrefix + "Replication:ReadRepair",
+            "When a read repairs stale replicas: 'async' (after responding), 'sync' (before) or 'off'. Default: async.")
+        .WithCompletions(() => ["async", "sync", "off"]),
+        new("--hint-lifetime", SectionPrefix + "Replication:HintLifetime",
+            "How long a fallback node keeps an undelivered hint. Default: 1h."),
+        new("--anti-entropy-interval", SectionPrefix + "Replication:AntiEntropyInterval",
+            "Time between two anti-entropy exchanges. Default: 10s."),
+        new("--transfer-rate", SectionPrefix + "Replication:TransferKeysPerSecond",
+            "Maximum keys per second that a node sends during a membership change. Default: no limit."),
+        new("--tombstone-grace", SectionPrefix + "Replication:TombstoneGrace",
+            "How long a tombstone is kept before it can be reaped. Default: 1h."),
+    ];
+
     protected static SettingOption CreateChaosOption() => new("--enable-chaos", SectionPrefix + "Node:EnableChaos",
         "Allow fault injection by clients that have the 'chaos' scope. Injected faults expire automatically.", "true");
 
@@ -72,7 +89,12 @@ internal abstract class ServerCommand : CliCommand
 
     protected override bool IsPositional(string argument) => false;
 
-    protected override string NormalizeFlag(Option flag, string value) => $"{((SettingOption)flag).Key}={value}";
+    protected override string NormalizeFlag(Option flag, string value)
+    {
+        var option = (SettingOption)flag;
+        var isNegated = flag.Name == "--strict-quorum"; // The released --no-join=<value> sets Join to the value itself.
+        return $"{option.Key}={(isNegated && bool.TryParse(value, out var isSet) ? !isSet : value)}";
+    }
 
     protected override SettingException CreateUnknownArgumentError(string argument, string name) => new(
         $"{(name.StartsWith('-') ? "Unknown option" : "Unexpected argument")} '{argument}'. "

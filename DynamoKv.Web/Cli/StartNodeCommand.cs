@@ -1,4 +1,5 @@
 using System.CommandLine;
+using DynamoKv.Web.Cli.Admin.Backups;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.ScenarioNodes;
 
@@ -21,7 +22,7 @@ internal sealed class StartNodeCommand : ServerCommand
     };
 
     public StartNodeCommand()
-        : base("node", "Start one node of a real cluster.") => AddOptions(
+        : base("node", "Start one node of a real cluster.") => AddOptions([
         new SettingOption("--id", SectionPrefix + "Node:Id",
             "Node name, made of lowercase letters, digits and hyphens. "
             + "Required unless the NODE_ID environment variable is set.")
@@ -44,7 +45,8 @@ internal sealed class StartNodeCommand : ServerCommand
         },
         new SettingOption("--founders", SectionPrefix + "Cluster:Founders",
             "List of all initial members of a new cluster, such as "
-            + "node-1=http://127.0.0.1:8081,node-2=http://127.0.0.1:8082."),
+            + "node-1=http://127.0.0.1:8081,node-2=http://127.0.0.1:8082. "
+            + "To declare a founder's layout, append +rack=<name> or +tokens=<count> to its entry."),
         new SettingOption("--no-join", SectionPrefix + "Cluster:Join",
             "Do not create a cluster or contact seeds. Wait for an administrator to add this node.", "false"),
         new SettingOption("--address", SectionPrefix + "Node:Address",
@@ -52,6 +54,10 @@ internal sealed class StartNodeCommand : ServerCommand
         {
             NamesInOtherDatabases = ["--advertise", "--advertise-address", "--host"],
         },
+        .. CreateOperationOptions()]);
+
+    private static SettingOption[] CreateOperationOptions() =>
+    [
         new SettingOption("--data", SectionPrefix + "Storage:Folder",
             "Data folder. The database is stored in <folder>/<id>/replica.db. "
             + "Default: DynamoKv/nodes in the user's local application data folder.")
@@ -67,14 +73,19 @@ internal sealed class StartNodeCommand : ServerCommand
         },
         new SettingOption("--rack", SectionPrefix + "Node:Rack",
             "Name of the rack (failure domain) that this node is in. Default: none."),
+        .. CreateReplicationOptions(),
+        new SettingOption(RestoreMessages.OverrideOption, SectionPrefix + "Node:DeletedKeysMayReturn",
+            "Rejoin from an old copy of the data folder, even if that may bring back deleted keys.", "true"),
         CreateChaosOption(),
         new SettingOption("--insecure", SectionPrefix + "Security:Insecure",
             "Allow the node to use non-loopback addresses without authentication (no cluster secret or access tokens).",
-            "true"));
+            "true"),
+    ];
 
     public override string HelpNotes => $"""
         On first start, the node uses --seeds or --founders to find its cluster. After that, it uses the membership
-        stored in its data folder.
+        stored in its data folder. If the list changes and names none of the stored peers, the node forgets their
+        addresses and contacts only the listed ones.
 
         A node that listens on a non-loopback address requires secrets. Set the DYNAMOKV_SECRETS environment variable
         to a folder that contains one file per setting. The 'dynamokv secrets' command creates such a folder.

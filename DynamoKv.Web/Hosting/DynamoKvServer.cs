@@ -161,8 +161,15 @@ public static class DynamoKvServer
         PortAvailability.EnsureAvailable(app.Configuration, app.Services.GetRequiredService<ServerOptions>().Node);
         HttpsCertificateValidator.Validate(app.Configuration);
         WritableFolder.PrepareDataFolder(app.Services.GetRequiredService<ServerOptions>());
+        ConnectionLimits.ForProcess(app.Services.GetRequiredService<ServerOptions>().Limits).LogIfReduced(app.Logger);
         await RunUntilStoppedAsync(app);
-        return 0;
+        if (app.Services.GetService<NodeStartup>()?.Refusal is not { } refusal)
+        {
+            return 0;
+        }
+
+        await Console.Error.WriteLineAsync(refusal);
+        return StartupFailureExitCode;
     }
 
     /// <summary>Runs the server until shutdown. A stop request during startup causes a normal shutdown.</summary>

@@ -19,6 +19,7 @@ internal sealed class MemberPoller(
     private readonly OperationRateTracker _rateTracker = new();
     private Task _refreshTask = Task.CompletedTask;
     private long? _refreshedAt;
+    private IReadOnlyList<NodeId> _blockedPeers = [];
 
     public PlacementHistory PlacementHistory { get; } = new(initialPlacement);
 
@@ -143,7 +144,7 @@ internal sealed class MemberPoller(
                 return;
             }
 
-            if (response is null)
+            if (response is null || _blockedPeers.Contains(member.Node))
             {
                 member.PolledIncarnation = incarnation;
                 RecordNoResponse(member);
@@ -190,6 +191,10 @@ internal sealed class MemberPoller(
         if (isSelf)
         {
             UpdateMembership(status);
+
+            // A response to a poll proves only one direction.
+            _blockedPeers = response.BlockedPeers ?? [];
+            members.Others.Where(peer => _blockedPeers.Contains(peer.Node)).ToList().ForEach(RecordNoResponse);
         }
     }
 

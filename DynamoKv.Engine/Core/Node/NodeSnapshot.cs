@@ -53,6 +53,9 @@ public sealed record NodeSnapshot(
     /// <summary>The clock measurements, or null if the node is simulated or too old to report them.</summary>
     internal ClockStatus? Clocks { get; init; }
 
+    /// <summary>A real node's warnings about its links and settings.</summary>
+    internal IReadOnlyList<string> Warnings { get; init; } = [];
+
     // Former names, which existing programs may use.
     [EditorBrowsable(EditorBrowsableState.Never), JsonIgnore]
     public Instant LifeBegan { get => StartedAt; init => StartedAt = value; }

@@ -6,5 +6,10 @@ namespace DynamoKv.Engine.Hosting;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Founder(RingMember Member, string Address)
 {
-    internal MemberRecord ToRecord() => MemberRecord.Founder(Member) with { Address = Address };
+    // Older releases gave every founder the default layout. An earlier timestamp lets such a cluster keep its ring.
+    internal MemberRecord ToRecord() => MemberRecord.Founder(Member) with
+    {
+        Address = Address,
+        ChangedAt = new Instant(Member == new RingMember(Member.Id) ? 0 : -1),
+    };
 }

@@ -23,8 +23,8 @@ internal sealed class HostedIncarnation : IDisposable
 
     public TimerQueue Timers { get; } = new();
 
-    /// <summary>The last membership epoch that was passed to the transport.</summary>
-    public long PublishedEpoch { get; set; } = -1;
+    /// <summary>The digest of the last membership that was passed to the transport.</summary>
+    public ulong? PublishedDigest { get; set; }
 
     /// <summary>The N, R and W values that were last published to other threads.</summary>
     public Quorum? PublishedQuorum { get; set; }
@@ -38,12 +38,13 @@ internal sealed class HostedIncarnation : IDisposable
         try
         {
             VerifyFreeSpace(store);
-            MembershipBootstrapper.InitializeStore(store, options.Founders, nodeOptions.Quorum);
+            MembershipBootstrapper.InitializeStore(store, options, nodeOptions.Quorum);
             var random = new DeterministicRandom(BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));
             var node = new DynamoNode(id, nodeOptions, RingCatalogue.With(options.Ring), store, random)
             {
                 Counters = counters,
             };
+            node.Scope.AdvertisedAddress = options.Address;
             return new HostedIncarnation(node, store, startedAt);
         }
         catch

@@ -13,13 +13,15 @@ internal static class MembershipBootstrapper
     /// Initializes an empty or restored store and marks it for a replica rebuild, because it may lack data. An existing
     /// membership is left unchanged.
     /// </summary>
-    /// <param name="founders">The founding members, or empty if the node will join an existing cluster.</param>
     /// <param name="quorum">The initial N, R and W. Also written once to older stores that lack them.</param>
-    public static void InitializeStore(IReplicaStore store, ImmutableArray<Founder> founders, Quorum quorum)
+    public static void InitializeStore(IReplicaStore store, NodeHostOptions options, Quorum quorum)
     {
+        var founders = options.Founders;
+        options.Contacts.ApplyTo(store, options.Address);
         if (store.ReadNote(MembershipRole.MembershipStorageKey) is null)
         {
-            store.WriteNote(ReplicaRebuild.MarkerName, new byte[] { 1 });
+            options.ValidateFounders?.Invoke();
+            ReplicaRebuild.Mark(store);
             if (!founders.IsDefaultOrEmpty)
             {
                 store.WriteNote(MembershipRole.MembershipStorageKey, MembershipFormat.Encode(founders.Select(founder => founder.ToRecord()).OrderBy(record => record.Id)));

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Networking.Handshakes;
+
 namespace DynamoKv.Engine.Hosting;
 
 /// <summary>Publishes a real node's committed ring, quorum settings and member list to other threads.</summary>
@@ -5,6 +7,9 @@ internal sealed class MembershipPublisher(NodeId id, NodeOptions options)
 {
     private volatile NodeOptions _options = options;
     private volatile HashRing _ring = HashRing.Build([new RingMember(id)], new RingOptions());
+    private ClusterHistory? _history;
+
+    public ClusterGuard? Guard { get; set; }
 
     /// <summary>The node's options, with the cluster's current N, R and W.</summary>
     public NodeOptions Options => _options;
@@ -16,14 +21,21 @@ internal sealed class MembershipPublisher(NodeId id, NodeOptions options)
     /// <summary>Publishes the current membership. The event loop calls this method after each commit.</summary>
     public void Publish(HostedIncarnation incarnation)
     {
+        var history = incarnation.Node.History.Current ?? ClusterHistory.Empty;
+        if (!ReferenceEquals(history, _history))
+        {
+            _history = history;
+            Guard?.Update(history, incarnation.Node.History.Rollback);
+        }
+
         _ring = incarnation.Node.Scope.Placement?.Current ?? _ring;
-        var (epoch, quorum) = (incarnation.Node.Scope.RingEpoch, incarnation.Node.Scope.Quorum);
-        if (incarnation.PublishedEpoch == epoch && ReferenceEquals(incarnation.PublishedQuorum, quorum))
+        var (digest, quorum) = (incarnation.Node.MembershipDigest, incarnation.Node.Scope.Quorum);
+        if (incarnation.PublishedDigest == digest && ReferenceEquals(incarnation.PublishedQuorum, quorum))
         {
             return;
         }
 
-        (incarnation.PublishedEpoch, incarnation.PublishedQuorum) = (epoch, quorum);
+        (incarnation.PublishedDigest, incarnation.PublishedQuorum) = (digest, quorum);
         if (_options.Quorum != quorum)
         {
             _options = _options with { Quorum = quorum };

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Networking.Handshakes;
 
 namespace DynamoKv.Engine.Hosting;
 
@@ -86,6 +87,13 @@ public sealed class NodeHost : INodeHost, IDisposable
     {
         get => _traceRecorder.EventTime;
         init => _traceRecorder.EventTime = value;
+    }
+
+    /// <summary>Receives the cluster's history after each commit that changes it.</summary>
+    internal ClusterGuard? Guard
+    {
+        get => _membershipPublisher.Guard;
+        init => _membershipPublisher.Guard = value;
     }
 
     private long RequestTimestamp => Watch is null ? 0 : _time.GetTimestamp();

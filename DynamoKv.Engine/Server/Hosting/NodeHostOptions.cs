@@ -57,4 +57,13 @@ public sealed record NodeHostOptions
 
     /// <summary>Differs from the default only in a real run of a scenario. All members must agree on it.</summary>
     internal RingOptions Ring { get; init; } = new();
+
+    /// <summary>The client address that the node publishes in its member record, or empty to publish none.</summary>
+    internal string Address { get; init; } = "";
+
+    /// <summary>The seeds and founders that the operator specified.</summary>
+    internal ContactList Contacts { get; init; } = new([]);
+
+    /// <summary>Called before the founders are stored on an empty disk. It throws to prevent the start.</summary>
+    internal Action? ValidateFounders { get; init; }
 }

@@ -37,7 +37,10 @@ public sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, 
         var startedAt = options.StartedAt != 0
             ? options.StartedAt
             : (time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
-        var identity = new LocalNodeIdentity(options.Self, options.Cluster, startedAt, options.Secrets);
+        var identity = new LocalNodeIdentity(options.Self, options.Cluster, startedAt, options.Secrets)
+        {
+            Guard = options.Guard,
+        };
         var seed = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
         _context = new TransportContext(options, time, identity, new LinkFaults(time, seed + 1, options.Noticed));
         _peers = new PeerDirectory(_context);
@@ -121,8 +124,12 @@ public sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, 
     /// <summary>Returns the ID of the node at an address. Both nodes learn each other's address.</summary>
     /// <param name="address">A server's HTTP address, or a node address if node port lookup is not configured.</param>
     /// <exception cref="SeedSilentException">No node of this cluster responds at the address.</exception>
-    public Task<NodeId> IntroduceAsync(string address, CancellationToken cancellation) =>
-        _rpcClient.IdentifyAsync(address, null, cancellation);
+    public async Task<NodeId> IntroduceAsync(string address, CancellationToken cancellation)
+    {
+        var peer = await _rpcClient.IdentifyAsync(address, null, cancellation).ConfigureAwait(false);
+        _links.Find(peer)?.RetryNow();
+        return peer;
+    }
 
     /// <summary>
     /// Connects back to a node that has just connected. Tries the node's advertised address first, and then the given
@@ -158,6 +165,13 @@ public sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, 
         _peers.Sessions.CancelAll();
         await _context.Tasks.WhenAll().ConfigureAwait(false);
     }
+
+    /// <summary>Returns the state of a link. A problem counts only once it has outlasted the connect timeout.</summary>
+    internal LinkStatus GetLinkStatus(NodeId peer) =>
+        _links.Find(peer) is { } link && link.TimeSinceChange >= _context.Options.ConnectWithin
+            ? new(peer, link.Counters.LastError,
+                link is { State: LinkState.Connected, IsAway: false } && !_peers.Sessions.IsConnected(peer), link.Address)
+            : new(peer, null, false, null);
 
     private PeerFigures GetPeerMetrics(NodeId peer, PeerCounters counters)
     {

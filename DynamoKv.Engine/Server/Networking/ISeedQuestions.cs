@@ -15,4 +15,7 @@ public interface ISeedQuestions
 public sealed class SeedSilentException(string address, string message) : Exception(message)
 {
     public string Address => address;
+
+    /// <summary>True if a node responded, but has a different cluster identity.</summary>
+    internal bool IsOtherCluster { get; init; }
 }

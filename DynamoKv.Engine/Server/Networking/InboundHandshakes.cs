@@ -31,11 +31,12 @@ internal sealed class InboundHandshakes(
         try
         {
             using var timeout = new LinkedTimeout(context.Options.ConnectWithin, context.Time, cancellation);
-            var peer = await new HandshakeResponder(context.Identity).AuthenticateAsync(input, output, timeout.Token)
-                .ConfigureAwait(false);
+            var responder = new HandshakeResponder(context.Identity);
+            var peer = await responder.AuthenticateAsync(input, output, timeout.Token).ConfigureAwait(false);
+            context.Identity.Guard?.Admit(peer.Hello.Sender, peer.Credentials, isInbound: true);
             await CheckIdentityAsync(peer.Hello, timeout.Token).ConfigureAwait(false);
             RecordAddresses(peer);
-            await HandshakeResponder.SendWelcomeAsync(peer, output, addresses.All, timeout.Token).ConfigureAwait(false);
+            await responder.SendWelcomeAsync(peer, output, addresses.All, timeout.Token).ConfigureAwait(false);
             return peer.Hello;
         }
         catch (RpcException error) when (error.StatusCode != StatusCode.Unavailable) // A disconnect is not a rejection.
@@ -111,7 +112,7 @@ internal sealed class InboundHandshakes(
             addresses.RecordSelfReported(sender, process.Address, process.StartedAt);
         }
 
-        addresses.MergeReported(peer.KnownAddresses, context.Self);
+        addresses.MergeReported(peer.Credentials.KnownAddresses, context.Self);
         links.Find(sender)?.RetryNow(process.StartedAt);
     }
 }

@@ -44,7 +44,7 @@ internal sealed class PeerDirectory(TransportContext context)
         var joined = _joinAddresses.GetValueOrDefault(peer);
         return advertised is not null && (attempt % 2 == 0 || string.IsNullOrEmpty(joined)) ? advertised
             : !string.IsNullOrEmpty(joined) ? await ResolveNodePortAsync(joined, cancellation).ConfigureAwait(false)
-            : throw new HandshakeException($"The address of {peer} is unknown.");
+            : throw new IOException($"The address of {peer} is unknown. Add it to --seeds or --founders.");
     }
 
     public async Task<string> ResolveNodePortAsync(string address, CancellationToken cancellation)

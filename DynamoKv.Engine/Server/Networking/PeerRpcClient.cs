@@ -152,7 +152,10 @@ internal sealed class PeerRpcClient(TransportContext context, PeerDirectory peer
             message = timeout.HasExpired ? $"{target} did not respond within {limit.TotalSeconds:0.#} s." : message;
             throw peer is { } id
                 ? new PeerSilentException(id, message)
-                : (Exception)new SeedSilentException(target, message);
+                : (Exception)new SeedSilentException(target, message)
+                {
+                    IsOtherCluster = TransportErrors.IsFromOtherCluster(error),
+                };
         }
     }
 }

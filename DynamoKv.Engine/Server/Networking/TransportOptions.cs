@@ -70,5 +70,8 @@ public sealed record TransportOptions(NodeId Self, string Cluster)
     /// <summary>The maximum messages that injected faults can delay at once. Any excess is dropped.</summary>
     public int MaxDelayed { get; init; } = 10_000;
 
+    /// <summary>Checks the cluster identity of each peer, or null to check only the cluster name.</summary>
+    internal ClusterGuard? Guard { get; init; }
+
     internal bool AllowsRemoteConnections => IsInsecureAllowed || !Secrets.IsOpen;
 }

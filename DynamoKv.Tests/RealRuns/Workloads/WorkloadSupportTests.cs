@@ -9,7 +9,6 @@ public sealed class WorkloadSupportTests
     [Theory]
     [InlineData("get: { key: k, n: 2 }", "'n'")]
     [InlineData("get: { key: k, notfound_ok: false }", "'notfound_ok'")]
-    [InlineData("get: { key: k, sloppy: false }", "cluster.quorum.sloppy")]
     [InlineData("get: { key: k, timeout: 1500us }", "whole milliseconds")]
     [InlineData("get: { key: dynamokv-warm-up-1 }", "reserved")]
     [InlineData("delete: { key: k, r: 3 }", "'r' or 'pr'")]

@@ -9,15 +9,17 @@ internal static partial class ApiDurationParser
 
     public static readonly TimeSpan MaxDuration = TimeSpan.FromDays(366);
 
-    public static TimeSpan Parse(string property, string text)
+    public static TimeSpan Parse(string property, string text) =>
+        TryParse(text) ?? throw ApiException.BadRequest($"The field '{property}' must be {FormatDescription}.");
+
+    /// <summary>Returns null if the text is not a duration or exceeds <see cref="MaxDuration"/>.</summary>
+    public static TimeSpan? TryParse(string text)
     {
         var match = DurationRegex().Match(text);
         var milliseconds = match.Success
             ? double.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture) * ParseUnit(match.Groups[2].Value).TotalMilliseconds
             : double.MaxValue;
-        return Math.Abs(milliseconds) <= MaxDuration.TotalMilliseconds
-            ? TimeSpan.FromMilliseconds(milliseconds)
-            : throw ApiException.BadRequest($"The field '{property}' must be {FormatDescription}.");
+        return Math.Abs(milliseconds) <= MaxDuration.TotalMilliseconds ? TimeSpan.FromMilliseconds(milliseconds) : null;
     }
 
     private static TimeSpan ParseUnit(string unit) => unit switch

@@ -33,7 +33,7 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
         {
             for (var number = 1; number <= NodeCount; number++)
             {
-                nodes.Add(StartNode(number, ports, log));
+                nodes.Add(StartNode(number, options.Node!, ports, log));
                 log.WriteMessage($"Starting node-{number} at {GetNodeUrl(number)}");
             }
 
@@ -120,9 +120,10 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
         }
     }
 
-    private string[] BuildNodeArguments(int number)
+    private string[] BuildNodeArguments(int number, int tokens = RingMember.DefaultTokens, string? rack = null)
     {
-        var founders = Enumerable.Range(1, NodeCount).Select(node => $"node-{node}={GetNodeUrl(node)}");
+        var founders = Enumerable.Range(1, NodeCount)
+            .Select(node => FounderList.Format(new RingMember(new($"node-{node}"), tokens, rack), GetNodeUrl(node)));
         return
         [
             "node", $"--id=node-{number}", $"--port={FirstPort + number - 1}",
@@ -130,11 +131,11 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
         ];
     }
 
-    private ChildProcess StartNode(int number, ClusterPorts ports, ClusterOutput log)
+    private ChildProcess StartNode(int number, NodeSettings shared, ClusterPorts ports, ClusterOutput log)
     {
         // The last --node-port argument takes precedence, so this one overrides the port in the shared settings.
         var peerPort = $"--node-port={ports.GetPeerPort(number)}";
-        var start = ProgramStartInfo.Create([.. BuildNodeArguments(number), peerPort]);
+        var start = ProgramStartInfo.Create([.. BuildNodeArguments(number, shared.Tokens, shared.Rack), peerPort]);
         start.Environment.Remove(CommandLine.NodeIdVariable);
         start.Environment.Remove("PORT");
         return new ChildProcess(Process.Start(start)!, line => log.WriteNodeOutput($"node-{number}", line));

@@ -9,7 +9,7 @@ internal sealed class StartClusterCommand : ServerCommand
     private const int MaxNodes = 20;
 
     public StartClusterCommand()
-        : base("cluster", "Start a real cluster of several nodes on this machine.") => AddOptions(
+        : base("cluster", "Start a real cluster of several nodes on this machine.") => AddOptions([
         new SettingOption("--nodes", NodesKey, $"Number of nodes to start, from 1 to {MaxNodes}. Default: 3.")
         {
             NamesInOtherDatabases = ["--count", "--size"],
@@ -23,7 +23,8 @@ internal sealed class StartClusterCommand : ServerCommand
             "Data folder. Each node's database is stored in <folder>/<id>/replica.db. "
             + "Default: DynamoKv/nodes in the user's local application data folder."),
         CreateDurabilityOption(),
-        CreateChaosOption());
+        .. CreateReplicationOptions(),
+        CreateChaosOption()]);
 
     public override string HelpNotes =>
         $"Each node runs in its own process. The nodes stop when this command stops.\n\n{base.HelpNotes}";

@@ -19,6 +19,7 @@ internal sealed class DynamoKvSettings
     public ServerLimits Limits { get; init; } = new();
     public NodeSection Node { get; init; } = new();
     public ClusterSection Cluster { get; init; } = new();
+    public ReplicationSection Replication { get; init; } = new();
     public StorageSection Storage { get; init; } = new();
     public SecuritySection Security { get; init; } = new();
     public TelemetrySection Watching { get; init; } = new();
@@ -64,10 +65,11 @@ internal sealed class NodeSection
     public string? Id { get; init; }
     public string? Address { get; init; }
     [Range(0, IPEndPoint.MaxPort)] public int? NodePort { get; init; }
-    [Range(1, RingMember.MaxTokens)] public int Tokens { get; init; } = RingMember.DefaultTokens;
+    [Range(1, RingMember.MaxTokens)] public int? Tokens { get; init; }
     public string? Rack { get; init; }
     public bool StopsWithParent { get; init; }
     public bool EnableChaos { get; init; }
+    public bool DeletedKeysMayReturn { get; init; }
 }
 
 /// <summary>The cluster that a real node creates or joins. Seeds and Founders are comma-separated lists.</summary>

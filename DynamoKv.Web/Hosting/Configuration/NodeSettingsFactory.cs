@@ -11,18 +11,42 @@ internal static partial class NodeSettingsFactory
 {
     public static NodeSettings Create(DynamoKvSettings settings, IConfiguration configuration, Quorum quorum)
     {
-        var (node, cluster, storage, security) = (settings.Node, settings.Cluster, settings.Storage, settings.Security);
-        var id = ParseId(node.Id ?? configuration[CommandLine.NodeIdVariable], settings.IsNode);
-        var founders = ParseFounders(cluster.Founders, id);
-        var address = node.Address is { } text
+        var id = ParseId(settings.Node.Id ?? configuration[CommandLine.NodeIdVariable], settings.IsNode);
+        var founders = FounderList.Parse(Split(settings.Cluster.Founders), id);
+        var address = settings.Node.Address is { } text
             ? Normalize(text) ?? throw CreateInvalidValueError("Node:Address", text, "a URL such as http://10.0.0.5:8081")
-            : founders.FirstOrDefault(candidate => candidate.Member.Id == id)?.Address ?? ServerAddress.GetAdvertisedAddress(configuration);
-        ImmutableArray<string> seeds = [.. Split(cluster.Seeds).Select(ParseSeed).Except([address])];
-        var createsOwnCluster = founders.IsEmpty && seeds.IsEmpty && cluster.Join;
-        var result = new NodeSettings(id, address, node.Tokens, node.Rack)
+            : founders.FirstOrDefault(founder => founder.Member.Id == id) is { } listed && settings.IsNode
+                ? NodeAddressRules.ChooseFounderAddress(listed.Address, configuration)
+                : ServerAddress.GetAdvertisedAddress(configuration);
+        var location = new NodeLocation(
+            id, address, [.. ServerAddress.GetListenAddresses(configuration)], founders,
+            [.. Split(settings.Cluster.Seeds).Select(ParseSeed)]);
+        var result = Create(settings, location, ReplicationSection.Defaults with
+        {
+            Quorum = quorum,
+            // The founding members serve as gossip seeds, so that the cluster reconnects after a partition.
+            Gossip = new GossipOptions { Seeds = [.. founders.Select(founder => founder.Member.Id)] },
+        });
+        var problem = !settings.IsNode ? null : FindPortConflict(result.NodeEndpoint.Port, configuration)
+            ?? NodeSecurityValidator.Validate(result, settings.Security.Tokens.Count > 0, founders, configuration);
+        return problem is null ? result : throw new SettingException(problem);
+    }
+
+    /// <summary>Builds the settings of every real node, whether an operator or a scenario starts it.</summary>
+    /// <param name="protocol">Supplies the protocol options that have no setting.</param>
+    public static NodeSettings Create(DynamoKvSettings settings, NodeLocation location, NodeOptions protocol)
+    {
+        var (node, cluster, storage, security) = (settings.Node, settings.Cluster, settings.Storage, settings.Security);
+        var (id, address, listenAddresses, listed, allSeeds) = location;
+        var declared = listed.FirstOrDefault(founder => founder.Member.Id == id)?.Member ?? new RingMember(id);
+        var own = new RingMember(id, node.Tokens ?? declared.Tokens, node.Rack ?? declared.Rack);
+        ImmutableArray<string> seeds = [.. allSeeds.Except([address])];
+        var isSoleFounder = listed.Length == 1 || (listed.IsEmpty && seeds.IsEmpty && cluster.Join);
+        var founders = isSoleFounder ? [new(own, address)] : listed;
+        return new NodeSettings(id, address, own.Tokens, own.Rack)
         {
             ClusterName = cluster.Name,
-            NodeEndpoint = GetPeerEndpoint(address, node.NodePort),
+            NodeEndpoint = NodeAddressRules.GetPeerEndpoint(address, node.NodePort, listenAddresses),
             NodeHost = new Uri(address).Host,
             Seeds = seeds,
             CanJoin = cluster.Join,
@@ -31,15 +55,13 @@ internal static partial class NodeSettingsFactory
                 MaxWaitingRequests = settings.Limits.MaxWaitingRequests,
                 MaxWaitingMessages = settings.Limits.MaxWaitingMessages,
                 MaxOpenRequests = settings.Limits.MaxOpenRequests,
-                Founders = createsOwnCluster ? [new(new RingMember(id, node.Tokens, node.Rack), address)] : founders,
+                Founders = founders,
+                ValidateFounders = () => FounderList.RequireDeclared(own, founders),
+                Address = NodeAddressRules.IsSpecific(address) ? address : "",
+                Contacts = new([.. allSeeds, .. listed.Select(founder => $"{founder.Member.Id}={founder.Address}")]),
             },
-            NodeOptions = NodeOptions.AllFeatures with
-            {
-                Quorum = quorum,
-                Reaping = ReapingOptions.OfRealNode,
-                // The founding members serve as gossip seeds, so that the cluster reconnects after a partition.
-                Gossip = NodeOptions.AllFeatures.Gossip! with { Seeds = [.. founders.Select(candidate => candidate.Member.Id)] },
-            },
+            NodeOptions = settings.Replication.ApplyTo(protocol),
+            DeletedKeysMayReturn = node.DeletedKeysMayReturn,
             DataFolder = storage.Kind == "memory" ? null : storage.Folder ?? NodeSettings.GetDefaultDataFolder(),
             SyncsEveryCommit = storage.Durability == "full",
             MemtableRows = storage.MemtableRows,
@@ -51,10 +73,9 @@ internal static partial class NodeSettingsFactory
                 Certificates = NodeCertificateReader.Read(security),
             },
         };
-        var problem = !settings.IsNode ? null : FindPortConflict(result.NodeEndpoint.Port, configuration)
-            ?? NodeSecurityValidator.Validate(result, hasTokens: security.Tokens.Count > 0, founders, configuration);
-        return problem is null ? result : throw new SettingException(problem);
     }
+
+    public static bool IsValidId(string text) => IdPattern().IsMatch(text);
 
     private static string? FindPortConflict(int port, IConfiguration configuration) =>
         port == 0 || port != new Uri(ServerAddress.GetAdvertisedAddress(configuration)).Port ? null
@@ -71,38 +92,8 @@ internal static partial class NodeSettingsFactory
             + "letters, digits or hyphens, and cannot start with a hyphen."),
     };
 
-    private static ImmutableArray<Founder> ParseFounders(string list, NodeId self)
-    {
-        var founders = Split(list).Select(ParseFounder).ToImmutableArray();
-        var ids = founders.Select(founder => founder.Member.Id).ToList();
-        if (Split(list).Where((_, index) => ids.IndexOf(ids[index]) < index).FirstOrDefault() is { } duplicate)
-        {
-            throw CreateInvalidValueError("Cluster:Founders", duplicate, "a list in which each node appears only once");
-        }
-
-        return ids is [] || ids.Contains(self) ? founders : throw new SettingException(
-            $"Node {self} is not one of the founders ({string.Join(", ", ids)}). "
-            + "To join their cluster, use --seeds instead of --founders.");
-    }
-
-    private static Founder ParseFounder(string text) =>
-        text.Split('=', 2) is [var id, var url] && IdPattern().IsMatch(id) && Normalize(url) is { } address
-            ? new Founder(new RingMember(new NodeId(id)), address)
-            : throw CreateInvalidValueError("Cluster:Founders", text,
-                "a list such as node-1=http://127.0.0.1:8081,node-2=http://127.0.0.1:8082");
-
     private static string ParseSeed(string text) =>
         Normalize(text) ?? throw CreateInvalidValueError("Cluster:Seeds", text, "a list such as http://127.0.0.1:8081");
-
-    // By default, the node-to-node port is at a fixed offset from the HTTP port.
-    private static IPEndPoint GetPeerEndpoint(string address, int? port)
-    {
-        var url = new Uri(address);
-        var offsetPort = url.Port + NodeAddress.PortDistance;
-        var host = !NodeSecurityValidator.IsLoopback(address) ? IPAddress.Any
-            : IPAddress.TryParse(url.Host.Trim('[', ']'), out var parsed) ? parsed : IPAddress.Loopback;
-        return new IPEndPoint(host, port ?? (url.Port == 0 || offsetPort > IPEndPoint.MaxPort ? 0 : offsetPort));
-    }
 
     private static string[] Split(string list) =>
         list.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);

@@ -14,7 +14,7 @@ public sealed record ServerOptions(Quorum Quorum, SimulationOptions Simulation, 
     public const string SectionName = "DynamoKv";
 
     private static readonly string[] SubsectionNames =
-        ["Node", "Cluster", "Quorum", "Storage", "Limits", "Security", "Watching", "Simulation", "Proxy"];
+        ["Node", "Cluster", "Quorum", "Replication", "Storage", "Limits", "Security", "Watching", "Simulation", "Proxy"];
 
     /// <summary>
     /// Returns the intended setting for a name whose "DynamoKv" prefix is missing or misspelled by one letter. Returns

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Reflection;
+using DynamoKv.Web.Api.Faults;
 using DynamoKv.Web.Hosting.Security;
 
 namespace DynamoKv.Web.Hosting.Configuration;
@@ -87,6 +88,8 @@ internal static class SettingsBinder
             TypeCode.Int32 => int.TryParse(_text, Invariant, out var n) ? n : null,
             TypeCode.Int64 => long.TryParse(_text, Invariant, out var n) ? n : null,
             TypeCode.Double => double.TryParse(_text, NumberStyles.Float, Invariant, out var n) ? n : null,
+            _ when _type == typeof(TimeSpan) =>
+                ApiDurationParser.TryParse(_text ?? "") is { TotalMilliseconds: >= 100, TotalDays: <= 40 } time ? time : null,
             _ => Choices is null ? _text : Choices.Find(one => one.Equals(_text, StringComparison.OrdinalIgnoreCase)),
         };
 
@@ -106,6 +109,7 @@ internal static class SettingsBinder
 
             return _text is null || (Value is not null && range?.IsValid(Value) != false) ? null
                 : FormatInvalidValue(Path, _text, Choices is not null ? $"one of: {string.Join(", ", Choices)}"
+                    : _type == typeof(TimeSpan) ? "a duration from 100ms to 960h, such as 30s, 10m or 24h"
                     : $"{kind} from {range?.Minimum} to {range?.Maximum}");
         }
     }

@@ -17,16 +17,16 @@ internal static class WebServerLimits
         .ConfigureServices(services => services
             .AddSingleton<IMemoryPoolFactory<byte>, LargeBlockMemoryPool>()
             .Configure<SocketTransportOptions>(sockets => sockets.MaxReadBufferSize = ReadAheadBytes))
-        .ConfigureKestrel(server => Configure(server, limits));
+        .ConfigureKestrel(server => Configure(server, ConnectionLimits.ForProcess(limits)));
 
-    private static void Configure(KestrelServerOptions server, ServerLimits limits)
+    private static void Configure(KestrelServerOptions server, ConnectionLimits limits)
     {
         server.AddServerHeader = false;
         server.Limits.MaxRequestLineSize = ServerLimits.MaxRequestLineBytes;
         server.Limits.MaxRequestHeadersTotalSize = ServerLimits.MaxHeaderBytes;
         server.Limits.MaxRequestBodySize = RequestBody.MaxBodyBytes;
-        server.Limits.MaxConcurrentConnections = limits.MaxConnections;
-        server.Limits.MaxConcurrentUpgradedConnections = limits.MaxConnections;
+        server.Limits.MaxConcurrentConnections = limits.Clients;
+        server.Limits.MaxConcurrentUpgradedConnections = limits.WebSockets;
         server.Limits.RequestHeadersTimeout = ServerLimits.HeaderTimeout;
         server.RequestHeaderEncodingSelector = SelectHeaderEncoding;
         server.ResponseHeaderEncodingSelector = SelectHeaderEncoding;

@@ -18,7 +18,6 @@ namespace DynamoKv.Web.Hosting.Networking;
 /// </summary>
 public sealed partial class NodeListener : IAsyncDisposable
 {
-    private const int MaxConnections = 2_048;
     private const int StreamWindowBytes = 1 << 20;
 
     // The transport has already ended every call, but a frozen peer never closes its HTTP/2 connection.
@@ -79,7 +78,7 @@ public sealed partial class NodeListener : IAsyncDisposable
     private static void ConfigureServer(KestrelServerOptions server, IPEndPoint endpoint, GrpcTransport transport)
     {
         server.AddServerHeader = false;
-        server.Limits.MaxConcurrentConnections = MaxConnections;
+        server.Limits.MaxConcurrentConnections = ConnectionLimits.ForProcess(new ServerLimits()).Peers;
         server.Limits.MaxRequestBodySize = null; // Streams are unbounded; only frames have a size limit.
         server.Limits.MinRequestBodyDataRate = null; // A peer may be idle.
         server.Limits.MinResponseDataRate = null;

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Hosting.Telemetry;
+using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Monitoring;
 
@@ -11,12 +12,13 @@ namespace DynamoKv.Web.Hosting.Nodes;
 /// </summary>
 internal sealed class NodeReadiness(
     INodeHost host, NodeStartup startup, KnownMembers members, JoinDecision decision, Joiner joiner,
-    NodeSnapshotCache samples) : IReadinessCheck
+    NodeSnapshotCache samples, PeerFinder finder, IPeerHealth peers) : IReadinessCheck
 {
     /// <summary>Identifies the reason of a node that will not become ready without an administrator.</summary>
     public const string FormerMemberPhrase = "is no longer a member";
 
-    public string? NotReadyReason => startup.PendingReason ?? host.Trouble ?? DescribeMissingMembership();
+    public string? NotReadyReason =>
+        startup.PendingReason ?? host.Trouble ?? DescribeMissingMembership() ?? finder.PendingReason;
 
     public async ValueTask<string?> GetDegradedReasonAsync(CancellationToken cancellation) =>
         await samples.GetRecentAsync(cancellation) is { } sample
@@ -24,10 +26,10 @@ internal sealed class NodeReadiness(
             ? warnings
             : null;
 
-    private static string?[] GetWarnings(NodeSnapshot sample) =>
+    private string?[] GetWarnings(NodeSnapshot sample) =>
     [
         DefaultQuorumCheck.DescribeShortfall(sample), NodeHealthSummary.FormatRebuildWarning(sample),
-        ClockWarnings.DescribeSkew(sample),
+        ClockWarnings.DescribeSkew(sample), .. peers.GetWarnings(),
     ];
 
     private string? DescribeMissingMembership() => members.GetPhase(host.Id) switch

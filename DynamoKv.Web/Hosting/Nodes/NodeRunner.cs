@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Sessions.Hosting;
@@ -14,7 +15,7 @@ namespace DynamoKv.Web.Hosting.Nodes;
 internal sealed partial class NodeRunner(
     NodeHost host, ITransport transport, TransportMembershipUpdater network, Joiner joiner, JoinDecision decision,
     NodeStartup startup, NodeSettings settings, IHostApplicationLifetime server, TimeProvider time,
-    ILogger<NodeRunner> log, ILoggerFactory logs)
+    ILogger<NodeRunner> log, ILoggerFactory logs, PeerFinder finder, ClusterGuard guard)
     : IHostedLifecycleService, IDisposable
 {
     /// <summary>Covers slow starts other than an integrity check, such as the migration of a large database.</summary>
@@ -52,7 +53,7 @@ internal sealed partial class NodeRunner(
     public async Task StartedAsync(CancellationToken cancellationToken)
     {
         await _startTask;
-        _joinTask = JoinIfNeededAsync();
+        _joinTask = Task.WhenAll(JoinIfNeededAsync(), FindPeersAsync(), StopAfterRollbackAsync());
         if (settings.StopsWithParent)
         {
             _ = StopWithParentAsync();
@@ -63,7 +64,15 @@ internal sealed partial class NodeRunner(
     {
         await _stopping.CancelAsync();
         await host.StopAsync();
-        await _joinTask;
+        try
+        {
+            await _joinTask;
+        }
+        catch (OperationCanceledException)
+        {
+            // The tasks end when the server stops.
+        }
+
         Stopped(log, settings.Id.Value, settings.DataFolder is null
             ? "The node's data was stored in memory only and has been discarded"
             : "All acknowledged writes are on disk");
@@ -95,21 +104,31 @@ internal sealed partial class NodeRunner(
 
     private async Task JoinIfNeededAsync()
     {
-        try
+        // If the disk is full, the store opens only after space has been freed.
+        LogStoredMembership(await decision.StoredMembers.WaitAsync(_stopping.Token));
+        if (decision.IsJoinPending)
         {
-            // If the disk is full, the store opens only after space has been freed.
-            LogStoredMembership(await decision.StoredMembers.WaitAsync(_stopping.Token));
-            if (decision.IsJoinPending)
-            {
-                joiner.Waits = state => Asked(log, state);
-                await joiner.RunAsync(_stopping.Token);
-                Joined(log, joiner.State);
-            }
+            joiner.Waits = state => Asked(log, state);
+            await joiner.RunAsync(_stopping.Token);
+            Joined(log, joiner.State);
         }
-        catch (OperationCanceledException)
-        {
-            // The server is stopping.
-        }
+    }
+
+    private async Task FindPeersAsync()
+    {
+        await decision.StoredMembers.WaitAsync(_stopping.Token);
+        await finder.RunAsync(_stopping.Token);
+    }
+
+    private async Task StopAfterRollbackAsync()
+    {
+        var peer = await guard.RollbackDetected.WaitAsync(_stopping.Token);
+        startup.Refusal = $"Node {settings.Id} was started from an old copy of its disk: {peer} remembers a later "
+            + "state, and the cluster has since reaped tombstones. The node stopped, because deleted keys could "
+            + $"reappear on all members. No data was removed. Move {settings.NodeFolder} aside and restart the node "
+            + "with --seeds to rebuild it. If that folder may hold the only copy of a write, restart the node once "
+            + "with --deleted-keys-may-return instead.";
+        server.StopApplication();
     }
 
     private void LogStoredMembership(IReadOnlyList<MemberRecord> stored)

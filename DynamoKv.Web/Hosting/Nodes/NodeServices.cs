@@ -1,10 +1,12 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Web.Hosting.Chaos;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Telemetry;
 using DynamoKv.Web.Live;
+using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Hosting.Nodes;
@@ -33,12 +35,15 @@ internal static partial class NodeServices
         services.AddSingleton(CreateJoiner);
         services.AddSingleton<IReadinessCheck, NodeReadiness>();
         TransportMembershipUpdater.RegisterServices(services, settings);
+        // The transport is resolved lazily, because its RPC handlers depend on the health and the fault registry.
+        services.AddSingleton(provider => new Lazy<GrpcTransport>(provider.GetRequiredService<GrpcTransport>));
+        services.AddSingleton<PeerHealth>();
+        services.AddSingleton<IPeerHealth>(provider => provider.GetRequiredService<PeerHealth>());
+        services.AddSingleton<PeerFinder>();
         if (settings.IsChaosEnabled)
         {
             services.AddSingleton<ChaosDisk>();
             services.AddSingleton(provider => new ChaosTimeProvider(provider.GetRequiredService<TimeProvider>()));
-            // The transport is resolved lazily, because its RPC handlers depend on the fault registry.
-            services.AddSingleton(provider => new Lazy<GrpcTransport>(provider.GetRequiredService<GrpcTransport>));
             services.AddSingleton<NodeFaultRegistry>();
             services.AddSingleton<IFaultRegistry>(provider => provider.GetRequiredService<NodeFaultRegistry>());
             services.AddSingleton<INodeFaultInjector>(provider => provider.GetRequiredService<NodeFaultRegistry>());
@@ -76,6 +81,7 @@ internal static partial class NodeServices
         var decision = provider.GetRequiredService<JoinDecision>();
         var (copies, former) = (new ReplicationFactorLogger(log, settings.Id, settings.NodeOptions.Quorum), new FormerMemberLogger(log, settings.Id));
         var membership = new MembershipLogger(provider.GetRequiredService<ILogger<MembershipLogger>>());
+        var layout = new RingLayoutLogger(log, settings);
         NodeHost host = null!;
         return host = new NodeHost(settings.Id, settings.NodeOptions, settings.HostOptions, provider.GetRequiredService<IStoreFactory>(), time)
         {
@@ -84,6 +90,7 @@ internal static partial class NodeServices
                 members.Update(known);
                 decision.Update(known);
                 membership.Update(known);
+                layout.Update(known);
                 copies.Update(host.Options.Quorum, known);
                 if (!decision.IsJoinPending)
                 {
@@ -91,9 +98,11 @@ internal static partial class NodeServices
                 }
             },
             EventTime = time is ChaosTimeProvider ? provider.GetRequiredService<TimeProvider>() : null,
+            Guard = provider.GetRequiredService<ClusterGuard>(),
             Watch = provider.GetService<IHostWatch>(),
             CommandCompleted = membership.OnCommandCompleted,
-            Failed = failure => LifeEnded(log, settings.Id.Value, failure.Message, failure is StoreFullException or StoreRefusedException ? null : failure),
+            Failed = failure => LifeEnded(log, settings.Id.Value, failure.Message,
+                failure is StoreFullException or StoreRefusedException or SettingException ? null : failure),
             Recovered = () => Recovered(log, settings.Id.Value),
         };
     }

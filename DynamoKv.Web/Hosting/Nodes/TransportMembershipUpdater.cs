@@ -23,11 +23,19 @@ internal sealed class TransportMembershipUpdater : IDisposable
 
     public static void RegisterServices(IServiceCollection services, NodeSettings settings)
     {
+        var guard = new ClusterGuard(settings.Id)
+        {
+            Settings = ReplicationSection.From(settings.NodeOptions).GetSharedSettings(),
+            HasContacts = settings.ContactAddresses.Any(),
+            DeletedKeysMayReturn = settings.DeletedKeysMayReturn,
+        };
+        services.AddSingleton(guard);
         var options = new TransportOptions(settings.Id, settings.ClusterName)
         {
             Secrets = settings.Security.ClusterSecret is { } secret ? ClusterSecrets.Of(secret, settings.Security.PreviousClusterSecret) : ClusterSecrets.None,
             IsInsecureAllowed = settings.Security.IsInsecure,
             Certificates = settings.Security.Certificates,
+            Guard = guard,
         };
         services.AddNodeTransport(options, settings.NodeEndpoint, settings.NodeHost);
         services.AddSingleton<TransportMembershipUpdater>();
@@ -41,5 +49,5 @@ internal sealed class TransportMembershipUpdater : IDisposable
 
     // Former members are included, because they may still hold data that must be handed off.
     private void UpdateTransport(IReadOnlyList<MemberRecord> members) =>
-        _transport.SetMembers(members.Where(member => member.Address.Length > 0).Select(member => (member.Id, member.Address)));
+        _transport.SetMembers(members.Select(member => (member.Id, member.Address)));
 }

@@ -33,25 +33,35 @@ internal static class ScenarioNodeSettings
         var members = cluster.Members.ToDictionary(member => member.Id);
         var known = members.GetValueOrDefault(node.Node);
         var address = string.Create(CultureInfo.InvariantCulture, $"http://{IPAddress.Loopback}:{node.Port}");
-        return new NodeSettings(
-            node.Node, address, node.Tokens ?? known?.Tokens ?? cluster.Tokens, node.Rack ?? known?.Rack)
+        var location = new NodeLocation(
+            node.Node, address, [address],
+            [.. node.Founders.Select(one => new Founder(members[one.Node], Normalize(one.Address)))],
+            [.. node.Seeds.Select(Normalize)]);
+        var configured = new DynamoKvSettings
         {
-            // The name keeps the node from ever talking to a production cluster on the same machine.
-            ClusterName = "real-run",
-            NodeEndpoint = new IPEndPoint(IPAddress.Loopback, node.NodePort),
-            Seeds = [.. node.Seeds.Select(Normalize).Except([address])],
-            HostOptions = new NodeHostOptions
+            Node = new()
             {
-                Founders = [.. node.Founders.Select(one => new Founder(members[one.Node], Normalize(one.Address)))],
+                NodePort = node.NodePort,
+                Tokens = node.Tokens ?? known?.Tokens ?? cluster.Tokens,
+                Rack = node.Rack ?? known?.Rack,
+                StopsWithParent = true,
+                EnableChaos = true,
+            },
+            // The name keeps the node from ever talking to a production cluster on the same machine.
+            Cluster = new("real-run", Join: !node.Seeds.IsEmpty),
+            Replication = ReplicationSection.From(cluster.Node),
+            Storage = new() { Folder = node.DataFolder },
+        };
+        var settings = NodeSettingsFactory.Create(configured, location, cluster.Node);
+        return settings with
+        {
+            HostOptions = settings.HostOptions with
+            {
                 MaxBatch = cluster.Disk.MaxBatch,
                 MaxEventsOfKey = 0, // The trace file has every event.
                 Profile = cluster.Features.ApplyTo(ProtocolProfile.Production),
                 Ring = cluster.Ring,
             },
-            NodeOptions = cluster.Node,
-            DataFolder = node.DataFolder,
-            StopsWithParent = true,
-            IsChaosEnabled = true,
         };
     }
 

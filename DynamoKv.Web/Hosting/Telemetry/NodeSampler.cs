@@ -1,8 +1,9 @@
 namespace DynamoKv.Web.Hosting.Telemetry;
 
 /// <summary>Periodically refreshes the node snapshot for pushed metrics and for health logging.</summary>
-internal sealed class NodeSampler(NodeSnapshotCache snapshots, ClusterHealthLogger healthLogger, UnreachedMemberLogger unreachedLogger, TimeProvider time)
-    : BackgroundService
+internal sealed class NodeSampler(
+    NodeSnapshotCache snapshots, ClusterHealthLogger healthLogger, UnreachedMemberLogger unreachedLogger,
+    PeerHealthMonitor peers, TimeProvider time) : BackgroundService
 {
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -14,6 +15,7 @@ internal sealed class NodeSampler(NodeSnapshotCache snapshots, ClusterHealthLogg
             {
                 healthLogger.Update(snapshot);
                 unreachedLogger.Update(snapshot);
+                peers.Update();
             }
         }
     }

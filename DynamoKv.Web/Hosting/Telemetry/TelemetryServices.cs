@@ -39,6 +39,7 @@ internal static class TelemetryServices
             services.AddSingleton<OperatorMetrics>();
             services.AddSingleton<ClusterHealthLogger>();
             services.AddSingleton<UnreachedMemberLogger>();
+            services.AddSingleton<PeerHealthMonitor>();
             services.AddHostedService<NodeSampler>();
         }
 

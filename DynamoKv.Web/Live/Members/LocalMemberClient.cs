@@ -10,8 +10,8 @@ namespace DynamoKv.Web.Live.Members;
 /// </summary>
 /// <param name="faults">The fault injector, or null if fault injection is disabled.</param>
 internal sealed class LocalMemberClient(
-    INodeHost host, LiveOptions options, TimeProvider time, INodeFaultInjector? faults = null, IOperationObserver? watch = null)
-    : IMemberClient, IDataClient, IDisposable
+    INodeHost host, LiveOptions options, TimeProvider time, INodeFaultInjector? faults = null,
+    IOperationObserver? watch = null, IPeerHealth? peers = null) : IMemberClient, IDataClient, IDisposable
 {
     /// <summary>
     /// The number of rows per scan. Longer scans block the event loop, but starting a scan costs as much as reading 100
@@ -48,6 +48,8 @@ internal sealed class LocalMemberClient(
             Load = _processMeter.Sample(),
             Answers = watch?.Counts,
             Latencies = watch?.LatencyCounts,
+            Warnings = [.. peers?.GetWarnings() ?? []],
+            BlockedPeers = [.. peers?.Links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer) ?? []],
             Faults = [.. faults?.ActiveFaults ?? []],
         };
     }

@@ -32,6 +32,12 @@ internal sealed record MemberReport(
 
     public ImmutableArray<InjectedFault> Faults { get; init; } = [];
 
+    /// <summary>The member's warnings about its links and settings.</summary>
+    public IReadOnlyList<string>? Warnings { get; init; }
+
+    /// <summary>The peers that the member can poll, but whose replica traffic does not reach it.</summary>
+    public IReadOnlyList<NodeId>? BlockedPeers { get; init; }
+
     /// <summary>Creates a report from a snapshot, omitting the placement because it can be rebuilt.</summary>
     public static MemberReport FromSnapshot(NodeSnapshot snapshot, Instant now, string? error) => new(
         snapshot with { Placement = null }, snapshot.Placement?.Current.Options,
@@ -42,7 +48,7 @@ internal sealed record MemberReport(
 
     /// <summary>Returns the node's snapshot with its placement rebuilt from the reported membership.</summary>
     public NodeSnapshot ToSnapshot(RingCache rings) =>
-        Said with { Placement = rings.GetPlacement(this), Clocks = Clocks };
+        Said with { Placement = rings.GetPlacement(this), Clocks = Clocks, Warnings = Warnings ?? [] };
 }
 
 /// <summary>Builds and caches the hash rings described by member reports. Not thread-safe.</summary>

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.RealRuns.Faults;
 
@@ -13,6 +14,12 @@ internal static class RealRunNotes
         {
             yield return "Real nodes run the production profile. To simulate the same protocol, set cluster.profile "
                 + "to production.";
+        }
+
+        if (FindUndeployableFields(file.Cluster).ToList() is [_, ..] fields)
+        {
+            yield return $"This run applies {string.Join(", ", fields)} in a way that 'dynamokv node' has no option "
+                + "for, so a deployed cluster can behave differently.";
         }
 
         PlannedAction[] actions =
@@ -31,6 +38,31 @@ internal static class RealRunNotes
             yield return "A node that starts or resumes receives the current faults just after it responds again. "
                 + "Until then, only its peers enforce partitions and cuts, and its other faults are out of date.";
         }
+    }
+
+    private static IEnumerable<string> FindUndeployableFields(ClusterPart cluster)
+    {
+        var node = cluster.Node;
+        var real = ReplicationSection.From(node).ApplyTo(NodeOptions.AllFeatures);
+        (string Field, bool Differs)[] checks =
+        [
+            ("ring", cluster.Ring.Strategy != new RingOptions().Strategy),
+            ("quorum", node.Quorum is not { PrimariesRead: 0, PrimariesWrite: 0 }),
+            ("versions", node.VersionMode != real.VersionMode),
+            ("hints", node.Handoff != real.Handoff),
+            ("anti_entropy", node.AntiEntropy != real.AntiEntropy),
+            ("gossip", node.Gossip is { } gossip && gossip with { Seeds = real.Gossip!.Seeds } != real.Gossip),
+            ("transfers", node.Transfers != real.Transfers),
+            ("reaping", node.Reaping != real.Reaping),
+            ("buffered_writes", node.BufferedWrites is not null),
+            ("admission", node.Admission is not null),
+            ("coordinator", node.Coordinator != real.Coordinator),
+            ("timeout", node.RequestTimeout != real.RequestTimeout),
+            ("suspicion", node.SuspicionPeriod != real.SuspicionPeriod),
+            ("max_siblings", node.MaxSiblings != real.MaxSiblings),
+            ("features", cluster.Features.ApplyTo(ProtocolProfile.Production) != ProtocolProfile.Production),
+        ];
+        return checks.Where(check => check.Differs).Select(check => $"cluster.{check.Field}");
     }
 
     private static IEnumerable<string> Describe(PlannedAction action)

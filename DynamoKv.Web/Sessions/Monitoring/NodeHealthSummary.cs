@@ -38,7 +38,7 @@ public static class NodeHealthSummary
     /// <summary>Returns an operator warning if the node is rebuilding its replicas; otherwise, null.</summary>
     public static string? FormatRebuildWarning(NodeSnapshot reported) => reported.IsRebuilding ? FormatRebuildWarning([reported.Self]) : null;
 
-    /// <summary>Returns a warning that covers all rebuilding members, if any. Simulated nodes never rebuild.</summary>
+    /// <summary>Returns a warning that covers all rebuilding members, if the cluster is real.</summary>
     public static IEnumerable<string> GetRebuildWarnings(IClusterMembers session, ClusterSnapshot cluster) =>
         session.Mode == SessionMode.Live
         && cluster.Nodes.Keys.Where(node => session.GetNodeStatus(node)?.IsRebuilding == true).ToArray() is [_, ..] members
@@ -71,9 +71,10 @@ public static class NodeHealthSummary
 
         var uptime = node.StartedAt is { } start ? $"uptime {DurationText.Coarse(now - start)}, " : "";
         var state = uptime + FormatCount(GetLiveKeyCount(node, reported), "key");
-        return problems.Count == 0
+        string[] sentences = [.. problems.Select(problem => $"It {problem}."), .. reported?.Warnings ?? []];
+        return sentences.Length == 0
             ? $"{node.Id} is healthy ({state})."
-            : $"{node.Id} is up ({state}). It {string.Join(". It ", problems)}.";
+            : $"{node.Id} is up ({state}). {string.Join(' ', sentences)}";
     }
 
     /// <summary>Reports each group of unreachable peers as a problem, ignoring members that have left.</summary>

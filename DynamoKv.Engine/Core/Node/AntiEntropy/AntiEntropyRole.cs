@@ -20,6 +20,7 @@ internal sealed class AntiEntropyRole
     private NodeId? _lastPeer;
     private Instant _nextRoutineExchangeAt;
     private long _exchangeCount;
+    private int _extraTimerCount;
     private bool _isPaused;
 
     public AntiEntropyRole(NodeScope scope, LocalReplica local, ClusterHistoryTracker history)
@@ -29,6 +30,7 @@ internal sealed class AntiEntropyRole
         _forestManager = new MerkleForestManager(scope, local, options);
         _responder = new AntiEntropyResponder(scope, local, _forestManager, options);
         _rebuild = new ReplicaRebuild(scope, local.Store, _forestManager, history);
+        history.RolledBack = _options is null ? null : RestartRebuild;
     }
 
     private TimeSpan CheckInterval => _rebuild.IsUrgent && ReplicaRebuild.CheckInterval < _options!.Every ? ReplicaRebuild.CheckInterval : _options!.Every;
@@ -109,10 +111,24 @@ internal sealed class AntiEntropyRole
     public MerkleNode? GetTreeSnapshot(RingPosition position, int levels) =>
         _forestManager.IsReady && _forestManager.Forest.IndexOf(position) is >= 0 and var index ? _forestManager.Forest.Trees[index].Walk(levels) : null;
 
+    // The regular timer cannot be canceled and may be hours away, so a second timer runs until the rebuild ends.
+    private void RestartRebuild()
+    {
+        _rebuild.Restart();
+        _extraTimerCount++;
+        _scope.Outbox.Schedule(ReplicaRebuild.CheckInterval, new NodeTimer.ExchangeDue());
+    }
+
     private void HandleExchangeDue(NodeTimer.ExchangeDue due)
     {
         _rebuild.FinishIfComplete();
         _rebuild.RequestHistory();
+        if (_extraTimerCount > 0 && !_rebuild.IsUrgent)
+        {
+            _extraTimerCount--;
+            return;
+        }
+
         _scope.Outbox.Schedule(CheckInterval, due);
         if (!_isPaused && _forestManager.IsReady && _currentExchange is null && SelectNextPeer() is { } peer
             && _scope.TryAdmitBackgroundWork(BackgroundWorkKind.AntiEntropy))

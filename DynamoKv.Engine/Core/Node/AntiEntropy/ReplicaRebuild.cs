@@ -41,7 +41,6 @@ internal sealed class ReplicaRebuild(
         IsActive = scope.RebuildsReplicas && store.ReadNote(MarkerName) is not null;
         scope.IsRebuilding = () => RemainingSources.Any();
         scope.MayHaveLostWrites = (key, epoch) => IsActive && !IsFirstDisk && !IsRebuilt(key, epoch);
-        history.RolledBack = Restart;
         RequestHistory();
     }
 
@@ -101,7 +100,8 @@ internal sealed class ReplicaRebuild(
         }
     }
 
-    private void Restart()
+    /// <exception cref="StoreFullException">The marker cannot be stored.</exception>
+    public void Restart()
     {
         Mark(store);
         IsActive = true;

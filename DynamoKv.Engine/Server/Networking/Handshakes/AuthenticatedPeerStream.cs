@@ -30,12 +30,17 @@ internal sealed class AuthenticatedPeerStream : IDisposable
             await WriteOrThrowRejectionAsync(call, WireFrame.Create(FrameField.Hello, hello), lifetime).ConfigureAwait(false);
             var greeting = await ReadNextAsync(call, FrameField.Challenge, lifetime).ConfigureAwait(false);
             var challenge = ValidateChallenge(HandshakeChallenge.Decode(greeting), receiver);
-            var proof = new HandshakeCredentials(self.Secrets.CreateProofs(HandshakeRole.Caller, hello, greeting), getKnownAddresses());
-            await WriteOrThrowRejectionAsync(call, WireFrame.Create(FrameField.Proof, proof.Encode()), lifetime).ConfigureAwait(false);
+            var proof = self.EncodeCredentials(self.Secrets.CreateProofs(HandshakeRole.Caller, hello, greeting), getKnownAddresses());
+            await WriteOrThrowRejectionAsync(call, WireFrame.Create(FrameField.Proof, proof), lifetime).ConfigureAwait(false);
             var welcome = HandshakeCredentials.Decode(await ReadNextAsync(call, FrameField.Welcome, lifetime).ConfigureAwait(false));
-            return self.Secrets.VerifyProofs(welcome.Proofs, HandshakeRole.Callee, hello, greeting)
-                ? new AuthenticatedPeerStream(call, challenge, welcome)
-                : throw new HandshakeException($"The node that claims to be {challenge.Receiver} failed authentication. Check that both nodes use the same cluster secret.");
+            if (!self.Secrets.VerifyProofs(welcome.Proofs, HandshakeRole.Callee, hello, greeting))
+            {
+                throw new HandshakeException($"The node that claims to be {challenge.Receiver} failed authentication. "
+                    + "Check that both nodes use the same cluster secret.");
+            }
+
+            self.Guard?.Admit(challenge.Receiver, welcome, isInbound: false);
+            return new AuthenticatedPeerStream(call, challenge, welcome);
         }
         catch
         {

@@ -12,6 +12,11 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
     /// <summary>At most two secrets are active at once.</summary>
     private const int MaxProofs = 2;
 
+    /// <summary>Null if the sender runs an older release.</summary>
+    public ClusterHistory? History { get; init; }
+
+    public ImmutableArray<SharedSetting> Settings { get; init; } = [];
+
     public byte[] Encode()
     {
         var writer = new WireWriter();
@@ -29,6 +34,15 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
             writer.EndMessage(mark);
         }
 
+        MembershipMessageCodec.WriteHistory(writer, 3, History);
+        foreach (var (name, value) in Settings)
+        {
+            var mark = writer.BeginMessage(4);
+            writer.WriteString(1, name);
+            writer.WriteString(2, value);
+            writer.EndMessage(mark);
+        }
+
         return writer.Written.ToArray();
     }
 
@@ -42,7 +56,13 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
         }
 
         var addresses = reader.ReadRepeated(2, (ref WireReader entry) => new KnownAddress(entry.ReadNodeId(1), entry.ReadString(2), entry.ReadInt64(3)));
+        var credentials = new HandshakeCredentials(proofs.DrainToImmutable(), addresses)
+        {
+            History = MembershipMessageCodec.ReadHistory(ref reader, 3),
+            Settings = reader.ReadRepeated(
+                4, (ref WireReader entry) => new SharedSetting(entry.ReadString(1), entry.ReadString(2))),
+        };
         reader.SkipRemainingFields();
-        return new HandshakeCredentials(proofs.DrainToImmutable(), addresses);
+        return credentials;
     }
 }

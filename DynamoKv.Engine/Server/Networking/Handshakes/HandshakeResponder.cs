@@ -19,13 +19,13 @@ internal sealed class HandshakeResponder(LocalNodeIdentity self)
         var proof = await ReadFrameFieldAsync(requests, FrameField.Proof, cancellation).ConfigureAwait(false);
         var credentials = DecodeProof(proof);
         return self.Secrets.VerifyProofs(credentials.Proofs, HandshakeRole.Caller, hello, challenge)
-            ? new AuthenticatedPeer(caller, credentials.KnownAddresses, self.Secrets.CreateProofs(HandshakeRole.Callee, hello, challenge))
+            ? new AuthenticatedPeer(caller, credentials, self.Secrets.CreateProofs(HandshakeRole.Callee, hello, challenge))
             : throw CreateRejection(StatusCode.Unauthenticated, $"{self.Self} could not authenticate {caller.Sender}. Check that both nodes use the same cluster secret.");
     }
 
-    public static Task SendWelcomeAsync(
+    public Task SendWelcomeAsync(
         AuthenticatedPeer caller, IServerStreamWriter<WireFrame> responses, ImmutableArray<KnownAddress> addresses, CancellationToken cancellation) =>
-        responses.WriteAsync(WireFrame.Create(FrameField.Welcome, new HandshakeCredentials(caller.Proofs, addresses).Encode()), cancellation);
+        responses.WriteAsync(WireFrame.Create(FrameField.Welcome, self.EncodeCredentials(caller.Proofs, addresses)), cancellation);
 
     public static RpcException CreateRejection(StatusCode code, string message) => new(new Status(code, message), message);
 
@@ -85,4 +85,4 @@ internal sealed class HandshakeResponder(LocalNodeIdentity self)
 
 /// <summary>An authenticated incoming peer.</summary>
 /// <param name="Proofs">The proofs with which this node authenticates itself to the peer.</param>
-internal sealed record AuthenticatedPeer(Hello Hello, ImmutableArray<KnownAddress> KnownAddresses, ImmutableArray<byte[]> Proofs);
+internal sealed record AuthenticatedPeer(Hello Hello, HandshakeCredentials Credentials, ImmutableArray<byte[]> Proofs);

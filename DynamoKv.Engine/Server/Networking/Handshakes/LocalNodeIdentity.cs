@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Security.Cryptography;
 
 namespace DynamoKv.Engine.Networking.Handshakes;
@@ -14,6 +15,14 @@ internal sealed class LocalNodeIdentity(NodeId self, string cluster, long starte
     public ClusterSecrets Secrets => secrets;
 
     public ProcessInstance Process => _process;
+
+    public ClusterGuard? Guard { get; init; }
+
+    public byte[] EncodeCredentials(ImmutableArray<byte[]> proofs, ImmutableArray<KnownAddress> addresses)
+    {
+        var credentials = new HandshakeCredentials(proofs, addresses);
+        return (Guard?.AddTo(credentials) ?? credentials).Encode();
+    }
 
     public void SetAdvertisedAddress(string address) => _process = _process with { Address = address };
 

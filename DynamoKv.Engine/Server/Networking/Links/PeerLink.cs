@@ -20,6 +20,8 @@ internal sealed class PeerLink : IAsyncDisposable
     private List<OutgoingFrame> _framesInFlight = [];
     private int _attemptCount;
     private long _latestPeerStartTime, _dialedPeerStartTime; // Process start times, used to detect that the peer has restarted.
+    private long _changedAt;
+    private volatile string? _address;
     private volatile TaskCompletionSource _retrySignal = new();
     private volatile LinkState _state;
     private volatile bool _isStopping, _supportsBulkPut, _isPeerAway;
@@ -42,6 +44,12 @@ internal sealed class PeerLink : IAsyncDisposable
 
     /// <inheritdoc cref="ITransport.IsAway"/>
     public bool IsAway => _isPeerAway;
+
+    /// <summary>The node address of the latest connection attempt.</summary>
+    public string? Address => _address;
+
+    /// <summary>The time since the link last connected, or since it started to fail.</summary>
+    public TimeSpan TimeSinceChange => _dependencies.Time.GetElapsedTime(Interlocked.Read(ref _changedAt));
 
     public int QueuedMessageCount => _queue.Count;
 
@@ -75,8 +83,10 @@ internal sealed class PeerLink : IAsyncDisposable
     public void RetryNow(long startedAt)
     {
         Interlocked.Exchange(ref _latestPeerStartTime, startedAt);
-        _retrySignal.TrySetResult();
+        RetryNow();
     }
+
+    public void RetryNow() => _retrySignal.TrySetResult();
 
     /// <summary>Sends the remaining messages within the shutdown timeout and stops the link.</summary>
     public async ValueTask DisposeAsync()
@@ -135,8 +145,10 @@ internal sealed class PeerLink : IAsyncDisposable
         }
 
         var address = await _dependencies.ResolveAddressAsync(_peer, _attemptCount++, _lifetime.Token).ConfigureAwait(false);
+        _address = address;
         using var call = await _dependencies.Connector.ConnectAsync(address, ConnectionPurpose.Messages, _peer, _lifetime.Token).ConfigureAwait(false);
         var connectedAt = _dependencies.Time.GetTimestamp();
+        Interlocked.Exchange(ref _changedAt, connectedAt);
         _supportsBulkPut = call.Stream.ServerChallenge.Versions.SupportsBulkPut;
         (_state, _attemptCount, _isPeerAway, Counters.LastError) = (LinkState.Connected, 0, false, null);
         Counters.RecordConnection();
@@ -250,6 +262,11 @@ internal sealed class PeerLink : IAsyncDisposable
         if (!_isStopping && message != Counters.LastError)
         {
             _dependencies.OnNotice(new TransportNotice(TransportErrors.GetNoticeKind(error), _peer, message));
+        }
+
+        if (Counters.LastError is null)
+        {
+            Interlocked.Exchange(ref _changedAt, _dependencies.Time.GetTimestamp());
         }
 
         Counters.LastError = message;

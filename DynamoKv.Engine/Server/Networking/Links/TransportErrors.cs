@@ -12,6 +12,9 @@ internal static class TransportErrors
         error is RpcException or HandshakeException or FormatException or OperationCanceledException or TimeoutException
             or IOException or SocketException or HttpRequestException or ObjectDisposedException or InvalidOperationException;
 
+    public static bool IsFromOtherCluster(Exception error) =>
+        error is RpcException { StatusCode: StatusCode.PermissionDenied };
+
     public static string Describe(string peer, Exception error) => error switch
     {
         _ when IsTlsMismatch(error) =>
@@ -37,6 +40,7 @@ internal static class TransportErrors
         _ when IsTlsMismatch(error) => TransportNoticeKind.CalleeRefused, // Retrying cannot fix a TLS mismatch.
         RpcException { StatusCode: StatusCode.AlreadyExists } => TransportNoticeKind.Twin,
         RpcException { StatusCode: StatusCode.Unauthenticated or StatusCode.FailedPrecondition } => TransportNoticeKind.CalleeRefused,
+        _ when IsFromOtherCluster(error) => TransportNoticeKind.CalleeRefused,
         HandshakeException => TransportNoticeKind.CalleeRefused,
         _ => TransportNoticeKind.Lost,
     };

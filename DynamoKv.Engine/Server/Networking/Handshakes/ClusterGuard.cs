@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+using DynamoKv.Engine.Networking.Links;
+using Grpc.Core;
+
+namespace DynamoKv.Engine.Networking.Handshakes;
+
+/// <summary>
+/// Decides during each handshake whether this node and an authenticated peer may exchange data (docs/adr/0068).
+/// Thread-safe.
+/// </summary>
+internal sealed class ClusterGuard(NodeId self)
+{
+    private readonly Lock _gate = new();
+    private readonly Dictionary<NodeId, ImmutableArray<SharedSetting>> _peerSettings = [];
+    private readonly TaskCompletionSource<NodeId> _rollback = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private ClusterHistory? _history;
+    private RollbackDetector? _detector;
+
+    public ImmutableArray<SharedSetting> Settings { get; init; } = [];
+
+    /// <summary>True if the node has seeds or founders, so that a caller must not choose its cluster.</summary>
+    public bool HasContacts { get; init; }
+
+    public bool DeletedKeysMayReturn { get; init; }
+
+    /// <summary>Completes with the peer that revealed an unsafe rollback. All later handshakes fail.</summary>
+    public Task<NodeId> RollbackDetected => _rollback.Task;
+
+    /// <summary>The cluster's identity, or 0 if it is not known yet.</summary>
+    public ulong ClusterId => Volatile.Read(ref _history)?.ClusterId ?? 0;
+
+    /// <summary>Receives the node's state after a commit has changed it.</summary>
+    public void Update(ClusterHistory history, RollbackDetector? detector)
+    {
+        lock (_gate)
+        {
+            _history = history.ClusterId == 0 ? history with { ClusterId = ClusterId } : history;
+            _detector = detector;
+        }
+    }
+
+    public HandshakeCredentials AddTo(HandshakeCredentials credentials) =>
+        credentials with { History = Volatile.Read(ref _history), Settings = Settings };
+
+    /// <summary>Returns the settings from a peer's latest handshake. Older releases report none.</summary>
+    public ImmutableArray<SharedSetting> GetSettings(NodeId peer)
+    {
+        lock (_gate)
+        {
+            return _peerSettings.GetValueOrDefault(peer, []);
+        }
+    }
+
+    /// <exception cref="RpcException">The nodes must not exchange data.</exception>
+    public void Admit(NodeId peer, HandshakeCredentials credentials, bool isInbound)
+    {
+        var theirs = credentials.History ?? ClusterHistory.Empty;
+        lock (_gate)
+        {
+            if (_history is null || (isInbound && HasContacts && ClusterId == 0 && theirs.ClusterId != 0))
+            {
+                throw HandshakeResponder.CreateRejection(StatusCode.Unavailable, $"{self} is still starting.");
+            }
+
+            if (theirs.IsFromOtherCluster(ClusterId))
+            {
+                throw HandshakeResponder.CreateRejection(
+                    StatusCode.PermissionDenied,
+                    $"{self} and {peer} belong to clusters that were created separately ({ClusterId:x16} and "
+                    + $"{theirs.ClusterId:x16}). Check their addresses and data folders. To move a node to another "
+                    + "cluster, export any data that you need, and restart it with an empty data folder and --seeds.");
+            }
+
+            if (RollbackDetected.IsCompleted || (!DeletedKeysMayReturn && _detector?.MayResurrectKeys(theirs) == true))
+            {
+                _rollback.TrySetResult(peer);
+                throw HandshakeResponder.CreateRejection(
+                    StatusCode.FailedPrecondition,
+                    $"{self} was started from an old copy of its disk and is stopping. Its log explains what to do.");
+            }
+
+            // Gossip stores the identity later. Adopting it now keeps this node from connecting two clusters.
+            _history = _history with { ClusterId = Math.Max(ClusterId, theirs.ClusterId) };
+            if (_peerSettings.Count < AddressBook.MaxEntries || _peerSettings.ContainsKey(peer))
+            {
+                _peerSettings[peer] = credentials.Settings;
+            }
+        }
+    }
+}

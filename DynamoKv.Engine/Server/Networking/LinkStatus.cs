@@ -1,0 +1,7 @@
+namespace DynamoKv.Engine.Networking;
+
+/// <summary>Whether replica traffic can flow between this node and a peer. Each direction has a connection.</summary>
+/// <param name="SendError">Why this node cannot connect to the peer, or null if no lasting error is known.</param>
+/// <param name="IsReceiveBlocked">True if this node has connected, but the peer has not connected back.</param>
+/// <param name="Address">The peer's node address, or null if it is unknown.</param>
+internal sealed record LinkStatus(NodeId Peer, string? SendError, bool IsReceiveBlocked, string? Address);

@@ -1,0 +1,75 @@
+using DynamoKv.Web.Cli;
+using DynamoKv.Web.Hosting.Configuration;
+using Microsoft.Extensions.Configuration;
+
+namespace DynamoKv.Tests.Hosting.Configuration;
+
+/// <summary>Tests how options determine a node's addresses, protocol and connection limits.</summary>
+public sealed class ClusterOptionTests
+{
+    private const string Founders = "--founders=a=http://10.0.0.1:8081,b=http://10.0.0.2:8081";
+
+    [Theory]
+    [InlineData("--listen=http://10.0.0.1:8081", "http://10.0.0.1:8081", "10.0.0.1:9081")]
+    [InlineData("--listen=http://10.0.0.9:8081", "http://10.0.0.9:8081", "10.0.0.9:9081")]
+    [InlineData("--listen=http://10.0.0.1:7000", "http://10.0.0.1:7000", "10.0.0.1:8000")]
+    [InlineData("--listen=http://0.0.0.0:7000", "http://10.0.0.1:8081", "0.0.0.0:9081")]
+    [InlineData("--listen=http://10.0.0.9:8081 --address=http://10.0.0.1:8081", "http://10.0.0.1:8081", "0.0.0.0:9081")]
+    public void A_founder_advertises_and_binds_a_working_address(string options, string address, string endpoint)
+    {
+        var node = Read($"{Founders} {options}");
+
+        Assert.Equal((address, endpoint), (node.Address, node.NodeEndpoint.ToString()));
+    }
+
+    [Fact]
+    public void The_replication_options_reach_the_protocol()
+    {
+        var node = Read("--strict-quorum --read-repair=sync --hint-lifetime=30h --anti-entropy-interval=500ms "
+            + "--transfer-rate=70 --tombstone-grace=90m").NodeOptions;
+
+        Assert.Equal(
+            (false, ReadRepairMode.Sync, 30d, 0.5, 70, 90d),
+            (node.Handoff!.IsSloppy, node.ReadRepair, node.Handoff.MaxAge.TotalHours,
+                node.AntiEntropy!.Every.TotalSeconds, node.Transfers.KeysPerSecond, node.Reaping!.Grace.TotalMinutes));
+    }
+
+    [Theory]
+    [InlineData("--strict-quorum=true", false)]
+    [InlineData("--strict-quorum=false", true)]
+    public void The_strict_flag_accepts_a_value(string option, bool isSloppy) =>
+        Assert.Equal(isSloppy, Read(option).NodeOptions.Handoff!.IsSloppy);
+
+    [Theory]
+    [InlineData("--hint-lifetime=5", "a duration from")]
+    [InlineData("--anti-entropy-interval=0s", "a duration from")]
+    [InlineData("--tombstone-grace=-1h", "a duration from")]
+    [InlineData(Founders + "+tokens=0", "+rack=east+tokens=32")]
+    [InlineData(Founders + "+rack=x+rack=y", "+rack=east+tokens=32")]
+    [InlineData(Founders + " --port=8081", "Use --listen http://10.0.0.1:8081")]
+    public void An_invalid_option_is_refused_with_advice(string options, string advice) =>
+        Assert.Contains(advice, Assert.Throws<SettingException>(() => Read(options)).Message, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(1_024, 202)]
+    [InlineData(4_096, 1_000)]
+    public void Connections_fit_into_the_open_file_limit(int files, int clients)
+    {
+        var limits = new ConnectionLimits(1_000, files);
+
+        Assert.Equal(clients, limits.Clients);
+        Assert.InRange(limits.Clients + limits.WebSockets + limits.Peers, 0, files - 500);
+    }
+
+    [Fact]
+    public void An_open_file_limit_that_leaves_no_connections_is_refused() =>
+        Assert.Throws<SettingException>(() => new ConnectionLimits(1_000, 512).Clients);
+
+    private static NodeSettings Read(string options)
+    {
+        using var configuration = new ConfigurationManager();
+        var command = CommandLine.ParseArguments(["node", "--id=a", "--insecure", .. options.Split(' ')]);
+        CommandLine.AddToConfiguration(configuration, [.. command.Arguments]);
+        return OptionsReader.Read(configuration).Node!;
+    }
+}

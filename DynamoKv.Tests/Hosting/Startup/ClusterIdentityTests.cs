@@ -1,0 +1,122 @@
+using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Networking.Handshakes;
+using DynamoKv.Tests.Processes;
+using DynamoKv.Web.Hosting.Nodes;
+
+namespace DynamoKv.Tests.Hosting.Startup;
+
+/// <summary>Tests that real nodes recognize other clusters, new addresses, copies and old snapshots.</summary>
+[Slow]
+public sealed class ClusterIdentityTests : IAsyncDisposable
+{
+    private readonly NodeServers _nodes = new();
+
+    public ValueTask DisposeAsync() => _nodes.DisposeAsync();
+
+    [Fact]
+    public async Task A_member_of_another_cluster_with_the_same_names_and_addresses_is_rejected()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1]);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await _nodes.StopAsync(0, 1);
+        await _nodes.StartClusterAsync("b", [0, 1]);
+        await _nodes.StopAsync(1);
+
+        await _nodes.StartAsync(1, "a/node-2", _nodes.Founders(0, 1));
+
+        var error = await Assert.ThrowsAsync<SeedSilentException>(
+            () => _nodes.Get<GrpcTransport>(0).IntroduceAsync(_nodes.Url(1), CancellationToken.None));
+        Assert.True(error.IsOtherCluster);
+        Assert.InRange((await _nodes.SendAsync(0, "GET", "data/cart")).Status, 503, 504);
+    }
+
+    [Fact]
+    public async Task A_founder_with_an_empty_disk_adopts_the_identity_and_the_ring()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1]);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await _nodes.StopAsync(0);
+
+        await _nodes.StartAsync(0, "empty/node-1", _nodes.Founders(0, 1) + "+tokens=500");
+
+        await _nodes.SucceedAsync(0, "GET", "data/cart?sloppy=false", "milk");
+        Assert.Equal(_nodes.Get<ClusterGuard>(1).ClusterId, _nodes.Get<ClusterGuard>(0).ClusterId);
+        await _nodes.WaitAsync(0, node => node.Scope.Placement!.Current.Tokens.Length == 300);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_whole_cluster_moves_and_remembers_its_new_addresses(bool usesFounders)
+    {
+        await _nodes.StartClusterAsync("a", [0, 1]);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await _nodes.StopAsync(0, 1);
+        var option = usesFounders ? _nodes.Founders(2, 3) : $"--seeds={_nodes.Url(3)}";
+
+        await _nodes.StartAsync(2, "a/node-1", option);
+        await _nodes.StartAsync(3, "a/node-2", option);
+        await _nodes.WaitAsync(2, node => node.MembershipSnapshot().Members[1].Record.Address == _nodes.Url(3));
+        await _nodes.StopAsync(2, 3);
+        await _nodes.StartAsync(2, "a/node-1");
+        await _nodes.StartAsync(3, "a/node-2");
+
+        await _nodes.SucceedAsync(2, "GET", "data/cart", "milk");
+    }
+
+    [Fact]
+    public async Task A_copy_with_its_own_founders_never_contacts_the_original_again()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1]);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await _nodes.StopAsync(0);
+        _nodes.Copy("a/node-1", "copy/node-1");
+        await _nodes.StartAsync(2, "copy/node-1", _nodes.Founders(2));
+        await _nodes.StopAsync(2);
+
+        await _nodes.StartAsync(2, "copy/node-1");
+
+        await _nodes.SucceedAsync(2, "GET", "status", "The address of node-2 is unknown");
+        Assert.InRange((await _nodes.SendAsync(2, "DELETE", "data/cart")).Status, 503, 504);
+        Assert.Equal(200, (await _nodes.SendAsync(1, "GET", "data/cart?r=1")).Status);
+    }
+
+    [Fact]
+    public async Task A_rolled_back_disk_with_reaped_keys_rejoins_only_with_the_override()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1]);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await _nodes.StopAsync(0, 1);
+        _nodes.Copy("a/node-2", "snapshot/node-2");
+        await _nodes.StartClusterAsync("a", [0, 1], "--tombstone-grace=5s");
+        await _nodes.SucceedAsync(0, "DELETE", "data/cart");
+        await _nodes.WaitAsync(0, node => node.History.Current!.ReapedUntil != Instant.Zero);
+        await _nodes.StopAsync(1);
+
+        await _nodes.StartAsync(1, "snapshot/node-2");
+        await Eventually.AssertAsync(
+            () => Task.FromResult(_nodes.Get<NodeStartup>(1).Refusal is not null), "the node refuses to run");
+        await _nodes.StopAsync(1);
+        Assert.Equal(404, (await _nodes.SendAsync(0, "GET", "data/cart?r=1")).Status);
+
+        await _nodes.StartAsync(1, "snapshot/node-2", "--deleted-keys-may-return");
+        await _nodes.SucceedAsync(0, "GET", "data/cart", "milk");
+    }
+
+    [Fact]
+    public async Task A_rolled_back_disk_without_reaped_keys_is_rebuilt()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1], "--anti-entropy-interval=100h");
+        await _nodes.StopAsync(1);
+        _nodes.Copy("a/node-2", "snapshot/node-2");
+        await _nodes.StartAsync(1, "a/node-2");
+        var stored = await _nodes.InspectAsync(1, node => node.History.Rollback!);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await _nodes.WaitAsync(0, node => node.History.Current!.Find(stored.Node).ChangedAt > stored.StoredAt);
+        await _nodes.StopAsync(1);
+
+        await _nodes.StartAsync(1, "snapshot/node-2", "--anti-entropy-interval=100h");
+
+        await _nodes.SucceedAsync(1, "GET", "storage", "cart");
+    }
+}

@@ -1,0 +1,91 @@
+using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Networking;
+using DynamoKv.Tests.Cli;
+using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Hosting.Nodes;
+
+namespace DynamoKv.Tests.Hosting.Startup;
+
+/// <summary>Tests strict quorums, founder options and health reports on real nodes.</summary>
+[Slow]
+public sealed class ClusterSettingsTests : IAsyncDisposable
+{
+    private readonly NodeServers _nodes = new();
+
+    public ValueTask DisposeAsync() => _nodes.DisposeAsync();
+
+    [Fact]
+    public async Task Strict_reads_work_with_a_founder_missing_until_a_disk_is_lost()
+    {
+        var founders = _nodes.Founders(0, 1, 2);
+        await _nodes.StartAsync(0, "a/node-1", founders, "--strict-quorum");
+        await _nodes.StartAsync(1, "a/node-2", founders, "--strict-quorum");
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await _nodes.SucceedAsync(0, "GET", "data/cart", "milk");
+        await _nodes.StopAsync(1);
+
+        await _nodes.StartAsync(1, "empty/node-2", founders, "--strict-quorum");
+
+        await _nodes.SucceedAsync(0, "GET", "data/cart?sloppy=true", "milk");
+        await _nodes.WaitAsync(1, node => node.History.HasHeardFrom(new NodeId("node-1")));
+        Assert.InRange((await _nodes.SendAsync(0, "GET", "data/cart")).Status, 503, 504);
+        Assert.InRange((await _nodes.SendAsync(1, "GET", "data/cart")).Status, 503, 504);
+        await _nodes.StartAsync(2, "a/node-3", founders, "--strict-quorum");
+        await _nodes.SucceedAsync(1, "GET", "data/cart?r=3", "milk");
+    }
+
+    [Fact]
+    public async Task Commands_skip_an_unreachable_url_and_accept_a_strict_quorum()
+    {
+        await _nodes.StartAsync(1, "a/node-1");
+        using var output = new StringWriter();
+        var urls = $"--url={_nodes.Url(0)},{_nodes.Url(1)}";
+
+        Assert.Equal(0, await CliRunner.RunAsync(["health", urls], output, output));
+        Assert.Equal(0, await CliRunner.RunAsync(["admin", "status", urls], output, output));
+        Assert.Equal(0, await CliRunner.RunAsync(["put", "cart", "milk", "--strict", urls], output, output));
+        Assert.Equal(200, (await _nodes.SendAsync(1, "GET", "data/cart?sloppy=false")).Status);
+        await _nodes.StopAsync(1);
+        Assert.Equal(3, await CliRunner.RunAsync(["health", urls], output, output));
+    }
+
+    [Fact]
+    public async Task An_undeclared_rack_stops_a_new_founder_but_not_an_existing_one()
+    {
+        var founders = _nodes.Founders(0, 1);
+        var error = await Assert.ThrowsAsync<SettingException>(
+            () => _nodes.StartAsync(1, "a/node-2", founders, "--rack=east"));
+        Assert.Contains($"node-2={_nodes.Url(1)}+rack=east", error.Message, StringComparison.Ordinal);
+        await _nodes.StopAsync(1);
+        await _nodes.StartAsync(1, "a/node-2", founders + "+rack=east+tokens=32");
+        await _nodes.StopAsync(1);
+
+        await _nodes.StartAsync(1, "a/node-2", founders, "--rack=west");
+
+        Assert.Contains(new RingMember(new NodeId("node-2"), 32, "east"), _nodes.Get<INodeHost>(1).Ring.Members);
+    }
+
+    [Fact]
+    public async Task Status_names_a_setting_that_members_disagree_on()
+    {
+        await _nodes.StartAsync(0, "a/node-1", _nodes.Founders(0, 1), "--tombstone-grace=2h");
+        await _nodes.StartAsync(1, "a/node-2", _nodes.Founders(0, 1), "--transfer-rate=5");
+
+        await _nodes.SucceedAsync(1, "GET", "status", "--tombstone-grace: 3600s on node-2, but 7200s on node-1");
+        Assert.Single(_nodes.Get<PeerHealth>(1).FindConflicts(new NodeId("node-1")));
+    }
+
+    [Fact]
+    public async Task A_node_that_peers_cannot_connect_to_reports_its_node_port()
+    {
+        // node-2 runs at slot 1, but node-1 knows only addresses at which nothing listens.
+        await _nodes.StartAsync(1, "a/node-2", _nodes.Founders(0, 2), $"--address={_nodes.Url(2)}");
+        _nodes.Get<GrpcTransport>(1).Advertise($"http://127.0.0.1:{_nodes.NodePort(2)}");
+        await _nodes.StartAsync(0, "a/node-1", _nodes.Founders(0, 2));
+
+        await _nodes.SucceedAsync(1, "GET", "status", $"its node-to-node port (127.0.0.1:{_nodes.NodePort(2)})");
+        Assert.Contains("1 of 2 members", (await _nodes.SendAsync(1, "GET", "status")).Body, StringComparison.Ordinal);
+        await _nodes.SucceedAsync(1, "GET", "../../metrics", "link_broken{direction=\"from\",peer=\"node-1\"} 1");
+        await _nodes.SucceedAsync(0, "GET", "../../health/ready", "cannot send replica traffic to node-2");
+    }
+}

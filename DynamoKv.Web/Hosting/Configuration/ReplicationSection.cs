@@ -1,0 +1,53 @@
+using System.Collections.Immutable;
+using System.ComponentModel.DataAnnotations;
+using DynamoKv.Engine.Networking.Handshakes;
+
+namespace DynamoKv.Web.Hosting.Configuration;
+
+/// <summary>The protocol settings that an operator can change. Each corresponds to a field of a scenario.</summary>
+internal sealed record ReplicationSection
+{
+    /// <summary>The options of a real node that has no settings.</summary>
+    public static readonly NodeOptions Defaults = NodeOptions.AllFeatures with { Reaping = ReapingOptions.OfRealNode };
+
+    public bool Sloppy { get; init; } = true;
+    [AllowedValues("async", "sync", "off")] public string ReadRepair { get; init; } = "async";
+    public TimeSpan? HintLifetime { get; init; }
+    public TimeSpan? AntiEntropyInterval { get; init; }
+    [Range(1, 100_000_000)] public int? TransferKeysPerSecond { get; init; }
+    public TimeSpan? TombstoneGrace { get; init; }
+
+    public static ReplicationSection From(NodeOptions node) => new()
+    {
+        Sloppy = node.Handoff?.IsSloppy ?? false,
+        ReadRepair = node.ReadRepair.ToString().ToLowerInvariant(),
+        HintLifetime = node.Handoff?.MaxAge,
+        AntiEntropyInterval = node.AntiEntropy?.Every,
+        TransferKeysPerSecond = node.Transfers.KeysPerSecond,
+        TombstoneGrace = node.Reaping?.Grace,
+    };
+
+    public NodeOptions ApplyTo(NodeOptions node) => node with
+    {
+        ReadRepair = Enum.Parse<ReadRepairMode>(ReadRepair, ignoreCase: true),
+        Handoff = node.Handoff is { } hints
+            ? hints with { IsSloppy = Sloppy, MaxAge = HintLifetime ?? hints.MaxAge }
+            : null,
+        AntiEntropy = node.AntiEntropy is { } sync ? sync with { Every = AntiEntropyInterval ?? sync.Every } : null,
+        Transfers = node.Transfers with { KeysPerSecond = TransferKeysPerSecond },
+        Reaping = node.Reaping is { } reaping ? reaping with { Grace = TombstoneGrace ?? reaping.Grace } : null,
+    };
+
+    /// <summary>Returns the settings that affect the guarantees. The intervals and rates may differ.</summary>
+    public ImmutableArray<SharedSetting> GetSharedSettings() =>
+    [
+        new("--strict-quorum", Sloppy ? "off" : "on"),
+        new("--read-repair", ReadRepair),
+        new("--hint-lifetime", Format(HintLifetime)),
+        new("--tombstone-grace", Format(TombstoneGrace)),
+    ];
+
+    // Members compare this text, so its format must not change between releases.
+    private static string Format(TimeSpan? time) =>
+        time is { } value ? FormattableString.Invariant($"{value.TotalSeconds}s") : "off";
+}

@@ -1,0 +1,52 @@
+using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Networking.Handshakes;
+using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Live.Members;
+
+namespace DynamoKv.Web.Hosting.Nodes;
+
+/// <summary>Finds broken links and conflicting settings, for status, health, the log and the metrics.</summary>
+internal sealed class PeerHealth(
+    Lazy<GrpcTransport> transport, ClusterGuard guard, KnownMembers members, NodeSettings settings) : IPeerHealth
+{
+    public IEnumerable<LinkStatus> Links => members.Members
+        .Where(member => member.Id != settings.Id && member.Phase != MemberPhase.Removed)
+        .Select(member => transport.Value.GetLinkStatus(member.Id));
+
+    /// <summary>Returns each setting on which a peer disagrees, with both values.</summary>
+    public IEnumerable<(string Name, string Own, string Peer)> FindConflicts(NodeId peer) =>
+        from own in guard.Settings
+        join other in guard.GetSettings(peer) on own.Name equals other.Name
+        where own.Value != other.Value
+        select (own.Name, own.Value, other.Value);
+
+    public IEnumerable<string> GetWarnings()
+    {
+        var (self, links) = (settings.Id, Links.ToList());
+        if (links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer).ToList() is [_, ..] blocked)
+        {
+            yield return $"{self} receives no replica traffic from {string.Join(", ", blocked)}. Check that the other "
+                + $"members can reach its node-to-node port ({FormatPort(transport.Value.AddressOf(self))}).";
+        }
+
+        foreach (var link in links.Where(link => link.SendError is not null))
+        {
+            yield return $"{self} cannot send replica traffic to {link.Peer}. " + (link.Address is null
+                ? link.SendError
+                : $"Check that {link.Peer} is running, and that its node-to-node port ({FormatPort(link.Address)}) "
+                    + "accepts this node.");
+        }
+
+        foreach (var peer in links.Select(link => link.Peer))
+        {
+            foreach (var (name, own, other) in FindConflicts(peer))
+            {
+                yield return $"Members disagree on {name}: {own} on {self}, but {other} on {peer}. "
+                    + "Restart them with the same value.";
+            }
+        }
+    }
+
+    private static string FormatPort(string? address) =>
+        Uri.TryCreate(address, UriKind.Absolute, out var url) ? url.Authority : "unknown";
+}
