@@ -15,7 +15,7 @@ internal sealed class ReadCoordinator(
 {
     private readonly Dictionary<OperationId, PendingRead> _pendingReads = [];
     private readonly StaleRingRetryQueue<PendingRead> _staleRingRetries = new(scope);
-    private readonly StragglerTracker<PendingRead> _stragglerTracker = new(scope.Options.MaxPendingOperations);
+    private readonly StragglerTracker<PendingRead> _stragglerTracker = new(scope);
     private readonly ReadRepairer _repairer = new(scope, local, hints);
 
     public int PendingCount => _pendingReads.Count;
@@ -248,7 +248,7 @@ internal sealed class ReadCoordinator(
         {
             scope.Outbox.Schedule(scope.Options.StragglerWait, new NodeTimer.StragglersDue(read.Operation.Id));
             read.IsAwaitingSlowReplicas = true;
-            if (_stragglerTracker.Add(read.Operation.Id, _pendingReads) is { } oldest)
+            foreach (var oldest in _stragglerTracker.Add(read.Operation.Id, read.MergedVersions, _pendingReads))
             {
                 RepairAfterResponse(oldest);
             }

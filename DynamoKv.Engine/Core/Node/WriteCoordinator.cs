@@ -10,7 +10,7 @@ internal sealed class WriteCoordinator(
 
     private readonly Dictionary<OperationId, PendingWrite> _pendingWrites = [];
     private readonly StaleRingRetryQueue<PendingWrite> _staleRingRetries = new(scope);
-    private readonly StragglerTracker<PendingWrite> _stragglerTracker = new(scope.Options.MaxPendingOperations);
+    private readonly StragglerTracker<PendingWrite> _stragglerTracker = new(scope);
 
     public int PendingCount => _pendingWrites.Count;
 
@@ -41,9 +41,9 @@ internal sealed class WriteCoordinator(
     public void TakeOver(PendingWrite write)
     {
         _pendingWrites.Add(write.Operation.Id, write);
-        if (write.IsCompleted && _stragglerTracker.Add(write.Operation.Id, _pendingWrites) is { } oldest)
+        if (write.IsCompleted)
         {
-            ReportUnresponsiveReplicas(oldest);
+            AwaitSlowReplicas(write);
         }
     }
 
@@ -210,9 +210,9 @@ internal sealed class WriteCoordinator(
                 _stragglerTracker.DecrementCount();
             }
         }
-        else if (write.IsCompleted && !wasCompleted && _stragglerTracker.Add(id, _pendingWrites) is { } oldest)
+        else if (write.IsCompleted && !wasCompleted)
         {
-            ReportUnresponsiveReplicas(oldest);
+            AwaitSlowReplicas(write);
         }
     }
 
@@ -245,4 +245,12 @@ internal sealed class WriteCoordinator(
 
     private ClientResponse.QuorumMissed CreateQuorumMissedResponse(CoordinatedOperation operation, Participation replicas, bool mayBeVisible) =>
         new(operation.Id, scope.Self, replicas, operation.Request.Kind, mayBeVisible);
+
+    private void AwaitSlowReplicas(PendingWrite write)
+    {
+        foreach (var oldest in _stragglerTracker.Add(write.Operation.Id, write.Version.Versions, _pendingWrites))
+        {
+            ReportUnresponsiveReplicas(oldest);
+        }
+    }
 }

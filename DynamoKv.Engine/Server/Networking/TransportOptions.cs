@@ -37,7 +37,8 @@ public sealed record TransportOptions(NodeId Self, string Cluster)
     public int BatchBytes { get; init; } = 64 * 1024;
 
     /// <summary>Larger messages are dropped. Smaller messages that exceed a frame are split.</summary>
-    public int MaxMessageBytes { get; init; } = 128 * 1024 * 1024;
+    /// <remarks>The default fits a row after three replicas have each accepted the most and largest siblings.</remarks>
+    public int MaxMessageBytes { get; init; } = 320 * 1024 * 1024;
 
     public int MaxPeers { get; init; } = 1_000;
 
@@ -47,8 +48,8 @@ public sealed record TransportOptions(NodeId Self, string Cluster)
     /// <summary>The timeout for a peer request.</summary>
     public TimeSpan AnswerWithin { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>The maximum size of a peer request or response.</summary>
-    public int MaxAnswerBytes { get; init; } = 16 * 1024 * 1024;
+    /// <summary>The maximum size of a response, which must fit the largest row as Base64.</summary>
+    public int MaxAnswerBytes { get; init; } = 448 * 1024 * 1024;
 
     /// <summary>The initial reconnect delay, which doubles after each failure and is reduced by jitter.</summary>
     public TimeSpan FirstRest { get; init; } = TimeSpan.FromMilliseconds(100);

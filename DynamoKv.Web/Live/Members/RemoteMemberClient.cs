@@ -19,16 +19,26 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, 
 
     private readonly Channel<bool> _requestSlots = Channel.CreateBounded<bool>(MaxConcurrentRequests);
 
+    private volatile bool _mayHaveLargeRows;
+
     public NodeId Node => node;
 
-    public Task<MemberReport> GetReportAsync(CancellationToken cancellation) =>
-        SendRequestAsync<EmptyPeerRequest, MemberReport>(PeerRpcMethods.Report, new EmptyPeerRequest(), options.RequestTimeout, cancellation);
+    // One row can hold a hundred large siblings, which take seconds to send.
+    private TimeSpan RowTimeout => _mayHaveLargeRows ? options.CommandTimeout : options.RequestTimeout;
+
+    public async Task<MemberReport> GetReportAsync(CancellationToken cancellation)
+    {
+        var report = await SendRequestAsync<EmptyPeerRequest, MemberReport>(
+            PeerRpcMethods.Report, new EmptyPeerRequest(), options.RequestTimeout, cancellation);
+        _mayHaveLargeRows = report is { Said.Store.Bytes: > 8 << 20 };
+        return report;
+    }
 
     public Task<RowPage> ReadRowsAsync(RowQuery query, CancellationToken cancellation) =>
-        SendRequestAsync<RowQuery, RowPage>(PeerRpcMethods.Rows, query, options.RequestTimeout, cancellation);
+        SendRequestAsync<RowQuery, RowPage>(PeerRpcMethods.Rows, query, RowTimeout, cancellation);
 
     public Task<NodeKeyState> GetKeyStateAsync(Key key, CancellationToken cancellation) =>
-        SendRequestAsync<PeerKeyRequest, NodeKeyState>(PeerRpcMethods.KeyState, new PeerKeyRequest(key), options.RequestTimeout, cancellation);
+        SendRequestAsync<PeerKeyRequest, NodeKeyState>(PeerRpcMethods.KeyState, new PeerKeyRequest(key), RowTimeout, cancellation);
 
     public async Task<IReadOnlyList<TracedStep>> GetKeyEventsAsync(Key key, CancellationToken cancellation) =>
         TraceBatch.Deserialize(await SendRequestAsync<PeerKeyRequest, byte[]>(PeerRpcMethods.Events, new PeerKeyRequest(key), options.RequestTimeout, cancellation)).Steps;
