@@ -65,13 +65,13 @@ internal sealed class DynamoKvStore(string name, string program, int nodeCount, 
     /// <summary>Returns the largest resident memory of a node, or null if the system does not report it.</summary>
     public double? GetResidentMebibytes() => OperatingSystem.IsLinux() ? ReadMebibytes("VmRSS:").Max() : null;
 
-    /// <summary>Restarts the last node several times and returns the median time from launch to ready.</summary>
+    /// <summary>Kills and restarts the last node, and returns the median time from launch to ready.</summary>
     public async Task<double> MeasureStartupSecondsAsync()
     {
         var (node, seconds) = (Cluster.Nodes[^1], new List<double>());
         for (var start = 0; start < RestartCount; start++)
         {
-            await node.TerminateAsync();
+            await node.KillAsync();
             var watch = Stopwatch.StartNew();
             await node.StartAsync();
             seconds.Add(watch.Elapsed.TotalSeconds);

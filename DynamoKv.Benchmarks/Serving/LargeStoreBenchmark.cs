@@ -101,7 +101,7 @@ internal sealed class LargeStoreBenchmark(TextWriter writer, ServeOptions option
         writer.WriteLine();
         writer.WriteLine($"{store.Name}: memory {store.DescribeMemory()}{DescribeDisk(store)}");
         writer.WriteLine($"{store.Name}: restart to ready in {await store.MeasureStartupSecondsAsync():0.00} s "
-            + $"(one node, median of {DynamoKvStore.RestartCount})");
+            + $"(one node, after a kill, median of {DynamoKvStore.RestartCount})");
     }
 
     private static string DescribeDisk(IBenchmarkStore store) =>

@@ -66,6 +66,7 @@ internal sealed class DynamoKvCommand : RootCommand
         Add(new AdminCommandGroup());
         Add(AdminCommandGroup.CreateBackupCommand());
         Add(AdminCommandGroup.CreateRestoreCommand());
+        Add(CompactCommand.Create());
         Add(AdminCommandGroup.CreateHealthCommand());
         Add(new Command("help", "Show this help.")
         {

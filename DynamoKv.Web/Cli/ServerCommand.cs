@@ -62,6 +62,10 @@ internal abstract class ServerCommand : CliCommand
             + "'normal': they survive a process crash but not a power failure. Default: full.")
         .WithCompletions(() => ["full", "normal"]);
 
+    protected static SettingOption CreateMemoryOption() => new("--memory", SectionPrefix + "Storage:Memory",
+        "Memory per node, such as 512MiB or 2GiB. More memory speeds up large stores. "
+        + "Default: an eighth of the available memory, from 384MiB to 1GiB.");
+
     protected static SettingOption[] CreateReplicationOptions() =>
     [
         new("--strict-quorum", SectionPrefix + "Replication:Sloppy",

@@ -65,6 +65,7 @@ internal sealed class StartNodeCommand : ServerCommand
             NamesInOtherDatabases = ["--data-dir", "--data-folder", "--data-path"],
         },
         CreateDurabilityOption(),
+        CreateMemoryOption(),
         new SettingOption("--tokens", SectionPrefix + "Node:Tokens",
             "Number of tokens (virtual nodes) on the ring, which determines this node's share of the keys. "
             + "Default: 150.")

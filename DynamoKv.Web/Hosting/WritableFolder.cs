@@ -27,7 +27,7 @@ internal static class WritableFolder
     /// <summary>Creates the folder if necessary, and checks that it is writable.</summary>
     /// <param name="option">The command-line option that selects the folder.</param>
     public static void Prepare(string folder, string option) =>
-        ProbeWriteAccess(folder, option, () => Directory.CreateDirectory(folder));
+        ProbeWriteAccess(folder, option, () => DirectorySync.Create(folder));
 
     public static void EnsureWritable(string folder, string option) => ProbeWriteAccess(folder, option, () => { });
 

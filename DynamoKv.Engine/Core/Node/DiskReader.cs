@@ -14,6 +14,8 @@ public readonly struct DiskReader
 
     public StoreStatistics Statistics => _store.Statistics;
 
+    internal int CorruptRowCount => _store.CorruptRowCount;
+
     /// <summary>
     /// Returns up to <paramref name="limit"/> undamaged rows after a key. See
     /// <see cref="IReplicaStore.Scan(Key?, int)"/>.

@@ -101,6 +101,7 @@ public sealed class DynamoNode
         Membership = _membership.Snapshot(),
         Transfers = _transfers.Snapshot(),
         Reaping = _tombstoneReaping.UnresponsiveVoters,
+        CorruptRows = _localReplica.Store.CorruptRowCount,
         BufferedRows = _localReplica.Buffer.Count,
         Admission = _admissionController?.Snapshot(),
         StartedAt = _scope.Clocks.ToWallTime(_scope.StartedAt),

@@ -47,6 +47,9 @@ public sealed record NodeSnapshot(
     /// </summary>
     public int BufferedRows { get; init; }
 
+    /// <summary>The number of corrupt rows that a real node has found and not yet repaired.</summary>
+    public int CorruptRows { get; init; }
+
     /// <summary>The admission control state, or null if background work is not throttled.</summary>
     public AdmissionSnapshot? Admission { get; init; }
 

@@ -88,6 +88,9 @@ public interface IReplicaStore : IDisposable
     /// </summary>
     IReadOnlyList<Key> DamagedKeys => [];
 
+    /// <summary>The rows that scans of a real disk are known to skip, including those with unreadable keys.</summary>
+    int CorruptRowCount => 0;
+
     /// <summary>Statistics that include both committed and uncommitted rows.</summary>
     StoreStatistics Statistics { get; }
 

@@ -14,6 +14,9 @@ internal readonly record struct RowWeight(int Keys, int Tombstones, long Bytes)
 /// <summary>Running totals for a store, so that reading the statistics never scans the rows.</summary>
 internal readonly record struct StoreCounts(long Keys, long Tombstones, long Bytes)
 {
+    /// <summary>The size including each row's clocks and headers, which <see cref="Bytes"/> excludes.</summary>
+    public long EstimatedBytes => Bytes + (Keys * 64);
+
     public StoreCounts Replace(RowWeight before, RowWeight after) => new(
         Keys + after.Keys - before.Keys,
         Tombstones + after.Tombstones - before.Tombstones,

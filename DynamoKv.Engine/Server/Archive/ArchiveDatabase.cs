@@ -1,4 +1,5 @@
 using Dapper;
+using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Engine.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
@@ -37,8 +38,14 @@ public sealed class ArchiveDatabase : IDisposable
     public static ArchiveDatabase Open(string folder, ArchiveOptions? options = null)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        Directory.CreateDirectory(folder);
-        return OpenFile(System.IO.Path.Combine(folder, FileName), options ?? new ArchiveOptions());
+        DirectorySync.Create(folder);
+        var path = System.IO.Path.Combine(folder, FileName);
+        if (!System.IO.Path.Exists(path))
+        {
+            PrivateFile.Open(path, FileMode.OpenOrCreate).Dispose();
+        }
+
+        return OpenFile(path, options ?? new ArchiveOptions());
     }
 
     public static ArchiveDatabase InMemory() => new(InitializeConnection(Connect(":memory:"), ":memory:", new ArchiveOptions()), null);

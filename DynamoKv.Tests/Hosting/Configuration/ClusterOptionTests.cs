@@ -41,6 +41,8 @@ public sealed class ClusterOptionTests
         Assert.Equal(isSloppy, Read(option).NodeOptions.Handoff!.IsSloppy);
 
     [Theory]
+    [InlineData("--memory=512", "a size from 256MiB")]
+    [InlineData("--memory=100MiB", "a size from 256MiB")]
     [InlineData("--hint-lifetime=5", "a duration from")]
     [InlineData("--anti-entropy-interval=0s", "a duration from")]
     [InlineData("--tombstone-grace=-1h", "a duration from")]
@@ -64,6 +66,24 @@ public sealed class ClusterOptionTests
     [Fact]
     public void An_open_file_limit_that_leaves_no_connections_is_refused() =>
         Assert.Throws<SettingException>(() => new ConnectionLimits(1_000, 512).Clients);
+
+    [Theory]
+    [InlineData(300, 1, 300)]
+    [InlineData(2_048, 1, 384)]
+    [InlineData(16_384, 4, 512)]
+    [InlineData(65_536, 1, 1_024)]
+    public void The_default_memory_is_shared_among_the_nodes(long available, int nodes, long expected) =>
+        Assert.Equal(expected << 20, MemoryBudget.CreateDefault(available << 20, nodes).Bytes);
+
+    [Fact]
+    public void A_row_limit_overrides_the_memory_budget()
+    {
+        var sized = Read("--memory=1GiB").SqliteOptions;
+        var limited = Read("--memory=1GiB --DynamoKv:Storage:MemtableRows=5000").SqliteOptions;
+
+        Assert.InRange((2 * sized.MaxMemtableBytes) + (sized.CacheKibibytes * 1_024L), 400 << 20, 700 << 20);
+        Assert.Equal((5_000, 0), (limited.FoldAfterRows, limited.MaxMemtableBytes));
+    }
 
     private static NodeSettings Read(string options)
     {

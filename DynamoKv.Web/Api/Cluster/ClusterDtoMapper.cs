@@ -47,6 +47,7 @@ internal static class ClusterDtoMapper
             session.GetActivity(id).EventCount, ApiDtoMapper.ToNodeNames(tick.Head.Nodes.Keys), ApiDtoMapper.ToSeconds(tick.Playback.Now), facts.Hints, facts.Tombstones, facts.Bytes)
         {
             Stale = reported is null ? true : null,
+            CorruptRows = facts.CorruptRows > 0 ? facts.CorruptRows : null,
         };
     }
 

@@ -34,6 +34,10 @@ internal record StorageStats(
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? Stale { get; init; }
+
+    /// <summary>The number of unrepaired corrupt rows. Omitted if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? CorruptRows { get; init; }
 }
 
 /// <summary>A node's storage statistics and its first 1,000 live keys.</summary>

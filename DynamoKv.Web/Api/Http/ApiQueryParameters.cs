@@ -39,7 +39,7 @@ internal static class ApiQueryParameters
     public static readonly QueryParameter Prefix = new("prefix", ApiValueKind.Text,
         "Returns only keys that start with this prefix (case-sensitive).");
     public static readonly QueryParameter AllowPartial = new("partial", ApiValueKind.Flag,
-        "If true, exports the data from the members that respond, even if some keys may be missing.");
+        "If true, returns the readable data, even if members do not respond or rows are corrupt.");
     public static readonly QueryParameter Overwrite = new(
         "overwrite", ApiValueKind.Flag,
         "Whether the import overwrites keys that have been updated or deleted since the export. Default: true.");

@@ -1,7 +1,10 @@
 // The endpoint that streams a backup of the rows on a real node.
+using System.Text.Json;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Storage.Backup;
+using DynamoKv.Web.Api.Http;
 using DynamoKv.Web.Api.Http.Authorization;
+using DynamoKv.Web.Api.Http.Errors;
 using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Sessions.Monitoring;
 
@@ -10,14 +13,15 @@ namespace DynamoKv.Web.Api.ImportExport;
 /// <summary>Maps GET /backup.</summary>
 internal static class BackupEndpoints
 {
-    public static void Map(IEndpointRouteBuilder routes) => routes.MapApi("GET", "/backup", HandleBackup)
+    public static void Map(IEndpointRouteBuilder routes) => routes
+        .MapApi("GET", "/backup", HandleBackup, ApiQueryParameters.AllowPartial)
         .DescribeNdjson<BackupHeader>(ApiTag.Backup, "backUpNode", "Back up this node",
             "Streams the node's stored data, including versions and tombstones. The first line is a header with a "
             + "timestamp, each following line contains one stored row and its checksum, and the last line contains "
             + "the row count and a digest. Hints are not included, because their target nodes can get the data from "
-            + "other replicas.", 400, 409, 503)
+            + "other replicas. If the node has corrupt rows, the backup ends with an error line, unless partial=true.", 400, 409, 503)
         .WithMetadata(SkipsSnapshotRefresh.Instance)
-        .WithMetadata(new AlternativeResponseSchemas(typeof(BackupRowLine), typeof(BackupFooterLine)))
+        .WithMetadata(new AlternativeResponseSchemas(typeof(BackupRowLine), typeof(BackupFooterLine), typeof(ExportErrorLine)))
         .RequireAuthorization(AccessPolicies.Admin);
 
     private static BackupStreamResult HandleBackup(ApiRequestContext call) => new(
@@ -28,7 +32,12 @@ internal static class BackupEndpoints
 }
 
 /// <summary>The header line of a backup.</summary>
-internal sealed record BackupHeader(int DynamokvBackup, string Node, long Incarnation, long Keys, long Timestamp);
+internal sealed record BackupHeader(int DynamokvBackup, string Node, long Incarnation, long Keys, long Timestamp)
+{
+    public long? GraceSeconds { get; init; }
+
+    public bool? Complete { get; init; }
+}
 
 /// <summary>A stored row in a backup. The versions are in the node's binary format, encoded as base64.</summary>
 internal sealed record BackupRowLine(string Key, string Versions, string Checksum);
@@ -39,7 +48,7 @@ internal sealed record BackupFooterLine(long Rows, string Digest);
 /// <summary>Streams a backup one page at a time to bound memory use. Pages are read on the node's event loop.</summary>
 internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBackupObserver? observer) : IResult
 {
-    private const int MaxPageRows = 64;
+    private const int MaxPageRows = 256;
     private const int MaxPageBytes = 1 << 20;
 
     public async Task ExecuteAsync(HttpContext httpContext)
@@ -50,22 +59,51 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
         response.ContentType = ImportExportEndpoints.NdjsonContentType;
         response.Headers.CacheControl = "no-store";
         response.Headers.ContentDisposition = $"attachment; filename=\"{host.Id}.backup\"";
-        var text = new BackupText(host.Id, incarnation);
-        await WriteLineAsync(response, text.Header(keys, createdAt), cancellation);
-        for (Key? last = null; await ReadPageAsync(last, cancellation) is { Count: > 0 } page; last = page[^1].Key)
+        var text = new BackupText(host.Id, incarnation)
         {
+            Grace = host.Options.Reaping?.Grace,
+            IsComplete = !httpContext.Request.Query.GetFlag(ApiQueryParameters.AllowPartial.Name),
+        };
+        await WriteLineAsync(response, text.Header(keys, createdAt), cancellation);
+        try
+        {
+            await WriteRowsAsync(response, text, cancellation);
+        }
+        catch (Exception error) when (error is StoreFailedException or NodeBusyException or NodeStoppedException)
+        {
+            var line = JsonSerializer.Serialize(new ExportErrorLine(error.Message), ApiJson.Default.ExportErrorLine);
+            await WriteLineAsync(response, line, cancellation);
+            throw new ResponseAbortedException(error.Message);
+        }
+
+        await WriteLineAsync(response, text.Footer(), cancellation);
+        if (text.IsComplete)
+        {
+            observer?.OnBackupCompleted(time.GetUtcNow());
+        }
+    }
+
+    private async Task WriteRowsAsync(HttpResponse response, BackupText text, CancellationToken cancellation)
+    {
+        Key? last = null;
+        do
+        {
+            var (page, corrupt) = await host.LookAsync(
+                node => (node.Disk.Scan(last, MaxPageRows, MaxPageBytes), node.Disk.CorruptRowCount), cancellation);
+            if (text.IsComplete && CorruptRowText.Describe(host.Id, corrupt) is { } damage)
+            {
+                throw new StoreFailedException(damage);
+            }
+
             foreach (var (key, versions) in page)
             {
                 await WriteLineAsync(response, text.Row(key, versions), cancellation);
             }
+
+            last = page.Count > 0 ? page[^1].Key : null;
         }
-
-        await WriteLineAsync(response, text.Footer(), cancellation);
-        observer?.OnBackupCompleted(time.GetUtcNow());
+        while (last is not null);
     }
-
-    private Task<IReadOnlyList<KeyValuePair<Key, SiblingSet>>> ReadPageAsync(Key? after, CancellationToken cancellation) =>
-        host.LookAsync(node => node.Disk.Scan(after, MaxPageRows, MaxPageBytes), cancellation);
 
     private async Task<(long Incarnation, long Keys)> ReadHeaderFieldsAsync(CancellationToken cancellation)
     {

@@ -61,20 +61,36 @@ internal sealed class ExportStreamResult(IClusterStorage session, IReadOnlyList<
             }
         }
 
-        if (lost.Count > 0)
+        if (await FindProblemAsync(httpContext, lost) is { } problem)
         {
-            await AbortExportAsync(httpContext, lines, lost);
+            await AbortExportAsync(httpContext, lines, problem);
         }
 
         await lines.FlushAsync(httpContext.RequestAborted);
     }
 
-    // If the status code has already been sent, write the error as the last line and throw to close the connection.
-    private static async Task AbortExportAsync(HttpContext http, NdjsonWriter lines, List<NodeId> lost)
+    private async Task<string?> FindProblemAsync(HttpContext http, List<NodeId> lost)
     {
-        var message =
-            $"{string.Join(", ", lost)} stopped responding during the export, so keys could be missing. Run the export "
-            + $"again, and use ?{AllowPartialQuery} if a member is still down.";
+        if (lost.Count > 0)
+        {
+            return $"{string.Join(", ", lost)} stopped responding during the export, so keys could be missing. Run the "
+                + $"export again, and use ?{AllowPartialQuery} if a member is still down.";
+        }
+
+        foreach (var node in http.Request.Query.GetFlag(ApiQueryParameters.AllowPartial.Name) ? [] : GetSourceNodes())
+        {
+            if (await session.Rows.GetStorageInfoAsync(node, http.RequestAborted) is { CorruptRows: > 0 } storage)
+            {
+                return CorruptRowText.Describe(node, storage.CorruptRows);
+            }
+        }
+
+        return null;
+    }
+
+    // If the status code has already been sent, write the error as the last line and throw to close the connection.
+    private static async Task AbortExportAsync(HttpContext http, NdjsonWriter lines, string message)
+    {
         if (!http.Response.HasStarted)
         {
             throw new NodeUnresponsiveException(message);

@@ -79,6 +79,16 @@ internal static class AdminChangeCommands
             AdminTables.WriteRepairs(responses, call.Output);
         }
 
+        foreach (var node in call.HasOption("dry-run") ? [] : peers.Prepend(self!))
+        {
+            var status = await call.Client.GetAsync($"/api/v1/status?via={node}");
+            if (status.GetProperty("storage").TryGetProperty("corrupt_rows", out var count))
+            {
+                throw new RequestRejectedException(
+                    $"The repair is incomplete. {CorruptRowText.Describe(new NodeId(node), count.GetInt32())}");
+            }
+        }
+
         return ExitCodes.Success;
     }
 

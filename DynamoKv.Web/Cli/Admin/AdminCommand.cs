@@ -24,7 +24,7 @@ internal sealed class AdminCommand : CliCommand
         : base(name, description)
     {
         _handler = handler;
-        AddOptions([.. options, .. CreateCommonOptions()]);
+        AddOptions([.. options, .. CreateCommonOptions().Where(option => name != "compact" || option.Name == "--json")]);
     }
 
     public override string HelpNotes => ExitCodeNotes;
@@ -32,7 +32,7 @@ internal sealed class AdminCommand : CliCommand
     /// <summary>The positional argument syntax shown in error messages, or null to list the argument names.</summary>
     public string? ArgumentSyntax { get; init; }
 
-    protected override string FullName => Name is "backup" or "restore" or "health" ? Name : $"admin {Name}";
+    protected override string FullName => Name is "backup" or "restore" or "compact" or "health" ? Name : $"admin {Name}";
 
     public static Option[] CreateCommonOptions() =>
     [
@@ -60,7 +60,10 @@ internal sealed class AdminCommand : CliCommand
         };
         try
         {
-            return await _handler(new AdminCommandContext(client, arguments, options, context.Output, context.Error));
+            return await _handler(new AdminCommandContext(client, arguments, options, context.Output, context.Error)
+            {
+                Streams = context.Streams,
+            });
         }
         catch (Exception failure) when (failure is ServerUnreachableException or RequestRejectedException
             or RestoreRefusedException or BackupRefusedException or StoreRefusedException or StoreFailedException

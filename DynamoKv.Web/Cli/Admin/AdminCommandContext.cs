@@ -15,6 +15,8 @@ internal sealed class AdminCommandContext(
     /// <summary>The writer for warnings and progress messages, which are not part of the command's output.</summary>
     public TextWriter ErrorOutput => errors;
 
+    public StandardStreams Streams { get; init; } = StandardStreams.OfProcess;
+
     public bool IsJsonOutput => HasOption("json");
 
     public bool HasOption(string name) => options.ContainsKey(name);

@@ -32,7 +32,7 @@ internal sealed class AdminCommandGroup : Command
         "Back up a node's data to a file and verify the file, or export a cluster's live data.",
         BackupCommands.BackupAsync,
         CreateTextOption("--out",
-            "File to write (a folder with --all). The file appears only once it is complete. "
+            "File to write (a folder with --all, or - for standard output). The file appears only once it is complete. "
             + "Required unless --check is used."),
         CliOptions.CreateFlag("--all", "Back up every member into the folder specified by --out, and write a manifest."),
         CreateTextOption("--check", "Verify an existing backup file, backup folder or export. Nothing is written."),
@@ -40,12 +40,12 @@ internal sealed class AdminCommandGroup : Command
             "Export the whole cluster's data instead of backing up one node. Deleted keys are not included."),
         CreateTextOption("--prefix", "With --export, include only keys that start with this prefix."),
         CliOptions.CreateFlag("--partial",
-            "With --export, export the data of the reachable members even if some keys would be missing."));
+            "Save the readable data even if rows are corrupt or, with --export, members are unreachable."));
 
     public static AdminCommand CreateRestoreCommand() => new("restore",
         "Merge a backup into a stopped node (--id, --data), or import an export into a running cluster (--url).",
         BackupCommands.RestoreAsync,
-        CreateTextOption("--file", "Backup or export file to read. Required."),
+        CreateTextOption("--file", "Backup or export file to read, or - for standard input. Required."),
         CreateTextOption("--id", "Name of the stopped node."),
         CreateTextOption("--data", "Data folder of the stopped node. The database is <folder>/<id>/replica.db."),
         CliOptions.CreateFlag(RestoreMessages.OverrideOption,

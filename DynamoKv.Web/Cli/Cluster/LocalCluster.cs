@@ -135,7 +135,11 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
     {
         // The last --node-port argument takes precedence, so this one overrides the port in the shared settings.
         var peerPort = $"--node-port={ports.GetPeerPort(number)}";
-        var start = ProgramStartInfo.Create([.. BuildNodeArguments(number, shared.Tokens, shared.Rack), peerPort]);
+        var memory = shared.Memory.IsDefault
+            ? MemoryBudget.CreateDefault(MemoryBudget.AvailableBytes, NodeCount)
+            : shared.Memory;
+        var start = ProgramStartInfo.Create(
+            [.. BuildNodeArguments(number, shared.Tokens, shared.Rack), peerPort, $"--memory={memory}"]);
         start.Environment.Remove(CommandLine.NodeIdVariable);
         start.Environment.Remove("PORT");
         return new ChildProcess(Process.Start(start)!, line => log.WriteNodeOutput($"node-{number}", line));

@@ -23,6 +23,7 @@ internal sealed class StartClusterCommand : ServerCommand
             "Data folder. Each node's database is stored in <folder>/<id>/replica.db. "
             + "Default: DynamoKv/nodes in the user's local application data folder."),
         CreateDurabilityOption(),
+        CreateMemoryOption(),
         .. CreateReplicationOptions(),
         CreateChaosOption()]);
 

@@ -1,5 +1,6 @@
 using System.Security.AccessControl;
 using System.Security.Principal;
+using DynamoKv.Engine.Storage.Files;
 
 namespace DynamoKv.Web.Cli.Provisioning;
 
@@ -11,7 +12,7 @@ internal static class SecretPermissions
     /// <summary>Creates the folder if necessary, and denies other users access to it.</summary>
     public static void CreatePrivateFolder(string path)
     {
-        var folder = Directory.CreateDirectory(path);
+        var folder = DirectorySync.Create(path);
         if (!OperatingSystem.IsWindows())
         {
             folder.UnixFileMode = OwnerReadWrite | UnixFileMode.UserExecute;

@@ -21,6 +21,8 @@ internal sealed class ChaosStore(IReplicaStore inner, ICommitInterceptor disk) :
 
     public IReadOnlyList<Key> DamagedKeys => inner.DamagedKeys;
 
+        public int CorruptRowCount => inner.CorruptRowCount;
+
     public StoreStatistics Statistics => inner.Statistics;
 
     public IReadOnlyList<HintTarget> HintTargets => inner.HintTargets;

@@ -82,7 +82,8 @@ internal sealed class StorageSection
     [AllowedValues("sqlite", "memory")] public string Kind { get; init; } = "sqlite";
     public string? Folder { get; init; }
     [AllowedValues("full", "normal")] public string Durability { get; init; } = "full";
-    [Range(1_000, 1_000_000)] public int MemtableRows { get; init; } = SqliteStoreOptions.Default.FoldAfterRows;
+    [Range(1_000, 1_000_000)] public int? MemtableRows { get; init; }
+    public string? Memory { get; init; }
 }
 
 /// <summary>Node and client credentials. Not a record, whose ToString would print the secrets.</summary>

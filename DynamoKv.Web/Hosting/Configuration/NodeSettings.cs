@@ -40,16 +40,13 @@ public sealed record NodeSettings(NodeId Id, string Address, int Tokens, string?
     /// <summary>Whether every commit waits for an fsync.</summary>
     public bool SyncsEveryCommit { get; init; } = true;
 
-    /// <summary>The number of rows that the memtable holds before it is flushed.</summary>
-    public int MemtableRows { get; init; } = SqliteStoreOptions.Default.FoldAfterRows;
+    /// <summary>The rows that the memtable holds before it is flushed, or null to follow the memory budget.</summary>
+    public int? MemtableRows { get; init; }
 
-    /// <summary>The SQLite options. The memtable's byte limit grows with its row limit.</summary>
-    public SqliteStoreOptions SqliteOptions => SqliteStoreOptions.Default with
-    {
-        Durability = SyncsEveryCommit ? SqliteDurability.Full : SqliteDurability.Normal,
-        FoldAfterRows = MemtableRows,
-        FoldAfterBytes = Math.Max(SqliteStoreOptions.Default.FoldAfterBytes, MemtableRows * 512L),
-    };
+    internal MemoryBudget Memory { get; init; } = MemoryBudget.CreateDefault(MemoryBudget.AvailableBytes);
+
+    public SqliteStoreOptions SqliteOptions => Memory.ApplyTo(
+        new() { Durability = SyncsEveryCommit ? SqliteDurability.Full : SqliteDurability.Normal }, MemtableRows);
 
     /// <summary>Whether the process exits when its standard input closes, as the 'cluster' command requires.</summary>
     public bool StopsWithParent { get; init; }

@@ -65,6 +65,9 @@ internal static partial class NodeSettingsFactory
             DataFolder = storage.Kind == "memory" ? null : storage.Folder ?? NodeSettings.GetDefaultDataFolder(),
             SyncsEveryCommit = storage.Durability == "full",
             MemtableRows = storage.MemtableRows,
+            Memory = storage.Memory is { } size
+                ? MemoryBudget.Parse(size)
+                : MemoryBudget.CreateDefault(MemoryBudget.AvailableBytes),
             StopsWithParent = node.StopsWithParent,
             IsChaosEnabled = node.EnableChaos,
             Security = new NodeSecurity(security.ClusterSecret, security.Insecure)

@@ -29,7 +29,8 @@ internal sealed class NodeReadiness(
     private string?[] GetWarnings(NodeSnapshot sample) =>
     [
         DefaultQuorumCheck.DescribeShortfall(sample), NodeHealthSummary.FormatRebuildWarning(sample),
-        ClockWarnings.DescribeSkew(sample), .. peers.GetWarnings(),
+        ClockWarnings.DescribeSkew(sample), CorruptRowText.Describe(sample.Self, sample.CorruptRows),
+        .. peers.GetWarnings(),
     ];
 
     private string? DescribeMissingMembership() => members.GetPhase(host.Id) switch

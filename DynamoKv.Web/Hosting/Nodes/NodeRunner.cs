@@ -98,7 +98,7 @@ internal sealed partial class NodeRunner(
         }
         else
         {
-            Started(log, settings.Id.Value, settings.Address, settings.DataFolder ?? "memory");
+            Started(log, settings.Id.Value, settings.Address, settings.Memory, settings.DataFolder ?? "memory");
         }
     }
 
@@ -165,8 +165,8 @@ internal sealed partial class NodeRunner(
     private static partial void Insecure(ILogger log, string node);
 
     [LoggerMessage(Level = LogLevel.Information, Message =
-        "Node {Node} started. Advertised address: {Address}. Data location: {Folder}")]
-    private static partial void Started(ILogger log, string node, string address, string folder);
+        "Node {Node} started. Advertised address: {Address}. Memory budget: {Memory}. Data location: {Folder}")]
+    private static partial void Started(ILogger log, string node, string address, MemoryBudget memory, string folder);
 
     [LoggerMessage(Level = LogLevel.Warning, Message =
         "Node {Node} at {Address} cannot serve requests yet and will retry automatically: {Trouble}")]

@@ -37,6 +37,7 @@ internal static class ScenarioNodeSettings
             node.Node, address, [address],
             [.. node.Founders.Select(one => new Founder(members[one.Node], Normalize(one.Address)))],
             [.. node.Seeds.Select(Normalize)]);
+        var memory = MemoryBudget.CreateDefault(MemoryBudget.AvailableBytes, members.Count);
         var configured = new DynamoKvSettings
         {
             Node = new()
@@ -50,7 +51,7 @@ internal static class ScenarioNodeSettings
             // The name keeps the node from ever talking to a production cluster on the same machine.
             Cluster = new("real-run", Join: !node.Seeds.IsEmpty),
             Replication = ReplicationSection.From(cluster.Node),
-            Storage = new() { Folder = node.DataFolder },
+            Storage = new() { Folder = node.DataFolder, Memory = memory.ToString() },
         };
         var settings = NodeSettingsFactory.Create(configured, location, cluster.Node);
         return settings with

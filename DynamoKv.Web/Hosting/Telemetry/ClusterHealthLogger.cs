@@ -11,7 +11,7 @@ internal sealed partial class ClusterHealthLogger(ILogger<ClusterHealthLogger> l
 
     private readonly SortedDictionary<string, string> _loggedWaits = new(StringComparer.Ordinal);
     private readonly SortedSet<NodeId> _downPeers = [];
-    private bool _wasRebuilding;
+    private bool _wasRebuilding, _hadCorruptRows;
     private string? _loggedClockProblem;
 
     /// <summary>Returns the display name for a <see cref="PendingClusterTask.What"/> value.</summary>
@@ -28,6 +28,12 @@ internal sealed partial class ClusterHealthLogger(ILogger<ClusterHealthLogger> l
         LogPeerChanges(snapshot);
         LogReplicaRebuild(snapshot);
         LogClockProblem(snapshot);
+        if (!_hadCorruptRows && CorruptRowText.Describe(snapshot.Self, snapshot.CorruptRows) is { } damage)
+        {
+            CorruptRows(log, damage);
+        }
+
+        _hadCorruptRows = snapshot.CorruptRows > 0;
         // Waits on a running member, such as a joining node that is receiving keys, need no operator action.
         var upMembers = snapshot.Membership.Members.Where(member => member.Status == PeerStatus.Up).Select(member => member.Record.Id).ToHashSet();
         var waits = PendingClusterTask.FromSnapshot(snapshot).Where(one => LiveTime.Now(time) - one.Since >= MinLoggedWait)
@@ -134,4 +140,7 @@ internal sealed partial class ClusterHealthLogger(ILogger<ClusterHealthLogger> l
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{What} is no longer blocked")]
     private static partial void GoesOn(ILogger log, string what);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
+    private static partial void CorruptRows(ILogger log, string warning);
 }

@@ -20,6 +20,7 @@ internal sealed class LocalMemberClient(
     private const int RowsPerScan = 250;
 
     private const int TargetPageBytes = 512 * 1024;
+    private const int MaxBytesForMergedClock = 16 << 20;
 
     private static readonly TimeSpan ClockCacheDuration = TimeSpan.FromSeconds(2);
     private readonly TraceFeed _traceFeed = new(host, options.MaxQueuedTraceEvents, options.MaxTraceSubscribers);
@@ -48,7 +49,10 @@ internal sealed class LocalMemberClient(
             Load = _processMeter.Sample(),
             Answers = watch?.Counts,
             Latencies = watch?.LatencyCounts,
-            Warnings = [.. peers?.GetWarnings() ?? []],
+            Warnings =
+            [
+                .. (peers?.GetWarnings() ?? []).Append(CorruptRowText.Describe(Node, snapshot.CorruptRows)).OfType<string>(),
+            ],
             BlockedPeers = [.. peers?.Links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer) ?? []],
             Faults = [.. faults?.ActiveFaults ?? []],
         };
@@ -108,9 +112,17 @@ internal sealed class LocalMemberClient(
 
     public async Task<NodeStorageInfo> GetStorageInfoAsync(CancellationToken cancellation)
     {
-        var (counts, hints) = await host.LookAsync(node => (node.Disk.Statistics, node.Disk.HintTargets.Sum(kept => kept.Count)), cancellation);
-        var clock = counts.Keys <= NodeStorageInfo.MaxRowsForMergedClock ? await GetMergedClockAsync(cancellation) : null;
-        return new NodeStorageInfo(counts.Keys - counts.Tombstones, counts.Tombstones, counts.Bytes, hints, clock) { Path = options.DataPath };
+        var (counts, hints, corrupt) = await host.LookAsync(
+            node => (node.Disk.Statistics, node.Disk.HintTargets.Sum(kept => kept.Count), node.Disk.CorruptRowCount),
+            cancellation);
+        var clock = counts is { Keys: <= NodeStorageInfo.MaxRowsForMergedClock, Bytes: <= MaxBytesForMergedClock }
+            ? await GetMergedClockAsync(cancellation)
+            : null;
+        return new NodeStorageInfo(counts.Keys - counts.Tombstones, counts.Tombstones, counts.Bytes, hints, clock)
+        {
+            Path = options.DataPath,
+            CorruptRows = corrupt,
+        };
     }
 
     public Task<MerkleNode?> GetMerkleTreeAsync(RingPosition position, int levels, CancellationToken cancellation) =>

@@ -52,5 +52,8 @@ public sealed record NodeStorageInfo(long LiveKeys, long Tombstones, long Bytes,
     /// <summary>The path of the database, or null if it is in memory or the node does not report it.</summary>
     public string? Path { get; init; }
 
+    /// <summary>The number of corrupt rows that the node has found and not yet repaired.</summary>
+    public int CorruptRows { get; init; }
+
     public const int MaxRowsForMergedClock = 10_000;
 }

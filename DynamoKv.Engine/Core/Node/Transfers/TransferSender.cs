@@ -167,7 +167,7 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
     {
         if (throttle.IsPaused || scope.IsRebuilding?.Invoke() == true)
         {
-            scope.Outbox.Send(outgoing.Move.Target, new Message.TransferPaused(request.Epoch, request.Move, request.InsteadOf));
+            SendPaused(outgoing, request);
         }
         else
         {
@@ -175,11 +175,20 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
         }
     }
 
+    private void SendPaused(OutgoingTransfer outgoing, Message.TransferRequest request) =>
+        scope.Outbox.Send(outgoing.Move.Target, new Message.TransferPaused(request.Epoch, request.Move, request.InsteadOf));
+
     private void SendBatch(OutgoingTransfer outgoing, Message.TransferRequest request)
     {
         var maxKeys = Math.Clamp(request.Limit, 1, throttle.MaxBatchKeys);
         var page = FilteredRowPage.Read(
             local, request.After, key => _plan!.CanSend(outgoing.Move, key), maxKeys, scope.ScanThrottle.GetPageLimits(Options.ScanRows));
+        if (local.Store.CorruptRowCount > 0)
+        {
+            SendPaused(outgoing, request); // The page may have skipped a row, which anti-entropy must restore first.
+            return;
+        }
+
         throttle.RecordSentKeys(page.Rows.Count);
         outgoing.RecordBatch(scope.Now, page.Rows.Count, page.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes));
         outgoing.LastContactAt = scope.Now;

@@ -14,6 +14,8 @@ internal sealed class BackupLineFormatter
     public const string IncarnationField = "incarnation";
     public const string KeysField = "keys";
     public const string TimestampField = "timestamp";
+    public const string GraceField = "grace_seconds";
+    public const string CompleteField = "complete";
     public const string KeyField = "key";
     public const string VersionsField = "versions";
     public const string ChecksumField = "checksum";
@@ -28,7 +30,8 @@ internal sealed class BackupLineFormatter
 
     public string CurrentDigest => Convert.ToHexStringLower(_digest.GetCurrentHash());
 
-    public static string FormatHeader(NodeId node, long incarnation, long keys, Instant? createdAt) => FormatJsonObject(json =>
+    public static string FormatHeader(
+        NodeId node, long incarnation, long keys, Instant? createdAt, TimeSpan? grace, bool isComplete) => FormatJsonObject(json =>
     {
         json.WriteNumber(FormatField, FormatVersion);
         json.WriteString(NodeField, node.Value);
@@ -38,6 +41,16 @@ internal sealed class BackupLineFormatter
         {
             // Round down, so that a backup never appears newer than it is.
             json.WriteNumber(TimestampField, time.Microseconds / MicrosecondsPerSecond);
+        }
+
+        if (grace is { } period)
+        {
+            json.WriteNumber(GraceField, (long)period.TotalSeconds);
+        }
+
+        if (isComplete)
+        {
+            json.WriteBoolean(CompleteField, true);
         }
     });
 

@@ -10,6 +10,7 @@ internal sealed class BackupReader(NodeId? node)
 
     private readonly BackupLineFormatter _formatter = new();
     private long _lineNumber;
+    private long _expectedRows;
     private Key? _lastKey;
 
     /// <summary>The incarnation that created the backup. Available after the header has been read.</summary>
@@ -17,6 +18,12 @@ internal sealed class BackupReader(NodeId? node)
 
     /// <summary>The backup's creation time, or null if the header has no timestamp or has not been read yet.</summary>
     public Instant? CreatedAt { get; private set; }
+
+    /// <summary>The cluster's tombstone grace period, or null if the header does not state it.</summary>
+    public TimeSpan? Grace { get; private set; }
+
+    /// <summary>How many more rows the node had when it started a backup that it did not verify.</summary>
+    public long MissingRows { get; private set; }
 
     /// <summary>Enumerates the rows in order. The backup is fully verified only when enumeration completes.</summary>
     /// <exception cref="BackupRefusedException">A line is invalid or missing.</exception>
@@ -39,6 +46,7 @@ internal sealed class BackupReader(NodeId? node)
             else if (line.RootElement.TryGetProperty(BackupLineFormatter.RowsField, out _))
             {
                 ValidateFooter(line.RootElement, rows);
+                MissingRows = Math.Max(0, _expectedRows - rows);
                 hasFooter = true;
                 continue;
             }
@@ -92,6 +100,17 @@ internal sealed class BackupReader(NodeId? node)
         }
 
         Incarnation = ReadNumberField(header, BackupLineFormatter.IncarnationField);
+        if (header.TryGetProperty(BackupLineFormatter.KeysField, out _)
+            && !header.TryGetProperty(BackupLineFormatter.CompleteField, out _))
+        {
+            _expectedRows = ReadNumberField(header, BackupLineFormatter.KeysField);
+        }
+
+        if (header.TryGetProperty(BackupLineFormatter.GraceField, out _))
+        {
+            Grace = TimeSpan.FromSeconds(Math.Min(ReadNumberField(header, BackupLineFormatter.GraceField), MaxUnixSeconds));
+        }
+
         if (header.TryGetProperty(BackupLineFormatter.TimestampField, out _))
         {
             CreatedAt = Instant.Zero + TimeSpan.FromSeconds(Math.Min(ReadNumberField(header, BackupLineFormatter.TimestampField), MaxUnixSeconds));

@@ -15,7 +15,8 @@ public static class NodeBackup
     private const int MaxRowsPerPage = 256;
     private const int MaxBytesPerPage = 4 << 20;
 
-    /// <summary>Backs up a store one page at a time, skipping corrupted rows, and returns the row count.</summary>
+    /// <summary>Backs up a store one page at a time, and returns the row count.</summary>
+    /// <exception cref="StoreFailedException">The store has corrupt rows. No footer was written.</exception>
     /// <param name="sink">Receives each line, without a line terminator.</param>
     /// <param name="madeAt">The current time, or null to omit the timestamp.</param>
     public static long Write(IReplicaStore store, Action<string> sink, Instant? madeAt = null)
@@ -33,7 +34,9 @@ public static class NodeBackup
             rows += page.Count;
         }
 
-        sink(text.Footer());
+        sink(CorruptRowText.Describe(store.Node, store.CorruptRowCount) is { } damage
+            ? throw new StoreFailedException(damage)
+            : text.Footer());
         return rows;
     }
 
@@ -64,6 +67,7 @@ public static class NodeBackup
     {
         ArgumentNullException.ThrowIfNull(terms);
         using var store = disks.Open(node); // An exception disposes the store without committing.
+        (store as IBulkLoadStore)?.BeginBulkLoad();
         var wasEmpty = store.Statistics.Keys == 0;
         var reader = new BackupReader(node);
         var (rows, returning, maxIncarnation) = (0L, 0L, 0L);
@@ -79,14 +83,18 @@ public static class NodeBackup
 
         var age = terms.Now - reader.CreatedAt;
         var hasReapedSinceBackup = ReapWatermark.Read(store) >= reader.CreatedAt;
-        var isRestored = terms.DeletedKeysMayReturn || returning == 0 || !(hasReapedSinceBackup || age >= terms.Grace);
+        var isRestored = terms.DeletedKeysMayReturn || returning == 0 || !(hasReapedSinceBackup || age >= (reader.Grace ?? terms.Grace));
         if (isRestored)
         {
             store.BeginIncarnation(atLeast: Math.Max(maxIncarnation, reader.Incarnation) + 1);
             store.Commit();
         }
 
-        return new RestoreReport(isRestored, rows, returning, wasEmpty, age, hasReapedSinceBackup);
+        return new RestoreReport(isRestored, rows, returning, wasEmpty, age, hasReapedSinceBackup)
+        {
+            Grace = reader.Grace,
+            MissingRows = reader.MissingRows,
+        };
     }
 
     private static bool HasNewLiveVersion(SiblingSet existing, SiblingSet merged)

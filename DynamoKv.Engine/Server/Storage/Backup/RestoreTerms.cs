@@ -17,4 +17,10 @@ public sealed record RestoreTerms(Instant Now, TimeSpan Grace, bool DeletedKeysM
 /// <param name="Age">The backup's age, or null if the backup has no timestamp.</param>
 /// <param name="HasForgotten">True if the node has reaped tombstones that are newer than the backup.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RestoreReport(bool IsRestored, long Rows, long Returning, bool WasEmpty, TimeSpan? Age, bool HasForgotten);
+public sealed record RestoreReport(bool IsRestored, long Rows, long Returning, bool WasEmpty, TimeSpan? Age, bool HasForgotten)
+{
+    /// <summary>The tombstone grace period that the backup states, which replaces the one in the terms.</summary>
+    internal TimeSpan? Grace { get; init; }
+
+    internal long MissingRows { get; init; }
+}

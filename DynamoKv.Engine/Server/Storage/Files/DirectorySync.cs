@@ -11,6 +11,18 @@ internal static class DirectorySync
 {
     private const int ReadOnlyFlag = 0; // O_RDONLY on all Unix systems.
 
+    /// <summary>Creates a directory, and fsyncs all its ancestors, because any of them may be new.</summary>
+    public static DirectoryInfo Create(string folder)
+    {
+        var created = Directory.CreateDirectory(folder);
+        for (var parent = created.Parent; parent is not null; parent = parent.Parent)
+        {
+            Flush(parent.FullName);
+        }
+
+        return created;
+    }
+
     /// <summary>Fsyncs a directory, or does nothing if the platform or file system does not support it.</summary>
     public static void Flush(string folder)
     {

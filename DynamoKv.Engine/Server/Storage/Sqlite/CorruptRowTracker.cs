@@ -8,6 +8,8 @@ internal sealed class CorruptRowTracker
     /// <summary>The total number of corrupted rows detected, including rows that have since been repaired.</summary>
     public long DetectedCount { get; private set; }
 
+    public int UnrepairedCount => _unrepairedKeys.Count;
+
     public bool IsEmpty => _unrepairedKeys.Count == 0;
 
     /// <summary>The sorted keys of the unrepaired rows, excluding keys that are themselves corrupted.</summary>

@@ -10,19 +10,27 @@ internal sealed class FlushedRowWriter(
     // The change buffer may grow to a third of the store. A larger buffer saves writes but uses more disk space.
     private const int StoreToBufferRatio = 3;
 
-    // The approximate size of a row's clocks and headers, which the store's totals exclude.
-    private const int RowOverheadBytes = 64;
+    // For a row of this size, rewriting the blocks that hold its key costs less than writing the row twice.
+    private const int MaxBufferedRowBytes = 64 << 10;
 
     // Merging faster than flushing lets an oversized buffer shrink, and still bounds the work in each commit.
-    private const int MergedRowsPerFlushedRow = 2;
+    private const int MergeToFlushRatio = 2;
 
     private readonly ChangeMerger _merger = new(changes, table);
+    private long _addedBytes;
 
     /// <summary>The block in progress. The caller must write it before the transaction ends.</summary>
     public ChangeBlockBuilder Block { get; } = new(changes);
 
+    public bool HasChanges => changes.Index.Bytes > 0;
+
+    public bool IsBufferTooLarge => changes.Index.Bytes > MaxBufferBytes;
+
+    private long MaxBufferBytes => IsStoreSmall ? 0 : getCounts().EstimatedBytes / StoreToBufferRatio;
+
     // One memtable already covers as much of such a store as a full change buffer would.
-    private bool IsStoreSmall => getCounts().Keys <= (long)StoreToBufferRatio * options.FoldAfterRows;
+    private bool IsStoreSmall => getCounts().Keys <= (long)StoreToBufferRatio * options.FoldAfterRows
+        || getCounts().EstimatedBytes <= StoreToBufferRatio * options.MaxMemtableBytes;
 
     /// <summary>Writes a row or adds it to <see cref="Block"/>. Rows must arrive in key order.</summary>
     public void Add(in RawRow row)
@@ -32,9 +40,14 @@ internal sealed class FlushedRowWriter(
         {
             table.Apply(row);
         }
+        else if (row.Versions.Length > MaxBufferedRowBytes)
+        {
+            Overwrite(row);
+        }
         else
         {
             Block.Add(row);
+            _addedBytes += row.Key.Length + row.Versions.Length;
         }
     }
 
@@ -51,13 +64,14 @@ internal sealed class FlushedRowWriter(
         table.Apply(row);
     }
 
-    /// <summary>Merges buffered changes into the table, in proportion to the rows that were just flushed.</summary>
+    /// <summary>Merges buffered changes into the table, in proportion to the rows and bytes just flushed.</summary>
     public void MergeChanges(long flushedRows)
     {
-        var counts = getCounts();
-        var maxBufferBytes = IsStoreSmall ? 0 : (counts.Bytes + (counts.Keys * RowOverheadBytes)) / StoreToBufferRatio;
-        _merger.Merge(MergedRowsPerFlushedRow * flushedRows, maxBufferBytes);
+        _merger.Merge(MergeToFlushRatio * flushedRows, MergeToFlushRatio * _addedBytes, MaxBufferBytes);
+        _addedBytes = 0;
     }
+
+    public void DrainChanges(int rows) => _merger.Merge(rows, bytes: 0, maxBufferBytes: 0);
 
     public void Rollback() => _merger.Cancel();
 }

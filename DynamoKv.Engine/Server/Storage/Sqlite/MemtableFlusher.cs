@@ -8,7 +8,9 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// The log is truncated only from the front, and only after the affected keys are flushed. Replay therefore yields the
 /// same rows after a crash at any point.
 /// </remarks>
-internal sealed class MemtableFlusher(FlushedRowWriter table, SqliteCommitLog log, Memtables memtables, SqliteStoreOptions options)
+internal sealed class MemtableFlusher(
+    FlushedRowWriter table, SqliteCommitLog log, Memtables memtables, SqliteStoreOptions options,
+    Func<StoreCounts> getCounts)
 {
     // Flushing and log truncation must finish before the active memtable reaches these fill ratios.
     private const double FlushDeadlineFillRatio = 0.8, TrimDeadlineFillRatio = 0.95;
@@ -24,8 +26,11 @@ internal sealed class MemtableFlusher(FlushedRowWriter table, SqliteCommitLog lo
 
     private readonly record struct FlushProgress(int FlushedKeys, RowKey LastKey, long TrimmedTo);
 
-    private double ActiveFillRatio => Math.Max(
-        (double)memtables.Active.LogRowCount / options.FoldAfterRows, (double)memtables.Active.WrittenBytes / options.FoldAfterBytes);
+    private double ActiveFillRatio => Math.Min(
+        Math.Max(
+            (double)memtables.Active.LogRowCount / options.FoldAfterRows,
+            (double)memtables.Active.WrittenBytes / options.FoldAfterBytes),
+        memtables.Active.WrittenBytes / (1.0 + Math.Min(options.MaxMemtableBytes, getCounts().EstimatedBytes)));
 
     /// <summary>True if repeated crashes left more unflushed rows than the limits allow.</summary>
     public bool IsOverfull => memtables.Frozen is null && ActiveFillRatio > 2;

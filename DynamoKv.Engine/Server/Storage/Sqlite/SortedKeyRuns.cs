@@ -8,6 +8,9 @@ internal sealed class SortedKeyRuns(RowArena arena)
 {
     private const int MinRunLength = 512;
 
+    // Every scan searches each run, so short runs are merged. This limit keeps each merge brief.
+    private const int MaxMergedLength = 32_768;
+
     private readonly List<int[]> _runs = [];
     private readonly List<int> _tail = [];
     private int[]? _sortedTail;
@@ -37,6 +40,13 @@ internal sealed class SortedKeyRuns(RowArena arena)
         }
 
         _runs.Add(GetSortedTail());
+        while (_runs is [.., var older, var newer]
+            && older.Length < 2 * newer.Length && older.Length + newer.Length <= MaxMergedLength)
+        {
+            _runs.RemoveAt(_runs.Count - 1);
+            _runs[^1] = Merge(older, newer);
+        }
+
         _sealedKeyCount += _tail.Count;
         _tail.Clear();
         _sortedTail = null;
@@ -63,12 +73,25 @@ internal sealed class SortedKeyRuns(RowArena arena)
         }
     }
 
+    private int Compare(int left, int right) => arena.GetKeyBytes(left).SequenceCompareTo(arena.GetKeyBytes(right));
+
+    private int[] Merge(int[] left, int[] right)
+    {
+        var merged = new int[left.Length + right.Length];
+        for (var (i, j, next) = (0, 0, 0); next < merged.Length; next++)
+        {
+            merged[next] = j == right.Length || (i < left.Length && Compare(left[i], right[j]) < 0) ? left[i++] : right[j++];
+        }
+
+        return merged;
+    }
+
     private int[] GetSortedTail()
     {
         if (_sortedTail is null)
         {
             _sortedTail = [.. _tail];
-            Array.Sort(_sortedTail, (left, right) => arena.GetKeyBytes(left).SequenceCompareTo(arena.GetKeyBytes(right)));
+            Array.Sort(_sortedTail, Compare);
         }
 
         return _sortedTail;

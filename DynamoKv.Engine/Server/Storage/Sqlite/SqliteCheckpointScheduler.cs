@@ -52,4 +52,13 @@ internal sealed class SqliteCheckpointScheduler
             _ = raw.sqlite3_wal_checkpoint_v2(_connection.Handle, "main", raw.SQLITE_CHECKPOINT_PASSIVE, out _, out _);
         }
     }
+
+    /// <summary>Empties the WAL file, unless another program is reading the database.</summary>
+    public void Truncate()
+    {
+        var timeout = _connection.QuerySingle<int>("PRAGMA busy_timeout");
+        _ = raw.sqlite3_busy_timeout(_connection.Handle, 0);
+        _ = raw.sqlite3_wal_checkpoint_v2(_connection.Handle, "main", raw.SQLITE_CHECKPOINT_TRUNCATE, out _, out _);
+        _ = raw.sqlite3_busy_timeout(_connection.Handle, timeout);
+    }
 }

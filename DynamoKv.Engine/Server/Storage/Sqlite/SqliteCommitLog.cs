@@ -134,6 +134,8 @@ internal sealed class SqliteCommitLog(SqliteConnection connection, bool isBounde
                 {
                     ReplayRow(id, row, memtable, corruptRows, corruptKeys);
                 }
+
+                memtable.Keys.Seal(isLast: false);
             }
         }
         finally
@@ -206,7 +208,7 @@ internal sealed class SqliteCommitLog(SqliteConnection connection, bool isBounde
             return;
         }
 
-        var isCorrupt = !entry.IsRemoval && RowCodec.TryDecode(entry.Key, entry.Versions, entry.Checksum) is null;
+        var isCorrupt = !entry.HasValidChecksum;
         memtable.Put(_codec.ToRowKey(key), new CommitLogRow(id, isCorrupt ? default : entry.Versions.ToArray(), entry.Weight) { IsCorrupt = isCorrupt });
         if (isCorrupt)
         {

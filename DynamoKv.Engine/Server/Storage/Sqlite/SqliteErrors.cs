@@ -29,6 +29,9 @@ internal static class SqliteErrors
         _ => FromOperationError(error, $"Could not open '{files.Database}'"),
     };
 
+    /// <summary>Reports damage that SQLite did not notice in the same way as damage that it did.</summary>
+    public static SqliteException Corrupt(string detail) => new(detail, raw.SQLITE_CORRUPT);
+
     public static Exception FromFolderError(Exception error, StoreFiles files) => DiskErrors.IsFull(error)
         ? new StoreFullException($"Could not open '{files.Folder}': the disk is full. Free up disk space and try again.", error)
         : DiskErrors.IsReadOnly(error)
@@ -46,7 +49,7 @@ internal static class SqliteErrors
 
     /// <summary>Creates the exception for a corrupt database, which is never overwritten automatically.</summary>
     public static StoreRefusedException CreateCorruptionError(StoreFiles files, string detail, Exception? inner = null) => new(
-        $"'{files.Database}' is corrupt ({detail}). Restore it from a backup, or delete it so that the node " +
-        "can rebuild its data from the other replicas.",
+        $"'{files.Database}' is corrupt ({detail}). Stop the node, move its folder aside, and restart it with " +
+        "--seeds to rebuild its data from the other replicas. Without other replicas, restore a backup.",
         inner);
 }

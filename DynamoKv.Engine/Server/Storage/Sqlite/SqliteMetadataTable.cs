@@ -3,7 +3,7 @@ using Microsoft.Data.Sqlite;
 
 namespace DynamoKv.Engine.Storage.Sqlite;
 
-/// <summary>Stores small named metadata records. A record with an invalid checksum is treated as missing.</summary>
+/// <summary>Stores small named metadata records. A node cannot run without them, so damage is fatal.</summary>
 internal sealed class SqliteMetadataTable(SqliteConnection connection) : IDisposable
 {
     private readonly SqliteStatement _read = new(connection, "SELECT checksum, content FROM notes WHERE name = ?1");
@@ -13,12 +13,22 @@ internal sealed class SqliteMetadataTable(SqliteConnection connection) : IDispos
         ON CONFLICT (name) DO UPDATE SET checksum = ?2, content = ?3
         """);
 
+    /// <summary>Checks all records, because one with a damaged name would otherwise appear to be missing.</summary>
+    public static void Verify(SqliteConnection connection)
+    {
+        using var all = new SqliteStatement(connection, "SELECT checksum, content, name FROM notes");
+        while (all.Step())
+        {
+            _ = GetContent(all, all.GetBlob(2));
+        }
+    }
+
     public byte[]? Read(string name)
     {
         var nameBytes = Encoding.UTF8.GetBytes(name);
         try
         {
-            return _read.Bind(1, nameBytes).Step() && ComputeChecksum(nameBytes, _read.GetBlob(1)) == _read.GetInt64(0) ? _read.GetBlob(1).ToArray() : null;
+            return _read.Bind(1, nameBytes).Step() ? GetContent(_read, nameBytes).ToArray() : null;
         }
         finally
         {
@@ -31,7 +41,7 @@ internal sealed class SqliteMetadataTable(SqliteConnection connection) : IDispos
         var nameBytes = Encoding.UTF8.GetBytes(name);
         if (content is { } known)
         {
-            _replace.Bind(1, nameBytes).Bind(2, ComputeChecksum(nameBytes, known.Span)).Bind(3, known.Span).Execute();
+            _replace.Bind(1, nameBytes).Bind(2, RowCodec.ComputeChecksum(nameBytes, known.Span)).Bind(3, known.Span).Execute();
         }
         else
         {
@@ -46,6 +56,8 @@ internal sealed class SqliteMetadataTable(SqliteConnection connection) : IDispos
         _replace.Dispose();
     }
 
-    private static long ComputeChecksum(ReadOnlySpan<byte> name, ReadOnlySpan<byte> content) =>
-        (long)XxHash3.HashToUInt64(content, (long)XxHash3.HashToUInt64(name));
+    private static ReadOnlySpan<byte> GetContent(SqliteStatement row, ReadOnlySpan<byte> name) =>
+        RowCodec.ComputeChecksum(name, row.GetBlob(1)) == row.GetInt64(0)
+            ? row.GetBlob(1)
+            : throw SqliteErrors.Corrupt("a metadata record has an invalid checksum");
 }

@@ -1,4 +1,4 @@
-// Flushes commit log rows to the store's main table.
+// Flushes commit log rows to the store's main table, and returns free space.
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
@@ -6,6 +6,8 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 
 internal sealed partial class SqliteReplicaStore
 {
+    private const int OfflineChunkRows = 20_000;
+
     /// <summary>The approximate number of rows in the commit log.</summary>
     internal long UnflushedRowCount => _rows.UnflushedRowCount;
 
@@ -21,6 +23,7 @@ internal sealed partial class SqliteReplicaStore
         }
 
         FlushChunkAndCommit(_maintenanceChunkRows);
+        ShrinkWhileIdle();
         if (!_isFailed)
         {
             _checkpoints.Checkpoint();
@@ -39,6 +42,61 @@ internal sealed partial class SqliteReplicaStore
         {
             before = _rows.UnflushedRowCount;
             FlushChunkAndCommit(int.MaxValue);
+        }
+    }
+
+    /// <summary>Moves all rows to the main table, and makes later writes go there directly.</summary>
+    public void BeginBulkLoad() => RunOffline(() =>
+    {
+        while (_rows.UnflushedRowCount > 0 || _rows.Writer.HasChanges)
+        {
+            BeginIfNeeded();
+            _rows.Flusher.FlushChunk(OfflineChunkRows);
+            _rows.Writer.DrainChanges(OfflineChunkRows);
+            CommitTransaction();
+        }
+
+        _rows.BypassesLog = true;
+    });
+
+    /// <summary>Removes all free space. A crash or a full disk leaves the data unchanged.</summary>
+    internal void Compact()
+    {
+        BeginBulkLoad();
+        RunOffline(_freeSpace.Compact);
+    }
+
+    private void RunOffline(Action work)
+    {
+        ThrowIfUnusable();
+        try
+        {
+            work();
+        }
+        catch (SqliteException error)
+        {
+            _isFailed = true;
+            throw FailIfCorrupt(error) ?? SqliteErrors.FromOperationError(
+                error, $"Node '{Node}' keeps its data, but its database could not be reorganized");
+        }
+    }
+
+    private void ShrinkWhileIdle()
+    {
+        try
+        {
+            if (!_isFailed && (_freeSpace.HasIdleWork || _rows.Writer.IsBufferTooLarge))
+            {
+                BeginIfNeeded();
+                _rows.Writer.MergeChanges(_maintenanceChunkRows);
+                _freeSpace.ReclaimWhileIdle();
+                CommitTransaction();
+                _checkpoints.Truncate();
+            }
+        }
+        catch (SqliteException error)
+        {
+            _ = HandleCommitFailure(error);
         }
     }
 

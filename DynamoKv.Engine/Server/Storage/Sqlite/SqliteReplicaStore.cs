@@ -1,13 +1,17 @@
+using DynamoKv.Engine.Storage.Files;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
 namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>Stores a replica's data in SQLite. All writes between two commits share one transaction.</summary>
-internal sealed partial class SqliteReplicaStore : IReplicaStore
+internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
 {
     private readonly SqliteConnection _connection;
     private readonly int _maintenanceChunkRows;
+    private readonly StoreFiles _files;
+    private readonly FileIdentity[] _openFiles;
+    private readonly FreeSpaceReclaimer _freeSpace;
     private readonly StoreLock _lock;
     private readonly SqliteCheckpointScheduler _checkpoints;
     private readonly SqliteRowStore _rows;
@@ -21,9 +25,11 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
     // A node reads a row before replacing it, so caching the row's statistics saves a second lookup.
     private (Key Key, RowWeight Weight)? _lastRowWeight;
 
-    public SqliteReplicaStore(NodeId node, SqliteConnection connection, StoreLock storeLock, StoreHeader header, SqliteStoreOptions options)
+    public SqliteReplicaStore(
+        StoreFiles files, SqliteConnection connection, StoreLock storeLock, StoreHeader header, SqliteStoreOptions options)
     {
-        Node = node;
+        _files = files;
+        _openFiles = [new(files.Database), new(files.WriteAheadLog)];
         _connection = connection;
         _lock = storeLock;
         _maintenanceChunkRows = options.TidyRows;
@@ -32,6 +38,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         _isMarkedClean = header.IsClean != 0;
         _checkpoints = new SqliteCheckpointScheduler(connection, options);
         _rows = new SqliteRowStore(connection, _checkpoints, options, () => _counts);
+        _freeSpace = new FreeSpaceReclaimer(connection, _checkpoints);
         _hints = new SqliteHintTable(connection);
         _metadata = new SqliteMetadataTable(connection);
         _begin = new SqliteStatement(connection, "BEGIN IMMEDIATE");
@@ -42,7 +49,10 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
             """);
     }
 
-    public NodeId Node { get; }
+    public NodeId Node => _files.Node;
+
+    /// <summary>Why this process must not reopen the store, or null if it may.</summary>
+    public string? PermanentFailure { get; private set; }
 
     public StoreStatistics Statistics
     {
@@ -131,6 +141,8 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
 
     public IReadOnlyList<Key> DamagedKeys => _rows.CorruptRows.UnrepairedKeys;
 
+    public int CorruptRowCount => _rows.CorruptRows.UnrepairedCount;
+
     public bool IsCommitFree => !IsInTransaction && _incarnation == _committedIncarnation;
 
     public void Commit()
@@ -147,11 +159,19 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
             BeginIfNeeded();
             _rows.Write();
             FlushRows(limit: null);
+            _freeSpace.ReclaimOccasionally();
             CommitTransaction();
         }
         catch (SqliteException error)
         {
             throw HandleCommitFailure(error);
+        }
+
+        if (Array.Find(_openFiles, file => file.HasMoved) is { } moved)
+        {
+            throw FailPermanently($"'{moved.Path}' was deleted, moved or replaced while node '{Node}' was running, so "
+                + "a restart would not find new writes. Put the files back and restart the node, or restart it with an "
+                + "empty data folder and --seeds to rebuild it.");
         }
     }
 
@@ -229,7 +249,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
     {
         _isFailed = error.SqliteErrorCode != raw.SQLITE_FULL;
         Rollback();
-        return SqliteErrors.FromOperationError(
+        return FailIfCorrupt(error) ?? SqliteErrors.FromOperationError(
             error, $"Node '{Node}' could not commit, so its writes since the previous commit were not saved to disk");
     }
 
@@ -237,10 +257,20 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
     {
         _isFailed = true;
         Rollback();
-        return new StoreFailedException(
+        return FailIfCorrupt(error) ?? new StoreFailedException(
             $"Node '{Node}' could not {operation}, and its writes since the last commit were not saved to disk: {error.Message} " +
             "The database must be reopened.",
             error);
+    }
+
+    private StoreFailedException? FailIfCorrupt(SqliteException error) => error.SqliteErrorCode == raw.SQLITE_CORRUPT
+        ? FailPermanently(SqliteErrors.CreateCorruptionError(_files, error.Message).Message)
+        : null;
+
+    private StoreFailedException FailPermanently(string reason)
+    {
+        (_isFailed, PermanentFailure) = (true, reason);
+        return new StoreFailedException(reason);
     }
 
     private void MarkClean()
@@ -265,7 +295,8 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore
         ObjectDisposedException.ThrowIf(_isClosed, this);
         if (_isFailed)
         {
-            throw new StoreFailedException($"The database of node '{Node}' is unusable after an earlier error and must be reopened.");
+            throw new StoreFailedException(
+                PermanentFailure ?? $"The database of node '{Node}' is unusable after an earlier error and must be reopened.");
         }
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Microsoft.Data.Sqlite;
 
 namespace DynamoKv.Engine.Storage.Sqlite;
@@ -11,6 +12,10 @@ internal sealed class SqliteRowReader(SqliteConnection connection, CorruptRowTra
     private readonly SqliteStatement _read = new(connection, $"SELECT {RowColumns}, long_row FROM rows WHERE key = ?1");
     private readonly SqliteStatement _readLarge = new(connection, $"SELECT {RowColumns} FROM long_rows WHERE id = ?1 AND key = ?2");
     private readonly SqliteStatement _scan = new(connection, $"SELECT {RowColumns}, long_row, key FROM rows WHERE key > ?1 ORDER BY key");
+
+    private readonly SqliteStatement _preceding = new(connection, "SELECT key FROM rows WHERE key <= ?1 ORDER BY key DESC");
+
+    private readonly List<byte> _previousKey = [];
 
     /// <summary>The key at the scan's current position. Valid until the next step.</summary>
     public ReadOnlySpan<byte> CurrentKey => _scan.GetBlob(KeyColumn);
@@ -45,9 +50,38 @@ internal sealed class SqliteRowReader(SqliteConnection connection, CorruptRowTra
     }
 
     /// <summary>Starts a scan. Call <see cref="StepScan"/> for each row and <see cref="EndScan"/> when done.</summary>
-    public void BeginScan(ReadOnlySpan<byte> after) => _scan.Bind(1, after);
+    public void BeginScan(ReadOnlySpan<byte> after)
+    {
+        // A damaged key can mislead the search past intact rows. The search then ends right after that key.
+        try
+        {
+            if (_preceding.Bind(1, after).Step() && _preceding.GetBlob(0).ToArray() is var found && _preceding.Step())
+            {
+                RequireAscending(_preceding.GetBlob(0), found);
+            }
+        }
+        finally
+        {
+            _preceding.Reset();
+        }
 
-    public bool StepScan() => _scan.Step();
+        _scan.Bind(1, after);
+        _previousKey.Clear();
+        _previousKey.AddRange(after);
+    }
+
+    public bool StepScan()
+    {
+        if (!_scan.Step())
+        {
+            return false;
+        }
+
+        RequireAscending(CollectionsMarshal.AsSpan(_previousKey), CurrentKey);
+        _previousKey.Clear();
+        _previousKey.AddRange(CurrentKey);
+        return true;
+    }
 
     /// <summary>Returns the row at the scan's current position, or null if the row is corrupted.</summary>
     public KeyValuePair<Key, SiblingSet>? ReadCurrentRow() => TryDecode(_scan, CurrentKey, out _) is { } versions
@@ -61,6 +95,15 @@ internal sealed class SqliteRowReader(SqliteConnection connection, CorruptRowTra
         _read.Dispose();
         _readLarge.Dispose();
         _scan.Dispose();
+        _preceding.Dispose();
+    }
+
+    private static void RequireAscending(ReadOnlySpan<byte> earlier, ReadOnlySpan<byte> later)
+    {
+        if (earlier.SequenceCompareTo(later) >= 0)
+        {
+            throw SqliteErrors.Corrupt("its keys are out of order");
+        }
     }
 
     private static RowWeight ReadWeight(SqliteStatement row) => new(1, (int)row.GetInt64(1), row.GetInt64(2));

@@ -23,6 +23,8 @@ internal sealed class SqliteRowStore : IDisposable
     private readonly FlushedRowWriter _writer;
     private readonly SqliteCommitLog _log;
     private readonly MemtableFlusher _flusher;
+    private readonly ScanAudit _scans = new();
+    private readonly Func<StoreCounts> _getCounts;
     private readonly RowCodec _codec = new();
     private readonly SqliteStatement _rollback;
 
@@ -35,7 +37,7 @@ internal sealed class SqliteRowStore : IDisposable
         SqliteStoreOptions options,
         Func<StoreCounts> getCounts)
     {
-        _connection = connection;
+        (_connection, _getCounts) = (connection, getCounts);
         var isBounded = options.MaxPages is not null;
         _tableReader = new SqliteRowReader(connection, _corruptRows);
         _tableWriter = new SqliteRowWriter(connection, checkpoints, isBounded);
@@ -43,7 +45,7 @@ internal sealed class SqliteRowStore : IDisposable
         _reader = new FlushedRowReader(_tableReader, _changes, _corruptRows);
         _writer = new FlushedRowWriter(_tableWriter, _changes, options, getCounts);
         _log = new SqliteCommitLog(connection, isBounded);
-        _flusher = new MemtableFlusher(_writer, _log, _memtables, options);
+        _flusher = new MemtableFlusher(_writer, _log, _memtables, options, getCounts);
         _rollback = new SqliteStatement(connection, "ROLLBACK");
         ReadLock = new SqliteReadLock(connection);
         _log.Replay(_memtables.Active, _corruptRows);
@@ -53,6 +55,11 @@ internal sealed class SqliteRowStore : IDisposable
     public CorruptRowTracker CorruptRows => _corruptRows;
 
     public MemtableFlusher Flusher => _flusher;
+
+    public FlushedRowWriter Writer => _writer;
+
+    /// <summary>True to write all rows directly to the table, so that a transaction can exceed the memory.</summary>
+    public bool BypassesLog { get; set; }
 
     /// <summary>The lock that table reads acquire. Release it at the end of each batch.</summary>
     public SqliteReadLock ReadLock { get; }
@@ -103,7 +110,7 @@ internal sealed class SqliteRowStore : IDisposable
             RemoveInPlace(rowKey);
         }
         // Bypass the commit log only if neither it nor the change buffer has an older row that would hide this write.
-        else if (versions.TotalValueBytes >= DirectWriteThresholdBytes
+        else if ((BypassesLog || versions.TotalValueBytes >= DirectWriteThresholdBytes)
             && !_memtables.TryGet(rowKey, out _) && !_changes.Contains(rowKey.Bytes))
         {
             _tableWriter.Apply(RawRow.Create(rowKey.Bytes, RowCodec.Encode(versions).Span, after));
@@ -114,6 +121,10 @@ internal sealed class SqliteRowStore : IDisposable
         }
 
         _corruptRows.MarkRepaired(key);
+        if (after.Keys != before.Keys)
+        {
+            _scans.RecordChange(key, after.Keys - before.Keys);
+        }
     }
 
     public List<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes)
@@ -142,6 +153,7 @@ internal sealed class SqliteRowStore : IDisposable
                 hasKey = order >= 0 ? keys.TryGetNext(out key) : hasKey;
             }
 
+            Audit(after, page, isLast: !hasRow && !hasKey);
             return page;
         }
         finally
@@ -166,6 +178,7 @@ internal sealed class SqliteRowStore : IDisposable
         _log.ResetTransactionState();
         _memtables.Rollback();
         _flusher.Rollback();
+        _scans.Clear();
     }
 
     /// <summary>Restores the state that is derived from the database. Call after SQLite has rolled back.</summary>
@@ -182,6 +195,24 @@ internal sealed class SqliteRowStore : IDisposable
     }
 
     private bool IsInTransaction => _connection.IsInTransaction();
+
+    // Corrupt rows are skipped and reported separately, so a scan that may have passed one cannot be counted.
+    private void Audit(Key? after, List<KeyValuePair<Key, SiblingSet>> page, bool isLast)
+    {
+        if (_scans.Resume(after) is not { } rowsBefore || !_corruptRows.IsEmpty)
+        {
+            return;
+        }
+
+        if (!isLast)
+        {
+            _scans.Suspend(rowsBefore, page);
+        }
+        else if (rowsBefore + page.Count < _getCounts().Keys)
+        {
+            throw SqliteErrors.Corrupt($"a scan found only {rowsBefore + page.Count} of {_getCounts().Keys} rows");
+        }
+    }
 
     private void Append(RowKey key, in CommitLogRow row)
     {

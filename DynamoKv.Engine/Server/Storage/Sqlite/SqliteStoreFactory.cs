@@ -13,8 +13,9 @@ public sealed class SqliteStoreFactory(string folder, SqliteStoreOptions? option
     /// <inheritdoc />
     /// <exception cref="StoreFailedException">The disk cannot be read or written.</exception>
     /// <exception cref="StoreFullException">The disk is too full to create the database.</exception>
-    public IReplicaStore Open(NodeId node) =>
-        _openStores[node] = SqliteStoreOpener.Open(new StoreFiles(folder, node), _options, RecoveryObserver);
+    public IReplicaStore Open(NodeId node) => _openStores.GetValueOrDefault(node)?.PermanentFailure is { } reason
+        ? throw new StoreRefusedException(reason)
+        : _openStores[node] = SqliteStoreOpener.Open(new StoreFiles(folder, node), _options, RecoveryObserver);
 
     /// <inheritdoc />
     public void Erase(NodeId node)
@@ -26,6 +27,7 @@ public sealed class SqliteStoreFactory(string folder, SqliteStoreOptions? option
         }
 
         StoreLock.Acquire(files).Dispose();
+        _openStores.Remove(node);
         Directory.Delete(files.Folder, recursive: true);
     }
 

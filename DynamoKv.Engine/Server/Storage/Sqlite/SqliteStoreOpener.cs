@@ -31,6 +31,11 @@ internal static class SqliteStoreOpener
             storeLock.Dispose();
             throw SqliteErrors.FromOpenError(error, files);
         }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            storeLock.Dispose();
+            throw SqliteErrors.FromFolderError(error, files);
+        }
         catch
         {
             storeLock.Dispose();
@@ -71,7 +76,7 @@ internal static class SqliteStoreOpener
         try
         {
             var header = StoreHeader.Load(connection);
-            var store = new SqliteReplicaStore(files.Node, connection, storeLock, header, options);
+            var store = new SqliteReplicaStore(files, connection, storeLock, header, options);
             var replayedRows = store.UnflushedRowCount;
             store.FlushBacklog();
             if (header.IsClean == 0)
@@ -106,13 +111,17 @@ internal static class SqliteStoreOpener
             File.Delete(leftover);
         }
 
+        // SQLite gives the write-ahead log the permissions of the database.
+        DirectorySync.Create(files.Folder);
+        PrivateFile.Open(files.TemporaryDatabase, FileMode.Create).Dispose();
         using (var connection = Connect(files.TemporaryDatabase, SqliteOpenMode.ReadWriteCreate))
         {
             EnableFullFsync(connection, options);
 
             // Use a rollback journal so that a full disk fails the commit. In WAL mode, the checkpoint on close would
             // fail silently.
-            connection.Execute($"PRAGMA page_size = {options.PageBytes}; PRAGMA journal_mode = DELETE; PRAGMA synchronous = FULL;");
+            connection.Execute($"PRAGMA page_size = {options.PageBytes}; PRAGMA auto_vacuum = INCREMENTAL;");
+            connection.Execute("PRAGMA journal_mode = DELETE; PRAGMA synchronous = FULL;");
             if (options.MaxPages is { } pages)
             {
                 connection.Execute($"PRAGMA max_page_count = {pages}");
@@ -134,6 +143,7 @@ internal static class SqliteStoreOpener
             ValidateDatabase(connection, files, observer);
             EnableFullFsync(connection, options);
             SqliteSchema.Migrate(connection, SqliteSchema.Migrations);
+            SqliteMetadataTable.Verify(connection);
             Configure(connection, options);
             SetCheckpointOnClose(connection, isEnabled: true);
             return connection;
@@ -174,8 +184,11 @@ internal static class SqliteStoreOpener
             observer?.RecoveryStarted(files.Node, files.Database);
         }
 
-        var checkResult = header.IsClean == 0 ? connection.QueryFirst<string>("PRAGMA quick_check(1)") : "ok";
-        if (checkResult != "ok")
+        // Scans verify the main tables. A record that is missing from another table could expose an older row.
+        var scopes = header.IsClean == 0 ? ["1"] : connection.Query<string>(
+            "SELECT name FROM sqlite_schema WHERE name IN ('log', 'changes', 'notes')");
+        if (scopes.Select(scope => connection.QueryFirst<string>($"PRAGMA quick_check({scope})"))
+            .FirstOrDefault(result => result != "ok") is { } checkResult)
         {
             throw SqliteErrors.CreateCorruptionError(files, checkResult);
         }

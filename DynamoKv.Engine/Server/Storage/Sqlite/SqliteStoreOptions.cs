@@ -60,4 +60,7 @@ public sealed record SqliteStoreOptions
 
     /// <summary>The page limit, or null for SQLite's default. Reaching it counts as a full disk.</summary>
     public long? MaxPages { get; init; }
+
+    /// <summary>Lets a memtable exceed its other limits, up to this size or that of the stored data.</summary>
+    internal long MaxMemtableBytes { get; init; }
 }

@@ -10,8 +10,15 @@ internal sealed record StoreHeader(string Node, long Incarnation, long IsClean, 
 {
     public StoreCounts Counts => new(Keys, Tombstones, Bytes);
 
-    public static StoreHeader Load(SqliteConnection connection) => connection.QuerySingle<StoreHeader>(
-        "SELECT node, incarnation, is_clean AS IsClean, keys, tombstones, bytes FROM store WHERE id = 1");
+    public static StoreHeader Load(SqliteConnection connection)
+    {
+        using var row = new SqliteStatement(
+            connection, "SELECT node, incarnation, is_clean, keys, tombstones, bytes FROM store WHERE id = 1");
+        return row.Step()
+            ? new(Encoding.UTF8.GetString(row.GetBlob(0)), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3),
+                row.GetInt64(4), row.GetInt64(5))
+            : throw SqliteErrors.Corrupt("its header row is missing");
+    }
 
     /// <summary>Records a clean shutdown, so that the next open can skip the integrity check.</summary>
     public static void MarkClean(SqliteConnection connection) => connection.Execute("UPDATE store SET is_clean = 1");

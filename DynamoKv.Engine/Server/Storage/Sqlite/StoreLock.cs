@@ -19,8 +19,7 @@ internal sealed class StoreLock : IDisposable
     {
         try
         {
-            return new StoreLock(
-                new FileStream(files.LockFile, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None));
+            return new StoreLock(PrivateFile.Open(files.LockFile, FileMode.OpenOrCreate));
         }
         catch (IOException inUse) when (!DiskErrors.IsFull(inUse) && !DiskErrors.IsReadOnly(inUse))
         {

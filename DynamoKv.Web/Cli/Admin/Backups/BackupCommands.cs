@@ -10,12 +10,6 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// <summary>Implements the 'backup' and 'restore' commands for node backups and cluster exports.</summary>
 internal static class BackupCommands
 {
-    private const int CopyBufferSize = 128 * 1024;
-
-    /// <summary>
-    /// Runs the 'backup' command. The data is written to a temporary file, verified and then renamed, so the target
-    /// file is never incomplete.
-    /// </summary>
     public static async Task<int> BackupAsync(AdminCommandContext call)
     {
         if (call.GetOption("check") is { } existingPath)
@@ -24,14 +18,14 @@ internal static class BackupCommands
                 ? throw new SettingException(
                     "--check and --out cannot be used together. --check only reads an "
                     + "existing file, and a file written with --out is verified automatically.")
-                : await BackupVerifier.RunAsync(call, Path.GetFullPath(existingPath));
+                : await BackupVerifier.RunAsync(call, existingPath);
         }
 
         var isExport = call.HasOption("export");
-        if (call.HasOption("partial") && !isExport)
+        if (call.HasOption("partial") && call.HasOption("all"))
         {
             throw new SettingException(
-                "--partial requires --export. It is not needed with --all, which always skips unreachable members.");
+                "--partial cannot be used with --all, which always skips unreachable members.");
         }
 
         if (call.HasOption("prefix") && !isExport)
@@ -39,63 +33,30 @@ internal static class BackupCommands
             throw new SettingException("--prefix requires --export. A node backup always contains all of the node's keys.");
         }
 
-        var file = Path.GetFullPath(call.GetOption("out") ?? throw new SettingException(
-            $"The 'backup' command requires --out <file>. {SpellingSuggestions.FormatHelpHint("backup")}"));
+        var target = call.GetOption("out") ?? throw new SettingException(
+            $"The 'backup' command requires --out <file>. {SpellingSuggestions.FormatHelpHint("backup")}");
         if (call.HasOption("all"))
         {
             return isExport
                 ? throw new SettingException("--export and --all cannot be used together. An export already covers the whole cluster.")
-                : await ClusterBackup.WriteAsync(call, file);
+                : target == "-" ? throw new SettingException("--all writes one file per member. Specify a folder with --out.")
+                : await ClusterBackup.WriteAsync(call, Path.GetFullPath(target));
         }
 
-        if (Directory.Exists(file))
-        {
-            throw new SettingException(
-                $"{file} is a folder. Specify a file, or use --all to back up every member into the folder.");
-        }
-
-        WritableFolder.EnsureWritable(Path.GetDirectoryName(file) ?? file, "--out");
-        if (File.Exists(file) && BackupFileReader.DetectKind(file) == BackupKind.Other)
-        {
-            throw new SettingException($"The file {file} already exists and is not a backup. Specify a different file.");
-        }
-
-        var rows = isExport ? await ClusterExport.WriteAsync(call, file) : await DownloadNodeBackupAsync(call, call.Client, file);
-        return await PrintSummaryAsync(call, "written", rows, file);
+        using var output = BackupOutput.Open(call, target);
+        var rows = isExport ? await ClusterExport.WriteAsync(call, output) : await DownloadNodeBackupAsync(call, call.Client, output);
+        return await PrintSummaryAsync(call, "written", rows, output.Name, output.IsStandardOutput ? call.ErrorOutput : null);
     }
 
-    /// <summary>Downloads a node's backup to a file and returns the number of rows.</summary>
-    public static async Task<long> DownloadNodeBackupAsync(AdminCommandContext call, AdminClient client, string file)
+    /// <summary>Downloads a node's backup and returns the number of rows.</summary>
+    public static async Task<long> DownloadNodeBackupAsync(AdminCommandContext call, AdminClient client, BackupOutput output)
     {
-        using var response = await client.SendStreamingAsync(HttpMethod.Get, "/api/v1/backup", null);
-        return await SaveVerifiedAsync(call, client, response, file, NodeBackup.Verify);
-    }
-
-    /// <summary>
-    /// Downloads a response to a temporary file, verifies the file and renames it to the target. Returns the number of
-    /// rows.
-    /// </summary>
-    public static async Task<long> SaveVerifiedAsync(
-        AdminCommandContext call, AdminClient client, HttpResponseMessage response, string file, Func<IEnumerable<string>, long> verifyAndCountRows)
-    {
-        var temporary = $"{file}.{Environment.ProcessId.ToString(CultureInfo.InvariantCulture)}.part";
-        try
-        {
-            await DownloadToFileAsync(client, response, temporary);
-            var rows = verifyAndCountRows(File.ReadLines(temporary));
-            if (File.Exists(file) && BackupFileReader.FindOverwriteProblem(file, temporary) is { } reason)
-            {
-                AtomicFile.Rename(file, $"{file}.previous");
-                await call.WarnAsync($"The existing file was kept as {file}.previous because it {reason}.");
-            }
-
-            AtomicFile.Rename(temporary, file);
-            return rows;
-        }
-        finally
-        {
-            File.Delete(temporary); // Does nothing if the file was renamed.
-        }
+        var query = call.HasOption("partial") ? $"?{ExportStreamResult.AllowPartialQuery}" : "";
+        using var response = await client.SendStreamingAsync(HttpMethod.Get, "/api/v1/backup" + query, null);
+        var reader = new BackupReader(node: null);
+        var rows = await output.SaveAsync(call, client, response, lines => reader.ReadRows(lines).LongCount());
+        await call.WarnAsync(RestoreMessages.FormatShortfall(rows, reader.MissingRows));
+        return rows;
     }
 
     /// <summary>
@@ -104,15 +65,16 @@ internal static class BackupCommands
     /// </summary>
     public static async Task<int> RestoreAsync(AdminCommandContext call)
     {
-        var file = Path.GetFullPath(call.GetOption("file") ?? throw new SettingException(
-            $"The 'restore' command requires --file <file>. {SpellingSuggestions.FormatHelpHint("restore")}"));
+        var file = call.GetOption("file") ?? throw new SettingException(
+            $"The 'restore' command requires --file <file>. {SpellingSuggestions.FormatHelpHint("restore")}");
         if (Directory.Exists(file))
         {
             throw new SettingException(
                 $"{file} is a folder. Specify one member's backup file, such as {Path.Combine(file, "node-1.backup")}.");
         }
 
-        var kind = BackupFileReader.DetectKind(file);
+        using var input = await BackupInput.OpenAsync(call, file);
+        (var kind, file) = (input.Kind, input.Name);
         if (kind is BackupKind.Empty or BackupKind.Other && (call.HasOption("id") || !call.HasOption("url")))
         {
             throw new SettingException(
@@ -133,7 +95,7 @@ internal static class BackupCommands
             return call.GetOption("url") is null || call.HasOption("id")
                 ? throw new SettingException(
                     $"{file} is a cluster export, not a node backup. Specify the cluster with --url, and omit --id.")
-                : await ClusterImport.RunAsync(call, file);
+                : await ClusterImport.RunAsync(call, input.Path);
         }
 
         if (call.GetOption("id") is not { } id || call.GetOption("data") is not { } folder || !NodeId.TryParse(id, out var node))
@@ -145,10 +107,10 @@ internal static class BackupCommands
             ? throw new SettingException(
                 $"{folder} is the folder of a single node. Set --data to "
                 + "its parent folder, as you do when starting the node.")
-            : await RestoreNodeAsync(call, file, node, folder);
+            : await RestoreNodeAsync(call, input, node, folder);
     }
 
-    private static async Task<int> RestoreNodeAsync(AdminCommandContext call, string file, NodeId node, string folder)
+    private static async Task<int> RestoreNodeAsync(AdminCommandContext call, BackupInput input, NodeId node, string folder)
     {
         var nodeFolder = Path.Combine(folder, node.Value);
         WritableFolder.Prepare(nodeFolder, "--data");
@@ -156,8 +118,9 @@ internal static class BackupCommands
         var now = Instant.Zero + (TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch);
         using var stores = new SqliteStoreFactory(folder);
         var report = NodeBackup.Restore(
-            stores, node, BackupFileReader.ReadNonBlankLines(file), VersionRules.For(NodeOptions.AllFeatures.VersionMode),
+            stores, node, input.ReadLines(), VersionRules.For(NodeOptions.AllFeatures.VersionMode),
             new RestoreTerms(now, grace, call.HasOption("deleted-keys-may-return")));
+        grace = report.Grace ?? grace;
         if (!report.IsRestored)
         {
             throw new RestoreRefusedException(RestoreMessages.FormatRejection(report, grace));
@@ -165,39 +128,16 @@ internal static class BackupCommands
 
         var code = await PrintSummaryAsync(call, "merged", report.Rows, nodeFolder);
         await call.WarnAsync(RestoreMessages.FormatWarning(report, grace));
+        await call.WarnAsync(RestoreMessages.FormatShortfall(report.Rows, report.MissingRows));
         return code;
     }
 
-    private static async Task DownloadToFileAsync(AdminClient client, HttpResponseMessage response, string temporary)
-    {
-        var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write, BufferSize = CopyBufferSize };
-        if (!OperatingSystem.IsWindows())
-        {
-            // Restrict access, because the file contains all stored data.
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        }
-
-        try
-        {
-            await using var target = new FileStream(temporary, options);
-            await using var source = await response.Content.ReadAsStreamAsync();
-            await source.CopyToAsync(target, CopyBufferSize);
-            await target.FlushAsync();
-            target.Flush(flushToDisk: true);
-        }
-        catch (Exception error) when (error is HttpRequestException or HttpIOException)
-        {
-            throw ExportErrorLine.ParseOrNull(File.ReadLines(temporary).LastOrDefault()) is { } exportError
-                ? new RequestRejectedException($"{exportError.Error} Nothing was written.")
-                : new ServerUnreachableException(
-                    $"The connection to {client.Url} was lost during the download. Nothing was written. {error.Message}");
-        }
-    }
-
-    private static async Task<int> PrintSummaryAsync(AdminCommandContext call, string outcome, long rows, string path)
+    private static async Task<int> PrintSummaryAsync(
+        AdminCommandContext call, string outcome, long rows, string path, TextWriter? output = null)
     {
         var count = rows.ToString(CultureInfo.InvariantCulture);
-        await call.Output.WriteLineAsync(call.IsJsonOutput ? $"{{\"{outcome}\":{count}}}" : $"{RowCountFormatter.FormatWithVerb(rows)} {outcome}: {path}");
+        await (output ?? call.Output).WriteLineAsync(
+            call.IsJsonOutput ? $"{{\"{outcome}\":{count}}}" : $"{RowCountFormatter.FormatWithVerb(rows)} {outcome}: {path}");
         return ExitCodes.Success;
     }
 }

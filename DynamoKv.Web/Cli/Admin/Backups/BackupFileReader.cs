@@ -22,10 +22,23 @@ internal enum BackupKind
 /// <summary>Reads backup and export files, which other programs may have modified.</summary>
 internal static partial class BackupFileReader
 {
-    private const string HeaderPrefix = "{\"dynamokv_backup\":";
+    public const string HeaderPrefix = "{\"dynamokv_backup\":";
 
     public static IEnumerable<string> ReadNonBlankLines(string file) =>
         File.ReadLines(file).Where(line => !string.IsNullOrWhiteSpace(line));
+
+    /// <summary>Reads a stream once, and closes it.</summary>
+    public static IEnumerable<string> ReadNonBlankLines(Stream stream)
+    {
+        using var reader = new StreamReader(stream, bufferSize: 64 << 10);
+        while (reader.ReadLine() is { } line)
+        {
+            if (!string.IsNullOrWhiteSpace(line))
+            {
+                yield return line;
+            }
+        }
+    }
 
     public static BackupKind DetectKind(string file) => ReadNonBlankLines(file).FirstOrDefault() switch
     {

@@ -5,16 +5,28 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// <summary>Verifies a backup file, an export, or every file in a backup folder, without modifying them.</summary>
 internal static class BackupVerifier
 {
-    public static Task<int> RunAsync(AdminCommandContext call, string path) => Directory.Exists(path)
-        ? VerifyFolderAsync(call, path)
-        : BackupFileReader.DetectKind(path) switch
+    // Reaping and handoff can remove some rows while a backup runs.
+    private const double MaxMissingShare = 0.01;
+
+    public static async Task<int> RunAsync(AdminCommandContext call, string path)
+    {
+        if (Directory.Exists(path))
         {
-            BackupKind.Node => ClusterBackup.PrintSummaryAsync(call, "whole", [Verify(path)], path),
-            BackupKind.Export => VerifyExportAsync(call, path),
-            BackupKind.Empty => throw new RequestRejectedException($"The file {path} is empty, so there is nothing to restore."),
+            return await VerifyFolderAsync(call, Path.GetFullPath(path));
+        }
+
+        using var input = await BackupInput.OpenAsync(call, path);
+        return await (input.Kind switch
+        {
+            BackupKind.Node => ClusterBackup.PrintSummaryAsync(
+                call, "whole", [Verify(call, input.Name, input.ReadLines())], input.Name),
+            BackupKind.Export => VerifyExportAsync(call, input),
+            BackupKind.Empty => throw new RequestRejectedException(
+                $"The file {input.Name} is empty, so there is nothing to restore."),
             BackupKind.Other or _ => throw new RequestRejectedException(
-                $"The file {path} is not a backup or an export. Specify a different file."),
-        };
+                $"The file {input.Name} is not a backup or an export. Specify a different file."),
+        });
+    }
 
     private static async Task<int> VerifyFolderAsync(AdminCommandContext call, string folder)
     {
@@ -24,7 +36,7 @@ internal static class BackupVerifier
         {
             try
             {
-                rows.Add(Verify(Path.Combine(folder, Path.GetFileName(part.File)), part.Sha256));
+                rows.Add(Verify(call, Path.Combine(folder, Path.GetFileName(part.File)), part.Sha256));
             }
             catch (Exception problem) when (problem is RequestRejectedException or IOException or UnauthorizedAccessException)
             {
@@ -41,25 +53,34 @@ internal static class BackupVerifier
                     + "Make a new backup, or keep an older one."]));
     }
 
-    private static async Task<int> VerifyExportAsync(AdminCommandContext call, string file)
+    private static async Task<int> VerifyExportAsync(AdminCommandContext call, BackupInput input)
     {
-        var rows = await ClusterImport.ValidateFileAsync(file, errorSuffix: "");
+        var rows = await ClusterImport.ValidateFileAsync(input.Path, errorSuffix: "");
         await call.WarnAsync(
             "An export has no checksum or end marker, so truncation cannot be detected. "
             + "Compare the row count with the count that was reported when the export was written.");
-        return await ClusterBackup.PrintSummaryAsync(call, "readable", [rows], file);
+        return await ClusterBackup.PrintSummaryAsync(call, "readable", [rows], input.Name);
     }
 
-    private static long Verify(string file, string sha256) =>
+    private static long Verify(AdminCommandContext call, string file, string sha256) =>
         !File.Exists(file) ? throw new RequestRejectedException($"The file {file} is listed in the manifest but is missing.")
-        : BackupManifestEntry.ComputeSha256(file) == sha256 ? Verify(file)
+        : BackupManifestEntry.ComputeSha256(file) == sha256 ? Verify(call, file, BackupFileReader.ReadNonBlankLines(file))
         : throw new RequestRejectedException($"The SHA-256 checksum of {file} does not match the manifest.");
 
-    private static long Verify(string file)
+    private static long Verify(AdminCommandContext call, string file, IEnumerable<string> lines)
     {
         try
         {
-            return NodeBackup.Verify(BackupFileReader.ReadNonBlankLines(file));
+            var reader = new BackupReader(node: null);
+            var rows = reader.ReadRows(lines).LongCount();
+            if (RestoreMessages.FormatShortfall(rows, reader.MissingRows) is { } shortfall)
+            {
+                var message = $"{Path.GetFileName(file)}: {shortfall}";
+                call.ErrorOutput.WriteLine(
+                    reader.MissingRows > rows * MaxMissingShare ? throw new RequestRejectedException(message) : message);
+            }
+
+            return rows;
         }
         catch (BackupRefusedException error)
         {

@@ -72,7 +72,8 @@ internal static class ClusterBackup
     private static async Task<BackupManifestEntry> WriteAsync(AdminCommandContext call, AdminClient client, string node, string folder)
     {
         var file = $"{node}.backup";
-        var rows = await BackupCommands.DownloadNodeBackupAsync(call, client, Path.Combine(folder, file));
+        using var output = new BackupOutput(Path.Combine(folder, file));
+        var rows = await BackupCommands.DownloadNodeBackupAsync(call, client, output);
         await call.ErrorOutput.WriteLineAsync($"{node}: {RowCountFormatter.FormatWithVerb(rows)} written");
         return new BackupManifestEntry(node, client.Url, file, rows, BackupManifestEntry.ComputeSha256(Path.Combine(folder, file)));
     }

@@ -14,11 +14,11 @@ internal static class ClusterExport
     /// Writes the export and returns its row count. Prints a warning if a member did not respond or a line is too long
     /// to import.
     /// </summary>
-    public static async Task<long> WriteAsync(AdminCommandContext call, string file)
+    public static async Task<long> WriteAsync(AdminCommandContext call, BackupOutput output)
     {
         try
         {
-            return await DownloadAsync(call, file);
+            return await DownloadAsync(call, output);
         }
         catch (RequestRejectedException error)
         {
@@ -27,14 +27,14 @@ internal static class ClusterExport
         }
     }
 
-    private static async Task<long> DownloadAsync(AdminCommandContext call, string file)
+    private static async Task<long> DownloadAsync(AdminCommandContext call, BackupOutput output)
     {
         var query = new QueryString(call.HasOption("partial") ? PartialQueryString : null);
         var prefix = call.GetOption("prefix");
         query = prefix is null ? query : query.Add(ApiQueryParameters.Prefix.Name, prefix);
         using var response = await call.Client.SendStreamingAsync(HttpMethod.Get, ExportPath + query.Value, null);
         List<string> oversizedKeys = [];
-        var rows = await BackupCommands.SaveVerifiedAsync(call, call.Client, response, file, lines => CountRows(lines, prefix, oversizedKeys));
+        var rows = await output.SaveAsync(call, call.Client, response, lines => CountRows(lines, prefix, oversizedKeys));
         var coverage = response.Headers.TryGetValues(ExportStreamResult.CoverageHeader, out var values) ? values.First().Split(" of ") : [];
         if (coverage is [var responded, var all] && responded != all)
         {

@@ -30,6 +30,12 @@ internal static class RestoreMessages
         _ => null,
     };
 
+    /// <summary>Returns a warning if the node had more rows than an unverified backup holds; otherwise, null.</summary>
+    public static string? FormatShortfall(long rows, long missing) => missing == 0 ? null : string.Create(
+        CultureInfo.InvariantCulture,
+        $"The backup has {rows:N0} rows, but the node had {rows + missing:N0} when the backup started. Unless those "
+        + $"rows were reaped or moved meanwhile, the backup is incomplete. Prefer another backup.");
+
     private static string FormatReason(RestoreReport report, TimeSpan grace) => report.HasForgotten
         ? "This node has already reaped the tombstones of deletes made after the backup"
         : $"The backup is {DurationText.Coarse(report.Age!.Value)} old, and the cluster reaps tombstones after {DurationText.Coarse(grace)}";

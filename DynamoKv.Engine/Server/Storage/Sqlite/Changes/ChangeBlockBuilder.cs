@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Storage.Sqlite.Changes;
 /// <remarks>A block that overlapped two ranges would join them, and ranges would grow with every flush.</remarks>
 internal sealed class ChangeBlockBuilder(ChangeBuffer buffer)
 {
-    // Larger blocks are cheaper to write and to delete, but a lookup reads a whole block.
+    // Larger blocks are cheaper to write and to delete, but a lookup follows the chain of their pages.
     private const int TargetBytes = 16 << 10;
 
     private readonly RowPack _rows = new();

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using SQLitePCL;
 
 namespace DynamoKv.Engine.Storage.Sqlite.Changes;
 
@@ -10,7 +11,7 @@ internal sealed class ChangeBuffer : IDisposable
 {
     private readonly SqliteConnection _connection;
     private readonly SqliteCheckpointScheduler _checkpoints;
-    private readonly SqliteStatement _insert, _delete, _read, _readAll, _rollback;
+    private readonly SqliteStatement _insert, _delete, _readAll, _rollback;
     private byte[] _block = [];
     private long _lastId;
     private bool _isChanged;
@@ -22,7 +23,6 @@ internal sealed class ChangeBuffer : IDisposable
         // Uses SELECT so that a failed insert rolls back only this statement; see SqliteRowWriter.
         _insert = new SqliteStatement(connection, "INSERT INTO changes (id, rows) SELECT ?1, ?2 WHERE true");
         _delete = new SqliteStatement(connection, "DELETE FROM changes WHERE id = ?1");
-        _read = new SqliteStatement(connection, "SELECT rows FROM changes WHERE id = ?1");
         _readAll = new SqliteStatement(connection, "SELECT id, rows FROM changes ORDER BY id");
         _rollback = new SqliteStatement(connection, "ROLLBACK");
         LoadIndex();
@@ -38,12 +38,18 @@ internal sealed class ChangeBuffer : IDisposable
             var hash = ChangeBlock.HashKey(key);
             for (var position = blocks.Count - 1; position >= 0; position--)
             {
-                var rows = blocks[position].MayContain(hash) ? ReadBlock(blocks[position]) : [];
-                while (RowPack.TryReadNext(ref rows, out row))
+                var block = blocks[position];
+                for (var index = block.FindRow(hash); index >= 0; index = block.FindRow(hash, before: index))
                 {
-                    if (row.Key.SequenceEqual(key))
+                    var bytes = Read(block, block.GetExtent(index));
+                    if (RowPack.TryReadNext(ref bytes, out row) && row.Key.SequenceEqual(key))
                     {
                         return true;
+                    }
+
+                    if (!row.HasValidChecksum)
+                    {
+                        throw SqliteErrors.Corrupt("a row in its change buffer is unreadable");
                     }
                 }
             }
@@ -56,20 +62,7 @@ internal sealed class ChangeBuffer : IDisposable
     public bool Contains(ReadOnlySpan<byte> key) => TryGet(key, out _);
 
     /// <summary>Returns a block's content, which is valid until the next block is read.</summary>
-    public ReadOnlySpan<byte> ReadBlock(ChangeBlock block)
-    {
-        try
-        {
-            var rows = _read.Bind(1, block.Id).Step() ? _read.GetBlob(0) : [];
-            _block = rows.Length <= _block.Length ? _block : new byte[2 * rows.Length];
-            rows.CopyTo(_block);
-            return _block.AsSpan(0, rows.Length);
-        }
-        finally
-        {
-            _read.Reset();
-        }
-    }
+    public ReadOnlySpan<byte> ReadBlock(ChangeBlock block) => Read(block, (0, block.Bytes));
 
     /// <summary>Appends a block. Changes nothing if the block does not fit.</summary>
     public void Append(RowPack rows) => Insert(++_lastId, rows);
@@ -123,11 +116,25 @@ internal sealed class ChangeBuffer : IDisposable
 
     public void Dispose()
     {
-        SqliteStatement[] statements = [_insert, _delete, _read, _readAll, _rollback];
+        SqliteStatement[] statements = [_insert, _delete, _readAll, _rollback];
         foreach (var statement in statements)
         {
             statement.Dispose();
         }
+    }
+
+    private ReadOnlySpan<byte> Read(ChangeBlock block, (int Offset, int Length) extent)
+    {
+        _block = extent.Length <= _block.Length ? _block : new byte[2 * extent.Length];
+        var bytes = _block.AsSpan(0, extent.Length);
+        var result = raw.sqlite3_blob_open(_connection.Handle, "main", "changes", "rows", block.Id, 0, out var blob);
+        using (blob)
+        {
+            result = result == raw.SQLITE_OK ? raw.sqlite3_blob_read(blob, bytes, extent.Offset) : result;
+            SqliteException.ThrowExceptionForRC(result, _connection.Handle);
+        }
+
+        return bytes;
     }
 
     private void Insert(long id, RowPack rows)

@@ -11,14 +11,16 @@ internal sealed class ChangeMerger(ChangeBuffer buffer, SqliteRowWriter table)
     private ChangeRange? _range;
     private int _mergedRows;
 
-    /// <summary>Merges up to the given number of rows while the buffer or one of its ranges is too large.</summary>
-    public void Merge(long rowLimit, long maxBufferBytes)
+    /// <summary>Merges the given rows, and at least the given bytes, while the buffer or a range is too large.</summary>
+    public void Merge(long rows, long bytes, long maxBufferBytes)
     {
-        while (rowLimit > 0 && (_range ?? TryStart(maxBufferBytes)) is { } range)
+        while ((rows > 0 || bytes > 0) && (_range ?? TryStart(maxBufferBytes)) is { } range)
         {
-            for (; _mergedRows < _rows.Count && rowLimit > 0; _mergedRows++, rowLimit--)
+            for (; _mergedRows < _rows.Count && (rows > 0 || bytes > 0); _mergedRows++, rows--)
             {
-                table.Apply(_rows[_mergedRows]);
+                var row = _rows[_mergedRows];
+                table.Apply(row);
+                bytes -= row.Key.Length + row.Versions.Length;
             }
 
             if (_mergedRows == _rows.Count)

@@ -1,0 +1,11 @@
+namespace DynamoKv.Engine.Storage;
+
+/// <summary>Describes corrupt rows in the same words for status, the log, backups, exports and repairs.</summary>
+internal static class CorruptRowText
+{
+    /// <summary>Returns null if the node has no corrupt rows.</summary>
+    public static string? Describe(NodeId node, int count) => count == 0 ? null
+        : $"{node} has {CountedNoun.Format(count, "corrupt row")}, so it cannot provide a complete backup, export or "
+            + "transfer. If 'admin repair' does not fix this, stop the node, move its data folder aside, and restart it "
+            + "with --seeds to rebuild it. Without other replicas, save the intact rows first with 'backup --partial'.";
+}

@@ -1,0 +1,67 @@
+using System.Diagnostics;
+using Dapper;
+using DynamoKv.Benchmarks.Processes;
+using DynamoKv.Tests.Hosting.Startup;
+using Microsoft.Data.Sqlite;
+
+namespace DynamoKv.Tests.Cli.Admin;
+
+/// <summary>Tests backups through pipes, and the commands that must report a corrupt row.</summary>
+[Slow]
+public sealed class BackupIntegrityTests : IAsyncDisposable
+{
+    private readonly NodeServers _nodes = new();
+
+    public ValueTask DisposeAsync() => _nodes.DisposeAsync();
+
+    [Fact]
+    public async Task A_corrupt_row_fails_backup_export_and_repair_until_it_is_rewritten()
+    {
+        await _nodes.StartAsync(0, "a/node-1");
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await _nodes.StopAsync(0);
+        using (var database = new SqliteConnection($"Data Source={_nodes.Folder("a/node-1/replica.db")};Pooling=False"))
+        {
+            await database.ExecuteAsync("UPDATE log SET checksum = 1; UPDATE rows SET checksum = 1");
+        }
+
+        await _nodes.StartAsync(0, "a/node-1");
+        var file = _nodes.Folder("node.backup");
+
+        await AssertExitAsync(1, "1 corrupt row", "backup", "--out", file);
+        await AssertExitAsync(1, "1 corrupt row", "backup", "--export", "--out", file);
+        await AssertExitAsync(1, "--seeds", "admin", "repair");
+        Assert.False(File.Exists(file));
+        await AssertExitAsync(0, "incomplete", "backup", "--partial", "--out", file);
+        await AssertExitAsync(1, "incomplete", "backup", "--check", file);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await AssertExitAsync(0, "1 row", "backup", "--out", file);
+    }
+
+    [Fact]
+    public async Task A_backup_can_be_piped_into_a_restore()
+    {
+        Requires.Unix("a shell pipeline");
+        await _nodes.StartAsync(0, "a/node-1");
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        const string Script = """
+            dotnet "$0" backup --url "$1" --out - | dotnet "$0" restore --file - --id node-1 --data "$2"
+            """;
+
+        using var pipeline = Process.Start(
+            "sh", ["-c", Script, RealNode.DefaultAssemblyPath, _nodes.Url(0), _nodes.Folder("b")]);
+        await pipeline.WaitForExitAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(0, pipeline.ExitCode);
+        await _nodes.StartAsync(1, "b/node-1");
+        Assert.Equal(200, (await _nodes.SendAsync(1, "GET", "data/cart")).Status);
+    }
+
+    private async Task AssertExitAsync(int code, string text, params string[] arguments)
+    {
+        using var output = new StringWriter();
+        var actual = await CliRunner.RunAsync([.. arguments, "--url", _nodes.Url(0)], output, output);
+        Assert.Contains(text, output.ToString(), StringComparison.Ordinal);
+        Assert.Equal(code, actual);
+    }
+}

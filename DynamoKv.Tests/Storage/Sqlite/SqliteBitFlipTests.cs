@@ -1,0 +1,125 @@
+using Dapper;
+using DynamoKv.Engine.Storage.Sqlite;
+using static DynamoKv.Tests.Storage.TestRows;
+
+namespace DynamoKv.Tests.Storage.Sqlite;
+
+/// <summary>Tests that damage anywhere in a database gives the right rows or an error, never fewer rows.</summary>
+public sealed class SqliteBitFlipTests : SqliteStoreTestBase
+{
+    private const int PageBytes = 1_024, KeyCount = 300;
+
+    private static readonly SqliteStoreOptions Options =
+        new() { PageBytes = PageBytes, FoldAfterRows = 30, Durability = SqliteDurability.Normal };
+
+    [Theory]
+    [InlineData(1, 150)]
+    [SlowData(2, 3_000)]
+    public void A_flipped_bit_never_changes_a_scan_silently(int seed, int trials)
+    {
+        var random = new DeterministicRandom((ulong)seed);
+        var (expected, intact, reported) = (Populate(random), File.ReadAllBytes(Files.Database), 0);
+        for (var trial = 0; trial < trials; trial++)
+        {
+            // Half of the flips hit a page's header and cell pointers, which no checksum covers.
+            var offset = (random.NextInt32(intact.Length / PageBytes) * PageBytes) + random.NextInt32(trial % 2 == 0 ? 24 : PageBytes);
+            var damaged = intact.ToArray();
+            damaged[offset] ^= (byte)(1 << random.NextInt32(8));
+            File.Delete(Files.WriteAheadLog);
+            File.WriteAllBytes(Files.Database, damaged);
+
+            var rows = TryScan();
+
+            reported += rows is null ? 1 : 0;
+            Assert.True(rows?.SequenceEqual(expected) != false, $"Trial {trial}: the flip at byte {offset} was silent.");
+        }
+
+        Assert.InRange(reported, trials / 10, trials - 1);
+    }
+
+    [Fact]
+    public void Writes_during_a_scan_cause_no_false_alarm_and_hide_no_lost_row()
+    {
+        var random = new DeterministicRandom(3);
+        Populate(random);
+        ScanWhileWriting();
+
+        ExecuteSqlDirectly("UPDATE store SET keys = keys + 1");
+
+        Assert.Contains("a scan found only", Assert.Throws<StoreFailedException>(ScanWhileWriting).Message, StringComparison.Ordinal);
+
+        void ScanWhileWriting()
+        {
+            using var store = OpenStore(Options);
+            for (Key? last = null; store.Scan(last, 20) is [_, ..] page; last = page[random.NextInt32(page.Count)].Key)
+            {
+                for (var write = 0; write < 20; write++)
+                {
+                    store.Write(ToKey($"key-{random.NextInt32(KeyCount)}"), write % 2 == 0 ? SiblingSet.Empty : CreateValue("new"));
+                }
+
+                store.Commit();
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData("replica.db", false)]
+    [InlineData("replica.db", true)]
+    [InlineData("replica.db-wal", false)]
+    public void A_commit_fails_for_good_after_a_file_was_moved_or_replaced(string name, bool isReplaced)
+    {
+        Requires.Unix("moving an open file");
+        using var stores = new SqliteStoreFactory(RootDirectory);
+        var (store, path) = (stores.Open(NodeA), Path.Combine(Files.Folder, name));
+        File.Move(path, path + ".moved");
+        if (isReplaced)
+        {
+            File.Copy(path + ".moved", path);
+        }
+
+        store.Write(ToKey("cart"), CreateValue("milk"));
+
+        Assert.Throws<StoreFailedException>(store.Commit);
+        store.Dispose();
+        Assert.Contains("moved or replaced", Assert.Throws<StoreRefusedException>(() => stores.Open(NodeA)).Message, StringComparison.Ordinal);
+    }
+
+    private List<KeyValuePair<Key, SiblingSet>> Populate(DeterministicRandom random)
+    {
+        using var store = OpenStore(Options);
+        for (var write = 1; write <= 1_000; write++)
+        {
+            store.Write(ToKey($"key-{random.NextInt32(KeyCount)}"), CreateValue($"{write}".PadRight(write % 50 == 0 ? 2_000 : 9)));
+            if (write % 5 == 0)
+            {
+                store.Commit();
+            }
+        }
+
+        Assert.All(
+            ["rows", "long_rows", "log", "changes"],
+            table => Assert.NotEqual(0, store.Connection.QuerySingle<int>($"SELECT count(*) FROM {table}")));
+        return [.. store.Scan(null, KeyCount)];
+    }
+
+    // Returns null if the store reported damage.
+    private List<KeyValuePair<Key, SiblingSet>>? TryScan()
+    {
+        try
+        {
+            using var store = OpenStore(Options);
+            List<KeyValuePair<Key, SiblingSet>> rows = [];
+            for (Key? last = null; store.Scan(last, 16) is [_, ..] page; last = page[^1].Key)
+            {
+                rows.AddRange(page);
+            }
+
+            return store.CorruptRowCount == 0 ? rows : null;
+        }
+        catch (Exception error) when (error is StoreFailedException or StoreRefusedException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,132 @@
+using DynamoKv.Engine.Storage.Files;
+using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Hosting;
+using DynamoKv.Web.Hosting.Configuration;
+using Microsoft.Win32.SafeHandles;
+
+namespace DynamoKv.Web.Cli.Admin.Backups;
+
+/// <summary>Saves a backup or export to a file, which appears only once it is verified, or to a pipe.</summary>
+internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposable
+{
+    private const int BufferSize = 128 * 1024;
+    private const string StandardOutputName = "standard output";
+
+    public string Name => path;
+
+    public bool IsStandardOutput => path == StandardOutputName;
+
+    /// <exception cref="SettingException">The target is a folder or some other file, or is not writable.</exception>
+    public static BackupOutput Open(AdminCommandContext call, string target)
+    {
+        if (target is "-" or "/dev/stdout")
+        {
+            return new BackupOutput(StandardOutputName, OpenStandardOutput(call));
+        }
+
+        var file = Path.GetFullPath(target);
+        if (Directory.Exists(file))
+        {
+            throw new SettingException(
+                $"{file} is a folder. Specify a file, or use --all to back up every member into the folder.");
+        }
+
+        if (OpenIfPipe(file) is { } stream)
+        {
+            return new BackupOutput(file, stream);
+        }
+
+        WritableFolder.EnsureWritable(Path.GetDirectoryName(file) ?? file, "--out");
+        return File.Exists(file) && BackupFileReader.DetectKind(file) == BackupKind.Other
+            ? throw new SettingException($"The file {file} already exists and is not a backup. Specify a different file.")
+            : new BackupOutput(file);
+    }
+
+    /// <summary>Downloads and verifies a response, and returns the number of rows.</summary>
+    public async Task<long> SaveAsync(
+        AdminCommandContext call, AdminClient client, HttpResponseMessage response,
+        Func<IEnumerable<string>, long> verifyAndCountRows)
+    {
+        await using var source = await response.Content.ReadAsStreamAsync();
+        if (pipe is not null)
+        {
+            return await CopyAsync(pipe, "The output is incomplete.");
+        }
+
+        var temporary = $"{path}.{Environment.ProcessId.ToString(CultureInfo.InvariantCulture)}.part";
+        try
+        {
+            long rows;
+            await using (var file = PrivateFile.Open(temporary, FileMode.Create))
+            {
+                rows = await CopyAsync(file, "Nothing was written.");
+                file.Flush(flushToDisk: true);
+            }
+
+            if (File.Exists(path) && BackupFileReader.FindOverwriteProblem(path, temporary) is { } reason)
+            {
+                AtomicFile.Rename(path, $"{path}.previous");
+                await call.WarnAsync($"The existing file was kept as {path}.previous because it {reason}.");
+            }
+
+            AtomicFile.Rename(temporary, path);
+            return rows;
+        }
+        finally
+        {
+            File.Delete(temporary); // Does nothing if the file was renamed.
+        }
+
+        async Task<long> CopyAsync(Stream target, string consequence)
+        {
+            try
+            {
+                return await Task.Run(() => verifyAndCountRows(CopyLines(source, target, consequence)));
+            }
+            catch (Exception error) when (error is HttpRequestException or HttpIOException)
+            {
+                throw new ServerUnreachableException(
+                    $"The connection to {client.Url} was lost during the download. {consequence} {error.Message}");
+            }
+        }
+    }
+
+    public void Dispose() => pipe?.Dispose();
+
+    // An error line is copied too, so that a restore at the other end of a pipe rejects the input.
+    private static IEnumerable<string> CopyLines(Stream source, Stream target, string consequence)
+    {
+        using var writer = new StreamWriter(target, bufferSize: BufferSize, leaveOpen: true) { NewLine = "\n" };
+        foreach (var line in BackupFileReader.ReadNonBlankLines(source))
+        {
+            writer.WriteLine(line);
+            yield return line.StartsWith("{\"error\"", StringComparison.Ordinal) && ExportErrorLine.ParseOrNull(line) is { } end
+                ? throw new RequestRejectedException($"{end.Error} {consequence}")
+                : line;
+        }
+    }
+
+    // The console's stream ignores a closed pipe, so the command would report a backup that was never read.
+    private static Stream OpenStandardOutput(AdminCommandContext call) =>
+        OperatingSystem.IsWindows() || call.Streams != StandardStreams.OfProcess ? call.Streams.OpenOutput()
+        : new FileStream(new SafeFileHandle(1, ownsHandle: false), FileAccess.Write, bufferSize: 0) is { CanSeek: false } output
+            ? output
+            : call.Streams.OpenOutput();
+
+    private static FileStream? OpenIfPipe(string file)
+    {
+        if (new FileInfo(file) is not ({ Exists: true, Length: 0 } or { Exists: true, LinkTarget: not null }))
+        {
+            return null;
+        }
+
+        var stream = new FileStream(file, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
+        if (!stream.CanSeek || Path.GetDirectoryName(file) == "/dev")
+        {
+            return stream;
+        }
+
+        stream.Dispose();
+        return null;
+    }
+}
