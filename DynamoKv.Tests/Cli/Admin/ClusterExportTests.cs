@@ -85,13 +85,13 @@ public sealed class ClusterExportTests
     }
 
     [Theory]
-    [InlineData("--partial")]
-    [InlineData("--prefix=cart")]
-    public async Task Partial_and_prefix_options_require_the_export_option(string option)
+    [InlineData("--partial", "--partial cannot be used with --all")]
+    [InlineData("--prefix=cart", "--prefix requires --export")]
+    public async Task Partial_and_prefix_options_do_not_apply_to_all(string option, string error)
     {
-        var refused = await Assert.ThrowsAsync<SettingException>(() => AdminCommandFixture.RunAsync(null, "backup", "--out", "x", option));
+        var refused = await Assert.ThrowsAsync<SettingException>(() => AdminCommandFixture.RunAsync(null, "backup", "--all", "--out", "x", option));
 
-        Assert.StartsWith($"{option.Split('=')[0]} requires --export", refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith(error, refused.Message, StringComparison.Ordinal);
     }
 
     [Theory]
