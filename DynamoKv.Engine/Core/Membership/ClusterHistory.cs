@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text;
-
 namespace DynamoKv.Engine.Membership;
 
 /// <summary>The facts that members store and gossip to recognize each other's disks (docs/adr/0068).</summary>

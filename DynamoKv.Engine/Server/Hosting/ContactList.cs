@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text;
 using DynamoKv.Engine.Node.Gossiping;
 
 namespace DynamoKv.Engine.Hosting;

@@ -2,9 +2,7 @@
 using System.Text.Json;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Storage.Backup;
-using DynamoKv.Web.Api.Http;
 using DynamoKv.Web.Api.Http.Authorization;
-using DynamoKv.Web.Api.Http.Errors;
 using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Sessions.Monitoring;
 

@@ -21,7 +21,7 @@ internal sealed class ChaosStore(IReplicaStore inner, ICommitInterceptor disk) :
 
     public IReadOnlyList<Key> DamagedKeys => inner.DamagedKeys;
 
-        public int CorruptRowCount => inner.CorruptRowCount;
+    public int CorruptRowCount => inner.CorruptRowCount;
 
     public StoreStatistics Statistics => inner.Statistics;
 

@@ -3,7 +3,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Net;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Hosting.Configuration;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
 

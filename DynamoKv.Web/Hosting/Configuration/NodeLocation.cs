@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using DynamoKv.Engine.Hosting;
 
 namespace DynamoKv.Web.Hosting.Configuration;

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.RegularExpressions;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;

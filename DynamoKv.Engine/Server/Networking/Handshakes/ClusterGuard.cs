@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using DynamoKv.Engine.Networking.Links;
 using Grpc.Core;
 

@@ -1,4 +1,3 @@
-using System.IO.Hashing;
 using Microsoft.Data.Sqlite;
 
 namespace DynamoKv.Engine.Storage.Sqlite;

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Storage.Backup;
-using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Web.Api.ImportExport;
 using DynamoKv.Web.Hosting;
