@@ -89,7 +89,7 @@ internal sealed class RecordingReader(RecordingLimits limits, CancellationToken 
             Seed = record.Seed,
             Verdicts = [.. summary.Verdicts],
             History = History.Of(
-                operations.Select(one => one.Row with { IsExpiration = one.IsExpiration }), summary.TellsCausality),
+                operations.Select(one => one.ToRow()), summary.TellsCausality),
             Faults = [.. summary.Faults],
             Ran = summary.Ran,
             Steps = record.Steps,

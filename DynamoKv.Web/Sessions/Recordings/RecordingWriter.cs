@@ -25,7 +25,7 @@ internal sealed class RecordingWriter(RecordingLimits limits)
         WriteLine(output, Serialize(new RecordingSummary(
             ScenarioWriter.Write(scenario), [.. outcome.Verdicts.Select(verdict => verdict with { Witness = [] })],
             [.. outcome.Faults], outcome.Ran, recording.OperationCount, history.HasCausalContexts)));
-        var operations = history.Rows.Select(row => new RecordingOperation(row, row.IsExpiration));
+        var operations = history.Rows.Select(RecordingOperation.FromRow);
         WriteList(output, operations, limits.MaxBytes / 2);
         WriteList(output, recording.Log, limits.MaxBytes);
     }

@@ -10,6 +10,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
     private readonly Dictionary<OperationId, LoggedOperation> _operationsById = [];
     private readonly List<LoggedOperation> _operations = [];
     private readonly HashSet<Dot> _knownDots = [];
+    private readonly UnreadVersionTracker? _unread = options?.Mode == VersionMode.VectorClock ? new() : null;
     // Contains only clients that the log names. Never enumerated, so order does not matter.
     private readonly Dictionary<OperationId, HistoryClient> _clientsByOperation = [];
     // Requests that have not reached their nodes yet.
@@ -35,7 +36,11 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
         switch (entry.What)
         {
             case WorldEvent.ClientAsked asked:
-                _clientsByOperation[asked.Operation] = new HistoryClient(asked.Client, asked.Intended, entry.At) { Intent = asked.Intent };
+                _clientsByOperation[asked.Operation] = new HistoryClient(asked.Client, asked.Intended, entry.At)
+                {
+                    Intent = asked.Intent,
+                    SentLine = entry.Number,
+                };
                 _inFlightRequests[asked.Operation] = (asked, entry);
                 break;
             case WorldEvent.ClientLeft { Operation: { } left } when _inFlightRequests.TryGetValue(left, out var lost):
@@ -43,6 +48,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
                 break;
             case TraceEvent.RequestEntered { Request: var request } when !_operationsById.ContainsKey(request.Operation):
                 var operation = new LoggedOperation(_operations.Count + 1, request, entry.At, entry.Number) { Client = FindClient(request.Operation) };
+                _unread?.OnRequest(operation);
                 _operations.Add(operation);
                 _operationsById.Add(request.Operation, operation);
                 _inFlightRequests.Remove(request.Operation);
@@ -55,6 +61,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
                 break;
             case TraceEvent.ClientAnswered { Response: var response } when _operationsById.TryGetValue(response.Operation, out var known):
                 known.RecordResponseSent(response, entry.At, entry.Number);
+                _unread?.OnResponse(known, response);
                 break;
             default:
                 break;
@@ -93,6 +100,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
             if (sibling.Dot.Actor.Node == entry.Node && _knownDots.Add(sibling.Dot))
             {
                 operation.RecordStoredVersion(sibling);
+                _unread?.OnStored(operation, sibling.Dot);
             }
         }
     }
@@ -112,6 +120,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
         Outcome = end is null ? HistoryOutcome.Info : HistoryOutcome.Fail,
         BeginLine = begin.Number,
         EndLine = end?.Number ?? 0,
+        TieBreak = TieBreak.FromEvents(begin.Number, end?.Number ?? 0),
     };
 
     private static HistoryRow CreateExpirationRow(HistoryRow row, TimeSpan timeToLive, int number) => row with

@@ -13,6 +13,9 @@ public sealed record HistoryClient(string Process, Instant? Intended = null, Ins
     internal bool LogsResponseArrival { get; init; }
 
     internal string? Intent { get; init; }
+
+    /// <summary>The number of the event at which the client sent the request, if the log has one.</summary>
+    internal long? SentLine { get; init; }
 }
 
 /// <summary>Supplies information that a history reader needs but the event log does not contain.</summary>

@@ -67,6 +67,9 @@ public sealed record HistoryRow
 
     internal TieBreak TieBreak { get; init; }
 
+    /// <summary>Versions that <see cref="Context"/> covers although its client neither read nor wrote them.</summary>
+    internal ImmutableArray<Dot> Unread { get; init; } = [];
+
     /// <summary>The scheduled start time. Latency is measured from here to avoid coordinated omission.</summary>
     public Instant IntendedAt => Intended ?? Invoked;
 
@@ -108,6 +111,10 @@ public sealed record HistoryRow
 
     /// <summary>Returns true if this operation succeeded before the other operation started.</summary>
     internal bool Precedes(HistoryRow other) => End.IsBefore(other.Start);
+
+    /// <summary>Returns true if this operation's context includes a write.</summary>
+    internal bool Observes(HistoryRow write) => Context is { } context && KeyRows.ClockCoversWrite(context, write)
+        && !(write.Written?.Dot is { } dot && Unread.Contains(dot));
 
     // Former names, which existing programs may use.
     [EditorBrowsable(EditorBrowsableState.Never), JsonIgnore]

@@ -57,7 +57,7 @@ public sealed class KeyRows
     /// acknowledged before it started.
     /// </summary>
     public static bool Replaces(HistoryRow newer, HistoryRow older) =>
-        newer.Context is { } context ? ClockCoversWrite(context, older) : older.Precedes(newer);
+        newer.Context is not null ? newer.Observes(older) : older.Precedes(newer);
 
     /// <summary>Returns the earliest start of any write of a value, given its <see cref="WriterOf"/>.</summary>
     internal Moment GetEarliestStart(HistoryRow firstWriter) =>

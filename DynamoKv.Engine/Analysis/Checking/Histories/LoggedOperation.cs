@@ -14,6 +14,9 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
 
     public ClientResponse? Response { get; private set; }
 
+    /// <inheritdoc cref="HistoryRow.Unread"/>
+    public ImmutableArray<Dot> Unread { get; set; } = [];
+
     public void RecordStoredVersion(Sibling version)
     {
         if (!_dots.Contains(version.Dot))
@@ -60,6 +63,8 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
             Outcome = GetOutcome(Response) is var outcome && IsResponseUndelivered && outcome == HistoryOutcome.Ok ? HistoryOutcome.Info : outcome,
             BeginLine = line,
             EndLine = IsResponseUndelivered ? 0 : EndLine,
+            TieBreak = TieBreak.FromEvents(Client?.SentLine ?? line, EndLine),
+            Unread = Unread,
         };
         return row.IsWrite ? WithWriteResult(row, options.Mode) : WithReadResult(row, options.Mode);
     }
@@ -107,11 +112,13 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
             Written = new HistoryValue(
                 request is ClientRequest.Put put ? HistoryValueLabel.Create(put.Content.Value) : null, _dots.Count > 0 ? _dots[0] : null),
             OtherDots = [.. _dots.Skip(1)],
-            Context = mode == VersionMode.LastWriteWins ? GetRequestContext() : _causalPast ?? GetRequestContext(),
+            Context = mode == VersionMode.LastWriteWins ? RequestContext
+                : mode == VersionMode.VectorClock ? RequestContext ?? _causalPast
+                : _causalPast ?? RequestContext,
         };
     }
 
-    private VectorClock? GetRequestContext() => request switch
+    public VectorClock? RequestContext => request switch
     {
         ClientRequest.Put put => put.Context?.Clock,
         ClientRequest.Delete delete => delete.Context?.Clock,

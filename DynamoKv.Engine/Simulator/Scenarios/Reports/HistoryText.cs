@@ -11,7 +11,7 @@ namespace DynamoKv.Engine.Scenarios.Reports;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class HistoryText
 {
-    public const string Header = "number,process,operation,kind,key,written,seen,intended_ms,invoked_ms,returned_ms,outcome,begin_line,end_line,dots,context";
+    public const string Header = "number,process,operation,kind,key,written,seen,intended_ms,invoked_ms,returned_ms,outcome,begin_line,end_line,dots,context,sent_line,unread";
 
     /// <summary>Returns the history as CSV with LF line endings.</summary>
     public static string ToCsv(History history)
@@ -36,7 +36,8 @@ public static class HistoryText
                 "\n", FormatInteger(row.Number), row.Process ?? "", row.Operation, FormatRowKind(row), row.Key.Text, row.Written is { } written ? written.Text ?? "(tombstone)" : "",
                 string.Join(" | ", row.Seen.Select(value => value.Text ?? "(tombstone)")), FormatMilliseconds(row.IntendedAt), FormatMilliseconds(row.Invoked),
                 row.Returned is { } end ? FormatMilliseconds(end) : "", row.Outcome.ToString().ToLowerInvariant(), FormatInteger(row.BeginLine), FormatInteger(row.EndLine),
-                FormatDots(row), row.Context is { } context ? FormatClock(context) : ""));
+                FormatDots(row), row.Context is { } context ? FormatClock(context) : "",
+                FormatInteger(row.TieBreak.StartNanoseconds), string.Join(' ', row.Unread)));
         }
 
         return text.ToString();

@@ -121,9 +121,9 @@ internal sealed record RunEvidence
     private static HistoryRow CreateFinalRead(FinalState disks, Key key, int number, Instant end, bool isSet, bool hasCausality)
     {
         var held = disks.Nodes.Select(node => node.GetRow(key)).Concat(disks.Nodes.SelectMany(node => node.GetHints(key).Select(hint => hint.Versions)));
-        var siblings = held.SelectMany(versions => versions.Siblings).DistinctBy(sibling => sibling.Dot).OrderBy(sibling => sibling.Dot).ToArray();
+        var siblings = held.SelectMany(versions => versions.Siblings).DistinctBy(sibling => (sibling.Dot, sibling.Past)).OrderBy(sibling => sibling.Dot).ToArray();
         var context = siblings.Aggregate(VectorClock.Empty, (clock, sibling) => clock.Merge(sibling.Clock));
-        var live = siblings.Where(sibling => !siblings.Any(other => other.Dot != sibling.Dot && other.Past.Covers(sibling.Dot)));
+        var live = siblings.Where(sibling => !siblings.Any(other => Supersedes(other, sibling))).DistinctBy(sibling => sibling.Dot);
         return new HistoryRow
         {
             Number = number,
@@ -139,6 +139,11 @@ internal sealed record RunEvidence
             Outcome = HistoryOutcome.Ok,
         };
     }
+
+    // A plain vector clock includes its own write and those of its siblings, so only a greater clock supersedes it.
+    private static bool Supersedes(Sibling newer, Sibling older) => older.Past.Covers(older.Dot)
+        ? older.Past.CompareTo(newer.Past) == ClockRelation.Before
+        : newer.Dot != older.Dot && newer.Past.Covers(older.Dot);
 
     // A key that no node stores also gets a final read, which returns nothing.
     private static IEnumerable<HistoryRow> CreateEmptyFinalReads(History history, FinalState disks, int number, Instant end)

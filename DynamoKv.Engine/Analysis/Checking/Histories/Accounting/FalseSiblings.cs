@@ -50,7 +50,7 @@ public sealed class FalseSiblings : HistoryChecker
         {
             foreach (var older in writers)
             {
-                if (older.Number != newer.Number && newer.Context is { } context && KeyRows.ClockCoversWrite(context, older))
+                if (older.Number != newer.Number && newer.Observes(older))
                 {
                     return (older, newer);
                 }

@@ -9,11 +9,13 @@ internal sealed class FinalReadAnalysis
     private readonly HashSet<int> _reflectedRowNumbers = [];
     private readonly KeyRows _keyRows;
     private readonly LatestMoments _blindWriteStarts = new(); // Of the reflected writes that have no context.
+    private readonly HashSet<Dot> _unread;
     private VectorClock _clock = VectorClock.Empty;
 
     private FinalReadAnalysis(KeyRows key, HistoryRow read)
     {
         (_keyRows, FinalRead) = (key, read);
+        _unread = [.. key.Writes.SelectMany(write => write.Unread)];
         ComputeReflectedWrites();
     }
 
@@ -84,7 +86,7 @@ internal sealed class FinalReadAnalysis
         {
             var write = writes[index];
             if (!_reflectedRowNumbers.Contains(write.Number)
-                && (KeyRows.ClockCoversWrite(_clock, write) || _blindWriteStarts.FindAfter(write.End) is not null))
+                && (IsObserved(write, writes) || _blindWriteStarts.FindAfter(write.End) is not null))
             {
                 MarkReflected(write);
             }
@@ -92,6 +94,10 @@ internal sealed class FinalReadAnalysis
 
         return _reflectedRowNumbers.Count > before;
     }
+
+    private bool IsObserved(HistoryRow write, HistoryRow[] writes) => KeyRows.ClockCoversWrite(_clock, write)
+        && (write.Written?.Dot is not { } dot || !_unread.Contains(dot)
+            || writes.Any(other => ReflectsWrite(other) && other.Observes(write)));
 
     private void MarkReflected(HistoryRow write)
     {

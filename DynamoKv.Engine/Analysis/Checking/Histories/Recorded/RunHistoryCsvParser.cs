@@ -26,7 +26,8 @@ internal sealed class RunHistoryCsvParser(string text)
     private static readonly CsvColumnDefinition[] Columns =
     [
         .. RequiredColumns.Select(name => new CsvColumnDefinition(name) { IsRequired = true }),
-        new("process"), new("dots"), new("context"),
+        new("process"), new("dots"), new("context"), new("begin_line"), new("end_line"), new("sent_line"),
+        new("unread"),
     ];
 
     private readonly List<HistoryRow> _rows = [];
@@ -121,6 +122,8 @@ internal sealed class RunHistoryCsvParser(string text)
             BeginLine = table.Line,
             EndLine = table.Line,
             IsFromFile = true,
+            TieBreak = ParseEventOrder(table),
+            Unread = [.. ParseDots(table, "unread")],
         };
         return kind == HistoryKind.Read ? row with { Seen = ParseReadResult(Cell("seen"), dots) }
             : kind == HistoryKind.Write && Cell("written").Length == 0 && dots.Length == 0 ? row
@@ -148,6 +151,15 @@ internal sealed class RunHistoryCsvParser(string text)
         var cell when CsvCell.IsMissing(cell) => null,
         _ => VectorClock.Of(ParseDots(table, "context").Select(dot => new ClockEntry(dot.Actor, dot.Counter, default))),
     };
+
+    // Older files have only the event at which the request reached its node.
+    private static TieBreak ParseEventOrder(CsvTable table)
+    {
+        return TieBreak.FromEvents(Parse("sent_line") ?? Parse("begin_line") ?? 0, Parse("end_line") ?? -1);
+
+        long? Parse(string column) => long.TryParse(
+            table[table.Columns[column]], NumberStyles.Number, CultureInfo.InvariantCulture, out var line) ? line : null;
+    }
 
     private static Dot[] ParseDots(CsvTable table, string column)
     {

@@ -30,19 +30,19 @@ internal sealed class ClientSessionTracker(KeyRows key)
     /// </summary>
     public (HistoryRow Earlier, HistoryRow Write)? FindMissingWrite(HistoryRow later, VectorClock context, bool ownWrites)
     {
-        if (context.Covers(ownWrites ? _writeClock : _readClock))
+        if (later.Unread.IsEmpty && context.Covers(ownWrites ? _writeClock : _readClock))
         {
             return null; // Fast path: most operations pass this clock comparison.
         }
 
         foreach (var write in ownWrites ? _writes : key.Writes)
         {
-            if (KeyRows.ClockCoversWrite(context, write) || write.Written?.Dot is null || write.Number == later.Number)
+            if (later.Observes(write) || write.Written?.Dot is null || write.Number == later.Number)
             {
                 continue;
             }
 
-            var earlier = ownWrites ? write : KeyRows.ClockCoversWrite(_readClock, write) ? _reads.Find(read => KeyRows.ClockCoversWrite(read.Context!, write)) : null;
+            var earlier = ownWrites ? write : KeyRows.ClockCoversWrite(_readClock, write) ? _reads.Find(read => read.Observes(write)) : null;
             if (earlier is not null && !MayHaveBeenReaped(write, later))
             {
                 return (earlier, write);
