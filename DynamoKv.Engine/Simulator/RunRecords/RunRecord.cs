@@ -107,7 +107,8 @@ internal sealed record VerdictRecord(string Id, string Kind, string Expected, st
     /// <inheritdoc cref="Measurement.High"/>
     public double? High { get; init; }
 
-    public SweepVerdict ToSweepVerdict() => new(Id, Kind, Outcome, AsExpected, Sentence) { Metric = Metric };
+    public SweepVerdict ToSweepVerdict() =>
+        new(Id, Kind, Outcome, AsExpected, Sentence) { Metric = Metric, IsMeasurement = Expected == "any" };
 
     public static VerdictRecord FromVerdict(AssertionVerdict verdict) => new(
         verdict.Id, verdict.Kind, verdict.Expected.ToString().ToLowerInvariant(), verdict.Outcome.ToString().ToLowerInvariant(), verdict.IsAsExpected, verdict.Sentence,

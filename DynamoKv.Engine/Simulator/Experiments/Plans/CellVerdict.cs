@@ -3,4 +3,4 @@ namespace DynamoKv.Engine.Experiments.Plans;
 /// <summary>The result of one assertion in one run of a sweep cell.</summary>
 /// <param name="Metric">The name of the assertion's metric, or null if an older version stored the run.</param>
 internal sealed record CellVerdict(
-    ulong Seed, string Id, string Kind, bool HasFailed, bool IsUnexpected, string? Metric);
+    ulong Seed, string Id, string Kind, bool HasFailed, bool IsUnexpected, string? Metric, bool IsMeasurement);

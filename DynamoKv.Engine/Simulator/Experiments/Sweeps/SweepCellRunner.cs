@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Checking.Histories.Registers;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Scenarios.Running;
 using StalenessChecker = DynamoKv.Engine.Checking.Histories.Registers.Staleness;
 
@@ -108,5 +109,6 @@ internal static class SweepCellRunner
         verdict.Id, verdict.Kind, verdict.Outcome.ToString().ToLowerInvariant(), verdict.IsAsExpected, verdict.Sentence)
     {
         Metric = verdict.Measured!.Metric,
+        IsMeasurement = verdict.Expected == Expected.Any,
     };
 }

@@ -17,7 +17,9 @@ public static class SweepFigurePlot
     private const double LogScaleRatio = 30; // The max/min ratio at which the y-axis becomes logarithmic.
 
     /// <summary>Plots a metric such as "stale_reads". Null if nothing is swept or no cell has the metric.</summary>
-    public static Plot? Of(ImmutableArray<SweepCellReport> cells, string figure)
+    public static Plot? Of(ImmutableArray<SweepCellReport> cells, string figure) => Of(cells, figure, label: null);
+
+    internal static Plot? Of(ImmutableArray<SweepCellReport> cells, string figure, string? label)
     {
         if (cells.Length < 2 || cells[0].Values.IsEmpty
             || cells.Select(cell => FindMetric(cell, figure)).FirstOrDefault(one => one is not null) is not { } known)
@@ -27,7 +29,7 @@ public static class SweepFigurePlot
 
         cells = MoveXAxisParameterFirst(cells);
         var (axis, names) = (SweptAxis.ForParameter(cells, parameterIndex: 0), GetShortParameterNames(cells[0]));
-        var label = CellFigure.LabelOf(known.Name);
+        label ??= CellFigure.LabelOf(known.Name);
         var metricName = label.Split(" (")[0];
         var groups = cells.GroupBy(cell => string.Join(", ", cell.Values.Skip(1).Select((one, index) => $"{names[index + 1]} = {one.Value}"))).ToArray();
         var seriesLabels = SweptAxis.ShortenLabels([.. groups.Select(group => group.Key)]);
@@ -91,7 +93,9 @@ public static class SweepFigurePlot
     // Uses the last segment of each parameter path unless that would be ambiguous.
     private static ImmutableArray<string> GetShortParameterNames(SweepCellReport cell)
     {
-        string[] names = [.. cell.Values.Select(one => one.Path[(one.Path.LastIndexOf('.') + 1)..])];
+        // A preposition needs the field that it belongs to, as in "slow.by".
+        string[] names = [.. cell.Values.Select(one => one.Path.Split('.'))
+            .Select(path => path is [.., var field, "by" or "at" or "for" or "from" or "to"] ? $"{field}.{path[^1]}" : path[^1])];
         return [.. names.Select(
             (name, index) => names.Count(other => other == name) > 1 ? cell.Values[index].Path : name)];
     }

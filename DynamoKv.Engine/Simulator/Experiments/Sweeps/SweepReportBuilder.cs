@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Reports;
+using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
 
@@ -16,13 +17,18 @@ internal static class SweepReportBuilder
     {
         ImmutableArray<SweepCellReport> reports = [.. cells.Select(one => BuildCell(one.Cell.Values, one.Runs))];
         var runs = cells.SelectMany(one => one.Runs.Select(run => (one.Cell.Title, run.Run))).ToArray();
+
+        // A sweep can vary what an assertion measures.
+        string? Describe(string metric) =>
+            cells.Select(one => AssertionMetrics.Describe(one.Cell.File, metric)).Distinct().ToList() is [var only] ? only : null;
+
         return new ExperimentReport
         {
             Rows = [.. cells.Select(one => SweepVerdicts.CreateRow(one.Cell.Title, one.Runs, seeds.Count))],
             Plots =
             [
                 .. SweepPlots.CreateAll(reports, runs),
-                .. plottedMetrics.Select(metric => SweepFigurePlot.Of(reports, metric)).OfType<Plot>(),
+                .. plottedMetrics.Select(metric => SweepFigurePlot.Of(reports, metric, Describe(metric))).OfType<Plot>(),
             ],
             Cells = reports,
             Seeds = seeds.Count == 1 ? $"{seeds[0]}" : $"{seeds[0]} to {seeds[^1]}",
@@ -41,6 +47,6 @@ internal static class SweepReportBuilder
                 : runs.MinBy(one => one.Run.AsExpected switch { false => 0, null => 1, true => 2 }).Seed,
             Verdicts = [.. runs.SelectMany(one => one.Run.Verdicts.Select(verdict => new CellVerdict(
                 one.Seed, verdict.Id, verdict.Kind, verdict.Outcome == "fail", verdict.AsExpected == false,
-                verdict.Metric)))],
+                verdict.Metric, verdict.IsMeasurement)))],
         };
 }

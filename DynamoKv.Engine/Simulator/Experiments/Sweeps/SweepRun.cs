@@ -51,4 +51,8 @@ public sealed record SweepVerdict(string Id, string Kind, string Outcome, bool? 
     /// <summary>The name of the assertion's metric, or null if an older version stored the run.</summary>
     [JsonInclude]
     internal string? Metric { get; init; }
+
+    /// <summary>True if the assertion has <c>expect: any</c>.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IsMeasurement { get; init; }
 }

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios.Assertions;
 
 namespace DynamoKv.Engine.Scenarios.Running;
@@ -42,12 +43,30 @@ internal static class AssertionMetrics
         return unit == "share" ? $"Assertion {id}" : $"Assertion {id} ({unit})";
     }
 
+    /// <summary>Says what a metric measures, such as "p99 latency, 5 to 10 s (ms)". Null if it has no better name.</summary>
+    public static string? Describe(ScenarioFile file, string metric) =>
+        file.Assertions.ElementAtOrDefault(GetNames(file).IndexOf(metric)) switch
+        {
+            Assertion.Latency latency => FormattableString.Invariant(
+                $"p{latency.Percentile} latency{Describe(latency.Operation, latency.Window, file)} (ms)"),
+            Assertion.Available available => $"Success rate{Describe(available.Operation, available.Window, file)}",
+            Assertion.StaleReads => "Stale reads",
+            Assertion.NoLostWrites => "Lost writes (count)",
+            Assertion.Converged => "Time to converge (s)",
+            _ => null,
+        };
+
     /// <summary>Converts text to lowercase words that are separated by underscores.</summary>
     public static string Normalize(string text)
     {
         var letters = text.Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : '_');
         return string.Join('_', string.Concat(letters).Split('_', StringSplitOptions.RemoveEmptyEntries));
     }
+
+    private static string Describe(HistoryKind? operation, TimeWindow window, ScenarioFile file) =>
+        (operation is { } kind ? $" of {kind.ToString().ToLowerInvariant()}s" : "")
+        + (window == default ? "" : FormattableString.Invariant(
+            $", {window.From?.SinceStart.TotalSeconds ?? 0} to {(window.Until?.SinceStart ?? file.Until).TotalSeconds} s"));
 
     private static string GetUnit(Assertion assertion) => assertion switch
     {
