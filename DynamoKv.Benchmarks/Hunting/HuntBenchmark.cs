@@ -7,7 +7,8 @@ namespace DynamoKv.Benchmarks.Hunting;
 internal static class HuntBenchmark
 {
     private const string Usage =
-        "Usage: hunt rate [<runs>] | hunt memory [<minutes>] | hunt library [--runs <n>] [<scenario name>...]";
+        "Usage: hunt rate [<runs>] | hunt memory [<minutes>] | hunt recall <folder> "
+        + "| hunt library [--runs <n>] [<scenario name>...]";
 
     private const int DefaultRuns = 3_000;
     private const int DefaultMinutes = 10;
@@ -33,6 +34,7 @@ internal static class HuntBenchmark
         {
             ["rate"] => MeasureRateAsync(DefaultRuns),
             ["rate", var text] when ParseCount(text) is { } runs => MeasureRateAsync(runs),
+            ["recall", var folder] when Directory.Exists(folder) => RecallBenchmark.RunAsync(folder),
             ["memory"] => MeasureMemoryAsync(DefaultMinutes),
             ["memory", var text] when ParseCount(text) is { } minutes => MeasureMemoryAsync(minutes),
             ["library", "--runs", var text, .. var names] when ParseCount(text) is { } runs =>

@@ -15,7 +15,7 @@ public sealed class FailureStoryTests
 
         Assert.Equal(
             [
-                "1. 0.000 s  The replicas of 'cart:alice' are A, B and C. The quorums are R = 1 and W = 2.",
+                "1. 0.000 s  The replicas of 'cart:alice' are A, B and C. The strict quorums are R = 1 and W = 2.",
                 "2. 1.000 s  A network partition separates C from A and B.",
                 "3. 2.000 s  ann writes 'bread' to 'cart:alice' via A. The write is acknowledged by A and B.",
                 "4. 3.000 s  ann reads 'cart:alice' via C and gets no value from C.",

@@ -9,6 +9,7 @@ internal sealed class CoverageCounter(ulong seed, HuntOptions options)
     private readonly long _startedAt = options.Time.GetTimestamp();
     private readonly Dictionary<HuntFaultKind, long> _faults = [];
     private (string Id, string Kind, long UnknownRuns)[]? _assertions;
+    private HuntReach _reach;
     private long _runs;
     private long _operations;
 
@@ -29,8 +30,9 @@ internal sealed class CoverageCounter(ulong seed, HuntOptions options)
     public void Add(SearchRun run)
     {
         _runs++;
+        _reach = _reach.Add(run.Reach);
         _operations += run.Operations;
-        foreach (var kind in run.Scenario.Faults.Select(HuntFaultKinds.Of).OfType<HuntFaultKind>())
+        foreach (var kind in run.Faults)
         {
             _faults[kind] = _faults.GetValueOrDefault(kind) + 1;
         }
@@ -43,5 +45,8 @@ internal sealed class CoverageCounter(ulong seed, HuntOptions options)
     }
 
     public HuntCoverage ToCoverage() =>
-        new(seed, _runs, _operations, Elapsed, _faults.ToImmutableSortedDictionary(), [.. _assertions ?? []]);
+        new(seed, _runs, _operations, Elapsed, _faults.ToImmutableSortedDictionary(), [.. _assertions ?? []])
+        {
+            Reach = _reach,
+        };
 }

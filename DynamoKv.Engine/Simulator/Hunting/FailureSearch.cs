@@ -16,10 +16,6 @@ internal sealed record SearchResult(HuntCoverage Coverage, HuntFailure? Failure,
 /// </remarks>
 internal static class FailureSearch
 {
-    // Queued runs keep the workers busy while the search waits for a slow run.
-    private const int QueuedRunsPerWorker = 4;
-    private const int MaxQueuedRuns = 1_024;
-
     /// <summary>Searches for a failure. If canceled, returns the coverage so far.</summary>
     /// <exception cref="ArgumentException"><see cref="ScenarioHunt.FindProblem"/> finds a problem.</exception>
     public static async Task<SearchResult> RunAsync(
@@ -34,7 +30,7 @@ internal static class FailureSearch
             var failure = Record(first);
             if (failure is null && !counter.IsBudgetSpent)
             {
-                await foreach (var run in ExecuteInOrderAsync(scenario, first.Targets!, options, cancellationToken))
+                await foreach (var run in ExecuteInOrderAsync(scenario, first, options, cancellationToken))
                 {
                     failure = Record(run);
                     if (failure is not null || counter.IsBudgetSpent)
@@ -62,44 +58,49 @@ internal static class FailureSearch
     }
 
     private static async IAsyncEnumerable<SearchRun> ExecuteInOrderAsync(
-        ScenarioFile scenario, FaultTargets targets, HuntOptions options,
+        ScenarioFile scenario, SearchRun first, HuntOptions options,
         [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var end = options.Duration is null ? options.Runs : long.MaxValue;
         var isParallel = options.Parallelism > 1;
-        var capacity = isParallel ? Math.Min((long)options.Parallelism * QueuedRunsPerWorker, MaxQueuedRuns) : 1;
+        var planner = new RunPlanner(scenario, first.Targets!, options.IsGuided);
+        planner.Learn(first);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         using var workers = new SemaphoreSlim(options.Parallelism);
-        var pending = new Queue<Task<SearchRun>>();
+        var pending = new Queue<(long Index, ScenarioFile Plan, Task<SearchRun>? Started)>();
         try
         {
             for (var next = 1L; next < end || pending.Count > 0;)
             {
-                for (; next < end && pending.Count < capacity; next++)
+                for (; next < end && pending.Count < RunPlanner.Lookahead; next++)
                 {
-                    pending.Enqueue(isParallel ? ExecuteOnWorkerAsync(next) : ExecuteAsync(next));
+                    var planned = planner.Plan(next);
+                    pending.Enqueue((next, planned, isParallel ? ExecuteOnWorkerAsync(planned, next) : null));
                 }
 
-                yield return await pending.Dequeue();
+                var (index, plan, started) = pending.Dequeue();
+                var run = await (started ?? ExecuteAsync(plan, index));
+                planner.Learn(run);
+                yield return run;
             }
         }
         finally
         {
             // A sequential search would not have started the remaining runs, so their results do not count.
             await stop.CancelAsync();
-            await Task.WhenAll(pending.Cast<Task>()).ConfigureAwait(
+            await Task.WhenAll(pending.Select(run => run.Started).OfType<Task>()).ConfigureAwait(
                 ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         }
 
-        Task<SearchRun> ExecuteAsync(long index) =>
-            SearchRun.ExecuteAsync(SearchRun.CreateScenario(scenario, targets, index), index, options, stop.Token);
+        Task<SearchRun> ExecuteAsync(ScenarioFile plan, long index) =>
+            SearchRun.ExecuteAsync(plan, index, options, stop.Token);
 
-        async Task<SearchRun> ExecuteOnWorkerAsync(long index)
+        async Task<SearchRun> ExecuteOnWorkerAsync(ScenarioFile plan, long index)
         {
             await workers.WaitAsync(stop.Token).ConfigureAwait(false);
             try
             {
-                return await Task.Run(() => ExecuteAsync(index), stop.Token).ConfigureAwait(false);
+                return await Task.Run(() => ExecuteAsync(plan, index), stop.Token).ConfigureAwait(false);
             }
             finally
             {

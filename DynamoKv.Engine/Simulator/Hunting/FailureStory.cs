@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Scenarios.Running;
@@ -86,6 +87,7 @@ internal static class FailureStory
                 : keys.Contains(request.Key) ? Relevance.SameKey
                 : Relevance.OtherKey),
             .. DescribeDiscardedData(run, keys),
+            .. DescribeReturningValues(run, keys),
         ];
         StoryLine[] introduction = [.. Introduce(file, keys.Count > 0 ? keys : run.Requests.Select(one => one.Key))];
         return
@@ -117,8 +119,9 @@ internal static class FailureStory
         {
             var request = file.Workload?.Request ?? RequestOptions.None;
             var sizes = $"R = {request.Read ?? quorum.R} and W = {request.Write ?? quorum.W}";
+            var kind = file.Cluster.Node.IsSloppy(request) ? "sloppy" : "strict";
             var mode = file.Cluster.Node.VersionMode == VersionMode.LastWriteWins ? ", and the last write wins" : "";
-            yield return new StoryLine(TimeSpan.Zero, $"{text} The quorums are {sizes}{mode}.");
+            yield return new StoryLine(TimeSpan.Zero, $"{text} The {kind} quorums are {sizes}{mode}.");
         }
     }
 
@@ -157,6 +160,33 @@ internal static class FailureStory
         }
         where text is not null
         select new Line(entry, text, Relevance.SameKey);
+
+    // Finds the first node that stores a value again after it has reaped the value's tombstone.
+    private static IEnumerable<Line> DescribeReturningValues(RecordedRun run, HashSet<Key> keys)
+    {
+        var (held, reaped) = (new Dictionary<(NodeId?, Key), VectorClock>(), new Dictionary<Key, VectorClock>());
+        foreach (var entry in run.Events)
+        {
+            if (entry.What is TraceEvent.RowRemoved { Reason: RemoveReason.Reaped } row && held.Remove((entry.Node, row.Key), out var clock))
+            {
+                reaped[row.Key] = clock.Merge(reaped.GetValueOrDefault(row.Key, VectorClock.Empty));
+            }
+            else if (entry.What is TraceEvent.VersionsStored stored && keys.Contains(stored.Key))
+            {
+                held[(entry.Node, stored.Key)] = stored.Versions.Context;
+                if (reaped.TryGetValue(stored.Key, out var deleted)
+                    && stored.Versions.Siblings.FirstOrDefault(one => !one.IsTombstone && deleted.Covers(one.Dot)) is { } value)
+                {
+                    var source = stored.Reason == StoreReason.HandedOff ? "An old hint" : "A delayed message";
+                    var text = $"{source} brings '{HistoryValueLabel.Create(value.Value)}' back to node {entry.Node}, "
+                        + $"which no longer has the tombstone of {Quote(stored.Key)}.";
+                    return [new Line(entry, text, Relevance.Culprit)];
+                }
+            }
+        }
+
+        return [];
+    }
 
     private static IEnumerable<StoryLine> Abbreviate(Line[] lines, int limit)
     {

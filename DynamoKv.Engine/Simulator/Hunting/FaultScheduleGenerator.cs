@@ -40,8 +40,11 @@ internal static class FaultScheduleGenerator
         ClusterPart cluster, HuntPart limits, FaultTargets targets, DeterministicRandom random)
     {
         var draws = new SwarmRandom(random);
-        HuntFaultKind[] possible =
-            [.. limits.Faults.Distinct().Where(kind => HuntFaultKinds.FindObstacle(kind, cluster) is null)];
+
+        // Challenges are graded with these schedules, so a kind that was added to the defaults must not change them.
+        var possible = Array.FindAll(
+            HuntFaultKinds.GetPossible(limits, cluster),
+            kind => kind != HuntFaultKind.Slow || !limits.Faults.SequenceEqual(HuntPart.DefaultFaults));
         if (possible.Length == 0 || limits.MaxFaults < 1 || targets.Until <= TimeSpan.Zero)
         {
             return [];
@@ -51,7 +54,7 @@ internal static class FaultScheduleGenerator
         Key? key = targets.Keys.IsEmpty ? null : draws.Pick(targets.Keys);
         var actions = new FaultActionPicker(cluster, key, draws);
         var timing = new FaultTimingPicker(targets, key, draws);
-        var schedule = new FaultScheduleBuilder(limits.MaxConcurrent, targets.Until);
+        var schedule = new FaultScheduleBuilder(limits, targets.Until);
         var mainKind = draws.Pick(kinds);
         var style = mainKind == HuntFaultKind.Membership ? ScheduleStyle.Mixed : draws.Pick(Styles);
         if (style == ScheduleStyle.Flapping)

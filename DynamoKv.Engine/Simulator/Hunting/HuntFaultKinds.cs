@@ -15,10 +15,14 @@ internal static class HuntFaultKinds
         PlannedAction.Pause => HuntFaultKind.Pause,
         PlannedAction.Partition or PlannedAction.ShapedPartition or PlannedAction.Cut => HuntFaultKind.Partition,
         PlannedAction.Link => HuntFaultKind.Link,
+        PlannedAction.SlowNode => HuntFaultKind.Slow,
         PlannedAction.Clock => HuntFaultKind.Clock,
         PlannedAction.Leave or PlannedAction.Do { Action: JoinAction } => HuntFaultKind.Membership,
         _ => null,
     };
+
+    public static HuntFaultKind[] GetPossible(HuntPart limits, ClusterPart cluster) =>
+        [.. limits.Faults.Distinct().Where(kind => FindObstacle(kind, cluster) is null)];
 
     /// <summary>Returns the reason that a kind of fault cannot affect the cluster, or null if it can.</summary>
     public static string? FindObstacle(HuntFaultKind kind, ClusterPart cluster) => kind switch

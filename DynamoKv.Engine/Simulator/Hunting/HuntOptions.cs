@@ -22,6 +22,9 @@ internal sealed record HuntOptions
     /// <summary>The ID of the only assertion to attack, or null to attack all of them.</summary>
     public string? Assertion { get; init; }
 
+    /// <summary>False to use only random faults. Challenges do, so that a grade is the same in every release.</summary>
+    public bool IsGuided { get; init; } = true;
+
     /// <summary>True to repeat the search with each applicable remedy after a failure is found.</summary>
     public bool TriesRemedies { get; init; } = true;
 

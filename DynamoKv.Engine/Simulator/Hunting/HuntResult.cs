@@ -1,4 +1,5 @@
 // The result of a hunt: what was tried, the failure that was found, and how each remedy fared.
+using DynamoKv.Engine.Hunting.Remedies;
 using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Engine.Hunting;
@@ -25,12 +26,15 @@ internal sealed record HuntResult
     /// <summary>The phase in which the hunt was canceled, or null if it completed.</summary>
     public HuntPhase? CanceledIn { get; init; }
 
+    /// <summary>One warning for each assertion that no run could have violated.</summary>
+    public ImmutableArray<string> Warnings { get; init; } = [];
+
     /// <summary>Sentences that qualify the result, such as that the file's own faults were ignored.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 }
 
 /// <summary>Counts what a search tried.</summary>
-/// <param name="Faults">The number of generated faults of each kind.</param>
+/// <param name="Faults">The number of faults of each kind that took effect.</param>
 /// <param name="Assertions">For each assertion that was attacked, the runs in which its verdict was unknown.</param>
 internal sealed record HuntCoverage(
     ulong Seed,
@@ -38,7 +42,10 @@ internal sealed record HuntCoverage(
     long Operations,
     TimeSpan Elapsed,
     ImmutableSortedDictionary<HuntFaultKind, long> Faults,
-    ImmutableArray<(string Id, string Kind, long UnknownRuns)> Assertions);
+    ImmutableArray<(string Id, string Kind, long UnknownRuns)> Assertions)
+{
+    public HuntReach Reach { get; init; }
+}
 
 /// <summary>The result of repeating a search with one change to the configuration.</summary>
 /// <param name="Name">The change in words, such as "Strict quorum".</param>
@@ -49,6 +56,15 @@ internal sealed record RemedyResult(string Name, string Settings, long Runs, boo
 {
     /// <summary>True if the failure that was already found still occurs, so the search was not repeated.</summary>
     public bool FailsKnownCase { get; init; }
+
+    /// <summary>True if the shrunk failure is gone, and only the failure before shrinking still occurs.</summary>
+    public bool PreventsStory { get; init; }
+
+    /// <summary>The service with and without the remedy, or null if there was no time to measure it.</summary>
+    public (ServiceCost With, ServiceCost Without)? Cost { get; init; }
+
+    /// <summary>How to make the change on real nodes, or null if they have no setting for it.</summary>
+    public string? Deployment { get; init; }
 
     /// <summary>True if no run failed, but too few runs had a verdict to say that the remedy survived.</summary>
     public bool IsInconclusive { get; init; }

@@ -13,7 +13,11 @@ internal static class HuntRunner
     /// <summary>Runs a scenario with its own seed, in memory, and checks its assertions.</summary>
     /// <returns>The outcome. It keeps the event log in memory, so do not store it.</returns>
     public static async ValueTask<RunOutcome> RunAsync(
-        ScenarioFile file, HuntOptions options, CancellationToken cancellationToken)
+        ScenarioFile file, HuntOptions options, CancellationToken cancellationToken) =>
+        await RunAsync(file, options, observer: null, cancellationToken);
+
+    public static async ValueTask<RunOutcome> RunAsync(
+        ScenarioFile file, HuntOptions options, RunObserver? observer, CancellationToken cancellationToken)
     {
         var limits = new RunOptions { MaxLogEntries = options.MaxEventsPerRun };
         using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory(), limits);
@@ -24,6 +28,7 @@ internal static class HuntRunner
             await YieldAsync(options, cancellationToken);
         }
 
+        observer?.Read(runner.Run.Entries);
         var outcome = judging.Outcome!;
         if (outcome.StopReason is null)
         {

@@ -21,13 +21,14 @@ internal static class HuntSummary
                 : $"{assertion} fails with {DescribeSize(scenario)}.";
         }
 
-        return (HasCheckedAnything(result.Coverage), IsCanceled: result.CanceledIn is not null) switch
+        var headline = (HasCheckedAnything(result.Coverage), IsCanceled: result.CanceledIn is not null) switch
         {
             (true, false) => $"No failure was found in {runs}. A failure may still exist.",
             (true, true) => $"The hunt was stopped after {runs} without a failure. A failure may still exist.",
             _ when result.Coverage.Runs == 0 => "Nothing was checked, because the hunt ended before its first run did.",
             _ => $"Nothing could be checked in {runs}, because every verdict was unknown.",
         };
+        return string.Join(' ', result.Warnings.Prepend(headline));
     }
 
     /// <summary>Describes what a search tried, and how often each assertion could not be checked.</summary>
@@ -58,6 +59,15 @@ internal static class HuntSummary
     public static string DescribeRemedy(RemedyResult remedy) =>
         $"{remedy.Name} ({remedy.Settings}): {DescribeTrial(remedy)}.";
 
+    /// <summary>Lists the remedies that survived first, and among them those that keep most requests working.</summary>
+    public static IEnumerable<RemedyResult> Rank(IEnumerable<RemedyResult> remedies) =>
+        remedies.OrderByDescending(remedy => (remedy.Survived, remedy.Survived ? remedy.Cost?.With.SuccessRate : 0));
+
+    /// <summary>Describes what a remedy costs and how to deploy it. Empty if neither is known.</summary>
+    public static string DescribeCost(RemedyResult remedy) =>
+        ((remedy.Cost is var (changed, original) ? changed.CompareWith(original) : "")
+            + (remedy is { Survived: true, Deployment: { } command } ? $" On real nodes: {command}" : "")).Trim();
+
     /// <summary>Describes only the outcome of a trial, such as "survived 1,000 runs".</summary>
     public static string DescribeTrial(RemedyResult remedy)
     {
@@ -70,6 +80,7 @@ internal static class HuntSummary
             { IsInconclusive: true } when remedy.UnknownRuns > remedy.Runs / 2 =>
                 $"inconclusive, because the verdict was unknown in {unknown} of {runs}",
             { IsInconclusive: true } => $"inconclusive, because time ran out after {runs}",
+            { PreventsStory: true } => "prevents this story, but not the failure before shrinking",
             { FailsKnownCase: true } => "still fails with the same faults",
             _ => string.Create(CultureInfo.InvariantCulture, $"still fails, in run {remedy.Runs:N0} of a new search"),
         };
@@ -86,6 +97,7 @@ internal static class HuntSummary
         HuntFaultKind.Partition => FormatCount(faults.Value, "partition", "partitions"),
         HuntFaultKind.Link => FormatCount(faults.Value, "bad link", "bad links"),
         HuntFaultKind.DiskLoss => FormatCount(faults.Value, "lost disk", "lost disks"),
+        HuntFaultKind.Slow => FormatCount(faults.Value, "slow node", "slow nodes"),
         HuntFaultKind.Clock => FormatCount(faults.Value, "clock fault", "clock faults"),
         HuntFaultKind.Membership => FormatCount(faults.Value, "membership change", "membership changes"),
         _ => throw new ArgumentOutOfRangeException(nameof(faults), faults.Key, "Unknown kind of fault."),

@@ -26,16 +26,11 @@ internal static class RemedyTrials
         var assertion = file.Assertions.Single(candidate => candidate.Id == original.Verdict.Id);
         var remedies = RemedyCatalog.Choose(file, assertion);
         var results = new RemedyResult?[remedies.Length];
-        var trialOptions = options with
-        {
-            Runs = GetRunBudget(search.Runs, options),
-            Duration = null,
-            Seed = search.Seed,
-            Assertion = assertion.Id,
-        };
+        var budget = GetRunBudget(search.Runs, options);
+        var trialOptions = options with { Runs = budget, Duration = null, Seed = search.Seed, Assertion = assertion.Id };
         HuntFailure[] known = [minimal, original];
         var started = options.Time.GetTimestamp();
-        var completedRuns = 0L;
+        var (completedRuns, costs) = (0L, new (ServiceCost, ServiceCost)?[remedies.Length]);
         try
         {
             for (var index = 0; index < remedies.Length; index++)
@@ -44,6 +39,7 @@ internal static class RemedyTrials
                 results[index] = await TryKnownCasesAsync(remedies[index], known, options, cancellationToken);
             }
 
+            await MeasureCostsAsync(file, remedies, costs, options, cancellationToken);
             int[] pending = [.. Enumerable.Range(0, remedies.Length).Where(index => results[index] is null)];
             foreach (var (position, index) in pending.Index())
             {
@@ -64,7 +60,7 @@ internal static class RemedyTrials
             // The completed trials are still valid.
         }
 
-        return [.. results.OfType<RemedyResult>()];
+        return AddDetails(file, remedies, results, costs);
 
         void Report(Remedy remedy, long runs, double? fraction)
         {
@@ -97,6 +93,38 @@ internal static class RemedyTrials
         };
     }
 
+    // A hunt with a duration spends at most half of the remedies' time on their costs.
+    private static async Task MeasureCostsAsync(
+        ScenarioFile file, ImmutableArray<Remedy> remedies, (ServiceCost, ServiceCost)?[] costs, HuntOptions options,
+        CancellationToken cancellationToken)
+    {
+        using var timeout = new CancellationTokenSource(options.Duration / 2 ?? Timeout.InfiniteTimeSpan, options.Time);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        try
+        {
+            var sample = remedies.IsEmpty ? [] : await ServiceCost.CreateSampleAsync(file, options, stop.Token);
+            var original = await ServiceCost.MeasureAsync(sample, options, stop.Token);
+            foreach (var (index, remedy) in remedies.Index())
+            {
+                costs[index] = (await ServiceCost.MeasureAsync(sample.Select(remedy.Apply), options, stop.Token), original);
+            }
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            // The remaining remedies are listed without a cost.
+        }
+    }
+
+    private static ImmutableArray<RemedyResult> AddDetails(
+        ScenarioFile file, ImmutableArray<Remedy> remedies, RemedyResult?[] results, (ServiceCost, ServiceCost)?[] costs) =>
+    [
+        .. results.Index().Where(trial => trial.Item is not null).Select(trial => trial.Item! with
+        {
+            Cost = costs[trial.Index],
+            Deployment = RemedyDeployment.Describe(file.Cluster.Node, remedies[trial.Index].Apply(file).Cluster.Node),
+        }),
+    ];
+
     /// <summary>Returns the result of the trial if a known failure still occurs, or else null.</summary>
     private static async Task<RemedyResult?> TryKnownCasesAsync(
         Remedy remedy, HuntFailure[] failures, HuntOptions options, CancellationToken cancellationToken)
@@ -107,7 +135,11 @@ internal static class RemedyTrials
             var outcome = await HuntRunner.RunAsync(remedy.Apply(failure.Scenario), options, cancellationToken);
             if (outcome.Verdicts.Single(verdict => verdict.Id == failure.Verdict.Id).Outcome == VerdictOutcome.Fail)
             {
-                return new RemedyResult(remedy.Name, remedy.Settings, index + 1, false) { FailsKnownCase = true };
+                return new RemedyResult(remedy.Name, remedy.Settings, index + 1, false)
+                {
+                    FailsKnownCase = true,
+                    PreventsStory = index > 0,
+                };
             }
         }
 

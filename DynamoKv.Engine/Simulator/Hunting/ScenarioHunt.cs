@@ -20,7 +20,13 @@ internal static class ScenarioHunt
         var result = new HuntResult { Coverage = search.Coverage, Notes = setup.Notes };
         if (search.Failure is not { } original)
         {
-            return result with { CanceledIn = search.WasCanceled ? HuntPhase.Searching : null };
+            return result with
+            {
+                CanceledIn = search.WasCanceled ? HuntPhase.Searching : null,
+                Warnings = search.Coverage.Runs == 0
+                    ? []
+                    : [.. setup.Scenario.Assertions.Select(search.Coverage.Reach.FindGap).OfType<string>()],
+            };
         }
 
         var shrunk = await ScenarioShrinker.ShrinkAsync(original, options, progress, cancellationToken);

@@ -86,6 +86,7 @@ internal static class ScenarioShrinker
             if (!needsAllOperations)
             {
                 await RemoveOperationsAsync(session);
+                await RemoveWaitingAsync(session);
             }
 
             await RepeatAsync(session, SimplifyFaults);
@@ -177,6 +178,27 @@ internal static class ScenarioShrinker
         var script = ScriptEditor.GetScript(session.File);
         await ListShrinker.ShrinkAsync(script, async kept => !session.IsStopped
             && await session.TrySeedsAsync(ScriptEditor.WithScript(session.File, ScriptEditor.Keep(script, kept))));
+    }
+
+    // A request may matter only because its client's later requests wait for it. Start those when they really did.
+    private static async Task RemoveWaitingAsync(ShrinkSession session)
+    {
+        var script = ScriptEditor.GetScript(session.File);
+        if (script.Length > MaxSimplifiedSteps || await session.RecordAsync() is not { } run)
+        {
+            return;
+        }
+
+        ImmutableArray<ScriptStep> pinned =
+        [
+            .. script.Select(step => run.Requests.FirstOrDefault(request => request.Intent == step.Id) is { } first
+                && first.Sent.At > first.Intended ? step with { Start = new ScriptStart.At(first.Sent.At) } : step),
+        ];
+        var latest = pinned.Select(step => step.Start).OfType<ScriptStart.At>().Max(at => (TimeSpan?)at.Time.SinceStart);
+        var file = latest >= session.File.Until ? ScenarioTimes.Extend(session.File, latest.Value) : session.File;
+        await session.TryAnyAsync(pinned.SequenceEqual(script)
+            ? []
+            : pinned.Select(step => ScriptEditor.WithScript(file, ScriptEditor.Keep(pinned, pinned.Remove(step)))));
     }
 
     private static IEnumerable<ScenarioFile> SimplifyFaults(ScenarioFile file)

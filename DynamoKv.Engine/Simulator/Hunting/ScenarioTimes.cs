@@ -37,6 +37,18 @@ internal static class ScenarioTimes
         ],
     };
 
+    /// <summary>Continues the run past a time. Timed faults still end when they did.</summary>
+    public static ScenarioFile Extend(ScenarioFile file, TimeSpan past) => file with
+    {
+        Until = RoundValues.Floor(past, RoundValues.Units[0]) + RoundValues.Units[0],
+        Faults =
+        [
+            .. EndAt(file, file.Until).Faults.Select(fault => fault is { For: null, What.HasDuration: true, Start: FaultStart.At at }
+                ? fault with { For = file.Until - at.Time.SinceStart }
+                : fault),
+        ],
+    };
+
     /// <summary>Proposes to end the run at the first whole second after the last step or fault starts.</summary>
     public static IEnumerable<ScenarioFile> Shorten(ScenarioFile file)
     {

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Hunting.Generation;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 
@@ -12,7 +13,14 @@ internal sealed record SearchRun(
     // Some failures need only an unlucky seed, and a run without faults is the simplest way to show them.
     private const double FaultFreeShare = 0.05;
 
-    /// <summary>Returns the scenario of a zero-based run. It does not depend on any run except the first.</summary>
+    public HuntReach Reach { get; init; }
+
+    /// <summary>The kinds of the faults that took effect.</summary>
+    public ImmutableArray<HuntFaultKind> Faults { get; init; } = [];
+
+    public ImmutableArray<WriteSupport> Supports { get; init; } = [];
+
+    /// <summary>Returns random faults for a zero-based run. They do not depend on any run except the first.</summary>
     public static ScenarioFile CreateScenario(ScenarioFile scenario, FaultTargets targets, long index)
     {
         var random = new DeterministicRandom(scenario.Seed)
@@ -35,10 +43,20 @@ internal sealed record SearchRun(
         try
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var outcome = await HuntRunner.RunAsync(scenario, options, cancellationToken);
+            var observer = new RunObserver(scenario, scenario.Until);
+            var outcome = await HuntRunner.RunAsync(scenario, options, observer, cancellationToken);
             var targets = index == 0 ? FaultTargets.From(outcome.History, scenario.Until) : null;
             var operations = outcome.History.Rows.Count(row => !row.IsExpiration);
-            return new SearchRun(scenario, outcome.Verdicts, operations, targets);
+            return new SearchRun(scenario, outcome.Verdicts, operations, targets)
+            {
+                Reach = observer.Reach with
+                {
+                    UnknownOutcomes = outcome.History.Rows.Count(
+                        row => row is { IsWrite: true, IsExpiration: false, Outcome: HistoryOutcome.Info }),
+                },
+                Faults = [.. observer.Faults],
+                Supports = observer.Lineage.Finish(),
+            };
         }
         catch (Exception exception) when (exception is not OperationCanceledException)
         {

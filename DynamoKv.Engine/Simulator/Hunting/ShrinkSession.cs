@@ -2,6 +2,7 @@ using System.IO.Hashing;
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Hunting;
 
@@ -22,6 +23,12 @@ internal sealed class ShrinkSession(
 
     private readonly long _startedAt = options.Time.GetTimestamp();
     private readonly HashSet<ulong> _rejected = [];
+
+    // A repeating fault already stands for many, so it may be written out.
+    private readonly int _maxFaults = failure.Scenario.Faults.Any(fault => fault.Start is FaultStart.Every)
+        ? int.MaxValue
+        : ScenarioSize.CountFaults(failure.Scenario);
+
     private long _work;
     private long _workOfLastRun;
     private long _workOfBest = WorkPerCandidate;
@@ -50,7 +57,7 @@ internal sealed class ShrinkSession(
     /// <summary>Adopts the candidate if it fails with its own seed.</summary>
     public async ValueTask<bool> TryAsync(ScenarioFile candidate)
     {
-        if (NeedsFault && ScenarioSize.CountFaults(candidate) == 0)
+        if (ScenarioSize.CountFaults(candidate) is var faults && (faults > _maxFaults || (NeedsFault && faults == 0)))
         {
             return false;
         }

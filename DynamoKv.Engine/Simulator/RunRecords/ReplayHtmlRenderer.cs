@@ -18,10 +18,15 @@ internal static class ReplayHtmlRenderer
 
     public static string Render(
         RunRecord record, string summary, IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log,
-        RunOutcome outcome, ReplayTimeline? timeline = null)
+        RunOutcome outcome, ReplayTimeline? timeline = null, IReadOnlyList<(TimeSpan At, string Text)>? story = null)
     {
         var title = $"{record.Scenario}{(record.Cell.Length == 0 ? "" : $" ({record.Cell})")}, seed {record.Seed}";
         var page = BeginPage(title, summary);
+        if (story is not null)
+        {
+            _ = AppendStory(page, story, log);
+        }
+
         page.Append(CultureInfo.InvariantCulture, $"<p>{HtmlEncode(FormatRunSummary(record))}</p>\n");
         if (record.Real is { OverloadedBecause: { } overload })
         {
@@ -66,7 +71,18 @@ internal static class ReplayHtmlRenderer
     {
         const string Preformatted = "<pre style=\"white-space:pre-wrap\">";
         var page = BeginPage("Failed test", summary);
-        page.Append(Preformatted).Append(HtmlEncode(failure)).Append("</pre>\n<h2>What happened</h2>\n<ol>\n");
+        page.Append(Preformatted).Append(HtmlEncode(failure)).Append("</pre>\n");
+        var events = AppendStory(page, story, log);
+        page.Append(ReplayTemplate.PlayerHtml).Append("<h2>Reproduce this run</h2>\n");
+        page.Append(Preformatted).Append(HtmlEncode(reproduction)).Append("</pre>\n");
+        return EndPage(page, nodes, ReplayTimeline.FromLog(nodes, log, events));
+    }
+
+    // Returns the event that each line links to.
+    private static List<long> AppendStory(
+        StringBuilder page, IReadOnlyList<(TimeSpan At, string Text)> story, IReadOnlyList<LogEntry> log)
+    {
+        page.Append("<h2>What happened</h2>\n<ol>\n");
         var (events, position) = (new List<long>(), 0);
         foreach (var (at, text) in story)
         {
@@ -80,9 +96,8 @@ internal static class ReplayHtmlRenderer
                 .Append(CultureInfo.InvariantCulture, $"{at.TotalSeconds:0.000} s</a> {HtmlEncode(text)}\n");
         }
 
-        page.Append("</ol>\n").Append(ReplayTemplate.PlayerHtml).Append("<h2>Reproduce this run</h2>\n");
-        page.Append(Preformatted).Append(HtmlEncode(reproduction)).Append("</pre>\n");
-        return EndPage(page, nodes, ReplayTimeline.FromLog(nodes, log, events));
+        page.Append("</ol>\n");
+        return events;
     }
 
     private static StringBuilder BeginPage(string title, string summary) => new StringBuilder(ReplayTemplate.HeadHtml)
@@ -107,6 +122,7 @@ internal static class ReplayHtmlRenderer
 
     private static string RenderVerdict(VerdictRecord verdict) => verdict.AsExpected switch
     {
+        _ when verdict.Expected == "any" => "<b>measured</b>",
         true => $"<b class=\"good\">&#10003; {HtmlEncode(verdict.Outcome)}</b>",
         false => $"<b class=\"bad\">&#10007; {HtmlEncode(verdict.Outcome)}</b>",
         null => "<b class=\"open\">? unknown</b>",

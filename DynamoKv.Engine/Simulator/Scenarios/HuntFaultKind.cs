@@ -19,4 +19,7 @@ internal enum HuntFaultKind
 
     /// <summary>A node joins or leaves.</summary>
     Membership,
+
+    /// <summary>A node that takes longer to process each request.</summary>
+    Slow,
 }

@@ -6,8 +6,13 @@ internal sealed record HuntPart
     /// <summary>The largest allowed value of <see cref="MaxFaults"/> and <see cref="MaxConcurrent"/>.</summary>
     public const int FaultLimit = 100;
 
-    public ImmutableArray<HuntFaultKind> Faults { get; init; } =
-        [HuntFaultKind.Crash, HuntFaultKind.Pause, HuntFaultKind.Partition, HuntFaultKind.Link];
+    public static ImmutableArray<HuntFaultKind> DefaultFaults { get; } =
+        [HuntFaultKind.Crash, HuntFaultKind.Pause, HuntFaultKind.Partition, HuntFaultKind.Link, HuntFaultKind.Slow];
+
+    public ImmutableArray<HuntFaultKind> Faults { get; init; } = DefaultFaults;
+
+    /// <summary>The maximum number of faults of a kind in one run.</summary>
+    public ImmutableDictionary<HuntFaultKind, int> MaxPerKind { get; init; } = ImmutableDictionary<HuntFaultKind, int>.Empty;
 
     /// <summary>The maximum number of faults that are active at the same time.</summary>
     public int MaxConcurrent { get; init; } = 3;

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Hunting;
+
 namespace DynamoKv.Engine.Testing;
 
 /// <summary>What a hunt tried without finding a failure. Other runs may still fail.</summary>
@@ -25,7 +27,30 @@ public sealed class HuntReport
     /// <summary>The real time that the hunt took.</summary>
     public TimeSpan Elapsed { get; internal init; }
 
-    /// <summary>Describes the hunt in two sentences, for a test's output.</summary>
+    /// <summary>The number of puts and deletes that reached their quorum.</summary>
+    public long AcknowledgedWrites => Reach.Writes;
+
+    /// <summary>The number of reads that returned more than one value.</summary>
+    public long ReadsWithSiblings => Reach.SiblingReads;
+
+    /// <summary>The number of writes whose outcome the client did not learn.</summary>
+    public long UnknownOutcomes => Reach.UnknownOutcomes;
+
+    /// <summary>The number of hints that fallback nodes stored.</summary>
+    public long FallbackWrites => Reach.Fallbacks;
+
+    /// <summary>The number of hints that were delivered.</summary>
+    public long Handoffs => Reach.Handoffs;
+
+    /// <summary>The number of tombstones that nodes removed.</summary>
+    public long ReapedTombstones => Reach.Reaped;
+
+    /// <summary>The reasons why the hunt proves less than it seems to, each with what to change.</summary>
+    public IReadOnlyList<string> Warnings { get; internal init; } = [];
+
+    internal HuntReach Reach { get; init; }
+
+    /// <summary>Describes the hunt, for a test's output.</summary>
     public override string ToString()
     {
         var faults = Faults.Count == 0
@@ -34,6 +59,7 @@ public sealed class HuntReport
         return string.Create(
             CultureInfo.InvariantCulture,
             $"No failure found in {CountedNoun.Format(Runs, "run")} with {CountedNoun.Format(Requests, "request")} "
-            + $"(seed {Seed}, {Elapsed.TotalSeconds:0.0} s). Faults that occurred: {faults}.");
+            + $"(seed {Seed}, {Elapsed.TotalSeconds:0.0} s). Faults that occurred: {faults}.\n{Reach.Describe()}")
+            + string.Concat(Warnings.Select(warning => $"\nWarning: {warning}"));
     }
 }

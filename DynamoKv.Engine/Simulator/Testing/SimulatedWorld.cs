@@ -78,6 +78,29 @@ public sealed class SimulatedWorld
     /// <exception cref="ArgumentOutOfRangeException">The delay is negative or longer than 49 days.</exception>
     public Task DelayAsync(TimeSpan delay) => _run.Scheduler.Time.DelayAsync(delay);
 
+    /// <summary>Runs code without generated faults, and waits until the replicas agree. Faults start afterward.</summary>
+    /// <param name="setup">Writes the data that the test starts from.</param>
+    /// <exception cref="InvalidOperationException">The test has already sent a request, set up or settled.</exception>
+    public Task SetUpAsync(Func<Task> setup)
+    {
+        ArgumentNullException.ThrowIfNull(setup);
+        return _run.Scheduler.TryEnter() ? _run.SetUpAsync(setup) : new TaskCompletionSource().Task;
+    }
+
+    /// <summary>Requires a condition to be true in at least one run of a hunt. Single runs ignore it.</summary>
+    /// <remarks>
+    /// Otherwise, the hunt throws <see cref="SimulationMisuseException"/>. Call this method where every run passes,
+    /// because a hunt cannot know about a call that it never reaches.
+    /// </remarks>
+    public void Sometimes(string name, bool condition)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        if (_run.Scheduler.TryEnter())
+        {
+            _run.Conditions[name] = condition || _run.Conditions.GetValueOrDefault(name);
+        }
+    }
+
     /// <summary>Ends all faults, prevents further generated ones, and waits until the cluster has recovered.</summary>
     /// <remarks>
     /// Afterward, earlier requests have finished, all nodes see each other as up, all hints are delivered, and the

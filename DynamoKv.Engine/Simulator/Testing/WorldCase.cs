@@ -8,4 +8,11 @@ namespace DynamoKv.Engine.Testing;
 /// test settles the world. The workload, the recorded actions and the assertions are ignored.
 /// </param>
 /// <param name="ClientFaults">Faults of single requests. They do not apply after the test settles the world.</param>
-internal sealed record WorldCase(ScenarioFile File, ImmutableArray<ClientFault> ClientFaults);
+internal sealed record WorldCase(ScenarioFile File, ImmutableArray<ClientFault> ClientFaults)
+{
+    /// <summary>True if the test has a setup phase, so that the times of the faults count from its end.</summary>
+    public bool HasSetup { get; init; }
+
+    /// <summary>True if the nodes have already noticed a partition that starts at time 0.</summary>
+    public bool IsPartitionEstablished { get; init; }
+}

@@ -22,6 +22,12 @@ internal sealed record WorldRunResult(
     /// <summary>The time at which the test first called <see cref="SimulatedWorld.SettleAsync"/>, if it did.</summary>
     public TimeSpan? SettledAt { get; init; }
 
+    /// <summary>The time at which the setup phase ended, if the test has one.</summary>
+    public TimeSpan? SetUpAt { get; init; }
+
+    /// <summary>Whether each condition that was passed to Sometimes was true in this run.</summary>
+    public IReadOnlyDictionary<string, bool> Conditions { get; init; } = ImmutableDictionary<string, bool>.Empty;
+
     public required WorldCluster Run { get; init; }
 
     /// <summary>Returns a hash of the event log. Two runs that made the same requests have the same hash.</summary>

@@ -17,6 +17,7 @@ internal static class WorldRunner
     {
         // The world ends the planned faults itself, because the engine would also end the faults of the test.
         var scenario = worldCase.File.ToScenario() with { Clients = null, Workload = null, ManualActions = [], HealAllAt = null };
+        scenario = worldCase.HasSetup ? scenario with { Faults = [] } : scenario;
         using var engine = new SimulationWorld(scenario, new MemoryStoreFactory(), new RunOptions());
         return new WorldRun(engine, worldCase, heartbeat ?? new(), limits ?? WorldLimits.Default).Execute(test);
     }

@@ -18,7 +18,7 @@ internal sealed class FixItAttack(ScenarioFile scenario, HuntOptions options, Ac
         HuntFailure? failure = null;
         foreach (var guarantee in rules.Guarantees)
         {
-            var attack = options with { Assertion = guarantee.Assertion };
+            var attack = options with { Assertion = guarantee.Assertion, IsGuided = false };
             var search = await FailureSearch.RunAsync(scenario, attack, progress, cancellationToken);
             cancellationToken.ThrowIfCancellationRequested(); // A canceled search looks like one that found nothing.
             goals.Add(Summarize(guarantee, search));

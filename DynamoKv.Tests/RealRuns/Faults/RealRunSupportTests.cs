@@ -105,7 +105,7 @@ public sealed class RealRunSupportTests
     {
         Requires.Signals();
         var file = Read("") with { Cluster = new ClusterPart { Tokens = 8 } };
-        var limits = new HuntPart { Faults = [.. Enum.GetValues<HuntFaultKind>()] };
+        var limits = new HuntPart { Faults = [.. Enum.GetValues<HuntFaultKind>().Except([HuntFaultKind.Slow])] };
         var targets = new FaultTargets(file.Until, [Key.Of("k")], []);
         var stepCount = 0;
 

@@ -43,7 +43,7 @@ public sealed class WorldCaseTextTests
     public void Rejects_a_changed_character() => AssertRejected($"{Version1[..12]}_{Version1[13..]}", "damaged");
 
     [Fact]
-    public void Rejects_an_unknown_version() => AssertRejected($"v2{Version1[2..]}", "newer version");
+    public void Rejects_an_unknown_version() => AssertRejected($"v3{Version1[2..]}", "newer version");
 
     [Fact]
     public void Rejects_an_invalid_fault() => AssertRejected(

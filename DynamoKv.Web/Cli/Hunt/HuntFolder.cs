@@ -58,7 +58,7 @@ internal sealed class HuntFolder : IDisposable
             Directory.CreateDirectory(_path);
             AtomicFile.Write(MinimalPath, ScenarioWriter.Write(minimal.Scenario));
             AtomicFile.Write(OriginalPath, ScenarioWriter.Write(original.Scenario));
-            AtomicFile.Write(ReplayPath, RenderReplay(minimal.Scenario));
+            AtomicFile.Write(ReplayPath, RenderReplay(minimal));
             return null;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -76,13 +76,16 @@ internal sealed class HuntFolder : IDisposable
         }
     }
 
-    private static string RenderReplay(ScenarioFile file)
+    private static string RenderReplay(HuntFailure failure)
     {
+        var file = failure.Scenario;
         using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory());
         runner.Advance(runner.End.SinceStart);
         var outcome = runner.Evaluate();
         var record = RunRecord.FromOutcome(file.Name, "", outcome);
-        return ReplayHtmlRenderer.Render(record, file.Summary, runner.Run.Nodes, runner.Run.Log, outcome);
+        return ReplayHtmlRenderer.Render(
+            record, file.Summary, runner.Run.Nodes, runner.Run.Log, outcome,
+            story: [.. FailureStory.Tell(failure).Select(line => (line.At, line.Text))]);
     }
 
     private void Prepare(string inputPath)

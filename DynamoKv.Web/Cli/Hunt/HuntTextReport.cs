@@ -10,6 +10,7 @@ internal sealed class HuntTextReport(HuntResult result, HuntOptions options, str
     [
         HuntSummary.Headline(result),
         HuntSummary.DescribeCoverage(result.Coverage),
+        result.Coverage.Reach.Describe(),
         .. result.Notes,
         "",
         HuntSummary.HasCheckedAnything(result.Coverage) || result.Coverage.Runs == 0
@@ -61,8 +62,9 @@ internal sealed class HuntTextReport(HuntResult result, HuntOptions options, str
         [
             "",
             "Remedies:",
-            .. result.Remedies.OrderByDescending(remedy => remedy.Survived)
-                .Select(remedy => $"  {HuntSummary.DescribeRemedy(remedy)}"),
+            .. HuntSummary.Rank(result.Remedies)
+                .SelectMany(one => new[] { $"  {HuntSummary.DescribeRemedy(one)}", $"    {HuntSummary.DescribeCost(one)}" })
+                .Where(line => !string.IsNullOrWhiteSpace(line)),
         ];
     }
 

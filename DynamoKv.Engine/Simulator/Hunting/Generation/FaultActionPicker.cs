@@ -34,12 +34,18 @@ internal sealed class FaultActionPicker
     {
         (_cluster, _random) = (cluster, random);
         _nodes = [.. cluster.Nodes.Where(CanSelectByName)];
-        _replicas = key is { } target
-            ? [.. Rings.GetValue(cluster, part => HashRing.Build(part.Members, part.Ring))
-                .PreferenceList(RingPosition.OfKey(target), cluster.Node.Quorum.N).Where(CanSelectByName)]
-            : [];
+        _replicas = key is { } target ? [.. GetReplicas(cluster, target).Where(CanSelectByName)] : [];
         _replicaShare = random.Pick([0, 0.7, 1]);
     }
+
+    /// <summary>The nodes that a fault can name.</summary>
+    public IReadOnlyList<NodeId> Nodes => _nodes;
+
+    public IReadOnlyList<NodeId> Replicas => _replicas;
+
+    public static ImmutableArray<NodeId> GetReplicas(ClusterPart cluster, Key key) =>
+        Rings.GetValue(cluster, part => HashRing.Build(part.Members, part.Ring))
+            .PreferenceList(RingPosition.OfKey(key), cluster.Node.Quorum.N);
 
     /// <param name="isTriggered">True if an event starts the fault, so that it can target the event's node.</param>
     public PlannedAction Pick(HuntFaultKind kind, bool isTriggered) =>
@@ -54,7 +60,7 @@ internal sealed class FaultActionPicker
             .Select(node => Pick(kind, new NodeSelector.One(node)));
     }
 
-    private PlannedAction Pick(HuntFaultKind kind, NodeSelector node) => kind switch
+    public PlannedAction Pick(HuntFaultKind kind, NodeSelector node) => kind switch
     {
         HuntFaultKind.Crash => new PlannedAction.Crash(node, _random.Pick([CrashLoss.Memory, CrashLoss.Unsynced])),
         HuntFaultKind.DiskLoss => new PlannedAction.Crash(node, CrashLoss.Disk),
@@ -64,6 +70,8 @@ internal sealed class FaultActionPicker
         HuntFaultKind.Clock => new PlannedAction.Clock(
             node,
             TimeSpan.FromMilliseconds(_random.NextLogUniform(10, MaxClockOffsetMilliseconds) * _random.Pick([1, -1]))),
+        HuntFaultKind.Slow => new PlannedAction.SlowNode(
+            node, Latency.Constant(TimeSpan.FromMilliseconds(_random.NextLogUniform(4, MaxLinkDelayMilliseconds)))),
         HuntFaultKind.Membership => PickMembershipChange(node),
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Unknown kind of fault."),
     };
@@ -91,7 +99,7 @@ internal sealed class FaultActionPicker
         _ => new PlannedAction.ShapedPartition(PartitionShape.Isolate, node),
     };
 
-    private PlannedAction.Partition Separate(List<NodeId> side) =>
+    public PlannedAction.Partition Separate(List<NodeId> side) =>
         new([NodeSelector.Named([.. side]), NodeSelector.Named([.. _nodes.Except(side)])]);
 
     private PlannedAction.Link PickLink(NodeSelector node)

@@ -1,9 +1,10 @@
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Hunting.Generation;
 
-/// <summary>Collects faults, and rejects those that could exceed the limit on concurrent faults.</summary>
-internal sealed class FaultScheduleBuilder(int maxConcurrent, TimeSpan until)
+/// <summary>Collects faults, and rejects those that could exceed the limits of the hunt.</summary>
+internal sealed class FaultScheduleBuilder(HuntPart limits, TimeSpan until)
 {
     private readonly List<(PlannedFault Fault, TimeSpan From, TimeSpan To)> _entries = [];
 
@@ -20,7 +21,9 @@ internal sealed class FaultScheduleBuilder(int maxConcurrent, TimeSpan until)
         // The number of active faults rises only when a fault starts.
         var peak = _entries.Select(entry => entry.From).Where(time => time > from && time < to).Append(from)
             .Max(time => _entries.Count(entry => entry.From <= time && time < entry.To));
-        if (peak < maxConcurrent)
+        var isExhausted = HuntFaultKinds.Of(fault) is { } kind && limits.MaxPerKind.TryGetValue(kind, out var max)
+            && _entries.Count(entry => HuntFaultKinds.Of(entry.Fault) == kind) >= max;
+        if (peak < limits.MaxConcurrent && Count < limits.MaxFaults && !isExhausted)
         {
             _entries.Add((fault, from, to));
         }

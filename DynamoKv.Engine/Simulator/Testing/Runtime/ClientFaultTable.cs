@@ -1,11 +1,13 @@
 namespace DynamoKv.Engine.Testing.Runtime;
 
 /// <summary>The planned and hand-injected faults between the clients and the nodes.</summary>
-internal sealed class ClientFaultTable(ImmutableArray<ClientFault> planned)
+internal sealed class ClientFaultTable
 {
-    private readonly List<ClientFault> _planned = [.. planned];
+    private readonly List<ClientFault> _planned = [];
     private readonly List<string> _responseLosses = [];
     private readonly HashSet<(string Client, NodeId Node)> _disconnected = [];
+
+    public void StartPlan(ImmutableArray<ClientFault> planned) => _planned.AddRange(planned);
 
     public ClientFault? FindPlanned(ClientAttempt attempt) =>
         _planned.Find(fault => fault.Request == attempt.Number && fault.Client == attempt.Client);

@@ -1,4 +1,6 @@
+using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Simulation.Planning;
 using DynamoKv.Engine.Simulation.Runtime;
 using DynamoKv.Engine.Simulation.Runtime.Validation;
 
@@ -13,12 +15,29 @@ internal sealed class HeldFaults
     private readonly List<ScenarioAction> _nodeFaults = [];
     private bool _isPlanOverdue;
 
-    /// <param name="engine">The simulated cluster.</param>
-    /// <param name="planEnd">The time at which the planned faults end.</param>
-    public HeldFaults(SimulationWorld engine, Instant planEnd)
+    public HeldFaults(SimulationWorld engine) => _engine = engine;
+
+    /// <summary>Starts the clock of the planned faults. Returns true if a partition is already established.</summary>
+    public bool StartPlan(WorldCase worldCase)
     {
-        _engine = engine;
-        ScheduledCallback.Schedule(engine, planEnd.SinceStart, () => _isPlanOverdue = true);
+        ScheduledCallback.Schedule(_engine, worldCase.File.Until, () => _isPlanOverdue = true);
+        foreach (var fault in worldCase.HasSetup ? worldCase.File.Faults : [])
+        {
+            _engine.FaultScheduler.InjectManualFault(fault.Start is FaultStart.At at
+                ? fault with { Start = new FaultStart.At(_engine.Now + at.Time.SinceStart) }
+                : fault);
+        }
+
+        var pairs = (
+            from fault in worldCase.IsPartitionEstablished ? worldCase.File.Faults : []
+            where fault.EarliestStart == Instant.Zero
+            let sides = (fault.What as PlannedAction.Partition)?.Groups.Select(FaultSelectors.GetNames) ?? []
+            from side in sides
+            from node in _engine.Processes.Where(process => side.Contains(process.Id))
+            from peer in sides.SelectMany(other => other).Except(side)
+            select (Node: node, Peer: peer)).ToList();
+        pairs.ForEach(pair => pair.Node.Suspect(pair.Peer));
+        return pairs.Count > 0;
     }
 
     public void Crash(NodeId node)

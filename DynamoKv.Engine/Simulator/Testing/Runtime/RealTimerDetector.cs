@@ -18,6 +18,9 @@ internal sealed class RealTimerDetector : EventListener
 
     public bool HasSeenTimer { get; private set; }
 
+    /// <summary>The methods that started the first timer, if they are known.</summary>
+    public string? Location { get; private set; }
+
     protected override void OnEventSourceCreated(EventSource eventSource)
     {
         if (eventSource.Name == SourceName)
@@ -32,6 +35,7 @@ internal sealed class RealTimerDetector : EventListener
             && eventData is { EventName: "ThreadTransferSend", Payload: [_, TimerTransferKind, ..] })
         {
             HasSeenTimer = true;
+            Location ??= EscapeLocation.Find();
         }
     }
 }

@@ -11,6 +11,7 @@ internal static class WorldProblems
         - Call async methods directly, without Task.Run, ContinueWith, Parallel or threads.
         - Remove ConfigureAwait(false).
         - Pass world.Time to Task.Delay, WaitAsync, timers and CancellationTokenSource.
+        - Read a channel with ReadAsync instead of ReadAllAsync.
         - Replace real I/O with a fake.
         - Avoid what uses the thread pool internally: CancelAsync, SemaphoreSlim.WaitAsync with a token or a timeout,
           and Task.WhenAll or WhenAny directly on a Task.Delay that is canceled (await it in an async method).

@@ -7,6 +7,9 @@ internal sealed class WorldRun
 {
     private readonly WorldHeartbeat _heartbeat;
     private readonly WorldLimits _limits;
+    private readonly WorldCase _case;
+    private TimeSpan? _setUpAt;
+    private bool _isSettingUp;
     private Exception? _exception;
     private WorldProblem? _problem;
     private TimeSpan? _settledAt;
@@ -14,12 +17,16 @@ internal sealed class WorldRun
 
     public WorldRun(SimulationWorld engine, WorldCase worldCase, WorldHeartbeat heartbeat, WorldLimits limits)
     {
-        (Engine, _heartbeat, _limits) = (engine, heartbeat, limits);
+        (Engine, _case, _heartbeat, _limits) = (engine, worldCase, heartbeat, limits);
         Scheduler = new WorldScheduler(engine);
         Journal = new WorldJournal(engine);
-        ClientFaults = new ClientFaultTable(worldCase.ClientFaults);
+        ClientFaults = new ClientFaultTable();
         Channel = new WorldChannel(engine, Scheduler, Journal, ClientFaults);
-        ClusterFaults = new HeldFaults(engine, Instant.After(worldCase.File.Until));
+        ClusterFaults = new HeldFaults(engine);
+        if (!worldCase.HasSetup)
+        {
+            StartPlan();
+        }
     }
 
     public SimulationWorld Engine { get; }
@@ -33,6 +40,9 @@ internal sealed class WorldRun
     public WorldChannel Channel { get; }
 
     public HeldFaults ClusterFaults { get; }
+
+    /// <summary>Whether each condition that was passed to Sometimes has been true.</summary>
+    public Dictionary<string, bool> Conditions { get; } = new(StringComparer.Ordinal);
 
     public WorldRunResult Execute(Func<SimulatedWorld, Task> test)
     {
@@ -50,19 +60,43 @@ internal sealed class WorldRun
             }
         });
 
-        var problem = Scheduler.Escape ?? _problem;
+        var problem = Scheduler.LocateEscape() ?? _problem;
         return new(_exception, problem, Engine.Now.SinceStart, Journal.Attempts, Journal.Notes, Engine.Log.Entries)
         {
             SettledAt = _settledAt,
+            SetUpAt = _setUpAt,
+            Conditions = Conditions,
             Run = new([.. Engine.Processes.Select(node => node.Id)], [.. Engine.FaultScheduler.UnstartedFaultNames]),
         };
+    }
+
+    public async Task SetUpAsync(Func<Task> setup)
+    {
+        if (_isSettingUp || _setUpAt is not null || _settledAt is not null || Channel.RequestCount > 0)
+        {
+            throw new InvalidOperationException("Call SetUpAsync only once, before any request and before SettleAsync.");
+        }
+
+        _isSettingUp = true;
+        await setup();
+        await SettleAsync();
+        (_isSettingUp, _setUpAt) = (false, Engine.Now.SinceStart);
+        Journal.AddNote(WorldNoteKind.Settle, "The setup is complete.");
+        if (_case.HasSetup)
+        {
+            StartPlan();
+        }
     }
 
     public async Task SettleAsync()
     {
         var (start, requests) = (Engine.Now, Channel.RequestCount);
-        _settledAt ??= start.SinceStart;
-        Journal.AddNote(WorldNoteKind.Settle, "The test ends all faults and waits for the replicas to converge.");
+        if (!_isSettingUp)
+        {
+            _settledAt ??= start.SinceStart;
+            Journal.AddNote(WorldNoteKind.Settle, "The test ends all faults and waits for the replicas to converge.");
+        }
+
         ClientFaults.EndAll();
         ClusterFaults.EndAll();
         Channel.Poll();
@@ -81,6 +115,15 @@ internal sealed class WorldRun
             {
                 _problem = WorldProblems.NotSettled(_limits.MaxSettle, obstacle);
             }
+        }
+    }
+
+    private void StartPlan()
+    {
+        ClientFaults.StartPlan(_case.ClientFaults);
+        if (ClusterFaults.StartPlan(_case))
+        {
+            Journal.AddNote(WorldNoteKind.ClientFault, "Each side already treats the other side as unreachable.");
         }
     }
 

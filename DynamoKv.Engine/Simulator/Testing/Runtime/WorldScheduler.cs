@@ -21,6 +21,7 @@ internal sealed class WorldScheduler : SynchronizationContext, ISimulationContex
 
     private readonly Queue<(SendOrPostCallback Callback, object? State, ExecutionContext? Context)> _callbacks = new();
     private readonly TaskCompletionSource<WorldProblem> _escape = new();
+    private readonly TaskCompletionSource<string> _escapeLocation = new();
     private readonly int _threadId = Environment.CurrentManagedThreadId;
     private volatile bool _isOver;
 
@@ -72,15 +73,25 @@ internal sealed class WorldScheduler : SynchronizationContext, ISimulationContex
         || (_isOver && Escape is null && Ambient.Value != this ? throw WorldProblems.UsedAfterRun() : false);
 
     /// <summary>Returns <see cref="IsInside"/>, and records an escape if the run is active on another thread.</summary>
-    public bool CheckThread(string evidence)
+    public bool CheckThread(string evidence, object? continuation = null)
     {
         if (!_isOver && Environment.CurrentManagedThreadId != _threadId)
         {
             _escape.TrySetResult(WorldProblems.Escape(evidence));
         }
 
+        if (Escape is not null && Environment.CurrentManagedThreadId != _threadId && !_escapeLocation.Task.IsCompleted
+            && EscapeLocation.Find(continuation) is { } location)
+        {
+            _escapeLocation.TrySetResult(location);
+        }
+
         return IsInside;
     }
+
+    /// <summary>Returns the escape, if any. The escaped code gets a moment to call back and reveal its location.</summary>
+    public WorldProblem? LocateEscape() =>
+        Escape?.In(_escapeLocation.Task.Wait(10 * PollInterval) ? _escapeLocation.Task.Result : null);
 
     public override void Post(SendOrPostCallback d, object? state) => Post(d, state, ExecutionContext.Capture());
 
@@ -88,7 +99,7 @@ internal sealed class WorldScheduler : SynchronizationContext, ISimulationContex
 
     public void Post(SendOrPostCallback callback, object? state, ExecutionContext? context)
     {
-        if (CheckThread("it awaited a task that a real timer, real I/O or another thread completed"))
+        if (CheckThread("it awaited a task that a real timer, real I/O or another thread completed", state))
         {
             _callbacks.Enqueue((callback, state, context));
         }

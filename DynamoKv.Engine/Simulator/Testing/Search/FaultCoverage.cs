@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Engine.Simulation.Runtime.Workloads;
 
 namespace DynamoKv.Engine.Testing.Search;
 
@@ -8,18 +8,26 @@ namespace DynamoKv.Engine.Testing.Search;
 internal sealed class FaultCoverage
 {
     private readonly SortedDictionary<string, long> _faults = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, bool> _conditions = new(StringComparer.Ordinal);
     private int _runs;
-    private long _requests;
+    private long _requests, _settledWrites;
+    private HuntReach _reach;
 
-    public void Add(WorldCase worldCase, WorldRunResult result)
+    public void Add(WorldCase worldCase, WorldRunResult result, RunObserver observer)
     {
+        var writes = result.Attempts.Where(attempt => attempt.Operation != OperationKind.Get).ToList();
         _runs++;
         _requests += result.Attempts.Length;
-        var end = Instant.After(new[] { result.SettledAt ?? result.Elapsed, worldCase.File.Until }.Min());
-        var nodeFaults = worldCase.File.Faults
-            .Where(fault => FindStart(fault, result.Log) <= end)
-            .Select(HuntFaultKinds.Of)
-            .OfType<HuntFaultKind>()
+        _settledWrites += writes.Count(attempt => attempt.SentAt >= result.SettledAt);
+        _reach = _reach.Add(observer.Reach with { UnknownOutcomes = writes.Count(HasUnknownOutcome) });
+        foreach (var (name, isTrue) in result.Conditions)
+        {
+            _conditions[name] = isTrue || _conditions.GetValueOrDefault(name);
+        }
+
+        // The log also has the test's own faults, so each one must match a generated fault.
+        var generated = worldCase.File.Faults.Select(HuntFaultKinds.Of).ToList();
+        var nodeFaults = observer.Faults.FindAll(kind => generated.Remove(kind))
             .Select(kind => kind == HuntFaultKind.DiskLoss ? "disk loss" : kind.ToString().ToLowerInvariant());
         var clientFaults = worldCase.ClientFaults
             .Where(fault => result.Attempts.Any(attempt =>
@@ -38,11 +46,42 @@ internal sealed class FaultCoverage
         }
     }
 
-    public HuntReport ToReport(ulong seed, TimeSpan elapsed) =>
-        new() { Seed = seed, Runs = _runs, Requests = _requests, Faults = _faults.AsReadOnly(), Elapsed = elapsed };
+    /// <exception cref="SimulationMisuseException">The hunt did not reach what the test requires.</exception>
+    public HuntReport ToReport(ulong seed, TimeSpan elapsed)
+    {
+        var missed = string.Join(", ", _conditions.Where(one => !one.Value).Select(one => $"'{one.Key}'"));
+        var problem = _requests == 0
+            ? "The test never sent a request, so no fault could affect it. Use a client from world.Client."
+            : missed.Length == 0 ? null
+            : $"No run reached {missed}, which world.Sometimes requires. Add concurrent clients, allow more faults, or "
+                + $"use more runs. {_reach.Describe()}";
+        return problem is not null ? throw new SimulationMisuseException(problem, null) : new()
+        {
+            Seed = seed,
+            Runs = _runs,
+            Requests = _requests,
+            Faults = _faults.AsReadOnly(),
+            Elapsed = elapsed,
+            Reach = _reach,
+            Warnings = [.. FindWarnings()],
+        };
+    }
 
-    private static Instant? FindStart(PlannedFault fault, IReadOnlyList<LogEntry> log) =>
-        fault.Start is FaultStart.On on
-            ? log.Where(on.Event.Fits).ElementAtOrDefault(on.Event.Nth - 1)?.At + on.Delay
-            : fault.EarliestStart;
+    private static bool HasUnknownOutcome(ClientAttempt write) =>
+        write.Outcome is AttemptOutcome.ConnectionLost or AttemptOutcome.Abandoned
+        || (write.Response is { } response && ClientOutcomeClassifier.Classify(response) == ClientOutcome.Unknown);
+
+    private IEnumerable<string> FindWarnings()
+    {
+        if (_reach.Writes == 0)
+        {
+            yield return "No write was acknowledged. Check the test's writes, and the scenario's timeout and quorums.";
+        }
+
+        if (_settledWrites > 0)
+        {
+            yield return $"{CountedNoun.Format(_settledWrites, "write")} ran after SettleAsync, where no fault is "
+                + "possible. To prepare data before the faults start, use world.SetUpAsync.";
+        }
+    }
 }

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Testing.Runtime;
 
 namespace DynamoKv.Engine.Testing.Search;
@@ -75,7 +76,10 @@ internal sealed class TestHunt
                 throw Report(Confirm(Shrink(new FailedRun(worldCase, result, run, headline), generator.Requests)));
             }
 
-            coverage.Add(worldCase, result);
+            var observer = new RunObserver(worldCase.File, result.SettledAt ?? result.Elapsed);
+            observer.Read(result.Log);
+            generator.Learn(worldCase, result, observer.Lineage.Finish());
+            coverage.Add(worldCase, result, observer);
         }
 
         return coverage.ToReport(_settings.File.Seed, _time.GetElapsedTime(started));
@@ -161,7 +165,8 @@ internal sealed class TestHunt
         var replay = ExecuteAgain(failure.Case, failure.Run);
         if (detector.HasSeenTimer && !replay.HasPassed)
         {
-            var problem = WorldProblems.Escape("it started a real timer, such as Task.Delay without a TimeProvider");
+            var problem = WorldProblems.Escape("it started a real timer, such as Task.Delay without a TimeProvider")
+                .In(detector.Location);
             throw new SimulationMisuseException(
                 FailureReport.DescribeMisuse(problem, failure.Case, replay, failure.Run), replay.Exception);
         }

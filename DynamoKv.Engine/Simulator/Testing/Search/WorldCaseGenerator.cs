@@ -1,7 +1,9 @@
 using DynamoKv.Engine.Hunting;
+using DynamoKv.Engine.Hunting.Generation;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Engine.Simulation.Swarm;
 
 namespace DynamoKv.Engine.Testing.Search;
 
@@ -28,25 +30,66 @@ internal sealed class WorldCaseGenerator
     private readonly FaultTargets _targets;
     private readonly ClientAttempt[] _requests;
     private readonly ClientAttempt[] _writes;
+    private readonly NearMisses<WorldCase> _nearMisses = new();
+    private readonly bool _hasSetup;
 
     /// <param name="first">The run of <paramref name="file"/> without faults.</param>
     public WorldCaseGenerator(ScenarioFile file, WorldRunResult first)
     {
-        var end = first.SettledAt ?? first.Elapsed;
-        _file = file;
-        _requests = [.. first.Attempts.Where(attempt => first.SettledAt is null || attempt.SentAt < end)];
+        var start = first.SetUpAt ?? TimeSpan.Zero;
+        var end = (first.SettledAt ?? first.Elapsed) - start;
+        (_file, _hasSetup) = (file, first.SetUpAt is not null);
+        _requests = [.. first.Attempts.Where(attempt => attempt.SentAt >= start && !(attempt.SentAt >= first.SettledAt))];
         _writes = [.. _requests.Where(attempt => attempt.Operation != OperationKind.Get)];
         _targets = new FaultTargets(
             TimeSpan.FromMilliseconds((long)Math.Max(end.TotalMilliseconds * 1.5, MinWindow.TotalMilliseconds)),
             [.. _requests.Select(attempt => attempt.Key).Distinct().Where(key => key.Length > 0).Select(Key.Of)],
-            [.. _requests.Select(attempt => attempt.SentAt).Distinct()]);
+            [.. _requests.Select(attempt => attempt.SentAt - start).Distinct()]);
     }
 
     /// <summary>The requests of the first run that faults can affect.</summary>
     public IReadOnlyList<ClientAttempt> Requests => _requests;
 
-    /// <summary>Returns a case that depends only on the seed, the first run and the number of the run.</summary>
+    /// <summary>Keeps a passing run, if it is worth extending.</summary>
+    public void Learn(WorldCase worldCase, WorldRunResult result, ImmutableArray<WriteSupport> supports)
+    {
+        var start = result.SetUpAt ?? TimeSpan.Zero;
+        var relative = supports.Where(one => one.WrittenAt >= start)
+            .Select(one => one with { WrittenAt = one.WrittenAt - start, From = one.From - start, To = one.To - start });
+        _nearMisses.Add(worldCase, worldCase.File.Faults, [.. relative]);
+    }
+
+    /// <summary>Returns a case that depends only on the seed and on the earlier runs.</summary>
     public WorldCase Generate(int run)
+    {
+        var random = new DeterministicRandom(_file.Seed).Stream(FormattableString.Invariant($"guided {run}"));
+
+        // Most bugs in applications need client faults, which only the random runs add.
+        var isGuided = run > RunPlanner.Lookahead && random.NextBool(0.4);
+        return (isGuided ? GenerateGuided(random) : GenerateRandom(run)) with { HasSetup = _hasSetup };
+    }
+
+    private WorldCase GenerateGuided(DeterministicRandom source)
+    {
+        var (random, extra) = (new SwarmRandom(source), UpTo(_file.Cluster.Node.RequestTimeout * 3, source));
+        if (_nearMisses.IsEmpty || random.NextBool(0.5))
+        {
+            var until = _targets.Until + (random.NextBool(0.5) ? extra : TimeSpan.Zero);
+            var fresh = _file with { Seed = source.NextUInt64() >> 32, Network = VaryLatencies(source), Until = until };
+            Key? key = _targets.Keys.IsEmpty ? null : random.Pick(_targets.Keys);
+            var faults = new AimedFaultGenerator(fresh, key, random).CreatePattern();
+            return new WorldCase(fresh with { Faults = faults }, [])
+            {
+                IsPartitionEstablished = faults is [{ What: PlannedAction.Partition, EarliestStart.Microseconds: 0 }],
+            };
+        }
+
+        var (parent, support) = _nearMisses.Pick(random);
+        var file = parent.File.Faults.IsEmpty ? parent.File with { Until = _targets.Until + extra } : parent.File;
+        return parent with { File = file with { Faults = new AimedFaultGenerator(file, support.Key, random).Extend(support) } };
+    }
+
+    private WorldCase GenerateRandom(int run)
     {
         var random = new DeterministicRandom(_file.Seed).Stream(FormattableString.Invariant($"run {run}"));
         var file = _file with { Seed = random.NextUInt64() >> 32, Network = VaryLatencies(random) };

@@ -85,7 +85,7 @@ internal sealed class WorldCaseShrinker(
             from request in requests.OrderBy(one => one.Operation == OperationKind.Get).Take(MaxSingleFaultTargets)
             from kind in new[] { ClientFaultKind.DropRequest, ClientFaultKind.LoseResponse }
             where file.Faults.Length + clientFaults.Length > 1
-            select new WorldCase(plain, [new ClientFault(request.Client, request.Number, kind)]);
+            select Replace(plain, [new ClientFault(request.Client, request.Number, kind)]);
 
         // Without a fault, its retries are not sent either, so the client's later requests have lower numbers.
         var renumbered =
@@ -93,7 +93,7 @@ internal sealed class WorldCaseShrinker(
             from shift in Enumerable.Range(1, 2)
             let others = clientFaults.Remove(removed)
             where others.Any(one => one.Client == removed.Client && one.Request > removed.Request)
-            select new WorldCase(file, [.. others
+            select Replace(file, [.. others
                 .Select(one => one.Client == removed.Client && one.Request > removed.Request
                     ? one with { Request = Math.Max(1, one.Request - shift) }
                     : one)
@@ -123,9 +123,9 @@ internal sealed class WorldCaseShrinker(
         var clients =
             from fault in clientFaults
             from simpler in Simplify(fault)
-            select new WorldCase(file, clientFaults.Replace(fault, simpler));
+            select Replace(file, clientFaults.Replace(fault, simpler));
         return nodes.Where(one => ScenarioFileValidator.FindFirstError(one) is null)
-            .Select(one => new WorldCase(one, clientFaults))
+            .Select(one => Replace(one, clientFaults))
             .Concat(clients);
     }
 
@@ -153,4 +153,7 @@ internal sealed class WorldCaseShrinker(
         (_best, _bestResult) = (candidate, result);
         return true;
     }
+
+    private WorldCase Replace(ScenarioFile file, ImmutableArray<ClientFault> clientFaults) =>
+        _best with { File = file, ClientFaults = clientFaults };
 }

@@ -8,13 +8,14 @@ namespace DynamoKv.Engine.Testing.Search;
 /// <summary>Converts a case to and from the text that users paste into their tests.</summary>
 /// <remarks>
 /// Version 1 is "v1." and then, in base64url, a CRC-32 and the deflated body. The body has the client faults and the
-/// scenario's YAML. Users keep these strings as regression tests, so a new format needs a new version.
+/// scenario's YAML. Version 2 appends two flags, and is used only if one is set.
+/// Users keep these strings as regression tests, so a new format needs a new version.
 /// </remarks>
 internal static class WorldCaseText
 {
     public const int MaxBodyBytes = 1 << 20;
 
-    private const string Prefix = "v1.";
+    private const string Prefix = "v1.", FlagsPrefix = "v2.";
     private const int ChecksumBytes = 4;
 
     private static readonly string[] Sections = ["seed", "until", "cluster", "network", "faults"];
@@ -24,6 +25,7 @@ internal static class WorldCaseText
 
     public static string Format(WorldCase worldCase)
     {
+        var hasFlags = worldCase.HasSetup || worldCase.IsPartitionEstablished;
         using var body = new MemoryStream();
         using (var writer = new BinaryWriter(new DeflateStream(body, CompressionLevel.SmallestSize, leaveOpen: true)))
         {
@@ -38,19 +40,25 @@ internal static class WorldCaseText
 
             // The first two lines are the version and the name, which are the same in every case.
             writer.Write(ScenarioWriter.Write(worldCase.File with { Hunt = null }).Split('\n', 3)[2]);
+            if (hasFlags)
+            {
+                writer.Write(worldCase.HasSetup);
+                writer.Write(worldCase.IsPartitionEstablished);
+            }
         }
 
         var bytes = body.ToArray();
-        return Prefix + Base64Url.EncodeToString([.. Crc32.Hash(bytes), .. bytes]);
+        return (hasFlags ? FlagsPrefix : Prefix) + Base64Url.EncodeToString([.. Crc32.Hash(bytes), .. bytes]);
     }
 
     /// <exception cref="FormatException">The text is not a complete case of a known version.</exception>
     public static WorldCase Parse(string text)
     {
         text = text.Trim();
-        if (!text.StartsWith(Prefix, StringComparison.Ordinal))
+        var hasFlags = text.StartsWith(FlagsPrefix, StringComparison.Ordinal);
+        if (!hasFlags && !text.StartsWith(Prefix, StringComparison.Ordinal))
         {
-            throw new FormatException($"The case must start with '{Prefix}'. Copy it from the failure message. "
+            throw new FormatException($"The case must start with '{Prefix}' or '{FlagsPrefix}'. Copy it from the failure message. "
                 + "If a newer version of DynamoKv.Engine reported it, upgrade the package.");
         }
 
@@ -58,7 +66,7 @@ internal static class WorldCaseText
         {
             var bytes = Base64Url.DecodeFromChars(text.AsSpan(Prefix.Length));
             return bytes.Length > ChecksumBytes && bytes.AsSpan().StartsWith(Crc32.Hash(bytes.AsSpan(ChecksumBytes)))
-                ? ReadBody(Inflate(bytes))
+                ? ReadBody(Inflate(bytes), hasFlags)
                 : throw new FormatException("The checksum does not match.");
         }
         catch (Exception exception) when (exception is FormatException or IOException or InvalidDataException)
@@ -79,7 +87,7 @@ internal static class WorldCaseText
             : throw new FormatException("The body exceeds 1 MiB.");
     }
 
-    private static WorldCase ReadBody(MemoryStream body)
+    private static WorldCase ReadBody(MemoryStream body, bool hasFlags)
     {
         using var reader = new BinaryReader(body);
         var faults = ImmutableArray.CreateBuilder<ClientFault>();
@@ -95,6 +103,10 @@ internal static class WorldCaseText
                 : throw new FormatException("A client fault is invalid."));
         }
 
-        return new WorldCase(TestSettings.ParseSections(reader.ReadString(), Sections), faults.ToImmutable());
+        return new WorldCase(TestSettings.ParseSections(reader.ReadString(), Sections), faults.ToImmutable())
+        {
+            HasSetup = hasFlags && reader.ReadBoolean(),
+            IsPartitionEstablished = hasFlags && reader.ReadBoolean(),
+        };
     }
 }

@@ -5,7 +5,7 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Testing.Search;
 
 /// <summary>Tells what happened in a run of a test: its requests, its faults and its notes.</summary>
-internal static class WorldStory
+internal sealed class WorldStory(ValueExcerpts excerpts)
 {
     private const int MaxValueLength = 60;
     private const int MaxNoteLength = 200;
@@ -23,8 +23,10 @@ internal static class WorldStory
             Order: 2 * note.AttemptsBefore,
             IsUnusual: note.Kind != WorldNoteKind.Test));
         var stored = result.Log.Select(FindStoredOperation).OfType<OperationId>().ToHashSet();
+        var teller = new WorldStory(new(
+            result.Attempts.Select(attempt => attempt.Request).OfType<ClientRequest.Put>().Select(put => put.Content.Value)));
         var requests = result.Attempts.Select((attempt, index) => (
-            Line: new StoryLine(attempt.SentAt, Describe(attempt, stored.Contains(attempt.Request!.Operation))),
+            Line: new StoryLine(attempt.SentAt, teller.Describe(attempt, stored.Contains(attempt.Request!.Operation))),
             Order: (2 * index) + 1,
             IsUnusual: attempt.Outcome != AttemptOutcome.Succeeded || attempt.Delay is not null));
         var all = faults.Concat(notes).Concat(requests).OrderBy(one => one.Line.At).ThenBy(one => one.Order).ToArray();
@@ -58,7 +60,7 @@ internal static class WorldStory
         _ => null,
     };
 
-    private static string Describe(ClientAttempt attempt, bool isStored)
+    private string Describe(ClientAttempt attempt, bool isStored)
     {
         var key = $"'{Clean(attempt.Key, MaxValueLength)}'";
         var action = attempt.Request switch
@@ -73,7 +75,7 @@ internal static class WorldStory
         return $"{Clean(attempt.Client, MaxValueLength)} {action} via {route}{DescribeOutcome(attempt, isStored)}.";
     }
 
-    private static string DescribeOutcome(ClientAttempt attempt, bool isStored)
+    private string DescribeOutcome(ClientAttempt attempt, bool isStored)
     {
         var effect = attempt.Response is ClientResponse.Stored ? ". The write is applied anyway" : "";
         return attempt.Outcome switch
@@ -88,7 +90,7 @@ internal static class WorldStory
         };
     }
 
-    private static string DescribeResponse(ClientResponse? response, bool isStored) => response switch
+    private string DescribeResponse(ClientResponse? response, bool isStored) => response switch
     {
         ClientResponse.Read read => $" and gets {DescribeSiblings(read.Versions)}",
         ClientResponse.Written { Versions.LiveCount: > 1 and var count } => $", which leaves {count} siblings",
@@ -107,7 +109,7 @@ internal static class WorldStory
         _ => "",
     };
 
-    private static string DescribeSiblings(SiblingSet versions)
+    private string DescribeSiblings(SiblingSet versions)
     {
         string[] values = [.. versions.Siblings.Where(one => !one.IsTombstone).Select(one => DescribeValue(one.Value))];
         return values switch
@@ -120,9 +122,9 @@ internal static class WorldStory
         };
     }
 
-    private static string DescribeValue(ReadOnlyMemory<byte> value) =>
+    private string DescribeValue(ReadOnlyMemory<byte> value) =>
         value.IsEmpty ? "an empty value"
-        : Utf8.IsValid(value.Span) ? Clean(Encoding.UTF8.GetString(value.Span), MaxValueLength)
+        : Utf8.IsValid(value.Span) ? Clean(excerpts.Focus(Encoding.UTF8.GetString(value.Span), MaxValueLength), MaxValueLength)
         : $"{CountedNoun.Format(value.Length, "byte")} of binary data";
 
     // Keeps the application's text on one line, and keeps its control characters out of the terminal.

@@ -132,6 +132,9 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         ProcessQueuedInputs();
     }
 
+    /// <summary>Makes the node treat a peer as if a request to it had just timed out.</summary>
+    public void Suspect(NodeId peer) => _node?.Scope.PeerReachability.Missed(peer, Clock.Read(world.Now));
+
     public void FlipBit(Key key)
     {
         DiskFaults.CorruptRow(key);
