@@ -108,7 +108,8 @@ public sealed class NodeSettingsTests
     public void Applies_the_storage_kind_folder_and_durability_settings()
     {
         Assert.Null(ReadSettings(("DynamoKv:Storage:Kind", "memory")).DataFolder);
-        var node = ReadSettings(("DynamoKv:Storage:Folder", "/here"), ("DynamoKv:Storage:Durability", "normal"));
+        var node = ReadSettings(
+            ("DynamoKv:Storage:Folder", "/here"), ("DynamoKv:Storage:Durability", "normal"), ("DynamoKv:Storage:Memory", "384MiB"));
         Assert.Equal(("/here", false), (node.DataFolder, node.SyncsEveryCommit));
         Assert.Equal(SqliteStoreOptions.Default with { Durability = SqliteDurability.Normal }, node.SqliteOptions);
     }

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Storage.Sqlite;
 
 namespace DynamoKv.Web.Hosting.Configuration;
 
-/// <summary>The memory that a node may use, from which it sizes its memtables and its page cache.</summary>
+/// <summary>The memory that a node may use, from which it sizes its memtables.</summary>
 /// <param name="HeapLimit">The machine's memory, or the container's or the garbage collector's lower limit.</param>
 internal sealed partial record MemoryBudget(long Bytes, long HeapLimit)
 {
@@ -14,8 +14,8 @@ internal sealed partial record MemoryBudget(long Bytes, long HeapLimit)
     // The runtime, the Merkle trees of a million keys, and the smallest regular memtables and cache fit in this size.
     private const long BaseBytes = 384 * Mebibyte;
 
-    // A restart replays both memtables, so further memory goes to the cache.
-    private const long MaxMemtableBytes = 256 * Mebibyte;
+    // A restart replays both memtables, so their size bounds its duration.
+    private const long MaxMemtableBytes = 512 * Mebibyte;
 
     public static long AvailableBytes => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
@@ -46,10 +46,9 @@ internal sealed partial record MemoryBudget(long Bytes, long HeapLimit)
     {
         var (spare, divisor) = (Math.Max(0, Bytes - BaseBytes), Bytes < BaseBytes ? 2 : 1);
         var memtable = Math.Min(spare * 3 / 10, Math.Min(MaxMemtableBytes, HeapLimit / 5));
-        options = options with
-        {
-            CacheKibibytes = (options.CacheKibibytes / divisor) + (int)((spare - (2 * memtable)) * 3 / 4 / 1_024),
-        };
+
+        // A larger page cache slows small commits down (docs/adr/0064).
+        options = options with { CacheKibibytes = options.CacheKibibytes / divisor };
         return memtableRows is { } rows
             ? options with { FoldAfterRows = rows, FoldAfterBytes = Math.Max(options.FoldAfterBytes, rows * 512L) }
             : options with { FoldAfterBytes = options.FoldAfterBytes / divisor, MaxMemtableBytes = memtable };
