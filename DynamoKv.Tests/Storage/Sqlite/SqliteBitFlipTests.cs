@@ -38,6 +38,25 @@ public sealed class SqliteBitFlipTests : SqliteStoreTestBase
     }
 
     [Fact]
+    public void A_page_that_ends_before_a_damaged_key_does_not_skip_the_rows_behind_it()
+    {
+        using (var store = OpenStore(Options))
+        {
+            // The large values go to the table, and the small one stays in the commit log.
+            store.Write(ToKey("key-1"), CreateValue(new string('x', 5_000)));
+            store.Write(ToKey("key-2"), CreateValue(new string('x', 5_000)));
+            store.Write(ToKey("key-3"), CreateValue("small"));
+            store.Commit();
+        }
+
+        var text = File.ReadAllText(Files.Database, Encoding.Latin1);
+        File.WriteAllText(Files.Database, text.Replace("key-1", "{ey-1", StringComparison.Ordinal), Encoding.Latin1);
+        using var damaged = OpenStore(Options);
+
+        Assert.Contains("out of order", Assert.Throws<StoreFailedException>(() => damaged.Scan(null, 1)).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Writes_during_a_scan_cause_no_false_alarm_and_hide_no_lost_row()
     {
         var random = new DeterministicRandom(3);

@@ -55,6 +55,10 @@ internal sealed class FlushedRowReader(SqliteRowReader table, ChangeBuffer chang
             ? new(RowCodec.DecodeKeyOrNull(CurrentKey)!.Value, row.Versions)
             : null;
 
+    /// <summary>Checks the order of the table key at which the scan stopped. The scan cannot continue afterward.</summary>
+    /// <remarks>If damage made that key too large, newer rows were merged in ahead of the intact rows behind it.</remarks>
+    public void VerifyStop() => _hasTableRow = _hasTableRow && table.StepScan();
+
     public void EndScan() => table.EndScan();
 
     private bool SelectSmallerKey()

@@ -153,6 +153,7 @@ internal sealed class SqliteRowStore : IDisposable
                 hasKey = order >= 0 ? keys.TryGetNext(out key) : hasKey;
             }
 
+            _reader.VerifyStop();
             Audit(after, page, isLast: !hasRow && !hasKey);
             return page;
         }
