@@ -25,6 +25,7 @@ public sealed class BackupVerifierTests : IDisposable
     [Theory]
     [InlineData("\n", "file is empty")]
     [InlineData("my diary", "file is not a backup or an export")]
+    [InlineData("""{"key":"a","siblings":3}""", "Line 1 of file: ")]
     [InlineData(ExportLine + """{"key":"sh""", "Line 2 of file: The line is not valid JSON")]
     [InlineData("""{"dynamokv_backup":1,"no""", "file cannot be restored. Line 1: the line is not valid JSON")]
     public async Task Backup_check_explains_why_a_file_is_invalid(string text, string expected)

@@ -94,7 +94,7 @@ internal static class BackupCommands
             return call.GetOption("url") is null || call.HasOption("id")
                 ? throw new SettingException(
                     $"{file} is a cluster export, not a node backup. Specify the cluster with --url, and omit --id.")
-                : await ClusterImport.RunAsync(call, input.Path);
+                : await ClusterImport.RunAsync(call, input);
         }
 
         if (call.GetOption("id") is not { } id || call.GetOption("data") is not { } folder || !NodeId.TryParse(id, out var node))

@@ -21,6 +21,10 @@ internal static class BackupVerifier
             BackupKind.Node => ClusterBackup.PrintSummaryAsync(
                 call, "whole", [Verify(call, input.Name, input.ReadLines())], input.Name),
             BackupKind.Export => VerifyExportAsync(call, input),
+
+            // The first line of an edited export may be the invalid one.
+            BackupKind.Other when input.ReadLines().First().Contains("\"siblings\"", StringComparison.Ordinal) =>
+                VerifyExportAsync(call, input),
             BackupKind.Empty => throw new RequestRejectedException(
                 $"The file {input.Name} is empty, so there is nothing to restore."),
             BackupKind.Other or _ => throw new RequestRejectedException(
@@ -55,7 +59,7 @@ internal static class BackupVerifier
 
     private static async Task<int> VerifyExportAsync(AdminCommandContext call, BackupInput input)
     {
-        var rows = await ClusterImport.ValidateFileAsync(input.Path, errorSuffix: "");
+        var rows = await ClusterImport.ValidateFileAsync(input, errorSuffix: "");
         await call.WarnAsync(
             "An export has no checksum or end marker, so truncation cannot be detected. "
             + "Compare the row count with the count that was reported when the export was written.");

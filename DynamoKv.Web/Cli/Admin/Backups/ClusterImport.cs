@@ -8,10 +8,10 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// <summary>Imports an export file into a running cluster.</summary>
 internal static class ClusterImport
 {
-    public static async Task<int> RunAsync(AdminCommandContext call, string file)
+    public static async Task<int> RunAsync(AdminCommandContext call, BackupInput input)
     {
-        var lines = await ValidateFileAsync(file, errorSuffix: " Nothing was imported."); // Validate all lines before sending any.
-        await using var source = File.OpenRead(file);
+        var lines = await ValidateFileAsync(input, errorSuffix: " Nothing was imported."); // Validate all lines before sending any.
+        await using var source = File.OpenRead(input.Path);
         using var body = new StreamContent(source) { Headers = { ContentType = new MediaTypeHeaderValue(ImportExportEndpoints.NdjsonContentType) } };
         using var response = await UploadAsync(call, body);
         var responseLines = (await response.Content.ReadAsStringAsync()).TrimEnd('\n').Split('\n');
@@ -49,10 +49,10 @@ internal static class ClusterImport
     }
 
     /// <summary>Validates every line of an export file and returns the number of lines.</summary>
-    public static async Task<long> ValidateFileAsync(string file, string errorSuffix)
+    public static async Task<long> ValidateFileAsync(BackupInput input, string errorSuffix)
     {
         var lines = 0L;
-        await using var source = File.OpenRead(file);
+        await using var source = File.OpenRead(input.Path);
         var reader = new NdjsonLineReader(source, ImportLine.MaxBytes);
         await foreach (var line in reader.ReadAsync(CancellationToken.None))
         {
@@ -64,7 +64,7 @@ internal static class ClusterImport
             catch (ApiException error)
             {
                 throw new RestoreRefusedException(
-                    $"Line {reader.LineNumber} of {Path.GetFileName(file)}: {error.Message}{errorSuffix}");
+                    $"Line {reader.LineNumber} of {Path.GetFileName(input.Name)}: {error.Message}{errorSuffix}");
             }
         }
 
