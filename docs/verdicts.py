@@ -88,13 +88,13 @@ def stale_reads(settings, rows, intents):
 
 def misses(read, writes):
     """Whether a write was over before the read, and began after that of the freshest version shown had ended."""
-    begin, end = time(read["invoked_ms"]), time(read["returned_ms"])
+    begin, end = began(read), over(read)
     if read["seen"].replace("(tombstone)", "").strip(" |"):
         shown = versions(read, "seen")
-        freshest = max((over(write) for write in writes if shown & versions(write, "written")), default=-1)
+        freshest = max((over(write) for write in writes if shown & versions(write, "written")), default=(-1, 0))
     else:  # it shows nothing: as fresh as the last delete that had begun by its end
-        freshest = max((over(write) for write in writes if write["kind"] == "delete" and write["outcome"] != "fail" and time(write["invoked_ms"]) <= end), default=-1)
-    return any(write["outcome"] == "ok" and over(write) < begin and time(write["invoked_ms"]) > freshest for write in writes)
+        freshest = max((over(write) for write in writes if write["kind"] == "delete" and write["outcome"] != "fail" and began(write) <= end), default=(-1, 0))
+    return any(write["outcome"] == "ok" and over(write) < begin and began(write) > freshest for write in writes)
 
 
 def versions(row, column):
@@ -102,8 +102,13 @@ def versions(row, column):
     return set(row["dots"].split()) if row.get("dots") else {text for text in row[column].split(" | ") if text != "(tombstone)"}
 
 
-def over(write):
-    return time(write["returned_ms"]) if write["outcome"] == "ok" else NEVER
+def began(row):
+    """Returns the start time and the event number, which orders equal times. Older files lack the number."""
+    return time(row["invoked_ms"]), int(row.get("sent_line") or 0)
+
+
+def over(row):
+    return (time(row["returned_ms"]), int(row["end_line"] or 0)) if row["outcome"] == "ok" else (NEVER, 0)
 
 
 def main(folders):
