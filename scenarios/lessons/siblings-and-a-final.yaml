@@ -190,13 +190,6 @@ steps:
           - { put: { key: "cart:you", value: eggs, via: D } }
           - { wait: 500ms }
           - { get: { key: "cart:you", via: C } }
-      - when: { see: reads, min_stale: 1 }
-        says: "Almost. That read began at the same instant as the acknowledgement, so it counts as concurrent. Read once more."
-        path:
-          - { id: cut, partition: { groups: [[D, E], [A, B, C]] } }
-          - { wait: 5s }
-          - { put: { key: "cart:you", value: eggs, via: D } }
-          - { get: { key: "cart:you", via: C } }
       - when: { see: any, of: [ { see: answered, op: put, outcome: unknown }, { see: answered, op: put, outcome: failed } ] }
         says: "That write was not acknowledged. It needs two connected nodes, and they need a few seconds to detect that the others are unreachable."
         path:
