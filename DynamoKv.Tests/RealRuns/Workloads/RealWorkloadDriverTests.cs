@@ -101,7 +101,7 @@ public sealed class RealWorkloadDriverTests(ListeningServer server) : IClassFixt
         var requests = ReadRequests(session, "options");
         var timeout = TimeSpan.FromMilliseconds(750);
         Assert.Equal(
-            [new(Write: 3, PrimariesWrite: 1, Timeout: timeout, IsSloppy: true), new(3, null, 2, null, timeout)],
+            [new(Write: 3, PrimariesWrite: 1, Timeout: timeout, IsSloppy: true), new(3, null, 2, null, timeout, IsSloppy: true)],
             requests.Select(request => request.Options));
         Assert.Equal(TimeSpan.FromHours(1), ((ClientRequest.Put)requests[0]).Content.TimeToLive);
     }
