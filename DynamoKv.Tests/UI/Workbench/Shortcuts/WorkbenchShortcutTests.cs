@@ -89,7 +89,8 @@ public sealed class WorkbenchShortcutTests : ComponentTestBase
         var page = Open($"/lab/{run.Name}?e=1");
         await PressKeysAsync(page, "v");
         // The check runs in the background.
-        page.WaitForAssertion(() => Assert.Equal(verdict.Lines.Max(), GetCursor(page)));
+        page.WaitForAssertion(() => Assert.NotEmpty(page.FindAll(".flow-step")));
+        Assert.Equal(verdict.Lines.Max(), GetCursor(page));
         Assert.Contains(verdict.Sentence, page.Find(".verdict-sentence").TextContent, StringComparison.Ordinal);
         Assert.Equal(
             Enumerable.Range(1, verdict.Lines.Length),
