@@ -103,8 +103,8 @@ def versions(row, column):
 
 
 def began(row):
-    """Returns the start time and the event number, which orders equal times. Older files lack the number."""
-    return time(row["invoked_ms"]), int(row.get("sent_line") or 0)
+    """Returns the start time and the event number, which orders equal times."""
+    return time(row["invoked_ms"]), int(row.get("sent_line") or row.get("begin_line") or 0)
 
 
 def over(row):

@@ -59,6 +59,9 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
             case TraceEvent.VersionsStored { Reason: StoreReason.Coordinated, Operation: { } id } stored when _operationsById.TryGetValue(id, out var known):
                 RecordNewVersions(known, stored.Versions, entry);
                 break;
+            case TraceEvent.HintKept { Operation: { } id } hint when _operationsById.TryGetValue(id, out var known):
+                RecordNewVersions(known, hint.Versions, entry); // A fallback node that coordinates stores only a hint.
+                break;
             case TraceEvent.ClientAnswered { Response: var response } when _operationsById.TryGetValue(response.Operation, out var known):
                 known.RecordResponseSent(response, entry.At, entry.Number);
                 _unread?.OnResponse(known, response);
@@ -97,7 +100,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
     {
         foreach (var sibling in versions.Siblings)
         {
-            if (sibling.Dot.Actor.Node == entry.Node && _knownDots.Add(sibling.Dot))
+            if (sibling.Dot.Actor.Node == entry.Node && operation.MayHaveWritten(sibling) && _knownDots.Add(sibling.Dot))
             {
                 operation.RecordStoredVersion(sibling);
                 _unread?.OnStored(operation, sibling.Dot);

@@ -17,6 +17,10 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
     /// <inheritdoc cref="HistoryRow.Unread"/>
     public ImmutableArray<Dot> Unread { get; set; } = [];
 
+    public bool MayHaveWritten(Sibling version) => request is ClientRequest.Put put
+        ? !version.IsTombstone && version.Value.Span.SequenceEqual(put.Content.Value.Span)
+        : request is ClientRequest.Delete && version.IsTombstone;
+
     public void RecordStoredVersion(Sibling version)
     {
         if (!_dots.Contains(version.Dot))

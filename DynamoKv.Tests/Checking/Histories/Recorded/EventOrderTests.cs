@@ -55,6 +55,30 @@ public sealed class EventOrderTests
         Assert.Equal(3, outcome.Verdicts.Count(verdict => verdict.Outcome == VerdictOutcome.Fail));
     }
 
+    [Fact]
+    public void An_unanswered_write_on_a_fallback_coordinator_supersedes_what_that_node_had()
+    {
+        var outcome = Run("""
+            dynamokv: 1
+            name: fallback-coordinator
+            until: 60s
+            settle: 60s
+            cluster: { coordinator: entry_node }
+            network: { latency: 20ms }
+            workload:
+              script:
+                - { at: 20s, id: r1, client: ann, via: A, get: { key: x } }
+                - { at: 30s, id: w1, client: ann, via: A, put: { key: x, value: v1 } }
+                - { at: 30020ms, id: w2, client: bob, via: A, put: { key: x, value: v2 } }
+            faults:
+              - { id: apart, at: 1s, for: 40s, partition: { groups: [["fallback(x, 1)", "fallback(x, 2)"], ["replica(x, 1)", "replica(x, 2)", "replica(x, 3)"]] } }
+              - { id: crash, at: 30052ms, for: 1s, crash: { node: "fallback(x, 1)" } }
+            assert: [ { id: no_lost_acked_writes, kind: no_lost_acked_writes } ]
+            """);
+
+        Assert.Equal(VerdictOutcome.Pass, Assert.Single(outcome.Verdicts).Outcome);
+    }
+
     [Theory]
     [InlineData("vector_clock", VerdictOutcome.Fail)]
     [InlineData("dotted", VerdictOutcome.Pass)]

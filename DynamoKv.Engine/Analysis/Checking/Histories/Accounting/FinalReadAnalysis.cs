@@ -10,12 +10,19 @@ internal sealed class FinalReadAnalysis
     private readonly KeyRows _keyRows;
     private readonly LatestMoments _blindWriteStarts = new(); // Of the reflected writes that have no context.
     private readonly HashSet<Dot> _unread;
+
+    // For each actor with an unread version, the reflected writes, starting with the greatest entry for that actor.
+    private readonly Dictionary<VersionActor, SortedSet<HistoryRow>> _observers;
     private VectorClock _clock = VectorClock.Empty;
 
     private FinalReadAnalysis(KeyRows key, HistoryRow read)
     {
         (_keyRows, FinalRead) = (key, read);
         _unread = [.. key.Writes.SelectMany(write => write.Unread)];
+        _observers = key.Writes.Where(IsUnread).SelectMany(GetDots).Select(dot => dot.Actor).Distinct().ToDictionary(
+            actor => actor,
+            actor => new SortedSet<HistoryRow>(Comparer<HistoryRow>.Create(
+                (left, right) => (right.Context![actor], right.Number).CompareTo((left.Context![actor], left.Number)))));
         ComputeReflectedWrites();
     }
 
@@ -86,7 +93,7 @@ internal sealed class FinalReadAnalysis
         {
             var write = writes[index];
             if (!_reflectedRowNumbers.Contains(write.Number)
-                && (IsObserved(write, writes) || _blindWriteStarts.FindAfter(write.End) is not null))
+                && (IsObserved(write) || _blindWriteStarts.FindAfter(write.End) is not null))
             {
                 MarkReflected(write);
             }
@@ -95,9 +102,13 @@ internal sealed class FinalReadAnalysis
         return _reflectedRowNumbers.Count > before;
     }
 
-    private bool IsObserved(HistoryRow write, HistoryRow[] writes) => KeyRows.ClockCoversWrite(_clock, write)
-        && (write.Written?.Dot is not { } dot || !_unread.Contains(dot)
-            || writes.Any(other => ReflectsWrite(other) && other.Observes(write)));
+    private static IEnumerable<Dot> GetDots(HistoryRow write) => write.OtherDots.Prepend(write.Written!.Value.Dot!.Value);
+
+    private bool IsUnread(HistoryRow write) => write.Written?.Dot is { } dot && _unread.Contains(dot);
+
+    private bool IsObserved(HistoryRow write) => KeyRows.ClockCoversWrite(_clock, write)
+        && (!IsUnread(write) || GetDots(write).Any(dot =>
+            _observers[dot.Actor].TakeWhile(other => other.Context!.Covers(dot)).Any(other => other.Observes(write))));
 
     private void MarkReflected(HistoryRow write)
     {
@@ -109,6 +120,10 @@ internal sealed class FinalReadAnalysis
         if (write.Context is { } context)
         {
             _clock = _clock.Merge(context);
+            foreach (var observers in _observers.Values)
+            {
+                observers.Add(write);
+            }
         }
         else
         {
