@@ -9,6 +9,10 @@ internal static class WriteLimits
         ? $"The value is {bytes:N0} bytes long. The limit is {MaxValueBytes:N0} bytes (1 MiB)."
         : null;
 
+    /// <summary>Returns the TTL that ends at a time. A value whose time has passed is written and expires at once.</summary>
+    public static TimeSpan GetTimeToLive(long expiresAtMilliseconds, Instant now) => TimeSpan.FromMicroseconds((long)Math.Clamp(
+        (expiresAtMilliseconds * 1_000.0) - now.Microseconds, 1, WriteContent.MaxTimeToLive.TotalMicroseconds));
+
     public static string? FindTimeToLiveProblem(long seconds)
     {
         var maxSeconds = (long)WriteContent.MaxTimeToLive.TotalSeconds;

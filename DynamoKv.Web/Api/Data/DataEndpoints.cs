@@ -26,7 +26,8 @@ internal static class DataEndpoints
     {
         routes.MapApi(
             "PUT", KeyRoutePattern, PutAsync,
-            ApiQueryParameters.WriteQuorum, ApiQueryParameters.PrimaryWriteQuorum, ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout, ApiQueryParameters.ViaNode, ApiQueryParameters.TimeToLive)
+            ApiQueryParameters.WriteQuorum, ApiQueryParameters.PrimaryWriteQuorum, ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout, ApiQueryParameters.ViaNode,
+                ApiQueryParameters.TimeToLive, ApiQueryParameters.ExpiresAt)
             .Describe<PutAnswer>(ApiTag.Data, "putValue", "Write a value",
                 "Send a JSON body with \"value\" and, optionally, \"context\" and \"ttl_seconds\". With any other "
                 + "content type, the whole body is the value, and the context goes in the X-Dynamo-Context header. A "
@@ -165,14 +166,31 @@ internal static class DataEndpoints
         if (!RequestBody.IsJson(http.Request))
         {
             var bytes = await RequestBody.ReadValueAsync(http);
-            return (new WriteContent(bytes, GetContentType(http.Request)) { TimeToLive = ttl }, GetHeader(http.Request, ContextHeader));
+            return (new WriteContent(bytes, GetContentType(http.Request)) { TimeToLive = ApplyExpiration(call, ttl) }, GetHeader(http.Request, ContextHeader));
         }
 
         var body = await RequestBody.ReadObjectAsync(http, PutBodyFields);
         var value = body.GetOptionalString("value") ?? throw ApiException.BadRequest(
             "The required field 'value' is missing. Send {\"value\": \"...\"}.");
         RequestBody.ValidateValueSize(Encoding.UTF8.GetByteCount(value));
-        return (WriteContent.Text(value) with { TimeToLive = ResolveTimeToLive(ParseTimeToLive(body), ttl) }, GetContextText(http.Request, body));
+        ttl = ApplyExpiration(call, ResolveTimeToLive(ParseTimeToLive(body), ttl));
+        return (WriteContent.Text(value) with { TimeToLive = ttl }, GetContextText(http.Request, body));
+    }
+
+    private static TimeSpan? ApplyExpiration(ApiRequestContext call, TimeSpan? ttl)
+    {
+        if (call.Query.GetText(ApiQueryParameters.ExpiresAt.Name) is not { } text)
+        {
+            return ttl;
+        }
+
+        var now = call.Session.Now;
+        var latest = (now + WriteContent.MaxTimeToLive + TimeSpan.FromMinutes(1)).Microseconds / 1_000; // Clocks differ.
+        return ttl is not null ? throw ApiException.BadRequest("Specify either ttl_seconds or expires_at_ms, not both.")
+            : long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var due) && due <= latest
+                ? WriteLimits.GetTimeToLive(due, now)
+            : throw ApiException.BadRequest(
+                $"The query parameter 'expires_at_ms' must be an integer time at most ten years ahead, not '{text}'.");
     }
 
     private static TimeSpan? ResolveTimeToLive(TimeSpan? fromBody, TimeSpan? fromQuery) =>
