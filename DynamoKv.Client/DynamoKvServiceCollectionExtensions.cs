@@ -16,6 +16,7 @@ public static class DynamoKvServiceCollectionExtensions
     /// uses the container's <see cref="TimeProvider"/>, if there is one.
     /// </summary>
     /// <remarks>
+    /// The client does not inherit resilience handlers from <c>ConfigureHttpClientDefaults</c>.
     /// Do not add a handler that retries, hedges or times out requests, because the client does that itself. If a
     /// handler tries to send a write twice, the client blocks the second attempt and reports an unknown outcome. It
     /// cannot do so if the handler copies or buffers the request body, and it may then report an applied write as
@@ -40,8 +41,22 @@ public static class DynamoKvServiceCollectionExtensions
         // The handler renews its own connections, so the factory does not need to replace it.
         return services.AddHttpClient(HttpClientName, http => http.Timeout = Timeout.InfiniteTimeSpan)
             .ConfigurePrimaryHttpMessageHandler(provider => HttpHandlerFactory.Create(GetOptions(provider)))
+            .ConfigureAdditionalHttpMessageHandlers(RemoveResilienceHandlers)
             .SetHandlerLifetime(Timeout.InfiniteTimeSpan)
             .RemoveAllLoggers();
+    }
+
+    // Defaults run first, so this removes only inherited handlers. Matching by name avoids a dependency on Polly.
+    private static void RemoveResilienceHandlers(IList<DelegatingHandler> handlers, IServiceProvider provider)
+    {
+        foreach (var handler in handlers.ToArray())
+        {
+            if (handler.GetType().FullName is "Microsoft.Extensions.Http.Resilience.ResilienceHandler"
+                or "Microsoft.Extensions.Http.PolicyHttpMessageHandler")
+            {
+                handlers.Remove(handler);
+            }
+        }
     }
 
     private static DynamoKvClientOptions GetOptions(IServiceProvider provider) =>

@@ -14,6 +14,8 @@ internal static class HttpHandlerFactory
         {
             AllowAutoRedirect = false, // Status 300 means siblings, and a redirect must not repeat a write.
             UseCookies = false,
+            Proxy = new LoopbackBypassProxy(HttpClient.DefaultProxy),
+            ConnectCallback = StaggeredConnector.ConnectAsync,
             ConnectTimeout = options.ConnectTimeout,
             PooledConnectionLifetime = ConnectionLifetime,
         };
