@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using DynamoKv.Client.Mergeable.Caching;
 using DynamoKv.Client.Retries;
 using DynamoKv.Client.Transport;
 
@@ -6,8 +7,9 @@ namespace DynamoKv.Client;
 
 /// <summary>A DynamoKv client that fails over between nodes and retries the requests that are safe to retry.</summary>
 /// <remarks>
-/// Create one client per cluster and share it, because it holds the connections, the health of the nodes and the
-/// retry budget. It reports traces to the activity source <c>DynamoKv.Client</c>, without keys, values or tokens.
+/// Create one client per cluster and share it, because it holds the connections, the health of the nodes, the
+/// retry budget and the actors of mergeable types. It reports traces to the activity source <c>DynamoKv.Client</c>,
+/// without keys, values or tokens.
 /// </remarks>
 public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
 {
@@ -32,6 +34,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         _ownedHttpClient = new HttpClient(HttpHandlerFactory.Create(settings)) { Timeout = Timeout.InfiniteTimeSpan };
         _transport = new HttpNodeTransport(_ownedHttpClient, settings);
         _runner = new RetryRunner(settings, SystemRandom);
+        Cache = new MergeableCache(options.MaxCacheBytes, options.TimeProvider);
     }
 
     /// <summary>Creates a client that sends its requests through an existing <see cref="HttpClient"/>.</summary>
@@ -49,13 +52,17 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         var settings = ClientSettingsValidator.ValidateAndCopy(options);
         _transport = new HttpNodeTransport(httpClient, settings);
         _runner = new RetryRunner(settings, SystemRandom);
+        Cache = new MergeableCache(options.MaxCacheBytes, options.TimeProvider);
     }
 
     internal DynamoKvClient(DynamoKvClientOptions options, INodeTransport transport, Random random)
     {
         _transport = transport;
         _runner = new RetryRunner(ClientSettingsValidator.ValidateAndCopy(options), random);
+        Cache = new MergeableCache(options.MaxCacheBytes, options.TimeProvider);
     }
+
+    internal MergeableCache Cache { get; }
 
     // Jitter must differ between processes, so a real client has no fixed seed.
     private static Random SystemRandom => Random.Shared;
@@ -84,7 +91,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
     /// <inheritdoc/>
     public Task<WriteResponse> DeleteAsync(
         KeyContext context, WriteOptions? options = null, CancellationToken cancellationToken = default) =>
-        WriteAsync(context, null, options, cancellationToken);
+        RecordDeleteAsync(Cache.NextNumber(), context, WriteAsync(context, null, options, cancellationToken));
 
     /// <inheritdoc/>
     public Task<WriteResponse> UpdateAsync(
@@ -116,7 +123,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         OperationValidator.ValidateBatch(operations);
-        return new ChunkedBatch(_transport, _runner, [.. operations]).RunAsync(cancellationToken);
+        return RunBatchAsync([.. operations], cancellationToken);
     }
 
     /// <summary>Closes the client's connections, unless the caller supplied the <see cref="HttpClient"/>.</summary>
@@ -149,6 +156,30 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         return _runner.RunAsync(call, cancellationToken);
     }
 
+    private async Task<WriteResponse> RecordDeleteAsync(long number, KeyContext context, Task<WriteResponse> delete)
+    {
+        var response = await delete.ConfigureAwait(ISimulationContext.IsActive);
+        Cache.RecordDelete(number, context, response);
+        return response;
+    }
+
+    private async Task<IReadOnlyList<BatchResult>> RunBatchAsync(
+        BatchOperation[] operations, CancellationToken cancellationToken)
+    {
+        var number = Cache.NextNumber();
+        var results = await new ChunkedBatch(_transport, _runner, operations).RunAsync(cancellationToken)
+            .ConfigureAwait(ISimulationContext.IsActive);
+        foreach (var (operation, result) in operations.Zip(results))
+        {
+            if (operation is BatchOperation.Delete delete)
+            {
+                Cache.RecordDelete(number, delete.Context, result.Write);
+            }
+        }
+
+        return results;
+    }
+
     private async IAsyncEnumerable<string> ListPagesAsync(
         string? prefix, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
@@ -157,7 +188,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         {
             var call = new RetriedCall<ListedKeys>(
                 "list_keys", (node, token) => _transport.ListKeysAsync(node, prefix, cursor, token));
-            var page = await _runner.RunAsync(call, cancellationToken);
+            var page = await _runner.RunAsync(call, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
             if (cursor is not null && page.NextCursor == cursor)
             {
                 throw new DynamoKvException(

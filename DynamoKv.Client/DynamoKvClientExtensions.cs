@@ -79,6 +79,14 @@ public static class DynamoKvClientExtensions
         };
     }
 
+    /// <summary>Reads one sibling with the same options that <see cref="PutJsonAsync"/> writes it with.</summary>
+    /// <exception cref="JsonException">The value is not a <typeparamref name="T"/>.</exception>
+    public static T ReadJson<T>(this StoredSibling sibling)
+    {
+        ArgumentNullException.ThrowIfNull(sibling);
+        return Deserialize<T>(sibling.Value);
+    }
+
     private static BinaryData Serialize<T>(T value) =>
         new(JsonSerializer.SerializeToUtf8Bytes(value, JsonSerializerOptions.Web), JsonMediaType);
 

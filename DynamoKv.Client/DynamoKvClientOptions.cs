@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using DynamoKv.Client.Mergeable.Caching;
 
 namespace DynamoKv.Client;
 
@@ -22,6 +23,11 @@ public sealed class DynamoKvClientOptions
 
     /// <summary>The settings for retries and failover.</summary>
     public ClientRetryOptions Retry { get; } = new();
+
+    /// <summary>
+    /// The approximate memory for the states of mergeable types. If pending changes fill it, new changes are refused.
+    /// </summary>
+    public long MaxCacheBytes { get; set; } = MergeableCache.DefaultMaxBytes;
 
     /// <summary>The clock for timeouts and backoff.</summary>
     public TimeProvider TimeProvider { get; set; } = TimeProvider.System;

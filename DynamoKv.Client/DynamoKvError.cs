@@ -32,4 +32,7 @@ public enum DynamoKvError
 
     /// <summary>The key has too many siblings. Read it, and write the merged value with the read's context.</summary>
     TooManySiblings,
+
+    /// <summary>Pending changes have reached <see cref="DynamoKvClientOptions.MaxCacheBytes"/>.</summary>
+    TooManyPendingChanges,
 }

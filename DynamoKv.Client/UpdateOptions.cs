@@ -14,4 +14,13 @@ public sealed record UpdateOptions
     /// whole update after an unknown outcome. Default: false.
     /// </summary>
     public bool IsIdempotent { get; init; }
+
+    /// <summary>
+    /// Keeps the expiration time of an existing value, or the latest one of its siblings. The
+    /// <see cref="WriteOptions.TimeToLive"/> then applies only to a key that does not exist. Default: false.
+    /// </summary>
+    public bool KeepTimeToLive { get; init; }
+
+    /// <summary>Receives each read before the change function runs.</summary>
+    internal Action<GetResult>? OnRead { get; init; }
 }

@@ -29,6 +29,9 @@ public sealed record WriteOptions
     /// <summary>Writes only if the key has no live value.</summary>
     public bool IfAbsent { get; init; }
 
+    /// <summary>The expiration time on the cluster's clock, which replaces <see cref="TimeToLive"/>.</summary>
+    internal DateTimeOffset? ExpiresAt { get; init; }
+
     /// <summary>True if an option overrides a quorum setting of the cluster, which a batch cannot do.</summary>
     internal bool OverridesQuorum =>
         WriteQuorum is not null || PrimaryWriteQuorum is not null || SloppyQuorum is not null

@@ -15,4 +15,7 @@ public sealed record WriteResponse(WriteOutcome Outcome)
 
     /// <summary>The response's X-Dynamo-Details header, which a server sends only on request.</summary>
     internal string? Details { get; init; }
+
+    /// <summary>The dot of the new version, such as A/1:3, if the server reported it.</summary>
+    internal string? Dot { get; init; }
 }

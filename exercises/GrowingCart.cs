@@ -20,5 +20,5 @@ internal sealed class GrowingCart(Device device, string key) : ICart
 
     // If the key has several versions, the newest one should be the most complete.
     private static string[] Resolve(GetResult read) =>
-        read.Siblings.MaxBy(sibling => sibling.WrittenAt)?.Value.ToObjectFromJson<string[]>() ?? [];
+        read.Siblings.MaxBy(sibling => sibling.WrittenAt)?.ReadJson<string[]>() ?? [];
 }

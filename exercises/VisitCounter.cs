@@ -22,7 +22,7 @@ internal sealed class VisitCounter(Device device, string key) : ICounter
     public async Task<int> GetValueAsync() => Resolve(await device.ReadAsync(key)).Values.Sum();
 
     private static Dictionary<string, int> Resolve(GetResult read) => read.Siblings
-        .SelectMany(sibling => sibling.Value.ToObjectFromJson<Dictionary<string, int>>()!)
+        .SelectMany(sibling => sibling.ReadJson<Dictionary<string, int>>())
         .GroupBy(count => count.Key, count => count.Value)
         .ToDictionary(counts => counts.Key, counts => counts.Max());
 }

@@ -3,9 +3,9 @@
 using System.Runtime.InteropServices;
 using ClientCheck;
 
-if (args is not [var tool, var killsText] || !int.TryParse(killsText, out var kills) || kills < 1)
+if (args is not [var tool, var killsText, var cartService] || !int.TryParse(killsText, out var kills) || kills < 1)
 {
-    Console.Error.WriteLine("Usage: ClientCheck <path of dynamokv> <number of kills, at least 1>");
+    Console.Error.WriteLine("Usage: ClientCheck <path of dynamokv> <number of kills, at least 1> <path of CartService.dll>");
     return 2;
 }
 
@@ -26,6 +26,7 @@ try
     }
 
     await new CommandLineCheck(tool, cluster.Addresses).RunAsync(interrupted.Token);
+    await CartServiceCheck.RunAsync(cartService, cluster, interrupted.Token);
     return 0;
 }
 catch (Exception exception)

@@ -32,6 +32,8 @@ internal sealed class ActorCounts
     public ActorCounts Filter(Func<string, long, bool> keep) =>
         new(_counts.RemoveRange(_counts.Keys.Where(actor => !keep(actor, this[actor]))));
 
+    public bool SharesActorWith(ActorCounts other) => other._counts.Keys.Any(_counts.ContainsKey);
+
     public bool Dominates(ActorCounts other) => other._counts.All(entry => entry.Value <= this[entry.Key]);
 
     public void Write(Utf8JsonWriter writer, string name)

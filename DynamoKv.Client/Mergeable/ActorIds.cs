@@ -19,9 +19,7 @@ internal static class ActorIds
         return IsValid(actor) ? actor : throw new ArgumentException(Rule, nameof(actor));
     }
 
-    public static string ValidateOrCreate(string? actor) => actor is null ? Create() : Validate(actor);
-
-    private static string Create() =>
+    public static string Create() =>
         ISimulationContext.Current?.ActorRandom.GetHexString(RandomLength, lowercase: true)
         ?? RandomNumberGenerator.GetHexString(RandomLength, lowercase: true);
 }

@@ -6,4 +6,10 @@ internal interface IMergeableState<TSelf>
     TSelf Merge(TSelf other);
 
     BinaryData ToJson();
+
+    /// <summary>Returns false if this state could have been created after the other one was deleted.</summary>
+    bool SharesHistoryWith(TSelf other);
+
+    /// <summary>Returns true if this state has a numbered change by the actor that the other state lacks.</summary>
+    bool IsAheadOf(TSelf other, string actor);
 }

@@ -86,8 +86,19 @@ public sealed class LastWriteWinsRegister<T> : IMergeableState<LastWriteWinsRegi
         writer.WriteRawValue(_valueJson, skipInputValidation: true);
     });
 
+    bool IMergeableState<LastWriteWinsRegister<T>>.SharesHistoryWith(LastWriteWinsRegister<T> other) =>
+        HasValue && _timestamp >= other._timestamp;
+
+    bool IMergeableState<LastWriteWinsRegister<T>>.IsAheadOf(LastWriteWinsRegister<T> other, string actor) => false;
+
+    /// <summary>Makes this write as an actor. It supersedes the observed write and the actor's own writes.</summary>
+    internal LastWriteWinsRegister<T> ApplyTo(
+        LastWriteWinsRegister<T> current, string actor, LastWriteWinsRegister<T> observed) => current.Merge(
+            new LastWriteWinsRegister<T>(_serializerOptions, _timestamp, actor, _valueJson)
+                .MovePast(current._actor == actor ? current : observed));
+
     /// <summary>Returns this write with a timestamp that is greater than that of an observed write.</summary>
-    internal LastWriteWinsRegister<T> MovePast(LastWriteWinsRegister<T> observed) =>
+    private LastWriteWinsRegister<T> MovePast(LastWriteWinsRegister<T> observed) =>
         new(_serializerOptions, Math.Max(_timestamp, checked(observed._timestamp + 1)), _actor, _valueJson);
 
     private static LastWriteWinsRegister<T> Read(JsonElement root, JsonSerializerOptions options)

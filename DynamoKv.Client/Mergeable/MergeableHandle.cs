@@ -1,127 +1,79 @@
+using DynamoKv.Client.Mergeable.Caching;
+
 namespace DynamoKv.Client.Mergeable;
 
-/// <summary>Keeps one actor's copy of a mergeable state, and synchronizes it with a key.</summary>
-/// <remarks>
-/// A change is applied to the copy once, and each attempt writes the whole state, so retries are idempotent. The copy
-/// includes every change that may have been stored, so a stale read never makes the actor reuse a number.
-/// </remarks>
+/// <summary>Passes a handle's calls to the client's queue for the key.</summary>
 internal sealed class MergeableHandle<TState>
     where TState : class, IMergeableState<TState>
 {
-    private static readonly UpdateOptions Idempotent = new() { IsIdempotent = true };
-
-    private readonly IDynamoKvClient _client;
+    private readonly MergeableCache _cache;
     private readonly string _key;
-    private readonly Func<BinaryData, TState> _parse;
-    private readonly SerialTaskChain _calls = new();
+    private readonly object _kind;
+    private readonly Func<CachedKey> _restoreOrCreate;
 
-    // Changes that were canceled before their read. They wait for the next read, because a remove needs to observe.
-    private readonly Queue<Func<TState, TState>> _deferred = new();
-    private TState _state;
-    private bool _hasUnconfirmedChanges;
+    // A handle that outlives its cache entry restores the entry, and so keeps its actor.
+    private KeyCallQueue<TState>? _queue;
 
-    public MergeableHandle(IDynamoKvClient client, string key, TState empty, Func<BinaryData, TState> parse)
+    public MergeableHandle(IDynamoKvClient client, string key, string? actor, MergeableType<TState> type)
     {
         ArgumentNullException.ThrowIfNull(client);
         ArgumentException.ThrowIfNullOrEmpty(key);
-        (_client, _key, _state, _parse) = (client, key, empty, parse);
+        (_cache, _key) = (MergeableCache.Of(client), key);
+        _kind = (typeof(TState), type.Options, actor is null ? null : ActorIds.Validate(actor));
+        _restoreOrCreate = () => _queue ?? new KeyCallQueue<TState>(
+            _cache, key, _kind, new(client, key, type, new ActorMemory<TState>(type.Empty, actor, _cache.Time)));
     }
 
-    public Task<TState> GetAsync(CancellationToken cancellationToken) =>
-        _calls.RunAsync(() => ReadAsync(cancellationToken), whenSkipped: null, cancellationToken);
-
-    public Task<WriteResponse> ChangeAsync(Func<TState, TState> change, CancellationToken cancellationToken) =>
-        _calls.RunAsync(
-            () => WriteAsync(change, cancellationToken), () => _deferred.Enqueue(change), cancellationToken);
-
-    public Task<WriteResponse> FlushAsync(CancellationToken cancellationToken) =>
-        _calls.RunAsync(() => WritePendingAsync(cancellationToken), whenSkipped: null, cancellationToken);
-
-    private async Task<TState> ReadAsync(CancellationToken cancellationToken)
+    public TimeSpan? TimeToLive
     {
-        var read = await _client.GetAsync(_key, options: null, cancellationToken);
-        Observe(read.Resolve(MergeSiblings));
-        return _state;
+        get;
+        set => field = value is not { Ticks: <= 0 } ? value : throw new ArgumentOutOfRangeException(
+            nameof(value), value, "TimeToLive must be positive. Omit it for a value that never expires.");
     }
 
-    private async Task<WriteResponse> WritePendingAsync(CancellationToken cancellationToken)
+    public async Task<TState> GetAsync(CancellationToken cancellationToken)
     {
-        if (!_hasUnconfirmedChanges && _deferred.Count == 0)
-        {
-            return new WriteResponse(WriteOutcome.Applied);
-        }
-
-        try
-        {
-            return await WriteAsync(change: null, cancellationToken);
-        }
-        catch (DynamoKvException error)
-        {
-            // This write failed, but an earlier one may have stored the pending changes.
-            return new WriteResponse(WriteOutcome.Unknown) { Cause = error };
-        }
+        cancellationToken.ThrowIfCancellationRequested();
+        var call = new HandleCall<TState> { IsRead = true };
+        await RunAsync(call, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
+        return call.State!;
     }
 
-    private async Task<WriteResponse> WriteAsync(Func<TState, TState>? change, CancellationToken cancellationToken)
+    public async Task<WriteResponse> ChangeAsync(
+        StateChange<TState> change, int length, CancellationToken cancellationToken)
     {
-        TState? proposed = null;
-        try
+        if (_cache.IsFull)
         {
-            var response = await _client.UpdateAsync(_key, Propose, MergeSiblings, Idempotent, cancellationToken);
-            _hasUnconfirmedChanges = response.Outcome != WriteOutcome.Applied;
-            _state = proposed is null ? _state : _state.Merge(proposed);
-            return response;
-        }
-        catch (OperationCanceledException) when (proposed is null && change is not null)
-        {
-            _deferred.Enqueue(change);
-            throw;
-        }
-        catch (Exception error) when (proposed is not null && error is not DynamoKvException)
-        {
-            // Only DynamoKvException guarantees that no attempt stored the proposed state.
-            _hasUnconfirmedChanges = true;
-            _state = _state.Merge(proposed);
-            if (error is not InvalidDataException)
-            {
-                throw;
-            }
-
-            var cause = new DynamoKvException(DynamoKvError.UnexpectedResponse, error.Message, error);
-            return new WriteResponse(WriteOutcome.Unknown) { Cause = cause };
+            _cache.StartBackgroundFlush();
+            throw new DynamoKvException(
+                DynamoKvError.TooManyPendingChanges,
+                "The change was refused, because unconfirmed changes have filled the client's cache. "
+                + "Check the cluster and try again, or increase MaxCacheBytes.");
         }
 
-        BinaryData Propose(BinaryData? stored)
-        {
-            Observe(stored);
-            proposed = proposed?.Merge(_state) ?? change?.Invoke(_state) ?? _state;
-            return proposed.ToJson();
-        }
+        var call = new HandleCall<TState> { Change = change, Length = length, TimeToLive = TimeToLive };
+        await RunAsync(call, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
+        return call.Response!;
     }
 
-    private void Observe(BinaryData? stored)
+    public async Task<WriteResponse> FlushAsync(CancellationToken cancellationToken)
     {
-        _state = stored is null ? _state : _state.Merge(Parse(stored));
-        while (_deferred.TryDequeue(out var change))
-        {
-            _state = change(_state);
-            _hasUnconfirmedChanges = true;
-        }
+        cancellationToken.ThrowIfCancellationRequested();
+        var call = new HandleCall<TState>();
+        await RunAsync(call, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
+        return call.Response!;
     }
 
-    private BinaryData MergeSiblings(IReadOnlyList<BinaryData> siblings) =>
-        siblings.Select(Parse).Aggregate((left, right) => left.Merge(right)).ToJson();
-
-    private TState Parse(BinaryData stored)
+    private Task RunAsync(HandleCall<TState> call, CancellationToken cancellationToken)
     {
-        try
+        KeyCallQueue<TState> queue;
+        bool starts;
+        lock (_cache.Gate)
         {
-            return _parse(stored);
+            _queue = queue = (KeyCallQueue<TState>)_cache.GetOrAdd(_key, _kind, _restoreOrCreate);
+            starts = queue.Add(call, cancellationToken.IsCancellationRequested);
         }
-        catch (InvalidDataException error)
-        {
-            throw new InvalidDataException(
-                $"Cannot use the key '{_key}'. {error.Message} Use another key, or delete this one.", error);
-        }
+
+        return queue.WaitAsync(call, starts, cancellationToken);
     }
 }

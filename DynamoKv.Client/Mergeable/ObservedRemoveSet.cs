@@ -85,6 +85,25 @@ public sealed class ObservedRemoveSet : IMergeableState<ObservedRemoveSet>
         writer.WriteEndObject();
     });
 
+    bool IMergeableState<ObservedRemoveSet>.SharesHistoryWith(ObservedRemoveSet other) =>
+        _seen.SharesActorWith(other._seen);
+
+    bool IMergeableState<ObservedRemoveSet>.IsAheadOf(ObservedRemoveSet other, string actor) =>
+        _seen[actor] > other._seen[actor];
+
+    /// <summary>Removes the adds of some elements that the actor made, or that an earlier state had observed.</summary>
+    internal ObservedRemoveSet RemoveObserved(IEnumerable<string> elements, string actor, ObservedRemoveSet observed)
+    {
+        var dots = _dots;
+        foreach (var element in elements)
+        {
+            var later = GetDots(element).Filter((other, number) => other != actor && number > observed._seen[other]);
+            dots = later.IsEmpty ? dots.Remove(element) : dots.SetItem(element, later);
+        }
+
+        return new(_seen, dots);
+    }
+
     /// <summary>Rejects unpaired surrogates, which would turn into a different element in UTF-8.</summary>
     internal static void ValidateElement(string element)
     {

@@ -66,4 +66,10 @@ public sealed class PnCounter : IMergeableState<PnCounter>
         _increments.Write(writer, "increments");
         _decrements.Write(writer, "decrements");
     });
+
+    bool IMergeableState<PnCounter>.SharesHistoryWith(PnCounter other) =>
+        _increments.SharesActorWith(other._increments) || _decrements.SharesActorWith(other._decrements);
+
+    bool IMergeableState<PnCounter>.IsAheadOf(PnCounter other, string actor) =>
+        _increments[actor] > other._increments[actor] || _decrements[actor] > other._decrements[actor];
 }

@@ -4,7 +4,7 @@ namespace DynamoKv.Client.Mergeable;
 
 /// <summary>A handle to a <see cref="LastWriteWinsRegister{T}"/> in a key. The latest write wins.</summary>
 /// <remarks>
-/// A handle is safe for concurrent use. It never returns a value older than one that it has already observed.
+/// A handle is cheap and safe for concurrent use. Its client remembers the state, so create a handle where you need it.
 /// A change that returns <see cref="WriteOutcome.Unknown"/> or is canceled stays pending. Do not repeat the change.
 /// Call <see cref="FlushAsync"/> instead, or let the next change write it.
 /// </remarks>
@@ -14,12 +14,11 @@ public sealed class SharedRegister<T>
     private readonly LastWriteWinsRegister<T> _empty;
     private readonly MergeableHandle<LastWriteWinsRegister<T>> _handle;
     private readonly TimeProvider _timeProvider;
-    private readonly string _actor;
 
     /// <summary>Creates a handle. This sends no request.</summary>
     /// <param name="client">The client that reads and writes the key.</param>
     /// <param name="key">The key that stores the register.</param>
-    /// <param name="actor">An ID that no other handle has ever used for this key. Default: a random ID.</param>
+    /// <param name="actor">An ID that has never been used for this key. Omit it, except in tests.</param>
     /// <param name="timeProvider">The clock for timestamps. Default: the system clock.</param>
     /// <param name="serializerOptions">The options for the value's JSON. Default: the web defaults.</param>
     public SharedRegister(
@@ -30,19 +29,22 @@ public sealed class SharedRegister<T>
         JsonSerializerOptions? serializerOptions = null)
     {
         _empty = new(serializerOptions);
-        _handle = new(client, key, _empty, json => LastWriteWinsRegister<T>.FromJson(json, serializerOptions));
+        _handle = new(client, key, actor, new(
+            _empty, json => LastWriteWinsRegister<T>.FromJson(json, serializerOptions), serializerOptions));
         _timeProvider = timeProvider ?? ISimulationContext.Current?.Time ?? TimeProvider.System;
-        _actor = ActorIds.ValidateOrCreate(actor);
     }
 
-    /// <summary>Writes a value that supersedes every value that this handle has observed.</summary>
+    /// <summary>How long the key lives after each change through this handle. Default: forever.</summary>
+    public TimeSpan? TimeToLive { get => _handle.TimeToLive; init => _handle.TimeToLive = value; }
+
+    /// <summary>Writes a value that supersedes every value that the client has observed.</summary>
     /// <exception cref="DynamoKvException">The change was discarded and never takes effect.</exception>
     /// <exception cref="InvalidDataException">The key contains something other than a register.</exception>
     public Task<WriteResponse> SetAsync(T value, CancellationToken cancellationToken = default)
     {
         // Serialize now, because the caller may change the object while the write is waiting or pending.
-        var written = _empty.Set(_actor, value, _timeProvider.GetUtcNow());
-        return _handle.ChangeAsync(written.MovePast, cancellationToken);
+        var written = _empty.Set("unassigned", value, _timeProvider.GetUtcNow());
+        return _handle.ChangeAsync(written.ApplyTo, written.ToJson().Length, cancellationToken);
     }
 
     /// <summary>Writes the pending changes, if there are any.</summary>
@@ -55,5 +57,5 @@ public sealed class SharedRegister<T>
     /// <exception cref="DynamoKvException">The read failed.</exception>
     /// <exception cref="InvalidDataException">The key contains something other than a register.</exception>
     public async Task<T?> GetAsync(CancellationToken cancellationToken = default) =>
-        (await _handle.GetAsync(cancellationToken)).Value;
+        (await _handle.GetAsync(cancellationToken).ConfigureAwait(ISimulationContext.IsActive)).Value;
 }

@@ -22,7 +22,8 @@ internal sealed class ChunkedBatch(INodeTransport transport, RetryRunner runner,
         while (TakeChunk() is { Count: > 0 } indexes)
         {
             BatchOperation[] chunk = [.. indexes.Select(index => operations[index])];
-            var results = await SendAsync(chunk, isFirst: indexes[0] == 0, cancellationToken);
+            var results = await SendAsync(chunk, isFirst: indexes[0] == 0, cancellationToken)
+                .ConfigureAwait(ISimulationContext.IsActive);
             for (var position = 0; position < chunk.Length; position++)
             {
                 _results[indexes[position]] = results[position];
@@ -85,7 +86,7 @@ internal sealed class ChunkedBatch(INodeTransport transport, RetryRunner runner,
         };
         try
         {
-            return await runner.RunAsync(call, cancellationToken);
+            return await runner.RunAsync(call, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
         }
         catch (DynamoKvException error) when (!isFirst || (isReadOnly && error.Error == DynamoKvError.Timeout))
         {

@@ -18,6 +18,7 @@ internal static class ClientSettingsValidator
             Token = options.Token,
             ConnectTimeout = LimitConnectTimeout(options.ConnectTimeout, options.AttemptTimeout),
             AttemptTimeout = options.AttemptTimeout,
+            MaxCacheBytes = options.MaxCacheBytes,
             TimeProvider = options.TimeProvider,
             Retry =
             {
@@ -66,6 +67,7 @@ internal static class ClientSettingsValidator
         { Token: { } token } when token.AsSpan().ContainsAnyExceptInRange(' ', '~') =>
             "Token must contain only printable ASCII characters. If it came from a file, remove the final newline.",
         { TimeProvider: null } => "TimeProvider is null. Use TimeProvider.System for the real clock.",
+        { MaxCacheBytes: < 1 } => "MaxCacheBytes must be positive.",
         { Retry.MaxAttempts: < 1 } => "Retry.MaxAttempts must be at least 1. Set it to 1 to disable retries.",
         { Retry.Budget: < 0 } => "Retry.Budget must not be negative.",
         _ => FindTimeoutProblem(options.ConnectTimeout, nameof(options.ConnectTimeout))

@@ -14,10 +14,10 @@ internal sealed class KeyUpdater(
         using var activity = ClientTracing.Start("update");
         try
         {
-            var response = await ReadAndWriteAsync(cancellationToken);
+            var response = await ReadAndWriteAsync(cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
             if (response.Outcome == WriteOutcome.Unknown && options is { IsIdempotent: true })
             {
-                response = await RepeatAsync(response, cancellationToken);
+                response = await RepeatAsync(response, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
             }
 
             ClientTracing.RecordUnknownOutcome(activity, response.Cause);
@@ -42,11 +42,12 @@ internal sealed class KeyUpdater(
                 break;
             }
 
-            await policy.WaitAsync(policy.NextDelay(attempts - 1, required), cancellationToken);
+            await policy.WaitAsync(policy.NextDelay(attempts - 1, required), cancellationToken)
+                .ConfigureAwait(ISimulationContext.IsActive);
             WriteResponse response;
             try
             {
-                response = await ReadAndWriteAsync(cancellationToken);
+                response = await ReadAndWriteAsync(cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
             }
             catch (DynamoKvException)
             {
@@ -64,13 +65,42 @@ internal sealed class KeyUpdater(
         return unknown;
     }
 
+    // Concurrent updates can reach the sibling limit. The next read merges those siblings, so a retry makes progress.
     private async Task<WriteResponse> ReadAndWriteAsync(CancellationToken cancellationToken)
     {
-        var read = await client.GetAsync(key, options?.Read, cancellationToken);
+        for (var attempts = 1; ; attempts++)
+        {
+            try
+            {
+                return await AttemptAsync(cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
+            }
+            catch (DynamoKvException error)
+                when (error.Error == DynamoKvError.TooManySiblings && attempts < policy.MaxAttempts)
+            {
+                await policy.WaitAsync(policy.NextDelay(attempts - 1, TimeSpan.Zero), cancellationToken)
+                    .ConfigureAwait(ISimulationContext.IsActive);
+            }
+        }
+    }
+
+    private WriteOptions? GetWriteOptions(GetResult read) => options is { KeepTimeToLive: true } && read.Exists
+        ? (options.Write ?? new()) with
+        {
+            TimeToLive = null,
+            ExpiresAt = read.Siblings.MaxBy(sibling => sibling.ExpiresAt ?? DateTimeOffset.MaxValue)!.ExpiresAt,
+        }
+        : options?.Write;
+
+    private async Task<WriteResponse> AttemptAsync(CancellationToken cancellationToken)
+    {
+        var read = await client.GetAsync(key, options?.Read, cancellationToken)
+            .ConfigureAwait(ISimulationContext.IsActive);
+        options?.OnRead?.Invoke(read);
         var current = read.Resolve(siblings => merge(siblings)
             ?? throw new InvalidOperationException("The merge function returned null. It must return a value."));
         var changed = change(current)
             ?? throw new InvalidOperationException("The change function returned null. To delete, use DeleteAsync.");
-        return await client.PutAsync(read.Context, changed, options?.Write, cancellationToken);
+        return await client.PutAsync(read.Context, changed, GetWriteOptions(read), cancellationToken)
+            .ConfigureAwait(ISimulationContext.IsActive);
     }
 }

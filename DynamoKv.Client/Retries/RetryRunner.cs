@@ -6,7 +6,6 @@ namespace DynamoKv.Client.Retries;
 /// <summary>Runs the attempts of a request, with timeouts, failover and backoff.</summary>
 /// <remarks>
 /// Only an attempt that throws is repeated. A write that may have been applied returns, so it is never sent twice.
-/// Every await resumes on the caller's synchronization context, which lets a simulator run this code.
 /// </remarks>
 internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
 {
@@ -27,7 +26,8 @@ internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
                 ClientTracing.RecordAttempt(activity, _nodes[node], plan?.Failures ?? 0);
                 try
                 {
-                    var result = await AttemptAsync(call, _nodes[node], cancellationToken);
+                    var result = await AttemptAsync(call, _nodes[node], cancellationToken)
+                        .ConfigureAwait(ISimulationContext.IsActive);
                     RecordResult(node, call.FindUnknownCause?.Invoke(result), activity);
                     return result;
                 }
@@ -45,7 +45,7 @@ internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
                         ExceptionDispatchInfo.Throw(plan.SummarizeErrors());
                     }
 
-                    await Policy.WaitAsync(delay, cancellationToken);
+                    await Policy.WaitAsync(delay, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
                 }
             }
         }
@@ -63,7 +63,7 @@ internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
             static source => ((CancellationTokenSource)source!).Cancel(), timeout);
         try
         {
-            return await call.SendAsync(node, timeout.Token);
+            return await call.SendAsync(node, timeout.Token).ConfigureAwait(ISimulationContext.IsActive);
         }
         catch (OperationCanceledException canceled)
         {

@@ -44,6 +44,7 @@ internal static class NodeRequests
         query = AddParameter(query, "pw", options?.PrimaryWriteQuorum);
         query = AddParameter(query, "timeout_ms", GetMilliseconds(options?.QuorumTimeout));
         query = AddParameter(query, "ttl_seconds", value is null ? null : GetTtlSeconds(options));
+        query = AddParameter(query, "expires_at_ms", options?.ExpiresAt?.ToUnixTimeMilliseconds());
         query = AddParameter(query, "sloppy", FormatFlag(options?.SloppyQuorum));
         var request = Create(
             value is null ? HttpMethod.Delete : HttpMethod.Put, $"{root}/data/{EscapeKey(context.Key)}{query}");

@@ -123,8 +123,12 @@ internal static class NodeResults
         int? status, ResponseFields? fields, string key, bool isDelete, string? etag) => fields switch
         {
             _ when fields?.Key != key => null,
-            { Context: { Length: > 0 } token } when status == 200 =>
-                new WriteResponse(WriteOutcome.Applied) { Context = KeyContext.FromToken(key, token), ETag = etag },
+            { Context: { Length: > 0 } token } when status == 200 => new WriteResponse(WriteOutcome.Applied)
+            {
+                Context = KeyContext.FromToken(key, token),
+                ETag = etag,
+                Dot = fields.Dot,
+            },
             { Status: 412 } when status == 412 => new WriteResponse(WriteOutcome.ConditionFailed),
             { Status: 404 } when status == 404 && isDelete => new WriteResponse(WriteOutcome.NotFound),
             _ => null,

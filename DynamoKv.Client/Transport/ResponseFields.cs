@@ -11,6 +11,8 @@ internal sealed class ResponseFields
 
     public string? ETag { get; set; }
 
+    public string? Dot { get; set; }
+
     public int? Status { get; set; }
 
     public string? Error { get; set; }
@@ -76,6 +78,10 @@ internal sealed class ResponseFields
         else if (Take(ref reader, "context"u8))
         {
             Context = reader.GetString();
+        }
+        else if (Take(ref reader, "dot"u8))
+        {
+            Dot = reader.GetString();
         }
         else if (Take(ref reader, "etag"u8))
         {

@@ -7,7 +7,7 @@ namespace DynamoKv.Benchmarks.Exercises.Mistakes;
 /// <summary>Wrong solutions to exercise 1.</summary>
 internal static class GrowingCartMistakes
 {
-    private static string[] Parse(StoredSibling sibling) => sibling.Value.ToObjectFromJson<string[]>()!;
+    private static string[] Parse(StoredSibling sibling) => sibling.ReadJson<string[]>();
 
     /// <summary>The working parts of a cart. Each mistake replaces one of them.</summary>
     internal abstract class Cart(Device device, string key) : ICart

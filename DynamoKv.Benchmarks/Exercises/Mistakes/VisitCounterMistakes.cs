@@ -26,7 +26,7 @@ internal static class VisitCounterMistakes
         }
 
         private Dictionary<string, int> Resolve(GetResult read) => read.Siblings
-            .SelectMany(sibling => sibling.Value.ToObjectFromJson<Dictionary<string, int>>()!)
+            .SelectMany(sibling => sibling.ReadJson<Dictionary<string, int>>())
             .GroupBy(count => count.Key, count => count.Value)
             .ToDictionary(counts => counts.Key, Merge);
     }

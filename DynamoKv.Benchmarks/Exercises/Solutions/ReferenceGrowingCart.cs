@@ -15,5 +15,5 @@ internal sealed class ReferenceGrowingCart(Device device, string key) : ICart
     public async Task<IEnumerable<string>> GetItemsAsync() => Resolve(await device.ReadAsync(key));
 
     private static IEnumerable<string> Resolve(GetResult read) =>
-        read.Siblings.SelectMany(sibling => sibling.Value.ToObjectFromJson<string[]>()!).Distinct();
+        read.Siblings.SelectMany(sibling => sibling.ReadJson<string[]>()).Distinct();
 }

@@ -24,7 +24,7 @@ internal sealed class ReferenceVisitCounter(Device device, string key) : ICounte
     public async Task<int> GetValueAsync() => Resolve(await device.ReadAsync(key)).Values.Sum();
 
     private static Dictionary<string, int> Resolve(GetResult read) => read.Siblings
-        .SelectMany(sibling => sibling.Value.ToObjectFromJson<Dictionary<string, int>>()!)
+        .SelectMany(sibling => sibling.ReadJson<Dictionary<string, int>>())
         .GroupBy(count => count.Key, count => count.Value)
         .ToDictionary(counts => counts.Key, counts => counts.Max());
 }

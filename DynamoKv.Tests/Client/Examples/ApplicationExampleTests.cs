@@ -18,7 +18,8 @@ public sealed class ApplicationExampleTests(ExampleServer server) : IClassFixtur
     public void Every_CSharp_block_is_in_the_compiled_examples(string page)
     {
         var source = File.ReadAllText(Repository.GetPath("DynamoKv.Tests/Client/Examples/ApplicationExamples.cs"))
-            .Replace("\n        ", "\n", StringComparison.Ordinal);
+            .Replace("\n        ", "\n", StringComparison.Ordinal)
+            + string.Concat(Directory.GetFiles(Repository.GetPath("examples/cart"), "*.cs").Select(File.ReadAllText));
         var blocks = ManualCodeBlocks.Read(page, "csharp");
 
         Assert.NotEmpty(blocks);
@@ -48,6 +49,7 @@ public sealed class ApplicationExampleTests(ExampleServer server) : IClassFixtur
             $"| `Retry.InitialDelay` | {options.Retry.InitialDelay.TotalMilliseconds} ms |",
             $"| `Retry.MaxDelay` | {options.Retry.MaxDelay.TotalSeconds} s |",
             $"| `Retry.Budget` | {options.Retry.Budget} |",
+            $"| `MaxCacheBytes` | {options.MaxCacheBytes >> 20} MiB |",
         ];
 
         Assert.All(rows, row => Assert.Contains(row, page, StringComparison.Ordinal));
@@ -71,7 +73,7 @@ public sealed class ApplicationExampleTests(ExampleServer server) : IClassFixtur
         using var writer = server.Connect();
         await writer.PutAsync(KeyContext.Blind("connected"), "yes", null, Cancellation);
         var services = new ServiceCollection();
-        ApplicationExamples.Register(services, node, "token");
+        services.AddDynamoKvClient(options => options.Nodes.Add(node));
         await using var provider = services.BuildServiceProvider();
         try
         {
@@ -107,8 +109,8 @@ public sealed class ApplicationExampleTests(ExampleServer server) : IClassFixtur
     public async Task Cart_keeps_a_removal_that_is_concurrent_with_an_add()
     {
         using var laptop = server.Connect();
-        Assert.Equal(["eggs"], await ApplicationExamples.ShopAsync(laptop));
         var cart = new SharedSet(laptop, "cart/alice");
+        await cart.AddAsync("eggs", Cancellation);
         using var http = new HttpClient(
             new InterruptedWriteHandler { BeforeWrite = () => cart.RemoveAsync("eggs", Cancellation) });
         using var phone = server.Connect(http);

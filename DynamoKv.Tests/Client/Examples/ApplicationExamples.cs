@@ -1,6 +1,5 @@
 using DynamoKv.Client;
 using DynamoKv.Client.Mergeable;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.Client.Examples;
 
@@ -30,15 +29,6 @@ internal static class ApplicationExamples
         return await client.GetAsync("connected");
     }
 
-    public static void Register(IServiceCollection services, Uri node, string token)
-    {
-        services.AddDynamoKvClient(options =>
-        {
-            options.Nodes.Add(node);
-            options.Token = token;
-        });
-    }
-
     public static async Task<(string[] Before, WriteResponse Write)> GreetAsync(IDynamoKvClient client)
     {
         GetResult read = await client.GetAsync("greeting");
@@ -46,16 +36,6 @@ internal static class ApplicationExamples
 
         WriteResponse response = await client.PutAsync(read.Context, "hello");
         return (greetings, response);
-    }
-
-    public static async Task<IReadOnlySet<string>> ShopAsync(IDynamoKvClient client)
-    {
-        var cart = new SharedSet(client, "cart/alice");
-        await cart.AddAsync("milk");
-        await cart.AddAsync("eggs");
-        await cart.RemoveAsync("milk");
-        IReadOnlySet<string> items = await cart.GetAsync(); // eggs
-        return items;
     }
 
     public static async Task<long> CountAsync(IDynamoKvClient client)

@@ -12,7 +12,7 @@ public sealed class MergeableHandleTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Concurrent_calls_run_one_at_a_time()
+    public async Task Concurrent_calls_share_one_write()
     {
         var gate = new TaskCompletionSource();
         _client.Gate = gate.Task;
@@ -23,7 +23,8 @@ public sealed class MergeableHandleTests
         gate.SetResult();
         await Task.WhenAll(adds);
 
-        Assert.Equal(50, await new SharedCounter(_client, "key").GetAsync(Token));
+        Assert.Equal(2, _client.ReadCount);
+        Assert.Equal(50, await new SharedCounter(_client, "key", "reader").GetAsync(Token));
     }
 
     [Fact]
@@ -42,7 +43,7 @@ public sealed class MergeableHandleTests
         await adds;
         await set.FlushAsync(Token);
 
-        Assert.Equal("eggs", Assert.Single(await new SharedSet(_client, "key").GetAsync(Token)));
+        Assert.Equal("eggs", Assert.Single(await new SharedSet(_client, "key", "reader").GetAsync(Token)));
     }
 
     [Fact]
@@ -56,7 +57,7 @@ public sealed class MergeableHandleTests
         await counter.FlushAsync(Token);
 
         Assert.Equal((WriteOutcome.Unknown, DynamoKvError.Unavailable), (failed.Outcome, failed.Cause!.Error));
-        Assert.Equal(3, await new SharedCounter(_client, "key").GetAsync(Token));
+        Assert.Equal(3, await new SharedCounter(_client, "key", "reader").GetAsync(Token));
     }
 
     [Fact]
@@ -72,7 +73,7 @@ public sealed class MergeableHandleTests
     [Fact]
     public async Task An_add_wins_over_a_remove_that_did_not_observe_it()
     {
-        var (first, second) = (new SharedSet(_client, "key"), new SharedSet(_client, "key"));
+        var (first, second) = (new SharedSet(_client, "key", "a"), new SharedSet(_client, "key", "b"));
         await first.AddAsync("milk", Token);
         await second.AddAsync("milk", Token);
         _client.NextStaleness = () => 1;
@@ -91,7 +92,7 @@ public sealed class MergeableHandleTests
 
         await new SharedRegister<string>(_client, "key", "a").SetAsync("new", Token);
 
-        Assert.Equal("new", await new SharedRegister<string>(_client, "key").GetAsync(Token));
+        Assert.Equal("new", await new SharedRegister<string>(_client, "key", "reader").GetAsync(Token));
     }
 
     [Fact]
@@ -140,22 +141,22 @@ public sealed class MergeableHandleTests
     }
 
     [Fact]
-    public async Task A_change_after_a_delete_restores_the_remembered_state()
+    public async Task A_change_after_a_delete_starts_from_the_empty_state()
     {
         var counter = new SharedCounter(_client, "key");
         await counter.AddAsync(5, Token);
         _client.DeleteAll();
-        Assert.Equal(0, await new SharedCounter(_client, "key").GetAsync(Token));
+        Assert.Equal(0, await new SharedCounter(_client, "key", "reader").GetAsync(Token));
 
         await counter.AddAsync(1, Token);
 
-        Assert.Equal(6, await new SharedCounter(_client, "key").GetAsync(Token));
+        Assert.Equal(1, await new SharedCounter(_client, "key", "reader").GetAsync(Token));
     }
 
     [Fact]
     public async Task Each_default_actor_adds_30_bytes_and_its_digits()
     {
-        await new SharedCounter(_client, "key").AddAsync(1, Token);
+        await new SharedCounter(_client, "key", "a").AddAsync(1, Token);
         var before = _client.Stored[0].Length;
 
         await new SharedCounter(_client, "key").AddAsync(100, Token);

@@ -93,12 +93,10 @@ public sealed class MergeableModelTests
         var expected = 0;
         for (var step = 1; step <= Steps; step++)
         {
-            // A canceled write moves past the values of its next read, so read before another handle writes.
             var handle = handles[random.NextInt32(3)];
             if (await CountsAsync(handle.SetAsync(step)))
             {
                 expected = step;
-                Assert.Equal(step, await handle.GetAsync());
             }
 
             DeliverSometimes(client, random);

@@ -1,4 +1,4 @@
-// Tests that the client never leaves its caller's synchronization context, which a simulator depends on.
+// Tests that the client never leaves a simulator's synchronization context.
 using DynamoKv.Client;
 using DynamoKv.Client.Retries;
 

@@ -5,7 +5,7 @@ using DynamoKv.Tests.Sessions;
 namespace DynamoKv.Tests.Client.Retries;
 
 /// <summary>A single-threaded synchronization context that runs a client with scripted nodes and manual time.</summary>
-internal sealed class RetryHarness : SynchronizationContext, IDisposable
+internal sealed class RetryHarness : SynchronizationContext, ISimulationContext, IDisposable
 {
     private readonly ConcurrentQueue<Action> _posted = [];
 
@@ -26,6 +26,10 @@ internal sealed class RetryHarness : SynchronizationContext, IDisposable
     public static KeyContext Cart { get; } = KeyContext.Blind("cart");
 
     public ManualTimeProvider Time { get; } = new();
+
+    TimeProvider ISimulationContext.Time => Time;
+
+    public Random ActorRandom => throw new NotSupportedException();
 
     public DynamoKvClientOptions Options { get; }
 

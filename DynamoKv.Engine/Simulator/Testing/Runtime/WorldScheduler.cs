@@ -1,4 +1,4 @@
-using DynamoKv.Client.Mergeable;
+using DynamoKv.Client;
 using DynamoKv.Engine.Simulation.Runtime;
 
 namespace DynamoKv.Engine.Testing.Runtime;

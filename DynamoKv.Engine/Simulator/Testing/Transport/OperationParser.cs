@@ -11,6 +11,8 @@ internal sealed class OperationParser(Uri address, NodeOptions cluster)
     /// <summary>The largest value of the HTTP API's timeout_ms parameter.</summary>
     public const int MaxTimeoutMilliseconds = 60_000;
 
+    private static Instant Now => Instant.After(ISimulationContext.Current!.Time.GetUtcNow() - DateTimeOffset.UnixEpoch);
+
     public ClientRequest.Get ParseGet(string key, GetOptions? options) => new(
         default,
         ParseKey(key),
@@ -79,7 +81,8 @@ internal sealed class OperationParser(Uri address, NodeOptions cluster)
         // The nodes keep these bytes, and the caller may reuse its buffer.
         return new WriteContent(value.ToArray(), contentType)
         {
-            TimeToLive = seconds is null ? null : TimeSpan.FromSeconds(seconds.Value),
+            TimeToLive = options?.ExpiresAt is { } due ? WriteLimits.GetTimeToLive(due.ToUnixTimeMilliseconds(), Now)
+                : seconds is null ? null : TimeSpan.FromSeconds(seconds.Value),
         };
     }
 

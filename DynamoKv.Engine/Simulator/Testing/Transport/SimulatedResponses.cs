@@ -14,7 +14,8 @@ internal static class SimulatedResponses
         var fields = response switch
         {
             ClientResponse.Read read => FromRead(read, isInBatch),
-            ClientResponse.Stored stored => new ResponseFields { Status = 200, Context = stored.Context.Encode() },
+            ClientResponse.Stored stored =>
+                new ResponseFields { Status = 200, Context = stored.Context.Encode(), Dot = stored.Dot.ToString() },
             ClientResponse.NothingToDelete nothing => NotFound(nothing.Context),
             _ => FromFailure(response),
         };

@@ -1,0 +1,19 @@
+namespace DynamoKv.Client;
+
+/// <summary>
+/// Implemented by a simulator's synchronization context. In a simulation, the client stays on that context and takes
+/// its actor IDs and clock from it, so that application code replays without a change.
+/// </summary>
+internal interface ISimulationContext
+{
+    static ISimulationContext? Current => SynchronizationContext.Current as ISimulationContext;
+
+    /// <summary>
+    /// The argument for ConfigureAwait. Resuming on any other context would deadlock a UI thread that blocks on a call.
+    /// </summary>
+    static bool IsActive => Current is not null;
+
+    TimeProvider Time { get; }
+
+    Random ActorRandom { get; }
+}

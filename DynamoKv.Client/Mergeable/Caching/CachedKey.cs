@@ -1,0 +1,29 @@
+namespace DynamoKv.Client.Mergeable.Caching;
+
+/// <summary>An entry of a <see cref="MergeableCache"/>. The cache's lock guards every member except the flush.</summary>
+internal abstract class CachedKey
+{
+    protected CachedKey(string key, object kind) => (Key, Kind, Node) = (key, kind, new(this));
+
+    public string Key { get; }
+
+    /// <summary>Distinguishes the entries for handles that use one key with different types or actors.</summary>
+    public object Kind { get; }
+
+    /// <summary>The entry's position in the cache's list of idle entries or of pending entries.</summary>
+    public LinkedListNode<CachedKey> Node { get; }
+
+    /// <summary>The size at which the cache last counted the entry.</summary>
+    public long CountedBytes { get; set; }
+
+    public abstract long EstimatedBytes { get; }
+
+    public abstract bool IsBusy { get; }
+
+    public abstract bool HasPendingChanges { get; }
+
+    /// <summary>Forgets the state, and the pending changes that were made before the delete started.</summary>
+    public abstract void RecordDelete(long number, ObservedVersions? deleted);
+
+    public abstract Task<WriteResponse> FlushAsync(CancellationToken cancellationToken);
+}

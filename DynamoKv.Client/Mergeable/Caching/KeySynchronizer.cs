@@ -1,0 +1,154 @@
+namespace DynamoKv.Client.Mergeable.Caching;
+
+/// <summary>Sends the requests for a group of calls, and gives each call its result. Runs one group at a time.</summary>
+/// <remarks>A change is applied once, and each attempt writes the whole state, so retries are idempotent.</remarks>
+internal sealed class KeySynchronizer<TState>(
+    IDynamoKvClient client, string key, MergeableType<TState> type, ActorMemory<TState> memory)
+    where TState : class, IMergeableState<TState>
+{
+    private TimeSpan? _unconfirmedTimeToLive;
+
+    public ActorMemory<TState> Memory => memory;
+
+    /// <summary>The size of the remembered state as JSON.</summary>
+    public int Length { get; private set; }
+
+    /// <summary>The number of the last change that may have been stored.</summary>
+    public long LastWritten { get; private set; }
+
+    public async Task ReadAsync(
+        List<HandleCall<TState>> reads, List<HandleCall<TState>> pending, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var read = await client.GetAsync(key, options: null, cancellationToken)
+                .ConfigureAwait(ISimulationContext.IsActive);
+            Observe(read.Resolve(MergeSiblings), read.Context);
+            Length = memory.State.ToJson().Length;
+            var state = Apply(pending);
+            reads.ForEach(call => call.State = state);
+        }
+        catch (Exception error)
+        {
+            reads.ForEach(call => call.Error = error);
+        }
+    }
+
+    /// <summary>Writes changes together. A change that may have been stored gets a response.</summary>
+    public async Task WriteAsync(List<HandleCall<TState>> calls, CancellationToken cancellationToken)
+    {
+        var changes = calls.FindAll(call => call.Change is not null);
+        calls.ForEach(call => call.Error = null);
+        var (response, error) = changes.Count == 0 && !memory.IsUnconfirmed
+            ? (new WriteResponse(WriteOutcome.Applied), null)
+            : await TryWriteAsync(changes, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
+        var flushes = calls.FindAll(call => call.Change is null);
+        if (error is DynamoKvException { Error: DynamoKvError.InvalidRequest } && changes.Count > 1)
+        {
+            // One oversized change must not fail the others.
+            await WriteAsync(changes[..(changes.Count / 2)], cancellationToken)
+                .ConfigureAwait(ISimulationContext.IsActive);
+            var blocking = changes[..(changes.Count / 2)].Find(call => call.Response is null && !call.IsInvalid);
+            var rest = changes[(changes.Count / 2)..];
+            rest.ForEach(call => call.Error = blocking?.Error);
+            await (blocking is null ? WriteAsync(rest, cancellationToken) : Task.CompletedTask)
+                .ConfigureAwait(ISimulationContext.IsActive);
+        }
+        else
+        {
+            changes.ForEach(call => (call.Response, call.Error) = (response, call.Error ?? error));
+        }
+
+        // If this write failed, an earlier one may still have stored the pending changes.
+        error ??= changes.Find(call => call is { IsCanceled: true, Error: not null })?.Error;
+        flushes.ForEach(call =>
+            (call.Response, call.Error) = error is DynamoKvException cause ? (Unknown(cause), null) : (response, error));
+    }
+
+    private static WriteResponse Unknown(DynamoKvException? cause) => new(WriteOutcome.Unknown) { Cause = cause };
+
+    private async Task<(WriteResponse?, Exception?)> TryWriteAsync(
+        List<HandleCall<TState>> changes, CancellationToken cancellationToken)
+    {
+        var timeToLive = changes is [.., var last] ? last.TimeToLive : _unconfirmedTimeToLive;
+        KeyContext? context = null;
+        TState? proposed = null;
+        var options = new UpdateOptions
+        {
+            IsIdempotent = true,
+            Write = timeToLive is null ? null : new WriteOptions { TimeToLive = timeToLive },
+            OnRead = read => context = read.Context,
+        };
+        try
+        {
+            var response = await client.UpdateAsync(key, Propose, MergeSiblings, options, cancellationToken)
+                .ConfigureAwait(ISimulationContext.IsActive);
+            KeepProposal();
+            if (response.Outcome == WriteOutcome.Applied)
+            {
+                memory.RecordConfirmed(response);
+            }
+
+            return (response, null);
+        }
+        catch (Exception error) when (proposed is null || error is DynamoKvException)
+        {
+            return (null, error); // No attempt stored the proposed state.
+        }
+        catch (Exception error)
+        {
+            KeepProposal();
+            return (
+                Unknown(new DynamoKvException(DynamoKvError.UnexpectedResponse, error.Message, error)),
+                error is InvalidDataException ? null : error);
+        }
+
+        BinaryData Propose(BinaryData? stored)
+        {
+            Observe(stored, context, proposed);
+            RequireUniqueActor();
+            proposed = proposed?.Merge(memory.State) ?? Apply(changes);
+            var json = proposed.ToJson();
+            Length = Math.Max(json.Length, stored?.Length ?? 0);
+            return json;
+        }
+
+        void KeepProposal()
+        {
+            memory.RecordUnconfirmed(proposed ?? memory.State);
+            (_unconfirmedTimeToLive, LastWritten) = (timeToLive, changes.LastOrDefault()?.Number ?? LastWritten);
+        }
+    }
+
+    private TState Apply(List<HandleCall<TState>> changes) =>
+        changes.Aggregate(memory.State, (state, change) => change.ApplyTo(state, memory.Actor));
+
+    private void Observe(BinaryData? stored, KeyContext? context, TState? sent = null) =>
+        memory.Observe(stored is null ? null : Parse(stored), ObservedVersions.Decode(context), sent);
+
+    private void RequireUniqueActor()
+    {
+        if (memory.IsActorReused)
+        {
+            throw new InvalidOperationException(
+                $"Cannot change the key '{key}', because another writer has used the actor ID '{memory.Actor}'. "
+                + "Writers that reuse an ID lose each other's changes. Omit the ID, so that the client chooses one.");
+        }
+    }
+
+    private BinaryData MergeSiblings(IReadOnlyList<BinaryData> siblings) =>
+        siblings.Select(Parse).Aggregate((left, right) => left.Merge(right)).ToJson();
+
+    private TState Parse(BinaryData stored)
+    {
+        try
+        {
+            return type.Parse(stored);
+        }
+        catch (InvalidDataException error)
+        {
+            throw new InvalidDataException(
+                $"Cannot use the key '{key}'. {error.Message} Use another key, or delete this one.", error);
+        }
+    }
+}

@@ -1,0 +1,169 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+
+namespace DynamoKv.Client.Mergeable.Caching;
+
+/// <summary>Holds a client's actors, and evicts the least recently used ones that have no pending changes.</summary>
+internal sealed class MergeableCache(long maxBytes, TimeProvider time)
+{
+    public const long DefaultMaxBytes = 64 << 20;
+
+    private static readonly ConditionalWeakTable<IDynamoKvClient, MergeableCache> OtherClients = [];
+
+    private readonly Dictionary<string, Dictionary<object, CachedKey>> _entries = [];
+    private readonly LinkedList<CachedKey> _idle = [];
+    private readonly LinkedList<CachedKey> _pending = [];
+    private long _bytes;
+    private long _pendingBytes;
+    private long _lastNumber;
+    private bool _isFlushing;
+
+    /// <summary>Guards the cache and its entries. No request or application code runs while it is held.</summary>
+    public Lock Gate { get; } = new();
+
+    public TimeProvider Time => time;
+
+    public int KeyCount => _entries.Count;
+
+    /// <summary>True if pending changes, which cannot be evicted, have reached the limit.</summary>
+    public bool IsFull => Volatile.Read(ref _pendingBytes) >= maxBytes;
+
+    public static MergeableCache Of(IDynamoKvClient client) => (client as DynamoKvClient)?.Cache
+        ?? OtherClients.GetValue(
+            client, static _ => new(DefaultMaxBytes, ISimulationContext.Current?.Time ?? TimeProvider.System));
+
+    public long NextNumber() => Interlocked.Increment(ref _lastNumber);
+
+    /// <summary>Returns an entry, and adds it if it is missing. Call <see cref="Update"/> before releasing the lock.</summary>
+    public CachedKey GetOrAdd(string key, object kind, Func<CachedKey> create)
+    {
+        var kinds = CollectionsMarshal.GetValueRefOrAddDefault(_entries, key, out _) ??= [];
+        return CollectionsMarshal.GetValueRefOrAddDefault(kinds, kind, out _) ??= create();
+    }
+
+    /// <summary>Counts an entry again after it has changed, and evicts entries that no longer fit.</summary>
+    public void Update(CachedKey entry)
+    {
+        Unlink(entry);
+        _bytes += entry.CountedBytes = entry.EstimatedBytes;
+        if (entry.HasPendingChanges)
+        {
+            _pendingBytes += entry.CountedBytes;
+            _pending.AddLast(entry.Node);
+        }
+        else if (!entry.IsBusy)
+        {
+            _idle.AddLast(entry.Node);
+        }
+
+        while (_bytes > maxBytes && _idle.First?.Value is { } oldest)
+        {
+            Unlink(oldest);
+            if (_entries[oldest.Key] is var kinds && kinds.Remove(oldest.Kind) && kinds.Count == 0)
+            {
+                _entries.Remove(oldest.Key);
+            }
+        }
+    }
+
+    /// <summary>Reports the result of a delete, with the number that it took when it started.</summary>
+    public void RecordDelete(long number, KeyContext context, WriteResponse? response)
+    {
+        if (response?.Outcome is not (WriteOutcome.Applied or WriteOutcome.NotFound))
+        {
+            return;
+        }
+
+        lock (Gate)
+        {
+            foreach (var entry in _entries.GetValueOrDefault(context.Key)?.Values.ToArray() ?? [])
+            {
+                if (entry.CountedBytes > 0) // Updating one entry can evict another.
+                {
+                    var deleted = context.Token is null || response.Context is null ? response.Context : context;
+                    entry.RecordDelete(number, ObservedVersions.Decode(deleted));
+                }
+            }
+        }
+    }
+
+    /// <summary>Writes the pending changes of every key. Returns the first unknown outcome, if there is one.</summary>
+    public async Task<WriteResponse> FlushAsync(CancellationToken cancellationToken)
+    {
+        CachedKey[] entries;
+        lock (Gate)
+        {
+            entries = [.. _pending];
+        }
+
+        WriteResponse? unknown = null;
+        foreach (var entry in entries)
+        {
+            var response = await TryFlushAsync(entry, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
+            unknown ??= response.Outcome == WriteOutcome.Applied ? null : response;
+        }
+
+        return unknown ?? new WriteResponse(WriteOutcome.Applied);
+    }
+
+    /// <summary>
+    /// Writes pending changes, one key at a time, until a write fails. The request that made a change has usually
+    /// ended, so nothing else might ever flush its key.
+    /// </summary>
+    public void StartBackgroundFlush()
+    {
+        if (TakeNextToFlush(isContinuing: false) is { } first)
+        {
+            _ = FlushUntilFailureAsync(first);
+        }
+    }
+
+    private static async Task<WriteResponse> TryFlushAsync(CachedKey entry, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await entry.FlushAsync(cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
+        }
+        catch (Exception error) when (!cancellationToken.IsCancellationRequested)
+        {
+            var cause = new DynamoKvException(DynamoKvError.UnexpectedResponse, error.Message, error);
+            return new WriteResponse(WriteOutcome.Unknown) { Cause = cause };
+        }
+    }
+
+    private async Task FlushUntilFailureAsync(CachedKey first)
+    {
+        for (var entry = first; entry is not null; entry = TakeNextToFlush(isContinuing: true))
+        {
+            var response = await TryFlushAsync(entry, CancellationToken.None)
+                .ConfigureAwait(ISimulationContext.IsActive);
+            if (response.Outcome != WriteOutcome.Applied)
+            {
+                Volatile.Write(ref _isFlushing, false);
+                return;
+            }
+        }
+    }
+
+    private CachedKey? TakeNextToFlush(bool isContinuing)
+    {
+        lock (Gate)
+        {
+            if (_isFlushing && !isContinuing)
+            {
+                return null;
+            }
+
+            _isFlushing = _pending.Count > 0;
+            return _pending.First?.Value;
+        }
+    }
+
+    private void Unlink(CachedKey entry)
+    {
+        _bytes -= entry.CountedBytes;
+        _pendingBytes -= entry.Node.List == _pending ? entry.CountedBytes : 0;
+        entry.CountedBytes = 0;
+        entry.Node.List?.Remove(entry.Node);
+    }
+}
