@@ -10,4 +10,10 @@ internal sealed record GradeRow(
 {
     /// <summary>The hash of the file's content, or null if the file was not read.</summary>
     public string? ContentHash { get; init; }
+
+    /// <inheritdoc cref="SubmissionGrade.Evidence"/>
+    public VariantEvidence? Evidence { get; init; }
+
+    /// <inheritdoc cref="SubmissionGrade.UnknownItems"/>
+    public ImmutableArray<string> UnknownItems { get; init; } = [];
 }

@@ -22,16 +22,32 @@ internal sealed class GradeSheet
         var duplicates = rows.Select(row =>
             DescribeOthers(row, byContent[row.ContentHash], "content")
             + DescribeOthers(row, byStudent[StudentIds.Normalize(row.Student)], "student")).ToList();
-        Rows = [.. rows.Zip(duplicates, (row, note) => row with { Reason = row.Reason + note })];
+        var variants = VariantEvidence.Review(rows).ToList();
+        Rows = [.. rows.Select((row, index) => row with
+        {
+            Reason = row.Reason + duplicates[index] + variants[index]
+                + (row.UnknownItems.IsEmpty ? "" : $" Unknown items: {ListItems(row.UnknownItems)}."),
+        })];
         Notes = duplicates.Count(note => note.Length > 0) is > 0 and var count
             ? grader.Notes.Add($"Warning: {FormatCount(count, "file", "files")} have the same content or student as "
                 + "another file. Each was graded separately. Review the rows marked 'Duplicate'.")
             : grader.Notes;
+        if (variants.Count(note => note.Length > 0) is > 0 and var borrowed)
+        {
+            Notes = Notes.Add($"Warning: the work in {FormatCount(borrowed, "file", "files")} fits another student's "
+                + "variant. Review the rows marked 'Other variant'.");
+        }
+
+        if (rows.Count(row => !row.UnknownItems.IsEmpty) is > 0 and var unknown)
+        {
+            Notes = Notes.Add($"Warning: {FormatCount(unknown, "file answers", "files answer")} items that the assignment "
+                + $"does not have: {ListItems(rows.SelectMany(row => row.UnknownItems))}. If you renamed an item, restore its ID.");
+        }
     }
 
     public ImmutableArray<GradeRow> Rows { get; }
 
-    /// <summary>The notes on the assignment, and a warning about any duplicates.</summary>
+    /// <summary>The notes on the assignment, and warnings about rows to review.</summary>
     public ImmutableArray<string> Notes { get; }
 
     public static string FormatPoints(decimal points) => points.ToString("0.##", CultureInfo.InvariantCulture);
@@ -84,6 +100,9 @@ internal sealed class GradeSheet
 
         return Encoding.UTF8.GetString(buffer.ToArray()) + "\n";
     }
+
+    private static string ListItems(IEnumerable<string> ids) =>
+        GradeText.Shorten(string.Concat(string.Join(", ", ids.Distinct()).Where(letter => !char.IsControl(letter))), 200);
 
     private static string DescribeOthers(GradeRow row, IEnumerable<GradeRow> group, string what) => group.Count() switch
     {

@@ -7,6 +7,8 @@ internal sealed class HomeworkGrader(Assignment assignment) : ISubmissionGrader
 {
     private readonly AssignmentScorer _scorer = new(assignment);
 
+    public Assignment Assignment => assignment;
+
     public decimal MaxPoints => assignment.MaxPoints;
 
     public ImmutableArray<string> ItemIds { get; } = [.. assignment.Items.Select(item => item.Id)];
@@ -24,11 +26,18 @@ internal sealed class HomeworkGrader(Assignment assignment) : ISubmissionGrader
         }
 
         var score = await _scorer.ScoreAsync(submission, cancellationToken);
-        return new SubmissionGrade(score.IsSolved, score.Points, score.Reason)
+        var grade = new SubmissionGrade(score.IsSolved, score.Points, score.Reason)
         {
             Student = submission.Student,
             Items = score.Items,
             Replays = [.. score.Items.SelectMany(item => item.Replays).Select(CreateReplay)],
+        };
+        var variant = new AssignmentVariant(assignment, submission.Student);
+        return submission.AssignmentId != assignment.Id ? grade : grade with
+        {
+            Feedback = [.. assignment.Items.SelectMany(item => QuestionFeedback.For(item, variant, submission.Answers.GetValueOrDefault(item.Id)))],
+            Evidence = VariantEvidence.Collect(assignment, submission),
+            UnknownItems = [.. submission.Answers.Keys.Except(ItemIds)],
         };
     }
 

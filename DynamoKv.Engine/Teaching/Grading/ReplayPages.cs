@@ -61,8 +61,18 @@ internal static class ReplayPages
 
         var (points, maxPoints) = (grade.Points, grade.Items.Sum(item => item.Item.Points));
         var summary = $"Points: {GradeSheet.FormatPoints(points)} of {GradeSheet.FormatPoints(maxPoints)}";
-        return RenderPage(title, summary, $"{table}</tbody></table>");
+        return RenderPage(title, summary, $"{table}</tbody></table>{string.Concat(grade.Feedback.Select(RenderFeedback))}");
     }
+
+    private static string RenderFeedback(QuestionFeedback feedback) => $"\n<h2>{Encode(feedback.Title)}</h2>"
+        + RenderParagraph("Question", [feedback.Question])
+        + RenderParagraph("Given answer", [feedback.Given ?? "Not answered."])
+        + RenderParagraph("Solution", feedback.Solution);
+
+    private static string RenderParagraph(string label, IEnumerable<string> parts) =>
+        string.Join('\n', parts.Select(part => part.Trim())).Trim() is { Length: > 0 } text
+            ? $"<p><b>{label}:</b> {Encode(text).ReplaceLineEndings("<br>")}</p>"
+            : "";
 
     private static string RenderPage(string title, string summary, string bodyHtml) =>
         ReplayTemplate.HeadHtml.Replace("{{title}}", Encode(title), StringComparison.Ordinal)

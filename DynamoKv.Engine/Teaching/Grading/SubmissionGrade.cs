@@ -14,5 +14,13 @@ internal sealed record SubmissionGrade(bool IsSolved, decimal Points, string Rea
 
     public ImmutableArray<GradedReplay> Replays { get; init; } = [];
 
+    public ImmutableArray<QuestionFeedback> Feedback { get; init; } = [];
+
+    /// <summary>What shows the variant of the work, or null unless the file answers the assignment.</summary>
+    public VariantEvidence? Evidence { get; init; }
+
+    /// <summary>The answered items that the assignment does not have.</summary>
+    public ImmutableArray<string> UnknownItems { get; init; } = [];
+
     public static SubmissionGrade Fail(string reason) => new(IsSolved: false, 0, reason);
 }

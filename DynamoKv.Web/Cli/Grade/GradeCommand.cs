@@ -27,13 +27,19 @@ internal sealed class GradeCommand : OfflineCommand
         new("assignment") { Description = "Your assignment file or scenario file." };
 
     private readonly Argument<string> _submissionsArgument =
-        new("folder") { Description = "Folder with the submissions. Subfolders are included." };
+        new("folder") { Description = "Folder or ZIP archive with the submissions. Subfolders are included." };
 
     private readonly Option<string> _folderOption = CliOptions.Create(
         "--out",
         "folder",
         $"Folder for grades.csv and the replays. Default: {DefaultFolder}.",
         text => text.Length > 0 ? text : throw CliOptions.CreateInvalidValueError("--out", text, "a folder"));
+
+    private readonly Option<string> _rosterOption = CliOptions.CreateString(
+        "--roster", "file", "Gradebook exported from Canvas or Moodle. A copy with each student's highest score is saved as gradebook.csv.");
+
+    private readonly Option<string> _columnOption = CliOptions.CreateString(
+        "--column", "name", "Column of the roster to fill in. Default: the one named after the assignment, or a new one.");
 
     private readonly Option<RestrictedMove[]> _allowOption = CliOptions.Create(
         "--allow",
@@ -60,7 +66,7 @@ internal sealed class GradeCommand : OfflineCommand
     {
         Add(_assignmentArgument);
         Add(_submissionsArgument);
-        AddOptions(_folderOption, _allowOption, _timeoutOption, _parallelismOption, _jsonOption);
+        AddOptions(_folderOption, _rosterOption, _columnOption, _allowOption, _timeoutOption, _parallelismOption, _jsonOption);
     }
 
     public override string HelpNotes => """
@@ -113,11 +119,9 @@ internal sealed class GradeCommand : OfflineCommand
 
     private static SubmissionFolder ScanSubmissions(string path, string assignmentPath, string outputPath)
     {
-        if (!Directory.Exists(path))
+        if (!Path.Exists(path))
         {
-            throw InputFile.CreateError(File.Exists(path)
-                ? $"'{path}' is a file. Specify a folder of submissions. If the file is an archive, extract it."
-                : $"The folder '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
+            throw InputFile.CreateError($"The folder '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
         }
 
         if (RealPath.AreSame(path, outputPath)
@@ -130,7 +134,8 @@ internal sealed class GradeCommand : OfflineCommand
 
         try
         {
-            return SubmissionFolder.Scan(path, assignmentPath, outputPath) is { Files.Count: > 0 } folder
+            var folder = File.Exists(path) ? SubmissionArchive.Read(path) : SubmissionFolder.Scan(path, assignmentPath, outputPath);
+            return folder.Files.Count > 0
                 ? folder
                 : throw new GradingException("The folder contains no submissions.");
         }
@@ -203,6 +208,16 @@ internal sealed class GradeCommand : OfflineCommand
     private GradingTimeLimit CreateTimeLimit(ParseResult result, int items) =>
         new(result.GetValue(_timeoutOption) ?? (DefaultTimeout + (items * DefaultTimeoutPerItem)), TimeProvider.System);
 
+    private RosterFile? OpenRoster(ParseResult result, ISubmissionGrader grader, GradeFolder output) =>
+        (result.GetValue(_rosterOption), result.GetValue(_columnOption)) switch
+        {
+            (null, null) => null,
+            (null, _) => throw InputFile.CreateError($"Option --column requires --roster. {HelpHint}"),
+            var (path, _) when File.Exists(path) && output.ResultPaths.Any(moved => RealPath.IsWithin(path, moved)) =>
+                throw InputFile.CreateError($"The results would replace '{path}'. Choose another folder with --out."),
+            var (path, column) => RosterFile.Open(path, column, grader, result.GetRequiredValue(_assignmentArgument)),
+        };
+
     private async Task<int> GradeAsync(ParseResult result, CommandContext context, CancellationToken cancellationToken)
     {
         var path = result.GetRequiredValue(_assignmentArgument);
@@ -212,6 +227,7 @@ internal sealed class GradeCommand : OfflineCommand
         var timeLimit = CreateTimeLimit(result, grader.ItemIds.Length);
         var (files, skipped) = ScanSubmissions(result.GetRequiredValue(_submissionsArgument), path, outputPath);
         var output = new GradeFolder(outputPath);
+        var roster = OpenRoster(result, grader, output);
         if (output.Prepare() is { } previous)
         {
             await context.Error.WriteLineAsync($"Moved the earlier results to {DataText.EscapeInvisible(previous)}.");
@@ -233,6 +249,7 @@ internal sealed class GradeCommand : OfflineCommand
         var more = skipped.Count > MaxListedNames ? $" and {skipped.Count - MaxListedNames} more" : "";
         var notes = skipped.Count == 0 ? sheet.Notes : sheet.Notes.Insert(
             0, $"Skipped because they are not submissions: {string.Join(", ", skipped.Take(MaxListedNames))}{more}.");
+        notes = notes.AddRange(roster?.Write(sheet, output) ?? []);
         if (result.GetValue(_jsonOption))
         {
             await context.Output.WriteAsync(sheet.ToJson(notes));

@@ -9,9 +9,10 @@ internal sealed class GradeFolder(string path)
     public const string ReplaysName = "replays";
 
     private const string SheetName = "grades.csv";
+    private const string GradebookName = "gradebook.csv";
     private const string PartialSheetName = "grades-incomplete.csv";
 
-    private static readonly string[] ResultNames = [SheetName, PartialSheetName, ReplaysName];
+    private static readonly string[] ResultNames = [SheetName, PartialSheetName, GradebookName, ReplaysName];
 
     /// <summary>The paths that <see cref="Prepare"/> moves aside.</summary>
     public IEnumerable<string> ResultPaths => ResultNames.Select(name => Path.Combine(path, name));
@@ -53,10 +54,15 @@ internal sealed class GradeFolder(string path)
     }
 
     /// <summary>Writes the grade sheet and returns its path. An incomplete sheet gets another name.</summary>
-    public string WriteSheet(string csv, bool isComplete)
+    public string WriteSheet(string csv, bool isComplete) => Write(isComplete ? SheetName : PartialSheetName, csv);
+
+    /// <summary>Writes the filled-in roster and returns its path.</summary>
+    public string WriteGradebook(string csv) => Write(GradebookName, csv);
+
+    private string Write(string name, string csv)
     {
-        var sheet = Path.Combine(path, isComplete ? SheetName : PartialSheetName);
-        AtomicFile.Write(sheet, csv);
-        return sheet;
+        var file = Path.Combine(path, name);
+        AtomicFile.Write(file, csv);
+        return file;
     }
 }

@@ -40,7 +40,8 @@ internal sealed class GradingBatch(ISubmissionGrader grader, GradeFolder output,
         var nested = files.Where(IsNested).ToLookup(file => Path.GetFileName(file.Name));
         return
         [
-            .. files.Select(file => IsNested(file) && nested[Path.GetFileName(file.Name)].Count() > 1
+            .. files.Select(file => PlatformUser.FromPath(file.Name) is { } user ? user.Name
+                : IsNested(file) && nested[Path.GetFileName(file.Name)].Count() > 1
                 ? Path.ChangeExtension(file.Name, null)
                 : Path.GetFileNameWithoutExtension(file.Name)),
         ];
@@ -101,6 +102,8 @@ internal sealed class GradingBatch(ISubmissionGrader grader, GradeFolder output,
             [.. grade.Items.Select(item => item.Points)], $"{GradeFolder.ReplaysName}/{name}.html")
         {
             ContentHash = hash,
+            Evidence = grade.Evidence,
+            UnknownItems = grade.UnknownItems,
         };
     }
 }

@@ -9,6 +9,9 @@ internal sealed record SubmissionFile(string Name, string FullPath, string? Prob
 {
     public const int MaxBytes = 1 << 20;
 
+    /// <summary>The content of an archive's entry, or null for a file on disk.</summary>
+    public byte[]? Content { get; init; }
+
     /// <exception cref="GradingException">The entry is not a readable text file within the size limit.</exception>
     public byte[] Read()
     {
@@ -20,12 +23,12 @@ internal sealed record SubmissionFile(string Name, string FullPath, string? Prob
         try
         {
             // Opening a named pipe or reading a device can block forever. Both report a length of zero.
-            var content = new FileInfo(FullPath).Length switch
+            var content = (Content?.Length ?? new FileInfo(FullPath).Length) switch
             {
                 0 => throw new GradingException("The file is empty, or is not a regular file."),
                 > MaxBytes and var length => throw new GradingException(string.Create(
                     CultureInfo.InvariantCulture, $"The file has {length:N0} bytes. The limit is {MaxBytes:N0}.")),
-                _ => File.ReadAllBytes(FullPath),
+                _ => Content ?? File.ReadAllBytes(FullPath),
             };
             return content is [(byte)'P', (byte)'K', 3, 4, ..]
                 ? throw new GradingException(

@@ -9,8 +9,11 @@ internal sealed record SubmissionFolder(IReadOnlyList<SubmissionFile> Files, IRe
 {
     public const int MaxEntries = 10_000;
 
-    // File managers, archivers and version control add these entries.
-    private static readonly string[] SystemNames = [".git", ".DS_Store", "__MACOSX", "Thumbs.db", "desktop.ini"];
+    // File managers, archivers, version control and course platforms add these entries.
+    private static readonly string[] SystemNames =
+        [".git", ".DS_Store", "__MACOSX", "Thumbs.db", "desktop.ini", "submission_metadata.yml", "metadata.yml", "index.html"];
+
+    public static bool IsMetadata(string name) => SystemNames.Contains(name) || name.StartsWith("._", StringComparison.Ordinal);
 
     /// <summary>
     /// Lists a folder without the assignment and the results of grading. Symbolic links are not followed, because a
@@ -57,7 +60,7 @@ internal sealed record SubmissionFolder(IReadOnlyList<SubmissionFile> Files, IRe
             {
                 files.Add(new(GetName(entry), entry.FullName, "The file is a symbolic link. Replace it with a copy."));
             }
-            else if (SystemNames.Contains(entry.Name) || (entry is DirectoryInfo
+            else if (IsMetadata(entry.Name) || (entry is DirectoryInfo
                 ? GradeFolder.HasResults(entry.FullName) || RealPath.AreSame(entry.FullName, outputPath)
                 : RealPath.AreSame(entry.FullName, assignmentPath)))
             {

@@ -1,0 +1,71 @@
+using DynamoKv.Engine.Assignments;
+
+namespace DynamoKv.Engine.Grading;
+
+/// <summary>Assigns graded files to the students of a gradebook. A file that could belong to two students counts for neither.</summary>
+internal sealed class RosterMatcher
+{
+    private readonly Gradebook _book;
+    private readonly List<RosterStudent> _students;
+    private readonly ILookup<string, RosterStudent> _byId;
+    private readonly ILookup<string, RosterStudent> _byName;
+    private readonly ILookup<string, RosterStudent> _byPlatformId;
+
+    public RosterMatcher(Gradebook book)
+    {
+        (_book, _students) = (book, [.. book.Students]);
+        _byId = _students
+            .SelectMany(
+                student => student.Ids.SelectMany(id => new[] { id, id.Split('@')[0] }).Select(StudentIds.Normalize).Distinct(),
+                (student, id) => (student, id))
+            .ToLookup(pair => pair.id, pair => pair.student);
+        _byName = _students.ToLookup(student => NormalizeName(student.Name));
+        _byPlatformId = _students.ToLookup(student => student.PlatformId);
+    }
+
+    /// <summary>Enters each student's highest score, and returns what the teacher must know or review.</summary>
+    public List<string> Fill(IEnumerable<GradeRow> rows)
+    {
+        var matches = rows.Select(row => (Row: row, Match: Match(row))).ToList();
+        var files = matches.ToLookup(one => one.Match.Student, one => one.Row);
+        List<string> notes = [];
+        foreach (var student in _students)
+        {
+            if (files[student].MaxBy(row => row.Points) is not { } best)
+            {
+                notes.Add($"Missing: {student.Name} has no matching file. The grade is unchanged.");
+                continue;
+            }
+
+            _book.SetPoints(student, best.Points);
+            if (files[student].Count() is > 1 and var count)
+            {
+                notes.Add($"Resubmission: {student.Name} has {count} files. The highest score counts: {best.File}.");
+            }
+        }
+
+        return [.. notes, .. matches.Where(one => one.Match.Problem is not null)
+            .Select(one => $"{(one.Match.Student is null ? "Unmatched" : "Review")}: {one.Row.File}. {one.Match.Problem}")];
+    }
+
+    // The platforms drop punctuation from the names of files.
+    private static string NormalizeName(string name) => string.Concat(StudentIds.Normalize(name).Where(char.IsLetterOrDigit));
+
+    private (RosterStudent? Student, string? Problem) Match(GradeRow row)
+    {
+        var user = PlatformUser.FromPath(row.File);
+        RosterStudent[] named = [.. _byId[StudentIds.Normalize(row.Student)]];
+        RosterStudent[] uploaders = user is null ? []
+            : user.IsCanvas == _book.IsCanvas && _students[0].PlatformId.Length > 0 ? [.. _byPlatformId[user.Id]]
+            : [.. _byName[NormalizeName(user.Name)]];
+        return (uploaders, named) switch
+        {
+            _ when uploaders.Intersect(named).ToArray() is [var both] => (both, null),
+            ([], [var only]) => (only, user is null ? null : $"It counts for {only.Name}, but {user.Name} uploaded it."),
+            ([var only], []) => (only, row.Evidence is null ? null : $"It counts for {only.Name}, but has the unknown ID '{row.Student}'."),
+            ([var uploader], [var other]) => (null, $"{uploader.Name} uploaded it, but it has the ID of {other.Name}."),
+            ([], []) => (null, $"No student has the ID '{row.Student}'."),
+            _ => (null, "It matches several students."),
+        };
+    }
+}

@@ -1,0 +1,136 @@
+using System.IO.Compression;
+using System.Web;
+using DynamoKv.Engine.Assignments;
+using DynamoKv.Engine.Grading;
+using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Cli.Grade;
+
+namespace DynamoKv.Tests.Cli.Grade;
+
+/// <summary>Grades the archives of Canvas and Moodle, and fills in their gradebooks.</summary>
+public sealed class CoursePlatformTests : IDisposable
+{
+    private const string Text = """
+        dynamokv_assignment: 1
+        id: week-3
+        title: Week 3
+        items: [ { questions: merge-clocks, count: 2, points: 2 }, { challenge: five-siblings, points: 3 } ]
+        """;
+
+    private static readonly Assignment Assignment = AssignmentReader.Read(Text, GradeCommand.BuiltInSources).Assignment!;
+
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task Canvas_gets_the_highest_score_of_each_student()
+    {
+        const string Header = "Student,ID,SIS User ID,Section,Week 3 (77),Final Score\r\n    Points Possible,,,,5.00,(read only)\r\n";
+
+        var output = await GradeAsync(
+            Header + "\"Lee, Ann\",11,s1,A,,9\r\n\"Ray, Bob\",12,s2,A,EX,8\r\n",
+            ("leeann_11_5001_week.yaml", Write(Solve("s1"))),
+            ("leeann_LATE_11_5002_week.yaml", Write(new("week-3", "s1"))),
+            ("raybob_12_5003_week.yaml", Write(Solve("s1"))));
+
+        Assert.Equal(Header + "\"Lee, Ann\",11,s1,A,5,9\r\n\"Ray, Bob\",12,s2,A,EX,8\r\n", Read("out/gradebook.csv"));
+        Assert.Contains("Missing: Ray, Bob", output, StringComparison.Ordinal);
+        Assert.Contains("Ray, Bob uploaded it, but it has the ID of Lee, Ann.", output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(",", "Assignment: Week 3 (Real)", "", "5", "0", "-")]
+    [InlineData(";", "Quiz: Other (Real)", ",Week 3", "-,5", "-,0", "-,")]
+    public async Task Moodle_gets_a_grade_for_an_unreadable_file(
+        string separator, string column, string added, string ann, string bob, string cem)
+    {
+        var output = await GradeAsync(
+            Format("", "-", "-", "-"),
+            ("Ann Lee_101_assignsubmission_file/a.yaml", Write(Solve("S1"))),
+            ("Bob Ray_102_assignsubmission_file/final.pdf", "%PDF"),
+            ("submission_metadata.yml", "a: 1"));
+
+        Assert.Equal(Format(added, ann, bob, cem), Read("out/gradebook.csv"));
+        Assert.Contains("final.pdf,Bob Ray,no", Read("out/grades.csv"), StringComparison.Ordinal);
+        Assert.Contains("not submissions: submission_metadata.yml", output, StringComparison.Ordinal);
+
+        string Format(params string[] cells) =>
+            $"First name,Last name,ID number,{column}{cells[0]}\r\nAnn,Lee,s1,{cells[1]}\r\nBob,Ray,,{cells[2]}\r\nCem,Oz,s3,{cells[3]}\r\n"
+                .Replace(",", separator, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("five-siblings", "the answers are those of s1")]
+    [InlineData("merge-clocks", "the moves in five-siblings fit s1")]
+    public async Task Only_the_copy_is_flagged(string omitted, string note)
+    {
+        var original = Solve("s1");
+
+        await GradeAsync(null, ("a", Write(original)), ("b", Write(original with { Student = "s2", Answers = original.Answers.Remove(omitted) })));
+
+        var flagged = Assert.Single(Read("out/grades.csv").Split('\n'), line => line.Contains("Other variant", StringComparison.Ordinal));
+        Assert.Matches($"^b,s2,.*{note}", flagged);
+    }
+
+    [Fact]
+    public async Task Feedback_has_the_worked_solution_and_unknown_items_are_reported()
+    {
+        var typed = new ItemAnswer.ToQuestions(["<b>guess"]);
+        var question = new AssignmentVariant(Assignment, "s1").QuestionsOf((AssignmentItem.OfQuestions)Assignment.Items[0])[0];
+
+        var output = await GradeAsync(null, ("a", Write(new Submission("week-3", "s1").With("merge-clocks", typed).With("renamed", typed))));
+
+        Assert.Contains("does not have: renamed", output, StringComparison.Ordinal);
+        Assert.All(
+            [question.Instruction, "<b>guess", .. question.Steps],
+            text => Assert.Contains(HttpUtility.HtmlEncode(text), Read("out/replays/001-s1.html"), StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(10_001, 1)]
+    [InlineData(257, 1 << 20)]
+    public void An_archive_beyond_the_limits_is_refused(int entries, int bytes)
+    {
+        var content = new string('x', bytes);
+        WriteArchive(Enumerable.Range(0, entries).Select(number => ($"{number}", content)));
+
+        Assert.Contains("exceeds", Assert.Throws<GradingException>(() => SubmissionArchive.Read(GetPath("in.zip"))).Message, StringComparison.Ordinal);
+    }
+
+    private static string Write(Submission submission) => SubmissionWriter.Write(submission);
+
+    private static Submission Solve(string student)
+    {
+        var variant = new AssignmentVariant(Assignment, student);
+        var questions = variant.QuestionsOf((AssignmentItem.OfQuestions)Assignment.Items[0]);
+        return new Submission(Assignment.Id, student)
+            .With("merge-clocks", new ItemAnswer.ToQuestions([.. questions.Select(question => question.Answer)]))
+            .With("five-siblings", new ItemAnswer.ToChallenge(variant.ChallengeOf((AssignmentItem.OfChallenge)Assignment.Items[1]).Solution!));
+    }
+
+    private void WriteArchive(IEnumerable<(string Name, string Text)> files)
+    {
+        using var archive = ZipFile.Open(GetPath("in.zip"), ZipArchiveMode.Create);
+        foreach (var (name, text) in files)
+        {
+            using var writer = new StreamWriter(archive.CreateEntry(name, CompressionLevel.Fastest).Open());
+            writer.Write(text);
+        }
+    }
+
+    private async Task<string> GradeAsync(string? roster, params (string Name, string Text)[] files)
+    {
+        WriteArchive(files);
+        await File.WriteAllTextAsync(GetPath("week.yaml"), Text);
+        await File.WriteAllTextAsync(GetPath("roster.csv"), roster);
+        await using StringWriter output = new(), errors = new();
+        string[] arguments = ["grade", GetPath("week.yaml"), GetPath("in.zip"), "--out", GetPath("out"), "--timeout", "1h"];
+        Assert.Equal(0, await CliRunner.RunAsync(roster is null ? arguments : [.. arguments, "--roster", GetPath("roster.csv")], output, errors));
+        return output.ToString();
+    }
+
+    private string GetPath(string name) => Path.Combine(_folder.Path, name);
+
+    private string Read(string name) => File.ReadAllText(GetPath(name));
+}

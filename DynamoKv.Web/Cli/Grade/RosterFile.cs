@@ -1,0 +1,52 @@
+using DynamoKv.Engine.Grading;
+
+namespace DynamoKv.Web.Cli.Grade;
+
+/// <summary>Implements --roster. The file is checked before grading starts, and is never changed.</summary>
+internal sealed class RosterFile(Gradebook book, List<string> notes)
+{
+    /// <param name="column">The column that the teacher chose, or null to find or add the assignment's column.</param>
+    public static RosterFile Open(string path, string? column, ISubmissionGrader grader, string assignmentPath)
+    {
+        string[] names = grader is HomeworkGrader { Assignment: var assignment }
+            ? [assignment.Title, assignment.Id]
+            : [Path.GetFileNameWithoutExtension(assignmentPath)];
+        try
+        {
+            var book = Gradebook.Parse(ReadText(path));
+            List<string> notes = [];
+
+            // A Moodle grading worksheet has one column, named Grade.
+            if (!(column is null ? book.TrySelectColumn(names) || book.TrySelectColumn("Grade") : book.TrySelectColumn(column)))
+            {
+                book.AddColumn(
+                    column is null ? names[0] : throw new GradingException($"No column is named '{column}'. Copy its name from the first row."),
+                    grader.MaxPoints);
+                notes.Add("That column is new. To fill in an existing column instead, name it with --column.");
+            }
+
+            if (book.MaxPoints is { } expected && expected != grader.MaxPoints)
+            {
+                notes.Add($"Warning: the gradebook expects {expected} points, but the assignment has {grader.MaxPoints}. Points were not scaled.");
+            }
+
+            return new(book, notes);
+        }
+        catch (Exception error) when (error is GradingException or TextEncodingException)
+        {
+            throw InputFile.CreateError($"{path}: {error.Message}");
+        }
+    }
+
+    /// <summary>Writes the gradebook with the points, and returns the notes for the teacher.</summary>
+    public string[] Write(GradeSheet sheet, GradeFolder output)
+    {
+        var review = new RosterMatcher(book).Fill(sheet.Rows);
+        var path = output.WriteGradebook(book.ToCsv());
+        return [$"Each student's highest score is in the column '{book.ColumnName}' of {path}.", .. notes, .. review];
+    }
+
+    private static string ReadText(string path) => !File.Exists(path) ? throw InputFile.CreateMissingError(path)
+        : new FileInfo(RealPath.Resolve(path)).Length is > 0 and <= Gradebook.MaxBytes ? TextDecoding.Decode(File.ReadAllBytes(path))
+        : throw new GradingException($"The file is empty or larger than {Gradebook.MaxBytes >> 20} MiB. Export the gradebook as CSV.");
+}
