@@ -19,6 +19,7 @@ internal static class CommandLine
     {
         ["--port"] = PortKey,
         ["--data"] = $"{ServerOptions.SectionName}:Simulation:DataFolder",
+        ["--class"] = ClassMode.Key,
         ["--nodes"] = $"{ServerOptions.SectionName}:Simulation:Nodes",
     };
 

@@ -26,7 +26,7 @@ internal sealed class DynamoKvCommand : RootCommand
     private const int HelpWidth = 110;
 
     private const string HelpNotes = """
-        Without a command, dynamokv starts the simulator. The --port, --data and --nodes options above apply to it.
+        Without a command, dynamokv starts the simulator. The options above apply to it.
 
         Any setting can be specified on the command line (--DynamoKv:Quorum:N=2), as an environment variable
         (DynamoKv__Quorum__N=2), or in appsettings.json.
@@ -43,6 +43,8 @@ internal sealed class DynamoKvCommand : RootCommand
         Add(CliOptions.CreateString("--data", "folder",
             "Data folder. Default: a folder in the user's local application data folder."));
         Add(CliOptions.CreateString("--nodes", "count", "Number of simulated nodes, from 1 to 100. Default: 5."));
+        Add(CliOptions.CreateString("--class", "address",
+            "Serve a class at this computer's address, such as 192.168.1.20. Prints the link and the teacher password."));
         Add(new HelpOption("--help", "-h", "-?") { Description = "Show help.", Action = new PrintAction(PrintHelp) });
         Add(new VersionOption { Description = "Show the version.", Action = new PrintAction(PrintVersion) });
 

@@ -33,7 +33,7 @@ internal static class SimulatorArgumentValidator
             }
 
             // "port" is a configuration key, but "data=folder" and "nodes=3" would have no effect.
-            if (!IsKnownSetting(key, options) || name.ToLowerInvariant() is "data" or "nodes")
+            if (!IsKnownSetting(key, options) || name.ToLowerInvariant() is "data" or "nodes" or "class")
             {
                 throw CreateUnknownOptionError(root, name, key, options);
             }

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Classes;
+using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Classrooms.Model;
 
@@ -16,6 +17,12 @@ internal sealed partial class ClassRestorer(IServiceProvider services, ILogger<C
         {
             services.GetRequiredService<ClassroomRegistry>()
                 .Restore(new ClassArchive(archive), (code, error) => Unreadable(log, code, error.Message));
+        }
+
+        if (services.GetRequiredService<ServerOptions>().Class is not null
+            && services.GetRequiredService<ClassroomRegistry>() is { All: [] } classrooms)
+        {
+            classrooms.Start();
         }
 
         return Task.CompletedTask;

@@ -83,7 +83,8 @@ public static class DynamoKvServer
     internal static WebApplication Build(string[] arguments, TextWriter? output)
     {
         var builder = CreateBuilder(arguments);
-        var options = OptionsReader.Read(builder.Configuration);
+        var classMode = ClassMode.Apply(builder.Configuration, arguments);
+        var options = OptionsReader.Read(builder.Configuration) with { Class = classMode };
         // Without this call, a server started from the build folder in Production mode serves empty CSS and JS files.
         builder.WebHost.UseStaticWebAssets();
         ServerAddress.ConfigureUrls(builder.WebHost, builder.Configuration);
@@ -100,9 +101,10 @@ public static class DynamoKvServer
         builder.DisableUnusedRequestTracing(options.Telemetry);
         WebServerLimits.Apply(builder.WebHost, options.Limits);
         builder.Services.AddSingleton(new HostingMode(
-            AllowsRemoteClients: AllowsRemoteClients(builder.Configuration, options))
+            AllowsRemoteClients: classMode is not null || AllowsRemoteClients(builder.Configuration, options))
         {
             BlocksFraming = options.FrameAncestors.Count == 0,
+            HasOwnClass = classMode is not null,
         });
         AddServices(builder.Services, options);
         var app = builder.Build();
@@ -247,6 +249,11 @@ public static class DynamoKvServer
         app.UseWebSocketOriginCheck();
         app.UseApiErrors();
         app.UseNodeStartupGuard();
+        if (app.Services.GetRequiredService<ServerOptions>().Class is not null)
+        {
+            app.UseMiddleware<ClassApiGuard>();
+        }
+
         app.UseMiddleware<DataFastPath>();
         app.UseShutdownGuard();
         app.UseApi();

@@ -1,6 +1,8 @@
 using DynamoKv.Web.Cli;
+using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.UI.Classrooms.Model;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 
@@ -9,7 +11,7 @@ namespace DynamoKv.Web.Hosting;
 /// <summary>Prints the server's URL and two example commands as soon as the server is ready.</summary>
 internal sealed partial class StartupMessageService(
     IServer server, IReadinessCheck readiness, AccessTokens tokens, StartupOutput output, IHostApplicationLifetime lifetime,
-    TimeProvider time, ILogger<StartupMessageService> log) : BackgroundService
+    TimeProvider time, ServerOptions options, IServiceProvider services, ILogger<StartupMessageService> log) : BackgroundService
 {
     private static readonly TimeSpan ReadinessPollInterval = TimeSpan.FromMilliseconds(200);
 
@@ -46,7 +48,12 @@ internal sealed partial class StartupMessageService(
             }
         }
 
-        if (output.Writer is null)
+        if (options.Class is { } mode && services.GetRequiredService<ClassroomRegistry>().All is [.., var classroom])
+        {
+            // The password must not reach the logs.
+            await (output.Writer ?? Console.Error).WriteAsync(mode.Describe(new Uri(address).Port, classroom.Code));
+        }
+        else if (output.Writer is null)
         {
             Ready(log, address);
             Command(log, FormatPutExample(address, !tokens.IsAuthenticationDisabled));

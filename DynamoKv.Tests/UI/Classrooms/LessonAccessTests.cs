@@ -2,6 +2,8 @@
 using Bunit;
 using DynamoKv.Tests.Assignments;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Library;
@@ -11,6 +13,8 @@ using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Homework;
 using DynamoKv.Web.UI.Lessons;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using MudBlazor;
 
@@ -287,6 +291,29 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
         }
 
         AssertRefused(Open($"/lab/{run.RunName}"), ClassAccessText.VotingIsOpen);
+    }
+
+    [Theory]
+    [InlineData("GET", "/api/v1/runs/RUN/events", "", 403)]
+    [InlineData("GET", "/api/v1/runs/compare?b=RUN", "", 403)]
+    [InlineData("GET", "/api/v1/runs/RUN/events", Password, 200)]
+    [InlineData("GET", "/api/v1/runs/main/events", "", 200)]
+    [InlineData("POST", "/api/v1/runs/main/control", "wrong", 403)]
+    [InlineData("POST", "/api/v1/runs/main/control", Password, 200)]
+    public async Task In_class_mode_the_api_needs_the_password_for_changes_and_open_questions(
+        string method, string address, string password, int status)
+    {
+        var classroom = StartLessonClass();
+        OpenVoting(classroom);
+        classroom.Apply(now => now.SetPredictionRun(new("RUN", 1, 2) { PredictionNumber = 1 }));
+        var options = OptionsReader.Read(new ConfigurationBuilder().Build()) with { TeacherPassword = new(Password) };
+        var (url, http) = (new Uri("http://localhost" + address), new DefaultHttpContext { RequestServices = BunitContext.Services });
+        (http.Request.Method, http.Request.Path, http.Request.QueryString) = (method, url.AbsolutePath, new(url.Query));
+        http.Request.Headers.Authorization = $"Bearer {password}";
+
+        await new ClassApiGuard(_ => Task.CompletedTask, options, Classrooms, Harness.Runs, Harness.Time).InvokeAsync(http);
+
+        Assert.Equal(status, http.Response.StatusCode);
     }
 
     [Fact]

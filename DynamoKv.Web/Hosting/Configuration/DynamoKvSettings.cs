@@ -12,6 +12,7 @@ internal sealed class DynamoKvSettings
 {
     [AllowedValues("simulation", "node")] public string Mode { get; init; } = "simulation";
     public string? Hosts { get; init; }
+    public string? Class { get; init; }
     public ProxySection Proxy { get; init; } = new();
     public QuorumSection Quorum { get; init; } = new();
     public SimulationSection Simulation { get; init; } = new();

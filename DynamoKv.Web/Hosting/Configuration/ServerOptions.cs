@@ -48,6 +48,9 @@ public sealed record ServerOptions(Quorum Quorum, SimulationOptions Simulation, 
     /// <summary>The real node's settings, or null in simulation mode.</summary>
     public NodeSettings? Node { get; init; }
 
+    /// <summary>The settings from --class, or null without that option.</summary>
+    internal ClassMode? Class { get; init; }
+
     /// <summary>The folder that this server writes to, or null if all data is stored in memory.</summary>
     internal string? DataFolder => Node is { } node ? node.NodeFolder
         : Simulation.StoresInMemory ? null

@@ -9,4 +9,7 @@ public sealed record HostingMode(bool AllowsRemoteClients)
 
     /// <summary>True if the server forbids every site to show its pages in a frame.</summary>
     public bool BlocksFraming { get; init; }
+
+    /// <summary>True if the server opened a class at startup, which the teacher password takes over.</summary>
+    public bool HasOwnClass { get; init; }
 }

@@ -40,9 +40,7 @@ public sealed class LessonAccess(
 
     /// <summary>Applies to a page whose address names a question's run, which already contains the outcome.</summary>
     public string? GetRunDenialReason(string address) => DenyDuringVote(GetProtectedClasses(), state =>
-        state.PredictionRun is { } run && run.PredictionNumber == state.CurrentPrediction!.Number
-        && address.Split(AddressSeparators).Select(Uri.UnescapeDataString)
-            .Any(part => (runs.Find(part)?.Name ?? part) == run.RunName));
+        QuestionRun.IsNamedBy(state, address.Split(AddressSeparators).Select(Uri.UnescapeDataString), runs));
 
     /// <summary>Applies to asking, editing or revealing a lesson's question while an older class votes on it.</summary>
     public string? GetQuestionDenialReason(ClassroomCode asking, PredictionDefinition question) => DenyDuringVote(

@@ -3,6 +3,7 @@ using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Shared.Layout;
 using DynamoKv.Web.UI.Workbench.Controls;
 using DynamoKv.Web.UI.Workbench.Faults;
@@ -151,8 +152,31 @@ public sealed partial class WorkbenchPage : IAsyncDisposable
         _predictions.ContinueInDisplayedRun();
     }
 
-    protected override Task OnAfterRenderAsync(bool firstRender) =>
-        firstRender ? Workspace.StartAsync(() => Keys, Layout) : Task.CompletedTask;
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (firstRender)
+        {
+            await Workspace.StartAsync(() => Keys, Layout);
+            await Workspace.Tasks.TryRunAsync(ReturnToClassAsync);
+        }
+    }
+
+    /// <summary>Reopens the teacher's run, which a restart of the server has closed.</summary>
+    private async Task ReturnToClassAsync()
+    {
+        if (Workspace.Run.IsOpen || ClassroomCode.Parse(Class) is not { } code || Classrooms.Find(code) is not { } classroom)
+        {
+            return;
+        }
+
+        await SafeJsInterop.TryInvokeAsync(Memberships.LoadAsync);
+        if (Memberships.IsTeacherOf(classroom))
+        {
+            await Task.Run(() => classroom.Runs.ReopenPresentedRun(Branch ?? Run));
+            OnParametersSet();
+            StateHasChanged();
+        }
+    }
 
     private void UpdateSubject()
     {
