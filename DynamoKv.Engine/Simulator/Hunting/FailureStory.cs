@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Checking.Histories.Sessions;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Scenarios.Running;
@@ -105,6 +106,10 @@ internal static class FailureStory
             Assertion.HintsDrained drained => Instant.After(drained.By),
             Assertion.NoLostWrites or Assertion.NoResurrection or Assertion.SetComplete or Assertion.Converged
                 or Assertion.MerkleEqual or Assertion.Durable or Assertion.Eventually => null,
+
+            // The evidence also cites the write that the read missed, which can end much later.
+            Assertion.Session { Guarantee: SessionGuarantee.MonotonicReads } => run.GetCulprits(verdict)
+                .Where(request => request.Kind == OperationKind.Get).Max(request => request.Ended?.At),
             _ => run.GetEvidence(verdict)
                 .Concat(run.GetCulprits(verdict).Select(request => request.Ended ?? request.Sent))
                 .Max(entry => (Instant?)entry.At),

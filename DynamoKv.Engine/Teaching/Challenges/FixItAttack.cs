@@ -39,6 +39,8 @@ internal sealed class FixItAttack(ScenarioFile scenario, HuntOptions options, Ac
                 .Failure;
             cancellationToken.ThrowIfCancellationRequested();
             story = await FailureStory.TellAsync(failure, options);
+            var label = $" of '{failure.Verdict.Id}' ({failure.Verdict.Kind})"; // Players never see the assertions.
+            story = [.. story.Select(line => line with { Text = line.Text.Replace(label, "", StringComparison.Ordinal) })];
         }
 
         var unmet = goals.FirstOrDefault(goal => !goal.IsMet);

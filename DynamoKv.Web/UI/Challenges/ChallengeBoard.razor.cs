@@ -189,8 +189,6 @@ public sealed partial class ChallengeBoard : IAsyncDisposable
 
     private void ToggleTest() => (_fixIt!.IsTesting ? (Action)_fixIt.Cancel : _fixIt.Test)();
 
-    private void ShowMoment(TimeSpan time) => Playback.Seek(time / Playback.Length);
-
     private Task OpenInLabAsync() => _workspace.Tasks.TryRunAsync(() => Opener.OpenInLabAsync(
-        Verdict!.Replay!, null, _workspace.Tasks.PageClosedToken));
+        Verdict!.Replay! with { Summary = Start.Challenge.Summary }, Verdict.Story, null, _workspace.Tasks.PageClosedToken));
 }

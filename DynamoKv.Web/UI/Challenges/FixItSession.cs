@@ -58,12 +58,22 @@ internal sealed class FixItSession(
         workspace.Tasks.Start(TestAsync);
     }
 
+    /// <summary>Shows a moment. Other events can share the time of the violation, so it stops at the cited event.</summary>
+    public void Seek(Instant time)
+    {
+        var run = workspace.Run;
+        var cited = Attempt.Verdict?.Counterexample?.Verdict.Lines ?? [];
+        run.Viewer.Seek(cited.Where(number => run.Session.ReadLog(number, 1) is [var entry] && entry.At == time)
+            .DefaultIfEmpty(run.Session.EventAt(time)).Max());
+        run.Refresh();
+    }
+
     public void Dispose() => _test?.Dispose();
 
     private void Reset(ChallengeAnswer answer)
     {
         _test?.Cancel();
-        if (Attempt.Verdict?.Counterexample is not null)
+        if (Attempt.Verdict?.Replay is not null)
         {
             stage.TryOpen(start.Challenge.Scenario);
         }
@@ -91,7 +101,7 @@ internal sealed class FixItSession(
         if (!test.IsCancellationRequested)
         {
             (_test, Attempt, Problem) = (null, new ChallengeAttempt(Attempt.Answer, verdict), problem);
-            ShowCounterexample();
+            ShowOutcome();
             onChanged();
         }
 
@@ -105,14 +115,15 @@ internal sealed class FixItSession(
         });
     }
 
-    private void ShowCounterexample()
+    private void ShowOutcome()
     {
         var run = workspace.Run;
-        if (Attempt.Verdict?.Counterexample is { } failure && stage.TryReplay(failure.Scenario))
+        if (Attempt.Verdict is { Replay: { } replay } verdict && stage.TryReplay(replay))
         {
-            // A verdict about the final state may cite no event, so the picture then stays at the end.
-            run.Viewer.Seek(failure.Verdict.Lines.DefaultIfEmpty(run.State.Head).Max());
-            run.Selection = run.Selection with { Key = run.State.Snapshot.Operations.MaxBy(one => one.StartedAt)?.Key };
+            // Without a failure, the picture shows how the settings did, just before the scenario's faults end.
+            Seek(Instant.After(verdict.Story is [.., var last] ? last.At : replay.Until - TimeSpan.FromMilliseconds(1)));
+            var request = run.State.Snapshot.Operations.MaxBy(one => one.EndedAt);
+            run.Selection = run.Selection with { Key = request?.Key };
             run.Refresh();
         }
     }

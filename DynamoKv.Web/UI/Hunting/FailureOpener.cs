@@ -14,12 +14,15 @@ namespace DynamoKv.Web.UI.Hunting;
 internal sealed class FailureOpener(
     AuthorizedRunRegistry registry, PageRunTracker runs, ScenarioDraftCache drafts, NavigationManager navigation)
 {
-    private readonly Dictionary<string, PageHuntResult?> _resultsByRun = [];
+    private readonly Dictionary<string, (PageStory? Story, PageHuntResult? Result)> _resultsByRun = [];
     private (string Run, AssertionVerdict? Verdict) _violationToShow;
     private int _draftCount;
 
     /// <summary>Returns the hunt that produced a run, or null if this tab did not open the run from a hunt.</summary>
-    public PageHuntResult? FindResult(string run) => _resultsByRun.GetValueOrDefault(run);
+    public PageHuntResult? FindResult(string run) => _resultsByRun.GetValueOrDefault(run).Result;
+
+    /// <summary>Returns the story of a run that this tab opened from a hunt or a challenge, or null.</summary>
+    public PageStory? FindStory(string run) => _resultsByRun.GetValueOrDefault(run).Story;
 
     /// <summary>Returns the verdict to highlight in a run that was just opened. Later calls return null.</summary>
     public AssertionVerdict? TakeViolation(string run)
@@ -32,12 +35,13 @@ internal sealed class FailureOpener(
     /// <summary>Runs the smallest failure to its end, and shows it in the Lab, paused at the violation.</summary>
     /// <exception cref="RunLimitException">Too many runs are open.</exception>
     public Task OpenInLabAsync(PageHuntResult result, CancellationToken cancellation) =>
-        OpenInLabAsync(result.Hunt.Minimal!.Scenario, result, cancellation);
+        OpenInLabAsync(result.Hunt.Minimal!.Scenario, result.Story, result, cancellation);
 
     /// <summary>Runs a scenario to its end, and shows it in the Lab, paused at its first violation, if any.</summary>
-    /// <param name="result">The hunt whose story the Lab shows, if any.</param>
+    /// <param name="result">The hunt whose findings the Lab shows, if any.</param>
     /// <exception cref="RunLimitException">Too many runs are open.</exception>
-    public async Task OpenInLabAsync(ScenarioFile file, PageHuntResult? result, CancellationToken cancellation)
+    public async Task OpenInLabAsync(
+        ScenarioFile file, ImmutableArray<StoryLine> story, PageHuntResult? result, CancellationToken cancellation)
     {
         var monitor = new ReplayMonitor(_ => { }, cancellation);
         var run = await runs.OpenAsync(
@@ -51,11 +55,12 @@ internal sealed class FailureOpener(
             _resultsByRun.Remove(closed);
         }
 
-        _resultsByRun[run.Name] = result;
-        _violationToShow = (run.Name, verdict);
+        _resultsByRun[run.Name] = (story.IsEmpty ? null : new PageStory(story), result);
+        _violationToShow = (run.Name, result is null ? null : verdict); // A student needs the story, not event numbers.
 
         // A verdict about the final state may cite no event, so the run then opens at its end.
-        var violation = verdict?.Lines.Max() ?? run.Current.Playback.LastEvent;
+        var end = story is [.., var last] ? run.EventAt(Instant.After(last.At)) : run.Current.Playback.LastEvent;
+        var violation = (verdict?.Lines ?? []).Where(number => number <= end).DefaultIfEmpty(end).Max();
         var key = run.SnapshotAt(violation).Operations.Where(one => one.EndedAt is not null)
             .MaxBy(one => one.EndedAt)?.Key;
         navigation.NavigateTo(
