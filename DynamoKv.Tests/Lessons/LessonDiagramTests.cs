@@ -128,7 +128,7 @@ public sealed partial class LessonDiagramTests
     }
 
     [Fact]
-    public void Merkle_lesson_quotes_the_bytes_actually_sent_to_an_empty_node()
+    public void Merkle_lesson_is_right_that_a_plain_copy_refills_an_empty_node_with_fewer_bytes()
     {
         var lesson = LessonFiles.Load("merkle-trees");
         var rebuild = lesson.Steps.First(step => step.Id == "rebuild");
@@ -136,8 +136,7 @@ public sealed partial class LessonDiagramTests
         var ended = player.Run.Log.Select(entry => entry.What).OfType<TraceEvent.ExchangeEnded>().Last();
 
         Assert.Contains($"{ended.FullCopyKeys} carts", rebuild.Text, StringComparison.Ordinal);
-        MessageAssert.ContainsInOrder(
-            rebuild.Text, FormatHundreds(ended.Counts.Bytes), FormatHundreds(ended.FullCopyBytes));
+        Assert.True(ended.Counts.Bytes > ended.FullCopyBytes);
     }
 
     [Fact]
@@ -217,9 +216,6 @@ public sealed partial class LessonDiagramTests
         using var player = LessonPlayer.At(lesson, lesson.Steps.IndexOf(lesson.Steps.First(step => step.Id == id)) + 1);
         return player.Look(0).Snapshot;
     }
-
-    private static string FormatHundreds(long bytes) =>
-        (Math.Round(bytes / 100.0) * 100).ToString("N0", CultureInfo.InvariantCulture);
 
     [GeneratedRegex("`([a-z]+:[a-z0-9]+|guests)`")]
     private static partial Regex KeyNameRegex();

@@ -166,6 +166,16 @@ steps:
     play: [ { wait: 200ms } ]
     picture: { shows: ["Node C: up, 2 keys. Holds milk, tea"], hides: ["hint for", "In flight"] }
 
+  - kind: hook
+    id: figure
+    title: "The whole handoff"
+    figure: hinted_handoff
+    text: |
+      Here is the same idea on four nodes. A, B and C are the replicas, and D is the fallback node.
+
+      Move the slider to follow the copy that was meant for C, from the failure to the handoff.
+    picture: { shows: ["hint for C"] }
+
   - kind: bet
     id: two-die
     title: "Two replicas fail"
@@ -202,7 +212,7 @@ steps:
     title: "Find the limit"
     shows: { key: "cart:nina" }
     text: |
-      Set *Send to* to C, then crash A and E one at a time. After each crash, put a value in `cart:nina`. Stop when a write is no longer acknowledged.
+      Set *Send to* to C, then crash A and E one at a time. After each crash, put `ham` in `cart:nina`. Stop when a write is no longer acknowledged.
     allow: [crash, put]
     check:
       see: in_order
@@ -235,7 +245,7 @@ steps:
     title: "Do hints survive a crash?"
     shows: { key: "cart:nina" }
     text: |
-      A and E crashed while holding hints for `cart:nina`. Restart all four crashed nodes, then press *Advance time* until no hints remain.
+      This step continues from the sample solution, which left `ham` on C. A and E crashed while holding hints for `cart:nina`. Restart all four crashed nodes, then press *Advance time* until no hints remain.
     allow: [restart]
     check:
       see: all

@@ -132,6 +132,16 @@ steps:
     play: [ { wait: 16s } ]
     picture: { shows: ["Holds eggs"], hides: ["in memory", "(old)"] }
 
+  - kind: hook
+    id: figure
+    title: "The trade-off"
+    figure: write_buffer
+    text: |
+      The same puts run on three nodes with W = 2, once with a write buffer and once without. The lower bars count the copies that exist only in memory, just before a flush.
+
+      Move the slider. The longer the buffer waits, the more a power failure erases.
+    picture: { shows: ["0 copies"] }
+
   - kind: do
     id: in-memory
     title: "Buffer a write"

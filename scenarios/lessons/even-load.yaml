@@ -125,6 +125,16 @@ steps:
     lasts: 0s
     picture: { shows: ["Node E: up, 0 keys, not in ring", "Node F owns 23.7% of the ring with 64 tokens"] }
 
+  - kind: hook
+    id: figure
+    title: "More tokens, fairer shares"
+    figure: virtual_nodes
+    text: |
+      Each color shows the ranges of one of five equal nodes. Move the slider to change the number of tokens per node.
+
+      One random range can be huge or tiny. Many random ranges add up to nearly the same share for every node.
+    picture: { shows: ["80 ranges"] }
+
   - kind: do
     id: heavy
     title: "Add a bigger machine"

@@ -105,6 +105,16 @@ steps:
     picture_then: { shows: ["A now lists X as a member", "B now lists X as a member"] }
 
   - kind: hook
+    id: figure
+    title: "How fast does news spread?"
+    figure: gossip
+    text: |
+      In this larger cluster, A is told to add node L. In each round, every node exchanges its state with a peer. Dashed nodes do not know about the change yet.
+
+      Move the slider. Every node that learns the news also spreads it, so a few rounds are enough.
+    picture: { shows: ["of 12 nodes know"] }
+
+  - kind: hook
     id: replicas
     title: "A member is not always reachable"
     views: [ring]

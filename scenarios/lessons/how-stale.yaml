@@ -111,6 +111,16 @@ steps:
       - { wait: 1s }
     picture: { shows: ["Client bob: get cart:ann, sent to D. Response: tea."], hides: ["Holds milk"] }
 
+  - kind: hook
+    id: figure
+    title: "The window of staleness"
+    figure: staleness
+    text: |
+      Each bar shows one replica over time. In this example, the write is acknowledged as soon as A has it, and reaches B and C later.
+
+      Move the slider to change when a client reads from C. If the client waits long enough, it gets the new value.
+    picture: { shows: ["read at C: old"] }
+
   - kind: do
     id: catch
     title: "Catch a stale read"
@@ -218,7 +228,7 @@ steps:
     reveal: [ { wait: 42s } ]
     holds: { see: as_predicted, reads: 200 }
     picture: { shows: ["Replicas for cart:ann"], hides: ["predicted"] }
-    picture_then: { shows: ["Measured: 5.5%, predicted: 6.3%."] }
+    picture_then: { shows: ["measured: 5.5%, predicted: 6.3%."] }
 
   - kind: do
     id: buy

@@ -192,6 +192,16 @@ steps:
     picture_then: { shows: ["get cart:ann, sent to A. Response: milk."], hides: ["Holds milk, jam"] }
 
   - kind: hook
+    id: figure
+    title: "Timestamps can reverse the order"
+    figure: clock_skew
+    text: |
+      In this example, `milk` is written through A, and `eggs` through B 4.5 seconds later. Each node stamps its write with its own clock.
+
+      Move the slider. Once the skew exceeds the time between the writes, the arrows cross and the newer value loses.
+    picture: { shows: ["acknowledged, but lost"] }
+
+  - kind: hook
     id: fast-clock
     title: "A write from the future"
     views: [ring]

@@ -135,6 +135,16 @@ steps:
       Dotted lines stand for levels that are not drawn. Each level halves the search, so doubling the number of leaves adds only one level.
     picture: { shows: ["Replicas D and C: 1 key differs (cart:eva)", "root, different", "level 1, position 1, equal"] }
 
+  - kind: hook
+    id: figure
+    title: "One key, one path"
+    figure: merkle_tree
+    text: |
+      This small tree has one key in each leaf. Move the slider to change a key.
+
+      The hash of its leaf changes, and so does every hash above it, up to the root. All other hashes stay the same, so a comparison can skip them.
+    picture: { shows: ["4 of the 15 hashes changed"] }
+
   - kind: do
     id: preview
     title: "Compare another pair"
@@ -233,14 +243,15 @@ steps:
     title: "When the tree does not help"
     views: [merkle]
     shows: { node: A, with: C }
+    figure: merkle_cost
     text: |
-      A has fetched all 46 carts that it shares with C. The roots match, so comparing this range costs only 16 bytes again.
+      A now fetches the 46 carts that it shares with C. The figure estimates the cost, at 300 bytes per cart. Every cart differs, so the hashes only add to it.
 
-      But the recovery itself sent about 21,800 bytes, while a plain copy needs about 14,800. A Merkle tree saves work only when replicas mostly agree.
+      Move the slider. A Merkle tree saves work only when replicas share enough data.
     play:
       - { command: { node: A, exchange_with: C } }
       - { wait: 1500ms }
-    picture: { shows: ["Replicas A and C are in sync", "24 keys", "sends 16 bytes"] }
+    picture: { shows: ["bytes more than copying every cart"] }
 
   - kind: do
     id: whole

@@ -71,7 +71,7 @@ steps:
     text: |
       Now Ann reads `price:milk` with R = 1. Coordinator E returns the first response, which comes from C: `$1`.
 
-      This is a *stale read*: it missed a write that had already succeeded. The write reached B, the read used C, and the two do not overlap.
+      This is a *stale read*: it missed a write that had already succeeded. The write reached B, the read used C, and the two do not overlap. This lesson uses last-write-wins, so the earlier price counts as old.
     play:
       - { get: { key: "price:milk", as: ann, via: E, r: 1 } }
     picture:
@@ -126,6 +126,16 @@ steps:
     picture: { shows: ["Client ann: get price:milk, sent to E. Response: $3.", "C returned $2 (old); A returned $3"] }
 
   - kind: hook
+    id: figure
+    title: "The overlap"
+    figure: quorums
+    text: |
+      One frame contains the replicas that acknowledged a write. The other contains those that answered the next read. They are as far apart as possible.
+
+      Move the slider to try every W and R. The read finds the new value whenever a replica is in both frames.
+    picture: { shows: ["The read returns the new value"] }
+
+  - kind: hook
     id: traffic
     title: "How often does it matter?"
     speed: 1.5
@@ -150,19 +160,19 @@ steps:
     question: "How many of the new reads will be stale?"
     options:
       - text: "About half as many as before"
-        says: "Overlap is a guarantee, not a matter of odds. Every read quorum includes a replica from every write quorum, so the count stays at 17."
+        says: "Overlap is a guarantee, not a matter of odds. Every read quorum includes a replica from every write quorum, so none of the new reads is stale."
       - text: "A few, on the slowest links"
-        says: "A slow link can delay a request, but it cannot keep two quorums from overlapping. The count of stale reads stays at 17."
+        says: "A slow link can delay a request, but it cannot keep two quorums from overlapping. None of the new reads is stale."
       - text: "None"
         right: true
-        says: "The measured curve is zero from 10 seconds on, and the count of stale reads stays at 17. Since 2 + 2 > 3, every read quorum overlaps every write quorum."
+        says: "The measured curve is zero from 10 seconds on. Since 2 + 2 > 3, every read quorum overlaps every write quorum."
     reveal:
       - { command: { node: B, stage_quorum: { n: 3, r: 2, w: 2 } } }
       - { command: { node: B, plan: commit } }
       - { wait: 7500ms }
     holds: { see: reads, at_least: 80, max_stale: 0 }
     picture: { shows: ["Stale reads: 17 of 98."] }
-    picture_then: { shows: ["Stale reads: 17 of 191."] }
+    picture_then: { shows: ["None of the last 94 reads was stale."], hides: ["17 of 191"] }
 
   - kind: bet
     id: cheapest

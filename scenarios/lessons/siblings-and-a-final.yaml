@@ -264,6 +264,16 @@ steps:
     picture: { shows: ["Coordinator C, W = 2", "Holds tea", "Holds eggs (hint for C)"] }
 
   - kind: hook
+    id: figure
+    title: "Choose one"
+    figure: cap
+    text: |
+      In this example, a partition separates two replicas from the third, and a client writes on each side with W = 2.
+
+      Move the slider. A sloppy quorum accepts both writes, and the sides disagree. A strict quorum must return an error on one side.
+    picture: { shows: ["Both sides stay available"] }
+
+  - kind: hook
     id: raft
     title: "Raft makes the other choice"
     views: [ring]

@@ -238,6 +238,16 @@ steps:
     picture: { shows: ["Ring with 6 nodes"], hides: ["Node Y"] }
     picture_then: { shows: ["Node Y: up", "Node Y owns 1.9%"] }
 
+  - kind: hook
+    id: figure
+    title: "Which keys move?"
+    figure: consistent_hashing
+    text: |
+      Here are the same 30 keys under both rules. Move the slider to grow the cluster, one node at a time.
+
+      With `hash mod n`, most keys move, even between old nodes. On the ring, only the keys in the new node's range move.
+    picture: { shows: ["hash mod 5"] }
+
   - kind: point
     id: paper
     title: "Consistent hashing in Dynamo"

@@ -114,6 +114,16 @@ steps:
       - { get: { key: "cart:zoe", as: zoe, via: C } }
     picture: { shows: ["Node E: down", "Coordinator C, R = 2", "C returned tea; A returned tea"] }
 
+  - kind: hook
+    id: figure
+    title: "How many copies are enough?"
+    figure: replication
+    text: |
+      In this example, a put stores N copies of a cart, and then node A loses its disk.
+
+      Move the slider to change N. A get can find the cart as long as one copy is left.
+    picture: { shows: ["2 of 3 copies"] }
+
   - kind: do
     id: save
     title: "Save your own cart"

@@ -171,6 +171,16 @@ steps:
     picture: { shows: ["v3: milk, bread, tea, clock [(A,2),(B,1)]"], hides: ["siblings", "v4"] }
     picture_then: { shows: ["cart:alice has 2 siblings", "v4: milk, bread, ham, clock [(A,2),(C,1)]"] }
 
+  - kind: hook
+    id: figure
+    title: "Compare entry by entry"
+    figure: vector_clocks
+    text: |
+      To compare two versions, X and V1, line up their clocks. A missing entry counts as 0.
+
+      Move the slider to try other clocks for V1. If each version is ahead somewhere, they are *concurrent*. The size of a difference does not matter.
+    picture: { shows: ["both versions are kept"] }
+
   - kind: bet
     id: receipt
     title: "One context for two siblings"
@@ -251,7 +261,7 @@ steps:
     views: [versions]
     shows: { key: "cart:alice" }
     text: |
-      Keep writing to `cart:alice`, and predict each clock before it appears.
+      Keep writing to `cart:alice`, and predict each clock before it appears. A counter can skip numbers, because a node counts its writes to all keys.
     ideas:
       - "Put through C. Which counter changes?"
       - "Put through D, which is not a replica. Who coordinates?"

@@ -52,6 +52,3 @@ internal sealed class HandleCall<TState>
         }
     }
 }
-
-/// <summary>Applies a change as an actor. Of other actors' changes, it overrides only the observed ones.</summary>
-internal delegate TState StateChange<TState>(TState current, string actor, TState observed);

@@ -25,8 +25,19 @@ internal sealed class LessonTaskReplay
     public static LessonStepAnswer.Moves Capture(Lesson lesson, int step, LessonMoment moment, Instant now)
     {
         using var reference = LessonPlayer.At(lesson, step);
-        var actions = (moment.Repeat()?.ManualActions ?? []).Skip(reference.Run.Interventions.Count).ToList();
-        foreach (var planned in lesson.Scenario.ManualActions.Skip(reference.Run.ProcessedManualActionCount))
+        return CaptureAfter(lesson, (reference.Run.Interventions.Count, reference.Run.ProcessedManualActionCount), moment, now);
+    }
+
+    /// <summary>Repeats moves in a run that is at the start of their task. Returns the problem, if any.</summary>
+    public static string? Repeat(SimulationRun run, LessonStepAnswer.Moves moves) =>
+        BoundedReplay.FindRingProblem(moves.Actions.Select(move => move.Action))
+        ?? new LessonTaskReplay(run).Play(moves, CancellationToken.None);
+
+    /// <param name="earlier">How many actions preceded the task, and how many of those the scenario planned.</param>
+    public static LessonStepAnswer.Moves CaptureAfter(Lesson lesson, (int All, int Planned) earlier, LessonMoment moment, Instant now)
+    {
+        var actions = (moment.Repeat()?.ManualActions ?? []).Skip(earlier.All).ToList();
+        foreach (var planned in lesson.Scenario.ManualActions.Skip(earlier.Planned))
         {
             var line = planned.Action.ToScenarioLine();
             actions.Remove(actions.Find(action => action.At == planned.At && action.Action.ToScenarioLine() == line)!);

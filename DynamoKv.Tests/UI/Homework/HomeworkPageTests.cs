@@ -168,6 +168,47 @@ public sealed class HomeworkPageTests : LessonPageTestBase
     }
 
     [Fact]
+    public async Task Starting_again_keeps_the_solution_and_the_new_attempt()
+    {
+        Begin(SampleAssignment.Header + "items: [{ id: a, challenge: five-siblings }]");
+        var variant = new AssignmentVariant(Session.Assignment!, Session.Work!.Submission.Student);
+        var solution = new ItemAnswer.ToChallenge(variant.ChallengeOf((AssignmentItem.OfChallenge)Session.Assignment!.Items[0]).Solution!);
+        await AnswerInAnotherTabAsync("a", solution);
+        GoTo("/homework/item?id=a", ".headline.is-good");
+
+        Click(ChallengeText.StartAgain);
+        _page.WaitForElement(".kept-answer");
+        Click(RequestText.Get);
+        _page.WaitForAssertion(() => Assert.Single(((ItemAnswer.ToChallenge)Session.Work.Attempts.Find("a")!).Answer.Moves));
+
+        var reloaded = new StudentWork(new(_browser.Connect()), Session.Assignment.Id, Session.Work.Submission.Student, () => { });
+        await Session.Work.Attempts.Saving;
+        await reloaded.LoadAsync();
+        await reloaded.Attempts.LoadAsync();
+        Assert.Equal(solution, reloaded.Find("a"));
+        Assert.Equal(Session.Work.Attempts.Find("a"), reloaded.Attempts.Find("a"));
+    }
+
+    [Fact]
+    public void An_unfinished_attempt_at_a_lesson_task_is_restored()
+    {
+        Begin();
+        GoTo("/homework/item?id=sample", ".lesson");
+        Click(LessonText.Next);
+        Choose(0);
+        SkipAndContinue();
+        var start = _page.Find(".lesson").GetAttribute("data-position");
+        Click(RequestText.Get);
+        _page.WaitForAssertion(() => Assert.NotEqual(start, _page.Find(".lesson").GetAttribute("data-position")));
+        var reached = _page.Find(".lesson").GetAttribute("data-position");
+
+        GoTo("/homework", ".items");
+        GoTo("/homework/item?id=sample", "#request-value");
+
+        Assert.Equal(reached, _page.Find(".lesson").GetAttribute("data-position"));
+    }
+
+    [Fact]
     public async Task A_lesson_records_first_answers_and_moves_apart_from_ordinary_progress()
     {
         Begin();

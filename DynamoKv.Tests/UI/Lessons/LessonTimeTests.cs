@@ -182,6 +182,19 @@ public sealed class LessonTimeTests : LessonPageTestBase
     }
 
     [Fact]
+    public void Returning_to_a_solved_task_shows_the_value_that_the_student_wrote()
+    {
+        OpenAt("replace");
+        Put("quince");
+        PlayUntilSettled();
+
+        Click(LessonText.Next);
+        Click(LessonText.Back);
+
+        Assert.Contains("quince", _page.Find(".pane").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_feedback_on_a_failed_check_disappears_when_the_student_acts_again()
     {
         OpenAt("replace");

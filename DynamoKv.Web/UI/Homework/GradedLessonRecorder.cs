@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Assignments;
+using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Web.UI.Lessons;
@@ -12,7 +13,12 @@ internal sealed class GradedLessonRecorder(StudentWork work, string itemId, Less
 {
     public Lesson Lesson => lesson;
 
+    /// <summary>The restricted moves that the assignment allows.</summary>
+    public ImmutableArray<RestrictedMove> Allowed { get; init; } = [];
+
     public string FinishUrl => AssignmentLink.PagePath;
+
+    public string StorageName => $"{HomeworkStorage.KeyPrefix}{work.Attempts.StorageName}:{itemId}";
 
     private ItemAnswer.ToLesson Answer => AsLesson(work.Find(itemId));
 
@@ -49,7 +55,7 @@ internal sealed class GradedLessonRecorder(StudentWork work, string itemId, Less
     {
         // A longer list would make the whole lesson unreadable. The overview lists the task as not answered.
         var moves = LessonTaskReplay.Capture(lesson, stepIndex, moment, now);
-        if (moves.Actions.Length <= LessonStepAnswer.Moves.MaxActions)
+        if (moves.Actions.Length <= LessonStepAnswer.Moves.MaxActions && !WouldLosePoints(stepIndex, moves))
         {
             Update(answer => answer.With(lesson.Steps[stepIndex].Id, moves));
         }
@@ -68,6 +74,16 @@ internal sealed class GradedLessonRecorder(StudentWork work, string itemId, Less
                 new StepMark(Choice: option, FirstChoice: option, IsShown: true),
             _ => null,
         };
+
+    // The page can accept moves that grading rejects, such as a restricted move.
+    private bool WouldLosePoints(int stepIndex, LessonStepAnswer.Moves moves)
+    {
+        return Answer.Steps.GetValueOrDefault(lesson.Steps[stepIndex].Id) is LessonStepAnswer.Moves saved
+            && !IsAccepted(moves) && IsAccepted(saved);
+
+        bool IsAccepted(LessonStepAnswer.Moves given) =>
+            LessonTaskReplay.Judge(lesson, stepIndex, given, Allowed, CancellationToken.None).Problem is null;
+    }
 
     private void Update(Func<ItemAnswer.ToLesson, ItemAnswer.ToLesson> change) =>
         work.Update(itemId, answer => change(AsLesson(answer)));

@@ -14,7 +14,7 @@ public sealed partial class HomeworkItemPage
     private ElementReference _root;
     private StudentWork _work = null!;
     private ChallengeStart? _challenge;
-    private ChallengeAnswer? _shownAnswer;
+    private GradedChallengeRecorder _recorder = null!;
     private GradedLessonRecorder? _lesson;
     private ImmutableArray<PracticeQuestion> _questions = [];
 
@@ -23,6 +23,8 @@ public sealed partial class HomeworkItemPage
     [Inject] private HomeworkSession Session { get; set; } = null!;
     [Inject] private HomeworkScoreCache Scores { get; set; } = null!;
     [Inject] private NavigationManager Navigation { get; set; } = null!;
+
+    private AssignmentItem? NextItem => Session.Assignment?.Items.SkipWhile(item => item.Id != ItemId).ElementAtOrDefault(1);
 
     internal static string GetAddress(string itemId) =>
         $"{AssignmentLink.PagePath}/item?id={Uri.EscapeDataString(itemId)}";
@@ -42,6 +44,7 @@ public sealed partial class HomeworkItemPage
         else if (!ReferenceEquals(item, _item))
         {
             await work.LoadAsync(); // Another tab may have saved an answer.
+            await work.Attempts.LoadAsync();
             Open(item, work);
         }
     }
@@ -62,33 +65,14 @@ public sealed partial class HomeworkItemPage
     private void Open(AssignmentItem item, StudentWork work)
     {
         var variant = new AssignmentVariant(Session.Assignment!, work.Submission.Student);
-        (_item, _work, _shownAnswer) = (item, work, null);
+        (_item, _work, _recorder) = (item, work, new(work, item, Scores));
         _challenge = item is AssignmentItem.OfChallenge challenge
-            ? new ChallengeStart(variant.ChallengeOf(challenge), (work.Find(item.Id) as ItemAnswer.ToChallenge)?.Answer)
+            ? new ChallengeStart(variant.ChallengeOf(challenge), _recorder.Initial)
             : null;
-        _lesson = item is AssignmentItem.OfLesson lesson ? new(work, item.Id, variant.LessonOf(lesson)) : null;
+        _lesson = item is AssignmentItem.OfLesson lesson
+            ? new(work, item.Id, variant.LessonOf(lesson)) { Allowed = Session.Assignment!.Allow }
+            : null;
         _questions = item is AssignmentItem.OfQuestions questions ? variant.QuestionsOf(questions) : [];
-    }
-
-    // Only the student's own changes are recorded, because another tab may have saved a newer answer.
-    private void RecordAttempt(ChallengeAttempt attempt)
-    {
-        var previous = _shownAnswer ?? _challenge!.Answer;
-
-        // A changed challenge can refuse a saved move. Opening the item must not delete the moves from there on.
-        var isCutShort = _shownAnswer is null && attempt.Answer.Moves.Length < previous.Moves.Length
-            && attempt.Verdict is not { IsSolved: true };
-        _shownAnswer = attempt.Answer;
-        var answer = new ItemAnswer.ToChallenge(attempt.Answer);
-        if (attempt.Answer != previous && !isCutShort)
-        {
-            _work.Record(_item!.Id, answer);
-        }
-
-        if (attempt.Verdict is { } verdict && _work.Find(_item!.Id) == answer)
-        {
-            Scores.Keep(_item, verdict);
-        }
     }
 
     private string GetTyped(int index) => GetTyped(_work.Find(_item!.Id), index);

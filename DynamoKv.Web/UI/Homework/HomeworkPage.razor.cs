@@ -125,7 +125,7 @@ public sealed partial class HomeworkPage : IDisposable
         _isScoring = true;
         try
         {
-            while (!_lifetime.IsCanceled && await Scores.ScoreNextAsync(_lifetime.Token))
+            while (!_lifetime.IsCanceled && await Scores.ScoreNextAsync(null, _lifetime.Token))
             {
                 StateHasChanged();
             }

@@ -28,10 +28,11 @@ internal sealed class HomeworkScoreCache(HomeworkSession session, HuntGate gate)
     }
 
     /// <summary>Scores one answer that has no score. Returns false if every answer has one.</summary>
-    public async Task<bool> ScoreNextAsync(CancellationToken cancellation)
+    /// <param name="only">The item to score, or null for any item.</param>
+    public async Task<bool> ScoreNextAsync(AssignmentItem? only, CancellationToken cancellation)
     {
         if (session is not { Assignment: { } assignment, Work: { } work }
-            || assignment.Items.FirstOrDefault(NeedsScore) is not { } item)
+            || assignment.Items.FirstOrDefault(one => one.Id == (only ?? one).Id && NeedsScore(one)) is not { } item)
         {
             return false;
         }

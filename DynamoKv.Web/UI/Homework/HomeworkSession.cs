@@ -88,7 +88,7 @@ internal sealed class HomeworkSession(HomeworkStorage storage, AssignmentSources
     {
         foreach (var (itemId, answer) in usesFile ? Conflicts : [])
         {
-            Work!.Record(itemId, answer);
+            Work!.Import(itemId, answer);
         }
 
         Conflicts = [];
@@ -180,7 +180,7 @@ internal sealed class HomeworkSession(HomeworkStorage storage, AssignmentSources
             }
             else
             {
-                Work.Record(itemId, answer);
+                Work.Import(itemId, answer);
             }
         }
 

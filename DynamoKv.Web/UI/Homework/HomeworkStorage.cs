@@ -5,7 +5,7 @@ namespace DynamoKv.Web.UI.Homework;
 /// <summary>Keeps assignments and answers in browser storage, compressed so that a server can read them back.</summary>
 internal sealed class HomeworkStorage(BrowserStorage browser)
 {
-    private const string KeyPrefix = "dynamokv-homework:";
+    public const string KeyPrefix = "dynamokv-homework:";
 
     /// <summary>A server accepts at most 128 KiB in one message from the browser.</summary>
     private const int MaxStoredLength = 100_000;

@@ -23,7 +23,12 @@ internal sealed class StudentWork(HomeworkStorage storage, string assignmentId, 
     public string FileName =>
         $"{assignmentId}-{string.Concat(student.Select(c => char.IsLetterOrDigit(c) ? c : '-'))}.yaml";
 
-    private string StorageName => $"answers:{assignmentId}:{StudentIds.Normalize(student)}";
+    /// <summary>The current attempt at each challenge. Unlike the best solution, it is not submitted.</summary>
+    public StudentWork Attempts => field ??= new(storage, assignmentId, student, onSaved) { Prefix = "attempts" };
+
+    public string StorageName => $"{Prefix}:{assignmentId}:{StudentIds.Normalize(student)}";
+
+    private string Prefix { get; init; } = "answers";
 
     public ItemAnswer? Find(string itemId) => Submission.Answers.GetValueOrDefault(itemId);
 
@@ -36,6 +41,16 @@ internal sealed class StudentWork(HomeworkStorage storage, string assignmentId, 
         Find(itemId) is { } own && Identify(itemId, own) != Identify(itemId, answer);
 
     public void Record(string itemId, ItemAnswer answer) => Update(itemId, _ => answer);
+
+    /// <summary>Takes an answer from a submission file, and continues from it.</summary>
+    public void Import(string itemId, ItemAnswer answer)
+    {
+        Record(itemId, answer);
+        if (answer is ItemAnswer.ToChallenge)
+        {
+            Attempts.Record(itemId, answer);
+        }
+    }
 
     /// <summary>Changes part of an item's answer, and keeps the parts that another tab has saved.</summary>
     /// <param name="change">Receives the current answer, if any. Must be idempotent: every load repeats it.</param>

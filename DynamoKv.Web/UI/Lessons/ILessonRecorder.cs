@@ -8,6 +8,9 @@ public interface ILessonRecorder
     /// <summary>The address to open when the student finishes the lesson.</summary>
     string FinishUrl { get; }
 
+    /// <summary>Identifies the student and the item in browser storage, where unfinished attempts are kept.</summary>
+    string StorageName { get; }
+
     /// <summary>Returns the progress that follows from the work recorded so far.</summary>
     LessonProgress GetProgress();
 

@@ -82,6 +82,7 @@ internal sealed class LessonNavigator
         if (!wasComplete && _lesson.IsStepComplete)
         {
             _lesson.RecordSolvedTask();
+            _lesson.Attempts = _lesson.Attempts.Finish(_lesson.Step);
         }
 
         _scroller.ShowFeedbackAfterRender();
@@ -94,6 +95,7 @@ internal sealed class LessonNavigator
             _lesson.Update(_lesson.Progress.Show(_lesson.Lesson));
             if (_lesson.Step is LessonStep.Do)
             {
+                _lesson.Attempts = _lesson.Attempts.Abandon(_lesson.Step);
                 Enter(isAnimated: true);
             }
         }
@@ -104,7 +106,7 @@ internal sealed class LessonNavigator
         if (_lesson.Progress.CanGoOn(_lesson.Lesson) && !IsRevealing)
         {
             _lesson.Update(_lesson.Progress.Next(_lesson.Lesson));
-            Enter(isAnimated: _lesson.Step is LessonStep.Hook);
+            Enter(isAnimated: _lesson.Step is LessonStep.Hook { Figure: null });
             _scroller.FocusStepTitleAfterRender();
         }
     }
@@ -127,19 +129,21 @@ internal sealed class LessonNavigator
             _lesson.Update(progress with { Marks = progress.Marks.SetItem(step.Id, mark) });
         }
 
+        _lesson.Attempts = _lesson.Attempts.Abandon(step);
         _lesson.Update(_lesson.Progress.Afresh(_lesson.Lesson));
         Enter(isAnimated: false, isRetry: _lesson.IsStepComplete);
     }
 
     public void RestartLesson()
     {
+        _lesson.Attempts = TaskAttempts.None;
         _lesson.Update(LessonProgress.Begin);
         Enter(isAnimated: true);
     }
 
     private void Enter(bool isAnimated, bool isRetry = false)
     {
-        _lesson.IsRetrying = isRetry;
+        _lesson.IsRetrying = isRetry || (_lesson.IsStepComplete && _lesson.Attempts.Find(_lesson.Step, isSolved: false) is not null);
         Playback.Reset();
         if (_opener.TryOpen(isSolved: _lesson.Step is LessonStep.Hook || _lesson.ShouldShowOutcome(_lesson.Step)))
         {

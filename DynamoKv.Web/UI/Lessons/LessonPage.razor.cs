@@ -29,6 +29,7 @@ public sealed partial class LessonPage : IAsyncDisposable
     private string? _restoringId;
     private string? _lessonCaption;
     private Caption? _narration;
+    private int? _clusterShownIn;
 
     [Parameter] public string Id { get; set; } = string.Empty;
 
@@ -58,7 +59,7 @@ public sealed partial class LessonPage : IAsyncDisposable
     private RunPermissions Permissions => Workspace.Permissions;
     private LessonPlayback Playback => _navigator.Playback;
     private LessonActionGate? ActionGate => _lessonState.IsInteractive ? LessonActionGate.ForStep(_lessonState.Step) : ReadOnlyGate;
-    private string StorageKey => SavedLessonState.GetStorageKey(Given is null ? Id : "file:" + Id);
+    private string StorageKey => Recorder?.StorageName ?? SavedLessonState.GetStorageKey(Given is null ? Id : "file:" + Id);
 
     private Lesson? NextLesson =>
         Given is null ? Library.All.SkipWhile(entry => entry.Id != Id).ElementAtOrDefault(1)?.Lesson : null;
@@ -149,11 +150,11 @@ public sealed partial class LessonPage : IAsyncDisposable
             _navigator.Reopen();
             StateHasChanged();
         }
-        else if (_lessonState.HasUnsavedChanges && Recorder is null)
+        else if (_lessonState.HasUnsavedChanges)
         {
             _lessonState.HasUnsavedChanges = false;
             var (lesson, progress) = (_lessonState.Lesson, _lessonState.Progress);
-            var saved = new SavedLessonState(_lessonState.Progress, Session.Name, _lessonState.StepStartEvent);
+            var saved = new SavedLessonState(_lessonState.Progress, Session.Name, _lessonState.StepStartEvent) { Moves = _lessonState.Attempts.Serialize() };
             await Storage.WriteAsync(StorageKey, saved.Serialize(lesson));
             if (Given is null)
             {
@@ -171,8 +172,8 @@ public sealed partial class LessonPage : IAsyncDisposable
         }
 
         var id = _restoringId = Id;
-        var text = Recorder is null ? await Storage.ReadAsync(StorageKey)
-            : new SavedLessonState(Recorder.GetProgress(), null, 0).Serialize(_lessonState.Lesson);
+        var text = await Storage.ReadAsync(StorageKey);
+        text = Recorder is null ? text : SavedLessonState.Parse(text).WithGraded(Recorder.GetProgress(), _lessonState.Lesson);
         _restoringId = _restoringId == id ? null : _restoringId;
         if (id != Id || Workspace.Url.HasLeftPage || Workspace.Tasks.PageClosedToken.IsCancellationRequested)
         {
@@ -207,6 +208,13 @@ public sealed partial class LessonPage : IAsyncDisposable
             Run.Viewer.Seek(number);
             Run.Refresh();
         }
+    }
+
+    /// <summary>Shows a view of the cluster, even in place of the step's figure.</summary>
+    private void ShowView(ViewKind kind)
+    {
+        _clusterShownIn = _navigator.Attempt;
+        _views.ShowOnly(kind);
     }
 
     private void UpdateAfterMove()

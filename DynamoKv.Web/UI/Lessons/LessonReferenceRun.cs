@@ -1,4 +1,6 @@
+using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Lessons;
+using DynamoKv.Web.UI.Shared;
 using DynamoKv.Web.UI.Workbench.Player;
 
 namespace DynamoKv.Web.UI.Lessons;
@@ -9,7 +11,8 @@ namespace DynamoKv.Web.UI.Lessons;
 internal sealed class LessonReferenceRun(Lesson lesson) : IDisposable
 {
     /// <summary>The state at the start of each step played so far, followed by the current state.</summary>
-    private readonly List<(PlaybackPosition Position, int Actions)> _boundaries = [];
+    private readonly List<(PlaybackPosition Position, (int All, int Planned) Actions)> _boundaries = [];
+    private bool _hasStudentMoves;
 
     public Lesson Lesson => lesson;
 
@@ -18,11 +21,22 @@ internal sealed class LessonReferenceRun(Lesson lesson) : IDisposable
     /// <summary>Returns where a step starts. The player must have reached the step.</summary>
     public PlaybackPosition GetStart(int step) => _boundaries[step].Position;
 
+    public (int All, int Planned) CountActionsBefore(int step) => _boundaries[step].Actions;
+
+    /// <summary>Plays a student's moves from the start of their task. Returns false if they no longer fit.</summary>
+    public bool TryRepeat(LessonStepAnswer.Moves moves)
+    {
+        _hasStudentMoves = true;
+        string? problem = null;
+        return (UserFacingErrors.Capture(() => problem = LessonTaskReplay.Repeat(Player.Run, moves)) ?? problem) is null;
+    }
+
     /// <summary>Moves the player to the start of a step, which is also the end of the previous step.</summary>
     public void MoveTo(int step)
     {
-        if (step < _boundaries.Count && _boundaries[step] != _boundaries[^1])
+        if (_hasStudentMoves || (step < _boundaries.Count && _boundaries[step] != _boundaries[^1]))
         {
+            _hasStudentMoves = false;
             Player.Dispose();
             Player = new LessonPlayer(lesson);
             _boundaries.Clear();
@@ -35,7 +49,8 @@ internal sealed class LessonReferenceRun(Lesson lesson) : IDisposable
                 Player.Play(lesson.Steps[_boundaries.Count - 1]);
             }
 
-            _boundaries.Add((new PlaybackPosition(Player.Head, Player.Run.Now), Player.Run.Interventions.Count));
+            var run = Player.Run;
+            _boundaries.Add((new PlaybackPosition(Player.Head, run.Now), (run.Interventions.Count, run.ProcessedManualActionCount)));
         }
     }
 

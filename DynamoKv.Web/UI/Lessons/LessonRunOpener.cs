@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Lessons.Acts;
+using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Registry;
@@ -56,7 +57,13 @@ internal sealed class LessonRunOpener(
     {
         Error = UserFacingErrors.Capture(() =>
         {
-            var start = MoveReference(isSolved);
+            var own = isSolved && lesson.Progress.MarkOf(lesson.Step).IsShown ? null : lesson.Attempts.Find(lesson.Step, isSolved);
+            var start = MoveReference(isSolved && own is null);
+            if (own is not null && !_reference!.TryRepeat(own))
+            {
+                MoveReference(isSolved);
+            }
+
             if (!run.IsOpen || !TryFollowReference(run.Session))
             {
                 CloseDisplayedRun(); // Closing first frees a slot on a server that has reached its limit.
@@ -103,6 +110,7 @@ internal sealed class LessonRunOpener(
         var step = lesson.Progress.Step;
         var focus = lesson.Lesson.FocusAt(step);
         _reference.MoveTo(isSolved ? step + 1 : step);
+        lesson.EarlierActions = _reference.CountActionsBefore(step);
         Stage = new StageOptions
         {
             ClientNames = _reference.Player.ClientNames,
@@ -128,7 +136,15 @@ internal sealed class LessonRunOpener(
         {
             if (player.Clients.Of(LessonAct.Student, request.Request.Key) is { } context)
             {
-                known[request.Request.Key] = (context, 0);
+                known.TryAdd(request.Request.Key, (context, 0));
+            }
+
+            // A request without a scripted client is one of the student's repeated moves.
+            if (!player.ClientNames.ContainsKey(request.Request.Operation)
+                && run.Session.Current.Head.Operations.FindLast(one => one.Id == request.Request.Operation)
+                    is { State: OperationState.Succeeded } own && own.Response?.GetContext() is { } received)
+            {
+                known[own.Key] = (received, 0);
             }
         }
     }

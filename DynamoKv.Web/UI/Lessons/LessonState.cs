@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Questions;
 using DynamoKv.Engine.Lessons.Steps;
@@ -41,6 +42,15 @@ internal sealed class LessonState(DisplayedRun run, LessonLibrary library)
     /// <summary>Whether the progress saved in the browser has been loaded.</summary>
     public bool IsRestored { get; private set; }
 
+    public TaskAttempts Attempts
+    {
+        get;
+        set => (field, HasUnsavedChanges) = (value, true);
+    } = TaskAttempts.None;
+
+    /// <summary>The actions of the run that precede the current step.</summary>
+    public (int All, int Planned) EarlierActions { get; set; }
+
     public bool HasUnsavedChanges { get; set; }
 
     /// <summary>Receives the old and the new progress before each update.</summary>
@@ -65,6 +75,18 @@ internal sealed class LessonState(DisplayedRun run, LessonLibrary library)
         IsRestored = true;
         Entry = Entry! with { ParseResult = new(StudentQuestions.Vary(Lesson, saved.Seed), []) };
         Progress = saved.Progress.Reached < Lesson.Steps.Length ? saved.Progress : LessonProgress.Begin;
+        Attempts = TaskAttempts.Parse(saved.Moves);
+    }
+
+    /// <summary>Saves the moves of the current task, so that they survive a reload or a visit to another step.</summary>
+    public void RecordAttempt(bool isSolved)
+    {
+        if (Step is LessonStep.Do && IsInteractive)
+        {
+            var moves = LessonTaskReplay.CaptureAfter(Lesson, EarlierActions, GetCurrentMoment(), run.Session.Now);
+            Attempts = Attempts with { Unfinished = Attempts.Unfinished.With(Step.Id, moves) };
+            Attempts = isSolved ? Attempts.Finish(Step) : Attempts;
+        }
     }
 
     public void Update(LessonProgress progress)

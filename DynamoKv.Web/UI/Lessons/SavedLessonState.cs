@@ -24,6 +24,10 @@ public sealed record SavedLessonState(LessonProgress Progress, string? Run, long
     /// <summary>The seed that varies this student's questions, or 0 to ask them as the lesson declares them.</summary>
     public int Seed { get; init; }
 
+    /// <summary>The student's own moves in the lesson's tasks, if any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Moves { get; init; }
+
     public static string GetStorageKey(string lesson) => "dynamokv-lesson-" + lesson;
 
     /// <summary>Parses saved state. Returns <see cref="None"/> if the text is missing or invalid.</summary>
@@ -70,6 +74,15 @@ public sealed record SavedLessonState(LessonProgress Progress, string? Run, long
     /// <summary>Serializes the state with the step IDs and question seed of the lesson that the student sees.</summary>
     public string Serialize(Lesson lesson) =>
         (this with { StepIds = [.. lesson.Steps.Select(step => step.Id)], Seed = lesson.QuestionSeed }).Serialize();
+
+    /// <summary>Serializes graded progress with this state's moves, at the task that the student was attempting.</summary>
+    internal string WithGraded(LessonProgress graded, Lesson lesson)
+    {
+        var isAttempting = TaskAttempts.Parse(Moves).Find(Progress.StepOf(lesson), isSolved: false) is not null;
+        var step = isAttempting ? Math.Min(Progress.Step, lesson.Steps.Length - 1) : graded.Step;
+        var progress = graded with { Step = step, Reached = Math.Max(step, graded.Reached) };
+        return new SavedLessonState(progress, null, 0) { Moves = Moves }.Serialize(lesson);
+    }
 
     private static int CreateSeed() => RandomNumberGenerator.GetInt32(1, int.MaxValue);
 }

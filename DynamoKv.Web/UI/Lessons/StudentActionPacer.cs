@@ -92,6 +92,7 @@ internal sealed class StudentActionPacer(
                 hasPassed = hasPassed || CheckTask();
             }
         });
+        tasks.Try(() => lesson.RecordAttempt(hasPassed));
         playback.Continue(hasPassed ? onTaskPassed : null);
     }
 
@@ -115,6 +116,7 @@ internal sealed class StudentActionPacer(
             followUp();
             hasPassed = CheckTask();
         });
+        tasks.Try(() => lesson.RecordAttempt(hasPassed));
         playback.Continue((hasPassed ? onTaskPassed : null) + onShown);
         Acted?.Invoke();
     }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Engine.Lessons.Checks;
 using DynamoKv.Engine.Lessons.Steps;
@@ -30,9 +31,13 @@ internal static class StepGrammar
                     x => x.Play, (x, v) => x with { Play = v }),
                 fields.Define("lasts", "Simulated time to play if there are no actions. Use `0s` for a still picture.",
                     ScalarCodecs.Duration, x => x.Lasts, (x, v) => x with { Lasts = v }),
+                fields.DefineOptional("figure", "Interactive figure to show instead of the cluster. No time passes unless the step has `play`.",
+                    ScalarCodecs.Choice([.. Enum.GetValues<FigureKind>().Select(kind => (JsonNamingPolicy.SnakeCaseLower.ConvertName($"{kind}"), kind))]),
+                    x => x.Figure, (x, v) => x with { Figure = v }),
             ],
-            hook => hook.Play.IsEmpty || hook.Lasts == DefaultHookDuration
+            hook => (hook.Play.IsEmpty && hook.Figure is null) || hook.Lasts == DefaultHookDuration
                 ? null
+                : hook.Figure is not null ? "A step cannot have both 'figure' and 'lasts'. Remove 'lasts'."
                 : "A step cannot have both 'play' and 'lasts'. Add a 'wait' action to 'play' instead."),
         DefineStep("bet", "A step in which the student predicts an outcome and then sees what happens.", new LessonStep.Bet(),
             fields =>

@@ -55,8 +55,13 @@ public abstract record LessonStep
         /// <summary>The actions to play. If there are any, they replace <see cref="Lasts"/>.</summary>
         internal ImmutableArray<LessonAct> Play { get; init; } = [];
 
-        /// <summary>The actions that lead to the moment at which the step stops.</summary>
-        internal ImmutableArray<LessonAct> Script => Play.IsEmpty ? [new LessonAct.Wait(Lasts)] : Play;
+        internal FigureKind? Figure { get; init; }
+
+        /// <summary>
+        /// The actions that lead to the moment at which the step stops. A figure alone leaves the run untouched, so
+        /// adding one to a lesson does not invalidate recorded moves.
+        /// </summary>
+        internal ImmutableArray<LessonAct> Script => Play.IsEmpty && Figure is null ? [new LessonAct.Wait(Lasts)] : Play;
     }
 
     /// <summary>A step in which the student predicts an outcome before seeing it.</summary>

@@ -91,9 +91,19 @@ public sealed record PlotSeries(
         return HasIncompleteRequests ? summary + " " + PlotsText.LeadIncomplete : summary;
     }
 
-    private string? FormatStaleReads() => Buckets.SelectMany(GetCheckedReads).ToArray() is { Length: > 0 } reads
-        ? TextTemplate.Format(PlotsText.LeadStale, reads.Count(read => read.IsStale == true), reads.Length)
-        : null;
+    // A total would hide that stale reads have stopped, for example after a change of quorums.
+    private string? FormatStaleReads()
+    {
+        const int MinExpectedStaleReads = 10; // At the earlier rate. A shorter streak could be chance.
+        var reads = Buckets.SelectMany(GetCheckedReads).ToArray();
+        var stale = reads.Count(read => read.IsStale == true);
+        var recent = Buckets.Select(GetCheckedReads).Reverse()
+            .TakeWhile(bucket => bucket.All(read => read.IsStale == false)).Sum(bucket => bucket.Length);
+        return reads.Length == 0 ? null
+            : stale * recent >= MinExpectedStaleReads * (reads.Length - recent) && stale > 0
+                ? TextTemplate.Format(PlotsText.LeadNoLongerStale, recent, stale)
+            : TextTemplate.Format(PlotsText.LeadStale, stale, reads.Length);
+    }
 
     private string? FormatDivergence() =>
         Gauges.Select(gauges => gauges.Divergent).DefaultIfEmpty(0).Max() is > 0 and var peak

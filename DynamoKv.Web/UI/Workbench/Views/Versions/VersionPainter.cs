@@ -115,7 +115,18 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
         }
     }
 
-    private string Explain() => graph.Current.Count() switch
+    // The clocks in the paper grow by one and start from the client's context, so the differences need a word.
+    private string? ExplainNewestClock() => graph.Current.MaxBy(one => one.Written.EventNumber) switch
+    {
+        null or { IsOrderedByTimestamp: true } => null,
+        { Written: { IsBlind: true, Version.Past.IsEmpty: false } } => VersionsText.NoteInherited,
+        { Written: var newest } when newest.Dot.Counter > 1 + newest.Version.Past[newest.Dot.Actor] => VersionsText.NoteSkips,
+        _ => null,
+    };
+
+    private string Explain() => graph.Current.Count() == 1 && ExplainNewestClock() is { } note ? note : ExplainOrder();
+
+    private string ExplainOrder() => graph.Current.Count() switch
     {
         0 => VersionsText.NoteNone,
         1 when graph.Versions[0].IsOrderedByTimestamp => VersionsText.NoteTimestamp,

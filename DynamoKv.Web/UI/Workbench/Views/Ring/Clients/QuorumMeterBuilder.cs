@@ -25,6 +25,7 @@ internal static class QuorumMeterBuilder
             .Select(candidates => candidates.Last())
             .Select(node => new QuorumSlot(
                 node, false, traced.Answers.Exists(answer => answer.Replica == node) ? RingText.SlotRefused
+                : WasNotAsked(node) ? RingText.SlotNotAsked
                 : hasFailed || traced.IsPastTimeout ? RingText.NoResponse : RingText.SlotPending));
         var filled = traced.IsReading ? DescribeReads(traced, succeeded, session)
             : succeeded.Select(node => new QuorumSlot(node, true, RingText.SlotStored));
@@ -35,6 +36,10 @@ internal static class QuorumMeterBuilder
             IsReached = isReached,
             HasFailed = hasFailed,
         };
+
+        // A coordinator that suspects too many replicas fails at once, without asking the others or itself.
+        bool WasNotAsked(NodeId node) =>
+            traced is { Decision: ClientResponse.QuorumMissed missed, Answers: [] } && !missed.Replicas.Silent.Contains(node);
     }
 
     /// <summary>Maps each fallback node to the replica that it replaces.</summary>

@@ -1,0 +1,21 @@
+using DynamoKv.Engine.Node.Buffering;
+
+namespace DynamoKv.Engine.Lessons.Steps;
+
+/// <summary>An interactive figure of one idea, which a step can show instead of the cluster.</summary>
+internal enum FigureKind
+{
+    Replication,
+    ConsistentHashing,
+    VirtualNodes,
+    VectorClocks,
+    ClockSkew,
+    Quorums,
+    Staleness,
+    HintedHandoff,
+    MerkleTree,
+    MerkleCost,
+    Gossip,
+    WriteBuffer,
+    Cap,
+}

@@ -1,0 +1,39 @@
+using DynamoKv.Engine.Lessons.Steps;
+using DynamoKv.Tests.Lessons;
+using DynamoKv.Web.UI.Lessons.Figures;
+
+namespace DynamoKv.Tests.UI.Lessons;
+
+/// <summary>Checks what the lessons' figures show at each position of their sliders.</summary>
+public sealed class FigureTests
+{
+    [Fact]
+    public void Every_lesson_has_a_figure() => Assert.All(
+        LessonFiles.Names, name => Assert.Contains(LessonFiles.Load(name).Steps, step => step is LessonStep.Hook { Figure: not null }));
+
+    // The pattern has a letter for each position: y if the result contains the text, and n if it does not.
+    [Theory]
+    [InlineData("Replication", "survives", "nyyyy")]
+    [InlineData("ConsistentHashing", "Node E joins", "nnynn")]
+    [InlineData("VirtualNodes", "1.1 times", "nnnny")]
+    [InlineData("VectorClocks", "both versions", "nnnnnyy")]
+    [InlineData("ClockSkew", "but lost", "nnyy")]
+    [InlineData("Quorums", "overlap. The read returns the new", "nnnyyyyyy")]
+    [InlineData("Quorums", "returns the old", "yyynnnnnn")]
+    [InlineData("Staleness", "stale", "yyyynn")]
+    [InlineData("HintedHandoff", "(D, milk hint for C)", "nyyn")]
+    [InlineData("MerkleTree", "4 of the 15", "nyyyyyyyy")]
+    [InlineData("MerkleCost", "saves", "yyyyyn")]
+    [InlineData("Gossip", "12 of 12", "nnnnyy")]
+    [InlineData("WriteBuffer", "(Use a buffer, 70 copies)", "nyn")]
+    [InlineData("Cap", "(Bob puts eggs, error)", "yn")]
+    public void The_slider_changes_the_outcome(string kind, string text, string pattern)
+    {
+        var figure = IdeaFigure.Of(Enum.Parse<FigureKind>(kind));
+
+        var results = figure.Positions.Select((_, position) => figure.Draw(position))
+            .Select(canvas => canvas.Result + string.Concat(canvas.Rows));
+
+        Assert.Equal(pattern, string.Concat(results.Select(result => result.Contains(text, StringComparison.Ordinal) ? 'y' : 'n')));
+    }
+}

@@ -1,0 +1,43 @@
+using System.Collections.Concurrent;
+using DynamoKv.Engine.Lessons.Steps;
+using DynamoKv.Web.UI.Shared.Texts;
+
+namespace DynamoKv.Web.UI.Lessons.Figures;
+
+/// <summary>A figure of one idea, with one slider. The engine computes its content for each position.</summary>
+/// <param name="Positions">The label of each position of the slider.</param>
+internal sealed record IdeaFigure(string[] Positions, int InitialPosition, Action<FigureCanvas, int> Paint)
+{
+    private readonly ConcurrentDictionary<int, FigureCanvas> _canvases = [];
+
+    public static IdeaFigure Of(FigureKind kind) => kind switch
+    {
+        FigureKind.Replication => ReplicaFigures.Replication,
+        FigureKind.ConsistentHashing => PlacementFigures.ConsistentHashing,
+        FigureKind.VirtualNodes => PlacementFigures.VirtualNodes,
+        FigureKind.VectorClocks => VersionFigures.VectorClocks,
+        FigureKind.ClockSkew => VersionFigures.ClockSkew,
+        FigureKind.Quorums => ReplicaFigures.Quorums,
+        FigureKind.Staleness => TimingFigures.Staleness,
+        FigureKind.HintedHandoff => ReplicaFigures.HintedHandoff,
+        FigureKind.MerkleTree => MerkleFigures.Tree,
+        FigureKind.MerkleCost => MerkleFigures.Cost,
+        FigureKind.Gossip => TimingFigures.Gossip,
+        FigureKind.WriteBuffer => TimingFigures.WriteBuffer,
+        FigureKind.Cap => ReplicaFigures.Cap,
+        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Unknown figure."),
+    };
+
+    public static IdeaFigure Over(int[] values, string label, int initial, Action<FigureCanvas, int> paint) => new(
+        [.. values.Select(value => TextTemplate.Format(label, value))],
+        Array.IndexOf(values, initial),
+        (canvas, position) => paint(canvas, values[position]));
+
+    /// <summary>Returns the figure at a position. It is the same for every student, so it is computed once.</summary>
+    public FigureCanvas Draw(int position) => _canvases.GetOrAdd(position, _ =>
+    {
+        var canvas = new FigureCanvas();
+        Paint(canvas, position);
+        return canvas;
+    });
+}
