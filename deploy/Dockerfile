@@ -3,7 +3,7 @@
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props .editorconfig appsettings.json ./
-COPY docs/glossary.md docs/
+COPY docs/reference/glossary.md docs/reference/
 COPY scenarios/ scenarios/
 COPY exercises/ exercises/
 COPY DynamoKv.Client/ DynamoKv.Client/

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Judges runs again, from what they exported, by the definitions of docs/measures.md alone.
+"""Judges runs again, from what they exported, by the definitions of docs/reference/measures.md alone.
 
     python3 docs/verdicts.py results/runs/*
 

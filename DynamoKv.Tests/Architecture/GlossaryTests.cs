@@ -14,7 +14,7 @@ public sealed class GlossaryTests
     [Fact]
     public void Glossary_defines_every_required_term()
     {
-        var lines = File.ReadAllLines(Repository.GetPath("docs/glossary.md"));
+        var lines = File.ReadAllLines(Repository.GetPath("docs/reference/glossary.md"));
 
         ProblemAssert.None(RequiredTerms.Where(term => !lines.Any(line => line.StartsWith($"| **{term}**", StringComparison.Ordinal))));
     }

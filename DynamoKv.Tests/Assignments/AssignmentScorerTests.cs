@@ -116,7 +116,7 @@ public sealed class AssignmentScorerTests
     [Fact]
     public async Task The_submission_in_the_manual_earns_the_points_that_the_manual_states()
     {
-        var text = File.ReadAllText(Repository.GetPath("docs/assignments.md")).Split("```yaml\n")
+        var text = File.ReadAllText(Repository.GetPath("docs/reference/assignments.md")).Split("```yaml\n")
             .Single(block => block.StartsWith(SubmissionReader.VersionField, StringComparison.Ordinal)).Split("```")[0];
 
         var score = await ScoreAsync(Require(ExampleText), text);

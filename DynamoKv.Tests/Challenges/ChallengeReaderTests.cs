@@ -56,7 +56,7 @@ public sealed class ChallengeReaderTests
     [Fact]
     public async Task The_examples_in_the_manual_work()
     {
-        var examples = File.ReadAllText(Repository.GetPath("docs/challenges.md")).Split("```yaml\n")[1..];
+        var examples = File.ReadAllText(Repository.GetPath("docs/teach/write-a-challenge.md")).Split("```yaml\n")[1..];
 
         Assert.Equal(2, examples.Length);
         foreach (var example in examples)
@@ -69,7 +69,7 @@ public sealed class ChallengeReaderTests
     [Fact]
     public void The_manual_names_every_field()
     {
-        var manual = File.ReadAllText(Repository.GetPath("docs/challenges.md"));
+        var manual = File.ReadAllText(Repository.GetPath("docs/teach/write-a-challenge.md"));
         var sections = ChallengeGrammar.File.Mappings.Concat(BreakItGrammar.Rules.Mappings)
             .Concat(FixItGrammar.Rules.Mappings);
 

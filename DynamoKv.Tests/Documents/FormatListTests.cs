@@ -10,7 +10,7 @@ using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Documents;
 
-/// <summary>Checks that docs/formats.md lists the format versions that the code writes.</summary>
+/// <summary>Checks that docs/reference/formats.md lists the format versions that the code writes.</summary>
 public sealed class FormatListTests
 {
     public static TheoryData<string, int> CurrentVersions => new()
@@ -30,5 +30,5 @@ public sealed class FormatListTests
     [Theory]
     [MemberData(nameof(CurrentVersions))]
     public void Documents_the_current_version_of_each_format(string format, int version) =>
-        Assert.Contains(File.ReadLines(Repository.GetPath("docs/formats.md")), line => line.StartsWith($"| {format} | {version} |", StringComparison.Ordinal));
+        Assert.Contains(File.ReadLines(Repository.GetPath("docs/reference/formats.md")), line => line.StartsWith($"| {format} | {version} |", StringComparison.Ordinal));
 }

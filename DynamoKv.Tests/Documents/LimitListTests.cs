@@ -1,4 +1,4 @@
-// Checks docs/limits.md against the settings and against the tests listed in docs/contributing/test-coverage.md.
+// Checks docs/reference/limits.md against the settings and against the tests listed in docs/contributing/test-coverage.md.
 using DynamoKv.Tests.Architecture;
 using DynamoKv.Web.Hosting.Configuration;
 using Microsoft.Extensions.Configuration;
@@ -7,7 +7,7 @@ namespace DynamoKv.Tests.Documents;
 
 public sealed class LimitListTests
 {
-    private static readonly string[][] Rows = ReadTableRows("docs/limits.md", "| Limit | Value | Setting |");
+    private static readonly string[][] Rows = ReadTableRows("docs/reference/limits.md", "| Limit | Value | Setting |");
 
     [Fact]
     public void Every_documented_limit_refers_to_an_existing_test()

@@ -1,4 +1,4 @@
-// Checks that docs/measures.md defines every metric that the program reports.
+// Checks that docs/reference/measures.md defines every metric that the program reports.
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Tests.Architecture;
@@ -10,7 +10,7 @@ public sealed class MetricListTests
 {
     private static readonly HashSet<string> DocumentedMetrics =
     [
-        .. File.ReadAllLines(Repository.GetPath("docs/measures.md"))
+        .. File.ReadAllLines(Repository.GetPath("docs/reference/measures.md"))
             .SkipWhile(line => line != "## Metrics").TakeWhile(line => line != "## Confidence intervals")
             .Where(line => line.StartsWith("| ", StringComparison.Ordinal)).Skip(1).Select(line => line.Split('|')[1])
             .SelectMany(names => names.Split(", ").Append(names)).Select(name => name.Trim().Trim('`')),

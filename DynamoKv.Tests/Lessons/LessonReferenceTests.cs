@@ -1,4 +1,4 @@
-// Checks that docs/writing-lessons.md matches the reference generated from the lesson parser.
+// Checks that docs/teach/writing-lessons.md matches the reference generated from the lesson parser.
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using DynamoKv.Engine.Lessons;
@@ -14,7 +14,7 @@ public sealed class LessonReferenceTests
     [Fact]
     public void Lesson_authoring_guide_matches_the_generated_reference()
     {
-        var path = Repository.GetPath("docs/writing-lessons.md");
+        var path = Repository.GetPath("docs/teach/writing-lessons.md");
         if (Environment.GetEnvironmentVariable("DYNAMOKV_REWRITE") == "1")
         {
             File.WriteAllText(path, LessonReference.ToMarkdown());
@@ -31,10 +31,10 @@ public sealed class LessonReferenceTests
         var keywords = FindKeywords(LessonGrammar.File.BuildJsonSchema())
             .Concat(FindKeywords(CheckGrammar.Check.BuildJsonSchema())).ToHashSet();
         var linked = FindKeywords(ScenarioGrammar.File.BuildJsonSchema())
-            .Intersect(FindNamedKeywords("docs/scenario-language.md"));
+            .Intersect(FindNamedKeywords("docs/reference/scenario-language.md"));
 
         Assert.Superset(new HashSet<string> { "about", "see", "first_node", "views_then", "staleness" }, keywords);
-        Assert.Empty(keywords.Except(FindNamedKeywords("docs/writing-lessons.md")).Except(linked));
+        Assert.Empty(keywords.Except(FindNamedKeywords("docs/teach/writing-lessons.md")).Except(linked));
     }
 
     [Fact]
@@ -52,8 +52,8 @@ public sealed class LessonReferenceTests
     [InlineData("- `first_node`:")]
     [InlineData("- `mistakes` (")]
     [InlineData("| `captions[].says` |")]
-    [InlineData("(scenario-language.md#by_hand)")]
-    [InlineData("(scenario-language.md#workloadrequest)")]
+    [InlineData("(../reference/scenario-language.md#by_hand)")]
+    [InlineData("(../reference/scenario-language.md#workloadrequest)")]
     public void Reference_covers_every_part_of_the_lesson_format(string expected) =>
         Assert.Contains(expected, LessonReference.ToMarkdown(), StringComparison.Ordinal);
 

@@ -11,7 +11,7 @@ namespace DynamoKv.Tests.Processes;
 
 /// <summary>
 /// Tests a rolling upgrade while the cluster grows and serves writes. Set DYNAMOKV_OLD_PROGRAM to the DynamoKv.Web.dll
-/// of an older build (docs/testing.md).
+/// of an older build (docs/contributing/testing.md).
 /// </summary>
 [Collection(ProcessCollection.Name)]
 [Slow]

@@ -13,7 +13,7 @@ public sealed class ScenarioSchemaTests
         AssertFileIsUpToDate("docs/scenario.schema.json", ScenarioSchema.ToJson());
 
     [Fact]
-    public void Checked_in_language_reference_matches_the_generated_reference() => AssertFileIsUpToDate("docs/scenario-language.md", ScenarioSchema.ToMarkdown());
+    public void Checked_in_language_reference_matches_the_generated_reference() => AssertFileIsUpToDate("docs/reference/scenario-language.md", ScenarioSchema.ToMarkdown());
 
     [Fact]
     public void Schema_lists_every_section_and_rejects_unknown_properties()

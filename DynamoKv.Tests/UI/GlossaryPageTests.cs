@@ -1,4 +1,4 @@
-// Tests that the glossary in the help matches docs/glossary.md.
+// Tests that the glossary in the help matches docs/reference/glossary.md.
 using DynamoKv.Tests.Architecture;
 using DynamoKv.Web.UI.Help;
 
@@ -9,7 +9,7 @@ public sealed class GlossaryPageTests
     [Fact]
     public void Every_row_of_the_glossary_document_becomes_an_entry()
     {
-        var rows = File.ReadAllLines(Repository.GetPath("docs/glossary.md")).Count(line => line.StartsWith("| **", StringComparison.Ordinal));
+        var rows = File.ReadAllLines(Repository.GetPath("docs/reference/glossary.md")).Count(line => line.StartsWith("| **", StringComparison.Ordinal));
 
         Assert.True(rows > 30);
         Assert.Equal(rows, Glossary.All.Count);

@@ -1,4 +1,4 @@
-# An example of homework. The format is described in docs/assignments.md.
+# An example of homework. The format is described in docs/reference/assignments.md.
 dynamokv_assignment: 1
 id: quorums-homework
 title: "Homework 2: Quorums"

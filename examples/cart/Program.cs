@@ -1,4 +1,4 @@
-// A shopping cart service. docs/writing-an-application.md explains it and shows how to run it.
+// A shopping cart service. docs/build/writing-an-application.md explains it and shows how to run it.
 using CartService;
 using DynamoKv.Client;
 using DynamoKv.Client.Mergeable;

@@ -4,7 +4,7 @@ using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Scenarios;
 
-/// <summary>Generates docs/scenario-language.md from the grammar.</summary>
+/// <summary>Generates docs/reference/scenario-language.md from the grammar.</summary>
 internal static class ScenarioReference
 {
     private const string Introduction = """
@@ -17,7 +17,7 @@ internal static class ScenarioReference
 
         Field names are case-insensitive, and unknown fields are errors. Files must be UTF-8, or UTF-16 with a byte \
         order mark ([text encodings](http-api.md#text-encodings)). This page and the \
-        [JSON Schema](scenario.schema.json) are generated from `DynamoKv.Engine/Simulator/Scenarios/Grammar`.
+        [JSON Schema](../scenario.schema.json) are generated from `DynamoKv.Engine/Simulator/Scenarios/Grammar`.
 
         Times are measured from the start of the run. An interval includes its start but not its end. Simultaneous \
         events run in this order: heals, fault injections, membership changes, client requests, timers, message \

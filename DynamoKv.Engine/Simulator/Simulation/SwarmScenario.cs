@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Simulation;
 
 /// <summary>
 /// Generates a random test scenario from a seed: a phase with clients and faults of all kinds, then a quiet phase with
-/// every node up and every fault healed. See docs/testing.md.
+/// every node up and every fault healed. See docs/contributing/testing.md.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class SwarmScenario

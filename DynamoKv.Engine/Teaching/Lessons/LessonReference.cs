@@ -4,11 +4,11 @@ using DynamoKv.Engine.Scenarios.Grammar;
 
 namespace DynamoKv.Engine.Lessons;
 
-/// <summary>Generates docs/writing-lessons.md from the lesson grammar.</summary>
+/// <summary>Generates docs/teach/writing-lessons.md from the lesson grammar.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class LessonReference
 {
-    private const string ScenarioPage = "scenario-language.md";
+    private const string ScenarioPage = "../reference/scenario-language.md";
 
     public static string ToMarkdown()
     {
@@ -41,20 +41,20 @@ public static class LessonReference
     private const string Introduction = """
         # Writing lessons
 
-        A lesson is a YAML file that contains a [scenario](scenario-language.md) and steps that guide a student \
+        A lesson is a YAML file that contains a [scenario](../reference/scenario-language.md) and steps that guide a student \
         through it. No programming is needed.
 
         1. Open `/lessons/edit` and adapt the example below. The editor shows errors and a preview as you type.
         2. Press *Test lesson*. This verifies that the `good` and `reveal` actions complete their steps, that no \
         check passes too early, and that each mistake triggers its own feedback. The test suite runs the same checks \
         on every lesson in the repository.
-        3. Press *Save* to publish the lesson on the server, where you can [teach](teaching.md), edit or delete it. \
+        3. Press *Save* to publish the lesson on the server, where you can [teach](run-a-class.md), edit or delete it. \
         With authentication enabled, this requires the `admin` scope. While a class is open, only \
-        [its teacher](teaching.md#protect-answers-and-lessons) can use the editor.
+        [its teacher](run-a-class.md#protect-answers-and-lessons) can use the editor.
 
-        Press *Play* to take the lesson as a student would. This also works on [the static site](site.md), which \
+        Press *Play* to take the lesson as a student would. This also works on [the static site](static-site.md), which \
         cannot save lessons. To share a lesson without a server, download it, and let students select \
-        *Open a lesson file* on the Lessons page, or include it in an [assignment](assignments.md). A lesson that is \
+        *Open a lesson file* on the Lessons page, or include it in an [assignment](../reference/assignments.md). A lesson that is \
         played from a file or an assignment does not count toward a class's results.
 
         To change a lesson, select *Edit* on its card or its answer sheet, and save it under the same `id`. Students \
@@ -130,7 +130,7 @@ public static class LessonReference
 
         ## Types
 
-        The tables use the [notation and types](scenario-language.md#types) of the scenario reference, plus \
+        The tables use the [notation and types](../reference/scenario-language.md#types) of the scenario reference, plus \
         [action](#actions), [check](#checks) and view. The views are {views}.
 
         """;

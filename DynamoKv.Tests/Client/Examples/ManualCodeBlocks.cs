@@ -6,7 +6,7 @@ namespace DynamoKv.Tests.Client.Examples;
 /// <summary>Extracts the fenced code blocks from the client's documentation.</summary>
 internal static partial class ManualCodeBlocks
 {
-    public const string ManualPage = "docs/writing-an-application.md";
+    public const string ManualPage = "docs/build/writing-an-application.md";
     public const string PackagePage = "DynamoKv.Client/README.md";
 
     public static string[] Read(string page, string language) =>

@@ -1,4 +1,4 @@
-// Checks the stored JSON against docs/mergeable-types.md, and the limits of each type.
+// Checks the stored JSON against docs/reference/mergeable-types.md, and the limits of each type.
 using DynamoKv.Client.Mergeable;
 using DynamoKv.Tests.Architecture;
 
@@ -74,7 +74,7 @@ public sealed class MergeableFormatTests
     private static T MergeExample<T>(string type, Func<BinaryData, T> parse)
         where T : IMergeableState<T>
     {
-        var lines = File.ReadLines(Repository.GetPath("docs/mergeable-types.md"))
+        var lines = File.ReadLines(Repository.GetPath("docs/reference/mergeable-types.md"))
             .Where(line => line.StartsWith($"{{\"type\":\"{type}\"", StringComparison.Ordinal))
             .ToArray();
         Assert.Equal(3, lines.Length);

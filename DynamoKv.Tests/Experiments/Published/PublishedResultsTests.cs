@@ -5,7 +5,7 @@ namespace DynamoKv.Tests.Experiments.Published;
 
 /// <summary>
 /// Runs short, fixed-seed versions of the experiments that reproduce published results. The full versions are run
-/// manually (docs/published-results.md).
+/// manually (docs/experiment/published-results.md).
 /// </summary>
 public sealed class PublishedResultsTests
 {

@@ -4,7 +4,7 @@ using DynamoKv.Tests.Architecture;
 namespace DynamoKv.Tests.Storage.Released;
 
 /// <summary>
-/// Data written by released versions. Each file is named after the commit that wrote it, and docs/testing.md describes
+/// Data written by released versions. Each file is named after the commit that wrote it, and docs/contributing/testing.md describes
 /// its contents.
 /// </summary>
 internal static class ReleasedFiles

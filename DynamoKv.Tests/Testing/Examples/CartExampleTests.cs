@@ -9,7 +9,7 @@ namespace DynamoKv.Tests.Testing.Examples;
 [Slow]
 public sealed class CartExampleTests(ExampleServer server) : IClassFixture<ExampleServer>
 {
-    private const string Page = "docs/testing-your-code.md";
+    private const string Page = "docs/build/testing-your-code.md";
 
     [Fact]
     public Task No_confirmed_item_is_lost() => Simulate.HuntAsync(runs: 100, async world =>

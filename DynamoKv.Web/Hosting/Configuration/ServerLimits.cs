@@ -2,7 +2,7 @@ using System.ComponentModel.DataAnnotations;
 
 namespace DynamoKv.Web.Hosting.Configuration;
 
-/// <summary>The settings in the "DynamoKv:Limits" section. docs/limits.md describes each limit.</summary>
+/// <summary>The settings in the "DynamoKv:Limits" section. docs/reference/limits.md describes each limit.</summary>
 public sealed record ServerLimits
 {
     public const int MaxRequestLineBytes = 4 * 1024;

@@ -118,7 +118,7 @@ public sealed class CsvHistoryTests
     [Fact]
     public void The_example_in_the_manual_has_siblings_and_no_stale_read()
     {
-        var recorded = Parse(File.ReadAllText(Repository.GetPath("docs/checking.md")).Split("```")[1]["csv".Length..]);
+        var recorded = Parse(File.ReadAllText(Repository.GetPath("docs/experiment/check-a-history.md")).Split("```")[1]["csv".Length..]);
 
         Assert.Contains(recorded.History.Rows, row => row.Seen.Length == 2);
         Assert.Equal(VerdictOutcome.Pass, recorded.CheckGuarantee("stale_reads").Verdict.Outcome);

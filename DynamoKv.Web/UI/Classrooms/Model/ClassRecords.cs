@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace DynamoKv.Web.UI.Classrooms.Model;
 
 /// <summary>
-/// Converts between a class state and its records in the archive. docs/formats.md describes the records. Their keys and
+/// Converts between a class state and its records in the archive. docs/reference/formats.md describes the records. Their keys and
 /// field names are a stored format, so renaming one requires a migration.
 /// </summary>
 internal static class ClassRecords
