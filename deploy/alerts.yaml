@@ -1,4 +1,4 @@
-# Prometheus alerting rules. Add this file to rule_files. See docs/operate/start-a-cluster.md#alerts for how to respond to each alert.
+# Prometheus alerting rules. Add this file to rule_files. See docs/operate/monitor.md#alerts for how to respond to each alert.
 groups:
   - name: dynamokv
     rules:

@@ -67,7 +67,7 @@ public sealed class MerkleDescentTests
                 found += RunDescent(CreateView(CreateForest(1, Leaves, keys)), CreateView(CreateForest(1, Leaves, []))).Leaves.Count;
             }
 
-            // The expected value is from protocol.md, section 6. The mean of 40 trials is well within 5% of that value.
+            // The mean of 40 trials is well within 5% of the expected value.
             var expected = Leaves * (1 - Math.Pow(1 - (1.0 / Leaves), differing));
             Assert.InRange(found / Trials, expected * 0.95, expected * 1.05);
         }

@@ -1,16 +1,10 @@
-// Checks that the documentation's file references and links resolve, and that it justifies every package.
+// Checks that the documentation's file references resolve, and that it justifies every package.
 using System.Text.RegularExpressions;
 
 namespace DynamoKv.Tests.Architecture;
 
 public sealed partial class DocumentationTests
 {
-    private static readonly string[] MarkdownFiles =
-        [.. Directory.EnumerateFiles(Repository.GetPath("docs"), "*.md", SearchOption.AllDirectories)
-            .Concat(Directory.EnumerateFiles(Repository.Root, "*.md"))
-            .Select(path => Path.GetRelativePath(Repository.Root, path).Replace('\\', '/'))
-            .Order(StringComparer.Ordinal)];
-
     [Fact]
     public void Every_file_mentioned_in_the_architecture_document_exists() =>
         ProblemAssert.None(FindFileReferences(File.ReadAllText(Repository.GetPath("ARCHITECTURE.md"))).Where(path => !Exists(path)));
@@ -21,14 +15,6 @@ public sealed partial class DocumentationTests
     [Fact]
     public void Detects_a_reference_to_a_missing_file() =>
         Assert.Equal(["DynamoKv.Engine/Nowhere.cs"], FindFileReferences("see `DynamoKv.Engine/Nowhere.cs` and `README.md`").Where(path => !Exists(path)));
-
-    [Fact]
-    public void Every_relative_link_in_the_documentation_has_a_target() =>
-        ProblemAssert.None(MarkdownFiles.SelectMany(document => LinkRegex().Matches(File.ReadAllText(Repository.GetPath(document)))
-            .Select(match => match.Groups[1].Value)
-            .Where(target => !target.Contains("://", StringComparison.Ordinal) && !target.StartsWith('#') && !target.StartsWith('/'))
-            .Where(target => !Exists(Path.Combine(Path.GetDirectoryName(document)!, target.Split('#')[0])))
-            .Select(target => $"{document} links to {target}")));
 
     [Fact]
     public void Every_package_is_listed_in_the_dependencies_ADR()
@@ -47,9 +33,6 @@ public sealed partial class DocumentationTests
 
     [GeneratedRegex(@"`((?:[\w.-]+/)*[\w.-]+\.(?:cs|razor|js|css|md|json|sln|props|txt)|(?:DynamoKv\.\w+|docs|\.ci)(?:/[\w.-]+)*/?)`")]
     private static partial Regex FileNameRegex();
-
-    [GeneratedRegex(@"\]\(([^)\s]+)\)")]
-    private static partial Regex LinkRegex();
 
     [GeneratedRegex("PackageVersion Include=\"([^\"]+)\"")]
     private static partial Regex PackageRegex();

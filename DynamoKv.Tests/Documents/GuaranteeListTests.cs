@@ -23,6 +23,6 @@ public sealed partial class GuaranteeListTests
     private static bool IsBrokenReference(string name) =>
         name.StartsWith("docs/", StringComparison.Ordinal) ? !File.Exists(Repository.GetPath(name)) : !TestNames.All.Contains(name);
 
-    [GeneratedRegex("`([A-Za-z]+(?:Tests|Stories)\\.\\w+|docs/[a-z-]+\\.md)`")]
+    [GeneratedRegex("`([A-Za-z]+(?:Tests|Stories)\\.\\w+|docs/[a-z/-]+\\.md)`")]
     private static partial Regex ReferenceRegex();
 }

@@ -15,7 +15,7 @@ namespace DynamoKv.Web.Wasm;
 /// <summary>Starts the static site, which runs the UI and the simulator in the browser without a server.</summary>
 internal static class StaticSiteHost
 {
-    /// <summary>Limits memory: this many events take about 320 MB in a browser (docs/reference/performance.md).</summary>
+    /// <summary>Limits memory: this many events take about 320 MB in a browser.</summary>
     private const long MaxLogEntries = 250_000;
 
     public static async Task RunAsync(string[] arguments)

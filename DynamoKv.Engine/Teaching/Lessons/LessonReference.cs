@@ -50,7 +50,7 @@ public static class LessonReference
         on every lesson in the repository.
         3. Press *Save* to publish the lesson on the server, where you can [teach](run-a-class.md), edit or delete it. \
         With authentication enabled, this requires the `admin` scope. While a class is open, only \
-        [its teacher](run-a-class.md#protect-answers-and-lessons) can use the editor.
+        [its teacher](protect-a-class.md#protect-answers-and-lessons) can use the editor.
 
         Press *Play* to take the lesson as a student would. This also works on [the static site](static-site.md), which \
         cannot save lessons. To share a lesson without a server, download it, and let students select \

@@ -1,5 +1,5 @@
 // Measures workbench performance in a real browser. Runs at small scale by default; set DYNAMOKV_MEASURE=1 to use the
-// sizes in docs/reference/performance.md and report the metrics.
+// full sizes and report the metrics.
 using System.Diagnostics;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;

@@ -1,10 +1,11 @@
 using System.Diagnostics;
 using DynamoKv.Client;
 using DynamoKv.Client.Mergeable;
+using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Client.Examples;
 
-/// <summary>Runs the manual's Python cart against a server, on keys that it shares with the .NET client.</summary>
+/// <summary>Runs the example Python cart against a server, on keys that it shares with the .NET client.</summary>
 [Slow]
 public sealed class PythonCartTests(ExampleServer server) : IClassFixture<ExampleServer>
 {
@@ -126,7 +127,7 @@ public sealed class PythonCartTests(ExampleServer server) : IClassFixture<Exampl
 
     private async Task<string> RunAsync(string key, string statements)
     {
-        var example = Assert.Single(ManualCodeBlocks.Read(ManualCodeBlocks.ManualPage, "python"));
+        var example = await File.ReadAllTextAsync(Repository.GetPath("examples/cart.py"), TestContext.Current.CancellationToken);
         string[] arguments = ["-c", $"{example}\n{Harness}\n{statements}", server.Address.AbsoluteUri, key];
         using var process = Process.Start(new ProcessStartInfo(Requires.Program("python3"), arguments)
         {

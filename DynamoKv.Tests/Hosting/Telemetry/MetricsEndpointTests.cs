@@ -19,7 +19,7 @@ namespace DynamoKv.Tests.Hosting.Telemetry;
 
 public sealed class MetricsEndpointTests : IDisposable
 {
-    /// <summary>The node metrics documented in operations.md, under their exported names.</summary>
+    /// <summary>The node metrics, under their exported names.</summary>
     private static readonly string[] DocumentedMetrics =
     [
         "dynamokv_operations_total", "dynamokv_operation_duration_seconds", "dynamokv_quorum_misses_total", "dynamokv_read_siblings",
