@@ -132,8 +132,8 @@ steps:
     text: |
       Each color shows the ranges of one of five equal nodes. Move the slider to change the number of tokens per node.
 
-      One random range can be huge or tiny. Many random ranges add up to nearly the same share for every node.
-    picture: { shows: ["80 ranges"] }
+      A few random ranges give uneven shares. With hundreds, the shares are nearly equal.
+    picture: { shows: ["20 ranges"] }
 
   - kind: do
     id: heavy

@@ -24,7 +24,7 @@ public sealed class FigureTests
     [InlineData("HintedHandoff", "(D, milk hint for C)", "nyyn")]
     [InlineData("MerkleTree", "4 of the 15", "nyyyyyyyy")]
     [InlineData("MerkleCost", "saves", "yyyyyn")]
-    [InlineData("Gossip", "12 of 12", "nnnnyy")]
+    [InlineData("Gossip", "11 of 11", "nnnny")]
     [InlineData("WriteBuffer", "(Use a buffer, 70 copies)", "nyn")]
     [InlineData("Cap", "(Bob puts eggs, error)", "yn")]
     public void The_slider_changes_the_outcome(string kind, string text, string pattern)

@@ -1,4 +1,3 @@
-using DynamoKv.Web.Api.Http.Errors;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms.Model;

@@ -1,6 +1,5 @@
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Lessons;
-using DynamoKv.Web.UI.Shared;
 using DynamoKv.Web.UI.Workbench.Player;
 
 namespace DynamoKv.Web.UI.Lessons;

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Lessons.Acts;
-using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Registry;

@@ -1,5 +1,3 @@
-using DynamoKv.Engine.Node.Buffering;
-
 namespace DynamoKv.Engine.Lessons.Steps;
 
 /// <summary>An interactive figure of one idea, which a step can show instead of the cluster.</summary>

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Practice;
-using DynamoKv.Web.UI.Shared;
 using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Shared.Texts;
 

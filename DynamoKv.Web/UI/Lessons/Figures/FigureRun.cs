@@ -1,6 +1,5 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Practice;
-using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 

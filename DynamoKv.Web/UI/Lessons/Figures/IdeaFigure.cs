@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Shared.Texts;
 
 namespace DynamoKv.Web.UI.Lessons.Figures;
 

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Practice;
-using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Shared.Texts;
 using DynamoKv.Web.UI.Workbench.Views.Ring;
 
@@ -14,7 +13,7 @@ internal static class PlacementFigures
         IdeaFigure.Over([3, 4, 5, 6, 7], FigureText.AddNode, 5, PaintMoves);
 
     public static IdeaFigure VirtualNodes { get; } =
-        IdeaFigure.Over([1, 4, 16, 64, 256], FigureText.Tokens, 16, PaintShares);
+        IdeaFigure.Over([1, 4, 16, 64, 256], FigureText.Tokens, 4, PaintShares);
 
     private static HashRing BuildRing(int nodes, int tokens) =>
         HashRing.Build(PaperNotation.Nodes(nodes).Select(node => new RingMember(node, tokens)), new());

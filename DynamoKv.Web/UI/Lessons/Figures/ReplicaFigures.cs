@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Projections;
 using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Shared.Texts;
 
@@ -45,7 +44,7 @@ internal static class ReplicaFigures
         foreach (var (index, node) in after.Nodes.Values.Index())
         {
             var (card, isLost) = (PlaceCard(index, 5), node.Condition == NodeCondition.Down);
-            canvas.Card(card, node.Id, FigureRun.ValueOf(node), isLost ? FigureText.DiskLost : "", isLost ? Failed : "ink-quiet");
+            canvas.Card(card, node.Id, FigureRun.ValueOf(before.Nodes[node.Id]), isLost ? FigureText.DiskLost : "", isLost ? Failed : "ink-quiet", isLost);
             if (FigureRun.ValueOf(before.Nodes[node.Id]) is not null)
             {
                 PointAt(canvas, 170, card);

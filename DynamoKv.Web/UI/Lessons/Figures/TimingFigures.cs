@@ -1,4 +1,3 @@
-using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Shared.Texts;
 
 namespace DynamoKv.Web.UI.Lessons.Figures;
@@ -11,7 +10,7 @@ internal static class TimingFigures
     public static IdeaFigure Staleness { get; } =
         IdeaFigure.Over([20, 100, 180, 260, 340, 420], FigureText.ReadAfter, 180, PaintStaleness);
 
-    public static IdeaFigure Gossip { get; } = IdeaFigure.Over([0, 1, 2, 3, 4, 5], FigureText.Rounds, 2, PaintGossip);
+    public static IdeaFigure Gossip { get; } = IdeaFigure.Over([0, 1, 2, 3, 4], FigureText.Rounds, 2, PaintGossip);
 
     public static IdeaFigure WriteBuffer { get; } = IdeaFigure.Over(FlushSeconds, FigureText.FlushEvery, 3, PaintBuffer);
 
@@ -54,13 +53,13 @@ internal static class TimingFigures
 
     private static void PaintGossip(FigureCanvas canvas, int rounds)
     {
-        const int NodeCount = 12;
+        const int NodeCount = 11;
         using var run = new FigureRun($$"""
-            cluster: { nodes: {{NodeCount - 1}}, ring: { tokens: 1 }, gossip: { every: 1s }, anti_entropy: off }
+            cluster: { nodes: {{NodeCount}}, ring: { tokens: 1 }, gossip: { every: 1s }, anti_entropy: off }
             network: { latency: 300ms }
             faults: [ { id: news, at: 2s, join: { node: L, tokens: 1 } } ]
             """);
-        var nodes = run.RunTo(2_010 + (rounds * 1_000)).Nodes.Keys.ToList();
+        var nodes = run.RunTo(2_010 + (rounds * 1_000)).Nodes.Keys.Take(NodeCount).ToList();
         var learned = run.Log.Where(entry => entry is { What: TraceEvent.PlacementChanged, At.SinceStart.TotalSeconds: >= 2 })
             .DistinctBy(entry => entry.Node).ToDictionary(entry => entry.Node!.Value, entry => entry.At);
         foreach (var node in nodes)

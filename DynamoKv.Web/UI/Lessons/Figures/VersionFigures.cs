@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Practice;
-using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Shared.Texts;
 
 namespace DynamoKv.Web.UI.Lessons.Figures;
@@ -38,8 +37,8 @@ internal static class VersionFigures
             Instant.After(TimeSpan.FromSeconds(write.Stamp)))).Siblings[0].ValueAsText();
         canvas.Drawing.Arrow(new(4, 68), new(336, 68), "ink-quiet");
         canvas.Drawing.Arrow(new(4, 146), new(336, 146), "ink-quiet");
-        canvas.Drawing.Text(new(4, 12), FigureText.RealTime, PictureFont.Bold);
-        canvas.Drawing.Text(new(4, 208), FigureText.Timestamp, PictureFont.Bold);
+        canvas.Drawing.Text(new(4, 54), FigureText.RealTime, PictureFont.Bold);
+        canvas.Drawing.Text(new(4, 210), FigureText.Timestamp, PictureFont.Bold);
         foreach (var (index, (node, value, real, stamp)) in writes.Index())
         {
             var isKept = value == winner;
@@ -49,12 +48,12 @@ internal static class VersionFigures
             canvas.Value(new(from, 52), value);
             canvas.Drawing.Arrow(new(from, 68), new(to, 145), ink);
             canvas.Value(new(to, 163), value, isKept ? "" : "is-old");
-            canvas.Heading(to, 185, outcome, ink);
+            canvas.Heading(to, 185, TextTemplate.Format(FigureText.StampOutcome, stamp, outcome), ink);
             canvas.Rows.Add((value, TextTemplate.Format(FigureText.Stamped, real, stamp, outcome)));
         }
 
         canvas.Result = winner == canvas.Rows[^1].Name ? FigureText.SkewHarmless : FigureText.SkewLoses;
 
-        static double ToX(double seconds) => 165 + ((seconds - 10) * 29);
+        static double ToX(double seconds) => 165 + ((seconds - 10) * 27);
     }
 }
