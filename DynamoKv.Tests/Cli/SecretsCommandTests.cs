@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Cli;
+using DynamoKv.Web.Cli.Provisioning;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -36,6 +37,17 @@ public sealed class SecretsCommandTests : IDisposable
             Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(files["ignore.token"]))),
             files[Prefix + "Tokens__0__Sha256"]);
         Assert.Equal("*\n", files[".gitignore"]);
+    }
+
+    [Fact]
+    public void Reports_a_cryptography_failure_and_leaves_the_folder_empty()
+    {
+        var (code, message) =
+            SecretsCommand.CreateOrUpgrade(Secrets, _ => throw new CryptographicException("Not supported."));
+
+        Assert.Equal(1, code);
+        Assert.Matches(@"^Cannot create the node-to-node TLS certificate.*: Not supported\. Run ", message);
+        Assert.Empty(ReadFiles(Secrets));
     }
 
     [Fact]

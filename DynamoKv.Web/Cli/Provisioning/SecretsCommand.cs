@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Security.Cryptography;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli.Provisioning;
@@ -26,7 +27,7 @@ internal sealed class SecretsCommand : OfflineCommand
 
         Exit codes:
           0   The secrets were created or upgraded.
-          1   The folder is not empty or cannot be written.
+          1   The folder is not empty or cannot be written, or the certificate cannot be created.
           2   An argument is invalid.
         """;
 
@@ -42,14 +43,14 @@ internal sealed class SecretsCommand : OfflineCommand
             throw new SettingException(FormatArgumentCountError(result));
         }
 
-        var (code, message) = CreateOrUpgrade(Path.GetFullPath(path));
+        var (code, message) = CreateOrUpgrade(Path.GetFullPath(path), ECDsa.Create);
         await (code == ExitCodes.Success ? context.Output : context.Error).WriteLineAsync(message);
         return code;
     }
 
-    private static (int Code, string Message) CreateOrUpgrade(string path)
+    internal static (int Code, string Message) CreateOrUpgrade(string path, Func<ECCurve, ECDsa> createKey)
     {
-        var folder = new SecretsFolder(path);
+        var folder = new SecretsFolder(path, createKey);
         try
         {
             if (folder.HasOldFileNames)
@@ -80,6 +81,12 @@ internal sealed class SecretsCommand : OfflineCommand
         {
             return (ExitCodes.Failure,
                 $"Cannot write the secrets to {path}. Specify a writable folder that you own. ({error.Message})");
+        }
+        catch (CryptographicException error)
+        {
+            return (ExitCodes.Failure,
+                "Cannot create the node-to-node TLS certificate, because this system's cryptography library failed: "
+                + $"{error.Message.TrimEnd('.')}. Run the command on another machine, and copy the folder from there.");
         }
     }
 

@@ -9,7 +9,8 @@ namespace DynamoKv.Web.Cli.Provisioning;
 /// Writes the files that a node reads from DYNAMOKV_SECRETS. The cluster secret is always written last, so a folder
 /// that contains it is complete.
 /// </summary>
-internal sealed class SecretsFolder(string path)
+/// <param name="createKey">Generates the private key of the certificate.</param>
+internal sealed class SecretsFolder(string path, Func<ECCurve, ECDsa> createKey)
 {
     public const string TokenFile = "ignore.token";
 
@@ -43,7 +44,7 @@ internal sealed class SecretsFolder(string path)
     public bool IsEmpty => !Directory.Exists(path)
         || Directory.GetFileSystemEntries(path).All(entry => Path.GetFileName(entry) is ".gitignore" or ".DS_Store");
 
-    /// <summary>Fills an empty folder with new secrets. If a write fails, the folder is emptied again.</summary>
+    /// <summary>Fills an empty folder with new secrets. If a step fails, the folder is emptied again.</summary>
     public void Create()
     {
         SecretPermissions.CreatePrivateFolder(path);
@@ -57,7 +58,7 @@ internal sealed class SecretsFolder(string path)
             AddCertificate();
             WriteSetting(ClusterSecretFile, CreateSecret());
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or CryptographicException)
         {
             string[] files = [ClusterSecretFile, CertificateFile, KeyFile, TokenScopesFile, TokenHashFile, TokenFile];
             Array.ForEach(files, name => File.Delete(GetPath(name)));
@@ -68,7 +69,7 @@ internal sealed class SecretsFolder(string path)
     /// <summary>Adds a self-signed certificate that all nodes share. It also serves as their CA.</summary>
     public void AddCertificate()
     {
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var key = createKey(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=dynamokv", key, HashAlgorithmName.SHA256);
 
         // During a renewal, nodes trust two certificates with the same name, which only the key ID distinguishes.
