@@ -2,6 +2,7 @@ using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Web.Hosting.ScenarioNodes;
 using DynamoKv.Web.RealRuns.Evidence;
 using DynamoKv.Web.RealRuns.Faults;
 using DynamoKv.Web.RealRuns.Processes;
@@ -47,6 +48,8 @@ internal static class RealScenarioRunner
         ScenarioFile file, ulong seed, Action<TimeSpan>? onAdvanced,
         Action<IScenarioCluster, RealRunClock, RealRunObservations>? inspect, CancellationToken cancellationToken)
     {
+        PreciseWait.RequestFineResolution();
+
         // Planning simulates the scenario, which can take long and cannot be canceled.
         var timeline = await Task.Run(() => FaultTimeline.Resolve(file, seed), cancellationToken)
             .WaitAsync(cancellationToken);

@@ -3,6 +3,7 @@ using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Hosting.ScenarioNodes;
 using DynamoKv.Web.RealRuns;
 using DynamoKv.Web.RealRuns.Calibration;
 using DynamoKv.Web.RealRuns.Faults;
@@ -17,7 +18,18 @@ internal sealed class RealRunPreparation(RunArguments arguments, TextWriter erro
         Print(sources, "", RealScenarioRunner.FindProblems) == 0;
 
     /// <summary>Prints the accepted differences between real runs of the scenarios and their simulation.</summary>
-    public void PrintNotes(IEnumerable<ScenarioSource> sources) => Print(sources, "Note: ", RealRunSupport.FindNotes);
+    public void PrintNotes(IEnumerable<ScenarioSource> sources)
+    {
+        Print(sources, "Note: ", RealRunSupport.FindNotes);
+        if (OperatingSystem.IsWindows())
+        {
+            PreciseWait.RequestFineResolution();
+            var resolution = PreciseWait.MeasureResolution(TimeProvider.System, PreciseWait.Block).TotalMilliseconds;
+            errors.WriteLine(
+                FormattableString.Invariant($"Note: The shortest wait on this machine takes {resolution:0.0} ms. ")
+                + "Each network and disk delay can be about that much longer than the scenario specifies.");
+        }
+    }
 
     /// <summary>Calibrates the only scenario and saves the result. Returns null after printing an error.</summary>
     public async Task<ScenarioSource?> CalibrateAsync(

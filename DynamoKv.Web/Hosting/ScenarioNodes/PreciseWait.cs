@@ -8,6 +8,35 @@ namespace DynamoKv.Web.Hosting.ScenarioNodes;
 /// </summary>
 internal static class PreciseWait
 {
+    private const int ResolutionSamples = 21;
+
+    /// <summary>
+    /// On Windows, lowers the timer interval from about 16 ms to 1 ms until the process exits. Unlike a high-resolution
+    /// timer object, this also applies to the timeouts of locks and events, which the longer delays use.
+    /// </summary>
+    public static void RequestFineResolution()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            _ = BeginTimerPeriod(1); // MeasureResolution reveals a request that Windows refused or ignored.
+        }
+    }
+
+    /// <summary>Returns the median duration of a wait that is shorter than any timer interval of Windows.</summary>
+    public static TimeSpan MeasureResolution(TimeProvider time, Action<TimeSpan> block)
+    {
+        var samples = new TimeSpan[ResolutionSamples];
+        for (var index = 0; index < samples.Length; index++)
+        {
+            var start = time.GetTimestamp();
+            block(TimeSpan.FromMicroseconds(100));
+            samples[index] = time.GetElapsedTime(start);
+        }
+
+        Array.Sort(samples);
+        return samples[samples.Length / 2];
+    }
+
     /// <summary>Blocks for at least the given time. Windows rounds it up to its timer resolution.</summary>
     public static void Block(TimeSpan duration)
     {
@@ -33,4 +62,8 @@ internal static class PreciseWait
     [DllImport("kernel32", EntryPoint = "Sleep")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
     private static extern void SleepMilliseconds(uint milliseconds);
+
+    [DllImport("winmm", EntryPoint = "timeBeginPeriod")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    private static extern uint BeginTimerPeriod(uint milliseconds);
 }

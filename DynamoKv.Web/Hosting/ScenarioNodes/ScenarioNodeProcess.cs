@@ -11,6 +11,7 @@ internal static class ScenarioNodeProcess
     {
         // A terminal sends Ctrl+C to the nodes too, but the parent must stop them, in its own order.
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, signal => signal.Cancel = true);
+        PreciseWait.RequestFineResolution();
         var file = ScenarioNodeSettings.ReadScenario(node.ScenarioPath);
         var settings = ScenarioNodeSettings.Create(node, file.Cluster);
         await using var app = ScenarioNodeApplication.Build(node, file, settings, logsToConsole: true);
