@@ -15,7 +15,7 @@ internal static class CommandLine
     private static readonly ParserConfiguration ParserSettings =
         new() { ResponseFileTokenReplacer = null, EnablePosixBundling = false };
 
-    private static readonly Dictionary<string, string> SimulatorSwitchMappings = new()
+    internal static readonly Dictionary<string, string> SimulatorSwitchMappings = new()
     {
         ["--port"] = PortKey,
         ["--data"] = $"{ServerOptions.SectionName}:Simulation:DataFolder",

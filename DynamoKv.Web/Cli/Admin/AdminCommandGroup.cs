@@ -38,7 +38,7 @@ internal sealed class AdminCommandGroup : Command
         CreateTextOption("--check", "Verify an existing backup file, backup folder or export. Nothing is written."),
         CliOptions.CreateFlag("--export",
             "Export the whole cluster's data instead of backing up one node. Deleted keys are not included."),
-        CreateTextOption("--prefix", "With --export, include only keys that start with this prefix."),
+        CreateTextOption("--prefix", "With --export, include only keys that start with this prefix. Default: all keys."),
         CliOptions.CreateFlag("--partial",
             "Save the readable data even if rows are corrupt or, with --export, members are unreachable."));
 
@@ -46,8 +46,9 @@ internal sealed class AdminCommandGroup : Command
         "Merge a backup into a stopped node (--id, --data), or import an export into a running cluster (--url).",
         BackupCommands.RestoreAsync,
         CreateTextOption("--file", "Backup or export file to read, or - for standard input. Required."),
-        CreateTextOption("--id", "Name of the stopped node."),
-        CreateTextOption("--data", "Data folder of the stopped node. The database is <folder>/<id>/replica.db."),
+        CreateTextOption("--id", "Name of the stopped node. Required for a node backup."),
+        CreateTextOption("--data",
+            "Data folder of the stopped node. The database is <folder>/<id>/replica.db. Required for a node backup."),
         CliOptions.CreateFlag(RestoreMessages.OverrideOption,
             "Restore the backup even if doing so may bring back deleted keys "
             + "whose tombstones have already been reaped."),
@@ -80,7 +81,9 @@ internal sealed class AdminCommandGroup : Command
     private static AdminCommand[] CreateChangeCommands() =>
     [
         new("plan", "Show the planned membership changes. With 'join' or 'leave', add that change to the plan first.",
-            AdminChangeCommands.PlanAsync, CreateTextOption("--tokens", "Number of ring tokens for the joining node."), CreateRackOption())
+            AdminChangeCommands.PlanAsync,
+            CreateTextOption("--tokens", "Number of ring tokens for the joining node. Default: the median of the members."),
+            CreateRackOption("none"))
         {
             ArgumentSyntax = "[join <id> <address> | leave <id>]",
             Arguments =
@@ -91,7 +94,8 @@ internal sealed class AdminCommandGroup : Command
             },
         },
         new("replace", "Replace a permanently failed member with a new node.", AdminDeadNodeCommands.ReplaceAsync, CreateConfirmOption(),
-            CreateTextOption("--tokens", "Number of ring tokens for the new node. Default: the same as the failed node."), CreateRackOption())
+            CreateTextOption("--tokens", "Number of ring tokens for the new node. Default: the same as the failed node."),
+            CreateRackOption("the same as the failed node"))
         {
             CreateRequiredArgument("dead", "Name of the failed node."),
             CreateRequiredArgument("new", "Name of the new node."),
@@ -118,7 +122,8 @@ internal sealed class AdminCommandGroup : Command
             CreateTextOption("--with", "Name of the member to compare with. Default: all other members.")),
     ];
 
-    private static Option<string> CreateRackOption() => CreateTextOption("--rack", "Rack (failure domain) of the new node.");
+    private static Option<string> CreateRackOption(string defaultRack) =>
+        CreateTextOption("--rack", $"Rack (failure domain) of the new node. Default: {defaultRack}.");
 
     private static Option<string> CreateConfirmOption() =>
         CreateTextOption("--confirm", "Name of the failed node, repeated as confirmation. Default: prompt for the name.");

@@ -53,7 +53,7 @@ internal sealed class CheckCommand : OfflineCommand
 
     private readonly Option<string>[] _columnOptions =
         [.. CsvColumns.Select(column => CliOptions.CreateString(
-            $"--{column}", "column", $"Name or number of the CSV column '{column}'."))];
+            $"--{column}", "column", $"Name or number of the CSV column '{column}'. Default: detected from the header."))];
 
     public CheckCommand()
         : base("check", "Check a recorded history from any system for consistency violations.")

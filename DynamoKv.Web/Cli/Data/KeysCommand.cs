@@ -2,7 +2,7 @@ namespace DynamoKv.Web.Cli.Data;
 
 /// <summary>The 'keys' command, which prints the live keys as they arrive.</summary>
 internal sealed class KeysCommand() : DataCommand(
-    "keys", "List keys.", CliOptions.CreateString("--prefix", "text", "List only the keys that start with this text."))
+    "keys", "List keys.", CliOptions.CreateString("--prefix", "text", "List only the keys that start with this text. Default: all keys."))
 {
     protected override string UsageNotes => """
         Prints one key per line. A key that contains control characters, starts with a double quote, or starts

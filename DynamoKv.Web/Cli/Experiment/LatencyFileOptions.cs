@@ -12,7 +12,7 @@ internal sealed class LatencyFileOptions
     private readonly Dictionary<string, Option<string>> _columnOptions = LatencySamples.LegNames.ToDictionary(
         leg => leg,
         leg => CliOptions.CreateString(
-            LatencyCsvOptions.GetColumnOption(leg), "column", $"Name or number of the CSV column '{leg}', for 'pbs'."));
+            LatencyCsvOptions.GetColumnOption(leg), "column", $"Name or number of the CSV column '{leg}', for 'pbs'. Default: detected from the header."));
 
     public Option[] All => [_unitOption, .. _columnOptions.Values];
 

@@ -20,7 +20,7 @@ internal sealed class RunCommand : OfflineCommand
         CliOptions.CreatePositiveInteger("--repeat", 1_000_000, "Number of seeds to run. Default: the value in the scenario file.");
 
     private readonly Option<string> _cellOption = CliOptions.CreateString("--cell", "name",
-        "Run only one cell of the sweep, named as in the results table, such as 'r = 1, w = 2'.");
+        "Run only one cell of the sweep, named as in the results table, such as 'r = 1, w = 2'. Default: all cells.");
 
     private readonly Option<string> _outputFolderOption = CliOptions.CreateString("--out", "folder",
         "Write the event log, history, verdicts, CSV files, plots and an HTML replay to this folder.");
@@ -40,7 +40,7 @@ internal sealed class RunCommand : OfflineCommand
         "Number of runs to execute in parallel. Default: the number of processors.");
 
     private readonly Option<(int, int)?> _shardOption = CliOptions.Create("--shard", "i/n",
-        "Run only shard i of n. Use 'dynamokv merge' to combine the results folders.", ParseShard);
+        "Run only shard i of n. Use 'dynamokv merge' to combine the results folders. Default: all runs.", ParseShard);
 
     private readonly Option<bool> _realOption = CliOptions.CreateFlag("--real",
         "Run the nodes as real processes on this machine, one run at a time, instead of simulating them.");

@@ -10,10 +10,12 @@ namespace DynamoKv.Web.Cli.Run;
 internal static class SweepMetricsOption
 {
     public static Option<ImmutableArray<string>?> CreateExperimentOption() =>
-        Create("Comma-separated metrics to print and plot for a scenario's sweep. The metrics are listed below.");
+        Create("Comma-separated metrics to print and plot for a scenario's sweep. The metrics are listed below. "
+            + $"Default: {string.Join(", ", SweepExperiment.UsualFigures)}.");
 
     public static Option<ImmutableArray<string>?> CreateRunOption() =>
-        Create("Comma-separated metrics to plot for a sweep. 'dynamokv experiment --help' lists them.");
+        Create("Comma-separated metrics to plot for a sweep. 'dynamokv experiment --help' lists them. "
+            + $"Default: {string.Join(", ", SweepExperiment.UsualFigures)}.");
 
     /// <summary>Replaces each "assert_{id}" with the full metric names of the matching assertions.</summary>
     /// <exception cref="SettingException">No scenario has such an assertion.</exception>

@@ -9,11 +9,24 @@ internal sealed record ReplicationSection
     /// <summary>The options of a real node that has no settings.</summary>
     public static readonly NodeOptions Defaults = NodeOptions.AllFeatures with { Reaping = ReapingOptions.OfRealNode };
 
+    /// <summary>Use sloppy quorums unless a request specifies otherwise. All members must agree.</summary>
     public bool Sloppy { get; init; } = true;
+
+    /// <summary>
+    /// Whether a read repairs stale replicas after responding, before, or never. All members must agree.
+    /// </summary>
     [AllowedValues("async", "sync", "off")] public string ReadRepair { get; init; } = "async";
+
+    /// <summary>How long a fallback node keeps an undelivered hint. All members must agree.</summary>
     public TimeSpan? HintLifetime { get; init; }
+
+    /// <summary>Time between two anti-entropy exchanges.</summary>
     public TimeSpan? AntiEntropyInterval { get; init; }
+
+    /// <summary>Maximum rate at which a node sends keys during a membership change. Default: no limit.</summary>
     [Range(1, 100_000_000)] public int? TransferKeysPerSecond { get; init; }
+
+    /// <summary>How long a tombstone is kept before it can be reaped. All members must agree.</summary>
     public TimeSpan? TombstoneGrace { get; init; }
 
     public static ReplicationSection From(NodeOptions node) => new()
