@@ -1,21 +1,28 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
+using DynamoKv.Tests.UI;
+using DynamoKv.Tests.UI.Workbench.Views;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Home;
 using DynamoKv.Web.UI.Settings;
 using DynamoKv.Web.UI.Workbench.Player;
+using DynamoKv.Web.UI.Workbench.Views;
 using DynamoKv.Web.UI.Workbench.Views.Ring;
 using DynamoKv.Web.UI.Workbench.Views.Ring.Animation;
+using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
+using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI;
 
 /// <summary>
-/// A base class for bUnit tests. Provides an in-memory simulation that has already run for a few seconds.
+/// A base class for bUnit tests. A test either calls <see cref="StartCluster"/> or uses the main run, which has a
+/// workload and has already run for a few seconds. See docs/build/component-tests.md.
 /// </summary>
+[Trait("Kind", "Component")]
 public abstract class ComponentTestBase(bool usesCarts = false) : IAsyncLifetime
 {
     internal SessionTestHarness Harness { get; } = new(usesCarts: usesCarts);
@@ -31,19 +38,6 @@ public abstract class ComponentTestBase(bool usesCarts = false) : IAsyncLifetime
     public virtual ValueTask InitializeAsync()
     {
         BunitContext.JSInterop.Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/motion.js").Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/bands.js").Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/size.js").Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/nodes.js").Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/page.js").Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/settings.js").Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/editor.js").Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/flow.js").Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/export.js").Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/class.js").Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/brush.js").Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/wall.js").Mode = JSRuntimeMode.Loose;
-        BunitContext.JSInterop.SetupModule("./js/board.js").Mode = JSRuntimeMode.Loose;
         BunitContext.Services.AddPageServices();
         BunitContext.Services.AddSingleton<IVisitorAccessor>(Visitor);
         BunitContext.Services.AddSingleton<IRunRegistry>(Harness.Runs);
@@ -59,6 +53,20 @@ public abstract class ComponentTestBase(bool usesCarts = false) : IAsyncLifetime
         Viewer.Dispose();
         await BunitContext.DisposeAsync();
         Harness.Dispose();
+    }
+
+    /// <summary>Starts an empty cluster without a workload. Its nodes are named A, B, C and so on.</summary>
+    private protected SimulatedCluster StartCluster(int nodes, bool sloppy = true) => new(Harness.Runs, nodes, sloppy);
+
+    /// <summary>Renders a view of the Lab at the cluster's latest event, with a key selected.</summary>
+    private protected IRenderedComponent<TView> RenderView<TView>(SimulatedCluster cluster, string key)
+        where TView : IComponent
+    {
+        using var viewer = new RunViewer(cluster.Session, Harness.Time, startAt: long.MaxValue);
+        var selection = new Selection { Key = Key.Of(key) };
+        var context = new ViewContext(cluster.Session, viewer.State, selection, new RecordingViewHost());
+        return BunitContext.Render<TView>(with => Assert.True(
+            with.TryAdd(nameof(RingView.Context), context), $"{typeof(TView).Name} is not a view of the Lab."));
     }
 
     /// <summary>Renders the home page with all tools enabled.</summary>

@@ -18,10 +18,9 @@ namespace DynamoKv.Tests.UI;
 /// </summary>
 /// <param name="options">The limits of the live view, or null for the defaults.</param>
 /// <param name="quorum">N, R and W, or null for the defaults. Setting a quorum disables fault injection.</param>
+[Trait("Kind", "Component")]
 public abstract class LivePageTestBase(LiveOptions? options = null, Quorum? quorum = null) : IAsyncLifetime
 {
-    private static readonly string[] ScriptModules = ["motion", "nodes", "page", "settings", "flow", "export", "class"];
-
     private protected LiveClusterHarness Harness { get; } =
         quorum is null ? new(options, LiveClusterHarness.N2) : new(LiveClusterHarness.DefaultNodeOptions with { Quorum = quorum }, options ?? LiveClusterHarness.FastLiveOptions);
 
@@ -35,11 +34,6 @@ public abstract class LivePageTestBase(LiveOptions? options = null, Quorum? quor
     public async ValueTask InitializeAsync()
     {
         BunitContext.JSInterop.Mode = JSRuntimeMode.Loose;
-        foreach (var script in ScriptModules)
-        {
-            BunitContext.JSInterop.SetupModule($"./js/{script}.js").Mode = JSRuntimeMode.Loose;
-        }
-
         BunitContext.Services.AddPageServices();
         BunitContext.Services.AddSingleton<IVisitorAccessor>(Visitor);
         BunitContext.Services.AddSingleton<IRunRegistry>(new LiveRunRegistry(Harness[LocalNodeId]));

@@ -6,6 +6,7 @@ using DynamoKv.Web.UI.Shared;
 
 namespace DynamoKv.Tests.UI.Lessons;
 
+[Trait("Kind", "Component")]
 public sealed class LessonPhraseTests : IDisposable
 {
     private static readonly ClusterSnapshot Cluster =

@@ -5,6 +5,7 @@ using DynamoKv.Web.UI.Shared.Charts;
 
 namespace DynamoKv.Tests.UI.Shared;
 
+[Trait("Kind", "Component")]
 public sealed class XyChartTests
 {
     private static readonly Plot LatencyPlot = new()
