@@ -1,5 +1,4 @@
 using System.Reflection;
-using DynamoKv.Tests.UI;
 using Xunit.v3;
 
 namespace DynamoKv.Tests.Architecture;

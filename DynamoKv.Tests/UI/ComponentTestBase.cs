@@ -1,7 +1,6 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Tests.UI;
 using DynamoKv.Tests.UI.Workbench.Views;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Registry;

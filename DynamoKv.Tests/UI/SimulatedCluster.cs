@@ -1,7 +1,5 @@
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Simulation;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.Sessions.Contracts;
 using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Tests.UI;

@@ -1,5 +1,3 @@
-using DynamoKv.Web.UI.Shared.Texts;
-
 namespace DynamoKv.Web.UI.Lessons.Figures;
 
 /// <summary>Figures that show how a Merkle tree locates differences, and what that costs.</summary>

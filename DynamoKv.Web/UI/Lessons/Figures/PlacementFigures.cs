@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Practice;
-using DynamoKv.Web.UI.Shared.Texts;
 using DynamoKv.Web.UI.Workbench.Views.Ring;
 
 namespace DynamoKv.Web.UI.Lessons.Figures;

@@ -1,6 +1,3 @@
-using DynamoKv.Web.UI.Shared.Drawings;
-using DynamoKv.Web.UI.Shared.Texts;
-
 namespace DynamoKv.Web.UI.Lessons.Figures;
 
 /// <summary>Figures that show which nodes hold a write.</summary>

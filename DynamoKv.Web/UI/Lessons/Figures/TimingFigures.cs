@@ -1,5 +1,3 @@
-using DynamoKv.Web.UI.Shared.Texts;
-
 namespace DynamoKv.Web.UI.Lessons.Figures;
 
 /// <summary>Figures that show how long information takes to spread or to reach a disk.</summary>

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Practice;
-using DynamoKv.Web.UI.Shared.Texts;
 
 namespace DynamoKv.Web.UI.Lessons.Figures;
 
