@@ -45,8 +45,10 @@ internal static class CartServiceCheck
             Task ExpectAsync(string[] expected) => Poll.UntilNoProblemAsync(async () =>
             {
                 using var response = await http.GetAsync("/carts/ann", cancellationToken);
-                return response.IsSuccessStatusCode
-                    && expected.SequenceEqual(await response.Content.ReadFromJsonAsync<string[]>(cancellationToken) ?? [])
+                var actual = response.IsSuccessStatusCode
+                    ? await response.Content.ReadFromJsonAsync<string[]>(cancellationToken)
+                    : null;
+                return actual is not null && expected.SequenceEqual(actual)
                     ? null
                     : $"The cart does not contain exactly the {expected.Length} expected items.";
             }, cancellationToken);
