@@ -57,6 +57,7 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
             await MonitoredBrowserPage.OpenAsync(fixture, $"/?run={fixture.Runs.Create(null).Name}");
         var page = watched.Page;
         await HomePageDriver.WaitUntilLoadedAsync(page);
+        await PictureGeometry.WaitUntilSettledAsync(page);
 
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new Regex("^Node E:") }).PressAsync("Enter");
         var crash = HomePageDriver.GetButton(page.GetByLabel("Actions for node E"), "Crash");

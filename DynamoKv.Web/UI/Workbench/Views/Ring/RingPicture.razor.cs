@@ -146,7 +146,9 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
     {
         var hasActions = CanPartition
             || (State.Snapshot.Nodes.TryGetValue(node, out var view) && GetOptions(view).Length > 0);
-        (_menuNode, _shouldFocusMenu) = (hasActions ? node : null, hasActions);
+        // A new menu requests the focus itself, because an earlier render can complete before the menu exists.
+        _shouldFocusMenu = _menuNode == node;
+        _menuNode = hasActions ? node : null;
         return NodeSelected.InvokeAsync(node);
     }
 
