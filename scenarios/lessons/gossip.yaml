@@ -109,9 +109,9 @@ steps:
     title: "How fast does news spread?"
     figure: gossip
     text: |
-      In this larger cluster, A is told to add a node. In each round, every node starts an exchange with one peer, and answers any others. Dashed nodes do not know about the change yet.
+      In this larger cluster, A is told to add a node. Once per second, every node starts an exchange with one peer. It also responds to other peers. Dashed nodes do not know about the change yet.
 
-      Move the slider. Every node that learns the news also spreads it, so a few rounds are enough.
+      Move the slider. Every node that learns the news also spreads it, so a few seconds are enough.
     picture: { shows: ["6 of 11 nodes know"] }
 
   - kind: hook

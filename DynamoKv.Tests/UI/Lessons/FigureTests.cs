@@ -14,7 +14,7 @@ public sealed class FigureTests
     // The pattern has a letter for each position: y if the result contains the text, and n if it does not.
     [Theory]
     [InlineData("Replication", "survives", "nyyyy")]
-    [InlineData("ConsistentHashing", "Node E joins", "nnynn")]
+    [InlineData("ConsistentHashing", "Node E has joined", "nnynn")]
     [InlineData("VirtualNodes", "1.1 times", "nnnny")]
     [InlineData("VectorClocks", "both versions", "nnnnnyy")]
     [InlineData("ClockSkew", "but lost", "nnyy")]

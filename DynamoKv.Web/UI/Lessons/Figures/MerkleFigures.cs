@@ -3,14 +3,14 @@ namespace DynamoKv.Web.UI.Lessons.Figures;
 /// <summary>Figures that show how a Merkle tree locates differences, and what that costs.</summary>
 internal static class MerkleFigures
 {
-    private const int CartCount = 46;
+    private const int CartCount = 100;
     private const int CartBytes = 300;
 
     public static IdeaFigure Tree { get; } = new(
         [FigureText.NoChange, .. Enumerable.Range(1, 8).Select(key => TextTemplate.Format(FigureText.ChangeKey, key))], 3, PaintTree);
 
     public static IdeaFigure Cost { get; } =
-        IdeaFigure.Over([1, 5, 10, 20, 30, CartCount], FigureText.CartsDiffer, CartCount, PaintCost);
+        IdeaFigure.Over([1, 10, 25, 50, 75, CartCount], FigureText.CartsDiffer, CartCount, PaintCost);
 
     // The keys are spread evenly, and numbered from 1.
     private static MerkleTree Build(int depth, int keys, Func<int, bool> isChanged)

@@ -41,7 +41,7 @@ internal static class ReplicaFigures
         foreach (var (index, node) in after.Nodes.Values.Index())
         {
             var (card, isLost) = (PlaceCard(index, 5), node.Condition == NodeCondition.Down);
-            canvas.Card(card, node.Id, FigureRun.ValueOf(before.Nodes[node.Id]), isLost ? FigureText.DiskLost : "", isLost ? Failed : "ink-quiet", isLost);
+            canvas.Card(card, node.Id, isLost ? null : FigureRun.ValueOf(node), isLost ? FigureText.DiskLost : "", isLost ? Failed : "ink-quiet");
             if (FigureRun.ValueOf(before.Nodes[node.Id]) is not null)
             {
                 PointAt(canvas, 170, card);
@@ -81,6 +81,10 @@ internal static class ReplicaFigures
             """);
         var state = run.RunTo((100 * w) + 50);
         var (written, read) = (state.Operations[1].Response!.Replicas.Succeeded, state.Operations[2].Response!.Replicas.Succeeded);
+        var writeSet = new Bounds(4, 28, (113 * written.Length) - 8, 130);
+        var readSet = new Bounds(348 - (113 * read.Length), 62, (113 * read.Length) - 16, 130);
+        canvas.Drawing.Rect(writeSet, "figure-set", 12);
+        canvas.Drawing.Rect(readSet, "figure-set is-read", 12);
         foreach (var (index, node) in state.Nodes.Values.Take(3).Index())
         {
             var isShared = written.Contains(node.Id) && read.Contains(node.Id);
@@ -89,10 +93,6 @@ internal static class ReplicaFigures
                 isShared ? "ink-good is-thick" : "ink-quiet", isOld: !written.Contains(node.Id));
         }
 
-        var writeSet = new Bounds(4, 28, (113 * written.Length) - 8, 130);
-        var readSet = new Bounds(348 - (113 * read.Length), 62, (113 * read.Length) - 16, 130);
-        canvas.Drawing.Rect(writeSet, "figure-set", 12);
-        canvas.Drawing.Rect(readSet, "figure-set is-read", 12);
         canvas.Heading(writeSet.Center.X, 44, TextTemplate.Format(FigureText.WriteSet, w));
         canvas.Heading(readSet.Center.X, 176, TextTemplate.Format(FigureText.ReadSet, r));
         canvas.Rows.Add((TextTemplate.Format(FigureText.WriteSet, w), TextTemplate.FormatList(written)));
