@@ -23,6 +23,9 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
         using (var database = new SqliteConnection($"Data Source={_nodes.Folder("a/node-1/replica.db")};Pooling=False"))
         {
             await database.ExecuteAsync("UPDATE log SET checksum = 1; UPDATE rows SET checksum = 1");
+
+            // As after a concurrent insert, the header's count does not exceed the number of readable rows.
+            await database.ExecuteAsync("UPDATE store SET keys = 0");
         }
 
         await _nodes.StartAsync(0, "a/node-1");
@@ -32,6 +35,7 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
         await AssertExitAsync(1, "1 corrupt row", "backup", "--export", "--out", file);
         await AssertExitAsync(1, "--seeds", "admin", "repair");
         Assert.False(File.Exists(file));
+        await AssertExitAsync(0, "1 corrupt row", "backup", "--export", "--partial", "--out", file);
         await AssertExitAsync(0, "incomplete", "backup", "--partial", "--out", file);
         await AssertExitAsync(1, "incomplete", "backup", "--check", file);
         await _nodes.SucceedAsync(0, "PUT", "data/cart");

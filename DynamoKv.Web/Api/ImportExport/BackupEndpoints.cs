@@ -17,7 +17,8 @@ internal static class BackupEndpoints
             "Streams the node's stored data, including versions and tombstones. The first line is a header with a "
             + "timestamp, each following line contains one stored row and its checksum, and the last line contains "
             + "the row count and a digest. Hints are not included, because their target nodes can get the data from "
-            + "other replicas. If the node has corrupt rows, the backup ends with an error line, unless partial=true.", 400, 409, 503)
+            + "other replicas. If the node has corrupt rows, the backup ends with an error line. With "
+            + "partial=true, the last line counts them in corrupt_rows instead.", 400, 409, 503)
         .WithMetadata(SkipsSnapshotRefresh.Instance)
         .WithMetadata(new AlternativeResponseSchemas(typeof(BackupRowLine), typeof(BackupFooterLine), typeof(ExportErrorLine)))
         .RequireAuthorization(AccessPolicies.Admin);
@@ -41,7 +42,10 @@ internal sealed record BackupHeader(int DynamokvBackup, string Node, long Incarn
 internal sealed record BackupRowLine(string Key, string Versions, string Checksum);
 
 /// <summary>The last line of a backup. A backup without this line is truncated.</summary>
-internal sealed record BackupFooterLine(long Rows, string Digest);
+internal sealed record BackupFooterLine(long Rows, string Digest)
+{
+    public int? CorruptRows { get; init; }
+}
 
 /// <summary>Streams a backup one page at a time to bound memory use. Pages are read on the node's event loop.</summary>
 internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBackupObserver? observer) : IResult
@@ -93,6 +97,8 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
                 throw new StoreFailedException(damage);
             }
 
+            // A row that was skipped stays missing from the backup even if the node repairs it meanwhile.
+            text.CorruptRows = text.IsComplete ? null : Math.Max(text.CorruptRows ?? 0, corrupt);
             foreach (var (key, versions) in page)
             {
                 await WriteLineAsync(response, text.Row(key, versions), cancellation);

@@ -81,11 +81,9 @@ internal static class AdminChangeCommands
 
         foreach (var node in call.HasOption("dry-run") ? [] : peers.Prepend(self!))
         {
-            var status = await call.Client.GetAsync($"/api/v1/status?via={node}");
-            if (status.GetProperty("storage").TryGetProperty("corrupt_rows", out var count))
+            if (await CorruptRowQuery.DescribeAsync(call.Client, node) is { } damage)
             {
-                throw new RequestRejectedException(
-                    $"The repair is incomplete. {CorruptRowText.Describe(new NodeId(node), count.GetInt32())}");
+                throw new RequestRejectedException($"The repair is incomplete. {damage}");
             }
         }
 

@@ -21,6 +21,7 @@ internal sealed class BackupLineFormatter
     public const string ChecksumField = "checksum";
     public const string RowsField = "rows";
     public const string DigestField = "digest";
+    public const string CorruptRowsField = "corrupt_rows";
 
     public const long MicrosecondsPerSecond = 1_000_000;
 
@@ -61,10 +62,14 @@ internal sealed class BackupLineFormatter
         json.WriteString(ChecksumField, ComputeChecksum(key, versions));
     });
 
-    public static string FormatFooter(long rows, string digest) => FormatJsonObject(json =>
+    public static string FormatFooter(long rows, string digest, int? corruptRows) => FormatJsonObject(json =>
     {
         json.WriteNumber(RowsField, rows);
         json.WriteString(DigestField, digest);
+        if (corruptRows is { } count)
+        {
+            json.WriteNumber(CorruptRowsField, count);
+        }
     });
 
     /// <summary>Computes a checksum over the key and versions, to detect a row stored under the wrong key.</summary>

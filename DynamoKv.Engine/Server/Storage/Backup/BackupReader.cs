@@ -25,6 +25,9 @@ internal sealed class BackupReader(NodeId? node)
     /// <summary>How many more rows the node had when it started a backup that it did not verify.</summary>
     public long MissingRows { get; private set; }
 
+    /// <summary>The number of corrupt rows that the footer reports as skipped.</summary>
+    public long CorruptRows { get; private set; }
+
     /// <summary>Enumerates the rows in order. The backup is fully verified only when enumeration completes.</summary>
     /// <exception cref="BackupRefusedException">A line is invalid or missing.</exception>
     public IEnumerable<KeyValuePair<Key, SiblingSet>> ReadRows(IEnumerable<string> lines)
@@ -46,7 +49,9 @@ internal sealed class BackupReader(NodeId? node)
             else if (line.RootElement.TryGetProperty(BackupLineFormatter.RowsField, out _))
             {
                 ValidateFooter(line.RootElement, rows);
-                MissingRows = Math.Max(0, _expectedRows - rows);
+                var isCounted = line.RootElement.TryGetProperty(BackupLineFormatter.CorruptRowsField, out _);
+                CorruptRows = isCounted ? ReadNumberField(line.RootElement, BackupLineFormatter.CorruptRowsField) : 0;
+                MissingRows = isCounted ? 0 : Math.Max(0, _expectedRows - rows);
                 hasFooter = true;
                 continue;
             }

@@ -16,6 +16,9 @@ public sealed class BackupText(NodeId node, long incarnation)
     /// <summary>True if the caller writes the footer only after it has verified that no row was skipped.</summary>
     internal bool IsComplete { get; init; }
 
+    /// <summary>The number of corrupt rows that a partial backup skipped, or null if they were not counted.</summary>
+    internal int? CorruptRows { get; set; }
+
     /// <summary>Returns the header line.</summary>
     /// <param name="keys">The approximate number of rows that follow.</param>
     /// <param name="madeAt">The time at which the first row is read, or null to omit the timestamp.</param>
@@ -30,5 +33,5 @@ public sealed class BackupText(NodeId node, long incarnation)
     }
 
     /// <summary>Returns the footer line. A backup without a footer is treated as truncated.</summary>
-    public string Footer() => BackupLineFormatter.FormatFooter(_rowCount, _formatter.CurrentDigest);
+    public string Footer() => BackupLineFormatter.FormatFooter(_rowCount, _formatter.CurrentDigest, CorruptRows);
 }

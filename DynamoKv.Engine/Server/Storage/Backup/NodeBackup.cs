@@ -94,6 +94,7 @@ public static class NodeBackup
         {
             Grace = reader.Grace,
             MissingRows = reader.MissingRows,
+            CorruptRows = reader.CorruptRows,
         };
     }
 

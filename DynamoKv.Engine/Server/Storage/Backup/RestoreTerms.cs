@@ -23,4 +23,6 @@ public sealed record RestoreReport(bool IsRestored, long Rows, long Returning, b
     internal TimeSpan? Grace { get; init; }
 
     internal long MissingRows { get; init; }
+
+    internal long CorruptRows { get; init; }
 }

@@ -54,7 +54,7 @@ internal static class BackupCommands
         using var response = await client.SendStreamingAsync(HttpMethod.Get, "/api/v1/backup" + query, null);
         var reader = new BackupReader(node: null);
         var rows = await output.SaveAsync(call, client, response, lines => reader.ReadRows(lines).LongCount());
-        await call.WarnAsync(RestoreMessages.FormatShortfall(rows, reader.MissingRows));
+        await call.WarnAsync(RestoreMessages.FormatShortfall(rows, reader.MissingRows, reader.CorruptRows));
         return rows;
     }
 
@@ -127,7 +127,7 @@ internal static class BackupCommands
 
         var code = await PrintSummaryAsync(call, "merged", report.Rows, nodeFolder);
         await call.WarnAsync(RestoreMessages.FormatWarning(report, grace));
-        await call.WarnAsync(RestoreMessages.FormatShortfall(report.Rows, report.MissingRows));
+        await call.WarnAsync(RestoreMessages.FormatShortfall(report.Rows, report.MissingRows, report.CorruptRows));
         return code;
     }
 

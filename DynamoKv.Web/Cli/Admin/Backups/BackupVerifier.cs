@@ -77,11 +77,11 @@ internal static class BackupVerifier
         {
             var reader = new BackupReader(node: null);
             var rows = reader.ReadRows(lines).LongCount();
-            if (RestoreMessages.FormatShortfall(rows, reader.MissingRows) is { } shortfall)
+            if (RestoreMessages.FormatShortfall(rows, reader.MissingRows, reader.CorruptRows) is { } shortfall)
             {
                 var message = $"{Path.GetFileName(file)}: {shortfall}";
-                call.ErrorOutput.WriteLine(
-                    reader.MissingRows > rows * MaxMissingShare ? throw new RequestRejectedException(message) : message);
+                var isIncomplete = reader.CorruptRows > 0 || reader.MissingRows > rows * MaxMissingShare;
+                call.ErrorOutput.WriteLine(isIncomplete ? throw new RequestRejectedException(message) : message);
             }
 
             return rows;

@@ -11,8 +11,8 @@ internal static class ClusterExport
     private const string PartialOption = "--partial";
 
     /// <summary>
-    /// Writes the export and returns its row count. Prints a warning if a member did not respond or a line is too long
-    /// to import.
+    /// Writes the export and returns its row count. Prints a warning if a member did not respond or has corrupt rows,
+    /// or if a line is too long to import.
     /// </summary>
     public static async Task<long> WriteAsync(AdminCommandContext call, BackupOutput output)
     {
@@ -43,6 +43,11 @@ internal static class ClusterExport
                 + "Data stored only on the other members is missing from the export.");
         }
 
+        if (call.HasOption("partial"))
+        {
+            await WarnAboutCorruptRowsAsync(call);
+        }
+
         foreach (var key in oversizedKeys)
         {
             await call.ErrorOutput.WriteLineAsync(
@@ -51,6 +56,26 @@ internal static class ClusterExport
         }
 
         return rows;
+    }
+
+    // The export itself can discover corrupt rows, so they are known only after the response headers were sent.
+    private static async Task WarnAboutCorruptRowsAsync(AdminCommandContext call)
+    {
+        var membership = await call.Client.GetAsync("/gossip/members");
+        foreach (var member in membership.GetProperty("cluster_members").EnumerateObject())
+        {
+            try
+            {
+                if (await CorruptRowQuery.DescribeAsync(call.Client, member.Name) is { } damage)
+                {
+                    await call.WarnAsync($"The export may be incomplete. {damage}");
+                }
+            }
+            catch (RequestRejectedException)
+            {
+                // The coverage warning reports members that do not respond.
+            }
+        }
     }
 
     /// <summary>Counts the rows, and collects the JSON-encoded keys of rows that are too long to import.</summary>

@@ -30,11 +30,15 @@ internal static class RestoreMessages
         _ => null,
     };
 
-    /// <summary>Returns a warning if the node had more rows than an unverified backup holds; otherwise, null.</summary>
-    public static string? FormatShortfall(long rows, long missing) => missing == 0 ? null : string.Create(
-        CultureInfo.InvariantCulture,
-        $"The backup has {rows:N0} rows, but the node had {rows + missing:N0} when the backup started. Unless those "
-        + $"rows were reaped or moved meanwhile, the backup is incomplete. Prefer another backup.");
+    /// <summary>Returns a warning if the backup skipped corrupt rows or has too few rows; otherwise, null.</summary>
+    public static string? FormatShortfall(long rows, long missing, long corrupt) =>
+        corrupt > 0 ? $"The backup is incomplete, because the node had {CountedNoun.Format(corrupt, "corrupt row")}. "
+            + "Prefer another backup."
+        : missing == 0 ? null
+        : string.Create(
+            CultureInfo.InvariantCulture,
+            $"The backup has {rows:N0} rows, but the node had {rows + missing:N0} when the backup started. Unless "
+            + $"those rows were reaped or moved meanwhile, the backup is incomplete. Prefer another backup.");
 
     private static string FormatReason(RestoreReport report, TimeSpan grace) => report.HasForgotten
         ? "This node has already reaped the tombstones of deletes made after the backup"
