@@ -7,5 +7,6 @@ internal static class CorruptRowText
     public static string? Describe(NodeId node, int count) => count == 0 ? null
         : $"{node} has {CountedNoun.Format(count, "corrupt row")}, so it cannot provide a complete backup, export or "
             + "transfer. If 'admin repair' does not fix this, stop the node, move its data folder aside, and restart it "
-            + "with --seeds to rebuild it. Without other replicas, save the intact rows first with 'backup --partial'.";
+            + "with --seeds to rebuild it. Without other replicas, first save its intact rows by running "
+            + "'backup --partial' against that node alone.";
 }

@@ -47,8 +47,9 @@ public sealed class ClusterBackupTests : IDisposable
     [Slow]
     [Theory]
     [InlineData(503, 0, "Skipped node-2: It says no.")]
+    [InlineData(200, 0, "Skipped node-2: It says no. Nothing was written.")] // An error line, as for a corrupt row.
     [InlineData(403, 1, "It says no.")]
-    public async Task Backup_skips_a_member_that_returns_503_but_fails_on_403(int status, int code, string line)
+    public async Task Backup_skips_a_member_that_cannot_provide_its_rows_but_fails_on_403(int status, int code, string line)
     {
         await using var member = WebApplication.CreateSlimBuilder([$"--urls=http://127.0.0.1:{_ports[1]}"]).Build();
         member.Run(Results.Json(new { error = "It says no." }, statusCode: status).ExecuteAsync);

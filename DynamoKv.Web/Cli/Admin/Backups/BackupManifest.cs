@@ -17,7 +17,7 @@ internal sealed record BackupManifestEntry(string Node, string Address, string F
 }
 
 /// <summary>
-/// Lists the files in a cluster backup and the members that did not respond. The manifest is written last, so a folder
+/// Lists the files in a cluster backup and the members that were skipped. The manifest is written last, so a folder
 /// without a manifest is an incomplete backup.
 /// </summary>
 internal sealed record BackupManifest(
@@ -60,5 +60,5 @@ internal sealed record BackupManifest(
         : $"The backup does not include {string.Join(", ", Missing)}. " + (Missing.Count < W
             ? $"The other members' files contain every write that was acknowledged by {W} of its replicas."
             : $"Because the write quorum is {W}, some acknowledged writes may be missing "
-                + "from the backup. Make another backup when more members are reachable.");
+                + "from the backup. Make another backup when more members are available.");
 }

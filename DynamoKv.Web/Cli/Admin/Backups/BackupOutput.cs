@@ -1,3 +1,4 @@
+using System.Net;
 using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Web.Api.ImportExport;
 using DynamoKv.Web.Hosting;
@@ -102,6 +103,9 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
             writer.WriteLine(line);
             yield return line.StartsWith("{\"error\"", StringComparison.Ordinal) && ExportErrorLine.ParseOrNull(line) is { } end
                 ? throw new RequestRejectedException($"{end.Error} {consequence}")
+                {
+                    Status = HttpStatusCode.ServiceUnavailable,
+                }
                 : line;
         }
     }

@@ -8,8 +8,8 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 internal static class ClusterBackup
 {
     /// <summary>
-    /// Backs up the members one at a time. Up to N-1 members may be unreachable, because every range then still has a
-    /// replica in the backup.
+    /// Backs up the members one at a time. Up to N-1 members may be unreachable or corrupt, because every range then
+    /// still has a replica in the backup.
     /// </summary>
     public static async Task<int> WriteAsync(AdminCommandContext call, string folder)
     {
@@ -46,7 +46,7 @@ internal static class ClusterBackup
         if (missing.Count >= Math.Min(replicationFactor, parts.Count + missing.Count))
         {
             throw new RequestRejectedException(
-                $"The backup failed because {string.Join(", ", missing)} did not respond. "
+                $"The backup failed because {string.Join(", ", missing)} could not be backed up. "
                 + $"With a replication factor of {replicationFactor}, some keys may be missing from the files.");
         }
 
