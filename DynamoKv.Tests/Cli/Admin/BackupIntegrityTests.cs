@@ -1,7 +1,10 @@
 using System.Diagnostics;
+using System.Runtime.Versioning;
 using Dapper;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Hosting.Startup;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Data.Sqlite;
 
 namespace DynamoKv.Tests.Cli.Admin;
@@ -59,6 +62,51 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
         Assert.Equal(0, pipeline.ExitCode);
         await _nodes.StartAsync(1, "b/node-1");
         Assert.Equal(200, (await _nodes.SendAsync(1, "GET", "data/cart")).Status);
+    }
+
+    [Theory]
+    [InlineData(200)]
+    [InlineData(503)]
+    public async Task A_failed_export_cannot_be_piped_into_a_restore(int status)
+    {
+        Requires.Unix("a shell pipeline");
+        await _nodes.StartAsync(0, "a/node-1");
+        await _nodes.SucceedAsync(0, "PUT", "data/shelf");
+        await using var source = WebApplication.CreateSlimBuilder([$"--urls={_nodes.Url(1)}"]).Build();
+        source.Run(http =>
+        {
+            // The connection closes before the announced length, as if the server had died.
+            (http.Response.StatusCode, http.Response.ContentLength) = (status, 1_000);
+            return http.Response.WriteAsync("""{"key":"cart","value":"milk"}""" + "\n", http.RequestAborted);
+        });
+        await source.StartAsync(TestContext.Current.CancellationToken);
+        const string Script = """
+            dotnet "$0" backup --export --url "$1" --out - | dotnet "$0" restore --file - --url "$2"
+            """;
+
+        using var pipeline = Process.Start(
+            "sh", ["-c", Script, RealNode.DefaultAssemblyPath, _nodes.Url(1), _nodes.Url(0)]);
+        await pipeline.WaitForExitAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(1, pipeline.ExitCode);
+        Assert.Equal(404, (await _nodes.SendAsync(0, "GET", "data/cart")).Status);
+    }
+
+    [Fact]
+    [UnsupportedOSPlatform("windows")]
+    public async Task Only_the_owner_can_read_backups_and_exports()
+    {
+        Requires.Unix("file modes");
+        await _nodes.StartAsync(0, "a/node-1");
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+
+        await AssertExitAsync(0, "1 row", "backup", "--out", _nodes.Folder("node.backup"));
+        await AssertExitAsync(0, "1 row", "backup", "--export", "--out", _nodes.Folder("all.ndjson"));
+        await AssertExitAsync(0, "1 row", "backup", "--all", "--out", _nodes.Folder("all"));
+
+        Assert.All(
+            ["node.backup", "all.ndjson", "all/node-1.backup"],
+            file => Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(_nodes.Folder(file))));
     }
 
     private async Task AssertExitAsync(int code, string text, params string[] arguments)

@@ -43,7 +43,17 @@ internal static class BackupCommands
         }
 
         using var output = BackupOutput.Open(call, target);
-        var rows = isExport ? await ClusterExport.WriteAsync(call, output) : await DownloadNodeBackupAsync(call, call.Client, output);
+        long rows;
+        try
+        {
+            rows = await (isExport ? ClusterExport.WriteAsync(call, output) : DownloadNodeBackupAsync(call, call.Client, output));
+        }
+        catch (Exception error)
+        {
+            await output.WriteErrorLineAsync(error.Message);
+            throw;
+        }
+
         return await PrintSummaryAsync(call, "written", rows, output.Name, output.IsStandardOutput ? call.ErrorOutput : null);
     }
 

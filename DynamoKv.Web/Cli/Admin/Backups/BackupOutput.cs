@@ -1,5 +1,7 @@
 using System.Net;
+using System.Text.Json;
 using DynamoKv.Engine.Storage.Files;
+using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.ImportExport;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
@@ -92,21 +94,37 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
         }
     }
 
+    /// <summary>Ends a pipe with an error line, so that a restore at the other end rejects the input.</summary>
+    public async Task WriteErrorLineAsync(string message)
+    {
+        try
+        {
+            var line = JsonSerializer.Serialize(new ExportErrorLine(message), ApiJson.Default.ExportErrorLine);
+            await (pipe ?? Stream.Null).WriteAsync(Encoding.UTF8.GetBytes(line + "\n"));
+        }
+        catch (IOException)
+        {
+            // The reader has already closed the pipe.
+        }
+    }
+
     public void Dispose() => pipe?.Dispose();
 
-    // An error line is copied too, so that a restore at the other end of a pipe rejects the input.
     private static IEnumerable<string> CopyLines(Stream source, Stream target, string consequence)
     {
         using var writer = new StreamWriter(target, bufferSize: BufferSize, leaveOpen: true) { NewLine = "\n" };
         foreach (var line in BackupFileReader.ReadNonBlankLines(source))
         {
-            writer.WriteLine(line);
-            yield return line.StartsWith("{\"error\"", StringComparison.Ordinal) && ExportErrorLine.ParseOrNull(line) is { } end
-                ? throw new RequestRejectedException($"{end.Error} {consequence}")
+            if (ExportErrorLine.ParseOrNull(line) is { } end)
+            {
+                throw new RequestRejectedException($"{end.Error} {consequence}")
                 {
                     Status = HttpStatusCode.ServiceUnavailable,
-                }
-                : line;
+                };
+            }
+
+            writer.WriteLine(line);
+            yield return line;
         }
     }
 
