@@ -118,7 +118,7 @@ internal static class MessageSamples
         new Message.ListKeys(Exchange, 3, SampleExchangeTerms, [], null),
         new Message.KeysListed(Exchange, 4, [new KeyDigest(Key1, 5), new KeyDigest(Key2, 0)], 6, Key1),
         new Message.SwapVersions(Exchange, 5, SampleExchangeTerms, [new KeyVersions(Key1, SampleSiblings)], [Key2, Key1]),
-        new Message.VersionsSwapped(Exchange, 6, [new KeyVersions(Key2, SiblingSet.Empty)], 7),
+        new Message.VersionsSwapped(Exchange, 6, [new KeyVersions(Key2, SiblingSet.Empty)], 7) { Rejected = 8 },
         .. Enum.GetValues<ExchangeRefusal>().Select(reason => new Message.ExchangeRefused(Exchange, 0, reason)),
     ];
 

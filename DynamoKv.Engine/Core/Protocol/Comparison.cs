@@ -64,6 +64,12 @@ public sealed record Comparison(
     /// <summary>The maximum number of differing keys listed in a result.</summary>
     public const int MaxKeys = 1_000;
 
+    /// <summary>The number of rows that the source could not store because its disk is full.</summary>
+    public long RejectedPulls { get; init; }
+
+    /// <summary>The number of rows that the target could not store because its disk is full.</summary>
+    public long RejectedPushes { get; init; }
+
     /// <summary>Returns the listed keys that have the given kind of difference, in the order found.</summary>
     public IEnumerable<Key> KeysThatAre(KeyDifference difference) =>
         Keys.Where(entry => entry.Difference == difference).Select(entry => entry.Key);

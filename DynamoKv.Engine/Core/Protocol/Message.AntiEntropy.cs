@@ -38,7 +38,11 @@ public abstract partial record Message
 
     /// <summary>Returns the requested versions and the number of keys that the responder updated.</summary>
     public sealed record VersionsSwapped(ExchangeId Exchange, int Step, ImmutableArray<KeyVersions> Rows, int Merged)
-        : OfAntiEntropy(Exchange, Step);
+        : OfAntiEntropy(Exchange, Step)
+    {
+        /// <summary>The number of offered rows that the responder rejected because its disk is full.</summary>
+        public int Rejected { get; init; }
+    }
 
     public sealed record ExchangeRefused(ExchangeId Exchange, int Step, ExchangeRefusal Reason) : OfAntiEntropy(Exchange, Step);
 }

@@ -46,6 +46,16 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_repair_fails_if_a_full_disk_rejected_rows()
+    {
+        await using var server = WebApplication.CreateSlimBuilder([$"--urls={_nodes.Url(0)}"]).Build();
+        server.Run(Results.Json(new { current_node = "node-1", storage = new { }, rejected = 2 }).ExecuteAsync);
+        await server.StartAsync(TestContext.Current.CancellationToken);
+
+        await AssertExitAsync(1, "a full disk rejected 2 rows", "admin", "repair", "--with", "node-2", "--json");
+    }
+
+    [Fact]
     public async Task A_backup_can_be_piped_into_a_restore()
     {
         Requires.Unix("a shell pipeline");

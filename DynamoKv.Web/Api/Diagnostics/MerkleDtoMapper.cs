@@ -51,8 +51,12 @@ internal static class MerkleDtoMapper
             : comparison.IsDryRun
                 ? $"Nodes {comparison.Source} and {comparison.Target} differ in {keys}. Nothing was changed. {cost}"
             : $"Nodes {comparison.Source} and {comparison.Target} differed in {keys} ({counts.Pulled:N0} pulled, "
-                + $"{counts.Pushed:N0} pushed). {cost}";
+                + $"{counts.Pushed:N0} pushed). {FormatRejected(comparison.Source, comparison.RejectedPulls)}"
+                + $"{FormatRejected(comparison.Target, comparison.RejectedPushes)}{cost}";
     }
+
+    private static string FormatRejected(NodeId node, long rows) =>
+        rows == 0 ? "" : $"Node {node} rejected {CountedNoun.Format(rows, "row")} because its disk is full. ";
 
     private static List<string> GetKeyNames(Comparison comparison, KeyDifference difference) =>
         [.. comparison.KeysThatAre(difference).Select(key => key.Text)];

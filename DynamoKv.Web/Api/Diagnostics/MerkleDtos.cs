@@ -43,7 +43,12 @@ internal sealed record SyncStats(long Keys);
 /// <summary>The response to POST /api/v1/merkle-tree/sync.</summary>
 internal sealed record SyncAnswer(
     string Message, ComparisonInfo Comparison, IReadOnlyList<SyncAction> Actions, bool DryRun, string SyncMode, SyncStats PullStats, SyncStats PushStats,
-    double Timestamp);
+    double Timestamp)
+{
+    /// <summary>The number of rows that a full disk rejected. Omitted if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? Rejected { get; init; }
+}
 
 /// <summary>The response to POST /api/v1/vector-clock/sync.</summary>
 internal sealed record ClockSyncAnswer(

@@ -79,7 +79,10 @@ internal static class MerkleEndpoints
             .Where(one => one.Action is not null).Select(one => new SyncAction(one.Key.Text, one.Action!));
         return JsonBodyResult.Create(new SyncAnswer(
             MerkleDtoMapper.FormatSummary(comparison), MerkleDtoMapper.ToDto(comparison, call.UnixTimeNow), [.. actions], isDryRun, FormatSyncMode(mode),
-            new SyncStats(comparison.Counts.Pulled), new SyncStats(comparison.Counts.Pushed), call.UnixTimeNow));
+            new SyncStats(comparison.Counts.Pulled), new SyncStats(comparison.Counts.Pushed), call.UnixTimeNow)
+        {
+            Rejected = comparison.RejectedPulls + comparison.RejectedPushes is > 0 and var rejected ? rejected : null,
+        });
     }
 
     private static async Task<IResult> SyncClocksAsync(ApiRequestContext call)

@@ -79,6 +79,13 @@ internal static class AdminChangeCommands
             AdminTables.WriteRepairs(responses, call.Output);
         }
 
+        if (responses.Sum(response => response.TryGetProperty("rejected", out var rows) ? rows.GetInt64() : 0) is > 0 and var rejected)
+        {
+            throw new RequestRejectedException(
+                $"The repair is incomplete, because a full disk rejected {CountedNoun.Format(rejected, "row")}. "
+                + "Free up disk space and run the repair again.");
+        }
+
         foreach (var node in call.HasOption("dry-run") ? [] : peers.Prepend(self!))
         {
             if (await CorruptRowQuery.DescribeAsync(call.Client, node) is { } damage)

@@ -19,7 +19,7 @@ internal sealed class AntiEntropyExchange(
     private int _nextLeafIndex;
     private Key? _keyCursor;
     private bool _hasTracedDifferingBuckets;
-    private bool _hasRejectedRows;
+    private long _rejectedPulls, _rejectedPushes;
 
     public ExchangeId Id => id;
 
@@ -30,7 +30,7 @@ internal sealed class AntiEntropyExchange(
     public bool IsComplete { get; private set; }
 
     /// <summary>True if this node will hold all the data found on the peer once the exchange completes.</summary>
-    public bool HasPulledAllPeerData => goal.ShouldPull(KeyDifference.Missing) && !_hasRejectedRows;
+    public bool HasPulledAllPeerData => goal.ShouldPull(KeyDifference.Missing) && _rejectedPulls == 0;
 
     public void Start()
     {
@@ -100,7 +100,11 @@ internal sealed class AntiEntropyExchange(
         var bytes = stored.Keys == 0 ? 0 : keys * stored.Bytes / stored.Keys;
         var listed = _statistics.DifferingKeys;
         return new Comparison(
-            scope.Self, goal.Peer, goal.IsDryRun, goal.Mode, view.RangeCount, counts, listed, listed.Length < counts.Differing, keys, bytes);
+            scope.Self, goal.Peer, goal.IsDryRun, goal.Mode, view.RangeCount, counts, listed, listed.Length < counts.Differing, keys, bytes)
+        {
+            RejectedPulls = _rejectedPulls,
+            RejectedPushes = _rejectedPushes,
+        };
     }
 
     private void Advance()
@@ -233,7 +237,8 @@ internal sealed class AntiEntropyExchange(
         _remainingRequestedKeys = isFull ? request.Wanted[(request.Wanted.IndexOf(swapped.Rows[^1].Key) + 1)..] : [];
         var refused = responder.RejectedRowCount;
         var pulled = swapped.Rows.Count(row => responder.MergeFromPeer(row.Key, row.Versions));
-        _hasRejectedRows |= responder.RejectedRowCount > refused;
+        _rejectedPulls += responder.RejectedRowCount - refused;
+        _rejectedPushes += swapped.Rejected;
         _statistics.Counts = _statistics.Counts with { Pulled = _statistics.Counts.Pulled + pulled, Pushed = _statistics.Counts.Pushed + swapped.Merged };
     }
 

@@ -60,7 +60,7 @@ internal sealed class AntiEntropyResponder(NodeScope scope, LocalReplica local, 
 
     private Message.VersionsSwapped MergeAndFetchVersions(Message.SwapVersions request)
     {
-        var merged = 0;
+        var (merged, rejectedBefore) = (0, RejectedRowCount);
         foreach (var (key, versions) in request.Offered)
         {
             merged += MergeFromPeer(key, versions) ? 1 : 0;
@@ -77,7 +77,10 @@ internal sealed class AntiEntropyResponder(NodeScope scope, LocalReplica local, 
             }
         }
 
-        return new Message.VersionsSwapped(request.Exchange, request.Step, rows.ToImmutable(), merged);
+        return new Message.VersionsSwapped(request.Exchange, request.Step, rows.ToImmutable(), merged)
+        {
+            Rejected = (int)(RejectedRowCount - rejectedBefore),
+        };
     }
 
     /// <summary>Merges a peer's versions if this node replicates the key. Returns true if the row changed.</summary>

@@ -36,7 +36,10 @@ internal static class AntiEntropyMessageCodec
             EnvelopeField.SwapVersions => new Message.SwapVersions(
                 id, step, ReadTerms(reader.ReadMessage(3)), reader.ReadRows(4, (key, versions) => new KeyVersions(key, versions)), reader.KeyListField(5)),
             EnvelopeField.VersionsSwapped => new Message.VersionsSwapped(
-                id, step, reader.ReadRows(3, (key, versions) => new KeyVersions(key, versions)), reader.ReadInt32(4)),
+                id, step, reader.ReadRows(3, (key, versions) => new KeyVersions(key, versions)), reader.ReadInt32(4))
+            {
+                Rejected = reader.ReadInt32(5),
+            },
             _ => new Message.ExchangeRefused(id, step, reader.ReadEnum<ExchangeRefusal>(3)),
         };
     }
@@ -95,6 +98,7 @@ internal static class AntiEntropyMessageCodec
             case Message.VersionsSwapped swapped:
                 WriteRows(writer, 3, swapped.Rows);
                 writer.WriteInt64(4, swapped.Merged);
+                writer.WriteInt64(5, swapped.Rejected);
                 break;
             case Message.ExchangeRefused refused: writer.WriteInt64(3, (int)refused.Reason); break;
         }
