@@ -294,6 +294,25 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Only_the_teacher_compares_the_run_of_an_open_question_by_default(bool isTeacher)
+    {
+        var classroom = StartLessonClass();
+        var (older, question) = (Harness.Runs.Create(null), Harness.Runs.Create(null));
+        OpenVoting(classroom);
+        classroom.Apply(now => now.SetPredictionRun(new(question.Name, 1, 2) { PredictionNumber = 1 }));
+        if (isTeacher)
+        {
+            Teach(classroom);
+        }
+
+        var second = Open("/compare").WaitForElement(".sides li:last-child a");
+
+        Assert.Equal(isTeacher ? question.Name : older.Name, second.TextContent);
+    }
+
+    [Theory]
     [InlineData("GET", "/api/v1/runs/RUN/events", "", 403)]
     [InlineData("GET", "/api/v1/runs/compare?b=RUN", "", 403)]
     [InlineData("GET", "/api/v1/runs/RUN/events", Password, 200)]

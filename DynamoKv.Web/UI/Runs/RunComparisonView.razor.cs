@@ -3,6 +3,7 @@ using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Comparisons;
+using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Workbench.Workspace;
 
@@ -27,7 +28,7 @@ public sealed partial class RunComparisonView : IDisposable
     [Parameter]
     public string? First { get; set; }
 
-    /// <summary>The name of the second run, or null for the newest run.</summary>
+    /// <summary>The name of the second run, or null for the newest run that the user may read.</summary>
     [Parameter]
     public string? Second { get; set; }
 
@@ -35,11 +36,16 @@ public sealed partial class RunComparisonView : IDisposable
     private AuthorizedRunRegistry Registry { get; set; } = null!;
 
     [Inject]
+    private LessonAccess Access { get; set; } = null!;
+
+    [Inject]
     private NavigationManager Navigation { get; set; } = null!;
 
     private string FirstRunName => First ?? RunBar.MainName;
 
-    private string SecondRunName => Second ?? Registry.All[^1].Name;
+    // ClassGate checks only the names in the address.
+    private string SecondRunName =>
+        Second ?? Registry.All.Last(run => Access.GetRunDenialReason(run.Name) is null).Name;
 
     private string? MissingRunName => Registry.Find(FirstRunName) is null ? FirstRunName : Registry.Find(SecondRunName) is null ? SecondRunName : null;
 
@@ -90,7 +96,7 @@ public sealed partial class RunComparisonView : IDisposable
         }
 
         var (first, second) = GetSelectedRuns();
-        (_comparison, _isComparing) = (null, true);
+        (_selectedRuns, _comparison, _isComparing) = ((first, second), null, true);
         StateHasChanged();
         try
         {
