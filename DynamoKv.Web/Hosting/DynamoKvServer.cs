@@ -7,12 +7,14 @@ using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Nodes;
 using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Hosting.Telemetry;
+using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Export;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI;
+using DynamoKv.Web.UI.Classrooms;
 using Microsoft.AspNetCore.Connections;
 
 namespace DynamoKv.Web.Hosting;
@@ -211,6 +213,11 @@ public static class DynamoKvServer
             antiforgery => antiforgery.SuppressXFrameOptionsHeader = options.FrameAncestors.Count > 0);
         services.AddSingleton<IReplayPageRenderer, SessionReplayExporter>();
         services.AddAccessControl(options.Tokens);
+        if (options is { Class: not null, Tokens.IsAuthenticationDisabled: true })
+        {
+            services.AddScoped<IVisitorAccessor, ClassVisitor>();
+        }
+
         services.AddTelemetry(options);
         if (options.Node is not { StopsWithParent: true })
         {

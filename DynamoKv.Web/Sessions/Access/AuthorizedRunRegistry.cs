@@ -30,10 +30,11 @@ public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccesso
 
     /// <summary>
     /// Wraps a run so that it enforces the visitor's scopes. Returns the run unchanged if it is read-only or the
-    /// visitor is not signed in.
+    /// visitor is neither signed in nor a student.
     /// </summary>
     public IClusterSession Wrap(IClusterSession run) =>
-        run is AuthorizedRun or RecordedSession or RestoringRun || !visitor.Current.HasSignedIn ? run
+        run is AuthorizedRun or RecordedSession or RestoringRun
+        || visitor.Current is { HasSignedIn: false, IsStudent: false } ? run
         : _wrappers.GetValue(run, one => new AuthorizedRun(one, GetVisitorOf(one), Adopt));
 
     /// <summary>Gives this browser full control of a run that was just created for it, and wraps the run.</summary>

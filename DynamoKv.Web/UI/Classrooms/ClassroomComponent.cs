@@ -58,7 +58,9 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
     private protected bool AwaitsOutcome => ClassSnapshot?.CurrentPrediction is { AwaitsOutcome: true };
 
     /// <summary>The reason that the user cannot start a class or present, or null if both are allowed.</summary>
-    private protected string? RunsDeniedReason => Visitor.Current.GetDenialReason(AccessScope.Admin);
+    /// <remarks>With --class, the teacher password decides, and the browser gains its scopes afterward.</remarks>
+    private protected string? RunsDeniedReason =>
+        Visitor.Current is { IsStudent: false } user ? user.GetDenialReason(AccessScope.Admin) : null;
 
     private protected bool IsLive => Registry.Main.Mode == SessionMode.Live;
 
