@@ -52,12 +52,15 @@ internal sealed class AssignmentScorer(Assignment assignment, ChallengeJudge? ju
                 _ => ItemScore.Unsolved(item, "The answer is for a different kind of item."),
             };
         }
-        catch (Exception error) when (error is ArgumentException or InvalidOperationException or OverflowException)
+        catch (Exception error) when (IsReplayError(error))
         {
-            // The simulator can refuse a hand-edited move, or an action in a teacher's untested lesson.
             return ItemScore.Unsolved(item, $"The item cannot be replayed. {error.Message}");
         }
     }
+
+    /// <summary>The simulator can refuse a hand-edited move, or an action in a teacher's untested lesson.</summary>
+    public static bool IsReplayError(Exception error) =>
+        error is ArgumentException or InvalidOperationException or OverflowException;
 
     private static ItemScore Score(AssignmentItem item, ChallengeVerdict verdict) =>
         ItemScore.Of(item, verdict) with

@@ -10,7 +10,21 @@ namespace DynamoKv.Engine.Grading;
 /// <summary>One question or task of an assignment, with the student's answer and the worked solution.</summary>
 internal sealed record QuestionFeedback(string Title, string Question, string? Given, IReadOnlyList<string> Solution)
 {
-    public static IEnumerable<QuestionFeedback> For(AssignmentItem item, AssignmentVariant variant, ItemAnswer? answer) =>
+    /// <summary>Returns nothing for an item that cannot be replayed. The item's score reports that.</summary>
+    public static QuestionFeedback[] For(AssignmentItem item, AssignmentVariant variant, ItemAnswer? answer)
+    {
+        try
+        {
+            return [.. Describe(item, variant, answer)];
+        }
+        catch (Exception error) when (AssignmentScorer.IsReplayError(error))
+        {
+            return [];
+        }
+    }
+
+    private static IEnumerable<QuestionFeedback> Describe(
+        AssignmentItem item, AssignmentVariant variant, ItemAnswer? answer) =>
         item switch
         {
             AssignmentItem.OfQuestions questions => variant.QuestionsOf(questions).Select((question, index) => ForPractice(
