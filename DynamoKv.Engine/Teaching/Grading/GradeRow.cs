@@ -11,6 +11,9 @@ internal sealed record GradeRow(
     /// <summary>The hash of the file's content, or null if the file was not read.</summary>
     public string? ContentHash { get; init; }
 
+    /// <inheritdoc cref="SubmissionGrade.IsGraded"/>
+    public bool IsGraded { get; init; } = true;
+
     /// <inheritdoc cref="SubmissionGrade.Evidence"/>
     public VariantEvidence? Evidence { get; init; }
 

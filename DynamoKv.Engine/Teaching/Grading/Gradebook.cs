@@ -8,6 +8,9 @@ internal sealed partial class Gradebook
 {
     public const int MaxBytes = 16 << 20;
 
+    // Moodle writes a hyphen for a missing grade, and must get it back unchanged.
+    private const string NoGrade = "-";
+
     private static readonly string[] IdColumns =
         ["SIS User ID", "SIS Login ID", "ID number", "Username", "Email address", "ID", "Identifier"];
 
@@ -33,10 +36,7 @@ internal sealed partial class Gradebook
     public string ColumnName => _rows[0][_column];
 
     /// <summary>The points that the platform expects for the whole assignment, if the file says so.</summary>
-    public decimal? MaxPoints => decimal.TryParse(
-        (PointsRow?[_column] ?? Cell(_rows[^1], "Maximum Grade")).Replace(',', '.'), CultureInfo.InvariantCulture, out var points)
-        ? points
-        : null;
+    public decimal? MaxPoints => ParsePoints(PointsRow?[_column] ?? Cell(_rows[^1], "Maximum Grade"));
 
     private List<string>? PointsRow => _rows.Take(3).FirstOrDefault(row => row[0].Trim() == "Points Possible");
 
@@ -49,6 +49,9 @@ internal sealed partial class Gradebook
                 "The file is not a gradebook with students. Export it from Canvas or Moodle as CSV, in English. "
                 + $"Its first row must have one of these columns: {string.Join(", ", IdColumns)}.");
     }
+
+    public static decimal? ParsePoints(string cell) =>
+        decimal.TryParse(cell.Replace(',', '.'), CultureInfo.InvariantCulture, out var points) ? points : null;
 
     /// <summary>Selects the column that has one of the names. Returns false if there is none.</summary>
     /// <exception cref="GradingException">Several columns match.</exception>
@@ -70,6 +73,10 @@ internal sealed partial class Gradebook
         _rows[0][_column] = name;
         PointsRow?[_column] = Format(maxPoints);
     }
+
+    /// <summary>Returns the student's grade, such as "12" or "EX", or null if the student has none.</summary>
+    public string? GetGrade(RosterStudent student) =>
+        _rows[student.Row][_column].Trim() is not ("" or NoGrade) and var grade ? grade : null;
 
     public void SetPoints(RosterStudent student, decimal points) => _rows[student.Row][_column] = Format(points);
 

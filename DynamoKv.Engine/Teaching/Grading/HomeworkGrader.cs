@@ -33,7 +33,7 @@ internal sealed class HomeworkGrader(Assignment assignment) : ISubmissionGrader
             Replays = [.. score.Items.SelectMany(item => item.Replays).Select(CreateReplay)],
         };
         var variant = new AssignmentVariant(assignment, submission.Student);
-        return submission.AssignmentId != assignment.Id ? grade : grade with
+        return submission.AssignmentId != assignment.Id ? grade with { IsGraded = false } : grade with
         {
             Feedback = [.. assignment.Items.SelectMany(item => QuestionFeedback.For(item, variant, submission.Answers.GetValueOrDefault(item.Id)))],
             Evidence = VariantEvidence.Collect(assignment, submission),

@@ -5,6 +5,8 @@ namespace DynamoKv.Engine.Grading;
 /// <summary>Assigns graded files to the students of a gradebook. A file that could belong to two students counts for neither.</summary>
 internal sealed class RosterMatcher
 {
+    private const int MaxReasonLength = 200;
+
     private readonly Gradebook _book;
     private readonly List<RosterStudent> _students;
     private readonly ILookup<string, RosterStudent> _byId;
@@ -28,24 +30,44 @@ internal sealed class RosterMatcher
     {
         var matches = rows.Select(row => (Row: row, Match: Match(row))).ToList();
         var files = matches.ToLookup(one => one.Match.Student, one => one.Row);
-        List<string> notes = [];
-        foreach (var student in _students)
-        {
-            if (files[student].MaxBy(row => row.Points) is not { } best)
-            {
-                notes.Add($"Missing: {student.Name} has no matching file. The grade is unchanged.");
-                continue;
-            }
+        return
+        [
+            .. _students.SelectMany(student => Enter(student, [.. files[student]])),
+            .. matches.Where(one => one.Match.Problem is not null)
+                .Select(one => $"{(one.Match.Student is null ? "Unmatched" : "Review")}: {one.Row.File}. {one.Match.Problem}"),
+        ];
+    }
 
-            _book.SetPoints(student, best.Points);
-            if (files[student].Count() is > 1 and var count)
-            {
-                notes.Add($"Resubmission: {student.Name} has {count} files. The highest score counts: {best.File}.");
-            }
+    private List<string> Enter(RosterStudent student, GradeRow[] files)
+    {
+        if (files.MaxBy(row => (row.IsGraded, row.Points)) is not { } best)
+        {
+            return [$"Missing: {student.Name} has no matching file. The grade is unchanged."];
         }
 
-        return [.. notes, .. matches.Where(one => one.Match.Problem is not null)
-            .Select(one => $"{(one.Match.Student is null ? "Unmatched" : "Review")}: {one.Row.File}. {one.Match.Problem}")];
+        List<string> notes =
+        [
+            .. files.Where(row => !row.IsGraded)
+                .Select(row => $"Not graded: {row.File} of {student.Name}. {GradeText.Shorten(row.Reason, MaxReasonLength)}"),
+        ];
+        var exported = _book.GetGrade(student);
+        if (exported is not null && !best.IsGraded)
+        {
+            return [.. notes, $"Kept: {student.Name} has no file that could be graded, and keeps the grade {exported}."];
+        }
+
+        if (files.Length > 1)
+        {
+            notes.Add($"Resubmission: {student.Name} has {files.Length} files. The highest score counts: {best.File}.");
+        }
+
+        if (exported is not null && Gradebook.ParsePoints(exported) != best.Points)
+        {
+            notes.Add($"Replaced: {student.Name} had {exported}, and now has {GradeSheet.FormatPoints(best.Points)}.");
+        }
+
+        _book.SetPoints(student, best.Points);
+        return notes;
     }
 
     // The platforms drop punctuation from the names of files.

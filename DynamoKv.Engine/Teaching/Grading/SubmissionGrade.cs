@@ -6,6 +6,9 @@ namespace DynamoKv.Engine.Grading;
 /// <param name="Reason">Why the file is or is not a solution, as plain text that may quote the student.</param>
 internal sealed record SubmissionGrade(bool IsSolved, decimal Points, string Reason)
 {
+    /// <summary>False if the file was unreadable, rejected or too slow, so that its 0 does not measure the work.</summary>
+    public bool IsGraded { get; init; } = true;
+
     /// <summary>The student ID in the file, or null if the file has none.</summary>
     public string? Student { get; init; }
 
@@ -22,5 +25,5 @@ internal sealed record SubmissionGrade(bool IsSolved, decimal Points, string Rea
     /// <summary>The answered items that the assignment does not have.</summary>
     public ImmutableArray<string> UnknownItems { get; init; } = [];
 
-    public static SubmissionGrade Fail(string reason) => new(IsSolved: false, 0, reason);
+    public static SubmissionGrade Fail(string reason) => new(IsSolved: false, 0, reason) { IsGraded = false };
 }

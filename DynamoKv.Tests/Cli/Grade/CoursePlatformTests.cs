@@ -60,6 +60,48 @@ public sealed class CoursePlatformTests : IDisposable
                 .Replace(",", separator, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_file_that_cannot_be_graded_is_listed_and_replaces_no_grade()
+    {
+        const string Header = "Student,ID,SIS User ID,Week 3 (77)\r\n";
+
+        var output = await GradeAsync(
+            Header + "Ann,11,s1,2\r\nBob,12,s2,EX\r\nCem,13,s3,4\r\nDan,14,s4,5.00\r\n",
+            ("ann_11_5001_a.yaml", Write(Solve("s1"))),
+            ("bob_12_5002_b.pdf", "%PDF"),
+            ("cem_13_5003_c.yaml", Write(new("week-2", "s3"))),
+            ("dan_14_5004_d.yaml", Write(Solve("s4"))));
+
+        Assert.Equal(Header + "Ann,11,s1,5\r\nBob,12,s2,EX\r\nCem,13,s3,4\r\nDan,14,s4,5\r\n", Read("out/gradebook.csv"));
+        Assert.All(
+            ["Replaced: Ann had 2, and now has 5.", "Not graded: bob_12_5002_b.pdf", "Not graded: cem_13_5003_c.yaml"],
+            note => Assert.Contains(note, output, StringComparison.Ordinal));
+        Assert.DoesNotContain("Replaced: Dan", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_Moodle_worksheet_is_matched_by_participant_number()
+    {
+        const string Header = "Identifier,Full name,Grade,Maximum Grade\r\n";
+
+        var output = await GradeAsync(
+            Header + "Participant 101,Ann Lee,,10.00\r\nParticipant 102,Ann Lee,,10.00\r\n",
+            ("Ann Lee_102_assignsubmission_file/a.yaml", Write(Solve("s1"))));
+
+        Assert.Equal(Header + "Participant 101,Ann Lee,,10.00\r\nParticipant 102,Ann Lee,5,10.00\r\n", Read("out/gradebook.csv"));
+        Assert.Contains("expects 10.00 points", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_column_option_selects_the_column()
+    {
+        const string Header = "Student,ID,SIS User ID,Week 3 (77),Retake (78)\r\n";
+
+        await GradeAsync(Header + "Ann,11,s1,2,\r\n", ["--column", "retake"], ("a", Write(Solve("s1"))));
+
+        Assert.Equal(Header + "Ann,11,s1,2,5\r\n", Read("out/gradebook.csv"));
+    }
+
     [Theory]
     [InlineData("five-siblings", "the answers are those of s1")]
     [InlineData("merge-clocks", "the moves in five-siblings fit s1")]
@@ -119,13 +161,15 @@ public sealed class CoursePlatformTests : IDisposable
         }
     }
 
-    private async Task<string> GradeAsync(string? roster, params (string Name, string Text)[] files)
+    private Task<string> GradeAsync(string? roster, params (string Name, string Text)[] files) => GradeAsync(roster, [], files);
+
+    private async Task<string> GradeAsync(string? roster, string[] options, params (string Name, string Text)[] files)
     {
         WriteArchive(files);
         await File.WriteAllTextAsync(GetPath("week.yaml"), Text);
         await File.WriteAllTextAsync(GetPath("roster.csv"), roster);
         await using StringWriter output = new(), errors = new();
-        string[] arguments = ["grade", GetPath("week.yaml"), GetPath("in.zip"), "--out", GetPath("out"), "--timeout", "1h"];
+        string[] arguments = ["grade", GetPath("week.yaml"), GetPath("in.zip"), "--out", GetPath("out"), "--timeout", "1h", .. options];
         Assert.Equal(0, await CliRunner.RunAsync(roster is null ? arguments : [.. arguments, "--roster", GetPath("roster.csv")], output, errors));
         return output.ToString();
     }

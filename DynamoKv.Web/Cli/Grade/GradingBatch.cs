@@ -102,6 +102,7 @@ internal sealed class GradingBatch(ISubmissionGrader grader, GradeFolder output,
             [.. grade.Items.Select(item => item.Points)], $"{GradeFolder.ReplaysName}/{name}.html")
         {
             ContentHash = hash,
+            IsGraded = grade.IsGraded,
             Evidence = grade.Evidence,
             UnknownItems = grade.UnknownItems,
         };
