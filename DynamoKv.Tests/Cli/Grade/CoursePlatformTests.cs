@@ -103,7 +103,7 @@ public sealed class CoursePlatformTests : IDisposable
     }
 
     [Theory]
-    [InlineData("five-siblings", "the answers are those of s1")]
+    [InlineData("five-siblings", "2 wrong answers are right for s1")]
     [InlineData("merge-clocks", "the moves in five-siblings fit s1")]
     public async Task Only_the_copy_is_flagged(string omitted, string note)
     {
