@@ -5,6 +5,7 @@ using Bunit;
 using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Tests.Projections.Graphs;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Workbench.Views;
 using DynamoKv.Web.UI.Workbench.Views.Ring;
 using DynamoKv.Web.UI.Workbench.Views.Versions;
@@ -82,6 +83,39 @@ public sealed class VersionsViewTests : ViewTestBase
         Assert.Equal(2, view.FindAll(".version-note")
             .Count(note => Regex.IsMatch(note.TextContent, @"^\([A-E],[0-9]+\) saw none$")));
         Assert.Equal(VersionsText.NoteDots, view.Find(".footnote").TextContent);
+    }
+
+    [Fact]
+    public void Inherited_clocks_and_skipped_counters_are_explained_next_to_siblings()
+    {
+        var cluster = StartCluster(nodes: 3);
+        cluster.Put("cart", "tea", via: "A");
+        cluster.Put("other", "ink", via: "A");
+        cluster.Partition(["A"], ["B", "C"]);
+        cluster.Put("cart", "jam", via: "A");
+        cluster.Put("cart", "rye", via: "B");
+
+        var notes = RenderView<VersionsView>(cluster, "cart").FindAll(".footnote").Select(line => line.TextContent);
+
+        Assert.Equal([VersionsText.NoteConcurrent, VersionsText.NoteInherited, VersionsText.NoteSkips], notes);
+    }
+
+    [Theory]
+    [InlineData(620, 440)]
+    [InlineData(320, 200)]
+    [InlineData(200, 130)]
+    public void The_notes_do_not_enlarge_the_picture(double width, double height)
+    {
+        using var example = new DynamoFigureThreeRun();
+        var siblings = example.Graph.Versions[2..4].Select(version => version with
+        {
+            IsCurrent = true,
+            Parents = [],
+            Written = version.Written with { IsBlind = true },
+        });
+        var painter = new VersionPainter(example.Graph with { Versions = [.. siblings] }, GetLatestContext());
+
+        Assert.Equal(height, painter.Paint(new Extent(width, height)).Size.Height);
     }
 
     [Fact]

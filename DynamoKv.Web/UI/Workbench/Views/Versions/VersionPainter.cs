@@ -9,12 +9,13 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
     private const double CompactWidth = 138;
     private const double DetailedWidth = 216;
     private const double MinWidthForDetails = 470;
+    private const double FootnoteGap = 4;
+    private const double OlderRowHeight = 22;
 
     public (Drawing Drawing, Extent Size) Paint(Extent size)
     {
-        var footnote = PictureFont.Small.Wrap(
-            Explain(), size.Width < MinWidthForDetails ? Math.Min(210, size.Width - 24) : size.Width);
-        var room = size.Height - (footnote.Count * PictureFont.LineHeight) - 4;
+        var footnote = WrapNotes(size);
+        var room = size.Height - (footnote.Count * PictureFont.LineHeight) - FootnoteGap;
         var drawing = new Drawing();
         if (GetLayouts(size.Width)
             .FirstOrDefault(one => one.Layout.Height <= room && one.Layout.Frames.IsEmpty) is ({ } layout, { } card))
@@ -86,7 +87,7 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
         var current = VisibleVersionGraph.ShowRecent(graph, hasParents: false);
         var card = new VersionCard(
             current.Graph, context, Math.Min(available - 12, MinWidthForDetails), isDetailed: false);
-        var head = current.HiddenCount > 0 ? 22 : 0;
+        var head = current.HiddenCount > 0 ? OlderRowHeight : 0;
         var height = head + (current.Graph.Versions.Length * VersionCard.RowHeight);
         var top = Math.Max(0, (room - height) / 2);
         PaintOlder(drawing, current.HiddenCount, new Point(available / 2, top + 10));
@@ -115,16 +116,45 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
         }
     }
 
-    // The clocks in the paper grow by one and start from the client's context, so the differences need a word.
-    private string? ExplainNewestClock() => graph.Current.MaxBy(one => one.Written.EventNumber) switch
+    /// <summary>Returns the lines of the first note, and of each further note that leaves room for the siblings.</summary>
+    private List<string> WrapNotes(Extent size)
     {
-        null or { IsOrderedByTimestamp: true } => null,
-        { Written: { IsBlind: true, Version.Past.IsEmpty: false } } => VersionsText.NoteInherited,
-        { Written: var newest } when newest.Dot.Counter > 1 + newest.Version.Past[newest.Dot.Actor] => VersionsText.NoteSkips,
-        _ => null,
-    };
+        var width = size.Width < MinWidthForDetails ? Math.Min(210, size.Width - 24) : size.Width;
+        var room = size.Height - FootnoteGap - OlderRowHeight - (graph.Current.Count() * VersionCard.RowHeight);
+        List<string> lines = [];
+        foreach (var note in Explain().Select(text => PictureFont.Small.Wrap(text, width)))
+        {
+            if (lines.Count == 0 || (lines.Count + note.Count) * PictureFont.LineHeight <= room)
+            {
+                lines.AddRange(note);
+            }
+        }
 
-    private string Explain() => graph.Current.Count() == 1 && ExplainNewestClock() is { } note ? note : ExplainOrder();
+        return lines;
+    }
+
+    // The clocks in the paper grow by one and start from the client's context, so the differences need a word.
+    private List<string> Explain()
+    {
+        var current = graph.Current.Where(one => !one.IsOrderedByTimestamp).Select(one => one.Written).ToList();
+        List<string> notes = [];
+        if (current.Exists(version => version is { IsBlind: true, Version.Past.IsEmpty: false }))
+        {
+            notes.Add(VersionsText.NoteInherited);
+        }
+
+        if (current.Exists(SkipsCounter))
+        {
+            notes.Add(VersionsText.NoteSkips);
+        }
+
+        return current.Count == 1 && notes.Count > 0 ? notes : [ExplainOrder(), .. notes];
+    }
+
+    // The preceding number can also belong to a version of this key that the writer had not read.
+    private bool SkipsCounter(WrittenVersion version) => version.Dot.Counter > 1 + version.Version.Past[version.Dot.Actor]
+        && !graph.Versions.Any(other =>
+            other.Written.Dot.Actor == version.Dot.Actor && other.Written.Dot.Counter == version.Dot.Counter - 1);
 
     private string ExplainOrder() => graph.Current.Count() switch
     {
