@@ -34,7 +34,7 @@ public static class Csv
         return safe.AsSpan().IndexOfAny(",\"\r\n") < 0 ? safe : $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
     }
 
-    private static bool IsFormula(string text) => text.Length > 0 && text[0] switch
+    internal static bool IsFormula(string text) => text.Length > 0 && text[0] switch
     {
         '=' or '+' or '@' or '\t' or '\r' => true,
         '-' => !IsNumberOrInterval(text),

@@ -14,6 +14,8 @@ internal sealed partial class Gradebook
     private static readonly string[] IdColumns =
         ["SIS User ID", "SIS Login ID", "ID number", "Username", "Email address", "ID", "Identifier"];
 
+    private static readonly string[] NameColumns = ["Student", "Full name", "First name", "Last name", "Surname"];
+
     private readonly List<List<string>> _rows;
     private readonly Dictionary<string, int> _indexes = [];
     private readonly char _separator;
@@ -25,8 +27,7 @@ internal sealed partial class Gradebook
     public IEnumerable<RosterStudent> Students =>
         from row in _rows.Index().Skip(1)
         let ids = IdColumns.Select(name => Cell(row.Item, name)).Where(id => id.Length > 0).ToArray()
-        let name = string.Join(' ', ((string[])["Student", "Full name", "First name", "Last name", "Surname"])
-            .Select(part => Cell(row.Item, part)).Where(part => part.Length > 0))
+        let name = string.Join(' ', NameColumns.Select(part => Cell(row.Item, part)).Where(part => part.Length > 0))
         where ids.Length > 0 || (!IsCanvas && name.Length > 0)
         select new RosterStudent(
             row.Index, name.Length > 0 ? name : ids[0], ids, Cell(row.Item, IsCanvas ? "ID" : "Identifier").Split(' ')[^1]);
@@ -80,9 +81,15 @@ internal sealed partial class Gradebook
 
     public void SetPoints(RosterStudent student, decimal points) => _rows[student.Row][_column] = Format(points);
 
+    /// <summary>
+    /// The platform imports the teacher's cells, so they stay unchanged. It does not import the cells that students can
+    /// write, so a formula in one of those gets an apostrophe, in case the teacher opens the file in a spreadsheet.
+    /// </summary>
     public string ToCsv()
     {
-        var text = string.Concat(_rows.Select(row => string.Join(_separator, row.Select(Quote)) + "\r\n"));
+        bool[] isTeachers = [.. _rows[0].Select((name, column) => column == _column || IsTeachersColumn(name))];
+        var text = string.Concat(_rows.Select((row, index) => string.Join(
+            _separator, row.Select((cell, column) => Quote(index == 0 || isTeachers[column] ? cell : Escape(cell)))) + "\r\n"));
         return Ascii.IsValid(text) ? text : Csv.ByteOrderMark + text;
     }
 
@@ -120,6 +127,16 @@ internal sealed partial class Gradebook
     [GeneratedRegex(@"^Assignment: | \(([0-9]+|Real)\)$")]
     private static partial Regex Decoration();
 
+    [GeneratedRegex(@"^(Grade|Feedback comments)$| \((Real|Percentage|Letter|Feedback)\)$", RegexOptions.IgnoreCase)]
+    private static partial Regex MoodleGradeColumn();
+
+    private static string Escape(string cell) => cell != NoGrade && Csv.IsFormula(cell) ? "'" + cell : cell;
+
+    // A Moodle export can have any profile field, and online text. A Canvas export has only names and logins.
+    private bool IsTeachersColumn(string name) => IsCanvas
+        ? !NameColumns.Concat(IdColumns).Any(other => AreSame(other, name))
+        : MoodleGradeColumn().IsMatch(name.Trim());
+
     private int IndexOf(string name) => _indexes.TryGetValue(name, out var index)
         ? index
         : _indexes[name] = _rows[0].FindIndex(cell => AreSame(cell, name));
@@ -130,8 +147,7 @@ internal sealed partial class Gradebook
     private string Format(decimal points) => GradeSheet.FormatPoints(points)
         .Replace('.', PointsRow?.Exists(cell => cell is [.., ',', _, _]) == true ? ',' : '.');
 
-    // Moodle writes a hyphen for a missing grade, and must get it back unchanged.
-    private string Quote(string cell) =>
-        (cell == "-" ? cell : Csv.Cell(cell)) is var safe && safe.Contains(_separator, StringComparison.Ordinal) && safe[0] != '"' ? $"\"{safe}\""
-        : safe;
+    private string Quote(string cell) => cell.AsSpan().ContainsAny([_separator, ',', '"', '\r', '\n'])
+        ? $"\"{cell.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
+        : cell;
 }

@@ -79,6 +79,16 @@ public sealed class CoursePlatformTests : IDisposable
         Assert.DoesNotContain("Replaced: Dan", output, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("Student,ID,SIS User ID,Notes,Week 3 (77)", "=A1,11,s1,- see me,", "'=A1,11,s1,- see me,5")]
+    [InlineData("ID number,Online text,Feedback comments,Grade", "s1,-A1,+ good,", "s1,'-A1,+ good,5")]
+    public async Task Only_the_cells_that_students_write_are_escaped(string header, string row, string expected)
+    {
+        await GradeAsync($"{header}\r\n{row}\r\n", ("a", Write(Solve("s1"))));
+
+        Assert.Equal($"{header}\r\n{expected}\r\n", Read("out/gradebook.csv"));
+    }
+
     [Fact]
     public async Task A_Moodle_worksheet_is_matched_by_participant_number()
     {
