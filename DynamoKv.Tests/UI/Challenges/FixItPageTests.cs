@@ -28,6 +28,35 @@ public sealed class FixItPageTests : ChallengePageTestBase
         Page.WaitForElement(".verdict-button.is-fail", HuntTimeout);
     }
 
+    [Slow]
+    [Fact]
+    public void A_counterexample_stops_at_the_violation_and_names_no_assertion()
+    {
+        Page = Open("/challenges/fresh", ".lesson-timeline");
+
+        Click(ChallengeText.Test);
+        WaitForHeadline(ChallengeText.Failed);
+
+        var story = Page.FindComponent<StoryList>().Instance;
+        Assert.Equal(Instant.After(story.Story.Lines[^1].At), story.Now);
+        Assert.True(story.Now < Assert.Single(OpenRuns).Now, "The run should continue after the violation.");
+        Assert.DoesNotMatch(@"\bfresh\b|stale_reads|\bevents? [0-9]", Page.Find(".score-body").TextContent);
+    }
+
+    [Slow]
+    [Fact]
+    public void A_solved_challenge_shows_its_result_and_offers_another()
+    {
+        Store("fresh", "\n{ w: 3 }");
+        Page = Open("/challenges/fresh", ".lesson-timeline");
+
+        WaitForHeadline(ChallengeText.Solved);
+
+        Assert.Contains(" ms", ReadAll(".measured")[1], StringComparison.Ordinal);
+        Assert.NotEmpty(Assert.Single(OpenRuns).Current.Head.Operations);
+        Page.WaitForAssertion(() => Assert.Contains(ChallengeText.Next, ReadAll("a[href='challenges/outage']")));
+    }
+
     [Fact]
     public void Changing_a_setting_clears_the_verdict_at_once()
     {
