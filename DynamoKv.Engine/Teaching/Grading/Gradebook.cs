@@ -124,7 +124,7 @@ internal sealed partial class Gradebook
         .Equals(right.Trim().Replace(" ", "", StringComparison.Ordinal), StringComparison.OrdinalIgnoreCase);
 
     // Canvas writes "Week 3 (1234)", and Moodle writes "Assignment: Week 3 (Real)".
-    [GeneratedRegex(@"^Assignment: | \(([0-9]+|Real)\)$")]
+    [GeneratedRegex(@"^Assignment: | \(([0-9]+|Real)\)$", RegexOptions.IgnoreCase)]
     private static partial Regex Decoration();
 
     [GeneratedRegex(@"^(Grade|Feedback comments)$| \((Real|Percentage|Letter|Feedback)\)$", RegexOptions.IgnoreCase)]

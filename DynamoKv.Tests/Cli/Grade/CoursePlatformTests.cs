@@ -41,6 +41,7 @@ public sealed class CoursePlatformTests : IDisposable
 
     [Theory]
     [InlineData(",", "Assignment: Week 3 (Real)", "", "5", "0", "-")]
+    [InlineData(",", "ASSIGNMENT: WEEK 3 (REAL)", "", "5", "0", "-")]
     [InlineData(";", "Quiz: Other (Real)", ",Week 3", "-,5", "-,0", "-,")]
     public async Task Moodle_gets_a_grade_for_an_unreadable_file(
         string separator, string column, string added, string ann, string bob, string cem)
