@@ -15,7 +15,7 @@ public sealed class SqliteBitFlipTests : SqliteStoreTestBase
     [Theory]
     [InlineData(1, 150)]
     [SlowData(2, 3_000)]
-    public void A_flipped_bit_never_changes_a_scan_silently(int seed, int trials)
+    public void A_flipped_bit_never_changes_a_read_or_a_scan_silently(int seed, int trials)
     {
         var random = new DeterministicRandom((ulong)seed);
         var (expected, intact, reported) = (Populate(random), File.ReadAllBytes(Files.Database), 0);
@@ -28,10 +28,14 @@ public sealed class SqliteBitFlipTests : SqliteStoreTestBase
             File.Delete(Files.WriteAheadLog);
             File.WriteAllBytes(Files.Database, damaged);
 
-            var rows = TryScan();
+            var rows = TryReadAndScan(expected);
 
             reported += rows is null ? 1 : 0;
-            Assert.True(rows?.SequenceEqual(expected) != false, $"Trial {trial}: the flip at byte {offset} was silent.");
+            if (rows?.SequenceEqual(expected.Concat(expected)) == false)
+            {
+                Assert.Fail($"Trial {trial}: byte {offset} changed silently from {intact[offset]} to {damaged[offset]}, "
+                    + $"which affected {string.Join(", ", rows.Except(expected).Select(row => row.Key))}.");
+            }
         }
 
         Assert.InRange(reported, trials / 10, trials - 1);
@@ -122,13 +126,13 @@ public sealed class SqliteBitFlipTests : SqliteStoreTestBase
         return [.. store.Scan(null, KeyCount)];
     }
 
-    // Returns null if the store reported damage.
-    private List<KeyValuePair<Key, SiblingSet>>? TryScan()
+    // Returns the results of the point reads followed by those of a scan, or null if the store reported damage.
+    private List<KeyValuePair<Key, SiblingSet>>? TryReadAndScan(List<KeyValuePair<Key, SiblingSet>> expected)
     {
         try
         {
             using var store = OpenStore(Options);
-            List<KeyValuePair<Key, SiblingSet>> rows = [];
+            var rows = expected.ConvertAll(row => KeyValuePair.Create(row.Key, store.Read(row.Key).Versions));
             for (Key? last = null; store.Scan(last, 16) is [_, ..] page; last = page[^1].Key)
             {
                 rows.AddRange(page);

@@ -65,9 +65,9 @@ public sealed class SqliteCorruptionTests : SqliteStoreTestBase
     public void Row_stored_under_the_wrong_key_reads_as_damaged(bool isFlushed)
     {
         CommitRowsSeparately(isFlushed, ("cart", "milk"));
-        ExecuteSqlDirectly($"UPDATE {GetTableName(isFlushed)} SET key = CAST('card' AS BLOB)");
+        ExecuteSqlDirectly($"UPDATE {GetTableName(isFlushed)} SET key = CAST('care' AS BLOB)");
         using var store = OpenStore();
-        Assert.Equal(RowState.Damaged, store.Read(ToKey("card")).State);
+        Assert.Equal(RowState.Damaged, store.Read(ToKey("care")).State);
     }
 
     [Theory]
@@ -143,8 +143,8 @@ public sealed class SqliteCorruptionTests : SqliteStoreTestBase
         var files = File.ReadAllBytes(Files.Database);
         var rows = ReadCommitLogRecord();
         var size = rows.Length / KeySuffixes.Length; // All rows have the same length.
-        // Skip the row's statistics fields, which the checksum does not cover.
-        foreach (var at in Enumerable.Range(0, rows.Length).Where(at => at % size is < 8 or >= 16))
+        // Skip the row's statistics, which the checksum does not cover, and its lengths and key, which are corrected.
+        foreach (var at in Enumerable.Range(0, rows.Length).Where(at => at % size is < 8 or >= 27))
         {
             rows[at] ^= (byte)(1 << (at % 8));
             ExecuteSqlDirectly("UPDATE log SET versions = @rows", new { rows });
@@ -161,6 +161,54 @@ public sealed class SqliteCorruptionTests : SqliteStoreTestBase
             }
 
             File.WriteAllBytes(Files.Database, files);
+        }
+    }
+
+    [Theory]
+    [InlineData("log")]
+    [InlineData("pack")]
+    [InlineData("changes")]
+    public void A_key_that_flips_to_an_overwritten_key_keeps_its_newest_value(string place)
+    {
+        CommitRowsSeparately(isFlushed: true, ("key-1", "older"), ("key-3", "older"));
+        CommitRows(place == "log" ? [("key-1", "newer")] : [("key-1", "newer"), ("key-2", "other")]);
+        if (place == "log")
+        {
+            ExecuteSqlDirectly("UPDATE log SET key = CAST('key-3' AS BLOB)");
+        }
+        else
+        {
+            var rows = ReadCommitLogRecord();
+            rows[rows.AsSpan().IndexOf("key-1"u8) + 4] = (byte)'3';
+            ExecuteSqlDirectly(
+                place == "pack" ? "UPDATE log SET versions = @rows" : "DELETE FROM log; INSERT INTO changes (id, rows) VALUES (1, @rows)",
+                new { rows });
+        }
+
+        CommitRows(("key-3", "newer"));
+
+        using var store = OpenStore();
+        Assert.Equal(CreateValue("newer"), store.Read(ToKey("key-1")).Versions);
+        FlushAll(store);
+        Assert.Equal(("key-1", CreateValue("newer")), ScanAll(store).First());
+    }
+
+    [Fact]
+    public void Any_flipped_bit_in_the_lengths_or_key_of_a_packed_row_is_corrected()
+    {
+        var pack = new RowPack();
+        pack.Add(RawRow.Create("key-100"u8, "milk"u8, default));
+        var firstRowBytes = pack.Bytes.Length;
+        pack.Add(RawRow.Create("key-10"u8, "bread"u8, default));
+
+        for (var bit = 8 * 16; bit < 8 * (firstRowBytes - "milk".Length); bit++)
+        {
+            var bytes = pack.Bytes.ToArray();
+            bytes[bit / 8] ^= (byte)(1 << (bit % 8));
+            ReadOnlySpan<byte> remaining = bytes;
+
+            Assert.True(RowPack.TryReadNext(ref remaining, out var row) && row.HasValidChecksum, $"bit {bit}");
+            Assert.Equal(("key-100", bytes.Length - firstRowBytes), (Encoding.UTF8.GetString(row.Key), remaining.Length));
         }
     }
 

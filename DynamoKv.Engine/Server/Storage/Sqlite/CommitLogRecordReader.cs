@@ -26,7 +26,12 @@ internal ref struct CommitLogRecordReader
     public bool TryReadNext(out long id, out RawRow row)
     {
         id = _nextRowId++;
-        row = _singleRow;
-        return _singleRow.Key.IsEmpty ? RowPack.TryReadNext(ref _remainingBytes, out row) : id == RecordId;
+        if (_singleRow.Key.IsEmpty)
+        {
+            return RowPack.TryReadNext(ref _remainingBytes, out row);
+        }
+
+        row = id == RecordId ? _singleRow.RestoreKey() : default;
+        return id == RecordId;
     }
 }

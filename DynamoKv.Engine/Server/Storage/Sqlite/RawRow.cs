@@ -24,4 +24,30 @@ internal readonly ref struct RawRow(ReadOnlySpan<byte> key, ReadOnlySpan<byte> v
 
     public static RawRow Create(ReadOnlySpan<byte> key, ReadOnlySpan<byte> versions, RowWeight weight) =>
         new(key, versions, RowCodec.ComputeChecksum(key, versions)) { Tombstones = weight.Tombstones, Bytes = weight.Bytes };
+
+    /// <summary>Returns the row under its true key if one bit of the key has flipped, or else the same row.</summary>
+    /// <remarks>
+    /// Under a wrong key, a newer write could supersede the row, and its true key would silently keep an older value.
+    /// </remarks>
+    public RawRow RestoreKey()
+    {
+        if (Key.Length > Primitives.Key.MaxBytes || HasValidChecksum)
+        {
+            return this;
+        }
+
+        var candidate = Key.ToArray();
+        for (var bit = 0; bit < 8 * candidate.Length; bit++)
+        {
+            candidate[bit / 8] ^= (byte)(1 << (bit % 8));
+            if (RowCodec.ComputeChecksum(candidate, Versions) == Checksum)
+            {
+                return new RawRow(candidate, Versions, Checksum) { Tombstones = Tombstones, Bytes = Bytes };
+            }
+
+            candidate[bit / 8] = Key[bit / 8];
+        }
+
+        return this;
+    }
 }

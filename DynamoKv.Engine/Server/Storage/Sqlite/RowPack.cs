@@ -10,6 +10,9 @@ internal sealed class RowPack
 {
     private const int HeaderBytes = sizeof(long) + (3 * sizeof(int)) + sizeof(ushort);
 
+    // The length of the versions, followed by the length of the key.
+    private const int LengthBits = 8 * (sizeof(int) + sizeof(ushort));
+
     // The maximum number of leading bytes used to identify an unreadable row.
     private const int CorruptRowIdBytes = 64;
 
@@ -64,7 +67,10 @@ internal sealed class RowPack
         return count;
     }
 
-    /// <summary>Reads the next row. If the data is corrupt, skips ahead to the next valid row.</summary>
+    /// <summary>
+    /// Reads the next row, and corrects one flipped bit in its key or lengths. After other damage, returns a corrupt
+    /// row and skips ahead to the next valid row.
+    /// </summary>
     public static bool TryReadNext(scoped ref ReadOnlySpan<byte> pack, out RawRow row)
     {
         if (pack.IsEmpty)
@@ -73,8 +79,14 @@ internal sealed class RowPack
             return false;
         }
 
-        var isRead = TryParseRow(pack, out row, out var end);
-        if (!isRead || !(row.HasValidChecksum || IsAtRowBoundary(pack[end..])))
+        if ((TryParseRow(pack, out row, out var end) && row.HasValidChecksum) || TryCorrectRow(pack, out row, out end))
+        {
+            pack = pack[end..];
+            return true;
+        }
+
+        var isRead = TryParseRow(pack, out row, out end);
+        if (!isRead || !IsAtRowBoundary(pack[end..]))
         {
             for (end = 1; !IsAtRowBoundary(pack[end..]); end++)
             {
@@ -88,7 +100,22 @@ internal sealed class RowPack
 
     private static bool IsAtRowBoundary(ReadOnlySpan<byte> remaining) => remaining.IsEmpty || (TryParseRow(remaining, out var row, out _) && row.HasValidChecksum);
 
-    private static bool TryParseRow(ReadOnlySpan<byte> source, out RawRow row, out int end)
+    private static bool TryCorrectRow(ReadOnlySpan<byte> source, out RawRow row, out int end)
+    {
+        for (var bit = 0; bit < LengthBits; bit++)
+        {
+            if (TryParseRow(source, out row, out end, flippedLengthBits: 1L << bit) && row.HasValidChecksum)
+            {
+                return true;
+            }
+        }
+
+        var isRead = TryParseRow(source, out row, out end);
+        row = row.RestoreKey();
+        return isRead && row.HasValidChecksum;
+    }
+
+    private static bool TryParseRow(ReadOnlySpan<byte> source, out RawRow row, out int end, long flippedLengthBits = 0)
     {
         row = default;
         end = 0;
@@ -97,8 +124,8 @@ internal sealed class RowPack
             return false;
         }
 
-        var versionBytes = BinaryPrimitives.ReadInt32LittleEndian(source[16..]);
-        var keyBytes = BinaryPrimitives.ReadUInt16LittleEndian(source[20..]);
+        var versionBytes = BinaryPrimitives.ReadInt32LittleEndian(source[16..]) ^ (int)flippedLengthBits;
+        var keyBytes = BinaryPrimitives.ReadUInt16LittleEndian(source[20..]) ^ (int)(flippedLengthBits >> 32);
         if (versionBytes < 0 || versionBytes > source.Length - HeaderBytes - keyBytes)
         {
             return false;

@@ -77,6 +77,12 @@ internal sealed class SqliteRowReader(SqliteConnection connection, CorruptRowTra
             return false;
         }
 
+        // One bit turns a blob into text with the same bytes. Text sorts first, so lookups would miss intact rows.
+        if (!_scan.IsBlob(KeyColumn))
+        {
+            throw SqliteErrors.Corrupt("a key has the wrong type");
+        }
+
         RequireAscending(CollectionsMarshal.AsSpan(_previousKey), CurrentKey);
         _previousKey.Clear();
         _previousKey.AddRange(CurrentKey);
