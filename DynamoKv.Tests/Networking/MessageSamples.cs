@@ -129,7 +129,7 @@ internal static class MessageSamples
         new Message.TransferRequest(1, 2, null, null, 500),
         new Message.TransferBatch(1, 2, A, Key1, [new TransferRow(Key2, SampleSiblings)], Key2, IsLast: true, 1_000_000),
         new Message.TransferBatch(1, 2, null, null, [], null, IsLast: false, 0),
-        new Message.TransferPaused(1, 2, A),
+        new Message.TransferPaused(1, 2, A) { HasCorruptRows = true },
         new Message.TransferFinished(1, 2),
         new Message.StrayCheck(1, [new StrayKey(Key1, 2)]),
         new Message.StrayChecked(1, [new StrayKey(Key1, 2)], [Key2]),

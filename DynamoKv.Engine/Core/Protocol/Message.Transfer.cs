@@ -37,7 +37,11 @@ public abstract partial record Message
         : OfTransfer(Epoch);
 
     /// <summary>Reports that the sender's transfers are paused, or that the sender is still rebuilding.</summary>
-    public sealed record TransferPaused(long Epoch, ulong Move, NodeId? InsteadOf) : OfTransfer(Epoch);
+    public sealed record TransferPaused(long Epoch, ulong Move, NodeId? InsteadOf) : OfTransfer(Epoch)
+    {
+        /// <summary>True if the sender has corrupt rows, which it may never be able to repair.</summary>
+        public bool HasCorruptRows { get; init; }
+    }
 
     /// <summary>Reports that the target has received all rows of a transfer.</summary>
     public sealed record TransferFinished(long Epoch, ulong Move) : OfTransfer(Epoch);

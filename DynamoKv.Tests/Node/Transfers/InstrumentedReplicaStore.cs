@@ -15,6 +15,8 @@ internal sealed class InstrumentedReplicaStore(IReplicaStore inner, Func<bool> i
     /// <summary>The keys whose hints are corrupt. The store lists these hints but cannot read them.</summary>
     public IReadOnlySet<Key> DamagedHintKeys { get; init; } = new HashSet<Key>();
 
+    public int CorruptRowCount { get; set; }
+
     public NodeId Node => inner.Node;
 
     public StoreStatistics Statistics => inner.Statistics;

@@ -34,6 +34,34 @@ public sealed class TransferFaultTests
             },
             iter: 100);
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Other_replicas_replace_a_source_with_corrupt_rows(bool isJoin)
+    {
+        using var cluster = new TransferTestCluster("ABCD").Populate(100);
+        cluster.GetStore(C).CorruptRowCount = 1;
+        cluster.StartRingChange(ring => isJoin ? ring.Join(TransferTestCluster.CreateMember('E')) : ring.Leave(C));
+
+        Assert.True(cluster.RunUntil(cluster.AreAllTransfersComplete));
+        Assert.NotEmpty(cluster.GetEvents<TraceEvent.TransferSourceReplaced>());
+        Assert.All(
+            Enumerable.Range(0, 100).Select(TransferTestCluster.CreateKey),
+            key => Assert.All(cluster.GetNextReplicas(key), node => Assert.False(cluster.GetStoredVersions(node, key).IsEmpty)));
+    }
+
+    [Fact]
+    public void Transfer_names_a_corrupt_source_that_cannot_be_replaced()
+    {
+        using var cluster = new TransferTestCluster("C").Populate(10);
+        cluster.GetStore(C).CorruptRowCount = 1;
+        cluster.StartRingChange(ring => ring.Join(TransferTestCluster.CreateMember('E'))).RunFor(5);
+
+        var transfer = Assert.Single(cluster.GetTransferSnapshot(E).Transfers);
+        Assert.Equal(TransferState.Waiting, transfer.State);
+        Assert.Contains("rebuild C", transfer.Problem, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Duplicate_batches_are_counted_once()
     {

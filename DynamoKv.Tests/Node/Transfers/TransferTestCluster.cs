@@ -149,6 +149,8 @@ internal sealed partial class TransferTestCluster : IDisposable
 
     public void SetDiskFull(NodeId node, bool isFull) => _ = isFull ? _nodesWithFullDisk.Add(node) : _nodesWithFullDisk.Remove(node);
 
+    public InstrumentedReplicaStore GetStore(NodeId node) => (InstrumentedReplicaStore)_stores[node];
+
     public void Restart(NodeId node, bool wipeDisk = false)
     {
         DeadNodes.Remove(node);

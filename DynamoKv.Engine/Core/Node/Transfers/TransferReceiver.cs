@@ -46,8 +46,26 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
         }
     }
 
-    public void Handle(Message.TransferPaused paused, NodeId sender) =>
-        FindTransfer(paused.Epoch, paused.Move)?.FindStream(sender)?.RecordResponse(isPaused: true);
+    public void Handle(Message.TransferPaused paused, NodeId sender)
+    {
+        if (FindTransfer(paused.Epoch, paused.Move) is not { } incoming || incoming.FindStream(sender) is not { } stream)
+        {
+            return;
+        }
+
+        stream.RecordResponse(isPaused: !paused.HasCorruptRows);
+        if (!paused.HasCorruptRows)
+        {
+            return;
+        }
+
+        // A source that is replaced still hands off its intact rows later, as orphaned rows.
+        stream.Error = $"{sender} has corrupt rows. Run 'admin repair', and rebuild {sender} if that does not help";
+        if (sender == incoming.Move.Source && !incoming.IsDone && _plan!.CanReplaceSource(sender))
+        {
+            ReplaceSource(incoming);
+        }
+    }
 
     public void Handle(Message.TransferBatch batch, NodeId sender)
     {

@@ -175,8 +175,10 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
         }
     }
 
-    private void SendPaused(OutgoingTransfer outgoing, Message.TransferRequest request) =>
-        scope.Outbox.Send(outgoing.Move.Target, new Message.TransferPaused(request.Epoch, request.Move, request.InsteadOf));
+    private void SendPaused(OutgoingTransfer outgoing, Message.TransferRequest request, bool hasCorruptRows = false) =>
+        scope.Outbox.Send(
+            outgoing.Move.Target,
+            new Message.TransferPaused(request.Epoch, request.Move, request.InsteadOf) { HasCorruptRows = hasCorruptRows });
 
     private void SendBatch(OutgoingTransfer outgoing, Message.TransferRequest request)
     {
@@ -185,7 +187,7 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
             local, request.After, key => _plan!.CanSend(outgoing.Move, key), maxKeys, scope.ScanThrottle.GetPageLimits(Options.ScanRows));
         if (local.Store.CorruptRowCount > 0)
         {
-            SendPaused(outgoing, request); // The page may have skipped a row, which anti-entropy must restore first.
+            SendPaused(outgoing, request, hasCorruptRows: true); // The page may have skipped a row.
             return;
         }
 

@@ -24,6 +24,7 @@ internal static class TransferMessageCodec
             case Message.TransferPaused paused:
                 writer.WriteFixed64(2, paused.Move);
                 writer.WriteNodeId(3, paused.InsteadOf);
+                writer.WriteBool(4, paused.HasCorruptRows);
                 break;
             case Message.TransferFinished finished: writer.WriteFixed64(2, finished.Move); break;
             case Message.StrayCheck check: WriteKeys(writer, 2, check.Keys); break;
@@ -46,7 +47,10 @@ internal static class TransferMessageCodec
         EnvelopeField.TransferBatch => new Message.TransferBatch(
             reader.ReadInt64(1), reader.ReadFixed64(2), reader.ReadNodeIdOrNull(3), reader.ReadKeyOrNull(4), ReadRows(ref reader, 5), reader.ReadKeyOrNull(6), reader.ReadBool(7),
             reader.ReadInt64(8)),
-        EnvelopeField.TransferPaused => new Message.TransferPaused(reader.ReadInt64(1), reader.ReadFixed64(2), reader.ReadNodeIdOrNull(3)),
+        EnvelopeField.TransferPaused => new Message.TransferPaused(reader.ReadInt64(1), reader.ReadFixed64(2), reader.ReadNodeIdOrNull(3))
+        {
+            HasCorruptRows = reader.ReadBool(4),
+        },
         EnvelopeField.TransferFinished => new Message.TransferFinished(reader.ReadInt64(1), reader.ReadFixed64(2)),
         EnvelopeField.StrayCheck => new Message.StrayCheck(reader.ReadInt64(1), ReadKeys(ref reader, 2)),
         EnvelopeField.StrayChecked => new Message.StrayChecked(reader.ReadInt64(1), ReadKeys(ref reader, 2), reader.KeyListField(3)),
