@@ -26,6 +26,10 @@ public readonly struct DiskReader
     public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes) =>
         _store.Scan(after, limit, bytes);
 
+    /// <inheritdoc cref="IReplicaStore.ScanAudited"/>
+    internal IReadOnlyList<KeyValuePair<Key, SiblingSet>>? ScanAudited(object owner, Key? after, int limit, long bytes) =>
+        _store.ScanAudited(owner, after, limit, bytes);
+
     /// <summary>Returns the versions of a key, or an empty set if the row is missing or damaged.</summary>
     public SiblingSet Read(Key key) => _store.Read(key).Versions;
 

@@ -42,6 +42,15 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
         ? ScannedPage.Create(store.Scan(after, size.Rows, size.Bytes), size)
         : ScannedPage.Create(_buffer.MergeIntoPage(store.Scan(after, size.Rows), after, size.Rows), size);
 
+    /// <summary>Scans like <see cref="Scan"/>, but through <see cref="IReplicaStore.ScanAudited"/>.</summary>
+    public ScannedPage? ScanAudited(object owner, Key? after, ScanLimits size)
+    {
+        var isFlushed = Flush();
+        return store.ScanAudited(owner, after, size.Rows, isFlushed ? size.Bytes : long.MaxValue) is { } rows
+            ? ScannedPage.Create(isFlushed ? rows : _buffer.MergeIntoPage(rows, after, size.Rows), size)
+            : null;
+    }
+
     /// <summary>Flushes the write buffer. Returns false if the disk is full and some rows remain buffered.</summary>
     public bool Flush() => _buffer.Flush(FlushReason.Scan);
 

@@ -83,6 +83,16 @@ public interface IReplicaStore : IDisposable
     IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes) => Scan(after, limit);
 
     /// <summary>
+    /// Scans a page for a caller that needs every row. Unless <see cref="CorruptRowCount"/> is positive, the last page
+    /// is returned only if the caller's pages add up to all rows, even after retries or a restart.
+    /// </summary>
+    /// <param name="owner">An object that identifies the pages of one scan.</param>
+    /// <returns>The page, or null if the store is still counting earlier rows and the call must be repeated.</returns>
+    /// <exception cref="StoreFailedException">Damage hid some rows, or the disk failed.</exception>
+    IReadOnlyList<KeyValuePair<Key, SiblingSet>>? ScanAudited(object owner, Key? after, int limit, long bytes) =>
+        Scan(after, limit, bytes);
+
+    /// <summary>
     /// The sorted keys of damaged rows that were found since the store was opened and have not been rewritten.
     /// Unreadable keys are omitted. This property is cheap when no rows are damaged.
     /// </summary>

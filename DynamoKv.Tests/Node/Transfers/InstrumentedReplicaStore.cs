@@ -17,6 +17,9 @@ internal sealed class InstrumentedReplicaStore(IReplicaStore inner, Func<bool> i
 
     public int CorruptRowCount { get; set; }
 
+    /// <summary>The number of audited scans after the first page that must be repeated, as after a restart.</summary>
+    public int PendingRecounts { get; set; }
+
     public NodeId Node => inner.Node;
 
     public StoreStatistics Statistics => inner.Statistics;
@@ -50,6 +53,17 @@ internal sealed class InstrumentedReplicaStore(IReplicaStore inner, Func<bool> i
         var page = inner.Scan(after, limit, bytes);
         OnPageScanned?.Invoke(page);
         return page;
+    }
+
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>>? ScanAudited(object owner, Key? after, int limit, long bytes)
+    {
+        if (after is null || PendingRecounts == 0)
+        {
+            return Scan(after, limit, bytes);
+        }
+
+        PendingRecounts--;
+        return null;
     }
 
     public Hint? ReadHint(NodeId target, Key key) =>

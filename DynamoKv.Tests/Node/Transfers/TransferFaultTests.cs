@@ -63,6 +63,17 @@ public sealed class TransferFaultTests
     }
 
     [Fact]
+    public void Transfer_continues_after_its_source_has_recounted_its_rows()
+    {
+        using var cluster = new TransferTestCluster("C", new TransferOptions { BatchKeys = 10 }).Populate(100);
+        cluster.GetStore(C).PendingRecounts = 3;
+        cluster.StartRingChange(ring => ring.Join(TransferTestCluster.CreateMember('E')));
+
+        Assert.True(cluster.RunUntil(cluster.AreAllTransfersComplete));
+        Assert.Equal((0, 100), (cluster.GetStore(C).PendingRecounts, cluster.GetStoredKeys(E).Length));
+    }
+
+    [Fact]
     public void Duplicate_batches_are_counted_once()
     {
         using var cluster = new TransferTestCluster("ABCD").Populate(100);

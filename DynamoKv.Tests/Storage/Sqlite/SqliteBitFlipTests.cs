@@ -87,6 +87,69 @@ public sealed class SqliteBitFlipTests : SqliteStoreTestBase
     }
 
     [Theory]
+    [InlineData(null)]
+    [InlineData("key-5")] // A transfer that resumes after a restart.
+    [InlineData("last")]
+    public void An_audited_scan_survives_retries_and_abandoned_listings(string? start)
+    {
+        var random = new DeterministicRandom(4);
+        Populate(random);
+        ScanWithRetries();
+
+        ExecuteSqlDirectly("UPDATE store SET keys = keys + 1");
+
+        Assert.Contains("a scan found only", Assert.Throws<StoreFailedException>(ScanWithRetries).Message, StringComparison.Ordinal);
+
+        void ScanWithRetries()
+        {
+            using var store = OpenStore(Options);
+            Key? last = start is null ? null : ToKey(start);
+            for (var call = 0; store.ScanAudited(this, last, 20, 500) is var page && page is not []; call++)
+            {
+                Assert.InRange(call, 0, 1_000);
+                last = page is null || call % 2 == 0 ? last : page[random.NextInt32(page.Count)].Key;
+                for (var other = 0; other < 20; other++)
+                {
+                    store.Scan(null, 1);
+                    store.Write(ToKey($"key-{random.NextInt32(KeyCount)}"), other % 2 == 0 ? SiblingSet.Empty : CreateValue("new"));
+                }
+
+                store.Commit();
+            }
+        }
+    }
+
+    [Fact]
+    public void An_audited_scan_counts_again_after_a_retry_of_a_much_earlier_page()
+    {
+        CommitRows([.. Enumerable.Range(0, 5_000).Select(number => ($"{number:0000}", "milk"))]);
+        using var store = OpenStore();
+        var last = store.ScanAudited(this, null, 4_500, long.MaxValue)![^1].Key;
+        store.Write(ToKey("0001"), SiblingSet.Empty);
+        store.Write(ToKey("0002a"), CreateValue("new"));
+        store.Write(ToKey("0002b"), CreateValue("new"));
+
+        Assert.Equal(500, store.ScanAudited(this, last, 9_000, long.MaxValue)!.Count);
+        Assert.Null(store.ScanAudited(this, ToKey("0009"), 9_000, long.MaxValue));
+        Assert.Equal(4_990, store.ScanAudited(this, ToKey("0009"), 9_000, long.MaxValue)!.Count);
+    }
+
+    [Fact]
+    public void An_audited_scan_raises_no_alarm_for_a_corrupt_row_that_is_repaired_meanwhile()
+    {
+        CommitRows(("a", "1"));
+        ExecuteSqlDirectly("UPDATE log SET checksum = 1");
+        CommitRows(("b", "2"), ("c", "3"));
+        using var store = OpenStore();
+        var last = Assert.Single(store.ScanAudited(this, null, 1, 500)!).Key;
+
+        store.Write(ToKey("a"), CreateValue("1"));
+
+        Assert.Null(store.ScanAudited(this, last, 9, 500));
+        Assert.Equal(ToKey("c"), Assert.Single(store.ScanAudited(this, last, 9, 500)!).Key);
+    }
+
+    [Theory]
     [InlineData("replica.db", false)]
     [InlineData("replica.db", true)]
     [InlineData("replica.db-wal", false)]

@@ -88,10 +88,11 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
     private async Task WriteRowsAsync(HttpResponse response, BackupText text, CancellationToken cancellation)
     {
         Key? last = null;
-        do
+        for (var isDone = false; !isDone;)
         {
             var (page, corrupt) = await host.LookAsync(
-                node => (node.Disk.Scan(last, MaxPageRows, MaxPageBytes), node.Disk.CorruptRowCount), cancellation);
+                node => (node.Disk.ScanAudited(this, last, MaxPageRows, MaxPageBytes), node.Disk.CorruptRowCount),
+                cancellation);
             if (text.IsComplete && CorruptRowText.Describe(host.Id, corrupt) is { } damage)
             {
                 throw new StoreFailedException(damage);
@@ -99,14 +100,14 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
 
             // A row that was skipped stays missing from the backup even if the node repairs it meanwhile.
             text.CorruptRows = text.IsComplete ? null : Math.Max(text.CorruptRows ?? 0, corrupt);
-            foreach (var (key, versions) in page)
+            foreach (var (key, versions) in page ?? [])
             {
                 await WriteLineAsync(response, text.Row(key, versions), cancellation);
+                last = key;
             }
 
-            last = page.Count > 0 ? page[^1].Key : null;
+            isDone = page is [];
         }
-        while (last is not null);
     }
 
     private async Task<(long Incarnation, long Keys)> ReadHeaderFieldsAsync(CancellationToken cancellation)

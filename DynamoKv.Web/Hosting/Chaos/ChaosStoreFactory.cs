@@ -43,6 +43,9 @@ internal sealed class ChaosStore(IReplicaStore inner, ICommitInterceptor disk) :
 
     public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes) => inner.Scan(after, limit, bytes);
 
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>>? ScanAudited(object owner, Key? after, int limit, long bytes) =>
+        inner.ScanAudited(owner, after, limit, bytes);
+
     public Hint? ReadHint(NodeId target, Key key) => inner.ReadHint(target, key);
 
     public IReadOnlyList<Hint> HintsOf(Key key) => inner.HintsOf(key);

@@ -10,14 +10,21 @@ internal sealed record FilteredRowPage(IReadOnlyList<TransferRow> Rows, Key? Res
 
     /// <summary>Scans the rows after a key until enough rows match or the scan limits are reached.</summary>
     /// <param name="limits">The approximate limits on the rows and bytes examined.</param>
-    public static FilteredRowPage Read(LocalReplica local, Key? after, Func<Key, bool> filter, int maxKeys, ScanLimits limits)
+    /// <param name="auditOwner">The owner of an audited scan, or null if a skipped row would do no harm.</param>
+    public static FilteredRowPage Read(
+        LocalReplica local, Key? after, Func<Key, bool> filter, int maxKeys, ScanLimits limits, object? auditOwner = null)
     {
         var found = new List<TransferRow>();
         var rowsPerScan = Math.Min(limits.Rows, Math.Max(maxKeys, MinRowsPerScan));
         var scanned = default(ScanLimits);
         while (scanned.Rows < limits.Rows && scanned.Bytes < limits.Bytes)
         {
-            var page = local.Scan(after, new ScanLimits(rowsPerScan, limits.Bytes - scanned.Bytes));
+            var size = new ScanLimits(rowsPerScan, limits.Bytes - scanned.Bytes);
+            if ((auditOwner is null ? local.Scan(after, size) : local.ScanAudited(auditOwner, after, size)) is not { } page)
+            {
+                break;
+            }
+
             scanned = new ScanLimits(scanned.Rows + page.Rows.Count, scanned.Bytes + page.Bytes);
             foreach (var (key, versions) in page.Rows)
             {

@@ -184,7 +184,8 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
     {
         var maxKeys = Math.Clamp(request.Limit, 1, throttle.MaxBatchKeys);
         var page = FilteredRowPage.Read(
-            local, request.After, key => _plan!.CanSend(outgoing.Move, key), maxKeys, scope.ScanThrottle.GetPageLimits(Options.ScanRows));
+            local, request.After, key => _plan!.CanSend(outgoing.Move, key), maxKeys,
+            scope.ScanThrottle.GetPageLimits(Options.ScanRows), auditOwner: outgoing);
         if (local.Store.CorruptRowCount > 0)
         {
             SendPaused(outgoing, request, hasCorruptRows: true); // The page may have skipped a row.

@@ -6,7 +6,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// </summary>
 internal sealed class ScanAudit
 {
-    // A node runs three routine scans, plus its transfers, backups and exports.
+    // A node runs three routine scans, plus its listings and exports.
     private const int MaxScans = 16;
 
     private readonly List<LatestPage> _pages = [];

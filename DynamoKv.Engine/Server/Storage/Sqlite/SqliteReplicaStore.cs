@@ -125,13 +125,17 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
 
     public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit) => Scan(after, limit, long.MaxValue);
 
-    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes)
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes) =>
+        ScanAudited(owner: null, after, limit, bytes)!;
+
+    // A scan without an owner always returns a page.
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>>? ScanAudited(object? owner, Key? after, int limit, long bytes)
     {
         ThrowIfUnusable();
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
         try
         {
-            return _rows.Scan(after, limit, bytes);
+            return owner is null ? _rows.Scan(after, limit, bytes) : _rows.ScanAudited(owner, after, limit, bytes);
         }
         catch (SqliteException error)
         {

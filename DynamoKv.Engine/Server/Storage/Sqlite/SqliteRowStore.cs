@@ -13,6 +13,8 @@ internal sealed class SqliteRowStore : IDisposable
     /// <summary>Values this large bypass the commit log. They fill whole pages, so logging only adds a write.</summary>
     public const int DirectWriteThresholdBytes = 4 << 10;
 
+    private const int RecountRowsPerCall = 1_000;
+
     private readonly SqliteConnection _connection;
     private readonly CorruptRowTracker _corruptRows = new();
     private readonly Memtables _memtables = new();
@@ -24,6 +26,7 @@ internal sealed class SqliteRowStore : IDisposable
     private readonly SqliteCommitLog _log;
     private readonly MemtableFlusher _flusher;
     private readonly ScanAudit _scans = new();
+    private readonly OwnedScanAudits _ownedScans = new();
     private readonly Func<StoreCounts> _getCounts;
     private readonly RowCodec _codec = new();
     private readonly SqliteStatement _rollback;
@@ -124,10 +127,76 @@ internal sealed class SqliteRowStore : IDisposable
         if (after.Keys != before.Keys)
         {
             _scans.RecordChange(key, after.Keys - before.Keys);
+            _ownedScans.RecordChange(key, after.Keys - before.Keys);
         }
     }
 
     public List<KeyValuePair<Key, SiblingSet>> Scan(Key? after, int limit, long bytes)
+    {
+        var page = ReadPage(after, limit, bytes, out var isLast);
+        Audit(after, page, isLast);
+        _ownedScans.RemoveAbandoned();
+        return page;
+    }
+
+    /// <inheritdoc cref="IReplicaStore.ScanAudited"/>
+    public List<KeyValuePair<Key, SiblingSet>>? ScanAudited(object owner, Key? after, int limit, long bytes)
+    {
+        var counter = _ownedScans.GetOrAdd(owner);
+        var isBehind = !counter.TryRewind(after) && _corruptRows.IsEmpty;
+        var page = ReadPage(isBehind ? counter.Position : after, isBehind ? RecountRowsPerCall : limit, bytes, out var isLast);
+
+        // A page that may have skipped a corrupt row is counted only after that row has been repaired.
+        if (_corruptRows.IsEmpty)
+        {
+            page.ForEach(row => counter.Add(row.Key));
+            if (isLast)
+            {
+                RequireAllRows(counter.Rows);
+                counter.SkipTo(after);
+            }
+        }
+
+        return isBehind ? null : page;
+    }
+
+    public void Write() => _log.WriteBeforeCommit();
+
+    public void Commit()
+    {
+        _log.ResetTransactionState();
+        _memtables.Commit();
+        _changes.Commit();
+        _flusher.Commit();
+        _ownedScans.Commit();
+    }
+
+    public void Rollback()
+    {
+        ReadLock.Release();
+        _log.ResetTransactionState();
+        _memtables.Rollback();
+        _flusher.Rollback();
+        _scans.Clear();
+        _ownedScans.Rollback();
+    }
+
+    /// <summary>Restores the state that is derived from the database. Call after SQLite has rolled back.</summary>
+    public void ReloadAfterRollback() => _changes.ReloadAfterRollback();
+
+    public void Dispose()
+    {
+        _tableReader.Dispose();
+        _tableWriter.Dispose();
+        _changes.Dispose();
+        _log.Dispose();
+        _rollback.Dispose();
+        ReadLock.Dispose();
+    }
+
+    private bool IsInTransaction => _connection.IsInTransaction();
+
+    private List<KeyValuePair<Key, SiblingSet>> ReadPage(Key? after, int limit, long bytes, out bool isLast)
     {
         var page = new List<KeyValuePair<Key, SiblingSet>>();
         var start = after is { } last ? _codec.ToRowKey(last) : default;
@@ -154,7 +223,7 @@ internal sealed class SqliteRowStore : IDisposable
             }
 
             _reader.VerifyStop();
-            Audit(after, page, isLast: !hasRow && !hasKey);
+            isLast = !hasRow && !hasKey;
             return page;
         }
         finally
@@ -162,40 +231,6 @@ internal sealed class SqliteRowStore : IDisposable
             _reader.EndScan();
         }
     }
-
-    public void Write() => _log.WriteBeforeCommit();
-
-    public void Commit()
-    {
-        _log.ResetTransactionState();
-        _memtables.Commit();
-        _changes.Commit();
-        _flusher.Commit();
-    }
-
-    public void Rollback()
-    {
-        ReadLock.Release();
-        _log.ResetTransactionState();
-        _memtables.Rollback();
-        _flusher.Rollback();
-        _scans.Clear();
-    }
-
-    /// <summary>Restores the state that is derived from the database. Call after SQLite has rolled back.</summary>
-    public void ReloadAfterRollback() => _changes.ReloadAfterRollback();
-
-    public void Dispose()
-    {
-        _tableReader.Dispose();
-        _tableWriter.Dispose();
-        _changes.Dispose();
-        _log.Dispose();
-        _rollback.Dispose();
-        ReadLock.Dispose();
-    }
-
-    private bool IsInTransaction => _connection.IsInTransaction();
 
     // Corrupt rows are skipped and reported separately, so a scan that may have passed one cannot be counted.
     private void Audit(Key? after, List<KeyValuePair<Key, SiblingSet>> page, bool isLast)
@@ -209,9 +244,17 @@ internal sealed class SqliteRowStore : IDisposable
         {
             _scans.Suspend(rowsBefore, page);
         }
-        else if (rowsBefore + page.Count < _getCounts().Keys)
+        else
         {
-            throw SqliteErrors.Corrupt($"a scan found only {rowsBefore + page.Count} of {_getCounts().Keys} rows");
+            RequireAllRows(rowsBefore + page.Count);
+        }
+    }
+
+    private void RequireAllRows(long found)
+    {
+        if (found < _getCounts().Keys)
+        {
+            throw SqliteErrors.Corrupt($"a scan found only {found} of {_getCounts().Keys} rows");
         }
     }
 
