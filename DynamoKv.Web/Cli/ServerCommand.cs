@@ -63,7 +63,7 @@ internal abstract class ServerCommand : CliCommand
         .WithCompletions(() => ["full", "normal"]);
 
     protected static SettingOption CreateMemoryOption() => new("--memory", SectionPrefix + "Storage:Memory",
-        "Memory per node, such as 512MiB or 2GiB. More memory speeds up large stores. "
+        "Memory per node, such as 512MiB. More speeds up large stores, until about 2GiB. "
         + "Default: an eighth of the available memory, from 384MiB to 1GiB.");
 
     protected static SettingOption[] CreateReplicationOptions() =>

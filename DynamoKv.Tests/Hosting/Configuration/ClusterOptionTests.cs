@@ -75,6 +75,13 @@ public sealed class ClusterOptionTests
     public void The_default_memory_is_shared_among_the_nodes(long available, int nodes, long expected) =>
         Assert.Equal(expected << 20, MemoryBudget.CreateDefault(available << 20, nodes).Bytes);
 
+    [Theory]
+    [InlineData(1_024, 65_536, "1024MiB")]
+    [InlineData(8_192, 65_536, "2090MiB (the memtables cannot use the rest of 8192MiB)")]
+    [InlineData(2_048, 1_500, "1384MiB (the memtables cannot use the rest of 2048MiB)")]
+    public void The_log_states_the_memory_that_takes_effect(long budget, long available, string expected) =>
+        Assert.Equal(expected, new MemoryBudget(budget << 20, available << 20).Describe(memtableRows: null));
+
     [Fact]
     public void A_row_limit_overrides_the_memory_budget()
     {

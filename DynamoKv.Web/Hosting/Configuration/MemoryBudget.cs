@@ -21,6 +21,8 @@ internal sealed partial record MemoryBudget(long Bytes, long HeapLimit)
 
     public bool IsDefault { get; private init; }
 
+    private long MemtableLimit => Math.Min(MaxMemtableBytes, HeapLimit / 5);
+
     /// <summary>Gives the nodes on this machine an eighth of the available memory, within modest bounds.</summary>
     public static MemoryBudget CreateDefault(long available, int nodeCount = 1) => new(
         Math.Clamp(available / 8 / nodeCount, Math.Clamp(available / nodeCount, MinBytes, BaseBytes), MaxDefaultBytes),
@@ -45,13 +47,22 @@ internal sealed partial record MemoryBudget(long Bytes, long HeapLimit)
     public SqliteStoreOptions ApplyTo(SqliteStoreOptions options, int? memtableRows)
     {
         var (spare, divisor) = (Math.Max(0, Bytes - BaseBytes), Bytes < BaseBytes ? 2 : 1);
-        var memtable = Math.Min(spare * 3 / 10, Math.Min(MaxMemtableBytes, HeapLimit / 5));
+        var memtable = Math.Min(spare * 3 / 10, MemtableLimit);
 
         // A larger page cache slows small commits down (docs/adr/0064).
         options = options with { CacheKibibytes = options.CacheKibibytes / divisor };
         return memtableRows is { } rows
             ? options with { FoldAfterRows = rows, FoldAfterBytes = Math.Max(options.FoldAfterBytes, rows * 512L) }
             : options with { FoldAfterBytes = options.FoldAfterBytes / divisor, MaxMemtableBytes = memtable };
+    }
+
+    /// <summary>Describes the budget that takes effect, and the reason if that is not the whole budget.</summary>
+    public string Describe(int? memtableRows)
+    {
+        var usable = this with { Bytes = BaseBytes + (MemtableLimit * 10 / 3) };
+        return memtableRows is not null ? $"{this} (MemtableRows sizes the memtables instead)"
+            : Bytes > usable.Bytes ? $"{usable} (the memtables cannot use the rest of {this})"
+            : ToString();
     }
 
     public override string ToString() => $"{Bytes / Mebibyte}MiB";

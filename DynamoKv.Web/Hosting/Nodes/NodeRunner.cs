@@ -98,7 +98,8 @@ internal sealed partial class NodeRunner(
         }
         else
         {
-            Started(log, settings.Id.Value, settings.Address, settings.Memory, settings.DataFolder ?? "memory");
+            var memory = settings.Memory.Describe(settings.MemtableRows);
+            Started(log, settings.Id.Value, settings.Address, memory, settings.DataFolder ?? "memory");
         }
     }
 
@@ -166,7 +167,7 @@ internal sealed partial class NodeRunner(
 
     [LoggerMessage(Level = LogLevel.Information, Message =
         "Node {Node} started. Advertised address: {Address}. Memory budget: {Memory}. Data location: {Folder}")]
-    private static partial void Started(ILogger log, string node, string address, MemoryBudget memory, string folder);
+    private static partial void Started(ILogger log, string node, string address, string memory, string folder);
 
     [LoggerMessage(Level = LogLevel.Warning, Message =
         "Node {Node} at {Address} cannot serve requests yet and will retry automatically: {Trouble}")]
