@@ -43,6 +43,19 @@ public sealed class PeerRpcTests
         await Assert.ThrowsAsync<PeerSilentException>(() => CallAsync(a, b.Id, "large", "6500000"));
     }
 
+    [Slow]
+    [Fact]
+    public async Task The_default_limit_admits_a_response_with_twenty_large_siblings()
+    {
+        await using var a = await TransportTestNode.StartAsync("a");
+        await using var b = await TransportTestNode.StartAsync("b");
+        TransportTestNode.ShareAddresses(a, b);
+
+        var answer = await a.Transport.AskAsync(b.Id, "large", Encoding.UTF8.GetBytes("28000000"), CancellationToken.None);
+
+        Assert.Equal(28_000_000, answer.Length);
+    }
+
     [Fact]
     public async Task Response_stream_continues_until_either_side_ends_it()
     {
