@@ -6,6 +6,9 @@ internal sealed class KeySynchronizer<TState>(
     IDynamoKvClient client, string key, MergeableType<TState> type, ActorMemory<TState> memory)
     where TState : class, IMergeableState<TState>
 {
+    // The server's limit, which is not configurable.
+    private const int MaxValueBytes = 1 << 20;
+
     private TimeSpan? _unconfirmedTimeToLive;
 
     public ActorMemory<TState> Memory => memory;
@@ -107,9 +110,15 @@ internal sealed class KeySynchronizer<TState>(
         {
             Observe(stored, context, proposed);
             RequireUniqueActor();
-            proposed = proposed?.Merge(memory.State) ?? Apply(changes);
-            var json = proposed.ToJson();
-            Length = Math.Max(json.Length, stored?.Length ?? 0);
+            Length = Math.Max(Length, stored?.Length ?? 0);
+            var state = proposed?.Merge(memory.State) ?? Apply(changes);
+            var json = state.ToJson();
+            if (proposed is null)
+            {
+                RequireValidSize(json);
+            }
+
+            (proposed, Length) = (state, Math.Max(json.Length, stored?.Length ?? 0));
             return json;
         }
 
@@ -133,6 +142,18 @@ internal sealed class KeySynchronizer<TState>(
             throw new InvalidOperationException(
                 $"Cannot change the key '{key}', because another writer has used the actor ID '{memory.Actor}'. "
                 + "Writers that reuse an ID lose each other's changes. Omit the ID, so that the client chooses one.");
+        }
+    }
+
+    // If the server's refusal were lost, the oversized state would stay pending and block every later change.
+    private void RequireValidSize(BinaryData json)
+    {
+        if (json.Length > MaxValueBytes)
+        {
+            throw new DynamoKvException(DynamoKvError.InvalidRequest, string.Create(
+                CultureInfo.InvariantCulture,
+                $"Cannot change the key '{key}', because its value would be {json.Length:N0} bytes long. "
+                + $"The limit is {MaxValueBytes:N0} bytes (1 MiB). Remove data, or split it between keys."));
         }
     }
 

@@ -1,6 +1,7 @@
 // Checks the handles' ordering, cancellation, pending changes and errors.
 using DynamoKv.Client;
 using DynamoKv.Client.Mergeable;
+using DynamoKv.Engine.DataApi;
 using Mishap = DynamoKv.Tests.Client.Mergeable.UnreliableKeyClient.Mishap;
 
 namespace DynamoKv.Tests.Client.Mergeable;
@@ -138,6 +139,24 @@ public sealed class MergeableHandleTests
         await Assert.ThrowsAsync<OverflowException>(() => counter.AddAsync(1, Token));
 
         Assert.Equal(long.MaxValue, await counter.GetAsync(Token));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(8 << 20)]
+    public async Task An_oversized_change_is_refused_even_if_its_request_would_be_lost(int excess)
+    {
+        var set = new SharedSet(_client, "key", "a");
+        var largest = new string('x', WriteLimits.MaxValueBytes - ObservedRemoveSet.Empty.Add("a", "").ToJson().Length);
+        _client.NextMishap = () => Mishap.RequestLost;
+
+        var error = await Assert.ThrowsAsync<DynamoKvException>(
+            () => set.AddAsync(largest + new string('x', excess), Token));
+        _client.Script();
+        await set.AddAsync(largest, Token);
+
+        Assert.Equal(DynamoKvError.InvalidRequest, error.Error);
+        Assert.Equal(WriteLimits.MaxValueBytes, Assert.Single(_client.Stored).Length);
     }
 
     [Fact]
