@@ -74,7 +74,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         OperationValidator.ValidateRead(key, options);
         var call = new RetriedCall<GetResult>("get", (node, token) => _transport.GetAsync(node, key, options, token));
-        return _runner.RunAsync(call, cancellationToken);
+        return AddLastDeleteAsync(key, _runner.RunAsync(call, cancellationToken));
     }
 
     /// <inheritdoc/>
@@ -91,7 +91,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
     /// <inheritdoc/>
     public Task<WriteResponse> DeleteAsync(
         KeyContext context, WriteOptions? options = null, CancellationToken cancellationToken = default) =>
-        RecordDeleteAsync(Cache.NextNumber(), context, WriteAsync(context, null, options, cancellationToken));
+        RecordDeleteAsync(MergeableCache.NextNumber(), context, WriteAsync(context, null, options, cancellationToken));
 
     /// <inheritdoc/>
     public Task<WriteResponse> UpdateAsync(
@@ -156,6 +156,12 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         return _runner.RunAsync(call, cancellationToken);
     }
 
+    private async Task<GetResult> AddLastDeleteAsync(string key, Task<GetResult> get)
+    {
+        var read = await get.ConfigureAwait(ISimulationContext.IsActive);
+        return Cache.FindDelete(key) is { } delete ? read with { LastDelete = delete } : read;
+    }
+
     private async Task<WriteResponse> RecordDeleteAsync(long number, KeyContext context, Task<WriteResponse> delete)
     {
         var response = await delete.ConfigureAwait(ISimulationContext.IsActive);
@@ -166,7 +172,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
     private async Task<IReadOnlyList<BatchResult>> RunBatchAsync(
         BatchOperation[] operations, CancellationToken cancellationToken)
     {
-        var number = Cache.NextNumber();
+        var number = MergeableCache.NextNumber();
         var results = await new ChunkedBatch(_transport, _runner, operations).RunAsync(cancellationToken)
             .ConfigureAwait(ISimulationContext.IsActive);
         foreach (var (operation, result) in operations.Zip(results))

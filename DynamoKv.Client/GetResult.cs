@@ -1,3 +1,5 @@
+using DynamoKv.Client.Mergeable.Caching;
+
 namespace DynamoKv.Client;
 
 /// <summary>The result of a read, with every concurrent value of the key.</summary>
@@ -10,6 +12,12 @@ public sealed record GetResult(KeyContext Context, IReadOnlyList<StoredSibling> 
 
     /// <summary>The response's X-Dynamo-Details header, which a server sends only on request.</summary>
     internal string? Details { get; init; }
+
+    /// <summary>
+    /// The client's latest delete of the key when the read ended. This is how a delete reaches a handle that is in the
+    /// middle of a write, has no cached state, or uses a decorator of the client.
+    /// </summary>
+    internal ConfirmedDelete? LastDelete { get; init; }
 
     /// <summary>True if the key has at least one live value.</summary>
     public bool Exists => Siblings.Count > 0;

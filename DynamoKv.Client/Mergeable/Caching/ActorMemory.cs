@@ -11,8 +11,7 @@ internal sealed class ActorMemory<TState>(TState empty, string? chosenActor, Tim
     private volatile TState? _state;
     private string? _actor;
     private ObservedVersions _versions = ObservedVersions.None;
-    private ObservedVersions? _deleted;
-    private long _deletedAt;
+    private ConfirmedDelete? _delete;
     private long _lastSeen;
     private bool _hasWritten;
 
@@ -32,8 +31,8 @@ internal sealed class ActorMemory<TState>(TState empty, string? chosenActor, Tim
     /// <param name="sent">The state that an earlier attempt of the current write sent, if any.</param>
     public void Observe(TState? stored, ObservedVersions? versions, TState? sent)
     {
-        if (versions is { IsEmpty: false } && _deleted?.Dominates(versions) == true
-            && time.GetElapsedTime(_deletedAt) <= MaxStaleness)
+        if (versions is { IsEmpty: false } && _delete?.Versions?.Dominates(versions) == true
+            && _delete.Age <= MaxStaleness)
         {
             stored = null; // A replica that missed this client's delete returned the deleted value.
         }
@@ -63,11 +62,10 @@ internal sealed class ActorMemory<TState>(TState empty, string? chosenActor, Tim
     public void RecordConfirmed(WriteResponse response) =>
         (IsUnconfirmed, _versions, _lastSeen) = (false, _versions.Including(response), time.GetTimestamp());
 
-    public void RecordDelete(ObservedVersions? deleted)
+    public void RecordDelete(ConfirmedDelete delete)
     {
         Reset();
-        _deleted = _deleted?.Including(deleted) ?? deleted;
-        _deletedAt = time.GetTimestamp();
+        _delete = delete;
     }
 
     // Without versions, the read is trusted unless that would replace an actor that the application chose.

@@ -23,7 +23,7 @@ internal abstract class CachedKey
     public abstract bool HasPendingChanges { get; }
 
     /// <summary>Forgets the state, and the pending changes that were made before the delete started.</summary>
-    public abstract void RecordDelete(long number, ObservedVersions? deleted);
+    public abstract void RecordDelete(ConfirmedDelete delete);
 
     public abstract Task<WriteResponse> FlushAsync(CancellationToken cancellationToken);
 }

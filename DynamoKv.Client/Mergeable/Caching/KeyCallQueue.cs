@@ -13,7 +13,7 @@ internal sealed class KeyCallQueue<TState>(MergeableCache cache, string key, obj
     private List<HandleCall<TState>> _calls = [];
     private HashSet<HandleCall<TState>>? _awaited; // The calls in progress that have not been canceled.
     private Action? _cancelRequests;
-    private (long Number, ObservedVersions? Versions)? _delete;
+    private ConfirmedDelete? _delete;
     private long _canceledBytes;
     private bool _isRunning;
 
@@ -27,7 +27,7 @@ internal sealed class KeyCallQueue<TState>(MergeableCache cache, string key, obj
     /// <summary>Queues a call while the caller holds the lock. Returns true if the caller must start the queue.</summary>
     public bool Add(HandleCall<TState> call, bool isCanceled)
     {
-        call.Number = cache.NextNumber();
+        call.Number = MergeableCache.NextNumber();
         _calls.Add(call);
         if (isCanceled)
         {
@@ -69,9 +69,9 @@ internal sealed class KeyCallQueue<TState>(MergeableCache cache, string key, obj
         return call.Response!;
     }
 
-    public override void RecordDelete(long number, ObservedVersions? deleted)
+    public override void RecordDelete(ConfirmedDelete delete)
     {
-        _delete = (Math.Max(number, _delete?.Number ?? 0), _delete?.Versions?.Including(deleted) ?? deleted);
+        _delete = delete;
         if (!_isRunning)
         {
             RemoveObsoleteCalls();
@@ -154,13 +154,9 @@ internal sealed class KeyCallQueue<TState>(MergeableCache cache, string key, obj
 
     private void RemoveObsoleteCalls()
     {
-        if (_delete is var (number, versions) && store.LastWritten < number)
-        {
-            store.Memory.RecordDelete(versions);
-        }
-
+        store.RecordDelete(_delete);
         _calls = _calls.FindAll(call =>
-            !call.IsFinished && !(call.IsCanceled && (call.Change is null || call.Number < _delete?.Number)));
+            call is not ({ IsFinished: true } or { IsCanceled: true, Change: null }) && !store.IsDiscarded(call));
         (_delete, _canceledBytes) = (null, _calls.Sum(Measure));
     }
 

@@ -10,14 +10,29 @@ internal sealed class KeySynchronizer<TState>(
     private const int MaxValueBytes = 1 << 20;
 
     private TimeSpan? _unconfirmedTimeToLive;
+    private long _lastWritten; // The number of the last change that may have been stored.
+    private long _lastDelete;
 
     public ActorMemory<TState> Memory => memory;
 
     /// <summary>The size of the remembered state as JSON.</summary>
     public int Length { get; private set; }
 
-    /// <summary>The number of the last change that may have been stored.</summary>
-    public long LastWritten { get; private set; }
+    /// <summary>Forgets the state, unless a change that started after the delete may have stored it again.</summary>
+    public void RecordDelete(ConfirmedDelete? delete)
+    {
+        if (delete is not null && delete.Number > _lastDelete)
+        {
+            _lastDelete = delete.Number;
+            if (_lastWritten < delete.Number)
+            {
+                memory.RecordDelete(delete);
+            }
+        }
+    }
+
+    /// <summary>Returns true if the call was canceled, and a later delete has discarded it.</summary>
+    public bool IsDiscarded(HandleCall<TState> call) => call.IsCanceled && call.Number < _lastDelete;
 
     public async Task ReadAsync(
         List<HandleCall<TState>> reads, List<HandleCall<TState>> pending, CancellationToken cancellationToken)
@@ -26,6 +41,7 @@ internal sealed class KeySynchronizer<TState>(
         {
             var read = await client.GetAsync(key, options: null, cancellationToken)
                 .ConfigureAwait(ISimulationContext.IsActive);
+            RecordDelete(read.LastDelete);
             Observe(read.Resolve(MergeSiblings), read.Context);
             Length = memory.State.ToJson().Length;
             var state = Apply(pending);
@@ -74,19 +90,19 @@ internal sealed class KeySynchronizer<TState>(
         List<HandleCall<TState>> changes, CancellationToken cancellationToken)
     {
         var timeToLive = changes is [.., var last] ? last.TimeToLive : _unconfirmedTimeToLive;
-        KeyContext? context = null;
-        TState? proposed = null;
+        var write = new Write(changes, changes.LastOrDefault()?.Number ?? _lastWritten, timeToLive);
         var options = new UpdateOptions
         {
             IsIdempotent = true,
             Write = timeToLive is null ? null : new WriteOptions { TimeToLive = timeToLive },
-            OnRead = read => context = read.Context,
+            OnRead = read => write.Read = read,
         };
         try
         {
-            var response = await client.UpdateAsync(key, Propose, MergeSiblings, options, cancellationToken)
+            var response = await client
+                .UpdateAsync(key, stored => Propose(write, stored), MergeSiblings, options, cancellationToken)
                 .ConfigureAwait(ISimulationContext.IsActive);
-            KeepProposal();
+            KeepProposal(write);
             if (response.Outcome == WriteOutcome.Applied)
             {
                 memory.RecordConfirmed(response);
@@ -94,43 +110,75 @@ internal sealed class KeySynchronizer<TState>(
 
             return (response, null);
         }
-        catch (Exception error) when (proposed is null || error is DynamoKvException)
+        catch (Exception error) when (write.IsAbandoned)
+        {
+            var cause = new DynamoKvException(DynamoKvError.UnexpectedResponse, error.Message, error);
+            return (changes.TrueForAll(IsDiscarded) ? new WriteResponse(WriteOutcome.Applied) : Unknown(cause), null);
+        }
+        catch (Exception error) when (write.Proposed is null || error is DynamoKvException)
         {
             return (null, error); // No attempt stored the proposed state.
         }
         catch (Exception error)
         {
-            KeepProposal();
+            KeepProposal(write);
             return (
                 Unknown(new DynamoKvException(DynamoKvError.UnexpectedResponse, error.Message, error)),
                 error is InvalidDataException ? null : error);
         }
+    }
 
-        BinaryData Propose(BinaryData? stored)
+    private BinaryData Propose(Write write, BinaryData? stored)
+    {
+        if (write.Read?.LastDelete is { } delete && delete.Number > _lastDelete)
         {
-            Observe(stored, context, proposed);
-            RequireUniqueActor();
-            Length = Math.Max(Length, stored?.Length ?? 0);
-            var state = proposed?.Merge(memory.State) ?? Apply(changes);
-            var json = state.ToJson();
-            if (proposed is null)
-            {
-                RequireValidSize(json);
-            }
-
-            (proposed, Length) = (state, Math.Max(json.Length, stored?.Length ?? 0));
-            return json;
+            HandleDelete(write, delete);
         }
 
-        void KeepProposal()
+        Observe(stored, write.Read?.Context, write.Proposed);
+        RequireUniqueActor();
+        Length = Math.Max(Length, stored?.Length ?? 0);
+        var state = write.Proposed?.Merge(memory.State) ?? Apply(write.Changes);
+        var json = state.ToJson();
+        if (write.Proposed is null)
         {
-            memory.RecordUnconfirmed(proposed ?? memory.State);
-            (_unconfirmedTimeToLive, LastWritten) = (timeToLive, changes.LastOrDefault()?.Number ?? LastWritten);
+            RequireValidSize(json);
+        }
+
+        (write.Proposed, Length) = (state, Math.Max(json.Length, stored?.Length ?? 0));
+        return json;
+    }
+
+    // A first attempt continues from the empty state. A retry would write the deleted state again, so it stops.
+    private void HandleDelete(Write write, ConfirmedDelete delete)
+    {
+        if (write.Proposed is null)
+        {
+            RecordDelete(delete);
+            write.IsAbandoned = !memory.IsUnconfirmed && write.Changes.TrueForAll(IsDiscarded);
+        }
+        else if (write.LastChange < delete.Number)
+        {
+            KeepProposal(write);
+            RecordDelete(delete);
+            write.IsAbandoned = true;
+        }
+
+        if (write.IsAbandoned)
+        {
+            throw new OperationCanceledException($"The write stopped, because the client deleted the key '{key}'.");
         }
     }
 
-    private TState Apply(List<HandleCall<TState>> changes) =>
-        changes.Aggregate(memory.State, (state, change) => change.ApplyTo(state, memory.Actor));
+    private void KeepProposal(Write write)
+    {
+        memory.RecordUnconfirmed(write.Proposed ?? memory.State);
+        (_unconfirmedTimeToLive, _lastWritten) = (write.TimeToLive, write.LastChange);
+    }
+
+    private TState Apply(List<HandleCall<TState>> changes) => changes
+        .Where(change => !IsDiscarded(change))
+        .Aggregate(memory.State, (state, change) => change.ApplyTo(state, memory.Actor));
 
     private void Observe(BinaryData? stored, KeyContext? context, TState? sent = null) =>
         memory.Observe(stored is null ? null : Parse(stored), ObservedVersions.Decode(context), sent);
@@ -171,5 +219,15 @@ internal sealed class KeySynchronizer<TState>(
             throw new InvalidDataException(
                 $"Cannot use the key '{key}'. {error.Message} Use another key, or delete this one.", error);
         }
+    }
+
+    /// <summary>What the attempts of one write share.</summary>
+    private sealed record Write(List<HandleCall<TState>> Changes, long LastChange, TimeSpan? TimeToLive)
+    {
+        public GetResult? Read { get; set; }
+
+        public TState? Proposed { get; set; }
+
+        public bool IsAbandoned { get; set; }
     }
 }

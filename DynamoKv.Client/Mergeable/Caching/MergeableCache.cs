@@ -10,12 +10,15 @@ internal sealed class MergeableCache(long maxBytes, TimeProvider time)
 
     private static readonly ConditionalWeakTable<IDynamoKvClient, MergeableCache> OtherClients = [];
 
+    // A decorator's cache compares the numbers of its calls with those of the inner client's deletes.
+    private static long _lastNumber;
+
     private readonly Dictionary<string, Dictionary<object, CachedKey>> _entries = [];
     private readonly LinkedList<CachedKey> _idle = [];
     private readonly LinkedList<CachedKey> _pending = [];
+    private readonly RecentDeletes _deletes = new(time);
     private long _bytes;
     private long _pendingBytes;
-    private long _lastNumber;
     private bool _isFlushing;
 
     /// <summary>Guards the cache and its entries. No request or application code runs while it is held.</summary>
@@ -32,7 +35,7 @@ internal sealed class MergeableCache(long maxBytes, TimeProvider time)
         ?? OtherClients.GetValue(
             client, static _ => new(DefaultMaxBytes, ISimulationContext.Current?.Time ?? TimeProvider.System));
 
-    public long NextNumber() => Interlocked.Increment(ref _lastNumber);
+    public static long NextNumber() => Interlocked.Increment(ref _lastNumber);
 
     /// <summary>Returns an entry, and adds it if it is missing. Call <see cref="Update"/> before releasing the lock.</summary>
     public CachedKey GetOrAdd(string key, object kind, Func<CachedKey> create)
@@ -76,14 +79,23 @@ internal sealed class MergeableCache(long maxBytes, TimeProvider time)
 
         lock (Gate)
         {
+            var deleted = context.Token is null || response.Context is null ? response.Context : context;
+            var delete = _deletes.Add(context.Key, number, deleted);
             foreach (var entry in _entries.GetValueOrDefault(context.Key)?.Values.ToArray() ?? [])
             {
                 if (entry.CountedBytes > 0) // Updating one entry can evict another.
                 {
-                    var deleted = context.Token is null || response.Context is null ? response.Context : context;
-                    entry.RecordDelete(number, ObservedVersions.Decode(deleted));
+                    entry.RecordDelete(delete);
                 }
             }
+        }
+    }
+
+    public ConfirmedDelete? FindDelete(string key)
+    {
+        lock (Gate)
+        {
+            return _deletes.Find(key);
         }
     }
 
