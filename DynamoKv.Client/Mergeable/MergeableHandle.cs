@@ -39,8 +39,25 @@ internal sealed class MergeableHandle<TState>
         return call.State!;
     }
 
-    public async Task<WriteResponse> ChangeAsync(
-        StateChange<TState> change, int length, CancellationToken cancellationToken)
+    public Task<WriteResponse> ChangeAsync(
+        StateChange<TState> change, int length, CancellationToken cancellationToken) =>
+        WriteAsync(change, length, observation: null, cancellationToken);
+
+    /// <summary>Makes a change that affects only what it has read. It ignores cancellation until its read.</summary>
+    public Task<WriteResponse> RemoveAsync(
+        StateChange<TState> change, int length, CancellationToken cancellationToken) =>
+        WriteAsync(change, length, HandleCall<TState>.CreateSignal(), cancellationToken);
+
+    public async Task<WriteResponse> FlushAsync(CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        var call = new HandleCall<TState>();
+        await RunAsync(call, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
+        return call.Response!;
+    }
+
+    private async Task<WriteResponse> WriteAsync(
+        StateChange<TState> change, int length, TaskCompletionSource? observation, CancellationToken cancellationToken)
     {
         if (_cache.IsFull)
         {
@@ -51,15 +68,13 @@ internal sealed class MergeableHandle<TState>
                 + "Check the cluster and try again, or increase MaxCacheBytes.");
         }
 
-        var call = new HandleCall<TState> { Change = change, Length = length, TimeToLive = TimeToLive };
-        await RunAsync(call, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
-        return call.Response!;
-    }
-
-    public async Task<WriteResponse> FlushAsync(CancellationToken cancellationToken)
-    {
-        cancellationToken.ThrowIfCancellationRequested();
-        var call = new HandleCall<TState>();
+        var call = new HandleCall<TState>
+        {
+            Change = change,
+            Length = length,
+            TimeToLive = TimeToLive,
+            Observation = observation,
+        };
         await RunAsync(call, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
         return call.Response!;
     }
@@ -71,7 +86,7 @@ internal sealed class MergeableHandle<TState>
         lock (_cache.Gate)
         {
             _queue = queue = (KeyCallQueue<TState>)_cache.GetOrAdd(_key, _kind, _restoreOrCreate);
-            starts = queue.Add(call, cancellationToken.IsCancellationRequested);
+            starts = queue.Add(call, call.Observation is null && cancellationToken.IsCancellationRequested);
         }
 
         return queue.WaitAsync(call, starts, cancellationToken);

@@ -30,19 +30,21 @@ public sealed class SharedSet
     }
 
     /// <summary>Reads the set and removes an element. An add that the client has not observed survives.</summary>
+    /// <remarks>Cancellation takes effect only after the read, which decides what is removed.</remarks>
     /// <exception cref="DynamoKvException">The change was discarded and never takes effect.</exception>
     /// <exception cref="InvalidDataException">The key contains something other than a set.</exception>
     public Task<WriteResponse> RemoveAsync(string element, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(element);
-        return _handle.ChangeAsync(
+        return _handle.RemoveAsync(
             (set, actor, observed) => set.RemoveObserved([element], actor, observed), element.Length, cancellationToken);
     }
 
     /// <summary>Reads the set and removes every element. An add that the client has not observed survives.</summary>
+    /// <remarks>Cancellation takes effect only after the read, which decides what is removed.</remarks>
     /// <exception cref="DynamoKvException">The change was discarded and never takes effect.</exception>
     /// <exception cref="InvalidDataException">The key contains something other than a set.</exception>
-    public Task<WriteResponse> ClearAsync(CancellationToken cancellationToken = default) => _handle.ChangeAsync(
+    public Task<WriteResponse> ClearAsync(CancellationToken cancellationToken = default) => _handle.RemoveAsync(
         (set, actor, observed) => set.RemoveObserved(set.Elements, actor, observed), length: 0, cancellationToken);
 
     /// <summary>Writes the pending changes, if there are any.</summary>

@@ -10,6 +10,9 @@ internal sealed class HandleCall<TState>
 
     public TimeSpan? TimeToLive { get; init; }
 
+    /// <summary>For a removal, completes once the call has read the key or has failed. Otherwise null.</summary>
+    public TaskCompletionSource? Observation { get; init; }
+
     /// <summary>The size of the change's element or value.</summary>
     public int Length { get; init; }
 
@@ -34,8 +37,10 @@ internal sealed class HandleCall<TState>
     public bool IsInvalid => Error is OverflowException or InvalidDataException
         or DynamoKvException { Error: DynamoKvError.InvalidRequest };
 
+    public TaskCompletionSource Completion { get; } = CreateSignal();
+
     // A caller must not continue on the thread that serves the key, except in a simulation, which has only one thread.
-    public TaskCompletionSource Completion { get; } = new(
+    public static TaskCompletionSource CreateSignal() => new(
         ISimulationContext.IsActive ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Returns the changed state. A change that overflows has no effect, and gets an error.</summary>

@@ -42,12 +42,15 @@ internal sealed class KeyCallQueue<TState>(MergeableCache cache, string key, obj
 
     public async Task WaitAsync(HandleCall<TState> call, bool starts, CancellationToken cancellationToken)
     {
-        using var registration = cancellationToken.UnsafeRegister((_, token) => Cancel(call, token), null);
         if (starts)
         {
             _ = RunAsync();
         }
 
+        // A removal cannot be canceled before its read. Without a read it would miss the adds of other clients, and
+        // with a read after the cancellation it would remove later adds.
+        await (call.Observation?.Task ?? Task.CompletedTask).ConfigureAwait(ISimulationContext.IsActive);
+        using var registration = cancellationToken.UnsafeRegister((_, token) => Cancel(call, token), null);
         await call.Completion.Task.ConfigureAwait(ISimulationContext.IsActive);
     }
 
@@ -100,6 +103,7 @@ internal sealed class KeyCallQueue<TState>(MergeableCache cache, string key, obj
                 _ = call.Error is { } error
                     ? call.Completion.TrySetException(error)
                     : call.Completion.TrySetResult();
+                call.Observation?.TrySetResult();
             }
 
             if (calls.Exists(call => call is { Change: not null, Response.Outcome: WriteOutcome.Applied }))

@@ -146,6 +146,7 @@ internal sealed class KeySynchronizer<TState>(
         }
 
         (write.Proposed, Length) = (state, Math.Max(json.Length, stored?.Length ?? 0));
+        write.Changes.ForEach(call => call.Observation?.TrySetResult());
         return json;
     }
 

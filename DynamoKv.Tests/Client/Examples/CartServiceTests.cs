@@ -9,38 +9,57 @@ namespace DynamoKv.Tests.Client.Examples;
 public sealed class CartServiceTests
 {
     [Slow]
-    [Fact]
-    public Task Every_change_that_was_not_refused_takes_effect() => Simulate.HuntAsync(runs: 500, async world =>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public Task Every_change_that_was_not_refused_takes_effect(bool isStrict) => Simulate.HuntAsync(
+        new SimulateOptions { Runs = 250, Scenario = isStrict ? "cluster: { quorum: { sloppy: false } }" : null },
+        world => ShopAsync(world, isStrict));
+
+    private static async Task ShopAsync(SimulatedWorld world, bool isStrict)
     {
         IDynamoKvClient[] servers = [world.Client("web-1"), world.Client("web-2")];
-        var expected = new SortedSet<string>(StringComparer.Ordinal);
+        List<(string User, string Item, bool IsPresent)> expected = [];
 
-        var wasCleared = await CountsAsync(token => new Carts(servers[0]).AddAsync("bob", "ham", token))
-            && await CountsAsync(token => new Carts(servers[0]).ClearAsync("bob", token));
-        await Task.WhenAll(Enumerable.Range(0, 4).Select(async number =>
-        {
-            var (carts, item) = (new Carts(servers[number % 2]), $"item-{number}");
-            if (await CountsAsync(token => carts.AddAsync("ann", item, token))
-                && (number < 2 || !await CountsAsync(token => carts.RemoveAsync("ann", item, token))))
-            {
-                expected.Add(item);
-            }
-        }));
+        await AddAndRemoveAsync("bob", "ham", (carts, token) => carts.ClearAsync("bob", token));
+        await Task.WhenAll("abcd".Select(name => AddAndRemoveAsync(
+            "ann", $"{name}", name < 'c' ? null : (carts, token) => carts.RemoveAsync("ann", $"{name}", token))));
         await world.SettleAsync();
         await Task.WhenAll(servers.Select(server => server.FlushAsync(CancellationToken.None)));
         await world.SettleAsync();
 
         var reader = new Carts(world.Client("reader"));
-        Assert.Equal(expected.ToArray(), (await reader.GetAsync("ann", CancellationToken.None)).ToArray());
-        Assert.True(!wasCleared || (await reader.GetAsync("bob", CancellationToken.None)).Count == 0);
+        foreach (var (user, item, isPresent) in expected)
+        {
+            var cart = await reader.GetAsync(user, CancellationToken.None);
+            Assert.Equal((item, isPresent), (item, cart.Contains(item)));
+        }
 
-        async Task<bool> CountsAsync(Func<CancellationToken, Task> request)
+        async Task AddAndRemoveAsync(
+            string user, string item, Func<Carts, CancellationToken, Task<WriteResponse>>? remove)
+        {
+            var (adder, remover) = (servers[world.Random.Next(2)], servers[world.Random.Next(2)]);
+            var added = await SendAsync(token => new Carts(adder).AddAsync(user, item, token));
+            var removed = added is null || remove is null
+                ? null
+                : await SendAsync(token => remove(new(remover), token));
+
+            // Another server is certain to read an add only if the add was confirmed and the quorums overlap.
+            if (removed is null || adder == remover || (isStrict && added == WriteOutcome.Applied))
+            {
+                expected.Add((user, item, added is not null && removed is null));
+            }
+        }
+
+        // Returns null if the change was refused.
+        async Task<WriteOutcome?> SendAsync(Func<CancellationToken, Task<WriteResponse>> request)
         {
             using var aborted = new CancellationTokenSource(TimeSpan.FromMilliseconds(1 << world.Random.Next(16)), world.Time);
-            var error = await Record.ExceptionAsync(() => request(aborted.Token));
+            var outcome = WriteOutcome.Unknown;
+            var error = await Record.ExceptionAsync(async () => outcome = (await request(aborted.Token)).Outcome);
             world.Sometimes("a request was aborted", error is OperationCanceledException);
             Assert.True(error is null or OperationCanceledException or DynamoKvException, error?.ToString());
-            return error is not DynamoKvException;
+            return error is DynamoKvException ? null : outcome;
         }
-    });
+    }
 }

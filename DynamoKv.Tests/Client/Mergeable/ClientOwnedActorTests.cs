@@ -72,6 +72,33 @@ public sealed class ClientOwnedActorTests
     });
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public Task A_canceled_removal_removes_only_the_earlier_adds(bool isClear) => Simulate.RunAsync(async world =>
+    {
+        var first = new SharedSet(world.Client("first"), "cart");
+        var second = new SharedSet(world.Client("second"), "cart");
+        await first.AddAsync("milk", NoToken);
+
+        await CanceledAsync(isClear ? second.ClearAsync(Canceled) : second.RemoveAsync("milk", Canceled));
+        await first.AddAsync("eggs", NoToken);
+        await second.FlushAsync(NoToken);
+
+        Assert.Equal(["eggs"], await new SharedSet(world.Client("reader"), "cart").GetAsync(NoToken));
+    });
+
+    [Fact]
+    public Task A_canceled_removal_that_cannot_read_reports_the_failure() => Simulate.RunAsync(async world =>
+    {
+        var cart = new SharedSet(world.Client("web"), "cart");
+        world.Faults.Disconnect("web");
+
+        var error = await Assert.ThrowsAsync<DynamoKvException>(() => cart.ClearAsync(Canceled));
+
+        Assert.Equal(DynamoKvError.Unreachable, error.Error);
+    });
+
+    [Theory]
     [InlineData("delete")]
     [InlineData("batch")]
     [InlineData("other client")]

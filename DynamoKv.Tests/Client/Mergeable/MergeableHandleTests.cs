@@ -35,16 +35,16 @@ public sealed class MergeableHandleTests
         _client.Gate = gate.Task;
         var set = new SharedSet(_client, "key");
         using var cancellation = new CancellationTokenSource();
-        var adds = Task.WhenAll(set.AddAsync("eggs", Token), set.AddAsync("milk", Token));
-        var remove = set.RemoveAsync("milk", cancellation.Token);
+        var earlier = Task.WhenAll(set.AddAsync("eggs", Token), set.ClearAsync(Token));
+        var add = set.AddAsync("milk", cancellation.Token);
 
         await cancellation.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => remove);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => add);
         gate.SetResult();
-        await adds;
+        await earlier;
         await set.FlushAsync(Token);
 
-        Assert.Equal("eggs", Assert.Single(await new SharedSet(_client, "key", "reader").GetAsync(Token)));
+        Assert.Equal("milk", Assert.Single(await new SharedSet(_client, "key", "reader").GetAsync(Token)));
     }
 
     [Fact]
