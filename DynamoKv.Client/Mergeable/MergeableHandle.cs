@@ -8,7 +8,7 @@ internal sealed class MergeableHandle<TState>
 {
     private readonly MergeableCache _cache;
     private readonly string _key;
-    private readonly object _kind;
+    private readonly HandleKind _kind;
     private readonly Func<CachedKey> _restoreOrCreate;
 
     // A handle that outlives its cache entry restores the entry, and so keeps its actor.
@@ -19,9 +19,9 @@ internal sealed class MergeableHandle<TState>
         ArgumentNullException.ThrowIfNull(client);
         ArgumentException.ThrowIfNullOrEmpty(key);
         (_cache, _key) = (MergeableCache.Of(client), key);
-        _kind = (typeof(TState), type.Options, actor is null ? null : ActorIds.Validate(actor));
-        _restoreOrCreate = () => _queue ?? new KeyCallQueue<TState>(
-            _cache, key, _kind, new(client, key, type, new ActorMemory<TState>(type.Empty, actor, _cache.Time)));
+        _kind = new(typeof(TState), type.Options, actor is null ? null : ActorIds.Validate(actor));
+        _restoreOrCreate = () => _queue ?? new KeyCallQueue<TState>(_cache, key, _kind, new(
+            client, key, type, new(type.Empty, _cache.HasEvictedChosenActor ? null : actor, _cache.Time)));
     }
 
     public TimeSpan? TimeToLive

@@ -3,12 +3,11 @@ namespace DynamoKv.Client.Mergeable.Caching;
 /// <summary>An entry of a <see cref="MergeableCache"/>. The cache's lock guards every member except the flush.</summary>
 internal abstract class CachedKey
 {
-    protected CachedKey(string key, object kind) => (Key, Kind, Node) = (key, kind, new(this));
+    protected CachedKey(string key, HandleKind kind) => (Key, Kind, Node) = (key, kind, new(this));
 
     public string Key { get; }
 
-    /// <summary>Distinguishes the entries for handles that use one key with different types or actors.</summary>
-    public object Kind { get; }
+    public HandleKind Kind { get; }
 
     /// <summary>The entry's position in the cache's list of idle entries or of pending entries.</summary>
     public LinkedListNode<CachedKey> Node { get; }

@@ -2,7 +2,8 @@ namespace DynamoKv.Client.Mergeable.Caching;
 
 /// <summary>Runs the calls of all handles for one key in order. Calls that wait together share their requests.</summary>
 /// <remarks>A canceled change stays in the queue, ahead of later calls, until a write includes it.</remarks>
-internal sealed class KeyCallQueue<TState>(MergeableCache cache, string key, object kind, KeySynchronizer<TState> store)
+internal sealed class KeyCallQueue<TState>(
+    MergeableCache cache, string key, HandleKind kind, KeySynchronizer<TState> store)
     : CachedKey(key, kind)
     where TState : class, IMergeableState<TState>
 {

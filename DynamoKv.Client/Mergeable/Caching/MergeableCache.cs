@@ -13,7 +13,7 @@ internal sealed class MergeableCache(long maxBytes, TimeProvider time)
     // A decorator's cache compares the numbers of its calls with those of the inner client's deletes.
     private static long _lastNumber;
 
-    private readonly Dictionary<string, Dictionary<object, CachedKey>> _entries = [];
+    private readonly Dictionary<string, Dictionary<HandleKind, CachedKey>> _entries = [];
     private readonly LinkedList<CachedKey> _idle = [];
     private readonly LinkedList<CachedKey> _pending = [];
     private readonly RecentDeletes _deletes = new(time);
@@ -31,6 +31,12 @@ internal sealed class MergeableCache(long maxBytes, TimeProvider time)
     /// <summary>True if pending changes, which cannot be evicted, have reached the limit.</summary>
     public bool IsFull => Volatile.Read(ref _pendingBytes) >= maxBytes;
 
+    /// <summary>
+    /// True once an actor that the application named has been evicted. New entries then get random actors, because
+    /// continuing that actor from a stale read would lose changes, and a list of the evicted keys would be unbounded.
+    /// </summary>
+    public bool HasEvictedChosenActor { get; private set; }
+
     public static MergeableCache Of(IDynamoKvClient client) => (client as DynamoKvClient)?.Cache
         ?? OtherClients.GetValue(
             client, static _ => new(DefaultMaxBytes, ISimulationContext.Current?.Time ?? TimeProvider.System));
@@ -38,7 +44,7 @@ internal sealed class MergeableCache(long maxBytes, TimeProvider time)
     public static long NextNumber() => Interlocked.Increment(ref _lastNumber);
 
     /// <summary>Returns an entry, and adds it if it is missing. Call <see cref="Update"/> before releasing the lock.</summary>
-    public CachedKey GetOrAdd(string key, object kind, Func<CachedKey> create)
+    public CachedKey GetOrAdd(string key, HandleKind kind, Func<CachedKey> create)
     {
         var kinds = CollectionsMarshal.GetValueRefOrAddDefault(_entries, key, out _) ??= [];
         return CollectionsMarshal.GetValueRefOrAddDefault(kinds, kind, out _) ??= create();
@@ -62,6 +68,7 @@ internal sealed class MergeableCache(long maxBytes, TimeProvider time)
         while (_bytes > maxBytes && _idle.First?.Value is { } oldest)
         {
             Unlink(oldest);
+            HasEvictedChosenActor |= oldest.Kind.Actor is not null;
             if (_entries[oldest.Key] is var kinds && kinds.Remove(oldest.Kind) && kinds.Count == 0)
             {
                 _entries.Remove(oldest.Key);

@@ -139,6 +139,18 @@ public sealed class ClientOwnedActorTests
     });
 
     [Fact]
+    public Task An_evicted_actor_is_not_mistaken_for_a_reused_one() => Simulate.RunAsync(async world =>
+    {
+        var client = world.Client("web", options => options.MaxCacheBytes = 4_000);
+        foreach (var key in "abcabc")
+        {
+            await new SharedCounter(client, $"{key}", "web-1").AddAsync(1, NoToken);
+        }
+
+        Assert.Equal(2, await new SharedCounter(world.Client("reader"), "a").GetAsync(NoToken));
+    });
+
+    [Fact]
     public Task A_full_cache_refuses_changes_until_it_has_written_the_pending_ones() => Simulate.RunAsync(async world =>
     {
         var client = world.Client("web", options => options.MaxCacheBytes = 4_000);
@@ -181,8 +193,10 @@ public sealed class ClientOwnedActorTests
         Assert.Equal(["milk"], await cart.GetAsync(NoToken));
     });
 
-    [Fact]
-    public Task A_counter_is_exact_with_evictions_stale_reads_and_cancellation() => Simulate.HuntAsync(
+    [Theory]
+    [InlineData(null)]
+    [InlineData("web-1")]
+    public Task A_counter_is_exact_with_evictions_stale_reads_and_cancellation(string? actor) => Simulate.HuntAsync(
         new SimulateOptions { Runs = 40, Scenario = "cluster: { quorum: { r: 1, w: 1 } }" },
         async world =>
         {
@@ -192,7 +206,8 @@ public sealed class ClientOwnedActorTests
             {
                 var key = world.Random.Next(3);
                 using var aborted = new CancellationTokenSource(TimeSpan.FromMilliseconds(1 << world.Random.Next(12)), world.Time);
-                var error = await Record.ExceptionAsync(() => new SharedCounter(client, $"{key}").AddAsync(1L << step, aborted.Token));
+                var error = await Record.ExceptionAsync(
+                    () => new SharedCounter(client, $"{key}", actor).AddAsync(1L << step, aborted.Token));
                 expected[key] += error is DynamoKvException ? 0 : 1L << step;
             }
 
