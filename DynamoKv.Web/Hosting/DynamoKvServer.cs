@@ -173,7 +173,7 @@ public static class DynamoKvServer
         }
 
         await Console.Error.WriteLineAsync(refusal);
-        return StartupFailureExitCode;
+        return InvalidSettingExitCode; // The systemd unit does not restart the node after this code.
     }
 
     /// <summary>Runs the server until shutdown. A stop request during startup causes a normal shutdown.</summary>

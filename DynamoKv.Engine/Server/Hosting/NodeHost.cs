@@ -163,8 +163,15 @@ public sealed class NodeHost : INodeHost, IDisposable
     {
         var context = new EventLoopContext(Id, _options, _time, _clock, _inbox, transport, Watch);
         var loop = _loop = new NodeEventLoop(context, _alarm, _traceRecorder, _membershipPublisher);
-        HostedIncarnation Open() => HostedIncarnation.Open(Id, _nodeOptions, _options, _storeFactory, _clock.Elapsed, Counters);
-        return new NodeSupervisor(context, loop, _alarm, Open) { Failed = Failed, Recovered = Recovered };
+        return new NodeSupervisor(context, loop, _alarm, OpenIncarnation) { Failed = Failed, Recovered = Recovered };
+    }
+
+    private HostedIncarnation OpenIncarnation()
+    {
+        var incarnation = HostedIncarnation.Open(Id, _nodeOptions, _options, _storeFactory, _clock.Elapsed, Counters);
+        incarnation.Node.History.RefuseRollback =
+            Guard is { DeletedKeysMayReturn: false } ? Guard.RefuseRollback : null;
+        return incarnation;
     }
 
     private async Task<CommandAnswer> SendAndReportAsync(

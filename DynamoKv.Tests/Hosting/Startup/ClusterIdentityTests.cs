@@ -1,6 +1,8 @@
+using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Tests.Processes;
+using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Nodes;
 
 namespace DynamoKv.Tests.Hosting.Startup;
@@ -94,13 +96,59 @@ public sealed class ClusterIdentityTests : IAsyncDisposable
         await _nodes.StopAsync(1);
 
         await _nodes.StartAsync(1, "snapshot/node-2");
-        await Eventually.AssertAsync(
-            () => Task.FromResult(_nodes.Get<NodeStartup>(1).Refusal is not null), "the node refuses to run");
+        await WaitForRefusalAsync(1);
+        await _nodes.StopAsync(1);
+        await Assert.ThrowsAsync<SettingException>(() => _nodes.StartAsync(1, "snapshot/node-2"));
         await _nodes.StopAsync(1);
         Assert.Equal(404, (await _nodes.SendAsync(0, "GET", "data/cart?r=1")).Status);
 
         await _nodes.StartAsync(1, "snapshot/node-2", "--deleted-keys-may-return");
         await _nodes.SucceedAsync(0, "GET", "data/cart", "milk");
+        await _nodes.StopAsync(1);
+        await _nodes.StartAsync(1, "snapshot/node-2");
+        await _nodes.SucceedAsync(1, "GET", "data/cart", "milk");
+    }
+
+    [Fact]
+    public async Task Rolled_back_disks_that_gossip_and_restart_are_refused_when_a_member_returns()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1, 2]);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart?w=3");
+        await _nodes.StopAsync(0, 1, 2);
+        _nodes.Copy("a/node-2", "snapshot/node-2");
+        _nodes.Copy("a/node-3", "snapshot/node-3");
+        await _nodes.StartClusterAsync("a", [0, 1, 2], "--tombstone-grace=5s");
+        await _nodes.SucceedAsync(0, "DELETE", "data/cart?w=3");
+        await _nodes.WaitAsync(0, node => node.History.Current!.ReapedUntil != Instant.Zero);
+        await _nodes.StopAsync(0, 1, 2);
+        await _nodes.StartAsync(1, "snapshot/node-2");
+        await _nodes.StartAsync(2, "snapshot/node-3");
+        await _nodes.WaitAsync(1, node => node.History.HasHeardFrom(new NodeId("node-3")));
+        await _nodes.StopAsync(1, 2);
+
+        await _nodes.StartAsync(1, "snapshot/node-2");
+        await _nodes.StartAsync(0, "a/node-1");
+
+        await WaitForRefusalAsync(1);
+        Assert.Equal(404, (await _nodes.SendAsync(0, "GET", "data/cart?r=1")).Status);
+    }
+
+    [Fact]
+    public async Task Gossip_on_an_open_connection_reveals_an_unsafe_rollback()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1]);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await _nodes.StopAsync(0, 1);
+        await _nodes.StartAsync(1, "a/node-2");
+        var later = await GetLaterHistoryAsync(1);
+        var gossip = new Message.Gossip(MembershipView.Empty)
+        {
+            History = later with { ReapedUntil = later.Find(new NodeId("node-2")).ChangedAt },
+        };
+
+        Assert.True(_nodes.Get<NodeHost>(1).TryReceive(new NodeId("node-1"), gossip));
+
+        await WaitForRefusalAsync(1);
     }
 
     [Fact]
@@ -119,4 +167,14 @@ public sealed class ClusterIdentityTests : IAsyncDisposable
 
         await _nodes.SucceedAsync(1, "GET", "storage", "cart");
     }
+
+    private Task WaitForRefusalAsync(int slot) => Eventually.AssertAsync(
+        () => Task.FromResult(_nodes.Get<NodeStartup>(slot).Refusal is not null), "the node refuses to run");
+
+    // Returns the history of a peer that remembers a change that the node's disk does not have.
+    private Task<ClusterHistory> GetLaterHistoryAsync(int slot) => _nodes.InspectAsync(slot, node =>
+    {
+        var own = node.History.Current!.Find(node.Scope.Self);
+        return node.History.Current.Merge([own with { ChangedAt = own.ChangedAt + TimeSpan.FromMinutes(1) }]);
+    });
 }

@@ -28,6 +28,7 @@ internal sealed partial class NodeRunner(
     public Task StartingAsync(CancellationToken cancellationToken)
     {
         Starting(log, settings.Id.Value, BuildInfo.Current.Version, BuildInfo.Current.CommitText);
+        RollbackRefusal.Enforce(settings);
         return Task.CompletedTask;
     }
 
@@ -124,11 +125,7 @@ internal sealed partial class NodeRunner(
     private async Task StopAfterRollbackAsync()
     {
         var peer = await guard.RollbackDetected.WaitAsync(_stopping.Token);
-        startup.Refusal = $"Node {settings.Id} was started from an old copy of its disk: {peer} remembers a later "
-            + "state, and the cluster has since reaped tombstones. The node stopped, because deleted keys could "
-            + $"reappear on all members. No data was removed. Move {settings.NodeFolder} aside and restart the node "
-            + "with --seeds to rebuild it. If that folder may hold the only copy of a write, restart the node once "
-            + "with --deleted-keys-may-return instead.";
+        startup.Refusal = RollbackRefusal.Record(settings, peer);
         server.StopApplication();
     }
 

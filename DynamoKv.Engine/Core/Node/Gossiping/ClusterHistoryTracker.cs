@@ -13,6 +13,7 @@ internal sealed class ClusterHistoryTracker(NodeScope scope, LocalReplica local)
     // The membership digest in each peer's latest gossip. Never enumerated.
     private readonly Dictionary<NodeId, ulong> _reportedDigests = [];
     private bool _hasUnreportedChange = true;
+    private bool _isConfirmed; // True once every member has had the chance to reveal a rollback.
     private int _roundCount;
 
     /// <summary>Null unless gossip and <see cref="ProtocolFeatures.ReplicaRebuild"/> are enabled.</summary>
@@ -22,6 +23,11 @@ internal sealed class ClusterHistoryTracker(NodeScope scope, LocalReplica local)
 
     /// <summary>Called when the disk turns out to be an old copy. It may throw if the disk is full.</summary>
     public Action? RolledBack { get; set; }
+
+    /// <summary>
+    /// If set, receives the peer that revealed a rollback that may resurrect keys, and the node does not resume.
+    /// </summary>
+    public Action<NodeId>? RefuseRollback { get; set; }
 
     /// <summary>True unless this node or a peer knows that the node may have had another disk.</summary>
     public bool MayBeFirstDisk => Current?.Find(scope.Self).FirstDisk is not (null or DiskRecord.MaybeReplaced);
@@ -47,7 +53,7 @@ internal sealed class ClusterHistoryTracker(NodeScope scope, LocalReplica local)
         local.RowChanged += (_, _) => _hasUnreportedChange = true;
     }
 
-    /// <summary>Merges a peer's history. Returns false if the peer belongs to another cluster.</summary>
+    /// <summary>Merges a peer's history. Returns false if the node must ignore the message.</summary>
     public bool TryMerge(Message.OfMembership gossip, NodeId sender)
     {
         if (Current is null || Rollback is null)
@@ -62,19 +68,24 @@ internal sealed class ClusterHistoryTracker(NodeScope scope, LocalReplica local)
             return false;
         }
 
-        var isRolledBack = Rollback.IsRolledBack(peer);
+        // A peer can relay another member's memory over a connection whose handshake revealed nothing.
+        if (RefuseRollback is not null && Rollback.MayResurrectKeys(Current, peer))
+        {
+            RefuseRollback(sender);
+            return false;
+        }
+
+        var isRolledBack = Rollback.IsRolledBack(Current, peer);
+        var isConfirmed = _isConfirmed || scope.Placement?.Current.Members.All(
+            member => member.Id == scope.Self || member.Id == sender || HasHeardFrom(member.Id)) == true;
         var merged = Current.Merge(peer);
-        if (!TrySave(_hasUnreportedChange || isRolledBack ? AddOwnChange(merged, isRolledBack) : merged, isRolledBack))
+        var hasChanged = _hasUnreportedChange || isRolledBack || isConfirmed != _isConfirmed;
+        if (!TrySave(hasChanged ? AddOwnChange(merged, isRolledBack, isConfirmed) : merged, isRolledBack))
         {
             return true;
         }
 
-        _hasUnreportedChange = false;
-        Rollback = Rollback with
-        {
-            StoredAt = isRolledBack ? peer.Find(scope.Self).ChangedAt : Rollback.StoredAt,
-            ResumedAt = Rollback.ResumedAt ?? Current.Find(scope.Self).ChangedAt,
-        };
+        (_hasUnreportedChange, _isConfirmed) = (false, isConfirmed);
         if (gossip.History is not null)
         {
             _reportedDigests[sender] = gossip.View.Digest;
@@ -120,12 +131,13 @@ internal sealed class ClusterHistoryTracker(NodeScope scope, LocalReplica local)
         return ClusterHistory.Empty.Merge(others.Append(own));
     }
 
-    private ClusterHistory AddOwnChange(ClusterHistory history, bool isRolledBack)
+    // An unconfirmed disk advances by one microsecond. The current time would hide what an absent member remembers.
+    private ClusterHistory AddOwnChange(ClusterHistory history, bool isRolledBack, bool isConfirmed)
     {
         var own = history.Find(scope.Self);
         var changed = new DiskRecord(
             scope.Self, isRolledBack ? DiskRecord.MaybeReplaced : own.FirstDisk,
-            new Instant(Math.Max(scope.WallTime.Microseconds, own.ChangedAt.Microseconds + 1)));
+            new Instant(Math.Max(isConfirmed ? scope.WallTime.Microseconds : 0, own.ChangedAt.Microseconds + 1)));
         return history.Merge(new ClusterHistory(0, ReapWatermark.Read(local.Store) ?? Instant.Zero, [changed]));
     }
 

@@ -38,6 +38,9 @@ internal sealed class ClusterGuard(NodeId self)
         }
     }
 
+    /// <summary>Records that a peer has revealed an unsafe rollback.</summary>
+    public void RefuseRollback(NodeId peer) => _rollback.TrySetResult(peer);
+
     public HandshakeCredentials AddTo(HandshakeCredentials credentials) =>
         credentials with { History = Volatile.Read(ref _history), Settings = Settings };
 
@@ -70,9 +73,10 @@ internal sealed class ClusterGuard(NodeId self)
                     + "cluster, export any data that you need, and restart it with an empty data folder and --seeds.");
             }
 
-            if (RollbackDetected.IsCompleted || (!DeletedKeysMayReturn && _detector?.MayResurrectKeys(theirs) == true))
+            if (RollbackDetected.IsCompleted
+                || (!DeletedKeysMayReturn && _detector?.MayResurrectKeys(_history, theirs) == true))
             {
-                _rollback.TrySetResult(peer);
+                RefuseRollback(peer);
                 throw HandshakeResponder.CreateRejection(
                     StatusCode.FailedPrecondition,
                     $"{self} was started from an old copy of its disk and is stopping. Its log explains what to do.");
