@@ -35,6 +35,28 @@ public sealed class ClusterSettingsTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Strict_reads_wait_for_a_silent_founder_that_has_run_before()
+    {
+        var (founders, first) = (_nodes.Founders(0, 1, 2), new NodeId("node-1"));
+        await _nodes.StartAsync(0, "a/node-1", founders);
+        await _nodes.StartAsync(2, "a/node-3", founders);
+        await _nodes.WaitAsync(2, node => node.History.HasHeardFrom(first));
+        await _nodes.StopAsync(2);
+        await _nodes.StartAsync(1, "a/node-2", founders);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart?sloppy=false");
+        await _nodes.StopAsync(0, 1);
+
+        await _nodes.StartAsync(1, "empty/node-2", founders);
+        await _nodes.StartAsync(2, "a/node-3", founders);
+        await _nodes.WaitAsync(1, node => node.History.HasRecordOf(first) && node.Scope.IsPresumedLost(first));
+        await _nodes.WaitAsync(2, node => node.Scope.IsPresumedLost(first));
+
+        Assert.InRange((await _nodes.SendAsync(1, "GET", "data/cart?sloppy=false")).Status, 503, 504);
+        await _nodes.StartAsync(0, "a/node-1", founders);
+        await _nodes.SucceedAsync(1, "GET", "data/cart?sloppy=false", "milk");
+    }
+
+    [Fact]
     public async Task Commands_skip_an_unreachable_url_and_accept_a_strict_quorum()
     {
         await _nodes.StartAsync(1, "a/node-1");

@@ -29,9 +29,9 @@ internal sealed class ReplicaRebuild(
     /// <summary>True if the rebuild still needs data, so anti-entropy should run as soon as possible.</summary>
     public bool IsUrgent => IsActive && (scope.Placement is null || RemainingSources.Any());
 
-    // Only peers can tell a new cluster from a lost disk. Wait for at least one, and for all that can be reached.
-    private bool IsFirstDisk => history.MayBeFirstDisk && trees.Peers.Any(history.HasHeardFrom) && trees.Peers.All(
-        peer => history.HasHeardFrom(peer) || scope.IsPeerDisconnecting(peer) || scope.IsPresumedLost(peer));
+    // Only peers can tell a new cluster from a lost disk. Wait for at least one, and for all that may have run.
+    private bool IsFirstDisk => history.MayBeFirstDisk && trees.Peers.Any(history.HasHeardFrom)
+        && trees.Peers.All(peer => history.HasHeardFrom(peer) || IsMissingFounder(peer));
 
     /// <summary>Marks a store that may lack data, before its node starts.</summary>
     public static void Mark(IReplicaStore store) => store.WriteNote(MarkerName, new byte[] { 1 });
@@ -107,6 +107,10 @@ internal sealed class ReplicaRebuild(
         IsActive = true;
         _synchronizedPeers.Clear();
     }
+
+    // A silent peer that has run before may be the only one that remembers this node's earlier disk.
+    private bool IsMissingFounder(NodeId peer) =>
+        !history.HasRecordOf(peer) && (scope.IsPeerDisconnecting(peer) || scope.IsPresumedLost(peer));
 
     // A node with an outdated ring does not know which peers hold the key.
     private bool IsRebuilt(Key key, long epoch) => scope.Placement is not null && epoch <= scope.RingEpoch

@@ -34,6 +34,8 @@ internal sealed class ClusterHistoryTracker(NodeScope scope, LocalReplica local)
 
     public bool HasHeardFrom(NodeId peer) => _reportedDigests.ContainsKey(peer);
 
+    public bool HasRecordOf(NodeId peer) => Current?.Disks.Any(disk => disk.Node == peer) == true;
+
     /// <param name="previousStart">When the node last started on this disk, or zero if it never did.</param>
     public void OnStarted(MembershipView view, Instant previousStart)
     {
