@@ -46,6 +46,21 @@ public sealed class ClusterIdentityTests : IAsyncDisposable
         await _nodes.WaitAsync(0, node => node.Scope.Placement!.Current.Tokens.Length == 300);
     }
 
+    [Fact]
+    public async Task An_empty_member_with_dead_seeds_names_the_address_to_add()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1]);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await _nodes.StopAsync(1);
+
+        await _nodes.StartAsync(1, "empty/node-2", $"--seeds={_nodes.Url(2)}");
+
+        await _nodes.WaitForWarningAsync($"add {_nodes.Url(0)} to --seeds");
+        await _nodes.StopAsync(1);
+        await _nodes.StartAsync(1, "empty/node-2", $"--seeds={_nodes.Url(2)},{_nodes.Url(0)}");
+        await _nodes.SucceedAsync(1, "GET", "data/cart?sloppy=false", "milk");
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

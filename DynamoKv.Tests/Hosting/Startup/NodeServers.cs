@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Tests.Hosting.Telemetry;
 using DynamoKv.Tests.Processes;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Cli;
@@ -7,6 +8,7 @@ using DynamoKv.Web.Hosting;
 using DynamoKv.Web.RealRuns.Processes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace DynamoKv.Tests.Hosting.Startup;
 
@@ -19,6 +21,10 @@ internal sealed class NodeServers : IAsyncDisposable
     private readonly int[] _ports = [.. FreePorts.FindConsecutive(2 * SlotCount)];
     private readonly Dictionary<int, WebApplication> _servers = [];
     private readonly HttpClient _http = new();
+    private readonly RecordingLoggerProvider _log = new();
+
+    /// <summary>The warnings of all nodes.</summary>
+    public string[] Warnings => _log.Messages;
 
     public string Url(int slot) => $"http://127.0.0.1:{_ports[slot]}";
 
@@ -39,9 +45,11 @@ internal sealed class NodeServers : IAsyncDisposable
         string[] arguments =
         [
             "node", $"--id={Path.GetFileName(disk)}", $"--data={Path.GetDirectoryName(Folder(disk))}",
-            $"--port={_ports[slot]}", $"--node-port={NodePort(slot)}", "--Logging:LogLevel:Default=None", .. options,
+            $"--port={_ports[slot]}", $"--node-port={NodePort(slot)}", "--Logging:LogLevel:Default=Warning",
+            "--Logging:Console:LogLevel:Default=None", .. options,
         ];
         _servers[slot] = DynamoKvServer.Build([.. CommandLine.ParseArguments(arguments).Arguments]);
+        Get<ILoggerFactory>(slot).AddProvider(_log);
         await _servers[slot].StartAsync();
     }
 
@@ -79,6 +87,10 @@ internal sealed class NodeServers : IAsyncDisposable
         int slot, Func<DynamoNode, bool> condition, [CallerArgumentExpression(nameof(condition))] string text = "") =>
         Eventually.AssertAsync(() => InspectAsync(slot, condition), text);
 
+    public Task WaitForWarningAsync(string text) => Eventually.AssertAsync(
+        () => Task.FromResult(Warnings.Any(line => line.Contains(text, StringComparison.Ordinal))),
+        $"a node logs '{text}'");
+
     /// <param name="path">The path after /api/v1/. A PUT sends the value "milk".</param>
     public async Task<(int Status, string Body)> SendAsync(int slot, string method, string path)
     {
@@ -97,6 +109,7 @@ internal sealed class NodeServers : IAsyncDisposable
     {
         await StopAsync([.. _servers.Keys]);
         _http.Dispose();
+        _log.Dispose();
         _folder.Dispose();
     }
 }

@@ -13,8 +13,10 @@ internal sealed partial class PeerFinder(
     ILogger<PeerFinder> log)
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan WarningInterval = TimeSpan.FromMinutes(1);
 
     private volatile bool _hasTriedEveryAddress;
+    private long? _warnedAt;
 
     /// <summary>Why a node that has just moved is not ready, or null after its first attempt.</summary>
     public string? PendingReason => !_hasTriedEveryAddress && Unlocated.Any(peer => peer.Address.Length == 0)
@@ -35,13 +37,28 @@ internal sealed partial class PeerFinder(
         var remaining = settings.ContactAddresses.ToList();
         while (remaining.Count > 0 && (guard.ClusterId == 0 || Unlocated.Any()))
         {
+            var caller = guard.TakeRejectedCaller();
             var reached = await Task.WhenAll(remaining.Select(address => TryContactAsync(address, cancellation)));
             remaining = [.. remaining.Where((_, index) => !reached[index])];
             _hasTriedEveryAddress = true;
+            if (caller is { } rejected && guard.ClusterId == 0)
+            {
+                WarnAboutCaller(rejected.Node, rejected.Address);
+            }
+
             await Task.Delay(RetryInterval, time, cancellation);
         }
 
         _hasTriedEveryAddress = true;
+    }
+
+    private void WarnAboutCaller(NodeId caller, string address)
+    {
+        if (_warnedAt is not { } last || time.GetElapsedTime(last) >= WarningInterval)
+        {
+            _warnedAt = time.GetTimestamp();
+            CallerRejected(log, settings.Id.Value, caller.Value, address.Length > 0 ? address : "its URL");
+        }
     }
 
     private async Task<bool> TryContactAsync(string address, CancellationToken cancellation)
@@ -61,4 +78,9 @@ internal sealed partial class PeerFinder(
         + "because --founders or --seeds has changed and names none of them. If these members have not moved, add "
         + "the address of one of them to --seeds.")]
     private static partial void AddressesForgotten(ILogger log, string node, string peers);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} cannot identify its cluster through its seeds or "
+        + "founders, so it rejects calls from {Peer}. If that node is in the right cluster, add {Address} to --seeds "
+        + "and restart this node.")]
+    private static partial void CallerRejected(ILogger log, string node, string peer, string address);
 }

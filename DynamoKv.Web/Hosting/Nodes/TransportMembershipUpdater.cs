@@ -26,6 +26,7 @@ internal sealed class TransportMembershipUpdater : IDisposable
         var guard = new ClusterGuard(settings.Id)
         {
             Settings = ReplicationSection.From(settings.NodeOptions).GetSharedSettings(),
+            ClientAddress = settings.HostOptions.Address,
             HasContacts = settings.ContactAddresses.Any(),
             DeletedKeysMayReturn = settings.DeletedKeysMayReturn,
         };

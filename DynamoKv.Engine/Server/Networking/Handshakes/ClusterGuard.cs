@@ -14,8 +14,11 @@ internal sealed class ClusterGuard(NodeId self)
     private readonly TaskCompletionSource<NodeId> _rollback = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ClusterHistory? _history;
     private RollbackDetector? _detector;
+    private (NodeId Node, string Address)? _rejectedCaller;
 
     public ImmutableArray<SharedSetting> Settings { get; init; } = [];
+
+    public string ClientAddress { get; init; } = "";
 
     /// <summary>True if the node has seeds or founders, so that a caller must not choose its cluster.</summary>
     public bool HasContacts { get; init; }
@@ -42,7 +45,17 @@ internal sealed class ClusterGuard(NodeId self)
     public void RefuseRollback(NodeId peer) => _rollback.TrySetResult(peer);
 
     public HandshakeCredentials AddTo(HandshakeCredentials credentials) =>
-        credentials with { History = Volatile.Read(ref _history), Settings = Settings };
+        credentials with { History = Volatile.Read(ref _history), Settings = Settings, ClientAddress = ClientAddress };
+
+    /// <summary>Returns and forgets the latest caller that was rejected because this node has no identity.</summary>
+    public (NodeId Node, string Address)? TakeRejectedCaller()
+    {
+        lock (_gate)
+        {
+            (var caller, _rejectedCaller) = (_rejectedCaller, null);
+            return caller;
+        }
+    }
 
     /// <summary>Returns the settings from a peer's latest handshake. Older releases report none.</summary>
     public ImmutableArray<SharedSetting> GetSettings(NodeId peer)
@@ -61,6 +74,7 @@ internal sealed class ClusterGuard(NodeId self)
         {
             if (_history is null || (isInbound && HasContacts && ClusterId == 0 && theirs.ClusterId != 0))
             {
+                _rejectedCaller = _history is null ? null : (peer, credentials.ClientAddress);
                 throw HandshakeResponder.CreateRejection(StatusCode.Unavailable, $"{self} is still starting.");
             }
 

@@ -17,6 +17,9 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
 
     public ImmutableArray<SharedSetting> Settings { get; init; } = [];
 
+    /// <summary>The sender's client address, or empty if it is unknown.</summary>
+    public string ClientAddress { get; init; } = "";
+
     public byte[] Encode()
     {
         var writer = new WireWriter();
@@ -43,6 +46,7 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
             writer.EndMessage(mark);
         }
 
+        writer.WriteString(5, ClientAddress);
         return writer.Written.ToArray();
     }
 
@@ -61,6 +65,7 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
             History = MembershipMessageCodec.ReadHistory(ref reader, 3),
             Settings = reader.ReadRepeated(
                 4, (ref WireReader entry) => new SharedSetting(entry.ReadString(1), entry.ReadString(2))),
+            ClientAddress = reader.ReadString(5),
         };
         reader.SkipRemainingFields();
         return credentials;
