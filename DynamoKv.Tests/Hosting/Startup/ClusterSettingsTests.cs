@@ -87,6 +87,16 @@ public sealed class ClusterSettingsTests : IAsyncDisposable
         Assert.Contains(new RingMember(new NodeId("node-2"), 32, "east"), _nodes.Get<INodeHost>(1).Ring.Members);
     }
 
+    [Theory]
+    [InlineData("60s", true)]
+    [InlineData("5m", false)]
+    public async Task A_tombstone_grace_that_a_request_can_outlast_causes_a_warning(string grace, bool warns)
+    {
+        await _nodes.StartAsync(0, "a/node-1", $"--tombstone-grace={grace}");
+
+        Assert.Equal(warns, _nodes.Warnings.Any(line => line.Contains("--tombstone-grace", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public async Task Status_names_a_setting_that_members_disagree_on()
     {

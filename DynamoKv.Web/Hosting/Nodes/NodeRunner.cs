@@ -39,6 +39,11 @@ internal sealed partial class NodeRunner(
             Insecure(log, settings.Id.Value);
         }
 
+        if (settings.NodeOptions.Reaping is { Grace.TotalMilliseconds: <= ApiQueryParameters.MaxTimeoutMilliseconds })
+        {
+            GraceTooShort(log, settings.Id.Value, ApiQueryParameters.MaxTimeoutMilliseconds / 1_000);
+        }
+
         if (settings.IsChaosEnabled)
         {
             SecurityLogMessages.ChaosEnabled(logs.CreateLogger(SecurityLogMessages.Category), settings.Id.Value);
@@ -161,6 +166,11 @@ internal sealed partial class NodeRunner(
     [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} is running in insecure mode. Without a cluster secret "
         + "and access tokens, anyone who can reach it can join the cluster, read data and write data.")]
     private static partial void Insecure(ILogger log, string node);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The --tombstone-grace of node {Node} is too short. A request "
+        + "can run for {Seconds} s, and could bring back a key that was deleted and reaped in that time. Use at least "
+        + "several minutes, or omit the option for the default of 1h.")]
+    private static partial void GraceTooShort(ILogger log, string node, int seconds);
 
     [LoggerMessage(Level = LogLevel.Information, Message =
         "Node {Node} started. Advertised address: {Address}. Memory budget: {Memory}. Data location: {Folder}")]
