@@ -41,7 +41,7 @@ internal sealed class NodeScope(NodeId self, NodeOptions options, RingCatalogue 
     /// </summary>
     public Func<Key, long, bool> MayHaveLostWrites { get; set; } = static (_, _) => false;
 
-    /// <summary>A real node's client address, which is empty if unknown. Null in the simulator.</summary>
+    /// <summary>The client address that a real node publishes, or empty for none. Null in the simulator.</summary>
     public string? AdvertisedAddress { get; set; }
 
     public Instant StartedAt { get; set; }

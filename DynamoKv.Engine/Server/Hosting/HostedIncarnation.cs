@@ -44,7 +44,7 @@ internal sealed class HostedIncarnation : IDisposable
             {
                 Counters = counters,
             };
-            node.Scope.AdvertisedAddress = options.Address;
+            node.Scope.AdvertisedAddress = PublishedAddress.Choose(store, options.Address);
             return new HostedIncarnation(node, store, startedAt);
         }
         catch

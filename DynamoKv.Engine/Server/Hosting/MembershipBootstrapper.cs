@@ -18,6 +18,7 @@ internal static class MembershipBootstrapper
     {
         var founders = options.Founders;
         options.Contacts.ApplyTo(store, options.Address);
+        PublishedAddress.Record(store, options);
         if (store.ReadNote(MembershipRole.MembershipStorageKey) is null)
         {
             options.ValidateFounders?.Invoke();
