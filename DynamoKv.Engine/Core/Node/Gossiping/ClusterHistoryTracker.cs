@@ -50,8 +50,15 @@ internal sealed class ClusterHistoryTracker(NodeScope scope, LocalReplica local)
         TrySave(initial);
         Current = initial;
         Rollback = new RollbackDetector(
-            scope.Self, initial.Find(scope.Self).ChangedAt, (scope.Options.Reaping?.Grace ?? TimeSpan.Zero) / 2,
-            HasValues: local.Statistics.Keys > local.Statistics.Tombstones);
+            scope.Self, initial.Find(scope.Self).ChangedAt, scope.Options.Reaping?.Grace ?? TimeSpan.Zero,
+            HasValues: local.Statistics.Keys > local.Statistics.Tombstones)
+        {
+            ReapedUntil = ReapWatermark.Read(local.Store) is { } reaped && reaped > initial.ReapedUntil
+                ? reaped
+                : initial.ReapedUntil,
+            PreviousStart = previousStart,
+            StartedAt = scope.WallTime,
+        };
         local.RowChanged += (_, _) => _hasUnreportedChange = true;
     }
 
