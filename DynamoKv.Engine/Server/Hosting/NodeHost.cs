@@ -161,6 +161,9 @@ public sealed class NodeHost : INodeHost, IDisposable
 
     private NodeSupervisor CreateSupervisor(ITransport transport)
     {
+        // The history is queued as gossip, ahead of any request on the new connection.
+        Guard?.RebuildNeeded =
+            (peer, history) => TryReceive(peer, new Message.GossipReply(MembershipView.Empty) { History = history });
         var context = new EventLoopContext(Id, _options, _time, _clock, _inbox, transport, Watch);
         var loop = _loop = new NodeEventLoop(context, _alarm, _traceRecorder, _membershipPublisher);
         return new NodeSupervisor(context, loop, _alarm, OpenIncarnation) { Failed = Failed, Recovered = Recovered };

@@ -183,6 +183,21 @@ public sealed class ClusterIdentityTests : IAsyncDisposable
         await _nodes.SucceedAsync(1, "GET", "storage", "cart");
     }
 
+    [Fact]
+    public async Task A_handshake_that_reveals_a_rollback_stops_strict_reads_before_any_gossip()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1]);
+        await _nodes.StopAsync(0, 1);
+        await _nodes.StartAsync(1, "a/node-2");
+        var credentials = new HandshakeCredentials([], []) { History = await GetLaterHistoryAsync(1) };
+        Assert.Equal(404, (await _nodes.SendAsync(1, "GET", "data/cart?r=1&sloppy=false")).Status);
+
+        _nodes.Get<ClusterGuard>(1).Admit(new NodeId("node-1"), credentials, isInbound: true);
+
+        await _nodes.WaitAsync(1, node => node.Snapshot().IsRebuilding);
+        Assert.InRange((await _nodes.SendAsync(1, "GET", "data/cart?r=1&sloppy=false")).Status, 503, 504);
+    }
+
     private Task WaitForRefusalAsync(int slot) => Eventually.AssertAsync(
         () => Task.FromResult(_nodes.Get<NodeStartup>(slot).Refusal is not null), "the node refuses to run");
 

@@ -25,6 +25,9 @@ internal sealed class ClusterGuard(NodeId self)
 
     public bool DeletedKeysMayReturn { get; init; }
 
+    /// <summary>Receives the history of a peer whose handshake revealed a rollback that a rebuild can repair.</summary>
+    public Action<NodeId, ClusterHistory>? RebuildNeeded { get; set; }
+
     /// <summary>Completes with the peer that revealed an unsafe rollback. All later handshakes fail.</summary>
     public Task<NodeId> RollbackDetected => _rollback.Task;
 
@@ -94,6 +97,11 @@ internal sealed class ClusterGuard(NodeId self)
                 throw HandshakeResponder.CreateRejection(
                     StatusCode.FailedPrecondition,
                     $"{self} was started from an old copy of its disk and is stopping. Its log explains what to do.");
+            }
+
+            if (_detector?.IsRolledBack(_history, theirs) == true)
+            {
+                RebuildNeeded?.Invoke(peer, theirs);
             }
 
             // Gossip stores the identity later. Adopting it now keeps this node from connecting two clusters.
