@@ -1,7 +1,9 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Networking.Handshakes;
+using DynamoKv.Tests.Cli;
 using DynamoKv.Tests.Processes;
+using DynamoKv.Tests.Storage.Released;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Nodes;
 
@@ -44,6 +46,29 @@ public sealed class ClusterIdentityTests : IAsyncDisposable
         await _nodes.SucceedAsync(0, "GET", "data/cart?sloppy=false", "milk");
         Assert.Equal(_nodes.Get<ClusterGuard>(1).ClusterId, _nodes.Get<ClusterGuard>(0).ClusterId);
         await _nodes.WaitAsync(0, node => node.Scope.Placement!.Current.Tokens.Length == 300);
+    }
+
+    [Fact]
+    public async Task Disaster_recovery_forms_one_cluster_from_a_released_backup_a_current_one_and_an_empty_disk()
+    {
+        await _nodes.StartClusterAsync("lost", [3, 4]);
+        await _nodes.SucceedAsync(3, "PUT", "data/recent");
+        string[] backups = [ReleasedFiles.Unpack("df0dd2fb", "backup", _nodes.Folder("old")), _nodes.Folder("backup")];
+        using var output = new StringWriter();
+        string[] backUp = ["backup", $"--out={backups[1]}", $"--url={_nodes.Url(4)}"];
+        Assert.Equal(0, await CliRunner.RunAsync(backUp, output, output));
+        await _nodes.StopAsync(3, 4);
+        foreach (var (index, file) in backups.Index())
+        {
+            string[] restore = ["restore", $"--file={file}", $"--id=node-{index + 1}", $"--data={_nodes.Folder("a")}"];
+            Assert.Equal(0, await CliRunner.RunAsync([.. restore, "--deleted-keys-may-return"], output, output));
+        }
+
+        await _nodes.StartClusterAsync("a", [0, 1, 2]);
+
+        Assert.Single(Enumerable.Range(0, 3).Select(slot => _nodes.Get<ClusterGuard>(slot).ClusterId).Distinct());
+        await _nodes.SucceedAsync(2, "GET", "data/key-7?r=3&sloppy=false", "value-7");
+        await _nodes.SucceedAsync(0, "GET", "data/recent?r=3&sloppy=false", "milk");
     }
 
     [Fact]

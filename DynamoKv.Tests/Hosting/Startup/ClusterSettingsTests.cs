@@ -1,3 +1,6 @@
+using System.Net;
+using System.Net.Sockets;
+using DynamoKv.Client;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Tests.Cli;
@@ -57,6 +60,38 @@ public sealed class ClusterSettingsTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_client_and_get_can_require_a_strict_read()
+    {
+        // An empty founder that has heard from no peer serves sloppy reads and refuses strict ones.
+        await _nodes.StartAsync(0, "a/node-1", _nodes.Founders(0, 1));
+        await _nodes.SucceedAsync(0, "PUT", "data/cart?w=1");
+        using var client = new DynamoKvClient(new Uri(_nodes.Url(0)));
+        using var output = new StringWriter();
+        var (options, token) = (new GetOptions { ReadQuorum = 1 }, TestContext.Current.CancellationToken);
+        string[] get = ["get", "cart", "-r", "1", $"--url={_nodes.Url(0)}"];
+
+        Assert.True((await client.GetAsync("cart", options, token)).Exists);
+        await Assert.ThrowsAsync<DynamoKvException>(
+            () => client.GetAsync("cart", options with { SloppyQuorum = false }, token));
+        Assert.NotEqual(0, await CliRunner.RunAsync([.. get, "--strict"], output, output));
+        Assert.Contains("quorum was", output.ToString(), StringComparison.Ordinal);
+        Assert.Equal(0, await CliRunner.RunAsync([.. get, "--json"], output, output));
+    }
+
+    [Fact]
+    public async Task A_connect_timeout_reports_the_time_that_passed()
+    {
+        // The listener never answers the TLS handshake, which counts toward the connect timeout.
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        using var output = new StringWriter();
+        string[] status = ["admin", "status", $"--url=https://{listener.LocalEndpoint}", "--timeout=60"];
+
+        Assert.Equal(3, await CliRunner.RunAsync(status, output, output));
+        Assert.Contains("did not respond within 5 s.", output.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Commands_skip_an_unreachable_url_and_accept_a_strict_quorum()
     {
         await _nodes.StartAsync(1, "a/node-1");
@@ -85,6 +120,8 @@ public sealed class ClusterSettingsTests : IAsyncDisposable
         await _nodes.StartAsync(1, "a/node-2", founders, "--rack=west");
 
         Assert.Contains(new RingMember(new NodeId("node-2"), 32, "east"), _nodes.Get<INodeHost>(1).Ring.Members);
+        var warning = Assert.Single(_nodes.Warnings, line => line.Contains("on the ring", StringComparison.Ordinal));
+        Assert.Matches("32 tokens and rack 'east'.*150 tokens and rack 'west'", warning);
     }
 
     [Theory]
