@@ -36,6 +36,16 @@ internal sealed class MergeableHandle<TState>
         cancellationToken.ThrowIfCancellationRequested();
         var call = new HandleCall<TState> { IsRead = true };
         await RunAsync(call, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
+
+        // The caller may delete the key next. A flush that was still running would survive that delete as a sibling.
+        var flush = _queue is { HasPendingChanges: true } queue
+            ? await MergeableCache.TryFlushAsync(queue, cancellationToken).ConfigureAwait(ISimulationContext.IsActive)
+            : null;
+        if (flush is null or { Outcome: WriteOutcome.Applied })
+        {
+            _cache.StartBackgroundFlush();
+        }
+
         return call.State!;
     }
 

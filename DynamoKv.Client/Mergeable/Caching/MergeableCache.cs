@@ -137,7 +137,8 @@ internal sealed class MergeableCache(long maxBytes, TimeProvider time)
         }
     }
 
-    private static async Task<WriteResponse> TryFlushAsync(CachedKey entry, CancellationToken cancellationToken)
+    /// <summary>Flushes one key, and reports an error as an unknown outcome.</summary>
+    public static async Task<WriteResponse> TryFlushAsync(CachedKey entry, CancellationToken cancellationToken)
     {
         try
         {

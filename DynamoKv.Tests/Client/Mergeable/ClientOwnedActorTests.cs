@@ -151,6 +151,18 @@ public sealed class ClientOwnedActorTests
     });
 
     [Fact]
+    public Task A_successful_read_of_any_key_writes_the_pending_changes() => Simulate.RunAsync(async world =>
+    {
+        var client = world.Client("web");
+        await CanceledAsync(new SharedCounter(client, "count").AddAsync(3, Canceled));
+
+        await new SharedSet(client, "cart").GetAsync(NoToken);
+        await world.DelayAsync(TimeSpan.FromSeconds(1));
+
+        Assert.Equal(3, await new SharedCounter(world.Client("reader"), "count").GetAsync(NoToken));
+    });
+
+    [Fact]
     public Task A_full_cache_refuses_changes_until_it_has_written_the_pending_ones() => Simulate.RunAsync(async world =>
     {
         var client = world.Client("web", options => options.MaxCacheBytes = 4_000);

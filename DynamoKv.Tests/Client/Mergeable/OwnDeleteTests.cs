@@ -69,6 +69,23 @@ public sealed class OwnDeleteTests
     });
 
     [Fact]
+    public Task The_flush_after_a_read_does_not_race_with_the_next_delete() => Simulate.RunAsync(async world =>
+    {
+        var client = world.Client("web");
+        var cart = new SharedSet(client, "cart");
+        await cart.AddAsync("paid", NoToken);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cart.AddAsync("pending", new(canceled: true)));
+
+        await cart.GetAsync(NoToken);
+        var read = await client.GetAsync("cart", null, NoToken);
+        await client.DeleteAsync(read.Context, null, NoToken);
+        await world.SettleAsync();
+
+        Assert.True(ObservedRemoveSet.FromJson(Assert.Single(read.Siblings).Value).Contains("pending"));
+        Assert.False((await client.GetAsync("cart", null, NoToken)).Exists);
+    });
+
+    [Fact]
     public void Only_the_latest_deletes_are_remembered()
     {
         var deletes = new RecentDeletes(TimeProvider.System);
