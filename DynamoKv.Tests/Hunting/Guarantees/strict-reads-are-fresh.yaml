@@ -1,0 +1,19 @@
+dynamokv: 1
+name: strict-reads-are-fresh
+summary: A strict read returns every acknowledged write.
+until: 5s
+settle: 3s
+cluster:
+  profile: production
+  ring: { tokens: 8 }
+  disk: { latency: 2ms }
+  quorum: { sloppy: false }
+network: { latency: { dist: exponential, mean: 3ms } }
+workload:
+  clients: 3
+  rate: { open: 12/s }
+  keys: { names: [x, y] }
+  mix: { get: 0.45, put: 0.45, delete: 0.1 }
+hunt: { faults: [crash, pause, partition, link, slow, clock] }
+assert:
+  - { id: fresh, kind: stale_reads }

@@ -1,0 +1,19 @@
+dynamokv: 1
+name: writes-survive-membership-changes
+summary: Joins and leaves lose no acknowledged write.
+until: 5s
+settle: 3s
+cluster:
+  profile: production
+  ring: { tokens: 8 }
+  disk: { latency: 2ms }
+  gossip: { every: 200ms }
+network: { latency: { dist: exponential, mean: 3ms } }
+workload:
+  clients: 3
+  rate: { open: 12/s }
+  keys: { names: [x, y] }
+  mix: { get: 0.45, put: 0.45, delete: 0.1 }
+hunt: { faults: [membership, crash, partition], max_concurrent: 4 }
+assert:
+  - { id: kept, kind: no_lost_acked_writes }
