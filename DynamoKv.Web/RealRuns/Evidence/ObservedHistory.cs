@@ -7,7 +7,7 @@ namespace DynamoKv.Web.RealRuns.Evidence;
 /// <summary>
 /// Builds the history of a real run with the simulator's history reader. Requests, times and results come from the
 /// clients, so a lost trace or a faulty HTTP layer cannot hide what a client saw. The traces add only what a client
-/// cannot know: the dot and causal past of a write, and the fate of a request whose response was lost.
+/// cannot know: the dot, causal past and siblings of a write, and the fate of a request whose response was lost.
 /// </summary>
 internal static class ObservedHistory
 {
@@ -64,11 +64,13 @@ internal static class ObservedHistory
                 yield return entered with { Node = version.Dot.Actor.Node, What = stored };
             }
 
+            var answered = traced.Find(operation, typeof(TraceEvent.ClientAnswered));
             if (observed.Response is { } response)
             {
-                yield return entered with { What = new TraceEvent.ClientAnswered(ToResponse(request, response)) };
+                var sent = (answered?.What as TraceEvent.ClientAnswered)?.Response as ClientResponse.Stored;
+                yield return entered with { What = new TraceEvent.ClientAnswered(ToResponse(request, response, sent)) };
             }
-            else if (traced.Find(operation, typeof(TraceEvent.ClientAnswered)) is { } answered)
+            else if (answered is not null)
             {
                 yield return answered;
             }
@@ -82,7 +84,7 @@ internal static class ObservedHistory
     }
 
     // Fills in only the parts of a response that a history contains.
-    private static ClientResponse ToResponse(ClientRequest request, ObservedResponse response)
+    private static ClientResponse ToResponse(ClientRequest request, ObservedResponse response, ClientResponse.Stored? sent)
     {
         var (operation, none) = (request.Operation, Participation.None);
         var node = response.Coordinator ?? operation.Entry;
@@ -95,8 +97,8 @@ internal static class ObservedHistory
                 new ClientResponse.NothingToDelete(operation, node, none, context),
             { Outcome: ClientOutcome.Done } when request is ClientRequest.Get => new ClientResponse.Read(
                 operation, node, none, SiblingSet.Of(response.Versions.Select(ToSibling)), context, Repaired: []),
-            { Outcome: ClientOutcome.Done, Written: { } dot } =>
-                new ClientResponse.Written(operation, node, none, SiblingSet.Empty, dot),
+            { Outcome: ClientOutcome.Done, Written: { } dot } => new ClientResponse.Written(
+                operation, node, none, sent?.Dot == dot ? sent.Versions : SiblingSet.Empty, dot),
             _ => new ClientResponse.TimedOut(operation, node, none, request.Kind, TimeSpan.Zero),
         };
     }

@@ -4,7 +4,6 @@ namespace DynamoKv.Engine.Checking.Histories;
 internal sealed class LoggedOperation(int number, ClientRequest request, Instant receivedAt, long line)
 {
     private readonly List<Dot> _dots = [];
-    private VectorClock? _causalPast;
     private Instant? _responseReceivedAt;
 
     public ClientRequest Request => request;
@@ -13,6 +12,9 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
     public HistoryClient? Client { get; init; }
 
     public ClientResponse? Response { get; private set; }
+
+    /// <summary>The causal past with which the coordinator stored the write, or null if unknown.</summary>
+    public VectorClock? CausalPast { get; private set; }
 
     /// <inheritdoc cref="HistoryRow.Unread"/>
     public ImmutableArray<Dot> Unread { get; set; } = [];
@@ -28,7 +30,7 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
             _dots.Add(version.Dot);
         }
 
-        _causalPast = _causalPast is null ? version.Past : _causalPast.Merge(version.Past);
+        CausalPast = CausalPast is null ? version.Past : CausalPast.Merge(version.Past);
     }
 
     public void RecordResponseSent(ClientResponse response, Instant at, long endLine)
@@ -108,7 +110,7 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
         {
             _dots.Remove(stored.Dot);
             _dots.Insert(0, stored.Dot);
-            _causalPast ??= stored.NewVersion?.Past;
+            CausalPast ??= stored.NewVersion?.Past;
         }
 
         return row with
@@ -117,8 +119,8 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
                 request is ClientRequest.Put put ? HistoryValueLabel.Create(put.Content.Value) : null, _dots.Count > 0 ? _dots[0] : null),
             OtherDots = [.. _dots.Skip(1)],
             Context = mode == VersionMode.LastWriteWins ? RequestContext
-                : mode == VersionMode.VectorClock ? RequestContext ?? _causalPast
-                : _causalPast ?? RequestContext,
+                : mode == VersionMode.VectorClock ? RequestContext ?? CausalPast
+                : CausalPast ?? RequestContext,
         };
     }
 

@@ -45,9 +45,10 @@ internal sealed class UnreadVersionTracker
         }
     }
 
-    // A write without a context supersedes whatever its coordinator had.
+    // A write without a context supersedes whatever its coordinator had, which is its causal past.
     private bool Includes(Dot version, Dot other) => version == other
-        || _writers.GetValueOrDefault(version) is not { RequestContext: { } context } writer
+        || _writers.GetValueOrDefault(version) is not { } writer
+        || (writer.RequestContext ?? writer.CausalPast) is not { } context
         || (context.Covers(other) && !writer.Unread.Contains(other));
 
     // If several responses had the same context, a version is unread only if none of them showed it.

@@ -1,4 +1,6 @@
+using DynamoKv.Engine.Checking;
 using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Checking.Histories.Accounting;
 using DynamoKv.Engine.Scenarios.Assertions;
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
 
@@ -23,12 +25,11 @@ internal static class UnderReplicationAssertion
         List<(HistoryRow Write, int Disks)> lost = [];
         foreach (var key in evidence.ClientHistory.Keys)
         {
-            var clocks = evidence.StoredState.Nodes.Select(node => node.GetHints(key.Key)
-                .Aggregate(node.GetRow(key.Key).Context, (clock, hint) => clock.Merge(hint.Versions.Context))).ToArray();
+            var checks = evidence.StoredState.Nodes.Select(disk => CreateDiskCheck(key, disk)).ToArray();
             foreach (var write in key.Writes.Where(row => row is { IsOk: true, Kind: HistoryKind.Write, Written.Dot: not null }))
             {
                 counted++;
-                var disks = clocks.Count(clock => KeyRows.ClockCoversWrite(clock, write));
+                var disks = checks.Count(holds => holds(write));
                 if (disks < quorum.W && !IsReaped(key, write))
                 {
                     lost.Add((write, disks));
@@ -44,10 +45,21 @@ internal static class UnderReplicationAssertion
         return counted == 0 ? verdict : verdict with { Measured = new Measurement(lost.Count) };
     }
 
+    // A plain vector clock can cover a write that no client read, so the disk's clock is not always proof.
+    private static Func<HistoryRow, bool> CreateDiskCheck(KeyRows key, DiskState disk)
+    {
+        SiblingSet[] held = [disk.GetRow(key.Key), .. disk.GetHints(key.Key).Select(hint => hint.Versions)];
+        var clock = held.Aggregate(VectorClock.Empty, (merged, versions) => merged.Merge(versions.Context));
+        return key.Writes.All(write => write.Unread.IsEmpty)
+            ? write => KeyRows.ClockCoversWrite(clock, write)
+            : FinalReadAnalysis.OfDisk(key, held.SelectMany(versions => versions.Siblings), clock).ReflectsWrite;
+    }
+
     private static AssertionVerdict CreateFailureVerdict(Assertion assertion, int quorum, List<(HistoryRow Write, int Disks)> lost)
     {
         var (first, known) = lost[0];
-        var sentence = $"{FormatCapitalizedOperation(first)} on '{first.Key}' was acknowledged, but at the end of the run, that write or a newer version is stored "
+        var sentence = $"{FormatCapitalizedOperation(first)} on '{first.Key}' was acknowledged, but at the end of the run, "
+            + "that write or a version that supersedes it is stored "
             + $"on {FormatCount(known, "disk", "disks")}, fewer than W = {quorum}.";
         var more = FormatAdditionalViolations(lost.Count - 1);
         var verdict = AssertionEvaluator.CreateVerdict(assertion, "durable", VerdictOutcome.Fail, sentence + more, first.BeginLine, first.EndLine);

@@ -15,7 +15,7 @@ internal sealed class FinalReadAnalysis
     private readonly Dictionary<VersionActor, SortedSet<HistoryRow>> _observers;
     private VectorClock _clock = VectorClock.Empty;
 
-    private FinalReadAnalysis(KeyRows key, HistoryRow read)
+    private FinalReadAnalysis(KeyRows key, HistoryRow read, bool countsAbsentDeletes = true)
     {
         (_keyRows, FinalRead) = (key, read);
         _unread = [.. key.Writes.SelectMany(write => write.Unread)];
@@ -23,7 +23,7 @@ internal sealed class FinalReadAnalysis
             actor => actor,
             actor => new SortedSet<HistoryRow>(Comparer<HistoryRow>.Create(
                 (left, right) => (right.Context![actor], right.Number).CompareTo((left.Context![actor], left.Number)))));
-        ComputeReflectedWrites();
+        ComputeReflectedWrites(countsAbsentDeletes);
     }
 
     public HistoryRow FinalRead { get; }
@@ -46,12 +46,30 @@ internal sealed class FinalReadAnalysis
         return null;
     }
 
+    /// <summary>Analyzes the versions on one disk. A delete counts only if the disk has its tombstone.</summary>
+    public static FinalReadAnalysis OfDisk(KeyRows key, IEnumerable<Sibling> versions, VectorClock context)
+    {
+        var read = new HistoryRow
+        {
+            Number = 0,
+            Operation = "",
+            Kind = HistoryKind.Read,
+            Key = key.Key,
+            Seen = [.. versions.Select(one =>
+                new HistoryValue(one.IsTombstone ? null : HistoryValueLabel.Create(one.Value), one.Dot))],
+            Context = context,
+            Invoked = Instant.Zero,
+            Outcome = HistoryOutcome.Info,
+        };
+        return new FinalReadAnalysis(key, read, countsAbsentDeletes: false);
+    }
+
     /// <summary>Returns true if the write completed before the read started, so the read must reflect it.</summary>
     public bool MustReflectWrite(HistoryRow write) => write.Precedes(FinalRead);
 
     public bool ReflectsWrite(HistoryRow write) => _reflectedRowNumbers.Contains(write.Number);
 
-    private void ComputeReflectedWrites()
+    private void ComputeReflectedWrites(bool countsAbsentDeletes)
     {
         foreach (var value in FinalRead.Seen)
         {
@@ -74,7 +92,7 @@ internal sealed class FinalReadAnalysis
         var values = FinalRead.Seen.Where(value => value.Dot is null).Select(value => value.Text).ToHashSet();
         foreach (var write in writes.Where(row => !FinalRead.Precedes(row)))
         {
-            if (write.RemovesValue || values.Contains(write.Written!.Value.Text))
+            if ((countsAbsentDeletes && write.RemovesValue) || values.Contains(write.Written!.Value.Text))
             {
                 MarkReflected(write);
             }
