@@ -16,7 +16,8 @@ internal sealed class RunObserver(ScenarioFile file, TimeSpan until)
 
     public List<HuntFaultKind> Faults { get; } = [];
 
-    public void Read(IReadOnlyList<LogEntry> log)
+    /// <param name="reachFrom">The time from which events count toward <see cref="Reach"/>.</param>
+    public void Read(IReadOnlyList<LogEntry> log, TimeSpan reachFrom = default)
     {
         for (var index = 0; index < log.Count; index++)
         {
@@ -27,7 +28,7 @@ internal sealed class RunObserver(ScenarioFile file, TimeSpan until)
 
             var entry = log[index];
             Lineage.Take(entry);
-            Reach = Reach.Add(entry.What);
+            Reach = entry.At.SinceStart < reachFrom ? Reach : Reach.Add(entry.What);
             if (FindFault(entry.What) is { } kind)
             {
                 Faults.Add(kind);

@@ -3,6 +3,7 @@ using DynamoKv.Engine.Hunting;
 namespace DynamoKv.Engine.Testing;
 
 /// <summary>What a hunt tried without finding a failure. Other runs may still fail.</summary>
+/// <remarks>The counts exclude <see cref="SimulatedWorld.SetUpAsync"/>.</remarks>
 public sealed class HuntReport
 {
     internal HuntReport()

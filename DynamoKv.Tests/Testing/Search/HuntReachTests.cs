@@ -44,7 +44,25 @@ public sealed class HuntReachTests : IDisposable
         });
 
         Assert.Equal((5, 0), (report.AcknowledgedWrites, report.ReadsWithSiblings));
-        Assert.StartsWith("5 writes ran after SettleAsync", Assert.Single(report.Warnings), StringComparison.Ordinal);
+        Assert.StartsWith("5 writes ran after SettleAsync", report.Warnings[^1], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Requests_in_the_setup_do_not_count_as_tested()
+    {
+        var report = await HuntAsync(5, async world =>
+        {
+            var client = world.Client("ann");
+            await world.SetUpAsync(() => TryPutAsync(client, "catalog"));
+            await world.SettleAsync();
+            await client.GetAsync("catalog", options: null, WorldTestRuns.NoToken);
+        });
+
+        Assert.Equal((5, 0), (report.Requests, report.AcknowledgedWrites));
+        Assert.Collection(
+            report.Warnings,
+            one => Assert.StartsWith("No request ran before SettleAsync", one, StringComparison.Ordinal),
+            one => Assert.StartsWith("No write was acknowledged", one, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -5,19 +5,23 @@ using DynamoKv.Engine.Simulation.Runtime.Workloads;
 namespace DynamoKv.Engine.Testing.Search;
 
 /// <summary>Counts the requests of a hunt, and the generated faults that occurred while the test was running.</summary>
+/// <remarks>No fault can affect the setup phase, so its requests do not count.</remarks>
 internal sealed class FaultCoverage
 {
     private readonly SortedDictionary<string, long> _faults = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, bool> _conditions = new(StringComparer.Ordinal);
     private int _runs;
-    private long _requests, _settledWrites;
+    private long _requests, _exposedRequests, _settledWrites;
     private HuntReach _reach;
 
     public void Add(WorldCase worldCase, WorldRunResult result, RunObserver observer)
     {
-        var writes = result.Attempts.Where(attempt => attempt.Operation != OperationKind.Get).ToList();
+        var attempts = result.Attempts.Where(attempt => !(attempt.SentAt < result.SetUpAt)).ToList();
+        var exposed = attempts.FindAll(attempt => !(attempt.SentAt >= result.SettledAt));
+        var writes = attempts.FindAll(attempt => attempt.Operation != OperationKind.Get);
         _runs++;
-        _requests += result.Attempts.Length;
+        _requests += attempts.Count;
+        _exposedRequests += exposed.Count;
         _settledWrites += writes.Count(attempt => attempt.SentAt >= result.SettledAt);
         _reach = _reach.Add(observer.Reach with { UnknownOutcomes = writes.Count(HasUnknownOutcome) });
         foreach (var (name, isTrue) in result.Conditions)
@@ -30,10 +34,9 @@ internal sealed class FaultCoverage
         var nodeFaults = observer.Faults.FindAll(kind => generated.Remove(kind))
             .Select(kind => kind == HuntFaultKind.DiskLoss ? "disk loss" : kind.ToString().ToLowerInvariant());
         var clientFaults = worldCase.ClientFaults
-            .Where(fault => result.Attempts.Any(attempt =>
+            .Where(fault => exposed.Exists(attempt =>
                 (attempt.Client, attempt.Number) == (fault.Client, fault.Request)
-                && attempt.Outcome != AttemptOutcome.Refused
-                && !(attempt.SentAt >= result.SettledAt)))
+                && attempt.Outcome != AttemptOutcome.Refused))
             .Select(fault => fault.Kind switch
             {
                 ClientFaultKind.DropRequest => "dropped request",
@@ -51,7 +54,8 @@ internal sealed class FaultCoverage
     {
         var missed = string.Join(", ", _conditions.Where(one => !one.Value).Select(one => $"'{one.Key}'"));
         var problem = _requests == 0
-            ? "The test never sent a request, so no fault could affect it. Use a client from world.Client."
+            ? "The test never sent a request, so no fault could affect it. "
+                + "Use a client from world.Client, outside world.SetUpAsync."
             : missed.Length == 0 ? null
             : $"No run reached {missed}, which world.Sometimes requires. Add concurrent clients, allow more faults, or "
                 + $"use more runs. {_reach.Describe()}";
@@ -73,9 +77,16 @@ internal sealed class FaultCoverage
 
     private IEnumerable<string> FindWarnings()
     {
+        if (_exposedRequests == 0)
+        {
+            yield return "No request ran before SettleAsync, so no fault could affect the test. "
+                + "Run the code under test before SettleAsync, and outside SetUpAsync.";
+        }
+
         if (_reach.Writes == 0)
         {
-            yield return "No write was acknowledged. Check the test's writes, and the scenario's timeout and quorums.";
+            yield return "No write was acknowledged. Check the test's writes, and the scenario's timeout and quorums. "
+                + "Writes in SetUpAsync do not count.";
         }
 
         if (_settledWrites > 0)

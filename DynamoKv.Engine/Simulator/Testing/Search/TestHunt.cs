@@ -77,7 +77,7 @@ internal sealed class TestHunt
             }
 
             var observer = new RunObserver(worldCase.File, result.SettledAt ?? result.Elapsed);
-            observer.Read(result.Log);
+            observer.Read(result.Log, result.SetUpAt ?? TimeSpan.Zero);
             generator.Learn(worldCase, result, observer.Lineage.Finish());
             coverage.Add(worldCase, result, observer);
         }
