@@ -112,15 +112,15 @@ internal static class FreshnessAssertions
         {
             var times = new WriteTimeIndex(key);
             HistoryRow? last = null;
-            var busyUntil = long.MinValue; // The end of the latest write that may be in flight.
+            var busyUntil = Moment.MinValue; // The end of the latest write that may be in flight.
             foreach (var row in key.Rows)
             {
                 if (row.IsWrite && row.MayHaveHappened)
                 {
-                    busyUntil = Math.Max(busyUntil, row.EndMicroseconds);
-                    last = row.IsOk && (last is null || row.EndMicroseconds >= last.EndMicroseconds) ? row : last;
+                    busyUntil = Moment.Latest(busyUntil, row.End);
+                    last = row.IsOk && (last is null || !row.End.IsBefore(last.End)) ? row : last;
                 }
-                else if (row is { Kind: HistoryKind.Read, IsOk: true } && last is not null && busyUntil < row.StartMicroseconds)
+                else if (row is { Kind: HistoryKind.Read, IsOk: true } && last is not null && busyUntil.IsBefore(row.Start))
                 {
                     yield return (row, last, row.Invoked - last.Returned!.Value, times.FindFirstMissedWrite(row) is null);
                 }

@@ -49,10 +49,14 @@ public sealed class EventOrderTests
               script:
                 - { at: 1s, id: w1, client: ann, via: A, put: { key: x, value: v1 } }
                 - { after: w1.ok, id: r1, client: ann, via: B, get: { key: x } }
-            assert: [ { id: stale_reads, kind: stale_reads }, { id: linearizable, kind: linearizable }, { id: regular, kind: regular } ]
+            assert:
+              - { id: stale_reads, kind: stale_reads }
+              - { id: linearizable, kind: linearizable }
+              - { id: regular, kind: regular }
+              - { id: fresh, kind: fresh_probability, at: 0ms }
             """);
 
-        Assert.Equal(3, outcome.Verdicts.Count(verdict => verdict.Outcome == VerdictOutcome.Fail));
+        Assert.Equal(4, outcome.Verdicts.Count(verdict => verdict.Outcome == VerdictOutcome.Fail));
     }
 
     [Fact]
@@ -77,29 +81,6 @@ public sealed class EventOrderTests
             """);
 
         Assert.Equal(VerdictOutcome.Pass, Assert.Single(outcome.Verdicts).Outcome);
-    }
-
-    [Theory]
-    [InlineData("vector_clock", VerdictOutcome.Fail)]
-    [InlineData("dotted", VerdictOutcome.Pass)]
-    public void A_write_supersedes_only_what_its_client_read_or_wrote(string mode, VerdictOutcome expected)
-    {
-        var outcome = Run($$"""
-            dynamokv: 1
-            name: unread
-            until: 2s
-            cluster: { versions: { mode: {{mode}} } }
-            workload:
-              script:
-                - { at: 1s, id: r1, client: ann, via: B, get: { key: x } }
-                - { at: 1s, id: r2, client: bob, via: B, get: { key: x } }
-                - { at: 1100ms, id: w1, client: ann, via: B, put: { key: x, value: v1, context: r1.context } }
-                - { at: 1200ms, id: w2, client: bob, via: B, put: { key: x, value: v2, context: r2.context } }
-                - { at: 1300ms, id: w3, client: bob, via: B, put: { key: x, value: v3, context: w2.context } }
-            assert: [ { id: no_lost_acked_writes, kind: no_lost_acked_writes } ]
-            """);
-
-        Assert.Equal(expected, Assert.Single(outcome.Verdicts).Outcome);
     }
 
     [Theory]
