@@ -40,9 +40,29 @@ public sealed class RunMetricsTests : IDisposable
         Assert.StartsWith("0.", ReadColumn("out/means.csv", "assert_during_share_high")[1], StringComparison.Ordinal);
         var files = _workspace.ReadAllFiles("out");
         Assert.Equal(0, (double)JsonNode.Parse(files["runs/outage-w---3-seed-1/verdicts.json"])![1]!["value"]!);
-        Assert.Contains("outage-assert_during_share.svg", files.Keys);
+        Assert.Contains("Success rate, 1 to 1.5 s by w", files["outage-assert_during_share.svg"], StringComparison.Ordinal);
         Assert.Contains("outage-hints_kept.svg", files.Keys);
         Assert.Matches(@"w = 3 +during +availability +2 +2 +0% \(0 to ", run.Output);
+    }
+
+    [Fact]
+    public async Task Measurement_is_not_shown_as_failed_but_keeps_its_outcome()
+    {
+        var path = _workspace.WriteScenario("tail.yaml", """
+            dynamokv: 1
+            name: tail
+            until: 1s
+            settle: 1s
+            workload: { clients: 2 }
+            assert: [ { id: tail, kind: latency, max: 1us, expect: any } ]
+            """);
+
+        var run = await RunCommandWorkspace.RunAsync(path, "--out", _workspace.GetPath("out"));
+
+        Assert.Contains("tail latency: measured. ", run.Output, StringComparison.Ordinal);
+        Assert.Equal([""], ReadColumn("out/results.csv", "failed_assertions"));
+        var verdicts = _workspace.ReadAllFiles("out").Single(file => file.Key.EndsWith("/verdicts.json", StringComparison.Ordinal));
+        Assert.Equal("fail", (string?)JsonNode.Parse(verdicts.Value)![0]!["outcome"]);
     }
 
     [Fact]

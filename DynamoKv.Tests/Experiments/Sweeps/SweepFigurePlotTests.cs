@@ -24,6 +24,16 @@ public sealed class SweepFigurePlotTests
     }
 
     [Fact]
+    public void The_title_names_the_measurement_and_the_field_of_a_preposition()
+    {
+        var cells = CreateCells("faults.f.slow.by", ["1ms", "2ms"], "cluster.quorum.r", ["1"]);
+
+        var plot = SweepFigurePlot.Of(cells, "stale_reads", "Success rate, 1 to 2 s")!;
+
+        Assert.StartsWith("Success rate, 1 to 2 s by slow.by and r", plot.Title, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Non_numeric_values_are_evenly_spaced()
     {
         var plot = SweepFigurePlot.Of(CreateCells("network.latency", ["{ dist: exponential, mean: 6ms }", "5ms"], "cluster.hints", ["off"]), "stale_reads")!;

@@ -87,6 +87,24 @@ public sealed partial class WorkbenchPageTests : ComponentTestBase
     }
 
     [Fact]
+    public async Task A_measurement_is_not_shown_as_failed()
+    {
+        var run = Harness.Runs.Create(
+            ScenarioReader.Require(
+                "dynamokv: 1\nname: short\nuntil: 2s\nworkload: { clients: 2 }\n"
+                + "assert: [{ id: tail, kind: latency, max: 1us, expect: any }]\n"),
+            seed: 3);
+        var page = Open($"/lab/{run.Name}");
+
+        await FindRunToEndButtons(page).Single().ClickAsync();
+
+        await page.WaitForStateAsync(() => run.Now == run.EndTime && page.FindAll(".verdict-button").Count == 1);
+        var verdict = Assert.Single(run.CheckAssertions());
+        Assert.Equal(VerdictOutcome.Fail, verdict.Outcome);
+        Assert.Equal($"Measured (tail): {verdict.Sentence}", page.Find(".verdict-button").TextContent);
+    }
+
+    [Fact]
     public async Task Running_to_the_end_can_be_canceled()
     {
         var run = Harness.Runs.Create(

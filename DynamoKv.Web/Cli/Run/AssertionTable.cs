@@ -23,8 +23,7 @@ internal static class AssertionTable
             {
                 var metric = runs.Select(verdict => verdict.Metric).OfType<string>().FirstOrDefault();
                 table.Add(
-                    title, runs.Key, runs.First().Kind,
-                    runs.Count(verdict => verdict is { HasFailed: true, IsMeasurement: false }),
+                    title, runs.Key, runs.First().Kind, runs.Count(verdict => verdict.HasFailed),
                     runs.Count(verdict => verdict.IsUnexpected),
                     metric is not null && cell.Find(metric) is { } measured ? FormatValue(measured) : "missing");
             }

@@ -168,10 +168,11 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
 
             foreach (var verdict in record.Verdicts.Where(verdict => verdict.AsExpected != true || records.Count == 1))
             {
-                var expected = verdict.Expected == "any" ? "no expected result" : $"expected: {verdict.Expected}";
                 var doubt = record.Real is { IsValid: false } && verdict.AsExpected is null ? ", not counted" : "";
-                await output.WriteLineAsync(
-                    $"  {verdict.Id} {verdict.Kind}: {verdict.Outcome} ({expected}{doubt}). {verdict.Sentence}");
+                var result = verdict.Expected == "any"
+                    ? $"measured{doubt}"
+                    : $"{verdict.Outcome} (expected: {verdict.Expected}{doubt})";
+                await output.WriteLineAsync($"  {verdict.Id} {verdict.Kind}: {result}. {verdict.Sentence}");
             }
         }
 

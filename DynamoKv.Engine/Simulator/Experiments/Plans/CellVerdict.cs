@@ -1,6 +1,7 @@
 namespace DynamoKv.Engine.Experiments.Plans;
 
 /// <summary>The result of one assertion in one run of a sweep cell.</summary>
+/// <param name="HasFailed">Always false for a measurement, which has <c>expect: any</c>.</param>
 /// <param name="Metric">The name of the assertion's metric, or null if an older version stored the run.</param>
 internal sealed record CellVerdict(
-    ulong Seed, string Id, string Kind, bool HasFailed, bool IsUnexpected, string? Metric, bool IsMeasurement);
+    ulong Seed, string Id, string Kind, bool HasFailed, bool IsUnexpected, string? Metric);
