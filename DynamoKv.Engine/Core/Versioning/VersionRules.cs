@@ -8,7 +8,7 @@ public enum VersionMode
     /// <summary>Dotted version vectors, which keep exactly the concurrent writes.</summary>
     Dotted,
 
-    /// <summary>Plain vector clocks, which lose no writes but can accumulate extra and false siblings.</summary>
+    /// <summary>Plain vector clocks, which can accumulate false siblings and lose a write that no client read.</summary>
     VectorClock,
 
     /// <summary>The latest timestamp wins. Concurrent writes are lost, and clock skew can lose later writes.</summary>
