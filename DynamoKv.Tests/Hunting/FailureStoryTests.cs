@@ -34,6 +34,26 @@ public sealed class FailureStoryTests
         FailureStory.Tell(Fail(ReadLibrary(name))), line => line.Text.EndsWith(text, StringComparison.Ordinal));
 
     [Fact]
+    public void A_resurrection_includes_the_message_that_brings_the_value_back()
+    {
+        var failure = Fail(Parse("""
+            until: 8s
+            settle: 1s
+            cluster: { nodes: [A, B, C], coordinator: entry_node, reaping: { grace: 100ms, every: 200ms, settle: 100ms } }
+            workload:
+              script:
+                - { at: 1s, id: w, client: ann, via: A, put: { key: x, value: v1 } }
+                - { at: 1500ms, id: d, client: ann, via: B, delete: { key: x } }
+            faults: [ { id: late, at: 999ms, for: 2ms, link: { from: A, to: C, delay: 6s } } ]
+            assert: [ { id: gone, kind: no_resurrection } ]
+            """));
+
+        Assert.Equal(
+            "A delayed message brings 'v1' back to node C, which no longer has the tombstone of 'x'.",
+            FailureStory.Tell(failure)[^2].Text);
+    }
+
+    [Fact]
     public async Task A_long_run_yields_and_has_the_same_story()
     {
         var failure = Fail(Parse(

@@ -57,6 +57,45 @@ public sealed class GuidedSearchTests
         Assert.Contains("no write was acknowledged", reach.FindGap(file.Assertions[0]), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("on", "no tombstone was reaped")]
+    [InlineData("{ grace: 100ms, every: 100ms, settle: 100ms }", null)]
+    public async Task A_hunt_for_resurrection_warns_unless_a_tombstone_was_reaped(string reaping, string? warning)
+    {
+        var file = ShrinkFixtures.Parse($$"""
+            until: 1s
+            settle: 3s
+            cluster: { nodes: 3, reaping: {{reaping}} }
+            workload:
+              script:
+                - { at: 100ms, id: w, client: ann, put: { key: x, value: v1 } }
+                - { at: 200ms, id: d, client: ann, delete: { key: x } }
+            assert: [ { id: gone, kind: no_resurrection } ]
+            """);
+
+        var result = await ScenarioHunt.RunAsync(file, new() { Runs = 1 }, null, Cancellation);
+
+        Assert.Equal(warning is null ? 0 : 1, result.Warnings.Length);
+        Assert.All(result.Warnings, one => Assert.Contains(warning!, one, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Only_faults_that_take_effect_are_counted()
+    {
+        var file = ShrinkFixtures.Parse("""
+            until: 3s
+            settle: 1s
+            faults:
+              - { id: f1, at: 1s, for: 1s, crash: { node: A } }
+              - { id: f2, at: 1200ms, for: 100ms, pause: { node: A } }
+              - { id: f3, at: 1500ms, for: 1s, partition: { shape: isolate, node: B } }
+            """);
+
+        var run = await SearchRun.ExecuteAsync(file, 1, new(), Cancellation);
+
+        Assert.Equal([HuntFaultKind.Crash, HuntFaultKind.Partition], run.Faults.AsEnumerable());
+    }
+
     [Fact]
     public async Task A_larger_quorum_lowers_the_success_rate_under_the_same_faults()
     {

@@ -34,6 +34,19 @@ public sealed class ScenarioShrinkerTests
 
         """;
 
+    [Fact]
+    public async Task A_failing_candidate_with_more_faults_is_rejected()
+    {
+        var failure = Fail(Parse(WeakQuorums + Split + Load));
+        var session = new ShrinkSession(
+            failure, ScenarioShrinker.MaxWork, new(), null, TestContext.Current.CancellationToken);
+        var faults = failure.Scenario.Faults;
+        var late = faults[0] with { Id = "late", Start = new FaultStart.At(Instant.After(TimeSpan.FromSeconds(1.9))) };
+
+        Assert.False(await session.TryAsync(failure.Scenario with { Faults = faults.Add(late) }));
+        Assert.True(await session.TryAsync(failure.Scenario));
+    }
+
     [Slow]
     [Theory]
     [InlineData("stale-read-under-partition", 1, 2)]
