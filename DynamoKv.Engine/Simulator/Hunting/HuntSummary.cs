@@ -28,7 +28,7 @@ internal static class HuntSummary
             _ when result.Coverage.Runs == 0 => "Nothing was checked, because the hunt ended before its first run did.",
             _ => $"Nothing could be checked in {runs}, because every verdict was unknown.",
         };
-        return string.Join(' ', result.Warnings.Prepend(headline));
+        return string.Join('\n', result.Warnings.Prepend(headline));
     }
 
     /// <summary>Describes what a search tried, and how often each assertion could not be checked.</summary>
