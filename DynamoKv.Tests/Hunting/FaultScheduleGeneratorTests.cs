@@ -82,6 +82,18 @@ public sealed class FaultScheduleGeneratorTests
         Assert.Contains(faults, fault => fault.For > TimeSpan.FromSeconds(50));
     }
 
+    [Theory]
+    [InlineData("{ faults: [crash, pause, partition, link, slow] }", true)]
+    [InlineData("{ max_faults: 5 }", false)]
+    public void Random_schedules_have_slow_nodes_only_if_the_file_lists_them(string hunt, bool expected)
+    {
+        var file = ScenarioReader.Require(ScenarioWriter.Write(ShrinkFixtures.Parse($"hunt: {hunt}")));
+
+        var faults = GenerateMany(file.Cluster, file.Hunt!).SelectMany(schedule => schedule);
+
+        Assert.Equal(expected, faults.Any(fault => fault.What is PlannedAction.SlowNode));
+    }
+
     [Fact]
     public void Most_faults_in_a_large_cluster_hit_the_replicas_of_a_key()
     {

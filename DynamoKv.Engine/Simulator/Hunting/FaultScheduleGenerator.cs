@@ -41,10 +41,10 @@ internal static class FaultScheduleGenerator
     {
         var draws = new SwarmRandom(random);
 
-        // Challenges are graded with these schedules, so a kind that was added to the defaults must not change them.
+        // Challenges are graded with these schedules, so slow nodes must not change those of the default kinds.
         var possible = Array.FindAll(
             HuntFaultKinds.GetPossible(limits, cluster),
-            kind => kind != HuntFaultKind.Slow || !limits.Faults.SequenceEqual(HuntPart.DefaultFaults));
+            kind => kind != HuntFaultKind.Slow || limits.ListedFaults is not null);
         if (possible.Length == 0 || limits.MaxFaults < 1 || targets.Until <= TimeSpan.Zero)
         {
             return [];
@@ -52,7 +52,7 @@ internal static class FaultScheduleGenerator
 
         var kinds = possible.Length == 1 || draws.NextBool(0.2) ? [.. possible] : draws.PickSubset(possible);
         Key? key = targets.Keys.IsEmpty ? null : draws.Pick(targets.Keys);
-        var actions = new FaultActionPicker(cluster, key, draws);
+        var actions = new FaultActionPicker(cluster, key, draws, existing: []);
         var timing = new FaultTimingPicker(targets, key, draws);
         var schedule = new FaultScheduleBuilder(limits, targets.Until);
         var mainKind = draws.Pick(kinds);

@@ -9,7 +9,10 @@ internal sealed record HuntPart
     public static ImmutableArray<HuntFaultKind> DefaultFaults { get; } =
         [HuntFaultKind.Crash, HuntFaultKind.Pause, HuntFaultKind.Partition, HuntFaultKind.Link, HuntFaultKind.Slow];
 
-    public ImmutableArray<HuntFaultKind> Faults { get; init; } = DefaultFaults;
+    /// <summary>The kinds that the file lists, or null if it uses the defaults.</summary>
+    public ImmutableArray<HuntFaultKind>? ListedFaults { get; init; }
+
+    public ImmutableArray<HuntFaultKind> Faults { get => ListedFaults ?? DefaultFaults; init => ListedFaults = value; }
 
     /// <summary>The maximum number of faults of a kind in one run.</summary>
     public ImmutableDictionary<HuntFaultKind, int> MaxPerKind { get; init; } = ImmutableDictionary<HuntFaultKind, int>.Empty;

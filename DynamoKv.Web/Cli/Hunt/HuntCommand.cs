@@ -24,7 +24,8 @@ internal sealed class HuntCommand : OfflineCommand
         CliOptions.CreateSeed("Seed of the search. Default: the value in the scenario file.");
 
     private readonly Option<int?> _parallelismOption = CliOptions.CreatePositiveInteger(
-        "--parallel", MaxParallelism, "Number of runs to execute in parallel. Default: the number of processors.");
+        "--parallel", MaxParallelism,
+        $"Number of parallel runs. The search uses at most {RunPlanner.Lookahead}. Default: the number of processors.");
 
     private readonly Option<string> _folderOption = CliOptions.Create(
         "--out",

@@ -14,7 +14,7 @@ internal sealed class AimedFaultGenerator(ScenarioFile file, Key? key, SwarmRand
 
     private readonly HuntFaultKind[] _kinds = HuntFaultKinds.GetPossible(file.Hunt ?? new(), file.Cluster);
     private readonly FaultScheduleBuilder _schedule = new(file.Hunt ?? new(), file.Until);
-    private readonly FaultActionPicker _actions = new(file.Cluster, key, random);
+    private readonly FaultActionPicker _actions = new(file.Cluster, key, random, file.Faults);
 
     /// <summary>Returns rolling faults, a partition that exists from the start, or one long outage.</summary>
     public ImmutableArray<PlannedFault> CreatePattern()

@@ -26,13 +26,17 @@ internal sealed class FaultActionPicker
     private readonly NodeId[] _nodes;
     private readonly NodeId[] _replicas;
     private readonly double _replicaShare;
-    private int _joins;
+    private readonly HashSet<NodeId> _usedNames;
     private int _leaves;
 
     /// <param name="key">The key whose replicas to prefer, or null to treat all nodes alike.</param>
-    public FaultActionPicker(ClusterPart cluster, Key? key, SwarmRandom random)
+    /// <param name="existing">The faults that the schedule already has.</param>
+    public FaultActionPicker(ClusterPart cluster, Key? key, SwarmRandom random, ImmutableArray<PlannedFault> existing)
     {
         (_cluster, _random) = (cluster, random);
+        _leaves = existing.Count(fault => fault.What is PlannedAction.Leave);
+        var joins = existing.Select(fault => (fault.What as PlannedAction.Do)?.Action).OfType<JoinAction>();
+        _usedNames = [.. cluster.Nodes, .. joins.Select(join => join.Node)];
         _nodes = [.. cluster.Nodes.Where(CanSelectByName)];
         _replicas = key is { } target ? [.. GetReplicas(cluster, target).Where(CanSelectByName)] : [];
         _replicaShare = random.Pick([0, 0.7, 1]);
@@ -132,11 +136,12 @@ internal sealed class FaultActionPicker
         }
 
         NodeId name;
+        var number = 0;
         do
         {
-            name = new NodeId(string.Create(CultureInfo.InvariantCulture, $"new-{++_joins}"));
+            name = new NodeId(string.Create(CultureInfo.InvariantCulture, $"new-{++number}"));
         }
-        while (_cluster.Nodes.Contains(name) || !CanSelectByName(name));
+        while (!CanSelectByName(name) || !_usedNames.Add(name));
 
         return new PlannedAction.Do(new JoinAction(name, _cluster.Tokens));
     }

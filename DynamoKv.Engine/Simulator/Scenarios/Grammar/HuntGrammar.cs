@@ -23,13 +23,14 @@ internal static class HuntGrammar
         "hunt",
         "A hunt replaces the scenario's faults with generated ones. Ordinary runs ignore this section.",
         Fields.Defaults,
-        Fields.Define(
+        Fields.DefineOptional(
             "faults",
-            "Kinds of fault to generate. A `crash` keeps the disk, and `disk_loss` is a crash that erases it. "
+            "Kinds of fault. Default: `crash`, `pause`, `partition`, `link` and, except in random runs, `slow`. "
+                + "A `crash` keeps the disk, and `disk_loss` is a crash that erases it. "
                 + "A `link` fault delays, drops or duplicates messages. `membership` adds and removes nodes. "
                 + "A `slow` node takes longer for each request.",
             new ListCodec<HuntFaultKind>(FaultKind),
-            hunt => hunt.Faults, (hunt, kinds) => hunt with { Faults = kinds }),
+            hunt => hunt.ListedFaults, (hunt, kinds) => hunt with { ListedFaults = kinds }),
         Fields.Define(
             "max_concurrent",
             "Maximum number of faults that are active at the same time. "
