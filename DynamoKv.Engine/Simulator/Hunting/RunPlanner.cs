@@ -14,7 +14,14 @@ internal sealed class RunPlanner(ScenarioFile scenario, FaultTargets targets, bo
     private readonly NearMisses<ScenarioFile> _nearMisses = new();
     private long _randomRuns;
 
-    public void Learn(SearchRun run) => _nearMisses.Add(run.Scenario, run.Scenario.Faults, run.Supports);
+    public void Learn(SearchRun run)
+    {
+        // A postponed run is mostly idle time, which would make its extensions slow and poorly aimed.
+        if (run.Scenario.Until == scenario.Until)
+        {
+            _nearMisses.Add(run.Scenario, run.Scenario.Faults, run.Supports);
+        }
+    }
 
     /// <summary>Plans the next run. Call it once for each index, in order.</summary>
     public ScenarioFile Plan(long index)
@@ -32,7 +39,8 @@ internal sealed class RunPlanner(ScenarioFile scenario, FaultTargets targets, bo
         {
             Key? key = targets.Keys.IsEmpty ? null : random.Pick(targets.Keys);
             var faults = new AimedFaultGenerator(scenario, key, random).CreatePattern();
-            return scenario with { Seed = (ulong)random.NextBelow(int.MaxValue), Faults = faults };
+            var run = scenario with { Seed = (ulong)random.NextBelow(int.MaxValue), Faults = faults };
+            return random.NextBool(0.3) ? EstablishedPartition.TryCreate(run) ?? run : run;
         }
 
         // With the same seed, the run repeats itself until the new fault starts.

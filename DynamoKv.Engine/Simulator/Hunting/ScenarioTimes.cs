@@ -49,6 +49,13 @@ internal static class ScenarioTimes
         ],
     };
 
+    /// <summary>Starts the clients, the script and the faults later, and ends the run later by as much.</summary>
+    public static ScenarioFile Postpone(ScenarioFile file, TimeSpan delay) => Map(
+        file.Workload is { Clients: > 0 } load
+            ? file with { Workload = load with { Start = load.Start + delay, Stop = load.Stop + delay } }
+            : file,
+        time => time + delay);
+
     /// <summary>Proposes to end the run at the first whole second after the last step or fault starts.</summary>
     public static IEnumerable<ScenarioFile> Shorten(ScenarioFile file)
     {
