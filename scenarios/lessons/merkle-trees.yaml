@@ -245,7 +245,7 @@ steps:
     shows: { node: A, with: C }
     figure: merkle_cost
     text: |
-      A now fetches every cart that it shares with C, so the hashes only added to the cost. The figure shows this for an example range of 100 carts, at 300 bytes each.
+      A must now fetch all 46 carts that it shares with C, so the hashes saved nothing. The figure shows the same effect in a separate example, with 100 carts of 300 bytes each.
 
       Move the slider. A Merkle tree saves work only when replicas share enough data.
     play:
