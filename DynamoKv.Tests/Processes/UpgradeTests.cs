@@ -72,7 +72,10 @@ public sealed class UpgradeTests : IDisposable
         {
             foreach (var key in _acknowledgedKeys)
             {
-                await Eventually.AssertAsync(async () => (await SendAsync(node, HttpMethod.Get, $"/api/v1/data/{key}")).Status == 200, $"{node.Id} reads {key}");
+                // A put that failed during a restart may have been stored, and its retry is then a sibling (300).
+                await Eventually.AssertAsync(
+                    async () => (await SendAsync(node, HttpMethod.Get, $"/api/v1/data/{key}")).Status is 200 or 300,
+                    $"{node.Id} reads {key}");
             }
         }
     }
