@@ -109,7 +109,7 @@ steps:
     title: "How fast does news spread?"
     figure: gossip
     text: |
-      In this larger cluster, A is told to add a node. Once per second, every node starts an exchange with one peer. It also responds to other peers. Dashed nodes do not know about the change yet.
+      In this larger cluster, an operator adds a node through A. Once per second, every node starts an exchange with one peer. It also responds to other peers. Dashed nodes do not know about the change yet.
 
       Move the slider. Every node that learns the news also spreads it, so a few seconds are enough.
     picture: { shows: ["6 of 11 nodes know"] }
