@@ -10,13 +10,13 @@ internal static class ClientCostCommand
 {
     private const string Key = "benchmark";
     private const int ValueBytes = 100;
-    private const int WarmUpRounds = 5;
-    private const int MeasuredRounds = 10;
+    private const int WarmUpRounds = 1;
+    private const int MeasuredRounds = 3;
 
     // With a single request in flight, idle thread pool threads spin, and that CPU time would hide the difference.
     private const int Concurrency = 16;
 
-    private static readonly TimeSpan RoundDuration = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan RoundDuration = TimeSpan.FromSeconds(30);
 
     /// <summary>Returns 0 on success, 1 if the node or a request fails, or 2 for invalid arguments.</summary>
     public static async Task<int> RunAsync(string[] arguments)
