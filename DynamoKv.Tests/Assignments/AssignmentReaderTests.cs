@@ -77,6 +77,7 @@ public sealed class AssignmentReaderTests
     [Theory]
     [InlineData(0)]
     [InlineData(Assignment.MaxItems + 1)]
+    [Limit("Items per assignment")]
     public void An_assignment_has_1_to_50_items(int count)
     {
         var items = Enumerable.Range(0, count).Select(index => $"{{ questions: merge-clocks, id: q{index} }}");
@@ -87,6 +88,7 @@ public sealed class AssignmentReaderTests
     }
 
     [Fact]
+    [Limit("Assignment file")]
     public void Rejects_a_file_over_the_size_limit() => Assert.Contains(
         "1024 KiB", ReadProblem(Header + new string('#', AssignmentReader.MaxBytes)).Reason, StringComparison.Ordinal);
 

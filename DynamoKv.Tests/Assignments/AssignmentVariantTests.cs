@@ -61,6 +61,7 @@ public sealed class AssignmentVariantTests
         Assert.Matches(@"accent.*U\+0308.*without accents", StudentIds.FindProblem("Zoe\u0308"));
 
     [Fact]
+    [Limit("Student ID in a submission")]
     public void An_id_has_at_most_64_characters()
     {
         Assert.Null(StudentIds.FindProblem(new string('a', 64)));

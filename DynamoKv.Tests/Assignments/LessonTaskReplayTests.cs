@@ -94,6 +94,7 @@ public sealed class LessonTaskReplayTests
     }
 
     [Fact]
+    [Limit("Replay of a lesson task")]
     public void Stops_a_task_at_its_time_and_event_limits()
     {
         var moves = Play(Lesson, Step, [Put]);
@@ -105,6 +106,7 @@ public sealed class LessonTaskReplayTests
 
     [Fact]
     [Slow]
+    [Limit("Memory for the replay of a lesson task")]
     public void Stops_a_task_at_its_memory_limits()
     {
         var lesson = LessonFiles.Parse(SampleLesson.Text

@@ -54,6 +54,7 @@ public sealed class SubmissionReaderTests
     public void Rejects_a_damaged_file(string text, string reason) => AssertRejected(text, reason);
 
     [Fact]
+    [Limit("Submission file")]
     public void Rejects_a_file_over_the_size_or_item_limit()
     {
         AssertRejected(Header + new string('#', SubmissionReader.MaxBytes), "256 KiB");
@@ -72,6 +73,7 @@ public sealed class SubmissionReaderTests
         AssertUnreadable(answer, reason);
 
     [Fact]
+    [Limit("Answer to a lesson in a submission")]
     public void An_answer_over_a_count_limit_is_unreadable()
     {
         AssertUnreadable($"{{ answers: [{Repeat("x", 21)}] }}", "limit of 20");

@@ -39,6 +39,7 @@ public sealed class LongTextBrowserTests(BrowserFixture fixture) : BrowserTest
     }
 
     [Fact]
+    [Limit("Text field")]
     public async Task The_value_field_explains_why_a_paste_was_rejected()
     {
         await using var watched = await OpenAsync("/keys/notes");

@@ -44,6 +44,7 @@ public sealed class ChallengeAnswerTests
     }
 
     [Fact]
+    [Limit("Answer to a challenge")]
     public void An_answer_past_the_length_limit_is_refused_as_text_and_as_a_link()
     {
         var answer = new ChallengeAnswer

@@ -103,6 +103,7 @@ public sealed class ChallengeGameTests
     }
 
     [Fact]
+    [Limit("Run of a challenge")]
     public void A_move_that_passes_the_event_limit_is_refused()
     {
         using var game = new ChallengeGame(Parse(Edit("stale-read", "every: 1s", "every: 10ms")));

@@ -34,6 +34,7 @@ public sealed class ChallengeJudgeTests
     [Theory]
     [InlineData(101, "at most 100 characters")]
     [InlineData(601, "limit of 600 characters")]
+    [Limit("Move in a challenge")]
     public async Task Rejects_a_long_move(int length, string reason) => AssertRejected(
         await JudgeAsync(StaleRead, $"[{{ put: {{ key: 'cart:you', value: {new string('x', length)} }} }}]"), reason);
 

@@ -27,6 +27,7 @@ public sealed class ChallengeReaderTests
     [InlineData("fresh-reads", "{ w: 3,", "{ w: 4,", "'4' is not a choice for 'w'")]
     [InlineData("fresh-reads", "budget.op: put", "budget.op: pot", "In a variant:")]
     [InlineData("fresh-reads", "assert.budget.op", "assert.bugdet.op", "Invalid path")]
+    [Limit("Challenge file")]
     public void Reports_an_invalid_file(string name, string original, string replacement, string reason)
     {
         var (challenge, problems) = ChallengeReader.Read(Edit(name, original, replacement));

@@ -103,6 +103,7 @@ public sealed class CheckCommandTests : IDisposable
     }
 
     [Fact]
+    [Limit("History file for check")]
     public async Task Rejects_a_history_larger_than_1_GiB_before_reading_it()
     {
         var path = Path.Combine(_folder.Path, "large.csv");

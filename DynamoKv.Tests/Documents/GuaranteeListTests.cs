@@ -17,12 +17,9 @@ public sealed partial class GuaranteeListTests
     {
         Assert.True(Rows.Length > 30);
         ProblemAssert.None(Rows.Where(row => !ReferenceRegex().IsMatch(row)).Select(row => $"No test is listed for: {row}"));
-        ProblemAssert.None(Rows.SelectMany(row => ReferenceRegex().Matches(row)).Select(match => match.Groups[1].Value).Where(IsBrokenReference));
+        ProblemAssert.None(Rows.SelectMany(row => ReferenceRegex().Matches(row)).Select(match => match.Groups[1].Value).Except(TestNames.All));
     }
 
-    private static bool IsBrokenReference(string name) =>
-        name.StartsWith("docs/", StringComparison.Ordinal) ? !File.Exists(Repository.GetPath(name)) : !TestNames.All.Contains(name);
-
-    [GeneratedRegex("`([A-Za-z]+(?:Tests|Stories)\\.\\w+|docs/[a-z/-]+\\.md)`")]
+    [GeneratedRegex("`([A-Za-z]+(?:Tests|Stories)\\.\\w+)`")]
     private static partial Regex ReferenceRegex();
 }

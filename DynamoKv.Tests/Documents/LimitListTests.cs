@@ -1,4 +1,5 @@
-// Checks docs/reference/limits.md against the settings and against the tests listed in docs/contributing/test-coverage.md.
+// Checks docs/reference/limits.md against the settings and against the tests of the limits.
+using System.Reflection;
 using DynamoKv.Tests.Architecture;
 using DynamoKv.Web.Hosting.Configuration;
 using Microsoft.Extensions.Configuration;
@@ -7,16 +8,27 @@ namespace DynamoKv.Tests.Documents;
 
 public sealed class LimitListTests
 {
-    private static readonly string[][] Rows = ReadTableRows("docs/reference/limits.md", "| Limit | Value | Setting |");
+    private const string Header = "| Limit | Value | Setting |";
+
+    private static readonly string[][] Rows =
+    [
+        .. File.ReadLines(Repository.GetPath("docs/reference/limits.md"))
+            .Where(line => line != Header && line.StartsWith("| ", StringComparison.Ordinal))
+            .Select(line => line.Replace("`", "", StringComparison.Ordinal).Replace("**", "", StringComparison.Ordinal))
+            .Select(line => line.Trim('|').Split('|', StringSplitOptions.TrimEntries)),
+    ];
 
     [Fact]
-    public void Every_documented_limit_refers_to_an_existing_test()
+    public void Every_documented_limit_has_a_test_and_every_tested_limit_is_documented()
     {
-        var tests = ReadTableRows("docs/contributing/test-coverage.md", "| Limit | Test |");
+        var documented = Rows.Select(row => row[0]).ToList();
+        var tested = typeof(LimitAttribute).Assembly.GetTypes().SelectMany(type => type.GetMethods())
+            .Where(method => method.IsDefined(typeof(FactAttribute)))
+            .SelectMany(method => method.GetCustomAttributes<LimitAttribute>()).Select(limit => limit.Name).ToList();
 
-        Assert.True(Rows.Length > 20);
-        Assert.Equal(Rows.Select(row => row[0]), tests.Select(row => row[0]));
-        ProblemAssert.None(tests.Where(row => !TestNames.All.Contains(row[1])).Select(row => $"{row[0]}: {row[1]}"));
+        Assert.True(documented.Count > 20);
+        ProblemAssert.None(documented.Except(tested).Select(name => $"No test has [Limit(\"{name}\")]."));
+        ProblemAssert.None(tested.Except(documented).Select(name => $"The limit '{name}' is not documented."));
     }
 
     [Fact]
@@ -32,14 +44,6 @@ public sealed class LimitListTests
         Assert.NotEmpty(settings);
         Assert.Empty(settings.Except(Rows.Select(row => row[2])));
     }
-
-    /// <summary>Returns the cells of every table row from the first occurrence of the header to the end of the page.</summary>
-    private static string[][] ReadTableRows(string page, string header) =>
-    [
-        .. File.ReadLines(Repository.GetPath(page)).SkipWhile(line => line != header)
-            .Where(line => line != header && line.StartsWith("| ", StringComparison.Ordinal))
-            .Select(line => line.Trim('|').Split('|').Select(cell => cell.Trim().Trim('`')).ToArray()),
-    ];
 
     private static string GetValidationError(string setting) => Assert.Throws<SettingException>(() => OptionsReader.Read(
         new ConfigurationBuilder().AddInMemoryCollection([KeyValuePair.Create<string, string?>(setting, "many")]).Build())).Message;

@@ -250,6 +250,7 @@ public sealed class ScenarioGraderTests
     }
 
     [Fact]
+    [Limit("Replay page of a graded run")]
     public async Task A_run_with_many_faults_has_a_replay_of_limited_size()
     {
         var faults = Enumerable.Range(0, 400)
@@ -264,12 +265,14 @@ public sealed class ScenarioGraderTests
     }
 
     [Fact]
+    [Limit("Size of a scenario that serves as an assignment")]
     public void An_assignment_with_too_many_runs_is_an_error() => Assert.Contains(
         "101 times",
         Assert.Throws<GradingException>(() => CreateGrader(Puzzle + "repeat: 101")).Message,
         StringComparison.Ordinal);
 
     [Fact]
+    [Limit("Moves that a submitted scenario adds")]
     public async Task A_submission_with_too_many_moves_is_rejected()
     {
         var moves = Enumerable.Repeat("  - { at: 1s, pause: { node: A } }\n", ScenarioGrader.MaxAddedMoves + 1);
@@ -280,6 +283,7 @@ public sealed class ScenarioGraderTests
     }
 
     [Fact]
+    [Limit("Events per run of a submitted scenario")]
     public async Task An_endless_submission_stops_at_the_event_limit()
     {
         var grade = await CreateGrader().GradeAsync(
@@ -291,6 +295,7 @@ public sealed class ScenarioGraderTests
     }
 
     [Fact]
+    [Limit("Memory allocated per run of a submitted scenario")]
     public void A_run_with_huge_values_stops_at_the_memory_limit()
     {
         var adds = Enumerable.Range(0, 400).Select(index =>

@@ -11,6 +11,7 @@ namespace DynamoKv.Tests.Hosting;
 public sealed class KeyEventHistoryTests
 {
     [Fact]
+    [Limit("Recent events kept for /api/v1/events?key=")]
     public void Default_limits_are_20_events_per_key_20000_in_total_and_16_MiB()
     {
         var options = NodeHostOptions.Default;

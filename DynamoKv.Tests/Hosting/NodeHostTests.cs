@@ -99,6 +99,8 @@ public sealed class NodeHostTests : IAsyncLifetime
     }
 
     [Fact]
+    [Limit("Queued requests")]
+    [Limit("Queued messages")]
     public async Task Full_queue_rejects_requests_immediately_and_drops_messages()
     {
         await StartAsync(WithFounders(Node1) with { MaxWaitingRequests = 3, MaxWaitingMessages = 2 });
@@ -137,6 +139,7 @@ public sealed class NodeHostTests : IAsyncLifetime
 
     [Slow]
     [Fact]
+    [Limit("Outstanding requests")]
     public async Task Rejects_requests_above_the_in_flight_limit()
     {
         await StartAsync(WithFounders(Node1, Node2) with { MaxOpenRequests = 2 }, nodeOptions: ShortTimeoutOptions with { Quorum = new(2, 2, 2), Handoff = null });

@@ -106,6 +106,7 @@ public sealed class FailureSearchTests
     }
 
     [Fact]
+    [Limit("Events per run of a Find a failure search, with faults")]
     public async Task A_run_that_reaches_the_event_limit_has_no_verdict()
     {
         var options = new HuntOptions { Assertion = "few", Runs = 1 };

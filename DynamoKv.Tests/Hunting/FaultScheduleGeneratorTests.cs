@@ -53,6 +53,7 @@ public sealed class FaultScheduleGeneratorTests
             iter: 300);
 
     [Fact]
+    [Limit("Faults per run of a hunt")]
     public void Generated_faults_respect_the_limits() =>
         Cases.Sample(
             one =>

@@ -79,6 +79,7 @@ public sealed class LessonReaderTests
     }
 
     [Fact]
+    [Limit("Automated lesson test")]
     public void Rejects_a_wait_longer_than_ten_minutes() => MessageAssert.ContainsInOrder(
         Assert.Single(LessonFiles.Parse(ReplaceFirst(ValidLessonText, "{ wait: 1s }", "{ wait: 11m }")).Problems).Reason, "'wait'", "10 minutes");
 

@@ -18,6 +18,7 @@ public sealed class LargePutQueueTests : IDisposable
     public void Dispose() => _queue.Dispose();
 
     [Fact]
+    [Limit("Puts of 16 KiB or more")]
     public async Task Rejects_large_puts_once_256_MiB_are_queued()
     {
         var puts = Enumerable.Range(0, 4 + 256).Select(_ => SubmitAsync(TestCancellation)).ToArray();

@@ -23,6 +23,7 @@ public sealed class RemoteMemberClientTests
     }
 
     [Fact]
+    [Limit("Requests forwarded with via, per member")]
     public async Task Request_that_times_out_in_the_queue_is_rejected_as_busy()
     {
         var puts = SubmitPuts(17, wait: TimeSpan.FromMilliseconds(250));

@@ -24,6 +24,7 @@ public sealed class ClockMonitorTests
     [InlineData(-30, true)]
     [InlineData(31, false)]
     [InlineData(-31, false)]
+    [Limit("Clock skew or forward jump before reaping is suspended")]
     public void Skew_above_30_seconds_makes_the_clock_unreliable(int seconds, bool isReliable)
     {
         Receive(TimeSpan.FromSeconds(seconds));

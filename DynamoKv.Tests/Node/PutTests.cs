@@ -176,6 +176,7 @@ public sealed class PutTests
     }
 
     [Fact]
+    [Limit("Siblings per key")]
     public void Put_is_rejected_at_the_sibling_limit_until_the_siblings_are_resolved()
     {
         using var cluster = new TestCluster(options: new NodeOptions { MaxSiblings = 2 });

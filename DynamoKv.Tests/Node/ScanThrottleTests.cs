@@ -14,6 +14,7 @@ public sealed class ScanThrottleTests
         new() { Reaping = ReapingOptions.OfRealNode with { Grace = TimeSpan.FromSeconds(30) } };
 
     [Fact]
+    [Limit("Rate of each background scan (corrupt rows, orphaned rows, tombstones)")]
     public void Scan_for_orphaned_rows_reads_1000_rows_per_second()
     {
         using var cluster = new TransferTestCluster("ABCD", new NodeOptions(), ScanThrottle.Production).Populate(4_000);
@@ -60,6 +61,7 @@ public sealed class ScanThrottleTests
     }
 
     [Fact]
+    [Limit("Keys proposed for reaping, per node")]
     public void Reaping_speeds_up_with_the_backlog_and_keeps_both_votes_and_their_pause()
     {
         using var cluster = CreatePopulatedCluster("ABC", ReapingNodeOptions, 30_000, CreateExpiredValue("value"));
@@ -145,6 +147,7 @@ public sealed class ScanThrottleTests
     }
 
     [Fact]
+    [Limit("Read size for anti-entropy and transfers")]
     public void Merkle_tree_construction_and_transfers_scan_in_4_MiB_pages()
     {
         using var cluster = CreateClusterWithLargeRows("AB", AntiEntropyNodeOptions);

@@ -86,6 +86,7 @@ public sealed class PracticeAnswerTests
     }
 
     [Fact]
+    [Limit("Answer to a practice question")]
     public void An_answer_past_the_length_limit_is_unreadable()
     {
         var question = Ask("preference-list");

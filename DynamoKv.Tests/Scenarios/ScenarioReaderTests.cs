@@ -171,6 +171,7 @@ public sealed class ScenarioReaderTests
     [InlineData("dynamokv: 1\nname: x\nsweep: { cluster.quorum.r: [1], cluster.quorum.R: [2] }", "'cluster.quorum.R'", "more than once")]
     [InlineData("", "is empty")]
     [InlineData("- 1", "Expected a mapping", "found a list")]
+    [Limit("Nodes per scenario")]
     public void Parse_error_includes_the_location_and_a_suggested_fix(string text, params string[] parts) =>
         MessageAssert.ContainsInOrder(SampleScenarios.GetParseErrors(text), parts);
 

@@ -65,6 +65,7 @@ public sealed class SweepCellsTests
     }
 
     [Fact]
+    [Limit("Cells per sweep")]
     public void Error_for_an_oversized_sweep_includes_the_cell_count_and_the_limit()
     {
         var many = $"[{string.Join(", ", Enumerable.Range(1, 2_000))}]";

@@ -145,6 +145,7 @@ public sealed class HintedHandoffSimulationTests
     }
 
     [Fact]
+    [Limit("Stored hints per target node")]
     public void Writes_succeed_even_when_the_hint_limit_is_exceeded()
     {
         var limitedHints = SloppyQuorumScenario with { Node = SloppyQuorumScenario.Node with { Handoff = SampleHandoffOptions with { MaxHints = 2 } } };

@@ -119,6 +119,7 @@ public sealed class SimulatedWorldTests
     }
 
     [Fact]
+    [Limit("Time for SettleAsync to converge")]
     public void A_cluster_that_does_not_settle_ends_the_run_with_the_reason()
     {
         var result = WorldRunner.Execute(
@@ -150,6 +151,7 @@ public sealed class SimulatedWorldTests
     });
 
     [Fact]
+    [Limit("Name of a simulated client")]
     public void Bad_arguments_are_rejected() => Pass(world =>
     {
         Assert.Throws<ArgumentException>(() => world.Client(" "));

@@ -111,6 +111,7 @@ public sealed class LivePartialViewTests : LivePageTestBase
     [InlineData("/keys/tea")]
     [InlineData("/lab/main?v=ring,versions,state&k=tea&sel=node:n1")]
     [InlineData("/lab/main?v=flow,log,topology&k=tea")]
+    [Limit("Displayed bytes per value")]
     public async Task Pages_show_only_the_start_of_a_long_value(string address)
     {
         var value = "begin " + string.Concat(Enumerable.Repeat("é ", 100_000)) + "finis";

@@ -61,6 +61,7 @@ public sealed class LiveBatchTests(LiveServerFixture server) : IClassFixture<Liv
 
     [Slow]
     [Fact]
+    [Limit("Batch and import lines in progress per node")]
     public async Task Batches_wait_for_node_capacity_while_single_requests_proceed()
     {
         var admission = server.Services.GetRequiredService<BatchAdmissionLimiter>();

@@ -227,6 +227,7 @@ public sealed class DataEndpointTests(SharedServer server)
     }
 
     [Fact]
+    [Limit("Value size")]
     public async Task Limits_values_to_1_MiB()
     {
         var largest = new string('x', 1024 * 1024);

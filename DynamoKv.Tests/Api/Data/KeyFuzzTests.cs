@@ -89,6 +89,7 @@ public sealed class KeyFuzzTests(ListeningServer server) : IClassFixture<Listeni
     }
 
     [Fact]
+    [Limit("Key size")]
     public async Task Key_length_must_be_between_1_and_1024_bytes()
     {
         await AssertRoundTripsAsync(new string('k', 1024));
@@ -99,6 +100,8 @@ public sealed class KeyFuzzTests(ListeningServer server) : IClassFixture<Listeni
     }
 
     [Fact]
+    [Limit("HTTP request line")]
+    [Limit("Request headers")]
     public async Task Rejects_a_request_line_over_4_KiB_and_headers_over_16_KiB()
     {
         Assert.Equal(414, await _http.GetStatusAsync("GET", "/api/v1/data/" + new string('k', 4_100)));
@@ -106,6 +109,7 @@ public sealed class KeyFuzzTests(ListeningServer server) : IClassFixture<Listeni
     }
 
     [Fact]
+    [Limit("Request body or batch line")]
     public async Task Rejects_a_body_over_4_MiB() => Assert.Equal(413, await _http.GetStatusAsync("PUT", "/api/v1/data/k", header: "Content-Length: 5000000"));
 
     public void Dispose() => _http.Dispose();

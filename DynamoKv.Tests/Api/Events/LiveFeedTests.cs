@@ -65,6 +65,7 @@ public sealed class LiveFeedTests : IAsyncDisposable
 
     [Slow]
     [Fact]
+    [Limit("Queued frames per WebSocket client")]
     public async Task A_slow_websocket_client_is_disconnected()
     {
         var stuck = new StalledWebSocket();
@@ -84,6 +85,7 @@ public sealed class LiveFeedTests : IAsyncDisposable
 
     [Slow]
     [Fact]
+    [Limit("WebSocket clients")]
     public async Task Websocket_connections_beyond_the_limit_get_503()
     {
         using var server = new SingleReaderServer();

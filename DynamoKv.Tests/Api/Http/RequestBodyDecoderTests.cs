@@ -69,6 +69,7 @@ public sealed class RequestBodyDecoderTests(ServerFixture server) : IClassFixtur
     [Theory]
     [InlineData("gzip")]
     [InlineData("br")]
+    [Limit("Decompressed body")]
     public async Task Rejects_a_decompression_bomb_with_413(string contentEncoding)
     {
         var bomb = Compress(new string(' ', 64 * 1024 * 1024), contentEncoding);

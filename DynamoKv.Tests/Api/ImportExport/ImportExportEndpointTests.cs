@@ -50,6 +50,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
     }
 
     [Fact]
+    [Limit("Import line (all siblings of one key)")]
     public async Task Import_reports_a_line_over_16_MiB_and_continues()
     {
         var import = ParseLines(await ImportAsync(server.CreateIsolatedRun(), new string('x', (16 << 20) + 1) + "\n{\"key\":\"tea\",\"value\":\"green\"}"));
@@ -190,6 +191,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
     }
 
     [Fact]
+    [Limit("Failed lines listed per import")]
     public async Task Import_lists_the_first_1000_errors_and_counts_the_rest()
     {
         var results = ParseLines(await ImportAsync(server.CreateIsolatedRun(), string.Concat(Enumerable.Repeat("{}\n", 1_003))));

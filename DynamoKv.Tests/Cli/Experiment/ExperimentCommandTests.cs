@@ -179,6 +179,7 @@ public sealed class ExperimentCommandTests
     }
 
     [Fact]
+    [Limit("Latency file for experiment pbs")]
     public async Task Rejects_a_latency_file_larger_than_128_MiB_before_reading_it()
     {
         using var folder = new TemporaryFolder();

@@ -51,6 +51,7 @@ public sealed class GradeCommandTests : IDisposable
     }
 
     [Fact]
+    [Limit("File that grade reads")]
     public async Task Each_bad_file_gets_its_own_row()
     {
         (string Name, string Text, string Reason)[] files =
@@ -205,6 +206,7 @@ public sealed class GradeCommandTests : IDisposable
 
     [Slow]
     [Fact]
+    [Limit("Files and subfolders for grade")]
     public async Task A_folder_with_too_many_files_is_refused()
     {
         Directory.CreateDirectory(GetPath("in"));

@@ -16,6 +16,7 @@ public sealed class GradingBatchTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Limit("Time to grade one submission")]
     public async Task A_submission_that_ignores_cancellation_stops_at_the_time_limit()
     {
         var rows = await RunAsync(

@@ -149,6 +149,7 @@ public sealed class HuntCommandTests : IDisposable
     [InlineData("--out=", "Expected a folder")]
     [InlineData("--assert frsh", "Did you mean 'fresh'?")]
     [InlineData("other.yaml", "exactly one scenario file")]
+    [Limit("Length of a hunt")]
     public async Task Invalid_options_are_refused(string options, string expected) =>
         Assert.Contains(expected, await GetErrorAsync([_input, .. options.Split(' ')]), StringComparison.Ordinal);
 

@@ -117,6 +117,7 @@ public sealed class NodeSettingsTests
     [Theory]
     [InlineData(1_000, 32 << 20)]
     [InlineData(500_000, 256_000_000)]
+    [Limit("Memtable (two per database)")]
     public void Memtable_size_limit_scales_with_the_row_limit(int rows, long bytes)
     {
         var database = ReadSettings(("DynamoKv:Storage:MemtableRows", $"{rows}")).SqliteOptions;

@@ -20,6 +20,7 @@ public sealed class ServerLimitTests(SharedServer server)
     [Theory]
     [InlineData(15, 400, "'value' must be a string")]
     [InlineData(16, 400, "not valid JSON")]
+    [Limit("JSON nesting depth")]
     public async Task Rejects_JSON_nested_deeper_than_16_levels(int arrays, int status, string expected)
     {
         var body = "{\"value\":" + new string('[', arrays) + new string(']', arrays) + "}";
@@ -28,10 +29,12 @@ public sealed class ServerLimitTests(SharedServer server)
     }
 
     [Fact]
+    [Limit("Entries per scan page")]
     public async Task Rejects_a_scan_page_size_above_1000() =>
         (await server.GetAsync("/api/v1/keys?limit=1001")).AssertProblem(400, "from 1 to 1000");
 
     [Fact]
+    [Limit("Entries per context")]
     public async Task Rejects_a_context_longer_than_the_maximum_length()
     {
         var context = "AQ" + new string('A', CausalContext.MaxTextLength);
@@ -42,6 +45,7 @@ public sealed class ServerLimitTests(SharedServer server)
     }
 
     [Fact]
+    [Limit("Time allowed for request headers")]
     public void Configures_Kestrel_with_header_timeout_connection_and_body_size_limits()
     {
         using var app = DynamoKvServer.Build(["--DynamoKv:Storage:Kind=memory", "--DynamoKv:Limits:MaxConnections=7"]) as IDisposable;
@@ -51,6 +55,7 @@ public sealed class ServerLimitTests(SharedServer server)
     }
 
     [Fact]
+    [Limit("Connections")]
     public async Task Closes_connections_above_the_connection_limit()
     {
         using var limited = new LowLimitServer();
@@ -68,6 +73,7 @@ public sealed class ServerLimitTests(SharedServer server)
 
     [Slow]
     [Fact]
+    [Limit("Open pages")]
     public async Task Page_request_returns_503_at_the_Blazor_circuit_limit()
     {
         using var limited = new LowLimitServer();
@@ -84,6 +90,7 @@ public sealed class ServerLimitTests(SharedServer server)
     }
 
     [Fact]
+    [Limit("Nodes per run when joining over HTTP")]
     public async Task Rejects_adding_a_node_to_a_run_with_100_nodes()
     {
         var run = server.Runs.Create(null);
@@ -99,6 +106,7 @@ public sealed class ServerLimitTests(SharedServer server)
     }
 
     [Fact]
+    [Limit("Pending events per run")]
     public void Run_stops_when_too_many_events_are_pending()
     {
         using var run = SimulationTestHelpers.StartRun(DemoScenario.Create(), new RunOptions { MaxWaitingEvents = 3 });

@@ -130,6 +130,7 @@ public sealed class ServerLoggingTests : IDisposable
     }
 
     [Fact]
+    [Limit("Logged request rejections")]
     public void Security_log_is_rate_limited()
     {
         using var logs = LoggerFactory.Create(builder => builder.AddProvider(_log));

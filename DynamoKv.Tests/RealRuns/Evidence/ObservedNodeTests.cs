@@ -66,6 +66,7 @@ public sealed class ObservedNodeTests : IDisposable
     }
 
     [Fact]
+    [Limit("Traces evaluated per real run")]
     public void Stops_reading_a_trace_at_its_limits()
     {
         var trace = WriteTrace("trace", 10);

@@ -108,6 +108,7 @@ public sealed class RealRunSupportTests
     [InlineData("faults: [{ id: f, at: 1s, crash: { node: A } }]", true)]
     [InlineData("by_hand: [{ at: 1s, id: f, link: { loss: 1% } }]", false)]
     [InlineData("by_hand: [{ at: 1s, id: f, link: { loss: 1% } }, { at: 2s, heal: { fault: f } }]", true)]
+    [Limit("Length of a network, clock or disk fault in a real run")]
     public void A_fault_inside_a_node_lasts_at_most_nine_minutes(string section, bool isAccepted) =>
         Assert.Equal(isAccepted, RealRunSupport.FindProblems(Read(section, until: "1h")).IsEmpty);
 

@@ -67,6 +67,7 @@ public sealed class ScenarioClusterTests : IDisposable
     [InlineData(600, 0)]
     [InlineData(1_000, 2)]
     [InlineData(100_000, 20)]
+    [Limit("Processes that a real run starts in advance for restarts and joins")]
     public async Task Limits_standbys_by_memory_and_count(long freeMebibytes, int standbys)
     {
         _machine.Capacity = new(2, freeMebibytes << 20);
@@ -226,6 +227,7 @@ public sealed class ScenarioClusterTests : IDisposable
     }
 
     [Fact]
+    [Limit("Time for a node to start, join or leave in a real run")]
     public async Task Gives_up_on_a_node_that_hangs_at_startup()
     {
         _machine.OnLaunch = process => process.ReachedGate = new TaskCompletionSource().Task;
@@ -261,6 +263,7 @@ public sealed class ScenarioClusterTests : IDisposable
     }
 
     [Fact]
+    [Limit("Free space in the temporary folder of a real run")]
     public async Task Requires_128_MiB_of_disk_space_at_the_start_and_64_MiB_during_the_run()
     {
         _machine.FreeDiskBytes = 127 << 20;
@@ -290,6 +293,7 @@ public sealed class ScenarioClusterTests : IDisposable
     [InlineData(100, 2, 64_000, "The scenario has 100 nodes, but a machine with 2 CPUs can run at most 10")]
     [InlineData(9, 1, 64_000, "can run at most 8")]
     [InlineData(5, 2, 999, "needs about 1000 MiB of memory, but only 999 MiB are free")]
+    [Limit("Nodes in a real run, including nodes that join")]
     public async Task Refuses_more_nodes_than_the_machine_can_run(int nodes, int cpus, long mebibytes, string message)
     {
         _machine.Capacity = new(cpus, mebibytes << 20);

@@ -135,6 +135,7 @@ public sealed class RealClientHostTests
     }
 
     [Fact]
+    [Limit("Client requests per real run")]
     public void No_operation_starts_after_the_attempt_limit()
     {
         var harness = new ClientHostHarness(Parse("workload: { clients: 2, rate: { open: 100/s } }"), attemptLimit: 20);

@@ -58,6 +58,7 @@ public sealed class RunComparisonTests
     }
 
     [Fact]
+    [Limit("Events compared between two runs")]
     public void Comparison_is_truncated_at_the_event_limit()
     {
         var (one, other) = (RunScenario(SmallScenario, 5), RunScenario(SmallScenario, 6));

@@ -89,6 +89,7 @@ public sealed class StoredRunTests
 
     [Slow]
     [Fact]
+    [Limit("Recorded events per stored run")]
     public void Stored_log_is_truncated_at_the_recording_limit()
     {
         using var database = ArchiveDatabase.InMemory();

@@ -95,6 +95,7 @@ public sealed class ExperimentPreviewTests : IDisposable
 
     [Slow]
     [Fact]
+    [Limit("Threads for experiment pages")]
     public async Task One_thread_serves_a_new_page_before_an_older_page_finishes()
     {
         using var older = Open(Vary(("until: 3s", "until: 60s"), ("repeat: 2", "repeat: 100")));
@@ -115,6 +116,8 @@ public sealed class ExperimentPreviewTests : IDisposable
     [InlineData("20/s", "40000/s", "120,000 requests")]
     [InlineData("20/s", "20/s, changes: [{ at: 1s, to: 200000/s, over: 2s }]", "requests, but")]
     [InlineData("20/s }", "2000/s }, put: { value_bytes: 65536 }", "375 MiB")]
+    [Limit("Size of an experiment that a page computes")]
+    [Limit("Size of a run that an experiment page computes")]
     public void Refuses_oversized_work_before_it_starts(string from, string to, string expected)
     {
         using var preview = Open(Vary((from, to)));
@@ -135,6 +138,7 @@ public sealed class ExperimentPreviewTests : IDisposable
 
     [Slow]
     [Fact]
+    [Limit("Events per run that an experiment page computes")]
     public async Task Stops_a_run_at_the_event_limit()
     {
         Use(new PreviewLimits { Threads = 1, MaxEvents = 2_000 });
@@ -148,6 +152,7 @@ public sealed class ExperimentPreviewTests : IDisposable
 
     [Slow]
     [Fact]
+    [Limit("Time per run that an experiment page computes")]
     public async Task Stops_a_run_at_the_time_limit()
     {
         Use(new PreviewLimits { Threads = 1, MaxRunTime = TimeSpan.Zero });
@@ -172,6 +177,7 @@ public sealed class ExperimentPreviewTests : IDisposable
     }
 
     [Fact]
+    [Limit("Cached runs of experiment pages")]
     public void Cache_evicts_the_least_recently_used_run()
     {
         var run = SweepCellRunner.Run(SweepCells.Of(Vary())[0].File, 1, TestContext.Current.CancellationToken);

@@ -47,6 +47,7 @@ public sealed class CustomLessonTests : IDisposable
     }
 
     [Fact]
+    [Limit("Saved lessons")]
     public void Save_rejects_lessons_that_are_invalid_or_exceed_a_limit()
     {
         var library = Library;

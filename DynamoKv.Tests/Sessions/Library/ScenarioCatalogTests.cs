@@ -115,6 +115,7 @@ public sealed class ScenarioCatalogTests : IDisposable
     }
 
     [Fact]
+    [Limit("Saved scenarios")]
     public void Save_enforces_the_text_length_and_scenario_count_limits()
     {
         Assert.Contains(

@@ -25,6 +25,7 @@ public sealed class ExperimentLinkTests
         length => Assert.Throws<InvalidDataException>(() => ExperimentLink.Read(Parameter[..length])));
 
     [Fact]
+    [Limit("Experiment in a link")]
     public void Long_text_has_no_link()
     {
         var repetitive = new string('#', 500_001);

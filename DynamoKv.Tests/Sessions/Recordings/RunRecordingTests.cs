@@ -113,6 +113,7 @@ public sealed class RunRecordingTests
     [Theory]
     [InlineData(100_000, 100_000)]
     [InlineData(10_000_000, 10)]
+    [Limit("Recording of a real run")]
     public async Task The_writer_stops_at_the_limits_and_keeps_the_results(long maxBytes, int maxItems)
     {
         var limits = new RecordingLimits(maxBytes, 100_000, maxItems);

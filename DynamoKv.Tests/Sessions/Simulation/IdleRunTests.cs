@@ -82,6 +82,8 @@ public sealed class IdleRunTests
     }
 
     [Fact]
+    [Limit("Events per run")]
+    [Limit("Events per run (static site)")]
     public void Run_stops_at_its_event_limit()
     {
         using var bench = new SessionTestHarness(new SimulationOptions { Speed = 1_000, MaxLogEntries = 1_000 });

@@ -13,6 +13,7 @@ public sealed class RealTimeClockTests
     [InlineData(12, 12, 0)]
     [InlineData(60, 60, 0)]
     [InlineData(604_800, 60, 604_740)]
+    [Limit("Idle time simulated before an API request")]
     public void Main_run_simulates_at_most_a_minute_of_idle_time(int idle, int simulated, int skipped)
     {
         using var harness = new SessionTestHarness(new SimulationOptions()); // The playback speed has no effect.
@@ -96,6 +97,7 @@ public sealed class RealTimeClockTests
     }
 
     [Fact]
+    [Limit("Share of a run's events that idle time can fill")]
     public void Waiting_leaves_a_quarter_of_the_event_log_for_requests()
     {
         using var harness = new SessionTestHarness(new SimulationOptions { MaxLogEntries = 2_000 });
@@ -115,6 +117,7 @@ public sealed class RealTimeClockTests
 
     [Fact]
     [Slow]
+    [Limit("Events simulated before an API request")]
     public void One_catch_up_adds_a_bounded_number_of_events()
     {
         using var harness = new SessionTestHarness(new SimulationOptions { MaxCatchUp = TimeSpan.FromDays(1) });

@@ -24,6 +24,7 @@ public sealed class RunForkTests : IDisposable
     public void Dispose() => _harness.Dispose();
 
     [Fact]
+    [Limit("Runs being replayed at once")]
     public void Parent_run_serves_reads_while_a_fork_replays_its_history()
     {
         var (progressValues, served) = (new List<double>(), 0);

@@ -124,6 +124,7 @@ public sealed class ScenarioSessionTests
     }
 
     [Fact]
+    [Limit("Nodes per interactive run")]
     public void Rejects_a_scenario_that_exceeds_the_node_limit()
     {
         using var bench = new SessionTestHarness(new SimulationOptions { MaxNodes = 4 });

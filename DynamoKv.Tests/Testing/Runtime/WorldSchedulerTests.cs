@@ -113,6 +113,7 @@ public sealed class WorldSchedulerTests
     [InlineData("100 requests")]
     [InlineData("of simulated time. It may be")]
     [InlineData("10,000 steps")]
+    [Limit("Length of a Simulate run")]
     public void An_endless_loop_ends_at_a_limit(string limit)
     {
         var heartbeat = new WorldHeartbeat();

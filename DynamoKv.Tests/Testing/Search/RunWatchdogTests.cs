@@ -11,6 +11,7 @@ public sealed class RunWatchdogTests
     private readonly ManualTimeProvider _time = new();
 
     [Fact]
+    [Limit("Real time that a Simulate test can block")]
     public async Task Reports_a_test_that_blocks_for_30_seconds()
     {
         var isReported = false;

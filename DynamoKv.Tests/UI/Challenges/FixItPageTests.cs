@@ -90,6 +90,7 @@ public sealed class FixItPageTests : ChallengePageTestBase
     }
 
     [Fact]
+    [Limit("Time to test the settings of a Fix it challenge on a server")]
     public async Task The_time_limit_stops_a_test_and_frees_its_slot()
     {
         Viewer.Pause(); // The main run would otherwise simulate the time that passes.

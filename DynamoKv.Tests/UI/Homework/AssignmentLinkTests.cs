@@ -31,6 +31,7 @@ public sealed class AssignmentLinkTests
     }
 
     [Fact]
+    [Limit("Assignment link")]
     public void A_file_that_is_too_long_has_no_link()
     {
         var random = new DeterministicRandom(1);

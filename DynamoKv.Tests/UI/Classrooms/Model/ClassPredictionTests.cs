@@ -52,6 +52,7 @@ public sealed class ClassPredictionTests
     }
 
     [Fact]
+    [Limit("Prediction question")]
     public void Rejects_a_prediction_with_an_invalid_question_or_invalid_options()
     {
         static ClassroomError Validate(string question, int? right, params string[] options) => new PredictionDefinition(question, [.. options], right).ValidationError;
@@ -68,6 +69,7 @@ public sealed class ClassPredictionTests
     }
 
     [Fact]
+    [Limit("Predictions per class")]
     public void A_class_allows_at_most_50_predictions()
     {
         var classroom = Enumerable.Range(0, ClassLimits.MaxPredictions)

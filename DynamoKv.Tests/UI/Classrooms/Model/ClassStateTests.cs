@@ -23,6 +23,7 @@ public sealed class ClassStateTests
     }
 
     [Fact]
+    [Limit("Students per class")]
     public void A_full_class_rejects_new_members_but_allows_rejoining()
     {
         var classroom = Enumerable.Range(0, 3).Aggregate(
@@ -89,6 +90,7 @@ public sealed class ClassStateTests
     }
 
     [Fact]
+    [Limit("Lesson steps tracked per class")]
     public void A_class_tracks_at_most_200_steps()
     {
         var classroom = AssertAccepted(CreateClass("Ann").StartSubject("1", "All", Enumerable.Range(0, 300).Select(number => new ClassStep($"step-{number}", "Step"))));
@@ -202,6 +204,7 @@ public sealed class ClassStateTests
     }
 
     [Fact]
+    [Limit("Student ID in a class")]
     public void A_student_id_is_short_and_cannot_be_a_formula()
     {
         var classroom = CreateClass();

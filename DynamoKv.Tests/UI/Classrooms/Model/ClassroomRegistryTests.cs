@@ -26,6 +26,7 @@ public sealed class ClassroomRegistryTests : IDisposable
     }
 
     [Fact]
+    [Limit("Concurrent classes")]
     public void A_server_at_its_class_limit_rejects_new_classes()
     {
         using var classrooms = CreateRegistry(new ClassLimits { MaxClasses = 2 });
@@ -37,6 +38,7 @@ public sealed class ClassroomRegistryTests : IDisposable
     }
 
     [Fact]
+    [Limit("Idle timeout of an empty class")]
     public void An_idle_class_continues_but_does_not_count_toward_the_class_limit()
     {
         using var classrooms = CreateRegistry(new ClassLimits { MaxClasses = 2 });

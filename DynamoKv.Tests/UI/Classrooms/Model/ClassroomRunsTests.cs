@@ -65,6 +65,7 @@ public sealed class ClassroomRunsTests : IDisposable
     }
 
     [Fact]
+    [Limit("Student runs per class")]
     public void Student_runs_share_a_per_class_limit()
     {
         StartExplorableTeacherRun();
@@ -77,6 +78,7 @@ public sealed class ClassroomRunsTests : IDisposable
     }
 
     [Fact]
+    [Limit("Runs per student")]
     public void A_member_can_have_at_most_three_runs()
     {
         using var classrooms = new ClassroomRegistry(new ClassLimits(), _harness.Runs, _harness.Time);
@@ -92,6 +94,7 @@ public sealed class ClassroomRunsTests : IDisposable
     }
 
     [Fact]
+    [Limit("Teacher runs per class")]
     public void The_teacher_can_have_at_most_six_runs_per_subject()
     {
         StartTeacherRun();

@@ -29,6 +29,7 @@ public sealed class NicknameRulesTests
         Assert.Equal(expectedError, NicknameRules.Parse(typed).Refusal);
 
     [Fact]
+    [Limit("Nickname")]
     public void A_nickname_has_at_most_24_characters()
     {
         Assert.Equal(ClassroomError.None, NicknameRules.Parse(new string('a', 24)).Refusal);

@@ -126,6 +126,7 @@ public sealed class LabExperimentTests() : ComponentTestBase(usesCarts: true)
     }
 
     [Fact]
+    [Limit("Faults that an experiment takes from the Lab")]
     public void Keeps_the_last_30_faults()
     {
         for (var number = 1; number <= 31; number++)

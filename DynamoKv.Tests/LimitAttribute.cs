@@ -1,0 +1,14 @@
+using Xunit.v3;
+
+namespace DynamoKv.Tests;
+
+/// <summary>Marks the test of a limit in docs/reference/limits.md. Every limit on that page needs one.</summary>
+/// <param name="name">The text in the first column of the limit's row, without Markdown.</param>
+[AttributeUsage(AttributeTargets.Method, AllowMultiple = true)]
+public sealed class LimitAttribute(string name) : Attribute, ITraitAttribute
+{
+    public string Name => name;
+
+    /// <inheritdoc/>
+    public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => [new("Limit", name)];
+}
