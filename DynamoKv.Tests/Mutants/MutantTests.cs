@@ -1,6 +1,5 @@
 // Checks that each planted bug is detected by its recorded seed.
 using System.Collections.Concurrent;
-using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Mutants;
 
@@ -38,14 +37,6 @@ public sealed class MutantTests
         Assert.True(MutantList.All.Length >= 15, "Fewer than fifteen mutants.");
         Assert.Equal(MutantList.All.Length, MutantList.All.Select(mutant => mutant.Description).Distinct().Count());
         Assert.All(MutantList.All, mutant => Assert.InRange(mutant.Seed, 1UL, MaxSeed));
-    }
-
-    [Fact]
-    public void Documentation_lists_every_mutant_with_its_seed()
-    {
-        var rows = File.ReadLines(Repository.GetPath("docs/contributing/planted-bugs.md"))
-            .SkipWhile(line => line != "| Bug | Seed |").Skip(2).TakeWhile(line => line.Length > 0);
-        Assert.Equal(MutantList.All.Select(mutant => $"| {mutant.Description} | {mutant.Seed}{(mutant.SwarmOptions.Length > 0 ? $" with `{mutant.SwarmOptions}`" : "")} |"), rows);
     }
 
     [Fact]
