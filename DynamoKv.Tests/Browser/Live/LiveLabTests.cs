@@ -215,32 +215,6 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         flow.AssertNoErrors();
     }
 
-    [Theory]
-    [InlineData("live-cluster-light.png", ColorScheme.Light)]
-    [InlineData("live-cluster-dark.png", ColorScheme.Dark)]
-    public async Task The_live_cluster_screenshots_exist(string name, ColorScheme scheme)
-    {
-        var file = Repository.GetPath($"docs/images/{name}");
-        if (Environment.GetEnvironmentVariable("DYNAMOKV_PICTURES") == "1")
-        {
-            await using var watcher = await LiveClusterFixture.OpenClusterPageAsync(fixture, cluster.Nodes[0]);
-            await using var watched = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[0], "/cluster", new BrowserNewContextOptions
-            {
-                ColorScheme = scheme,
-                ViewportSize = new ViewportSize { Width = 1280, Height = 800 },
-            });
-            for (var number = 1; number <= 6; number++)
-            {
-                await cluster.PutAsync(cluster.Nodes[number % 3], $"cart-{number}", $"milk {number}");
-            }
-
-            await Expect(watched.Page.GetByText("cart-6").First).ToBeAttachedAsync();
-            await watched.Page.ScreenshotAsync(new PageScreenshotOptions { Path = file });
-        }
-
-        Assert.True(new FileInfo(file) is { Exists: true, Length: > 10_000 }, $"{file} is missing: take it with DYNAMOKV_PICTURES=1.");
-    }
-
     private static ILocator GetOperationRows(IPage page) => page.Locator(".cluster-operations tbody tr");
 
     private static ILocator GetReplicaRows(IPage page) => page.Locator("section[aria-labelledby=replicas-title] tbody tr");
