@@ -1,0 +1,22 @@
+namespace DynamoKv.Tests.UI.Examples;
+
+/// <summary>Tests the answer on the experiment page.</summary>
+public sealed class ExperimentExampleTests : ExperimentTestBase
+{
+    [Fact]
+    public void Only_W_3_fails_while_a_replica_is_down()
+    {
+        var page = RenderExperiment("""
+            dynamokv: 1
+            name: crash
+            until: 3s
+            cluster: { nodes: 3 }
+            workload: { clients: auto, rate: { open: 50/s }, mix: { put: 1 } }
+            faults: [ { id: crash, at: 1s, for: 1s, crash: { node: C } } ]
+            repeat: 3
+            sweep: { cluster.quorum.w: [2, 3] }
+            """);
+
+        Assert.Matches("While C is down, .* of requests succeed with W = 3, and 100% with W = 2", page.Summary());
+    }
+}
