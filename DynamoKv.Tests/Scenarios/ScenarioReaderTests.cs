@@ -176,6 +176,21 @@ public sealed class ScenarioReaderTests
         MessageAssert.ContainsInOrder(SampleScenarios.GetParseErrors(text), parts);
 
     [Fact]
+    public void Reading_a_scenario_does_not_generate_its_keys()
+    {
+        static long MeasureAllocation(string count)
+        {
+            var before = GC.GetAllocatedBytesForCurrentThread();
+            ScenarioReader.Require($"dynamokv: 1\nname: x\nworkload: {{ clients: 1, keys: {{ count: {count} }} }}");
+            return GC.GetAllocatedBytesForCurrentThread() - before;
+        }
+
+        var few = MeasureAllocation("10");
+
+        Assert.InRange(MeasureAllocation("1000000"), 0, 2 * few);
+    }
+
+    [Fact]
     public void Reports_errors_from_all_sections_together()
     {
         var problems = ScenarioReader.Read("""

@@ -25,9 +25,15 @@ internal static class ScenarioFileValidator
 
         ScenarioError[] fileErrors = [.. FindFileLevelErrors(file)];
         var named = fileErrors.Where(error => error.Id is not null).Select(error => (error.Section, error.Id)).ToHashSet();
-        var others = ScenarioValidator.Validate(file.ToScenario());
+        var others = ScenarioValidator.Validate(WithoutNumberedKeys(file).ToScenario());
         return fileErrors.Concat(others.Where(error => !named.Contains((error.Section, error.Id))));
     }
+
+    // Numbered keys are always valid, and generating them all would take most of the time.
+    private static ScenarioFile WithoutNumberedKeys(ScenarioFile file) =>
+        file.Workload is { Keys.Count: > 1 and <= KeyChoice.MaxKeys } workload
+            ? file with { Workload = workload with { Keys = workload.Keys with { Count = 1 } } }
+            : file;
 
     private static IEnumerable<ScenarioError> FindFileLevelErrors(ScenarioFile file)
     {
