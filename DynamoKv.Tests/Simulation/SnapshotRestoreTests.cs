@@ -61,6 +61,7 @@ public sealed class SnapshotRestoreTests
 
     // The audit sees the tombstone on a replica that reaps it before the rebuild can copy it.
     [Fact]
+    [Slow]
     public void Value_does_not_return_if_its_tombstone_is_reaped_during_the_audit() =>
         Assert.DoesNotContain(Enumerable.Range(1, 50).Select(step => step * 4), ReturnsAfterDelayedDecision);
 

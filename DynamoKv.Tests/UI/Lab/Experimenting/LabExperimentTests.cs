@@ -125,6 +125,7 @@ public sealed class LabExperimentTests() : ComponentTestBase(usesCarts: true)
         Assert.Equal(200, Assert.IsType<ClientPace.Open>(file.Workload!.Pace).PerSecond);
     }
 
+    [Slow]
     [Fact]
     [Limit("Faults that an experiment takes from the Lab")]
     public void Keeps_the_last_30_faults()
