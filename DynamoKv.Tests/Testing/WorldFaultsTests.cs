@@ -137,6 +137,21 @@ public sealed class WorldFaultsTests
     });
 
     [Fact]
+    public void Keys_can_be_listed_until_a_write_quorum_is_down() => Pass(async world =>
+    {
+        var replicas = world.ReplicasOf("k");
+        var ann = world.Pin("ann", replicas[0]);
+        await ann.WriteAsync("milk");
+
+        world.Faults.Crash(replicas[1]);
+        Assert.Equal(["k"], await ann.ListKeysAsync(null, NoToken).ToListAsync(NoToken));
+
+        world.Faults.Crash(replicas[2]);
+        await Assert.ThrowsAsync<DynamoKvException>(
+            () => ann.ListKeysAsync(null, NoToken).ToListAsync(NoToken).AsTask());
+    });
+
+    [Fact]
     public void A_fault_of_the_test_outlasts_the_planned_faults()
     {
         var worldCase = WithFaults(PlanCrash("A", 0, 1), PlanCrash("B", 0));

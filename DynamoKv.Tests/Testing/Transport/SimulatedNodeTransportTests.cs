@@ -81,11 +81,11 @@ public sealed class SimulatedNodeTransportTests(SimulatedNodeTransportTests.List
     [Theory]
     [InlineData(1, "Keys:1001")]
     [InlineData(2, "Unavailable")]
-    public async Task A_listing_has_every_page_or_fails(int memberCount, string outcome)
+    public async Task A_listing_has_every_page_or_fails(int neededCount, string outcome)
     {
         var value = TestRows.CreateValue("v");
         var rows = Enumerable.Range(0, 1_001).Select(index => KeyValuePair.Create(Key.Of($"{index}"), value)).ToList();
-        var run = Connect(_ => new ChannelReply.Scanned([rows], memberCount));
+        var run = Connect(_ => new ChannelReply.Scanned([rows], neededCount));
 
         await run.ListAsync("");
 

@@ -51,21 +51,8 @@ public static class KeyListing
         ImmutableArray<NodeId> missing = [.. head.Nodes.Keys.Except(up).Order()];
         return new KeyListPage(live.ToImmutable(), isLast, up.Count, missing, head.Nodes.Count)
         {
-            IsComplete = missing.IsEmpty || OverlapsWriteQuorums(session, up),
+            IsComplete = missing.IsEmpty || KeyListingCoverage.OverlapsWriteQuorums(
+                session.Ring, session.Options.Quorum, [.. up.Select(session.GetNodeStatus).OfType<NodeSnapshot>()]),
         };
-    }
-
-    // A rebuilding replica may have lost writes that it acknowledged, so it does not count. The next ring is checked
-    // too, because some coordinators may already have switched to it.
-    private static bool OverlapsWriteQuorums(IClusterMembers session, List<NodeId> responding)
-    {
-        var statuses = responding.Select(session.GetNodeStatus).OfType<NodeSnapshot>().ToList();
-        var intact = statuses.Where(status => !status.IsRebuilding).Select(status => status.Self).ToHashSet();
-        return intact.Count > 0 && Overlaps(session.Ring, session.Options.Quorum) && statuses.TrueForAll(
-            status => status.Placement is not { Next: { } next } placement || Overlaps(next, placement.NextQuorum));
-
-        bool Overlaps(HashRing ring, Quorum configured) => configured.LimitTo(ring.Members.Length) is var quorum
-            && ring.Partitions().All(
-                range => ring.PreferenceList(range.End, quorum.N).Count(intact.Contains) > quorum.N - quorum.W);
     }
 }

@@ -167,14 +167,20 @@ internal sealed class WorldChannel(
             return;
         }
 
-        var (entry, members) = (engine.Nodes[connection.Node], SettleCheck.GetPlacement(engine).Current.Members);
-        var rows = members
+        var (entry, placement) = (engine.Nodes[connection.Node], SettleCheck.GetPlacement(engine));
+        var members = placement.Current.Members;
+        var responding = members
             .Select(member => engine.Nodes[member.Id])
-            .Where(node => engine.Processes[node] is { IsUp: true, IsPaused: false }
-                && (node == entry || !(engine.Network.IsCut(entry, node) || engine.Network.IsCut(node, entry))))
-            .Select(node => engine.Processes[node].ReadRows());
+            .Where(node => node == entry || !(engine.Network.IsCut(entry, node) || engine.Network.IsCut(node, entry)))
+            .Select(node => engine.Processes[node])
+            .Where(node => node is { IsUp: true, IsPaused: false } && !node.GetSnapshot()!.IsAuditingRollback).ToList();
+        var isComplete = KeyListingCoverage.OverlapsWriteQuorums(
+            placement.Current, placement.Quorum, responding.ConvertAll(node => node.GetSnapshot()!));
+        var rows = responding.Select(node => node.ReadRows()
+            .Concat(node.ReadHints().Select(hint => KeyValuePair.Create(hint.Key, hint.Versions))).ToList());
         _unfinished.Remove(connection);
-        Complete(connection, AttemptOutcome.Succeeded, new ChannelReply.Scanned([.. rows], members.Length));
+        var reply = new ChannelReply.Scanned([.. rows], isComplete ? responding.Count : members.Length);
+        Complete(connection, AttemptOutcome.Succeeded, reply);
     }
 
     private void Receive(ClientResponse response)

@@ -7,10 +7,10 @@ internal abstract record ChannelReply
     public sealed record Responded(ClientResponse Response) : ChannelReply;
 
     /// <summary>The node responded to a scan.</summary>
-    /// <param name="RowsByNode">The stored rows of each member that is running and that the node can reach.</param>
-    /// <param name="MemberCount">The number of members, including those that did not respond.</param>
+    /// <param name="RowsByNode">The rows and hints of each member that responded.</param>
+    /// <param name="NeededCount">How many members had to respond for the listing to be complete.</param>
     public sealed record Scanned(
-        IReadOnlyList<IReadOnlyList<KeyValuePair<Key, SiblingSet>>> RowsByNode, int MemberCount) : ChannelReply;
+        IReadOnlyList<IReadOnlyList<KeyValuePair<Key, SiblingSet>>> RowsByNode, int NeededCount) : ChannelReply;
 
     /// <summary>No connection could be opened, so the node certainly did not receive the request.</summary>
     public sealed record ConnectionRefused : ChannelReply;

@@ -44,9 +44,9 @@ internal sealed class SimulatedNodeTransport(string client, IRequestChannel chan
             throw ToError(node, reply);
         }
 
-        if (scan.RowsByNode.Count < scan.MemberCount)
+        if (scan.RowsByNode.Count < scan.NeededCount)
         {
-            var problem = NodeResults.DescribeIncompleteListing(scan.RowsByNode.Count, scan.MemberCount);
+            var problem = NodeResults.DescribeIncompleteListing(scan.RowsByNode.Count, scan.NeededCount);
             throw new DynamoKvException(DynamoKvError.Unavailable, $"{ExchangeErrors.FormatAddress(node)} {problem}")
             {
                 Node = node,
