@@ -1,10 +1,9 @@
 using System.Text.Json;
-using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Riak;
 
-/// <summary>Lists Riak buckets and keys by merging the rows of all running nodes.</summary>
+/// <summary>Lists Riak buckets and keys. Fails if too few nodes respond for a complete list.</summary>
 internal static class RiakListing
 {
     public const int MaxNamesPerChunk = 100;
@@ -48,11 +47,6 @@ internal static class RiakListing
             return;
         }
 
-        if (writePreamble is not null)
-        {
-            await response.Body.WriteAsync(RiakJson.SerializeObject(writePreamble), call.Cancellation);
-        }
-
         await foreach (var chunk in names.Chunk(MaxNamesPerChunk))
         {
             await WriteChunkAsync(chunk);
@@ -60,8 +54,14 @@ internal static class RiakListing
 
         await WriteChunkAsync([]);
 
+        // The preamble waits for the first chunk, so that a listing that fails at once can still set the status.
         async Task WriteChunkAsync(string[] chunk)
         {
+            if (writePreamble is not null && !response.HasStarted)
+            {
+                await response.Body.WriteAsync(RiakJson.SerializeObject(writePreamble), call.Cancellation);
+            }
+
             await response.Body.WriteAsync(RiakJson.SerializeObject(json => RiakJson.WriteStringArray(json, field, chunk)), call.Cancellation);
             await response.Body.FlushAsync(call.Cancellation);
         }
@@ -71,14 +71,21 @@ internal static class RiakListing
     {
         var session = call.Session;
         await session.RefreshAsync(call.Cancellation);
-        var nodes = session.Current.Head.Nodes.Values.Where(node => node.Condition == NodeCondition.Up).Select(node => node.Id).ToList();
-        var rules = VersionRules.For(session.Options.VersionMode);
-        var rows = RowScanner.ScanMergedAsync(session.Rows, nodes, rules, session.Now, new RowQuery(null, prefix, PageRows), unresponsive: null, call.Cancellation);
-        await foreach (var (key, versions) in rows)
+        for (KeyListPage? page = null; page is not { IsLastPage: true };)
         {
-            if (versions.HasLiveValue)
+            page = await KeyListing.ListAsync(
+                session, session.Current.Head, prefix, page?.Rows[^1].Key, PageRows, call.Cancellation);
+            if (!page.IsComplete)
             {
-                yield return key.Text;
+                throw new RiakApiException(
+                    StatusCodes.Status503ServiceUnavailable,
+                    $"The list would be incomplete without {string.Join(", ", page.UnresponsiveNodes)}. "
+                    + "Retry when more nodes are up.\n");
+            }
+
+            foreach (var row in page.Rows)
+            {
+                yield return row.Key.Text;
             }
         }
     }
