@@ -46,6 +46,26 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_backup_of_a_rebuilding_node_warns_and_keeps_the_earlier_backup()
+    {
+        var file = _nodes.Folder("node.backup");
+        await _nodes.StartClusterAsync("a", [0, 1, 2]);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart?w=3");
+        await AssertExitAsync(0, "1 row", "backup", "--out", file);
+        var complete = await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken);
+
+        // The rebuild copies the key from node-2, and then waits for node-3.
+        await _nodes.StopAsync(0, 2);
+        await _nodes.StartAsync(0, "empty/node-1", _nodes.Founders(0, 1, 2));
+        await _nodes.WaitAsync(0, node => node.Disk.Statistics.Keys == 1);
+
+        await AssertExitAsync(0, "may have keys that the rebuilding node lacks", "backup", "--out", file);
+        await AssertExitAsync(0, "the node was rebuilding", "backup", "--out", file);
+        await AssertExitAsync(0, "the node was rebuilding", "backup", "--check", file);
+        Assert.Equal(complete, await File.ReadAllTextAsync($"{file}.previous", TestContext.Current.CancellationToken));
+    }
+
+    [Fact]
     public async Task The_key_of_a_corrupt_row_is_named_and_can_be_deleted()
     {
         await _nodes.StartAsync(0, "a/node-1");

@@ -30,7 +30,7 @@ public sealed class ClusterBackupTests : IDisposable
 
         Assert.Equal((0, 0), (backup.Code, check.Code));
         Assert.Matches($"node-2, node-3.*{warning}", check.Errors);
-        Assert.EndsWith(check.Errors, backup.Errors, StringComparison.Ordinal);
+        Assert.Subset(backup.Errors.Split(Environment.NewLine).ToHashSet(), check.Errors.Split(Environment.NewLine).ToHashSet());
     }
 
     [Slow]

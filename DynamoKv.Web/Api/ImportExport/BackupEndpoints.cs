@@ -37,6 +37,8 @@ internal sealed record BackupHeader(int DynamokvBackup, string Node, long Incarn
 
     public bool? Complete { get; init; }
 
+    public bool? Rebuilding { get; init; }
+
     public string? Cluster { get; init; }
 
     public string? Ring { get; init; }

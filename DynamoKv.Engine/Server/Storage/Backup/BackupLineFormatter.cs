@@ -19,6 +19,7 @@ internal sealed class BackupLineFormatter
     public const string ClusterField = "cluster";
     public const string RingField = "ring";
     public const string SetAsideField = "set_aside";
+    public const string RebuildingField = "rebuilding";
     public const string KeyField = "key";
     public const string VersionsField = "versions";
     public const string ChecksumField = "checksum";
@@ -61,6 +62,11 @@ internal sealed class BackupLineFormatter
         if (isSetAside)
         {
             json.WriteBoolean(SetAsideField, true);
+        }
+
+        if (origin is { IsRebuilding: true })
+        {
+            json.WriteBoolean(RebuildingField, true);
         }
 
         if (origin?.Cluster is { } cluster)

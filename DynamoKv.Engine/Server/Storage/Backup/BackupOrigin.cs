@@ -7,12 +7,18 @@ namespace DynamoKv.Engine.Storage.Backup;
 /// <param name="Ring">The members in the syntax of a founders list without addresses, or null if unknown.</param>
 internal sealed record BackupOrigin(string? Cluster, string? Ring)
 {
+    /// <summary>True if the node was rebuilding, so that it may have lacked some of its keys.</summary>
+    public bool IsRebuilding { get; private init; }
+
     public static BackupOrigin FromStore(IReplicaStore store) => Create(
         store.ReadNote(DiskRegistryTracker.StorageKey) is { } history ? DiskRegistry.Decode(history) : null,
         store.ReadNote(MembershipRole.MembershipStorageKey) is { } members ? MembershipFormat.Decode(members) : []);
 
     public static BackupOrigin FromNode(DynamoNode node) =>
-        Create(node.History.Current, node.MembershipSnapshot().Members.Select(member => member.Record));
+        Create(node.History.Current, node.MembershipSnapshot().Members.Select(member => member.Record)) with
+        {
+            IsRebuilding = node.Snapshot().IsRebuilding,
+        };
 
     private static BackupOrigin Create(DiskRegistry? history, IEnumerable<MemberRecord> members)
     {

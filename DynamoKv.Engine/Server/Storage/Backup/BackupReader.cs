@@ -31,6 +31,8 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
 
     public bool IsSetAside { get; private set; }
 
+    public bool WasRebuilding { get; private set; }
+
     /// <summary>Enumerates the rows in order. The backup is fully verified only when enumeration completes.</summary>
     /// <exception cref="BackupRefusedException">A line is invalid or missing.</exception>
     public IEnumerable<KeyValuePair<Key, SiblingSet>> ReadRows(IEnumerable<string> lines)
@@ -117,6 +119,7 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
 
         Incarnation = ReadNumberField(header, BackupLineFormatter.IncarnationField);
         IsSetAside = header.TryGetProperty(BackupLineFormatter.SetAsideField, out _);
+        WasRebuilding = header.TryGetProperty(BackupLineFormatter.RebuildingField, out _);
         if (header.TryGetProperty(BackupLineFormatter.KeysField, out _)
             && !header.TryGetProperty(BackupLineFormatter.CompleteField, out _))
         {

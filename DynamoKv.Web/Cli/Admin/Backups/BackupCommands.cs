@@ -67,6 +67,7 @@ internal static class BackupCommands
         var reader = new BackupReader(expectedNode);
         var rows = await output.SaveAsync(call, client, response, lines => reader.ReadRows(lines).LongCount());
         await call.WarnAsync(RestoreMessages.FormatShortfall(rows, reader.MissingRows, reader.CorruptRows));
+        await call.WarnAsync(RestoreMessages.FormatRebuildWarning(reader, output.Name));
         return rows;
     }
 

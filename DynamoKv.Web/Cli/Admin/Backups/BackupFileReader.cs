@@ -1,5 +1,6 @@
 // Identifies and inspects backup and export files for the backup and restore commands.
 using System.Text.RegularExpressions;
+using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Api.ImportExport;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
@@ -55,10 +56,14 @@ internal static partial class BackupFileReader
         !HasRows(older) ? null
         : !HasRows(newer) ? "contains rows, but the new file is empty"
         : DescribeOrigin(older) is var origin && origin != DescribeOrigin(newer) ? $"is {origin} and the new file is not"
+        : WasRebuilding(newer) && !WasRebuilding(older) ? "may have keys that the rebuilding node lacks"
         : HasOversizedLine(newer) && !HasOversizedLine(older) ? "can be restored, but the new file cannot"
         : null;
 
     public static bool IsLineTooLong(string line) => Encoding.UTF8.GetByteCount(line) > ImportLine.MaxBytes;
+
+    private static bool WasRebuilding(string file) => DetectKind(file) == BackupKind.Node
+        && ReadNonBlankLines(file).First().Contains($"\"{BackupLineFormatter.RebuildingField}\":true", StringComparison.Ordinal);
 
     private static bool HasOversizedLine(string file) => DetectKind(file) != BackupKind.Node && ReadNonBlankLines(file).Any(IsLineTooLong);
 

@@ -99,6 +99,11 @@ internal static class BackupVerifier
                 call.ErrorOutput.WriteLine(isIncomplete ? throw new RequestRejectedException(message) : message);
             }
 
+            if (RestoreMessages.FormatRebuildWarning(reader, file) is { } warning)
+            {
+                call.ErrorOutput.WriteLine(warning);
+            }
+
             return rows;
         }
         catch (BackupRefusedException error)

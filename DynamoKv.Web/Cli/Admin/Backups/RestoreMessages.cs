@@ -44,6 +44,11 @@ internal static class RestoreMessages
             $"The backup has {rows:N0} rows, but the node had {rows + missing:N0} when the backup started. Unless "
             + $"those rows were reaped or moved meanwhile, the backup is incomplete. Prefer another backup.");
 
+    public static string? FormatRebuildWarning(BackupReader backup, string file) => backup.WasRebuilding
+        ? $"The backup in {Path.GetFileName(file)} may lack keys, because the node was rebuilding. Make another "
+            + "backup when 'admin status' no longer lists the rebuild."
+        : null;
+
     private static string FormatReason(RestoreReport report, TimeSpan grace) => report.HasForgotten
         ? "This node has already reaped the tombstones of deletes made after the backup"
         : $"The backup is {DurationText.Coarse(report.Age!.Value)} old, and the cluster reaps tombstones after {DurationText.Coarse(grace)}";
