@@ -20,7 +20,7 @@ internal static class ClassroomCommand
     private const int StepCount = 60;
     private static readonly TimeSpan StepInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan FrameInterval = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan PlaybackDuration = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan PlaybackDuration = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromMinutes(2);
 
     public static async Task<int> RunAsync(string[] arguments)
