@@ -153,6 +153,29 @@ public sealed class ExperimentDraftTests
             FaultBars.LayOut(file, file.Until, 570).Select(bar => (bar.Row, bar.LabelPlace)));
     }
 
+    [Theory]
+    [InlineData("cluster.quorum.w: [1, 2]", "20% loss for 10 s")]
+    [InlineData("faults.bad.link.loss: [0.01, 0.05]", "Degraded links (varied) for 10 s")]
+    public void A_bar_states_only_the_values_that_every_line_has(string sweep, string label)
+    {
+        const string Loss = "faults:\n  - { id: bad, at: 0s, for: 10s, link: { loss: 20% } }\n";
+        var file = Open(Loss, "cluster.quorum.w: [1, 2, 3]", sweep).File;
+
+        Assert.Equal(label, Assert.Single(FaultBars.LayOut(file, file.Until, 1200)).Label);
+    }
+
+    [Theory]
+    [InlineData("A node crashes", NewExperiment.Title)]
+    [InlineData("My own title", "My own title")]
+    public void Removing_a_fault_replaces_only_a_bundled_title(string before, string after)
+    {
+        var draft = Open(Crash, NewExperiment.Title, before);
+
+        Assert.Null(draft.RemoveFault("out"));
+
+        Assert.Equal(after, draft.File.Title);
+    }
+
     private ExperimentDraft Open(string suffix = "", string old = "\n", string replacement = "\n") => new(
         new ScenarioDraft(NewExperiment.Text.Replace(old, replacement, StringComparison.Ordinal) + suffix), () => _changes++);
 }

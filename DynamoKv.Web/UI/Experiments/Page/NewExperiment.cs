@@ -3,10 +3,12 @@ namespace DynamoKv.Web.UI.Experiments.Page;
 /// <summary>The scenario that a new experiment starts with.</summary>
 internal static class NewExperiment
 {
-    public const string Text = """
+    public const string Name = "my-experiment", Title = "New experiment";
+
+    public const string Text = $$"""
         dynamokv: 1
-        name: my-experiment
-        title: New experiment
+        name: {{Name}}
+        title: {{Title}}
         until: 30s
         settle: 1s
         cluster:

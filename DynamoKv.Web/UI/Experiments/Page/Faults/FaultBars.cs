@@ -42,8 +42,8 @@ internal static class FaultBars
             var (from, until) = (Math.Min(1, start / axis), Math.Min(1, end / axis));
             var isMovable = fault is { Start: FaultStart.At, InTurn: null }
                 && !file.Sweep.Any(one => one.Path == $"faults.{fault.Id}.at" || one.Path == $"faults.{fault.Id}.for");
-            var label = GetLabel(fault, isMovable);
-            var action = FaultPhrases.Describe(fault).Label;
+            var action = FaultPhrases.GetLabel(fault, file);
+            var label = AddTiming(action, fault, isMovable);
 
             // The axis shows the duration too, so it is dropped if the label then fits the bar.
             label = isMovable && Measure(label) > until - from && Measure(action) <= until - from ? action : label;
@@ -79,17 +79,13 @@ internal static class FaultBars
         _ => (TimeSpan.Zero, until),
     };
 
-    private static string GetLabel(PlannedFault fault, bool hasFixedTime)
+    private static string AddTiming(string label, PlannedFault fault, bool hasFixedTime) => fault switch
     {
-        var label = FaultPhrases.Describe(fault).Label;
-        return fault switch
-        {
-            { InTurn: not null } => TextTemplate.Format(FaultLaneText.InTurn, label),
-            { Start: FaultStart.Every } => TextTemplate.Format(FaultLaneText.Repeatedly, label),
-            { Start: FaultStart.On } => TextTemplate.Format(FaultLaneText.OnEvent, label),
-            _ when !hasFixedTime => TextTemplate.Format(FaultLaneText.TimeCompared, label),
-            { For: { } duration } => TextTemplate.Format(FaultLaneText.ForDuration, label, FaultPhrases.FormatDuration(duration)),
-            _ => label,
-        };
-    }
+        { InTurn: not null } => TextTemplate.Format(FaultLaneText.InTurn, label),
+        { Start: FaultStart.Every } => TextTemplate.Format(FaultLaneText.Repeatedly, label),
+        { Start: FaultStart.On } => TextTemplate.Format(FaultLaneText.OnEvent, label),
+        _ when !hasFixedTime => TextTemplate.Format(FaultLaneText.TimeCompared, label),
+        { For: { } duration } => TextTemplate.Format(FaultLaneText.ForDuration, label, FaultPhrases.FormatDuration(duration)),
+        _ => label,
+    };
 }

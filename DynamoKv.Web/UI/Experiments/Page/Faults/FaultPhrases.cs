@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
 using DynamoKv.Web.UI.Experiments.Page.Setup;
@@ -18,6 +19,19 @@ internal sealed record FaultPhrases(string Label, string During, string After)
     public static string FormatDuration(TimeSpan duration) => duration >= TimeSpan.FromSeconds(1) || duration == TimeSpan.Zero
         ? TextTemplate.Format("{0:0.###} s", duration.TotalSeconds)
         : ValueWords.SpaceUnit(ScenarioValueFormatter.FormatDuration(duration));
+
+    /// <summary>Returns the label, or only the kind of fault if the file's sweep varies what the fault does.</summary>
+    public static string GetLabel(PlannedFault fault, ScenarioFile file) =>
+        file.Sweep.Any(axis => axis.Path.Split('.') is ["faults", var id, not ("at" or "for"), ..] && id == fault.Id)
+            ? TextTemplate.Format(FaultLaneText.Varied, fault.What switch
+            {
+                PlannedAction.Crash => FaultLaneText.AddCrash,
+                PlannedAction.SlowNode => FaultLaneText.AddSlowNode,
+                PlannedAction.Clock => FaultLaneText.AddClockSkew,
+                PlannedAction.Link => FaultLaneText.BadLinks,
+                _ => fault.Id,
+            })
+            : Describe(fault).Label;
 
     public static FaultPhrases Describe(PlannedFault fault) => fault.What switch
     {
@@ -41,7 +55,8 @@ internal sealed record FaultPhrases(string Label, string During, string After)
             FaultLaneText.DuringPartition, FaultLaneText.AfterPartition),
         PlannedAction.ShapedPartition => new(FaultLaneText.AddPartition, FaultLaneText.DuringPartition, FaultLaneText.AfterPartition),
         PlannedAction.Link link => new(
-            link is { Loss: > 0, Delay.IsZero: true } ? FaultLaneText.AddLossyLinks : link.Loss == 0 && !link.Delay.IsZero ? FaultLaneText.AddSlowLinks : FaultLaneText.BadLinks,
+            link is { Loss: > 0, Delay.IsZero: true } ? TextTemplate.Format(FaultLaneText.LinkLoss, link.Loss)
+            : link.Loss == 0 && !link.Delay.IsZero ? FaultLaneText.AddSlowLinks : FaultLaneText.BadLinks,
             FaultLaneText.WhileLinksBad, FaultLaneText.AfterLinks),
         _ => new(fault.Id, FaultLaneText.DuringFault, FaultLaneText.AfterFault),
     };

@@ -2,6 +2,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Text;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Web.UI.Experiments.Gallery;
 using DynamoKv.Web.UI.Scenarios;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Setup;
@@ -109,12 +110,18 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
     public string? ReplaceFault(PlannedFault fault) =>
         Apply(File with { Faults = [.. File.Faults.Select(known => known.Id == fault.Id ? fault : known)] });
 
-    /// <summary>Removes a fault, and stops comparing its fields.</summary>
-    public string? RemoveFault(string id) => Apply(File with
+    /// <summary>Removes a fault, and stops comparing its fields. A bundled title would no longer be true.</summary>
+    public string? RemoveFault(string id)
     {
-        Faults = File.Faults.RemoveAll(fault => fault.Id == id),
-        Sweep = File.Sweep.RemoveAll(axis => Overlaps(axis.Path, $"faults.{id}")),
-    });
+        var file = GalleryCard.All.Any(card => card.Title == File.Title)
+            ? File with { Name = NewExperiment.Name, Title = NewExperiment.Title, Summary = "" }
+            : File;
+        return Apply(file with
+        {
+            Faults = file.Faults.RemoveAll(fault => fault.Id == id),
+            Sweep = file.Sweep.RemoveAll(axis => Overlaps(axis.Path, $"faults.{id}")),
+        });
+    }
 
     /// <summary>Makes a changed copy of the scenario the current one, if it is valid after the further changes.</summary>
     public string? Apply(ScenarioFile changed, params (string Path, string Value)[] changes)
