@@ -13,6 +13,12 @@ public sealed class ClusterScreenshotTests(BrowserFixture fixture) : BrowserTest
     private const int KeysPerClient = 500;
     private const int ReadsPerWrite = 3;
 
+    // A chart is scaled until the browser has reported its width.
+    private const string ChartsHaveTheirSize = """
+        () => [...document.querySelectorAll('.chart-picture')]
+          .every(chart => Math.abs(chart.viewBox.baseVal.width - chart.clientWidth) < 20)
+        """;
+
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan ChartedTime = TimeSpan.FromSeconds(55);
 
@@ -55,10 +61,11 @@ public sealed class ClusterScreenshotTests(BrowserFixture fixture) : BrowserTest
             var options = new BrowserNewContextOptions
             {
                 ColorScheme = scheme,
-                ViewportSize = new ViewportSize { Width = 1280, Height = 860 },
+                ViewportSize = new ViewportSize { Width = 1280, Height = 720 },
             };
             await using var watched = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[0], "/cluster", options);
             await Expect(watched.Page.Locator(".chart-picture .series").First).ToBeAttachedAsync();
+            await watched.Page.WaitForFunctionAsync(ChartsHaveTheirSize);
             await watched.Page.ScreenshotAsync(new PageScreenshotOptions { Path = file });
         }
     }
