@@ -46,7 +46,7 @@ internal sealed partial record PropertyTestInfo(string Folder, string Name, long
         return long.TryParse(count.Replace("_", string.Empty, StringComparison.Ordinal), CultureInfo.InvariantCulture, out var runs) ? runs : DefaultIterationCount;
     }
 
-    [GeneratedRegex(@"\[Fact\]\s+public (?:async )?(?:void|Task|ValueTask) (\w+)\(")]
+    [GeneratedRegex(@"\[Fact\]\s+(?:\[.*\]\s+)*public (?:async )?(?:void|Task|ValueTask) (\w+)\(")]
     private static partial Regex TestMethodRegex();
 
     [GeneratedRegex(@"iter: ?([\w.]+)")]
