@@ -15,7 +15,7 @@ public sealed class RiakListingTests(RiakServer server) : IClassFixture<RiakServ
 
         Crash("B");
         (await server.GetAsync("/buckets/carts/keys?keys=true")).AssertPlainText(503, "without A, B");
-        (await server.GetAsync("/riak/carts?keys=stream")).AssertPlainText(503, "without A, B");
+        (await server.GetAsync("/riak/carts?keys=stream&props=false")).AssertPlainText(503, "without A, B");
         (await server.GetAsync("/buckets?buckets=stream")).AssertPlainText(503, "without A, B");
     }
 
