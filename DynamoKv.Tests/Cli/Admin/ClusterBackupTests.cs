@@ -30,7 +30,9 @@ public sealed class ClusterBackupTests : IDisposable
 
         Assert.Equal((0, 0), (backup.Code, check.Code));
         Assert.Matches($"node-2, node-3.*{warning}", check.Errors);
-        Assert.Subset(backup.Errors.Split(Environment.NewLine).ToHashSet(), check.Errors.Split(Environment.NewLine).ToHashSet());
+        var checkLines = check.Errors.Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
+        Assert.Subset(backup.Errors.Split(Environment.NewLine).ToHashSet(), checkLines.ToHashSet());
+        Assert.EndsWith(checkLines[^1] + Environment.NewLine, backup.Errors, StringComparison.Ordinal);
     }
 
     [Slow]
