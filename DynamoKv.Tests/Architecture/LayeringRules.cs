@@ -30,7 +30,7 @@ internal static class LayeringRules
             Layers =
             [
                 ["Engine.Experiments.Statistics", "Engine.Tables"], ["Engine.Checking.Histories"], ["Engine.Checking"],
-                ["Engine.Projections"],
+                ["Engine.Experiments.Timelines"], ["Engine.Projections"],
             ],
             ExcludedFolders = ["Engine.Node"], // Log analysis must not inspect node internals.
         },
@@ -39,7 +39,7 @@ internal static class LayeringRules
             Layers =
             [
                 ["Engine.Simulation"], ["Engine.Scenarios.Text", "Engine.Experiments"], ["Engine.Scenarios"], ["Engine.Scenarios.Running"], ["Engine.Scenarios.Reports"],
-                ["Engine.Experiments.Timelines"], ["Engine.Experiments.Plans"], ["Engine.Experiments.Sweeps"], ["Engine.RunRecords"], ["Engine.Hunting"],
+                ["Engine.Experiments.Plans"], ["Engine.Experiments.Sweeps"], ["Engine.RunRecords"], ["Engine.Hunting"],
                 ["Engine.Experiments.Published", "Engine.Testing"],
             ],
         },

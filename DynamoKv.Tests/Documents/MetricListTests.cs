@@ -1,6 +1,5 @@
 // Checks that docs/reference/measures.md defines every metric that the program reports.
-using DynamoKv.Engine.Experiments.Plans;
-using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Tests.Architecture;
 using DynamoKv.Web.Cli.Run;
 
@@ -17,8 +16,8 @@ public sealed class MetricListTests
     ];
 
     [Fact]
-    public void Every_sweep_metric_is_documented_by_name_or_label() =>
-        ProblemAssert.None(SweepMetrics.All.Where(name => !DocumentedMetrics.Contains(name) && !DocumentedMetrics.Contains(CellFigure.WordOf(name))));
+    public void Every_metric_is_documented() =>
+        ProblemAssert.None(MetricCatalog.All.Select(metric => metric.Word).Except(DocumentedMetrics));
 
     [Fact]
     public void Every_run_metric_column_is_documented()

@@ -60,7 +60,7 @@ internal sealed class BundledExperiment(string folder, string name, params strin
     public double[] Measure(int cell, string metric) =>
         [.. Results.Reports[cell].Figures.Single(one => one.Word == metric).PerSeed.Select(seed => seed.Value)];
 
-    public static TimelineMetric? FindMetric(string word) => TimelineMetric.All.FirstOrDefault(one => one.Word == word);
+    public static MetricDefinition? FindMetric(string word) => MetricCatalog.OverTime.FirstOrDefault(one => one.Word == word);
 
     /// <summary>Asserts that the 95% interval of the difference, paired by seed, is above a margin.</summary>
     public static void AssertHigher(double[] higher, double[] lower, double margin = 0)

@@ -35,7 +35,7 @@ internal static class GalleryThumbnail
             .Prepend(band);
     }
 
-    private static (double, double)[] GetPoints(CellTimeline timeline, TimelineMetric metric, double length) =>
+    private static (double, double)[] GetPoints(CellTimeline timeline, MetricDefinition metric, double length) =>
     [
         .. timeline.Intervals.Select(slice => (
             slice.Middle / length,

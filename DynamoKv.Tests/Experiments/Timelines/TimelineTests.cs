@@ -37,7 +37,7 @@ public sealed class TimelineTests
 
         var slice = interval is { } index ? cell.Timeline.Intervals[index] : cell.Timeline.Find(RunPeriod.During)!;
 
-        Assert.InRange(slice[TimelineMetric.SuccessRate]!.Value, 0.1, 0.99);
+        Assert.InRange(slice[MetricCatalog.SuccessRate]!.Value, 0.1, 0.99);
         AssertSame("assert_ok_share", "operations_done");
         AssertSame("assert_stale_share", "stale_reads");
         AssertSame("assert_put_ms", "put_p50_ms");
@@ -71,7 +71,7 @@ public sealed class TimelineTests
     [InlineData("61s", 2_000_000, 31)]
     public void A_timeline_has_at_least_30_intervals_of_a_round_width(string until, long width, int count)
     {
-        var grid = TimelineGrid.Create(ScenarioReader.Require($"dynamokv: 1\nname: grid\nuntil: {until}"));
+        var grid = ScenarioTimeline.CreateGrid(ScenarioReader.Require($"dynamokv: 1\nname: grid\nuntil: {until}"));
 
         Assert.Equal((width, count), (grid.Width, grid.Count));
     }
@@ -91,9 +91,9 @@ public sealed class TimelineTests
         var all = cell.Timeline.Find(RunPeriod.All)!;
         Assert.Equal(4, all[Find("get_mean_ms")]!.Value, 6);
         Assert.Equal(4, cell.Find("put mean, ms")!.Value!.Value, 6);
-        Assert.Equal(50, all[TimelineMetric.Throughput]!.Value, 0.5);
-        Assert.Equal((0, 0), (all[Find("nodes_out_of_balance")]!.Value, cell.Find(SweepMetrics.Imbalance)!.Value));
-        Assert.Equal((1, 1), (all[Find("reads_with_one_version")]!.Value, cell.Find(SweepMetrics.SingleVersionReads)!.Value));
+        Assert.Equal(50, all[MetricCatalog.Throughput]!.Value, 0.5);
+        Assert.Equal((0, 0), (all[Find("nodes_out_of_balance")]!.Value, cell.Find(MetricCatalog.Imbalance.Name)!.Value));
+        Assert.Equal((1, 1), (all[Find("reads_with_one_version")]!.Value, cell.Find(MetricCatalog.SingleVersionReads.Name)!.Value));
     }
 
     [Fact]
@@ -109,8 +109,8 @@ public sealed class TimelineTests
 
         var (before, last) = (timeline.Find(RunPeriod.Before)!, timeline.Intervals[^2]);
         Assert.Equal(1, before[Find("nodes_out_of_balance")]!.Value);
-        Assert.Equal(0, before[TimelineMetric.PendingHints]!.Value);
-        Assert.Equal((1, 1), (last[TimelineMetric.PendingHints]!.Value, last[TimelineMetric.DivergentKeys]!.Value));
+        Assert.Equal(0, before[MetricCatalog.PendingHints]!.Value);
+        Assert.Equal((1, 1), (last[MetricCatalog.PendingHints]!.Value, last[MetricCatalog.DivergentKeys]!.Value));
     }
 
     [Fact]
@@ -137,5 +137,5 @@ public sealed class TimelineTests
         return sweep.Conclude(sweep.Parts.ToDictionary(part => part.Number, part => sweep.Run(part, CancellationToken.None)));
     }
 
-    private static TimelineMetric Find(string word) => TimelineMetric.All.Single(metric => metric.Word == word);
+    private static MetricDefinition Find(string word) => MetricCatalog.OverTime.Single(metric => metric.Word == word);
 }

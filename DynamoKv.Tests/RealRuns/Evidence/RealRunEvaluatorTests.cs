@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Checking;
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
@@ -18,8 +19,8 @@ public sealed class RealRunEvaluatorTests
 {
     private static readonly string[] MessageMetrics =
     [
-        "anti-entropy messages", "gossip messages", SweepMetrics.BackgroundMessageRate,
-        SweepMetrics.MessagesPerOperation, SweepMetrics.LoadBalance,
+        "anti-entropy messages", "gossip messages", MetricCatalog.BackgroundMessageRate.Name,
+        MetricCatalog.MessagesPerOperation.Name, MetricCatalog.LoadBalance.Name,
     ];
 
     private const string CrashScenario = """
@@ -101,7 +102,7 @@ public sealed class RealRunEvaluatorTests
         var metrics = RealRunEvaluator.Evaluate(Crash).Record.Metrics!.Values;
 
         Assert.Empty(metrics.Keys.Intersect(MessageMetrics));
-        Assert.Contains(SweepMetrics.ConvergenceTime, metrics.Keys);
+        Assert.Contains(MetricCatalog.ConvergenceTime.Name, metrics.Keys);
     }
 
     [Fact]
@@ -197,7 +198,7 @@ public sealed class RealRunEvaluatorTests
 
         Assert.Equal(["equal"], FindUnknown(result));
         Assert.Contains("node A is missing a change to 'before'", Find(result, "equal").Sentence);
-        Assert.DoesNotContain(SweepMetrics.ConvergenceTime, result.Record.Metrics!.Values.Keys);
+        Assert.DoesNotContain(MetricCatalog.ConvergenceTime.Name, result.Record.Metrics!.Values.Keys);
         Assert.Empty(result.Record.Metrics.Unreached);
     }
 

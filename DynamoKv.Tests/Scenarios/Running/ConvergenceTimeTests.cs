@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 
@@ -28,7 +29,7 @@ public sealed class ConvergenceTimeTests
         var expected = (repair.At.SinceStart - TimeSpan.FromMilliseconds(500 + faultMilliseconds)).TotalSeconds;
         Assert.InRange(expected, 0.001, 1);
         Assert.All(
-            [SweepMetrics.ConvergenceTime, "assert_c_s", "assert_e_s"], name => Assert.Equal(expected, metrics[name]));
+            [MetricCatalog.ConvergenceTime.Name, "assert_c_s", "assert_e_s"], name => Assert.Equal(expected, metrics[name]));
     }
 
     [Fact]
@@ -54,7 +55,7 @@ public sealed class ConvergenceTimeTests
     }
 
     private static double Measure(ScenarioFile file) =>
-        SweepCellRunner.Run(file, 1, TestContext.Current.CancellationToken).Figures[SweepMetrics.ConvergenceTime];
+        SweepCellRunner.Run(file, 1, TestContext.Current.CancellationToken).Figures[MetricCatalog.ConvergenceTime.Name];
 
     private static ScenarioFile CreateScenario(int faultMilliseconds, string assertions, string laterSteps = "") =>
         SampleScenarios.Parse($$"""

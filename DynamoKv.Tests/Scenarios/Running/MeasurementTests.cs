@@ -1,5 +1,6 @@
 using System.Text.Json;
 using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 
@@ -39,7 +40,7 @@ public sealed class MeasurementTests
     public void K_staleness_counts_the_writes_that_reads_missed()
     {
         var metrics = SweepCellRunner.Run(CreateScenario(""), 1, TestContext.Current.CancellationToken).Figures;
-        Assert.Equal((2, 0.5), (metrics[SweepMetrics.MaxVersionStaleness], metrics[SweepMetrics.MeanVersionStaleness]));
+        Assert.Equal((2, 0.5), (metrics[MetricCatalog.MaxVersionStaleness.Name], metrics[MetricCatalog.MeanVersionStaleness.Name]));
     }
 
     [Fact]

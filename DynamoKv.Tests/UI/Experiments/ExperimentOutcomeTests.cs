@@ -1,7 +1,6 @@
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Scenarios.Grammar;
 using DynamoKv.Web.UI.Experiments.Page.Results;
 
 namespace DynamoKv.Tests.UI.Experiments;
@@ -63,10 +62,6 @@ public sealed class ExperimentOutcomeTests
         Assert.False(outcome.IsOverTime);
         Assert.Equal(axis, outcome.Plots[0].XLabel);
     }
-
-    [Fact]
-    public void The_charts_field_accepts_exactly_the_metrics_that_the_page_can_show() =>
-        Assert.Equal(ChartMetric.All.Select(metric => metric.Word).Order(), ChartGrammar.Metrics.Order());
 
     private static ExperimentOutcome Run(string question, int seeds = 4) => new(SweepResults.Run(
         ScenarioReader.Require($$"""

@@ -8,8 +8,8 @@ namespace DynamoKv.Web.Cli.Run;
 /// <summary>Formats the main metrics of each sweep cell before, during and after its faults.</summary>
 internal static class PeriodTable
 {
-    private static readonly TimelineMetric[] Metrics =
-        [TimelineMetric.SuccessRate, TimelineMetric.StaleReads, TimelineMetric.GetP99, TimelineMetric.PutP99];
+    private static readonly MetricDefinition[] Metrics =
+        [MetricCatalog.SuccessRate, MetricCatalog.StaleReads, MetricCatalog.GetP99, MetricCatalog.PutP99];
 
     /// <summary>Returns the table after a blank line, or an empty string if no fault affected any request.</summary>
     public static string Format(string titleHeader, IEnumerable<(string Title, SweepCellReport Cell)> cells)
@@ -36,7 +36,7 @@ internal static class PeriodTable
         return text.ToString();
     }
 
-    private static string FormatValue(TimelineMetric metric, MetricValue value)
+    private static string FormatValue(MetricDefinition metric, MetricValue value)
     {
         return value.Interval is { } interval
             ? $"{FormatNumber(value.Value)} ({FormatNumber(interval.Low)} to {FormatNumber(interval.High)})"

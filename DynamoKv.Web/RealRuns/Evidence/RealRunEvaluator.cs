@@ -40,7 +40,7 @@ internal sealed class RealRunEvaluator
     {
         var cluster = new ReplayedCluster(_scenario, _log, _final);
         var watch = new AssertionMonitor(_run.File, cluster, measuresConvergence: true);
-        var sampler = new ClusterSampler(cluster, TimelineGrid.Create(_run.File));
+        var sampler = new ClusterSampler(cluster, ScenarioTimeline.CreateGrid(_run.File));
         do
         {
             var next = sampler.NextSampleTime;
@@ -103,12 +103,12 @@ internal sealed class RealRunEvaluator
         List<string> unobserved = [];
         if (screen.StorageProblem is not null || _run.InterruptedBecause is not null)
         {
-            unobserved.AddRange([SweepMetrics.ConvergenceTime, SweepMetrics.HintDrainTime]);
+            unobserved.AddRange([MetricCatalog.ConvergenceTime.Name, MetricCatalog.HintDrainTime.Name]);
         }
 
         if (screen.StorageProblem is not null)
         {
-            unobserved.AddRange([SweepMetrics.Divergence, ClusterSampler.HintsKeptMetric]);
+            unobserved.AddRange([MetricCatalog.Divergence.Name, MetricCatalog.HintsKept.Name]);
             metrics.Series.Clear();
             metrics = metrics with { Timeline = metrics.Timeline!.WithoutSamples() };
         }

@@ -6,7 +6,7 @@ using DynamoKv.Engine.Experiments.Timelines;
 namespace DynamoKv.Web.Sessions.Experiments;
 
 /// <summary>A time interval of one metric. Requests belong to it as they do on the experiment's timeline.</summary>
-/// <param name="Metric">A <see cref="TimelineMetric.Word"/>.</param>
+/// <param name="Metric">A <see cref="MetricDefinition.Word"/>.</param>
 internal sealed record WatchedInterval(Instant From, Instant Until, string Metric)
 {
     public bool Contains(Instant time) => time >= From && time < Until;
@@ -20,12 +20,12 @@ internal static class AffectedRequestFinder
     public static HistoryRow? Find(History history, WatchedInterval interval, Func<HistoryRow, bool> hasArrived)
     {
         var operations = history.Operations.Where(operation => interval.Contains(operation.IntendedAt)).ToList();
-        var metric = TimelineMetric.All.FirstOrDefault(known => known.Word == interval.Metric);
+        var metric = MetricCatalog.OverTime.FirstOrDefault(known => known.Word == interval.Metric);
         var affected = metric switch
         {
-            _ when metric == TimelineMetric.SuccessRate => operations.Where(operation => operation.DoneBy is null)
+            _ when metric == MetricCatalog.SuccessRate => operations.Where(operation => operation.DoneBy is null)
                 .SelectMany(operation => operation.Attempts.Reverse()).Where(attempt => !attempt.IsOk),
-            _ when metric == TimelineMetric.StaleReads =>
+            _ when metric == MetricCatalog.StaleReads =>
                 history.StaleReads.Stale.Select(stale => stale.Read).Where(read => interval.Contains(read.Invoked)),
             { Unit: MetricUnit.Milliseconds } =>
                 FindSlowest(operations, isGet: metric.Word.StartsWith("get", StringComparison.Ordinal)),

@@ -58,7 +58,7 @@ internal sealed class ExperimentRunOpener(AuthorizedRunRegistry registry, PageRu
         var reader = new HistoryReader(RunEvidence.GetHistoryReaderOptions(file));
 
         // Only a stale read depends on earlier requests.
-        var needsPast = point.Metric == TimelineMetric.StaleReads.Word || point.From.Microseconds == 0;
+        var needsPast = point.Metric == MetricCatalog.StaleReads.Word || point.From.Microseconds == 0;
         var next = 1 + (needsPast ? 0 : run.EventAt(point.From + TimeSpan.FromMicroseconds(-1)));
         History history = null!;
         foreach (var seconds in ExtraSeconds)

@@ -17,6 +17,8 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
     private readonly Dictionary<OperationId, (WorldEvent.ClientAsked Asked, LogEntry Entry)> _inFlightRequests = [];
     // Requests that the client gave up on before they reached a node.
     private readonly List<(OperationId Operation, WorldEvent.ClientAsked Asked, LogEntry Begin, LogEntry End)> _abandonedRequests = [];
+    private readonly Dictionary<OperationId, FailureCause> _abandonmentCauses = [];
+    private readonly Dictionary<NodeId, Instant?> _restartTimes = []; // Null while the node is down.
 
     public static History Read(IEnumerable<LogEntry> log, HistoryReaderOptions? options = null)
     {
@@ -43,8 +45,14 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
                 };
                 _inFlightRequests[asked.Operation] = (asked, entry);
                 break;
-            case WorldEvent.ClientLeft { Operation: { } left } when _inFlightRequests.TryGetValue(left, out var lost):
-                _abandonedRequests.Add((left, lost.Asked, lost.Entry, entry));
+            case WorldEvent.ClientLeft { Operation: { } id } left:
+                RecordAbandonment(id, left.Reason, entry);
+                break;
+            case WorldEvent.NodeCrashed { Node: var node }:
+                _restartTimes[node] = null;
+                break;
+            case WorldEvent.NodeRestarted { Node: var node }:
+                _restartTimes[node] = entry.At;
                 break;
             case TraceEvent.RequestEntered { Request: var request } when !_operationsById.ContainsKey(request.Operation):
                 var operation = new LoggedOperation(_operations.Count + 1, request, entry.At, entry.Number) { Client = FindClient(request.Operation) };
@@ -73,7 +81,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
 
     public History ToHistory()
     {
-        List<HistoryRow> rows = [.. _operations.Select(operation => operation.ToRow(_options))];
+        List<HistoryRow> rows = [.. _operations.Select(operation => operation.ToRow(_options, _abandonmentCauses))];
         var asked = rows.Count;
         for (var index = 0; index < asked; index++)
         {
@@ -89,6 +97,19 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
         rows.AddRange(_inFlightRequests.Where(item => !left.Contains(item.Key)).OrderBy(item => item.Value.Entry.Number)
             .Select(item => CreateUndeliveredRow(item.Value.Asked, item.Value.Entry, null, ++last)));
         return History.Of(SetOperationConverter.ConvertRows(rows, _operations, _options.ElementsOf), _options.Mode != VersionMode.LastWriteWins);
+    }
+
+    private void RecordAbandonment(OperationId operation, ClientLoss reason, LogEntry entry)
+    {
+        var wasNodeDown = false;
+        if (_inFlightRequests.TryGetValue(operation, out var lost))
+        {
+            _abandonedRequests.Add((operation, lost.Asked, lost.Entry, entry));
+            wasNodeDown = _restartTimes.TryGetValue(operation.Entry, out var restart)
+                && (restart is null || restart > lost.Entry.At);
+        }
+
+        _abandonmentCauses[operation] = FailureClassifier.Classify(reason, wasNodeDown);
     }
 
     private HistoryClient? FindClient(OperationId operation) =>
@@ -109,7 +130,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
     }
 
     // A request that reached no node has failed, unless the client is still waiting (end is null).
-    private static HistoryRow CreateUndeliveredRow(WorldEvent.ClientAsked request, LogEntry begin, LogEntry? end, int number) => new()
+    private HistoryRow CreateUndeliveredRow(WorldEvent.ClientAsked request, LogEntry begin, LogEntry? end, int number) => new()
     {
         Number = number,
         Process = request.Client,
@@ -121,6 +142,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
         Invoked = begin.At,
         Returned = end?.At,
         Outcome = end is null ? HistoryOutcome.Info : HistoryOutcome.Fail,
+        FailureCause = _abandonmentCauses.GetValueOrDefault(request.Operation, FailureCause.Other),
         BeginLine = begin.Number,
         EndLine = end?.Number ?? 0,
         TieBreak = TieBreak.FromEvents(begin.Number, end?.Number ?? 0),

@@ -53,6 +53,9 @@ public sealed record HistoryRow
 
     public required HistoryOutcome Outcome { get; init; }
 
+    /// <summary>Why the attempt did not succeed. It has no meaning for a successful attempt.</summary>
+    internal FailureCause FailureCause { get; init; } = FailureCause.Other;
+
     /// <summary>The scheduled start time, or null if it equals the actual start time.</summary>
     public Instant? Intended { get; init; }
 

@@ -52,7 +52,8 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
     private bool IsResponseUndelivered => Client is { LogsResponseArrival: true } && _responseReceivedAt is null;
 
     /// <summary>Creates the history row, treating the key as a register.</summary>
-    public HistoryRow ToRow(HistoryReaderOptions options)
+    /// <param name="abandoned">The operations whose clients stopped waiting, and why they did.</param>
+    public HistoryRow ToRow(HistoryReaderOptions options, Dictionary<OperationId, FailureCause> abandoned)
     {
         var row = new HistoryRow
         {
@@ -67,6 +68,7 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
             Intended = Client?.Intended,
             Returned = IsResponseUndelivered ? null : _responseReceivedAt ?? ResponseSentAt,
             Outcome = GetOutcome(Response) is var outcome && IsResponseUndelivered && outcome == HistoryOutcome.Ok ? HistoryOutcome.Info : outcome,
+            FailureCause = abandoned.GetValueOrDefault(request.Operation, FailureClassifier.Classify(Response)),
             BeginLine = line,
             EndLine = IsResponseUndelivered ? 0 : EndLine,
             TieBreak = TieBreak.FromEvents(Client?.SentLine ?? line, EndLine),

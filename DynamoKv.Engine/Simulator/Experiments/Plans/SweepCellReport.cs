@@ -61,41 +61,12 @@ public sealed record CellFigure(string Name, double? Value, string Text, Immutab
 
     /// <summary>Returns the display label for a metric name, such as "Operations per second".</summary>
     /// <remarks>Metric names are stored keys and cannot change. An unknown name is returned unchanged.</remarks>
-    public static string LabelOf(string name) => name switch
-    {
-        "stale reads" => "Stale reads",
-        "operations done" => "Successful operations",
-        "operations a second" => "Operations per second",
-        "messages an operation" => "Messages per operation",
-        "background messages a node and second" => "Background messages per node per second",
-        "load balance (mean by highest)" => "Load balance (mean load / maximum load)",
-        "divergence, key seconds" => "Replica divergence (key-seconds)",
-        "hints gone after, ms" => "Time to deliver all hints (ms)",
-        "replicas equal after, s" => "Time for replicas to converge (s)",
-        "attempts an operation" => "Attempts per operation",
-        "most siblings" => "Maximum number of siblings",
-        "get p50, ms" => "Get p50 latency (ms)",
-        "get p99, ms" => "Get p99 latency (ms)",
-        "get p99.9, ms" => "Get p99.9 latency (ms)",
-        "put p50, ms" => "Put p50 latency (ms)",
-        "put p99, ms" => "Put p99 latency (ms)",
-        "put p99.9, ms" => "Put p99.9 latency (ms)",
-        "hints kept" => "Hints stored",
-        "gossip messages" => "Gossip messages",
-        "anti-entropy messages" => "Anti-entropy messages",
-        "k-staleness, mean" => "Mean k-staleness (writes missed per read)",
-        "k-staleness, max" => "Maximum k-staleness (writes missed by one read)",
-        "get mean, ms" => "Mean get latency (ms)",
-        "put mean, ms" => "Mean put latency (ms)",
-        "reads with one version" => "Reads that return one version",
-        "nodes out of balance" => "Nodes out of balance",
-        _ => AssertionMetrics.IsAssertion(name) ? AssertionMetrics.GetLabel(name) : name,
-    };
+    public static string LabelOf(string name) => MetricCatalog.FindByName(name)?.ReportLabel
+        ?? (AssertionMetrics.IsAssertion(name) ? AssertionMetrics.GetLabel(name) : name);
 
     public static string WordOf(string name)
     {
         ArgumentNullException.ThrowIfNull(name);
-        var letters = name.Split('(')[0].Where(letter => letter != '.').Select(letter => char.IsAsciiLetterOrDigit(letter) ? char.ToLowerInvariant(letter) : ' ');
-        return string.Join('_', string.Concat(letters).Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        return MetricDefinition.ToWord(name);
     }
 }

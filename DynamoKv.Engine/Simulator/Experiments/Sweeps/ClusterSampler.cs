@@ -8,8 +8,6 @@ namespace DynamoKv.Engine.Experiments.Sweeps;
 /// <param name="traffic">The message counts, or null for a real run, whose log lacks most messages.</param>
 internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, TrafficCounts? traffic = null)
 {
-    public const string HintsKeptMetric = "hints kept";
-
     private const long SeriesIntervalMicroseconds = 1_000_000;
 
     private readonly HashSet<Key> _divergentKeys = [];
@@ -88,30 +86,31 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
     public void AddMetrics(SweepRun result)
     {
         var metrics = result.Figures;
-        metrics.Add(SweepMetrics.Divergence, _divergenceSum);
-        metrics.Add(HintsKeptMetric, _hintsKept);
+        metrics.Add(MetricCatalog.Divergence.Name, _divergenceSum);
+        metrics.Add(MetricCatalog.HintsKept.Name, _hintsKept);
         if (traffic is null)
         {
             return;
         }
 
         var loads = Loads;
-        metrics.Add("anti-entropy messages", traffic.AntiEntropyMessages);
-        metrics.Add("gossip messages", traffic.GossipMessages);
+        metrics.Add(MetricCatalog.AntiEntropyMessages.Name, traffic.AntiEntropyMessages);
+        metrics.Add(MetricCatalog.GossipMessages.Name, traffic.GossipMessages);
         if (run.Now.SinceStart.TotalSeconds is > 0 and var seconds)
         {
-            metrics.Add(SweepMetrics.BackgroundMessageRate, traffic.BackgroundMessages / (loads.Length * seconds));
+            var rate = traffic.BackgroundMessages / (loads.Length * seconds);
+            metrics.Add(MetricCatalog.BackgroundMessageRate.Name, rate);
         }
 
         if (_requests > 0)
         {
-            metrics.Add(SweepMetrics.MessagesPerOperation, (double)traffic.RequestMessages / _requests);
+            metrics.Add(MetricCatalog.MessagesPerOperation.Name, (double)traffic.RequestMessages / _requests);
         }
 
         if (new ClusterSample(run.Now, 0, 0, loads).MeasureImbalance(earlier: null) is (var outOfBalance, > 0))
         {
-            metrics.Add(SweepMetrics.LoadBalance, (double)loads.Sum() / loads.Length / loads.Max());
-            result.Shares.Add(SweepMetrics.Imbalance, [outOfBalance, loads.Length]);
+            metrics.Add(MetricCatalog.LoadBalance.Name, (double)loads.Sum() / loads.Length / loads.Max());
+            result.Shares.Add(MetricCatalog.Imbalance.Name, [outOfBalance, loads.Length]);
         }
     }
 

@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
@@ -11,7 +10,7 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
     private const int EventsPerStep = 500;
 
     private readonly ClusterSampler _sampler =
-        new(new ObservedSimulation(runner.Run), TimelineGrid.Create(runner.File), runner.Run.Traffic);
+        new(new ObservedSimulation(runner.Run), ScenarioTimeline.CreateGrid(runner.File), runner.Run.Traffic);
     private readonly RunLogReader _reader = new(runner.File);
     private Judging? _evaluation;
 

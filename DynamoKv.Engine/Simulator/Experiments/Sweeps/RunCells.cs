@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
@@ -12,9 +13,10 @@ public static class RunCells
     [
         .. new[]
         {
-            SweepMetrics.StaleReads, SweepMetrics.SuccessRate, SweepMetrics.Throughput, "most siblings", "attempts an operation",
-            "get p50, ms", "get p99, ms", "get p99.9, ms", "put p50, ms", "put p99, ms", "put p99.9, ms",
-        }.Select(CellFigure.WordOf),
+            MetricCatalog.StaleReads, MetricCatalog.SuccessRate, MetricCatalog.SteadyThroughput,
+            MetricCatalog.MostSiblings, MetricCatalog.Attempts, MetricCatalog.GetP50, MetricCatalog.GetP99,
+            MetricCatalog.GetP999, MetricCatalog.PutP50, MetricCatalog.PutP99, MetricCatalog.PutP999,
+        }.Select(metric => metric.Word),
     ];
 
     /// <summary>
@@ -43,12 +45,12 @@ public static class RunCells
         var shares = new SortedDictionary<string, long[]>(StringComparer.Ordinal);
         if (metrics.Reads > 0)
         {
-            shares.Add(SweepMetrics.StaleReads, [metrics.Stale, metrics.Reads]);
+            shares.Add(MetricCatalog.StaleReads.Name, [metrics.Stale, metrics.Reads]);
         }
 
         if (requestCount > 0)
         {
-            shares.Add(SweepMetrics.SuccessRate, [metrics.Done, requestCount]);
+            shares.Add(MetricCatalog.SuccessRate.Name, [metrics.Done, requestCount]);
         }
 
         return shares;
@@ -56,22 +58,23 @@ public static class RunCells
 
     internal static SortedDictionary<string, double> GetAveragedMetrics(RunFigures metrics)
     {
-        var all = new SortedDictionary<string, double>(StringComparer.Ordinal) { ["most siblings"] = metrics.MostSiblings };
-        Add("attempts an operation", metrics.Amplification);
-        Add(SweepMetrics.Throughput, metrics.Rate);
-        Add("get p50, ms", metrics.GetP50);
-        Add("get p99, ms", metrics.GetP99);
-        Add("get p99.9, ms", metrics.GetP999);
-        Add("put p50, ms", metrics.PutP50);
-        Add("put p99, ms", metrics.PutP99);
-        Add("put p99.9, ms", metrics.PutP999);
+        var all = new SortedDictionary<string, double>(StringComparer.Ordinal);
+        Add(MetricCatalog.MostSiblings, metrics.MostSiblings);
+        Add(MetricCatalog.Attempts, metrics.Amplification);
+        Add(MetricCatalog.SteadyThroughput, metrics.Rate);
+        Add(MetricCatalog.GetP50, metrics.GetP50);
+        Add(MetricCatalog.GetP99, metrics.GetP99);
+        Add(MetricCatalog.GetP999, metrics.GetP999);
+        Add(MetricCatalog.PutP50, metrics.PutP50);
+        Add(MetricCatalog.PutP99, metrics.PutP99);
+        Add(MetricCatalog.PutP999, metrics.PutP999);
         return all;
 
-        void Add(string name, double? value)
+        void Add(MetricDefinition metric, double? value)
         {
             if (value is { } number)
             {
-                all.Add(name, number);
+                all.Add(metric.Name, number);
             }
         }
     }

@@ -62,8 +62,8 @@ internal static class SweepCellRunner
         AddVersionStaleness(run.Figures, new StalenessChecker().Measure(outcome.History));
         Measurement[] measurements =
         [
-            Measurement.FromTime(outcome.ConvergenceTime) with { Metric = SweepMetrics.ConvergenceTime },
-            MeasureHintDrainTime(sampler, outcome) with { Metric = SweepMetrics.HintDrainTime },
+            Measurement.FromTime(outcome.ConvergenceTime) with { Metric = MetricCatalog.ConvergenceTime.Name },
+            MeasureHintDrainTime(sampler, outcome) with { Metric = MetricCatalog.HintDrainTime.Name },
             .. outcome.Verdicts.Select(verdict => verdict.Measured!),
         ];
         return (figures, measurements.Aggregate(run, AddMeasurement));
@@ -83,7 +83,7 @@ internal static class SweepCellRunner
         int[] counts = [.. history.Registers.SelectMany(key => key.Reads).Select(read => read.LiveCount)];
         if (counts.Count(count => count > 0) is > 0 and var readsWithValue)
         {
-            run.Shares.Add(SweepMetrics.SingleVersionReads, [counts.Count(count => count == 1), readsWithValue]);
+            run.Shares.Add(MetricCatalog.SingleVersionReads.Name, [counts.Count(count => count == 1), readsWithValue]);
         }
     }
 
@@ -112,8 +112,8 @@ internal static class SweepCellRunner
         if (report.Reads > 0)
         {
             var missed = report.Stale.Select(read => (double)read.Versions).DefaultIfEmpty().ToArray();
-            metrics.Add(SweepMetrics.MeanVersionStaleness, missed.Sum() / report.Reads);
-            metrics.Add(SweepMetrics.MaxVersionStaleness, missed.Max());
+            metrics.Add(MetricCatalog.MeanVersionStaleness.Name, missed.Sum() / report.Reads);
+            metrics.Add(MetricCatalog.MaxVersionStaleness.Name, missed.Max());
         }
     }
 

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
@@ -22,7 +23,8 @@ public sealed class SweepExperiment : IExperiment
     }
 
     /// <summary>The identifiers of all metrics that can be plotted, such as "stale_reads".</summary>
-    public static ImmutableArray<string> KnownFigures { get; } = [.. SweepMetrics.All.Select(CellFigure.WordOf)];
+    public static ImmutableArray<string> KnownFigures { get; } =
+        [.. MetricCatalog.PerRun.Select(metric => metric.Word)];
 
     public static ImmutableArray<string> UsualFigures { get; } = ["stale_reads", "operations_done", "get_p99_ms", "put_p99_ms"];
 

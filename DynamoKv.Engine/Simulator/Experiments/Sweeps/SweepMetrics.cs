@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Statistics;
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
@@ -10,61 +11,17 @@ namespace DynamoKv.Engine.Experiments.Sweeps;
 /// </summary>
 internal static class SweepMetrics
 {
-    /// <summary>The fraction of reads that missed an acknowledged write.</summary>
-    public const string StaleReads = "stale reads";
-
-    public const string SuccessRate = "operations done";
-
-    /// <summary>Successful operations per second in the second half of the run, after queues have filled.</summary>
-    public const string Throughput = "operations a second";
-
-    /// <summary>Messages per operation, including messages sent after the client's response.</summary>
-    public const string MessagesPerOperation = "messages an operation";
-
-    /// <summary>Background messages, such as gossip and anti-entropy, per node per second.</summary>
-    public const string BackgroundMessageRate = "background messages a node and second";
-
-    public const string LoadBalance = "load balance (mean by highest)";
-
-    /// <summary>The number of divergent keys, integrated over time.</summary>
-    public const string Divergence = "divergence, key seconds";
-
-    /// <summary>The time from healing the last fault to delivering the last hint.</summary>
-    public const string HintDrainTime = "hints gone after, ms";
-
-    /// <summary>The time that <see cref="ConvergenceAssertions.Measure"/> defines.</summary>
-    public const string ConvergenceTime = "replicas equal after, s";
-
-    /// <summary>The mean number of acknowledged writes that a read missed (k-staleness).</summary>
-    public const string MeanVersionStaleness = "k-staleness, mean";
-
-    public const string MaxVersionStaleness = "k-staleness, max";
-
-    /// <summary>Of the reads that returned a value, the fraction that returned no siblings.</summary>
-    public const string SingleVersionReads = "reads with one version";
-
-    /// <summary>The fraction of nodes whose load is more than 15% from the mean.</summary>
-    public const string Imbalance = "nodes out of balance";
-
-    /// <summary>The metrics of every scenario in column order. Add new metrics at the end.</summary>
-    public static ImmutableArray<string> All { get; } =
-    [
-        StaleReads, SuccessRate, Throughput, "attempts an operation", "most siblings", "get p50, ms", "get p99, ms", "get p99.9, ms", "put p50, ms", "put p99, ms", "put p99.9, ms",
-        Divergence, ConvergenceTime, HintDrainTime, LoadBalance, "hints kept", "gossip messages", "anti-entropy messages", MessagesPerOperation, BackgroundMessageRate,
-        MeanVersionStaleness, MaxVersionStaleness, "get mean, ms", "put mean, ms", SingleVersionReads, Imbalance,
-    ];
-
     public const string TooFewSamplesText = "too few samples";
 
-    private static readonly Dictionary<string, (string Kind, double Share)> Percentiles = new(StringComparer.Ordinal)
-    {
-        ["get p50, ms"] = ("get", 0.5),
-        ["get p99, ms"] = ("get", 0.99),
-        ["get p99.9, ms"] = ("get", 0.999),
-        ["put p50, ms"] = ("put", 0.5),
-        ["put p99, ms"] = ("put", 0.99),
-        ["put p99.9, ms"] = ("put", 0.999),
-    };
+    private static readonly Dictionary<string, (string Kind, double Share)> Percentiles = MetricCatalog.PerRun
+        .Where(metric => metric.Quantile is not null)
+        .ToDictionary(metric => metric.Name, metric => (metric.IsForWrites ? "put" : "get", metric.Quantile!.Value));
+
+    private static readonly MetricDefinition[] AddedWithTimelines =
+        [MetricCatalog.GetMean, MetricCatalog.PutMean, MetricCatalog.SingleVersionReads, MetricCatalog.Imbalance];
+
+    private static readonly MetricDefinition[] AddedWithQuantiles =
+        [MetricCatalog.ConvergenceTime, MetricCatalog.MeanVersionStaleness, MetricCatalog.MaxVersionStaleness];
 
     public static ImmutableArray<CellFigure> Aggregate(IReadOnlyList<(ulong Seed, SweepRun Run)> runs, CellPool pool)
     {
@@ -98,8 +55,8 @@ internal static class SweepMetrics
     // Older versions sampled the convergence time once per second, so their values are not usable. Their 'run' command
     // stored no series and measured only what clients observe.
     private static bool WasNotMeasured(SweepRun run, CellFigure metric) =>
-        (run.IsFromOlderVersion && metric.Name is "get mean, ms" or "put mean, ms" or SingleVersionReads or Imbalance)
-        || (run.Quantiles is null && (metric.Name is ConvergenceTime or MeanVersionStaleness or MaxVersionStaleness
+        (run.IsFromOlderVersion && AddedWithTimelines.Any(added => added.Name == metric.Name))
+        || (run.Quantiles is null && (AddedWithQuantiles.Any(added => added.Name == metric.Name)
             || AssertionMetrics.IsAssertion(metric.Name)
             || (run.Series.Count == 0 && !run.Figures.ContainsKey(metric.Name)
                 && !RunCells.Figures.Contains(metric.Word))));
@@ -164,7 +121,7 @@ internal static class SweepMetrics
 
         var mean = Mean.Of(known.Select(one => one.Item2));
         var rawInterval = mean.Interval(StudentQuantile.TwoSided95(known.Length - 1));
-        var upperBound = name == LoadBalance ? 1 : double.PositiveInfinity;
+        var upperBound = name == MetricCatalog.LoadBalance.Name ? 1 : double.PositiveInfinity;
         Interval? interval = double.IsFinite(rawInterval.Low) ? new Interval(Math.Max(0, rawInterval.Low), Math.Min(upperBound, rawInterval.High)) : null;
         return new CellFigure(name, mean.Value, FormatWithInterval(mean.Value, interval), [.. known]) { Interval = interval };
     }

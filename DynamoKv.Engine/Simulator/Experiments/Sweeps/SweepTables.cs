@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
 
@@ -88,7 +89,7 @@ public static class SweepTables
     internal static (string Name, string Column)[] GetMetricColumns(ImmutableArray<SweepCellReport> cells) =>
     [
         .. cells.SelectMany(cell => cell.Figures).DistinctBy(metric => metric.Name)
-            .OrderBy(metric => SweepMetrics.All.IndexOf(metric.Name) is >= 0 and var index ? index : int.MaxValue)
+            .OrderBy(metric => MetricCatalog.PerRun.TakeWhile(known => known.Name != metric.Name).Count())
             .Select(metric => (metric.Name, metric.Column)),
     ];
 

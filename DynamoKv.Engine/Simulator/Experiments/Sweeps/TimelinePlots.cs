@@ -10,18 +10,18 @@ internal static class TimelinePlots
 {
     private const int MaxLines = 10;
 
-    private static readonly TimelineMetric[] UsualMetrics =
+    private static readonly MetricDefinition[] UsualMetrics =
     [
-        TimelineMetric.SuccessRate, TimelineMetric.Throughput, TimelineMetric.GetP99, TimelineMetric.PutP99,
-        TimelineMetric.StaleReads,
+        MetricCatalog.SuccessRate, MetricCatalog.Throughput, MetricCatalog.GetP99, MetricCatalog.PutP99,
+        MetricCatalog.StaleReads,
     ];
 
     /// <summary>Plots the usual metrics and the named ones. Metrics without data are omitted.</summary>
     public static IEnumerable<Plot> CreateAll(ImmutableArray<SweepCellReport> cells, IReadOnlyCollection<string> words) =>
-        TimelineMetric.All.Where(metric => UsualMetrics.Contains(metric) || words.Contains(metric.Word))
+        MetricCatalog.OverTime.Where(metric => UsualMetrics.Contains(metric) || words.Contains(metric.Word))
             .Select(metric => Create(cells, metric)).Where(plot => plot.Lines.Any(line => !line.Points.IsEmpty));
 
-    public static Plot Create(ImmutableArray<SweepCellReport> all, TimelineMetric metric)
+    public static Plot Create(ImmutableArray<SweepCellReport> all, MetricDefinition metric)
     {
         var cells = all.Take(MaxLines).ToArray();
         var isLatency = metric.Unit == MetricUnit.Milliseconds;
@@ -47,7 +47,7 @@ internal static class TimelinePlots
         };
     }
 
-    private static PlotLine CreateLine(SweepCellReport cell, TimelineMetric metric)
+    private static PlotLine CreateLine(SweepCellReport cell, MetricDefinition metric)
     {
         var (slices, scale) = (cell.Timeline.Intervals, metric.Unit == MetricUnit.Share ? 100 : 1);
         var name = cell.Values.IsEmpty ? metric.Label : cell.Label;

@@ -22,7 +22,7 @@ internal static class TimelineTables
         var (parameters, cells) = SweepTables.ListCells(sweeps);
         var text = new StringBuilder(Csv.Row("\n", [
             "scenario", .. parameters, .. isByPeriod ? ["period"] : Array.Empty<string>(), "from_s", "until_s", "runs",
-            "operations", .. TimelineMetric.All.SelectMany(metric => SweepTables.GetColumnsWithInterval(metric.Column))]));
+            "operations", .. MetricCatalog.OverTime.SelectMany(metric => SweepTables.GetColumnsWithInterval(metric.Column))]));
         foreach (var (fields, cell) in cells)
         {
             foreach (var slice in isByPeriod ? cell.Timeline.Periods : cell.Timeline.Intervals)

@@ -109,12 +109,15 @@ internal sealed record RunEvidence
         Invoked = at,
         Returned = at,
         Outcome = HistoryOutcome.Fail,
+        FailureCause = FailureCause.TooFewReplicas,
     };
 
     private static HistoryRow CreateUnservedRow(RunSnapshot run, ClientRecord record, int number)
     {
         var row = CreateUnservedRow(run.ClientNames[record.Client], record.Kind, record.Key, record.Invoked, number) with { Intended = record.Intended };
-        return record is { Kind: OperationKind.Put, Element: { } element } ? row with { Kind = HistoryKind.Add, Written = new HistoryValue(element) } : row;
+        return record.Element is not { } element ? row
+            : record.Kind == OperationKind.Put ? row with { Kind = HistoryKind.Add, Written = new HistoryValue(element) }
+            : row with { RequestedKind = HistoryKind.Add };
     }
 
     // Merges every node's versions of a key, as if a client had read all nodes after the run ended.

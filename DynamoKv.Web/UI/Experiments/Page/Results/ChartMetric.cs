@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
@@ -6,24 +5,30 @@ using DynamoKv.Engine.Scenarios;
 namespace DynamoKv.Web.UI.Experiments.Page.Results;
 
 /// <summary>A metric that the experiment page can chart, and the words and numbers that describe its values.</summary>
-/// <param name="OverTime">The metric's timeline, or null if it exists only for a whole run.</param>
-internal sealed record ChartMetric(string Word, string Label, MetricUnit Unit, TimelineMetric? OverTime)
+internal sealed record ChartMetric(MetricDefinition Definition)
 {
-    private static readonly string[] DefaultWords = ["operations_done", "put_p99_ms", "stale_reads"];
+    private static readonly ImmutableArray<ChartMetric> Defaults =
+        [new(MetricCatalog.SuccessRate), new(MetricCatalog.PutP99), new(MetricCatalog.StaleReads)];
 
-    public static ImmutableArray<ChartMetric> All { get; } =
-    [
-        .. TimelineMetric.All.Select(metric => new ChartMetric(metric.Word, metric.Label, metric.Unit, metric))
-            .UnionBy(SweepMetrics.All.Select(name => new ChartMetric(CellFigure.WordOf(name), CellFigure.LabelOf(name), MetricUnit.Count, null)), metric => metric.Word),
-    ];
+    public static ImmutableArray<ChartMetric> All { get; } = [.. MetricCatalog.All.Select(one => new ChartMetric(one))];
+
+    public string Word => Definition.Word;
+
+    public string Label => Definition.Label;
+
+    public MetricUnit Unit => Definition.Unit;
+
+    /// <summary>The definition, or null if the metric exists only for a whole run.</summary>
+    public MetricDefinition? OverTime => Definition.Window == MetricWindow.Any ? Definition : null;
 
     public bool IsKnownForWholeRun => SweepExperiment.KnownFigures.Contains(Word);
 
-    public bool IsHigherBetter => Word is "operations_done" or "operations_a_second" or "reads_with_one_version" or "load_balance";
+    public bool IsHigherBetter => Definition.IsHigherBetter;
 
     /// <summary>Returns the metrics that a scenario shows, most important first.</summary>
-    public static ImmutableArray<ChartMetric> GetShown(ScenarioFile file) =>
-        [.. (file.Charts.IsEmpty ? DefaultWords : file.Charts.Distinct()).Select(word => All.First(metric => metric.Word == word))];
+    public static ImmutableArray<ChartMetric> GetShown(ScenarioFile file) => file.Charts.IsEmpty
+        ? Defaults
+        : [.. file.Charts.Distinct().Select(word => new ChartMetric(MetricCatalog.Find(word)!))];
 
     public string Format(double value) => FormatNumber(value, value) + GetUnitText(value);
 

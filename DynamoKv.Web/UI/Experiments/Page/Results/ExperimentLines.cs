@@ -1,4 +1,4 @@
-using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.UI.Experiments.Page.Setup;
 
@@ -13,7 +13,7 @@ internal static class ExperimentLines
         && ChartMetric.GetShown(file).All(metric => metric.OverTime is not null);
 
     /// <summary>Returns the duration that the time axis shows.</summary>
-    public static TimeSpan GetDuration(ScenarioFile file) => new Instant(TimelineGrid.Create(file).Length).SinceStart;
+    public static TimeSpan GetDuration(ScenarioFile file) => new Instant(ScenarioTimeline.CreateGrid(file).Length).SinceStart;
 
     public static ExperimentSetting FindSetting(ScenarioFile file, int axis) => ExperimentSettings.Find(
         file, file.Sweep[axis].Path, SweepNames.GetParameterLabels([.. file.Sweep.Select(one => (one.Path, ""))])[axis]);

@@ -51,7 +51,7 @@ public sealed class ExperimentOutcome
 
     /// <summary>The mean number of requests that a cell's runs have sent.</summary>
     internal long RequestsPerLine =>
-        (long)Results.Cells.Average(cell => cell.Runs.Sum(run => run.Run.Shares.GetValueOrDefault(SweepMetrics.SuccessRate)?[1] ?? 0));
+        (long)Results.Cells.Average(cell => cell.Runs.Sum(run => run.Run.Shares.GetValueOrDefault(MetricCatalog.SuccessRate.Name)?[1] ?? 0));
 
     /// <summary>Returns the interval of a point, and the seed whose value there is closest to the pooled one.</summary>
     internal (ulong Seed, SliceEstimates Interval) FindTypicalRun(int chart, int line, double time)

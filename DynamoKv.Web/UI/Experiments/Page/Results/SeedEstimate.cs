@@ -9,7 +9,7 @@ namespace DynamoKv.Web.UI.Experiments.Page.Results;
 internal sealed record SeedEstimate(int Line, double Value, ImmutableArray<(ulong Seed, double Value)> PerSeed)
 {
     /// <summary>Returns a cell's value in one period, or null if it has too few samples.</summary>
-    public static SeedEstimate? Create(int line, CellResults cell, TimelineMetric metric, RunPeriod period) =>
+    public static SeedEstimate? Create(int line, CellResults cell, MetricDefinition metric, RunPeriod period) =>
         cell.Report.Timeline.Find(period)?[metric] is not { } pooled ? null : new(line, pooled.Value,
         [
             .. from run in cell.Runs

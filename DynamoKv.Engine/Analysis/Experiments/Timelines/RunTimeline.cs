@@ -48,6 +48,12 @@ internal sealed record RunSlice(long From, long Until, PackedLatencies Gets, Pac
 
     public int Succeeded { get; init; }
 
+    /// <summary>The gets among <see cref="Operations"/>. Empty if an older version stored the run.</summary>
+    public RequestCounts ReadRequests { get; init; }
+
+    /// <summary>The puts, set additions and deletes. Empty if an older version stored the run.</summary>
+    public RequestCounts WriteRequests { get; init; }
+
     public int Attempts { get; init; }
 
     /// <summary>The successful operations that ended in the window, whenever they were scheduled.</summary>
@@ -73,4 +79,6 @@ internal sealed record RunSlice(long From, long Until, PackedLatencies Gets, Pac
     public int Nodes { get; init; }
 
     public int NodesOutOfBalance { get; init; }
+
+    public PackedLatencies GetLatencies(bool isPut) => isPut ? Puts : Gets;
 }

@@ -1,6 +1,3 @@
-using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Scenarios.Running;
-
 namespace DynamoKv.Engine.Experiments.Timelines;
 
 /// <summary>Divides the time in which clients and faults are active into intervals. Times are in microseconds.</summary>
@@ -9,11 +6,9 @@ internal readonly record struct TimelineGrid(long Length, long Width)
     private const int MinIntervals = 30;
 
     /// <summary>Chooses the largest width of the form 1, 2 or 5 times a power of ten that gives 30 intervals.</summary>
-    public static TimelineGrid Create(ScenarioFile file)
+    public static TimelineGrid Create(TimeSpan duration)
     {
-        var duration = ScenarioRunner.GetDuration(file);
-        var active = file.Workload?.Stop is { } stop && stop > file.Until ? stop : file.Until;
-        var length = Math.Max(1, Instant.After(active > TimeSpan.Zero && active < duration ? active : duration).Microseconds);
+        var length = Math.Max(1, Instant.After(duration).Microseconds);
         var power = 1L;
         while (power * 10 <= length / MinIntervals)
         {

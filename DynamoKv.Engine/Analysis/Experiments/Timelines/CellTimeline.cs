@@ -8,14 +8,13 @@ internal sealed record MetricValue(double Value, Interval? Interval);
 
 /// <summary>The metrics of one time window, whose bounds are in seconds and averaged over the runs.</summary>
 /// <param name="Period">The period that the window is, or null for an interval.</param>
-/// <param name="Values">The values in the order of <see cref="TimelineMetric.All"/>. Null if there is too little data.</param>
+/// <param name="Values">The values in the order of <see cref="MetricCatalog.OverTime"/>. Null if there is too little data.</param>
 internal sealed record SliceEstimates(
     RunPeriod? Period, double From, double Until, int Runs, long Operations, ImmutableArray<MetricValue?> Values)
 {
     public double Middle => (From + Until) / 2;
 
-    public MetricValue? this[TimelineMetric metric] =>
-        Values[TimelineMetric.All.IndexOf(metric, 0, ReferenceEqualityComparer.Instance)];
+    public MetricValue? this[MetricDefinition metric] => Values[MetricCatalog.OverTime.IndexOf(metric)];
 }
 
 /// <summary>A cell's intervals and periods.</summary>

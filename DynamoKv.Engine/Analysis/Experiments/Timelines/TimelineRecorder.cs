@@ -1,0 +1,182 @@
+using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Checking.Histories.Service;
+
+namespace DynamoKv.Engine.Experiments.Timelines;
+
+/// <summary>
+/// Builds a run's timeline in one pass over its history. Operations and reads are assigned to windows as the windowed
+/// assertions assign them.
+/// </summary>
+internal static class TimelineRecorder
+{
+    /// <param name="samples">One sample for each interval that the run completed.</param>
+    /// <param name="faults">The start and end of each fault.</param>
+    public static RunTimeline Record(
+        History history, TimelineGrid grid, IReadOnlyList<ClusterSample> samples,
+        IReadOnlyList<(string What, Instant From, Instant Until)> faults)
+    {
+        var length = samples.Count == 0 ? 0 : samples[^1].At.Microseconds; // A run can stop early.
+        var intervals = CreateIntervals(grid with { Length = length });
+        var periods = faults.Count == 0 ? CreateWholeRun(length) : CreatePeriods(
+            faults.Min(fault => fault.From.Microseconds), faults.Max(fault => fault.Until.Microseconds), length);
+        Count(history, intervals, periods);
+        return new RunTimeline(intervals.ToSlices(samples), periods.ToSlices(samples), [.. faults.Select(fault =>
+            new TimelineFault(fault.What, fault.From.SinceStart.TotalSeconds, fault.Until.SinceStart.TotalSeconds))]);
+    }
+
+    /// <summary>
+    /// Returns the nonempty periods before, during and after a time window, without cluster samples. Times are in
+    /// microseconds.
+    /// </summary>
+    public static ImmutableArray<RunSlice> RecordPeriods(History history, long from, long until, long length)
+    {
+        var periods = CreatePeriods(from, until, length);
+        Count(history, periods);
+        return periods.ToSlices([]);
+    }
+
+    private static WindowSequence CreateIntervals(TimelineGrid grid) => new(
+        Enumerable.Range(0, grid.Count).Select(index => new Window(index * grid.Width, grid.GetEnd(index), null)));
+
+    private static WindowSequence CreateWholeRun(long length) => new([new(0, length, RunPeriod.All)]);
+
+    private static WindowSequence CreatePeriods(long from, long until, long length)
+    {
+        var start = Math.Clamp(from, 0, length);
+        var end = Math.Clamp(until, start, length);
+        return new(
+            [new(0, start, RunPeriod.Before), new(start, end, RunPeriod.During), new(end, length, RunPeriod.After)]);
+    }
+
+    private static void Count(History history, params WindowSequence[] sequences)
+    {
+        foreach (var operation in history.Operations)
+        {
+            foreach (var windows in sequences)
+            {
+                windows.Find(operation.IntendedAt)?.AddOperation(operation);
+                if (operation.DoneBy?.Returned is { } end)
+                {
+                    windows.Find(end)?.AddCompletion();
+                }
+            }
+        }
+
+        foreach (var read in history.Registers.SelectMany(key => key.Reads))
+        {
+            var versions = read.LiveCount;
+            foreach (var windows in sequences)
+            {
+                windows.Find(read.Invoked)?.AddRead(versions);
+            }
+        }
+
+        foreach (var stale in history.StaleReads.Stale)
+        {
+            foreach (var windows in sequences)
+            {
+                windows.Find(stale.Read.Invoked)?.AddStaleRead();
+            }
+        }
+    }
+
+    /// <summary>Consecutive time windows, without the empty ones.</summary>
+    private sealed class WindowSequence(IEnumerable<Window> windows)
+    {
+        private readonly Window[] _windows = [.. windows.Where(window => window.Until > window.From)];
+        private int _current; // Times arrive almost in order, so the search continues from the last result.
+
+        public Window? Find(Instant time)
+        {
+            var at = time.Microseconds;
+            if (_windows.Length == 0 || at < _windows[0].From || at >= _windows[^1].Until)
+            {
+                return null;
+            }
+
+            while (at < _windows[_current].From)
+            {
+                _current--;
+            }
+
+            while (at >= _windows[_current].Until)
+            {
+                _current++;
+            }
+
+            return _windows[_current];
+        }
+
+        public ImmutableArray<RunSlice> ToSlices(IReadOnlyList<ClusterSample> samples) =>
+            [.. _windows.Select(window => window.ToSlice(samples))];
+    }
+
+    private sealed class Window(long from, long until, RunPeriod? period)
+    {
+        private readonly List<long> _gets = [];
+        private readonly List<long> _puts = [];
+        private int _operations, _succeeded, _attempts, _completed;
+        private int _reads, _staleReads, _readsWithValue, _readsWithOneVersion;
+        private RequestCounts _readRequests, _writeRequests;
+
+        public long From => from;
+
+        public long Until => until;
+
+        public void AddCompletion() => _completed++;
+
+        public void AddStaleRead() => _staleReads++;
+
+        public void AddOperation(HistoryIntent operation)
+        {
+            _operations++;
+            _attempts += operation.Attempts.Length;
+            ref var requests = ref operation.Kind == HistoryKind.Read ? ref _readRequests : ref _writeRequests;
+            requests = requests.Add(operation.DoneBy is null ? operation.Attempts[^1].FailureCause : null);
+            if (operation.Wait is { } wait)
+            {
+                _succeeded++;
+                var latencies = operation.Kind switch
+                {
+                    HistoryKind.Read => _gets,
+                    HistoryKind.Write or HistoryKind.Add => _puts,
+                    _ => null,
+                };
+                latencies?.Add(wait.Ticks / TimeSpan.TicksPerMicrosecond);
+            }
+        }
+
+        public void AddRead(int versions)
+        {
+            _reads++;
+            _readsWithValue += versions > 0 ? 1 : 0;
+            _readsWithOneVersion += versions == 1 ? 1 : 0;
+        }
+
+        public RunSlice ToSlice(IReadOnlyList<ClusterSample> all)
+        {
+            var earlier = all.LastOrDefault(sample => sample.At.Microseconds <= from);
+            var samples = all.Where(sample => sample.At.Microseconds > from && sample.At.Microseconds <= until).ToList();
+            var (outOfBalance, nodes) = samples.LastOrDefault()?.MeasureImbalance(earlier) ?? default;
+            return new RunSlice(from, until, PackedLatencies.Create(_gets), PackedLatencies.Create(_puts))
+            {
+                Period = period,
+                Operations = _operations,
+                Succeeded = _succeeded,
+                ReadRequests = _readRequests,
+                WriteRequests = _writeRequests,
+                Attempts = _attempts,
+                Completed = _completed,
+                Reads = _reads,
+                StaleReads = _staleReads,
+                ReadsWithValue = _readsWithValue,
+                ReadsWithOneVersion = _readsWithOneVersion,
+                Samples = samples.Count,
+                Hints = samples.Sum(sample => (long)sample.Hints),
+                DivergentKeys = samples.Sum(sample => (long)sample.DivergentKeys),
+                Nodes = nodes,
+                NodesOutOfBalance = outOfBalance,
+            };
+        }
+    }
+}
