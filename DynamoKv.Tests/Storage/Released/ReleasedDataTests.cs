@@ -53,6 +53,37 @@ public sealed class ReleasedDataTests : IDisposable
         Assert.Equal(["node-1", "node-2", "node-3"], registry.Disks.Select(disk => disk.Node.Value));
     }
 
+    [Fact]
+    public void Reads_the_disk_revisions_and_the_reap_horizon_written_by_a_released_version()
+    {
+        ReleasedFiles.Unpack("aeede2c9", "replica.db", Path.Combine(_folder.Path, "node-1"));
+        using var disks = new SqliteStoreFactory(_folder.Path);
+        using var store = disks.Open(Node1);
+
+        var registry = DiskRegistry.Decode(store.ReadNote("history"));
+        var horizon = ReapHorizon.Decode(store.ReadNote("reaping/horizon"));
+
+        Assert.Equal([5_242_881L, 4_194_305L, 4_194_305L], registry.Disks.Select(disk => disk.Revision));
+
+        // The node wrote this key right after the delete that the cluster reaped.
+        var next = Assert.Single(store.Read(Key.Of("key-0")).Versions.Siblings).Dot;
+        Assert.True(horizon.MayHaveReaped(new Dot(next.Actor, next.Counter - 1)));
+        Assert.False(horizon.MayHaveReaped(next));
+    }
+
+    [Fact]
+    public void Accepts_a_context_from_a_released_version_only_for_its_key()
+    {
+        const string CartContext = "AQZub2RlLTECBm5vZGUtMarTqOWsNA9rVjOHEw";
+        ReleasedFiles.Unpack("aeede2c9", "replica.db", Path.Combine(_folder.Path, "node-1"));
+        using var disks = new SqliteStoreFactory(_folder.Path);
+        using var store = disks.Open(Node1);
+
+        Assert.True(CausalContext.TryDecodeFor(Key.Of("cart"), CartContext, out var context, out _));
+        Assert.Equal(store.Read(Key.Of("cart")).Versions.Context, context.Clock);
+        Assert.False(CausalContext.TryDecodeFor(Key.Of("key-0"), CartContext, out _, out _));
+    }
+
     [Theory]
     [MemberData(nameof(Backups))]
     public async Task Restores_a_backup_written_by_a_released_version(string commit)
