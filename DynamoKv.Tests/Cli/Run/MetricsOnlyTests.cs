@@ -1,3 +1,4 @@
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Hosting.Configuration;
@@ -86,6 +87,58 @@ public sealed class MetricsOnlyTests : IDisposable
 
         Assert.All(pooled.Records, run => Assert.Equal((0, 0), (run.Waits!.Count, run.Metrics!.Timeline!.Intervals.Length)));
         Assert.All(pooled.GetPool("quick", "for = 1s").Timeline.Intervals, slice => Assert.Equal(2, slice.Runs));
+    }
+
+    [Fact]
+    public async Task Pooled_runs_keep_only_the_sentences_that_a_report_can_quote()
+    {
+        await RunAsync("run", "metrics", "--metrics-only");
+        var template = ResultsFolder.ReadRecords(GetPath("metrics"))[0];
+        ulong[] completionOrder = [3, 1, 2, 4, 5, 6];
+        ulong[] unexpectedSeeds = [1, 5];
+
+        var pooled = new PooledRuns(
+            from seed in completionOrder
+            let isExpected = !unexpectedSeeds.Contains(seed)
+            let verdict = new VerdictRecord("a", "durable", "pass", isExpected ? "pass" : "fail", isExpected, "Why", [])
+            select template with { Seed = seed, AsExpected = isExpected, Verdicts = [verdict] });
+
+        var withSentence = pooled.Records.Where(run => run.Verdicts[0].Sentence.Length > 0);
+        Assert.Equal([1UL, 2UL, 3UL, 5UL], withSentence.Select(run => run.Seed).Order());
+    }
+
+    [Fact]
+    public async Task A_resumed_folder_does_not_keep_its_runs_in_memory()
+    {
+        await RunAsync("run", "metrics", "--metrics-only");
+        var folder = ResultsFolder.Open(GetPath("metrics"), [], resumes: true, new RunOutputOptions());
+        var timelines = new List<WeakReference>();
+        var pooled = new PooledRuns([]);
+
+        foreach (var run in folder.ReadRuns())
+        {
+            timelines.Add(new WeakReference(run.Metrics!.Timeline));
+            pooled.Add(run);
+        }
+
+        GC.Collect();
+
+        // The loop's variable may still refer to the last run.
+        Assert.Equal([false, false, false], timelines.SkipLast(1).Select(timeline => timeline.IsAlive));
+        GC.KeepAlive(folder);
+        GC.KeepAlive(pooled);
+    }
+
+    [Fact]
+    public async Task Resuming_keeps_only_the_last_complete_line_of_each_run()
+    {
+        await RunAsync("run", "metrics", "--metrics-only");
+        var repeated = ResultsFolder.ReadRecords(GetPath("metrics"))[0] with { Hash = "later" };
+        File.AppendAllText(GetPath("metrics", "results.jsonl"), repeated.ToJsonLine() + "\n{\"scenario\":");
+
+        var folder = ResultsFolder.Open(GetPath("metrics"), [], resumes: true, new RunOutputOptions());
+
+        Assert.Equal(["later", "", "", ""], folder.ReadRuns().Select(run => run.Hash));
     }
 
     private async Task<string> RunAsync(string command, string folder, params string[] options)

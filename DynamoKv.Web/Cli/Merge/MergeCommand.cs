@@ -79,7 +79,7 @@ internal sealed class MergeCommand : OfflineCommand
         metrics = SweepMetricsOption.Resolve(metrics, scenarios.Values.Select(source => source.File));
         var isReal = records.Values.First().Real is not null;
         var existing = ResultsFolder.Open(target, [.. scenarios.Values], resumes: true, new RunOutputOptions(), isReal);
-        foreach (var record in existing.ExistingRuns)
+        foreach (var record in existing.ReadRuns())
         {
             AddOrVerify(records, record, target);
         }

@@ -11,6 +11,7 @@ internal sealed class PooledRuns
 {
     private readonly Dictionary<(string, string, ulong), RunRecord> _records = [];
     private readonly Dictionary<(string, string), CellPool> _pools = [];
+    private readonly Dictionary<(string, string), ulong> _firstExpectedSeeds = [];
 
     public PooledRuns(IEnumerable<RunRecord> records) => AddRange(records);
 
@@ -19,13 +20,17 @@ internal sealed class PooledRuns
     public CellPool GetPool(string scenario, string cell) =>
         _pools.TryGetValue((scenario, cell), out var pool) ? pool : _pools[(scenario, cell)] = new CellPool();
 
+    public bool Contains((string, string, ulong) key) => _records.ContainsKey(key);
+
     /// <summary>Adds a record, unless the same run has already been added.</summary>
     public void Add(RunRecord record)
     {
         lock (_records)
         {
-            if (_records.TryAdd(record.Key, record.WithoutPooledData()))
+            if (!Contains(record.Key))
             {
+                var summary = record.WithoutPooledData();
+                _records.Add(record.Key, MayBeQuoted(record) ? summary : WithoutExpectedSentences(summary));
                 GetPool(record.Scenario, record.Cell).Add(record.ToSweepRun());
             }
         }
@@ -38,4 +43,23 @@ internal sealed class PooledRuns
             Add(record);
         }
     }
+
+    // Reports quote an expected verdict only from a batch of one run, or from a cell's first run that was as expected.
+    private bool MayBeQuoted(RunRecord record)
+    {
+        var cell = (record.Scenario, record.Cell);
+        if (record.AsExpected == true && record.Seed <= _firstExpectedSeeds.GetValueOrDefault(cell, ulong.MaxValue))
+        {
+            _firstExpectedSeeds[cell] = record.Seed;
+            return true;
+        }
+
+        return _records.Count == 0;
+    }
+
+    private static RunRecord WithoutExpectedSentences(RunRecord record) => record with
+    {
+        Verdicts = [.. record.Verdicts.Select(
+            verdict => verdict.AsExpected == true ? verdict with { Sentence = "", Lines = [] } : verdict)],
+    };
 }

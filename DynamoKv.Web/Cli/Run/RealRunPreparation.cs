@@ -39,7 +39,7 @@ internal sealed class RealRunPreparation(RunArguments arguments, TextWriter erro
         if (arguments.OutputFolder is { } folder)
         {
             WritableFolder.Prepare(folder, "--out");
-            ResultsFolder.ReadCompatibleRecords(folder, resumes: false, arguments.IsReal);
+            ResultsFolder.ValidateExistingRuns(folder, resumes: false, arguments.IsReal);
         }
 
         using var stop = new StopSignals(cancellationToken);

@@ -15,7 +15,9 @@ internal static class ReportFiles
         // A scenario can be a JSON file, and the user's own file may be in this folder.
         var jsonPath = Path.Combine(folder, $"{name}.json");
         var isTaken = name == "manifest" || (File.Exists(jsonPath) && ScenarioSource.Read(jsonPath) is not null);
-        WriteFile(isTaken ? "-report.json" : ".json", ReportText.ToJson(experiment, report));
+        AtomicFile.Write(
+            isTaken ? Path.Combine(folder, $"{name}-report.json") : jsonPath,
+            stream => ReportText.WriteJson(stream, experiment, report));
         WriteFile(".md", ReportText.ToMarkdown(experiment, report));
         if (!report.Cells.IsEmpty)
         {

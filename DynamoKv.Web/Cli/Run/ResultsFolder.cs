@@ -38,15 +38,14 @@ internal sealed class ResultsFolder
     // Runs with unexpected results whose full output is kept.
     private ImmutableArray<RunRecord> _retainedUnexpectedRuns;
 
-    private ResultsFolder(string folder, IReadOnlyList<RunRecord> existing, RunOutputOptions outputOptions, IReadOnlyList<ScenarioFile> scenarios)
+    private ResultsFolder(string folder, RunOutputOptions outputOptions, IReadOnlyList<ScenarioFile> scenarios)
     {
-        (_folder, ExistingRuns, _outputOptions, _sortOrder) = (folder, existing, outputOptions, new RunSweeps(scenarios, new PooledRuns([])));
+        (_folder, _outputOptions, _sortOrder) = (folder, outputOptions, new RunSweeps(scenarios, new PooledRuns([])));
         var first = scenarios.Select(file => (file.Name, file.Seed)).ToHashSet();
-        _retainedUnexpectedRuns = RunOutputRetention.SelectRetained(
-            _sortOrder, existing.Where(record => record.AsExpected != true && !first.Contains((record.Scenario, record.Seed))));
+        var unexpected = ReadRuns().Where(run => run.AsExpected != true && !first.Contains((run.Scenario, run.Seed)));
+        _retainedUnexpectedRuns =
+            RunOutputRetention.SelectRetained(_sortOrder, unexpected.Select(run => run.WithoutPooledData()));
     }
-
-    public IReadOnlyList<RunRecord> ExistingRuns { get; }
 
     public bool IsMetricsOnly => _outputOptions.IsMetricsOnly;
 
@@ -57,7 +56,7 @@ internal sealed class ResultsFolder
         bool isReal = false)
     {
         WritableFolder.Prepare(folder, "--out");
-        var records = ReadCompatibleRecords(folder, resumes, isReal);
+        ValidateExistingRuns(folder, resumes, isReal);
         foreach (var scenario in scenarios)
         {
             SaveScenario(scenario, Path.Combine(folder, scenario.FileName));
@@ -66,18 +65,21 @@ internal sealed class ResultsFolder
         var results = Path.Combine(folder, ResultsFileName);
         if (File.Exists(results))
         {
-            ResultsFile.Write(results, records); // Drops any partial line left by a killed process.
+            ResultsFile.Normalize(results);
         }
 
-        return new ResultsFolder(folder, records, outputOptions, [.. scenarios.Select(scenario => scenario.File)]);
+        return new ResultsFolder(folder, outputOptions, [.. scenarios.Select(scenario => scenario.File)]);
     }
 
-    /// <summary>Reads the runs that a folder already contains.</summary>
+    /// <summary>Reads the stored runs one at a time.</summary>
+    public IEnumerable<RunRecord> ReadRuns() => ResultsFile.Read(Path.Combine(_folder, ResultsFileName));
+
+    /// <summary>Checks the runs that a folder already contains.</summary>
     /// <exception cref="SettingException">The command may not add its runs to them.</exception>
-    public static IReadOnlyList<RunRecord> ReadCompatibleRecords(string folder, bool resumes, bool isReal)
+    public static void ValidateExistingRuns(string folder, bool resumes, bool isReal)
     {
-        var records = ReadRecords(folder);
-        if (records.Any(record => record.Real is not null != isReal))
+        var results = Path.Combine(folder, ResultsFileName);
+        if (ResultsFile.Read(results).Any(record => record.Real is not null != isReal))
         {
             throw new SettingException(
                 $"The folder '{folder}' contains {(isReal ? "simulated" : "real")} runs. "
@@ -85,9 +87,12 @@ internal sealed class ResultsFolder
                 + "and use 'dynamokv compare' to compare the two.");
         }
 
-        return resumes || !File.Exists(Path.Combine(folder, ResultsFileName)) ? records : throw new SettingException(
-            $"The folder '{folder}' already contains results. "
-            + "Add --resume to continue from them, or choose a different folder.");
+        if (!resumes && File.Exists(results))
+        {
+            throw new SettingException(
+                $"The folder '{folder}' already contains results. "
+                + "Add --resume to continue from them, or choose a different folder.");
+        }
     }
 
     /// <summary>Verifies that a resumed command starts at the same seed as the existing runs.</summary>
@@ -128,13 +133,8 @@ internal sealed class ResultsFolder
         ScenarioReader.Read(existing).File is { } file && ScenarioWriter.Write(file) == TextDecoding.Show(existing);
 
     /// <summary>Reads a folder's run records. If a run was repeated, the last record wins.</summary>
-    public static IReadOnlyList<RunRecord> ReadRecords(string folder)
-    {
-        var results = Path.Combine(folder, ResultsFileName);
-        return File.Exists(results)
-            ? [.. File.ReadLines(results).Select(RunRecord.FromJsonLine).OfType<RunRecord>().GroupBy(record => record.Key).Select(same => same.Last())]
-            : [];
-    }
+    public static IReadOnlyList<RunRecord> ReadRecords(string folder) =>
+        [.. ResultsFile.Read(Path.Combine(folder, ResultsFileName)).GroupBy(run => run.Key).Select(same => same.Last())];
 
     /// <summary>
     /// Returns false if a run must be repeated: its history or hash is required but missing, or it is a real run that did not
@@ -222,7 +222,7 @@ internal sealed class ResultsFolder
     {
         var records = sweeps.Records;
         RunOutputRetention.DeleteExcessOutput(Path.Combine(folder, "runs"), RunOutputRetention.SelectExcess(sweeps, records).Select(GetRunFolderName), keepsHistories);
-        ResultsFile.Sort(Path.Combine(folder, ResultsFileName), sweeps.Sort(records));
+        ResultsFile.Sort(Path.Combine(folder, ResultsFileName), sweeps.Sort(records).Select(record => record.Key));
         AtomicFile.Write(Path.Combine(folder, "results.csv"), RunTable.ToCsv(records, sweeps));
         AtomicFile.Write(Path.Combine(folder, "means.csv"), SweepTables.Means(sweeps.Sweeps));
         AtomicFile.Write(Path.Combine(folder, "timeline.csv"), TimelineTables.FormatIntervals(sweeps.Sweeps));

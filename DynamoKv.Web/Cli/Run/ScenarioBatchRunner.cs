@@ -66,14 +66,15 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             manifest?.MarkAsReal();
         }
 
-        var kept = folder?.ExistingRuns ?? [];
-        var jobs = GetPendingJobs(scenarios, [.. kept.Where(record => folder!.IsComplete(record))]);
-        var pending = jobs.Select(job => job.Key).ToHashSet();
-        var records = new PooledRuns(kept.Where(record => !pending.Contains(record.Key)));
+        var jobs = ListJobs(scenarios);
+        var planned = jobs.Select(job => job.Key).ToHashSet();
+        var records = new PooledRuns(
+            folder?.ReadRuns().Where(record => folder.IsComplete(record) || !planned.Contains(record.Key)) ?? []);
+        jobs.RemoveAll(job => records.Contains(job.Key));
         var isComplete = await RunJobsAsync(jobs, folder, records, cancellationToken);
 
         // A run that was due to be repeated keeps its record if the batch ended before it.
-        records.AddRange(kept);
+        records.AddRange(isComplete || folder is null ? [] : folder.ReadRuns());
         if (!isComplete && records.Records.Count == 0)
         {
             return ExitCodes.Inconclusive;
@@ -212,16 +213,11 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
         return isSupported && scenarios.Count == files.Length && files.Length > 0 ? scenarios : null;
     }
 
-    private List<RunJob> GetPendingJobs(IReadOnlyList<ScenarioFile> scenarios, IReadOnlyList<RunRecord> kept)
-    {
-        var done = kept.Select(record => record.Key).ToHashSet();
-        return
-        [
-            .. RunJobs.FromScenarios(scenarios, arguments.Cell)
-                .Where((_, index) => index % arguments.Shard.Of == arguments.Shard.Part - 1)
-                .Where(job => !done.Contains(job.Key)),
-        ];
-    }
+    private List<RunJob> ListJobs(IReadOnlyList<ScenarioFile> scenarios) =>
+    [
+        .. RunJobs.FromScenarios(scenarios, arguments.Cell)
+            .Where((_, index) => index % arguments.Shard.Of == arguments.Shard.Part - 1),
+    ];
 
     // Returns false if the batch ended early.
     private async Task<bool> RunJobsAsync(

@@ -60,6 +60,10 @@ public static class ReportText
     public static string ToJson(IExperiment experiment, ExperimentReport report) =>
         JsonSerializer.Serialize(ReportDocument.Of(experiment, report), JsonOptions);
 
+    /// <summary>Writes the text of <see cref="ToJson"/> without holding it in memory.</summary>
+    internal static void WriteJson(Stream stream, IExperiment experiment, ExperimentReport report) =>
+        JsonSerializer.Serialize(stream, ReportDocument.Of(experiment, report), JsonOptions);
+
     public static string ToMarkdown(IExperiment experiment, ExperimentReport report)
     {
         ArgumentNullException.ThrowIfNull(experiment);
