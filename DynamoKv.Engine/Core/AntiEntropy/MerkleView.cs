@@ -17,6 +17,7 @@ public sealed class MerkleView
     private readonly ulong[] _summaryHashes;
     private readonly int _summaryLeafCount;
     private long _summaryVersion = -1;
+    private long _keyCount;
 
     /// <summary>Creates a view of the trees at the given range indexes, which must be in ascending order.</summary>
     public MerkleView(MerkleForest forest, ImmutableArray<int> ranges)
@@ -29,7 +30,14 @@ public sealed class MerkleView
 
     public int RangeCount => _rangeIndexes.Length;
 
-    public long KeyCount => _rangeIndexes.Sum(range => (long)_forest.Trees[range].KeyCount);
+    public long KeyCount
+    {
+        get
+        {
+            UpdateSummary();
+            return _keyCount;
+        }
+    }
 
     /// <summary>A hash of the ranges and tree depths. Two views can be compared only if these hashes match.</summary>
     public ulong Shape { get; }
@@ -39,7 +47,7 @@ public sealed class MerkleView
     public bool IsLeaf(MerkleAddress address) => address.Range >= 0 && GetTree(address).IsLeaf(address.Node);
 
     public ulong HashOf(MerkleAddress address) =>
-        address.Range >= 0 ? GetTree(address).HashOf(address.Node) : GetSummaryHashes()[address.Node];
+        address.Range >= 0 ? GetTree(address).HashOf(address.Node) : GetSummaryHash(address.Node);
 
     public (MerkleAddress Left, MerkleAddress Right) ChildrenOf(MerkleAddress address) => address.Range >= 0
         ? (address with { Node = 2 * address.Node }, address with { Node = (2 * address.Node) + 1 })
@@ -54,16 +62,25 @@ public sealed class MerkleView
     private MerkleAddress GetSummaryAddress(int node) =>
         node >= _summaryLeafCount && node - _summaryLeafCount < _rangeIndexes.Length ? new MerkleAddress(node - _summaryLeafCount, 1) : new MerkleAddress(-1, node);
 
-    private ulong[] GetSummaryHashes()
+    private ulong GetSummaryHash(int node)
+    {
+        UpdateSummary();
+        return _summaryHashes[node];
+    }
+
+    private void UpdateSummary()
     {
         if (_summaryVersion == _forest.Version)
         {
-            return _summaryHashes;
+            return;
         }
 
+        _keyCount = 0;
         for (var index = 0; index < _rangeIndexes.Length; index++)
         {
-            _summaryHashes[_summaryLeafCount + index] = _forest.Trees[_rangeIndexes[index]].Root;
+            var tree = _forest.Trees[_rangeIndexes[index]];
+            _summaryHashes[_summaryLeafCount + index] = tree.Root;
+            _keyCount += tree.KeyCount;
         }
 
         for (var node = _summaryLeafCount - 1; node > 0; node--)
@@ -72,7 +89,6 @@ public sealed class MerkleView
         }
 
         _summaryVersion = _forest.Version;
-        return _summaryHashes;
     }
 
     private ulong ComputeShape()

@@ -8,9 +8,23 @@ internal sealed record DiskRegistry(ulong ClusterId, Instant ReapedUntil, Immuta
 {
     private const string Header = "history/1";
 
+    private static readonly Comparer<DiskRecord> NodeOrder =
+        Comparer<DiskRecord>.Create((left, right) => left.Node.CompareTo(right.Node));
+
     public static DiskRegistry Empty { get; } = new(0, Instant.Zero, []);
 
-    public DiskRecord Find(NodeId node) => Disks.FirstOrDefault(disk => disk.Node == node) with { Node = node };
+    public DiskRecord Find(NodeId node)
+    {
+        foreach (var disk in Disks)
+        {
+            if (disk.Node == node)
+            {
+                return disk;
+            }
+        }
+
+        return new DiskRecord(node, DiskRecord.MaybeReplaced, Revision: 0);
+    }
 
     public bool IsFromOtherCluster(ulong clusterId) => ClusterId != 0 && clusterId != 0 && ClusterId != clusterId;
 
@@ -26,14 +40,24 @@ internal sealed record DiskRegistry(ulong ClusterId, Instant ReapedUntil, Immuta
         };
     }
 
-    public DiskRegistry Merge(IEnumerable<DiskRecord> disks) => this with
+    public DiskRegistry Merge(IEnumerable<DiskRecord> disks)
     {
-        Disks =
-        [
-            .. Disks.Concat(disks).GroupBy(disk => disk.Node).OrderBy(group => group.Key)
-                .Select(group => group.Aggregate((left, right) => left.Merge(right))),
-        ],
-    };
+        var merged = new List<DiskRecord>(Disks);
+        foreach (var disk in disks)
+        {
+            var index = merged.BinarySearch(disk, NodeOrder);
+            if (index >= 0)
+            {
+                merged[index] = merged[index].Merge(disk);
+            }
+            else
+            {
+                merged.Insert(~index, disk);
+            }
+        }
+
+        return this with { Disks = [.. merged] };
+    }
 
     public bool Equals(DiskRegistry? other) => other is not null && ClusterId == other.ClusterId
         && ReapedUntil == other.ReapedUntil && Disks.AsSpan().SequenceEqual(other.Disks.AsSpan());
@@ -56,7 +80,7 @@ internal sealed record DiskRegistry(ulong ClusterId, Instant ReapedUntil, Immuta
     }
 
     private static string FormatLine(string name, ulong id, long number) =>
-        FormattableString.Invariant($"{name}\t{id:x}\t{number}");
+        string.Create(CultureInfo.InvariantCulture, $"{name}\t{id:x}\t{number}");
 
     private static (string Name, ulong Id, long Number) ParseLine(string line) =>
         line.Split('\t') is [var name, var idText, var numberText]

@@ -126,7 +126,7 @@ public sealed class MembershipView
             merged.Add(both);
         }
 
-        return isNewer ? new(merged.ToImmutable(), numbers, recordsChanged ? null : _digest) : this;
+        return isNewer ? new(merged.DrainToImmutable(), numbers, recordsChanged ? null : _digest) : this;
     }
 
     /// <summary>

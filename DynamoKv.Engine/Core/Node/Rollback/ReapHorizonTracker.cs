@@ -5,6 +5,8 @@ internal sealed class ReapHorizonTracker(NodeScope scope, LocalReplica local)
 {
     private const string StorageKey = "reaping/horizon", IncarnationKey = "reaping/horizon-incarnation";
 
+    private byte[]? _encoded; // The current horizon, which most gossip leaves unchanged.
+
     /// <summary>Null if the node does not detect rollbacks.</summary>
     public ReapHorizon? Current { get; private set; }
 
@@ -38,19 +40,25 @@ internal sealed class ReapHorizonTracker(NodeScope scope, LocalReplica local)
     private ReapHorizon CoverOwnWrites(long incarnation) =>
         new([new Dot(new VersionActor(scope.Self, incarnation), long.MaxValue)]);
 
-    private static byte[] Encode(long number) => Encoding.ASCII.GetBytes(FormattableString.Invariant($"{number}"));
+    private static byte[] Encode(long number) =>
+        Encoding.ASCII.GetBytes(number.ToString(CultureInfo.InvariantCulture));
 
     private bool IsStored(string name, byte[] content) => content.AsSpan().SequenceEqual(local.Store.ReadNote(name));
 
     private bool TrySave(ReapHorizon horizon)
     {
-        var (encoded, incarnation) = (horizon.Encode(), Encode(local.DotGenerator.Incarnation));
+        if (_encoded is null || horizon != Current)
+        {
+            _encoded = horizon.Encode();
+        }
+
+        var incarnation = Encode(local.DotGenerator.Incarnation);
         Current = horizon;
         try
         {
-            if (!IsStored(StorageKey, encoded) || !IsStored(IncarnationKey, incarnation))
+            if (!IsStored(StorageKey, _encoded) || !IsStored(IncarnationKey, incarnation))
             {
-                local.Store.WriteNote(StorageKey, encoded);
+                local.Store.WriteNote(StorageKey, _encoded);
                 local.Store.WriteNote(IncarnationKey, incarnation);
             }
 
