@@ -15,6 +15,7 @@ public sealed class KeyRows
     internal KeyRows(Key key, ImmutableArray<HistoryRow> rows)
     {
         (Key, Rows) = (key, rows);
+        IsSet = rows.Any(row => row.Kind == HistoryKind.Add);
         _usesDots = rows.All(row => row.Seen.All(value => value.Dot is not null));
         foreach (var row in rows.Where(row => row.Written is not null && row.MayHaveHappened))
         {
@@ -40,7 +41,7 @@ public sealed class KeyRows
     /// <summary>True if each written value identifies exactly one write.</summary>
     public bool HasUniqueValues { get; private set; } = true;
 
-    public bool IsSet => Rows.Any(row => row.Kind == HistoryKind.Add);
+    public bool IsSet { get; }
 
     /// <summary>The writes, deletes and adds that may have taken effect.</summary>
     public IEnumerable<HistoryRow> Writes => Rows.Where(row => row.IsWrite && row.MayHaveHappened && row.Written is not null);

@@ -39,13 +39,16 @@ internal sealed record RunEvidence
             .. CreateUnservedRows(run, history, number + run.UnservedRequests.Length),
         ];
         number += unservedRows.Length;
-        var sets = history.Keys.Where(key => key.IsSet).Select(key => key.Key).ToHashSet();
-        HistoryRow[] finalReads = [.. Running.StoreInspector.GetSortedKeys(disks).Select(key => CreateFinalRead(disks, key, ++number, run.Now, sets.Contains(key), history.HasCausalContexts))];
+        var finalReads = CreateFinalReads(history, disks, number, run.Now);
+        var clientHistory = unservedRows.Length == 0
+            ? history
+            : History.Of([.. history.Rows, .. unservedRows], history.HasCausalContexts);
         return new RunEvidence
         {
             File = file,
             Scenario = run.Scenario,
-            History = History.Of(history.Rows.Concat(unservedRows).Concat(finalReads).Concat(CreateEmptyFinalReads(history, disks, number, run.Now)), history.HasCausalContexts),
+            History = History.Of([.. clientHistory.Rows, .. finalReads], history.HasCausalContexts),
+            _clientHistory = clientHistory,
             StoredState = disks,
             Monitor = monitor,
             Faults = faults,
@@ -120,6 +123,19 @@ internal sealed record RunEvidence
             : row with { RequestedKind = HistoryKind.Add };
     }
 
+    private static List<HistoryRow> CreateFinalReads(History history, FinalState disks, int number, Instant end)
+    {
+        var sets = history.Keys.Where(key => key.IsSet).Select(key => key.Key).ToHashSet();
+        var stored = StoreInspector.GetSortedKeys(disks);
+
+        // A key that no node stores also gets a final read, which returns nothing.
+        return
+        [
+            .. stored.Union(history.Keys.Select(key => key.Key)).Select((key, index) =>
+                CreateFinalRead(disks, key, number + index + 1, end, sets.Contains(key), history.HasCausalContexts)),
+        ];
+    }
+
     // Merges every node's versions of a key, as if a client had read all nodes after the run ended.
     private static HistoryRow CreateFinalRead(FinalState disks, Key key, int number, Instant end, bool isSet, bool hasCausality)
     {
@@ -147,21 +163,4 @@ internal sealed record RunEvidence
     private static bool Supersedes(Sibling newer, Sibling older) => older.Past.Covers(older.Dot)
         ? older.Past.CompareTo(newer.Past) == ClockRelation.Before
         : newer.Dot != older.Dot && newer.Past.Covers(older.Dot);
-
-    // A key that no node stores also gets a final read, which returns nothing.
-    private static IEnumerable<HistoryRow> CreateEmptyFinalReads(History history, FinalState disks, int number, Instant end)
-    {
-        var held = Running.StoreInspector.GetSortedKeys(disks).ToHashSet();
-        return history.Keys.Where(key => !held.Contains(key.Key)).Select(key => new HistoryRow
-        {
-            Number = ++number,
-            Operation = FinalReadOperation,
-            Kind = HistoryKind.Read,
-            Key = key.Key,
-            Context = history.HasCausalContexts ? VectorClock.Empty : null,
-            Invoked = new Instant(end.Microseconds + 1),
-            Returned = new Instant(end.Microseconds + 2),
-            Outcome = HistoryOutcome.Ok,
-        });
-    }
 }

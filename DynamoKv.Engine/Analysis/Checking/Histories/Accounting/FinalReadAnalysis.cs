@@ -9,20 +9,30 @@ internal sealed class FinalReadAnalysis
     private readonly HashSet<int> _reflectedRowNumbers = [];
     private readonly KeyRows _keyRows;
     private readonly LatestMoments _blindWriteStarts = new(); // Of the reflected writes that have no context.
-    private readonly HashSet<Dot> _unread;
+    private readonly HashSet<Dot> _unread = [];
+    private readonly HistoryRow[] _writes;
 
     // For each actor with an unread version, the reflected writes, starting with the greatest entry for that actor.
-    private readonly Dictionary<VersionActor, SortedSet<HistoryRow>> _observers;
+    private readonly Dictionary<VersionActor, SortedSet<HistoryRow>> _observers = [];
     private VectorClock _clock = VectorClock.Empty;
 
     private FinalReadAnalysis(KeyRows key, HistoryRow read, bool countsAbsentDeletes = true)
     {
         (_keyRows, FinalRead) = (key, read);
-        _unread = [.. key.Writes.SelectMany(write => write.Unread)];
-        _observers = key.Writes.Where(IsUnread).SelectMany(GetDots).Select(dot => dot.Actor).Distinct().ToDictionary(
-            actor => actor,
-            actor => new SortedSet<HistoryRow>(Comparer<HistoryRow>.Create(
-                (left, right) => (right.Context![actor], right.Number).CompareTo((left.Context![actor], left.Number)))));
+        _writes = [.. key.Writes];
+        foreach (var write in _writes.Where(write => !write.Unread.IsEmpty))
+        {
+            _unread.UnionWith(write.Unread);
+        }
+
+        foreach (var write in _writes.Where(IsUnread))
+        {
+            foreach (var dot in GetDots(write))
+            {
+                _observers.TryAdd(dot.Actor, CreateObserverSet(dot.Actor));
+            }
+        }
+
         ComputeReflectedWrites(countsAbsentDeletes);
     }
 
@@ -87,10 +97,9 @@ internal sealed class FinalReadAnalysis
             }
         }
 
-        HistoryRow[] writes = [.. _keyRows.Writes];
         // A value without a dot may have come from any write of that value.
         var values = FinalRead.Seen.Where(value => value.Dot is null).Select(value => value.Text).ToHashSet();
-        foreach (var write in writes.Where(row => !FinalRead.Precedes(row)))
+        foreach (var write in _writes.Where(row => !FinalRead.Precedes(row)))
         {
             if ((countsAbsentDeletes && write.RemovesValue) || values.Contains(write.Written!.Value.Text))
             {
@@ -98,18 +107,18 @@ internal sealed class FinalReadAnalysis
             }
         }
 
-        while (AddSupersededWrites(writes))
+        while (AddSupersededWrites())
         {
         }
     }
 
     // Iterate from newest to oldest. Contexts refer to older writes, so one pass is usually enough.
-    private bool AddSupersededWrites(HistoryRow[] writes)
+    private bool AddSupersededWrites()
     {
         var before = _reflectedRowNumbers.Count;
-        for (var index = writes.Length - 1; index >= 0; index--)
+        for (var index = _writes.Length - 1; index >= 0; index--)
         {
-            var write = writes[index];
+            var write = _writes[index];
             if (!_reflectedRowNumbers.Contains(write.Number)
                 && (IsObserved(write) || _blindWriteStarts.FindAfter(write.End) is not null))
             {
@@ -119,6 +128,9 @@ internal sealed class FinalReadAnalysis
 
         return _reflectedRowNumbers.Count > before;
     }
+
+    private static SortedSet<HistoryRow> CreateObserverSet(VersionActor actor) => new(Comparer<HistoryRow>.Create(
+        (left, right) => (right.Context![actor], right.Number).CompareTo((left.Context![actor], left.Number))));
 
     private static IEnumerable<Dot> GetDots(HistoryRow write) => write.OtherDots.Prepend(write.Written!.Value.Dot!.Value);
 
