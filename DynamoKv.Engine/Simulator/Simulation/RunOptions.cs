@@ -26,6 +26,9 @@ public sealed record RunOptions
     /// <summary>True to count the messages and the load of each node.</summary>
     internal bool CountsTraffic { get; init; }
 
+    /// <summary>True to keep rows as objects in every profile, which is faster and produces the same events.</summary>
+    internal bool SkipsRowEncoding { get; init; }
+
     /// <summary>Receives the concrete actions that faults and manual actions resolve to.</summary>
     internal IActionObserver? ActionObserver { get; init; }
 }

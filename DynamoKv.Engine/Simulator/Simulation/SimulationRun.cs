@@ -41,7 +41,7 @@ public sealed class SimulationRun : IDisposable
     public Scenario Scenario => _world.Scenario;
 
     /// <summary>All nodes that have been started, including non-members, in start order.</summary>
-    public ImmutableArray<NodeId> Nodes => [.. _world.Processes.Select(process => process.Id)];
+    public ImmutableArray<NodeId> Nodes => _world.Nodes.Ids;
 
     /// <summary>The ring as seen by the running node with the newest membership, or else the initial ring.</summary>
     public HashRing Ring => _world.Membership.GetNewestPlacement()?.Current ?? _world.Ring;

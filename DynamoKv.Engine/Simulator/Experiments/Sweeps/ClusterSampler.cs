@@ -149,9 +149,28 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
             _comparedPlacement = (ring, n);
         }
 
-        _divergentKeys.ExceptWith(_changedKeys);
-        _divergentKeys.UnionWith(_changedKeys.Where(key => ring.PreferenceListOf(key, n)
-            .Select(node => nodes.Contains(node) ? run.ReadRow(node, key) : SiblingSet.Empty).Distinct().Count() > 1));
+        foreach (var key in _changedKeys)
+        {
+            var isDivergent = DoReplicasDiffer(key, ring.PreferenceListOf(key, n));
+            _ = isDivergent ? _divergentKeys.Add(key) : _divergentKeys.Remove(key);
+        }
+
         _changedKeys.Clear();
+    }
+
+    private bool DoReplicasDiffer(Key key, ImmutableArray<NodeId> replicas)
+    {
+        SiblingSet? first = null;
+        foreach (var node in replicas)
+        {
+            var row = run.Nodes.Contains(node) ? run.ReadRow(node, key) : SiblingSet.Empty;
+            first ??= row;
+            if (!row.Equals(first))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 }

@@ -83,6 +83,7 @@ public sealed class ScenarioRunner : IDisposable
         {
             MaxLogEntries = MaxLogEntries,
             CountsTraffic = true,
+            SkipsRowEncoding = true,
             Watch = run => new AssertionMonitor(file, new ObservedSimulation(run), measuresConvergence: true),
         };
 

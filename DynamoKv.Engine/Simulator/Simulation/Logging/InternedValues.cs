@@ -49,6 +49,11 @@ internal sealed partial class InternedValues(NodeTable nodes)
     /// <summary>Returns the handle of a value, storing the value unless it is in the write cache.</summary>
     public long GetOrAddHandle(object value)
     {
+        if (value is TraceEvent or Message)
+        {
+            return AddReference(value); // These values rarely repeat, so they would only evict others from the cache.
+        }
+
         if (_writeCache.Length == 0)
         {
             (_writeCache, _readCache) = (new (object?, long)[CacheSize], new CachedValue?[CacheSize]);
@@ -98,7 +103,7 @@ internal sealed partial class InternedValues(NodeTable nodes)
     // numbers also map to adjacent slots, which improves CPU cache locality.
     private static int GetCacheSlot(object value) => value switch
     {
-        SiblingSet { Span: [var only] } => GetCacheSlot(only.Dot.Actor.Node, only.Dot.Counter, 0),
+        SiblingSet { Span: [.., var last] } => GetCacheSlot(last.Dot.Actor.Node, last.Dot.Counter, 0),
         ClientResponse response => GetCacheSlot(response.Operation.Entry, response.Operation.Number, 1),
         ClientRequest request => GetCacheSlot(request.Operation.Entry, request.Operation.Number, 2),
         _ => RuntimeHelpers.GetHashCode(value),

@@ -12,9 +12,11 @@ internal sealed partial class LogEntries
     private const int CausedByAnchorFlag = 1 << 7;
 
     private HeaderAnchor _anchor = HeaderAnchor.None;
+    private EntryKind _lastWrittenKind;
 
     private LogWriter BeginEntry(EntryKind kind, in EntryHeader header, object? payload = null)
     {
+        _lastWrittenKind = kind;
         var number = Count + 1;
         var writer = _values.Writer.BeginRecord(payload);
         var anchorDistance = number - _anchor.Number;

@@ -42,14 +42,26 @@ internal sealed partial class LogEntries
             MessageKind.Put => ReadPut(ref reader),
             MessageKind.ForwardedRequest => new Message.ForwardedRequest(reader.ReadOperationId(), (ClientRequest)reader.ReadPayload(), new Instant(reader.ReadSignedVarint())),
             MessageKind.ForwardedResponse => new Message.ForwardedResponse(reader.ReadOperationId(), (ClientResponse)reader.ReadPayload()),
-            MessageKind.Get => new Message.ReplicaGet(reader.ReadOperationId(), reader.ReadKey(), reader.ReadSignedVarint()),
+            MessageKind.Get => ReadGet(ref reader),
+            MessageKind.GetMatched =>
+                new Message.ReplicaGetMatched(reader.ReadOperationId(), (ulong)reader.ReadSignedVarint()),
             MessageKind.GetAnswered => new Message.ReplicaGetAnswered(reader.ReadOperationId(), (SiblingSet)reader.ReadPayload()),
             _ => throw reader.CreateFormatException($"unknown message kind {kind}"),
         };
     }
 
     private static Message.ReplicaPut ReadPut(ref LogReader reader) =>
-        new(reader.ReadOperationId(), reader.ReadKey(), (SiblingSet)reader.ReadPayload(), reader.ReadSignedVarint(), reader.ReadNode(), reader.ReadBoolean());
+        new(reader.ReadOperationId(), reader.ReadKey(), (SiblingSet)reader.ReadPayload(), reader.ReadSignedVarint(), reader.ReadNode(), reader.ReadBoolean())
+        {
+            Replaces = new ReplacedRow((ulong)reader.ReadSignedVarint(), reader.ReadSignedVarint()),
+        };
+
+    private static Message.ReplicaGet ReadGet(ref LogReader reader) =>
+        new(reader.ReadOperationId(), reader.ReadKey(), reader.ReadSignedVarint())
+        {
+            Digest = (ulong)reader.ReadSignedVarint(),
+            IsStrict = reader.ReadBoolean(),
+        };
 
     private static TraceEvent.VersionsStored ReadVersionsStored(ref LogReader reader)
     {

@@ -10,7 +10,7 @@ internal sealed partial class LogEntries
         if (!TryReuseSharedEntry(header))
         {
             EndEntry(Write(header, traceEvent));
-            if (_recent is not null && !IsEncodedAsTraffic(Count - 1))
+            if (_recent is not null && !IsTrafficKind(_lastWrittenKind))
             {
                 _recent.Add(new LogEntry(Count, at, node, cause, traceEvent));
             }
@@ -127,8 +127,8 @@ internal sealed partial class LogEntries
 
     private static object? GetPayload(Message message) => message switch
     {
-        Message.ReplicaPutAcknowledged or Message.ReplicaGet { Digest: 0, IsStrict: false } => null,
-        Message.ReplicaPut { Replaces.Digest: 0 } put => put.Versions,
+        Message.ReplicaPutAcknowledged or Message.ReplicaGet or Message.ReplicaGetMatched => null,
+        Message.ReplicaPut put => put.Versions,
         Message.ForwardedRequest forwarded => forwarded.Request,
         Message.ForwardedResponse forwarded => forwarded.Response,
         Message.ReplicaGetAnswered answered => answered.Versions,
@@ -142,13 +142,15 @@ internal sealed partial class LogEntries
             case Message.ReplicaPutAcknowledged acknowledged:
                 BeginMessage(writer, MessageKind.PutAcknowledged, acknowledged.Operation);
                 break;
-            case Message.ReplicaPut { Replaces.Digest: 0 } put:
+            case Message.ReplicaPut put:
                 BeginMessage(writer, MessageKind.Put, put.Operation);
                 writer.WriteKey(put.Key);
                 writer.WritePayloadReference();
                 writer.WriteSignedVarint(put.RingEpoch);
                 writer.WriteNode(put.IntendedFor);
                 writer.WriteBoolean(put.IsDurable);
+                writer.WriteSignedVarint((long)put.Replaces.Digest);
+                writer.WriteSignedVarint(put.Replaces.ValueBytes);
                 break;
             case Message.ForwardedRequest forwarded:
                 BeginMessage(writer, MessageKind.ForwardedRequest, forwarded.Operation);
@@ -159,10 +161,16 @@ internal sealed partial class LogEntries
                 BeginMessage(writer, MessageKind.ForwardedResponse, forwarded.Operation);
                 writer.WritePayloadReference();
                 break;
-            case Message.ReplicaGet { Digest: 0, IsStrict: false } get:
+            case Message.ReplicaGet get:
                 BeginMessage(writer, MessageKind.Get, get.Operation);
                 writer.WriteKey(get.Key);
                 writer.WriteSignedVarint(get.RingEpoch);
+                writer.WriteSignedVarint((long)get.Digest);
+                writer.WriteBoolean(get.IsStrict);
+                break;
+            case Message.ReplicaGetMatched matched:
+                BeginMessage(writer, MessageKind.GetMatched, matched.Operation);
+                writer.WriteSignedVarint((long)matched.Digest);
                 break;
             case Message.ReplicaGetAnswered answered:
                 BeginMessage(writer, MessageKind.GetAnswered, answered.Operation);

@@ -36,10 +36,11 @@ internal sealed partial class LogEntries(NodeTable nodes) : IReadOnlyList<LogEnt
     /// <summary>Returns true if the entry is routine traffic that checkers ignore. Does not decode the entry.</summary>
     public bool IsTraffic(int index) => _recent is not null && RecentEntryCache.Covers(index, Count)
         ? _recent.Find(index) is null
-        : IsEncodedAsTraffic(index);
+        : IsTrafficKind(GetEntryKind(CreateReader(index + 1).ReadByte()));
 
-    private bool IsEncodedAsTraffic(int index) => GetEntryKind(CreateReader(index + 1).ReadByte())
-        is EntryKind.Sent or EntryKind.Delivered or EntryKind.Committed or EntryKind.RequestForwarded or EntryKind.Coordinating or EntryKind.AnswerCounted or EntryKind.OperationSettled;
+    private static bool IsTrafficKind(EntryKind kind) =>
+        kind is EntryKind.Sent or EntryKind.Delivered or EntryKind.Committed or EntryKind.RequestForwarded
+            or EntryKind.Coordinating or EntryKind.AnswerCounted or EntryKind.OperationSettled;
 
     /// <summary>Starts a cache of recent entries. From then on, only the writing thread may read the log.</summary>
     public void CacheRecentEntries()
@@ -116,5 +117,6 @@ internal sealed partial class LogEntries(NodeTable nodes) : IReadOnlyList<LogEnt
         PutAcknowledged,
         Get,
         GetAnswered,
+        GetMatched,
     }
 }

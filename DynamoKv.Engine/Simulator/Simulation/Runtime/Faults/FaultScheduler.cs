@@ -27,7 +27,8 @@ internal sealed class FaultScheduler : IScheduledTask
         }
 
         // A fault added later may target a script step's coordinator, which is learned from events.
-        if (RequiresEventListener(world.Scenario) || (world.Log.IsTracing && world.Scenario.Clients is not null))
+        var hasScript = world.Scenario.Clients is { Script.IsDefaultOrEmpty: false };
+        if (RequiresEventListener(world.Scenario) || (world.Log.IsTracing && hasScript))
         {
             world.Log.Listener = OnEvent;
         }

@@ -28,6 +28,8 @@ internal sealed class NodeTable
         return _ids.Length - 1;
     }
 
+    public ImmutableArray<NodeId> Ids => _ids;
+
     public int Count => _ids.Length;
 
     public NodeId this[int position] => _ids[position];

@@ -204,8 +204,10 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     /// <inheritdoc/>
     public void Dispose() => _disk?.Dispose();
 
+    private bool EncodesRows => Profile.Has(ProtocolFeatures.EncodedRows) && !world.Options.SkipsRowEncoding;
+
     private IReplicaStore OpenStore() =>
-        world.Stores is MemoryStoreFactory memory && Profile.Has(ProtocolFeatures.EncodedRows)
+        world.Stores is MemoryStoreFactory memory && EncodesRows
             ? memory.Open(id, keepsBytes: true)
             : world.Stores.Open(id);
 
