@@ -134,7 +134,8 @@ internal sealed class ResultsFolder
 
     /// <summary>Reads a folder's run records. If a run was repeated, the last record wins.</summary>
     public static IReadOnlyList<RunRecord> ReadRecords(string folder) =>
-        [.. ResultsFile.Read(Path.Combine(folder, ResultsFileName)).GroupBy(run => run.Key).Select(same => same.Last())];
+        [.. ResultsFile.Read(Path.Combine(folder, ResultsFileName))
+            .GroupBy(run => run.Key).Select(same => same.Last())];
 
     /// <summary>
     /// Returns false if a run must be repeated: its history or hash is required but missing, or it is a real run that did not

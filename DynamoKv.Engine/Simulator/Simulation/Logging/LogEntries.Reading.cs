@@ -51,7 +51,8 @@ internal sealed partial class LogEntries
     }
 
     private static Message.ReplicaPut ReadPut(ref LogReader reader) =>
-        new(reader.ReadOperationId(), reader.ReadKey(), (SiblingSet)reader.ReadPayload(), reader.ReadSignedVarint(), reader.ReadNode(), reader.ReadBoolean())
+        new(reader.ReadOperationId(), reader.ReadKey(), (SiblingSet)reader.ReadPayload(), reader.ReadSignedVarint(),
+            reader.ReadNode(), reader.ReadBoolean())
         {
             Replaces = new ReplacedRow((ulong)reader.ReadSignedVarint(), reader.ReadSignedVarint()),
         };
