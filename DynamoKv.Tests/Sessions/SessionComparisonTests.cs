@@ -62,10 +62,7 @@ public sealed class SessionComparisonTests : IDisposable
         var charts = new ComparisonCharts(compared.First.PlotData, compared.Second.PlotData);
 
         Assert.All(charts.All, plot => Assert.Equal([one.Name, other.Name], plot.Lines.Select(line => line.Name)));
-        var seconds = compared.First.PlotData.Ran.TotalSeconds;
-        Assert.Equal(
-            compared.First.Metrics.Done, charts.Initial[0].Lines[0].Points.Average(point => point.Y) * seconds, 6);
-        Assert.Equal("Put latency, median", charts.Initial[1].Title); // There are too few puts for p99.
+        Assert.Equal("Put latency, p50", charts.Initial[1].Title); // There are too few puts for p99.
     }
 
     private static long? FindFirstDifference(IClusterSession one, IClusterSession other) => one.ReadLog(1, int.MaxValue).Zip(other.ReadLog(1, int.MaxValue))

@@ -1,4 +1,5 @@
-// Checks the plotted statistics against a naive reference implementation.
+// Checks the plotted statistics against the checker and the stored data.
+using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Projections.Series;
 using DynamoKv.Tests.Simulation;
@@ -9,7 +10,7 @@ public sealed class RunFactsTests
 {
     [Slow]
     [Fact]
-    public void Stale_read_detection_matches_a_naive_scan_of_the_log()
+    public void Stale_read_detection_matches_the_staleness_checker()
     {
         var stale = 0;
         for (var seed = 1UL; seed <= 12; seed++)
@@ -17,9 +18,10 @@ public sealed class RunFactsTests
             using var run = SimulationTestHelpers.StartRun(SwarmScenario.Create(seed));
             run.RunUntil(SwarmScenario.End);
             var facts = new RunFacts(VersionMode.Dotted).Add(run.Log);
+            var expected = HistoryReader.Read(run.Log).StaleReads.Stale.Select(one => one.Read.Operation).ToHashSet();
             foreach (var fact in facts.Operations.Where(fact => fact.IsStale is not null))
             {
-                Assert.True(IsStale(run.Log, fact) == fact.IsStale, $"seed {seed}, {fact.Operation}");
+                Assert.True(expected.Contains($"{fact.Operation}") == fact.IsStale, $"seed {seed}, {fact}");
                 stale += fact.IsStale == true ? 1 : 0;
             }
         }
@@ -40,16 +42,5 @@ public sealed class RunFactsTests
             gauges.Divergent);
         Assert.Equal(keys.Count(key => snapshot.Nodes.Values.Any(node => node.Rows.GetValueOrDefault(key)?.Count > 1)), gauges.WithSiblings);
         Assert.Equal(snapshot.Nodes.Values.Sum(node => node.HintCount), gauges.Hints);
-    }
-
-    private static bool IsStale(IReadOnlyList<LogEntry> log, OperationFact fact)
-    {
-        var read = log.Select(entry => entry.What).OfType<TraceEvent.ClientAnswered>().Select(answered => answered.Response)
-            .OfType<ClientResponse.Read>().Single(answer => answer.Operation == fact.Operation);
-        var key = log.Select(entry => entry.What).OfType<TraceEvent.RequestEntered>().First(entered => entered.Request.Operation == fact.Operation).Request.Key;
-        var keys = log.Select(entry => entry.What).OfType<TraceEvent.RequestEntered>().ToDictionary(entered => entered.Request.Operation, entered => entered.Request.Key);
-        return log.TakeWhile(entry => entry.At <= fact.EnteredAt).Select(entry => entry.What).OfType<TraceEvent.ClientAnswered>().Select(answered => answered.Response)
-            .OfType<ClientResponse.Stored>().Where(stored => stored.NewVersion is not null && keys.GetValueOrDefault(stored.Operation) == key)
-            .Any(stored => !read.Versions.Context.Covers(stored.Dot) && !(stored.NewVersion!.IsTombstone && read.Versions.IsEmpty));
     }
 }

@@ -1,6 +1,5 @@
 using DynamoKv.Engine.Checking;
 using DynamoKv.Engine.Checking.Histories;
-using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.RunRecords;

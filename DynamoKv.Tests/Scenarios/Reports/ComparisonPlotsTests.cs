@@ -39,7 +39,8 @@ public sealed class ComparisonPlotsTests
     public void Each_point_of_the_99th_percentile_covers_at_least_100_operations(int reads, int points)
     {
         var lines = ComparisonPlots.Of(CreateRun("one", reads), CreateRun("other", reads))[0].Lines;
-        Assert.Equal((60, points), (lines[0].Points.Length, lines[1].Points.Length));
+        Assert.Empty(lines[0].Unknown);
+        Assert.Equal(points, lines[1].Points.Length);
     }
 
     private static PlottedRun CreateRun(string name, int seconds) =>

@@ -39,7 +39,7 @@ internal static class PeriodTable
     private static string FormatValue(MetricDefinition metric, MetricValue value)
     {
         return value.Interval is { } interval
-            ? $"{FormatNumber(value.Value)} ({FormatNumber(interval.Low)} to {FormatNumber(interval.High)})"
+            ? $"{FormatNumber(value.Value)} ({interval.Format(FormatNumber)})"
             : FormatNumber(value.Value);
 
         string FormatNumber(double number) => metric.Unit == MetricUnit.Share

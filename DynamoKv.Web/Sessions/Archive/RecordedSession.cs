@@ -110,7 +110,7 @@ internal sealed class RecordedSession : IManagedRun
     {
         Seed = _storedRun.Seed,
         Verdicts = _storedRun.Verdicts,
-        History = HistoryReader.Read(_events, new HistoryReaderOptions { Mode = Options.VersionMode }),
+        History = HistoryReader.Read(_events, RunEvidence.GetHistoryReaderOptions(Scenario)),
         Faults = FaultWindows,
         Ran = _storedRun.Now.SinceStart,
         Steps = _storedRun.Steps,

@@ -23,9 +23,20 @@ public sealed record RunComparisonSide(
 
     internal static async Task<RunComparisonSide> LoadAsync(IClusterSession session, TimeSlicer timeSlicer, CancellationToken cancellation)
     {
+        var verdicts = await session.CheckAssertionsAsync(null, cancellation);
         var last = session.LastEvent;
         var through = Math.Min(last, session.FirstEvent - 1 + MaxEvents);
-        var reader = new HistoryReader(new HistoryReaderOptions { Mode = session.Options.VersionMode });
+
+        // Only the outcome has the requests that found no running node.
+        if (through == last && session.EvaluateOutcome() is { } outcome)
+        {
+            var metrics = RunFigures.Of(outcome.History);
+            return new RunComparisonSide(session, metrics, outcome.History, verdicts, last, IsTruncated: false);
+        }
+
+        var reader = new HistoryReader(session.Scenario is { } file
+            ? RunEvidence.GetHistoryReaderOptions(file)
+            : new HistoryReaderOptions { Mode = session.Options.VersionMode });
         foreach (var entry in ReadEvents(session, through))
         {
             reader.Take(entry);
@@ -33,7 +44,7 @@ public sealed record RunComparisonSide(
         }
 
         var history = reader.ToHistory();
-        return new RunComparisonSide(session, RunFigures.Of(history), history, await session.CheckAssertionsAsync(null, cancellation), through, through < last);
+        return new RunComparisonSide(session, RunFigures.Of(history), history, verdicts, through, through < last);
     }
 
     private static IEnumerable<LogEntry> ReadEvents(IClusterLog session, long through)

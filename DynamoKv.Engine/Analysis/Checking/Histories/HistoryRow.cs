@@ -43,6 +43,9 @@ public sealed record HistoryRow
     /// <summary>The result of a successful read: the siblings, including tombstones, or the set elements.</summary>
     public ImmutableArray<HistoryValue> Seen { get; init; } = [];
 
+    /// <summary>For a read of a set, the number of live versions that held the elements. Otherwise, null.</summary>
+    internal int? SetVersionCount { get; init; }
+
     /// <summary>The causal context that a read returned or a write supplied, or null if unknown.</summary>
     public VectorClock? Context { get; init; }
 

@@ -26,7 +26,11 @@ internal static class SetOperationConverter
             }
             else if (index < operations.Count && operations[index].Response is ClientResponse.Read read)
             {
-                replaced.Add(rows[index] with { Seen = GetReadElements(read, elementsOf) ?? rows[index].Seen });
+                replaced.Add(rows[index] with
+                {
+                    Seen = GetReadElements(read, elementsOf) ?? rows[index].Seen,
+                    SetVersionCount = rows[index].LiveCount,
+                });
             }
             else
             {

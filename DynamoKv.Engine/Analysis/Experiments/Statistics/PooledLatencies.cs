@@ -8,11 +8,42 @@ namespace DynamoKv.Engine.Experiments.Statistics;
 /// </summary>
 internal sealed class PooledLatencies
 {
+    private const double UpperTailProbability = 0.025;
+
     private readonly Dictionary<long, Bucket> _buckets = []; // Keyed by lower bound, and sorted before use.
     private Bucket[]? _sorted;
     private RatioSums _runs;
 
     public long Total => _runs.Denominator;
+
+    /// <summary>
+    /// Returns the sample size that an upper bound needs, such as 368 for the 99th percentile. In a smaller sample,
+    /// even the maximum is too often below the true percentile.
+    /// </summary>
+    public static int GetSamplesForUpperBound(double share) =>
+        share >= 1 ? 1 : (int)Math.Ceiling(Math.Log(UpperTailProbability) / Math.Log(share));
+
+    /// <summary>Combines different time windows of the same runs. The windows' variances are added.</summary>
+    public static PooledLatencies Combine(IEnumerable<PooledLatencies> windows)
+    {
+        var all = new PooledLatencies();
+        foreach (var window in windows)
+        {
+            foreach (var bucket in window._buckets.Values)
+            {
+                all.Add(bucket);
+            }
+
+            all._runs = all._runs with
+            {
+                Runs = Math.Max(all._runs.Runs, window._runs.Runs),
+                Denominator = all.Total + window.Total,
+                DenominatorSquares = all._runs.DenominatorSquares + window._runs.DenominatorSquares,
+            };
+        }
+
+        return all;
+    }
 
     /// <summary>Adds one run's histogram, in the format of <see cref="TimeCounts.ToNumbers"/>.</summary>
     public void Add(ReadOnlySpan<long> histogram)
@@ -27,11 +58,7 @@ internal sealed class PooledLatencies
         {
             var (longest, count) = (histogram[index - 1], histogram[index]);
             var step = new Step(count, count * ((2 * below) + count), count * total);
-            ref var bucket = ref CollectionsMarshal.GetValueRefOrAddDefault(
-                _buckets, TimeCounts.GetLowerBound(longest), out _);
-            bucket = new Bucket(
-                Math.Max(longest, bucket.Longest), bucket.All + step,
-                longest > bucket.Longest ? step : longest == bucket.Longest ? bucket.OfLongest + step : bucket.OfLongest);
+            Add(new Bucket(longest, step, step));
             below += count;
         }
 
@@ -41,8 +68,13 @@ internal sealed class PooledLatencies
     /// <summary>Returns a quantile in milliseconds, or NaN if there are no latencies.</summary>
     public double GetQuantile(double share) => Total == 0 ? double.NaN : Find(share).Bucket.Longest / 1000.0;
 
+    /// <summary>Like <see cref="GetObservedInterval"/>, but open if there are too few samples for a bound.</summary>
+    public Interval? GetInterval(double share) => GetObservedInterval(share) is not { } interval ? null
+        : Total < GetSamplesForUpperBound(share) ? interval with { High = double.PositiveInfinity }
+        : interval;
+
     /// <inheritdoc cref="TimeCounts.IntervalOf"/>
-    public Interval? GetInterval(double share)
+    public Interval? GetObservedInterval(double share)
     {
         if (_runs.Runs < 2)
         {
@@ -53,8 +85,25 @@ internal sealed class PooledLatencies
         var (bucket, below) = Find(share);
         var (atMost, shorter) = (ToSums(below + bucket.All), ToSums(below + bucket.All - bucket.OfLongest));
         var down = ((double)below.Count / Total) - shorter.GetProportionInterval().Low;
+        if (down < 0)
+        {
+            // The quantile's own bucket holds more latencies than the margin, so measure at the bucket's lower edge.
+            var edge = ToSums(below);
+            down = edge.Value - edge.GetProportionInterval().Low;
+        }
+
         var up = atMost.GetProportionInterval().High - atMost.Value;
         return new Interval(GetQuantile(share - down), GetQuantile(Math.Min(1, share + up)));
+    }
+
+    private void Add(Bucket added)
+    {
+        ref var bucket = ref CollectionsMarshal.GetValueRefOrAddDefault(
+            _buckets, TimeCounts.GetLowerBound(added.Longest), out _);
+        var ofLongest = added.Longest > bucket.Longest ? added.OfLongest
+            : added.Longest == bucket.Longest ? bucket.OfLongest + added.OfLongest
+            : bucket.OfLongest;
+        bucket = new Bucket(Math.Max(added.Longest, bucket.Longest), bucket.All + added.All, ofLongest);
     }
 
     private RatioSums ToSums(Step step) =>

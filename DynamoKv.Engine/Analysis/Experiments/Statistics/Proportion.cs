@@ -47,4 +47,11 @@ public readonly record struct Proportion(long Hits, long Trials)
 public readonly record struct Interval(double Low, double High)
 {
     public bool Contains(double value) => value >= Low && value <= High;
+
+    /// <summary>True if the sample is too small for an upper bound.</summary>
+    internal bool IsOpen => double.IsPositiveInfinity(High);
+
+    /// <summary>Formats the interval as "3 to 5", or as "3 or more" if it is open.</summary>
+    internal string Format(Func<double, string> formatNumber) =>
+        IsOpen ? $"{formatNumber(Low)} or more" : $"{formatNumber(Low)} to {formatNumber(High)}";
 }

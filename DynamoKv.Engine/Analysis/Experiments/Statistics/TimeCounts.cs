@@ -76,7 +76,7 @@ public sealed class TimeCounts
             pool.Add(run.ToNumbers());
         }
 
-        return pool.GetInterval(share);
+        return pool.GetObservedInterval(share);
     }
 
     /// <summary>Serializes the buckets in ascending order as pairs of microseconds and count.</summary>

@@ -6,6 +6,9 @@ namespace DynamoKv.Engine.Experiments.Timelines;
 /// <summary>A pooled value with its 95% confidence interval, which is null if it needs more seeds.</summary>
 internal sealed record MetricValue(double Value, Interval? Interval);
 
+/// <summary>A point of a chart, at a time in seconds. A null value is a gap in the line.</summary>
+internal readonly record struct TimedValue(double Time, MetricValue? Value);
+
 /// <summary>The metrics of one time window, whose bounds are in seconds and averaged over the runs.</summary>
 /// <param name="Period">The period that the window is, or null for an interval.</param>
 /// <param name="Values">The values in the order of <see cref="MetricCatalog.OverTime"/>. Null if there is too little data.</param>
@@ -23,6 +26,17 @@ internal sealed record CellTimeline(
     ImmutableArray<SliceEstimates> Intervals, ImmutableArray<SliceEstimates> Periods, ImmutableArray<TimelineFault> Faults)
 {
     public static CellTimeline Empty { get; } = new([], [], []);
+
+    /// <summary>The pooled <see cref="RunTimeline.SumPeriods"/>, or null if there are no periods.</summary>
+    public SliceEstimates? Total { get; init; }
+
+    /// <summary>The <see cref="PercentileSeries"/> of each percentile.</summary>
+    public Dictionary<MetricDefinition, ImmutableArray<TimedValue>> Percentiles { private get; init; } = [];
+
+    public ImmutableArray<TimedValue> GetChartValues(MetricDefinition metric) =>
+        Percentiles.TryGetValue(metric, out var widened)
+            ? widened
+            : [.. Intervals.Select(slice => new TimedValue(slice.Middle, slice[metric]))];
 
     public SliceEstimates? Find(RunPeriod period) => Periods.FirstOrDefault(slice => slice.Period == period);
 }

@@ -42,6 +42,20 @@ internal static class MetricCatalog
         Window = MetricWindow.SecondHalf,
     };
 
+    public static MetricDefinition UnsuccessfulPerSecond { get; } = CreateRate(
+        "Failed requests", "Operations that failed or have an unknown outcome",
+        slice => slice.Operations - slice.Succeeded);
+
+    public static MetricDefinition FailedPerSecond { get; } = CreateRate(
+        "Failed", "Operations that certainly had no effect",
+        slice => slice.Operations - slice.Succeeded - slice.Unknown);
+
+    public static MetricDefinition UnknownPerSecond { get; } =
+        CreateRate("Unknown outcome", "Operations whose outcome is unknown", slice => slice.Unknown);
+
+    public static MetricDefinition StaleReadsPerSecond { get; } =
+        CreateRate("Stale reads", "Successful reads that were stale", slice => slice.StaleReads);
+
     public static MetricDefinition GetMean { get; } = CreateMeanLatency(isPut: false);
 
     public static MetricDefinition GetP50 { get; } = CreatePercentile(isPut: false, "p50", 0.5);
@@ -208,6 +222,14 @@ internal static class MetricCatalog
 
     /// <summary>Returns the metric that is stored once per run under a name, or null if there is none.</summary>
     public static MetricDefinition? FindByName(string name) => PerRun.FirstOrDefault(metric => metric.Name == name);
+
+    // These rates appear only in the plots of single runs, so they have no columns.
+    private static MetricDefinition CreateRate(string label, string counted, Func<RunSlice, int> count) =>
+        new($"{label} per second", label, MetricUnit.PerSecond)
+        {
+            Description = $"{counted}, per second",
+            Ratio = slice => (count(slice), slice.Until - slice.From),
+        };
 
     private static MetricDefinition CreateMeanLatency(bool isPut)
     {

@@ -44,6 +44,26 @@ internal sealed class MetricDefinition(string name, string label, MetricUnit uni
 
     public MetricUnit Unit => unit;
 
+    /// <summary>The unit on a chart's ticks, or null for a count.</summary>
+    public string? UnitSymbol => Unit switch
+    {
+        MetricUnit.Share => "%",
+        MetricUnit.Milliseconds => "ms",
+        MetricUnit.Seconds => "s",
+        MetricUnit.PerSecond => "/s",
+        _ => null,
+    };
+
+    public string AxisLabel => Unit switch
+    {
+        MetricUnit.Count => Label,
+        MetricUnit.PerSecond => $"{Label} (requests per second)",
+        _ => $"{Label} ({UnitSymbol})",
+    };
+
+    /// <summary>Converts a value to the unit of <see cref="UnitSymbol"/>.</summary>
+    public double ChartScale => Unit == MetricUnit.Share ? 100 : 1;
+
     /// <summary>States what is counted.</summary>
     public required string Description { get; init; }
 
@@ -78,6 +98,7 @@ internal sealed class MetricDefinition(string name, string label, MetricUnit uni
             return slice.GetLatencies(IsForWrites).GetQuantile(quantile);
         }
 
-        return Ratio?.Invoke(slice) is (var numerator, > 0 and var denominator) ? Scale * numerator / denominator : null;
+        var (numerator, denominator) = Ratio?.Invoke(slice) ?? default;
+        return denominator > 0 ? Scale * numerator / denominator : null;
     }
 }

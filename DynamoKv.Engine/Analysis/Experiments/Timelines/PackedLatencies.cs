@@ -8,6 +8,8 @@ namespace DynamoKv.Engine.Experiments.Timelines;
 /// <param name="Buckets">The numbers of <see cref="TimeCounts.ToNumbers"/> as varints, with times as differences.</param>
 internal sealed record PackedLatencies(int Count, long Microseconds, byte[] Buckets)
 {
+    public static PackedLatencies Empty { get; } = new(0, 0, []);
+
     /// <param name="latencies">The latencies in microseconds. The list is sorted in place.</param>
     public static PackedLatencies Create(List<long> latencies)
     {

@@ -34,6 +34,22 @@ internal sealed record RunTimeline(
     public RunTimeline WithoutSamples() => new(
         [.. Intervals.Select(slice => slice with { Samples = 0 })], [.. Periods.Select(slice => slice with { Samples = 0 })],
         Faults);
+
+    /// <summary>Adds up the operations and cluster samples, but not latencies or reads. Null without periods.</summary>
+    public RunSlice? SumPeriods() => Periods.IsEmpty ? null : new(
+        Periods[0].From, Periods[^1].Until, PackedLatencies.Empty, PackedLatencies.Empty)
+    {
+        Operations = Periods.Sum(slice => slice.Operations),
+        Succeeded = Periods.Sum(slice => slice.Succeeded),
+        Unknown = Periods.Sum(slice => slice.Unknown),
+        Attempts = Periods.Sum(slice => slice.Attempts),
+        Completed = Periods.Sum(slice => slice.Completed),
+        Samples = Periods.Sum(slice => slice.Samples),
+        Hints = Periods.Sum(slice => slice.Hints),
+        DivergentKeys = Periods.Sum(slice => slice.DivergentKeys),
+        ReadRequests = Periods.Aggregate(default(RequestCounts), (sum, slice) => sum + slice.ReadRequests),
+        WriteRequests = Periods.Aggregate(default(RequestCounts), (sum, slice) => sum + slice.WriteRequests),
+    };
 }
 
 /// <summary>The counts of one time window of one run. The window's bounds are in microseconds.</summary>
@@ -47,6 +63,10 @@ internal sealed record RunSlice(long From, long Until, PackedLatencies Gets, Pac
     public int Operations { get; init; }
 
     public int Succeeded { get; init; }
+
+    /// <summary>The operations whose outcome is unknown.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Unknown { get; init; }
 
     /// <summary>The gets among <see cref="Operations"/>. Empty if an older version stored the run.</summary>
     public RequestCounts ReadRequests { get; init; }

@@ -9,14 +9,27 @@ internal sealed class SlicePool
     private readonly PooledLatencies _gets = new();
     private readonly PooledLatencies _puts = new();
     private RunPeriod? _period;
-    private int _runs;
     private bool _lacksRequestCounts; // True if an older version stored any of the runs.
     private long _operations;
     private Int128 _fromSum, _untilSum;
 
+    public int Runs { get; private set; }
+
+    /// <summary>The middle of the window, in seconds. At least one run must have been added.</summary>
+    public double Middle => (From + Until) / 2;
+
+    private double From => (double)(_fromSum / Runs) / 1e6;
+
+    private double Until => (double)(_untilSum / Runs) / 1e6;
+
+    public PooledLatencies GetLatencies(bool isPut) => isPut ? _puts : _gets;
+
+    /// <summary>Returns the numerator of a ratio, summed over the runs.</summary>
+    public long GetCount(MetricDefinition metric) => _ratios[MetricCatalog.OverTime.IndexOf(metric)].Numerator;
+
     public void Add(RunSlice slice)
     {
-        (_period, _runs, _operations) = (slice.Period, _runs + 1, _operations + slice.Operations);
+        (_period, Runs, _operations) = (slice.Period, Runs + 1, _operations + slice.Operations);
         (_fromSum, _untilSum) = (_fromSum + slice.From, _untilSum + slice.Until);
         _lacksRequestCounts |= slice.ReadRequests.Total + slice.WriteRequests.Total < slice.Operations;
         _gets.Add(slice.Gets.ToNumbers());
@@ -32,12 +45,12 @@ internal sealed class SlicePool
 
     /// <summary>Estimates every metric. At least one run must have been added.</summary>
     public SliceEstimates Estimate() => new(
-        _period, (double)(_fromSum / _runs) / 1e6, (double)(_untilSum / _runs) / 1e6, _runs, _operations,
+        _period, From, Until, Runs, _operations,
         [.. MetricCatalog.OverTime.Select((metric, index) => metric.Quantile is { } quantile
-            ? EstimatePercentile(metric.IsForWrites ? _puts : _gets, quantile)
+            ? EstimatePercentile(GetLatencies(metric.IsForWrites), quantile)
             : EstimateRatio(metric, _ratios[index]))]);
 
-    private static MetricValue? EstimatePercentile(PooledLatencies latencies, double share) =>
+    public static MetricValue? EstimatePercentile(PooledLatencies latencies, double share) =>
         latencies.Total < TimeCounts.NeededFor(share) ? null : new(latencies.GetQuantile(share), latencies.GetInterval(share));
 
     private MetricValue? EstimateRatio(MetricDefinition metric, RatioSums sums)

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Checking.Histories;
-using DynamoKv.Engine.Checking.Histories.Service;
 
 namespace DynamoKv.Engine.Experiments.Timelines;
 
@@ -35,6 +34,40 @@ internal static class TimelineRecorder
         return periods.ToSlices([]);
     }
 
+    /// <summary>Returns the intervals between consecutive bounds. The last interval includes its end.</summary>
+    public static ImmutableArray<RunSlice> RecordIntervals(History history, long[] bounds)
+    {
+        var intervals = CreateIntervals(bounds);
+        Count(history, intervals);
+        return intervals.ToSlices([]);
+    }
+
+    /// <summary>Records the intervals of a run that is still in progress, and therefore has no history yet.</summary>
+    public static ImmutableArray<RunSlice> RecordIntervals(
+        IEnumerable<MeasuredOperation> operations, IEnumerable<(Instant At, bool IsStale)> reads, long[] bounds)
+    {
+        var intervals = CreateIntervals(bounds);
+        foreach (var operation in operations)
+        {
+            intervals.AddOperation(operation);
+        }
+
+        foreach (var (at, isStale) in reads)
+        {
+            var window = intervals.Find(at);
+            window?.AddRead(versions: 0);
+            if (isStale)
+            {
+                window?.AddStaleRead();
+            }
+        }
+
+        return intervals.ToSlices([]);
+    }
+
+    private static WindowSequence CreateIntervals(long[] bounds) =>
+        new(bounds.Zip(bounds.Skip(1), (from, until) => new Window(from, until, null)), includesEnd: true);
+
     private static WindowSequence CreateIntervals(TimelineGrid grid) => new(
         Enumerable.Range(0, grid.Count).Select(index => new Window(index * grid.Width, grid.GetEnd(index), null)));
 
@@ -52,13 +85,10 @@ internal static class TimelineRecorder
     {
         foreach (var operation in history.Operations)
         {
+            var measured = MeasuredOperation.FromHistory(operation);
             foreach (var windows in sequences)
             {
-                windows.Find(operation.IntendedAt)?.AddOperation(operation);
-                if (operation.DoneBy?.Returned is { } end)
-                {
-                    windows.Find(end)?.AddCompletion();
-                }
+                windows.AddOperation(measured);
             }
         }
 
@@ -81,17 +111,31 @@ internal static class TimelineRecorder
     }
 
     /// <summary>Consecutive time windows, without the empty ones.</summary>
-    private sealed class WindowSequence(IEnumerable<Window> windows)
+    private sealed class WindowSequence(IEnumerable<Window> windows, bool includesEnd = false)
     {
         private readonly Window[] _windows = [.. windows.Where(window => window.Until > window.From)];
         private int _current; // Times arrive almost in order, so the search continues from the last result.
 
+        public void AddOperation(in MeasuredOperation operation)
+        {
+            Find(operation.ScheduledAt)?.AddOperation(operation);
+            if (operation.SucceededAt is { } end)
+            {
+                Find(end)?.AddCompletion();
+            }
+        }
+
         public Window? Find(Instant time)
         {
             var at = time.Microseconds;
-            if (_windows.Length == 0 || at < _windows[0].From || at >= _windows[^1].Until)
+            if (_windows.Length == 0 || at < _windows[0].From)
             {
                 return null;
+            }
+
+            if (at >= _windows[^1].Until)
+            {
+                return includesEnd && at == _windows[^1].Until ? _windows[^1] : null;
             }
 
             while (at < _windows[_current].From)
@@ -115,7 +159,7 @@ internal static class TimelineRecorder
     {
         private readonly List<long> _gets = [];
         private readonly List<long> _puts = [];
-        private int _operations, _succeeded, _attempts, _completed;
+        private int _operations, _succeeded, _unknown, _attempts, _completed;
         private int _reads, _staleReads, _readsWithValue, _readsWithOneVersion;
         private RequestCounts _readRequests, _writeRequests;
 
@@ -127,13 +171,14 @@ internal static class TimelineRecorder
 
         public void AddStaleRead() => _staleReads++;
 
-        public void AddOperation(HistoryIntent operation)
+        public void AddOperation(in MeasuredOperation operation)
         {
             _operations++;
-            _attempts += operation.Attempts.Length;
+            _attempts += operation.Attempts;
+            _unknown += operation.IsUnknown ? 1 : 0;
             ref var requests = ref operation.Kind == HistoryKind.Read ? ref _readRequests : ref _writeRequests;
-            requests = requests.Add(operation.DoneBy is null ? operation.Attempts[^1].FailureCause : null);
-            if (operation.Wait is { } wait)
+            requests = requests.Add(operation.SucceededAt is null ? operation.FailureCause : null);
+            if (operation.SucceededAt is { } end)
             {
                 _succeeded++;
                 var latencies = operation.Kind switch
@@ -142,7 +187,7 @@ internal static class TimelineRecorder
                     HistoryKind.Write or HistoryKind.Add => _puts,
                     _ => null,
                 };
-                latencies?.Add(wait.Ticks / TimeSpan.TicksPerMicrosecond);
+                latencies?.Add(end.Microseconds - operation.ScheduledAt.Microseconds);
             }
         }
 
@@ -163,6 +208,7 @@ internal static class TimelineRecorder
                 Period = period,
                 Operations = _operations,
                 Succeeded = _succeeded,
+                Unknown = _unknown,
                 ReadRequests = _readRequests,
                 WriteRequests = _writeRequests,
                 Attempts = _attempts,

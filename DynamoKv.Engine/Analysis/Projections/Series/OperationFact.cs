@@ -1,4 +1,6 @@
 // The operation results and fault intervals shown in time-series plots.
+using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Projections.Series;
 
@@ -23,14 +25,27 @@ public sealed record OperationFact(OperationId Operation, OperationKind Kind, In
     internal Quorum? Quorum { get; init; }
 
     /// <summary>The client's view of the request, or null if the log has no events from the client.</summary>
-    internal ClientTiming? Timing { get; init; }
+    internal TrackedAttempt? AtClient { get; init; }
 
-    /// <summary>
-    /// The latency of a successful request, or null for any other. It is measured at the client if there is a
-    /// <see cref="Timing"/>, and otherwise at the node that received the request.
-    /// </summary>
-    internal TimeSpan? Latency =>
-        Timing is not null ? Timing.Latency : State == OperationState.Succeeded ? AnsweredAt - EnteredAt : null;
+    /// <summary>The number of the event at which the request reached a node.</summary>
+    internal long EnteredLine { get; init; }
+
+    /// <summary>When the client sent the request or, if that is unknown, when the request reached a node.</summary>
+    internal LogPosition Start => AtClient?.Sent ?? new LogPosition(EnteredAt, EnteredLine);
+
+    /// <summary>The latency of a successful request, or null for any other.</summary>
+    internal TimeSpan? Latency => State == OperationState.Succeeded ? AnsweredAt - EnteredAt : null;
+
+    internal MeasuredOperation ToMeasured()
+    {
+        var kind = Kind switch
+        {
+            OperationKind.Get => HistoryKind.Read,
+            OperationKind.Delete => HistoryKind.Delete,
+            _ => HistoryKind.Write,
+        };
+        return new MeasuredOperation(kind, EnteredAt, EnteredAt + Latency, State == OperationState.Unknown);
+    }
 }
 
 /// <summary>An interval during which a fault was active or a node was down or paused.</summary>

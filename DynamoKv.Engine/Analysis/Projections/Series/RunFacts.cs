@@ -13,10 +13,17 @@ public sealed class RunFacts(VersionMode mode)
     private readonly StaleReadDetector _staleReadDetector = new(mode);
     private readonly FaultWindowTracker _faultTracker = new();
     private readonly TraceGapTracker _gapTracker = new();
-    private readonly ClientTimer _clientTimer = new();
+    private readonly ClientOperationTracker _clients = new(MaxOperations);
 
     /// <summary>The retained operations, in arrival order.</summary>
     public IReadOnlyList<OperationFact> Operations => _operations;
+
+    /// <summary>The operations as metrics count them: once each, including retries and a preceding read.</summary>
+    internal IEnumerable<OperationFact> LogicalOperations =>
+        _operations.Where(fact => fact.AtClient is null).Concat(_clients.Operations);
+
+    /// <summary>True if the keys hold sets, whose reads are not checked for staleness.</summary>
+    internal bool HasSets { get; init; }
 
     /// <summary>The number of older operations that were discarded.</summary>
     public long Forgotten { get; private set; }
@@ -68,16 +75,22 @@ public sealed class RunFacts(VersionMode mode)
         switch (entry.What)
         {
             case TraceEvent.RequestEntered entered:
-                RecordRequest(entered.Request, entry.HappenedAt);
+                RecordRequest(entered.Request, LogPosition.Of(entry));
                 break;
             case TraceEvent.Coordinating coordinating:
                 UpdateOperation(coordinating.Operation, fact => fact with { Coordinator = entry.Node });
                 break;
             case TraceEvent.ClientAnswered answered:
-                RecordResponse(answered.Response, entry.HappenedAt);
+                RecordResponse(answered.Response, LogPosition.Of(entry));
                 break;
             case WorldEvent.OfClient clientEvent:
-                _clientTimer.Add(clientEvent, entry.HappenedAt);
+                _clients.Add(clientEvent, LogPosition.Of(entry));
+                break;
+            case TraceEvent.VersionsStored { Reason: StoreReason.Coordinated, Operation: { } operation } stored:
+                _staleReadDetector.RecordStored(stored.Key, operation, entry.Node, stored.Versions);
+                break;
+            case TraceEvent.HintKept { Operation: { } operation } hint:
+                _staleReadDetector.RecordStored(hint.Key, operation, entry.Node, hint.Versions);
                 break;
             case WorldEvent.MessageSent sent:
                 Delays.Add(sent, entry.At);
@@ -101,7 +114,7 @@ public sealed class RunFacts(VersionMode mode)
         }
     }
 
-    private void RecordRequest(ClientRequest request, Instant now)
+    private void RecordRequest(ClientRequest request, LogPosition now)
     {
         if (_operations.Count == 2 * MaxOperations)
         {
@@ -109,8 +122,14 @@ public sealed class RunFacts(VersionMode mode)
         }
 
         _pendingOperations[request.Operation] = (_operations.Count, request.Key);
-        var timing = _clientTimer.Find(request.Operation);
-        _operations.Add(new OperationFact(request.Operation, request.Kind, now) { Timing = timing });
+        var attempt = _clients.Find(request.Operation);
+        attempt?.AtNode = OperationState.Running;
+        var fact = new OperationFact(request.Operation, request.Kind, now.Time);
+        _operations.Add(fact with { AtClient = attempt, EnteredLine = now.Number });
+        if (request.Kind != OperationKind.Get)
+        {
+            _staleReadDetector.RecordRequest(request.Key, _operations[^1]);
+        }
     }
 
     private void DiscardOldestOperations()
@@ -138,23 +157,33 @@ public sealed class RunFacts(VersionMode mode)
         }
     }
 
-    private void RecordResponse(ClientResponse response, Instant now)
+    private void RecordResponse(ClientResponse response, LogPosition now)
     {
         if (!_pendingOperations.Remove(response.Operation, out var open))
         {
             return;
         }
 
-        var fact = _operations[open.Index] with { AnsweredAt = now, State = OperationView.StateOf(response) };
-        if (response is ClientResponse.Read read)
+        var fact = _operations[open.Index] with { AnsweredAt = now.Time, State = OperationView.StateOf(response) };
+        fact.AtClient?.AtNode = fact.State;
+        if (fact.Kind != OperationKind.Get)
         {
-            var (isStale, newest) = _staleReadDetector.CheckRead(open.Key, read.Versions, fact.EnteredAt);
+            _staleReadDetector.RecordResponse(open.Key, response, now);
+        }
+        else if (response is ClientResponse.Read read && !HasSets)
+        {
+            var (isStale, newest) = _staleReadDetector.CheckRead(open.Key, read.Versions, fact);
             fact = fact with { IsStale = isStale, Age = fact.EnteredAt - newest, Quorum = GetQuorum(open.Key, read) };
         }
 
-        if (response is ClientResponse.Stored { NewVersion: { } version })
+        if (response is ClientResponse.NothingToDelete && !HasSets)
         {
-            _staleReadDetector.RecordAcknowledgedWrite(open.Key, version, now);
+            // A delete that found no value counts as an empty read.
+            fact = fact with { IsStale = _staleReadDetector.CheckRead(open.Key, SiblingSet.Empty, fact).IsStale };
+        }
+
+        if (response is ClientResponse.Stored { NewVersion: not null })
+        {
             _lastWriteQuorums[open.Key] = response.Replicas.Required;
         }
 

@@ -59,6 +59,6 @@ public sealed record ReportDocument(
         metric.PerSeed.ToImmutableSortedDictionary(one => one.Seed.ToString(System.Globalization.CultureInfo.InvariantCulture), one => one.Value, StringComparer.Ordinal))
     {
         Low = metric.Interval?.Low,
-        High = metric.Interval?.High,
+        High = metric.Interval is { IsOpen: false } closed ? closed.High : null,
     };
 }

@@ -12,6 +12,7 @@ internal sealed class CellPool
     private readonly Dictionary<string, PooledLatencies> _latencies = [];
     private readonly List<SlicePool> _intervals = [];
     private readonly SlicePool?[] _periods = new SlicePool?[(int)RunPeriod.All + 1];
+    private SlicePool? _total;
     private TimelineFault[]? _faults;
     private CellTimeline? _timeline;
     private bool _lacksTimeline;
@@ -30,7 +31,12 @@ internal sealed class CellPool
     /// <summary>The pooled timeline. Empty if an older version stored any of the runs.</summary>
     public CellTimeline Timeline => _timeline ??= _lacksTimeline || _faults is null ? CellTimeline.Empty : new(
         [.. _intervals.Select(pool => pool.Estimate())], [.. _periods.OfType<SlicePool>().Select(pool => pool.Estimate())],
-        [.. _faults]);
+        [.. _faults])
+    {
+        Total = _total?.Estimate(),
+        Percentiles = MetricCatalog.OverTime.Where(metric => metric.Quantile is not null)
+            .ToDictionary(metric => metric, metric => PercentileSeries.Estimate([.. _intervals], metric)),
+    };
 
     /// <summary>Returns the latencies of "get", "put" or a latency assertion.</summary>
     public PooledLatencies GetLatencies(string name) =>
@@ -63,6 +69,11 @@ internal sealed class CellPool
         foreach (var slice in timeline.Periods)
         {
             (_periods[(int)slice.Period!] ??= new SlicePool()).Add(slice);
+        }
+
+        if (timeline.SumPeriods() is { } total)
+        {
+            (_total ??= new SlicePool()).Add(total);
         }
 
         // A random selector gives the same fault another description in each run.

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Statistics;
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Reports;
 
@@ -20,6 +21,24 @@ public static class SweepFigurePlot
     /// <summary>Plots a metric such as "stale_reads". Null if nothing is swept or no cell has the metric.</summary>
     public static Plot? Of(ImmutableArray<SweepCellReport> cells, string figure) => Of(cells, figure, label: null);
 
+    /// <summary>Plots a metric over the whole run, even if the results do not store it once per run.</summary>
+    internal static Plot? Of(ImmutableArray<SweepCellReport> cells, MetricDefinition metric)
+    {
+        return MetricCatalog.PerRun.Contains(metric)
+            ? Of(cells, metric.Word)
+            : Of([.. cells.Select(cell => cell with { Figures = [FromTimeline(cell)] })], metric.Word, metric.Label);
+
+        CellFigure FromTimeline(SweepCellReport cell)
+        {
+            var total = cell.Timeline.Total?[metric];
+            return new CellFigure(metric.Name, total?.Value, "", [])
+            {
+                Interval = total?.Interval,
+                IsShare = metric.Unit == MetricUnit.Share,
+            };
+        }
+    }
+
     internal static Plot? Of(ImmutableArray<SweepCellReport> cells, string figure, string? label)
     {
         if (cells.Length < 2 || cells[0].Values.IsEmpty
@@ -30,7 +49,8 @@ public static class SweepFigurePlot
 
         cells = MoveXAxisParameterFirst(cells);
         var (axis, names) = (SweptAxis.ForParameter(cells, parameterIndex: 0), SweepNames.GetParameterLabels(cells[0].Values));
-        label ??= CellFigure.LabelOf(known.Name);
+        var isSecondHalf = MetricCatalog.FindByName(known.Name)?.Window == MetricWindow.SecondHalf;
+        label ??= CellFigure.LabelOf(known.Name) + (isSecondHalf ? " (second half)" : "");
         var metricName = label.Split(" (")[0];
         var groups = cells.GroupBy(cell => string.Join(", ", cell.Values.Skip(1).Select((one, index) => $"{names[index + 1]} = {one.Value}"))).ToArray();
         var seriesLabels = SweptAxis.ShortenLabels([.. groups.Select(group => group.Key)]);
@@ -48,7 +68,7 @@ public static class SweepFigurePlot
             XRange = axis.Range,
             XPlaces = axis.Ticks,
             IsXLogarithmic = axis.IsLogarithmic,
-            YRange = isLogarithmic ? null : GetYRange([.. lines.SelectMany(line => line.Spreads)], known.IsShare),
+            YRange = isLogarithmic ? null : GetYRange(lines, known.IsShare),
             IsYLogarithmic = isLogarithmic,
             IsStaggered = true,
         };
@@ -65,9 +85,12 @@ public static class SweepFigurePlot
     }
 
     // The y-axis starts at 0 unless all values are high percentages, where the gap to 100% is what matters.
-    private static (double From, double Until) GetYRange(ImmutableArray<Interval> intervals, bool isShare)
+    private static (double From, double Until) GetYRange(ImmutableArray<PlotLine> lines, bool isShare)
     {
-        var (low, high) = (intervals.Min(spread => spread.Low), intervals.Max(spread => spread.High));
+        const double RoomForOpenBound = 1.5;
+        var low = lines.SelectMany(line => line.Spreads).Min(spread => spread.Low);
+        var high = lines.SelectMany(line => line.Spreads.Zip(
+            line.Points, (spread, point) => spread.IsOpen ? point.Y * RoomForOpenBound : spread.High)).Max();
         return (isShare && low > 50 && low < high ? low : 0, high > 0 ? high : 1);
     }
 

@@ -127,7 +127,7 @@ internal static class SweepMetrics
     }
 
     private static string FormatWithInterval(double value, Interval? interval) =>
-        interval is { } ends ? $"{FormatNumber(value)} ({FormatNumber(ends.Low)} to {FormatNumber(ends.High)})" : FormatNumber(value);
+        interval is { } ends ? $"{FormatNumber(value)} ({ends.Format(FormatNumber)})" : FormatNumber(value);
 
     private static string FormatNumber(double value) => value.ToString("0.###", CultureInfo.InvariantCulture);
 }

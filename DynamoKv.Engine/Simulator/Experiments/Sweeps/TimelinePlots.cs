@@ -32,13 +32,7 @@ internal static class TimelinePlots
             Title = $"{metric.Label} over time{(isLatency ? ", for successful requests" : "")}"
                 + (all.Length > MaxLines ? $" (first {MaxLines} cells)" : ""),
             XLabel = "Scenario time (s)",
-            YLabel = metric.Label + metric.Unit switch
-            {
-                MetricUnit.Share => " (%)",
-                MetricUnit.Milliseconds => " (ms)",
-                MetricUnit.PerSecond => " (requests per second)",
-                _ => "",
-            },
+            YLabel = metric.AxisLabel,
             XRange = (0, cells.SelectMany(cell => cell.Timeline.Intervals).Select(slice => slice.Until).DefaultIfEmpty(1).Max()),
             IsYLogarithmic = isLatency && lines.All(line => line.Points.All(point => point.Y > 0)),
             Bands = [.. cells.SelectMany(cell => cell.Timeline.Faults).DistinctBy(fault => (fault.From, fault.Until))
@@ -49,14 +43,14 @@ internal static class TimelinePlots
 
     private static PlotLine CreateLine(SweepCellReport cell, MetricDefinition metric)
     {
-        var (slices, scale) = (cell.Timeline.Intervals, metric.Unit == MetricUnit.Share ? 100 : 1);
+        var (values, scale) = (cell.Timeline.GetChartValues(metric), metric.ChartScale);
         var name = cell.Values.IsEmpty ? metric.Label : cell.Label;
-        return PlotLine.Of(name, [.. slices.Select(slice => (slice.Middle, slice[metric]?.Value * scale))]) with
+        return PlotLine.Of(name, [.. values.Select(point => (point.Time, point.Value?.Value * scale))]) with
         {
             IsDense = true,
             Spreads =
             [
-                .. slices.Select(slice => slice[metric]).OfType<MetricValue>()
+                .. values.Select(point => point.Value).OfType<MetricValue>()
                     .Select(one => one.Interval ?? new Interval(one.Value, one.Value))
                     .Select(interval => new Interval(interval.Low * scale, interval.High * scale)),
             ],

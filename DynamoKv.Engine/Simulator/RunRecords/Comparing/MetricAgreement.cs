@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Statistics;
+using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.RunRecords.Comparing;
 
@@ -20,10 +21,10 @@ internal sealed record MetricAgreement(string Name, string Unit, MetricEstimate?
             runs.Records.Select(run => new Proportion(run.Figures.Stale, run.Figures.Reads)))),
         (Availability, Percent, runs => MetricEstimate.FromShares(runs.Records.Select(run => run.Figures)
             .Select(figures => new Proportion(figures.Done, figures.Done + figures.Failed + figures.Unknown)))),
-        (GetMedian, Milliseconds, runs => EstimateLatency(runs, "get", 0.5)),
-        ("Get latency, p99", Milliseconds, runs => EstimateLatency(runs, "get", 0.99)),
-        (PutMedian, Milliseconds, runs => EstimateLatency(runs, "put", 0.5)),
-        ("Put latency, p99", Milliseconds, runs => EstimateLatency(runs, "put", 0.99)),
+        (GetMedian, Milliseconds, runs => EstimateLatency(runs, MetricCatalog.GetP50)),
+        ("Get latency, p99", Milliseconds, runs => EstimateLatency(runs, MetricCatalog.GetP99)),
+        (PutMedian, Milliseconds, runs => EstimateLatency(runs, MetricCatalog.PutP50)),
+        ("Put latency, p99", Milliseconds, runs => EstimateLatency(runs, MetricCatalog.PutP99)),
         ("Most siblings in a read", "", runs => MetricEstimate.FromValues(
             [.. runs.Records.Select(run => (double)run.Figures.MostSiblings)])),
     ];
@@ -64,7 +65,7 @@ internal sealed record MetricAgreement(string Name, string Unit, MetricEstimate?
         estimate is null ? "no data" : FormatNumber(estimate.Value) + Suffix;
 
     private string Format(MetricEstimate? estimate) => estimate?.Interval is { } interval
-        ? $"{FormatValue(estimate)} ({FormatNumber(interval.Low)} to {FormatNumber(interval.High)})"
+        ? $"{FormatValue(estimate)} ({interval.Format(FormatNumber)})"
         : FormatValue(estimate);
 
     private static string FormatNumber(double value) => value.ToString("0.##", CultureInfo.InvariantCulture);
@@ -72,7 +73,10 @@ internal sealed record MetricAgreement(string Name, string Unit, MetricEstimate?
     private static string FormatSigned(double value, int decimals) =>
         Math.Round(value, decimals).ToString("+0.##;-0.##;0", CultureInfo.InvariantCulture);
 
-    private static MetricEstimate? EstimateLatency(RunSet runs, string operation, double share) =>
-        MetricEstimate.FromLatencies(
-            runs.Records.Select(run => TimeCounts.FromNumbers(run.Waits?.GetValueOrDefault(operation) ?? [])), share);
+    private static MetricEstimate? EstimateLatency(RunSet runs, MetricDefinition metric)
+    {
+        var histograms = runs.Records.Select(run => run.Waits?.GetValueOrDefault(metric.IsForWrites ? "put" : "get"));
+        return MetricEstimate.FromLatencies(
+            histograms.Select(numbers => TimeCounts.FromNumbers(numbers ?? [])), metric.Quantile!.Value);
+    }
 }

@@ -25,9 +25,14 @@ internal sealed record MetricEstimate(double Value, Interval? Interval, int Runs
     {
         TimeCounts[] counted = [.. runs.Where(run => run.Total > 0)];
         var pooled = TimeCounts.Sum(counted);
-        return pooled.Total < TimeCounts.NeededFor(share) ? null : new(
-            pooled.Quantile(share), TimeCounts.IntervalOf(counted, share) ?? FindRankInterval(pooled, share),
-            counted.Length);
+        if (pooled.Total < TimeCounts.NeededFor(share))
+        {
+            return null;
+        }
+
+        var pool = new PooledLatencies();
+        Array.ForEach(counted, run => pool.Add(run.ToNumbers()));
+        return new(pooled.Quantile(share), pool.GetInterval(share) ?? FindRankInterval(pooled, share), counted.Length);
     }
 
     /// <summary>Estimates the mean of a value that each run has once. Returns null if there are no runs.</summary>

@@ -1,25 +1,23 @@
-using DynamoKv.Engine.Checking.Histories;
-using DynamoKv.Engine.Checking.Histories.Registers;
+using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Scenarios.Reports;
 
 /// <summary>Plots two runs for the comparison page, with one plot per metric and one line per run.</summary>
 internal sealed class ComparisonCharts
 {
-    private const int MinBuckets = 5;
-    private const int RequestsPerBucket = 20; // With fewer requests, a rate is mostly noise.
+    private const int MinIntervals = 5;
+    private const int RequestsPerInterval = 20; // With fewer requests, a rate is mostly noise.
 
-    private readonly (PlottedRun Run, HistoryTimeBuckets Buckets)[] _runs;
+    private readonly (PlottedRun Run, MetricLines Lines)[] _runs;
     private readonly Plot _frame;
 
     public ComparisonCharts(PlottedRun left, PlottedRun right)
     {
         var end = ComparisonPlots.Until(left, right);
         PlottedRun[] runs = [left, right];
-        HistoryTimeBuckets[] buckets = [.. runs.Select(run => HistoryTimeBuckets.FromHistoryBefore(end, run.History))];
-        var count = Math.Clamp(
-            buckets.Max(one => one.Rows.Count) / RequestsPerBucket, MinBuckets, HistoryTimeBuckets.MaxBuckets);
-        _runs = [.. runs.Zip(buckets, (run, one) => (run, one with { BucketCount = count }))];
+        var requests = runs.Max(run => run.History.Operations.Count(one => one.IntendedAt.SinceStart < end));
+        var count = Math.Clamp(requests / RequestsPerInterval, MinIntervals, TimelineGrid.MinIntervals);
+        _runs = [.. runs.Select(run => (run, new MetricLines(run.History, end, count)))];
         _frame = new Plot
         {
             Title = "",
@@ -31,22 +29,20 @@ internal sealed class ComparisonCharts
             Bands = [.. ListFaults(runs, end)],
         };
 
-        var successful = PlotRate("Successful requests", HistoryOutcome.Ok);
-        var stale = PlotRate("Stale reads", (run, one) => one.GetRatePerSecond(
-            new Staleness().Measure(run.History).Stale.Select(read => read.Read.Number).ToHashSet()));
+        var (successful, stale) = (CreatePlot(MetricCatalog.SuccessRate), CreatePlot(MetricCatalog.StaleReads));
         Plot[] latencies =
         [
-            PlotLatency("Put latency, p99", HistoryKind.Write, 0.99),
-            PlotLatency("Put latency, median", HistoryKind.Write, 0.5),
-            PlotLatency("Get latency, p99", HistoryKind.Read, 0.99),
-            PlotLatency("Get latency, median", HistoryKind.Read, 0.5),
+            CreatePlot(MetricCatalog.PutP99), CreatePlot(MetricCatalog.PutP50),
+            CreatePlot(MetricCatalog.GetP99), CreatePlot(MetricCatalog.GetP50),
         ];
-        All = [successful, PlotRate("Failed requests", HistoryOutcome.Fail), .. latencies, stale];
-        var latency = latencies.MaxBy(plot => Math.Min(MinBuckets, plot.Lines.Min(line => line.Points.Length)))!;
+        All =
+        [
+            successful, CreatePlot(MetricCatalog.Throughput), CreatePlot(MetricCatalog.UnsuccessfulPerSecond),
+            .. latencies, stale,
+        ];
+        var latency = latencies.MaxBy(plot => Math.Min(MinIntervals, plot.Lines.Min(line => line.Points.Length)))!;
         Initial = [successful, latency, stale];
     }
-
-    private delegate ImmutableArray<(double X, double? Y)> RunMeasure(PlottedRun run, HistoryTimeBuckets buckets);
 
     public ImmutableArray<Plot> All { get; }
 
@@ -65,22 +61,17 @@ internal sealed class ComparisonCharts
             ? names.Key
             : names.Key with { What = $"{names.First()}: {names.Key.What}" };
 
-    private Plot PlotRate(string title, HistoryOutcome outcome) =>
-        PlotRate(title, (_, buckets) => buckets.GetRatePerSecond(outcome));
-
-    private Plot PlotRate(string title, RunMeasure measure) =>
-        CreatePlot(title, measure) with { YLabel = "Requests per second", YUnit = "/s" };
-
-    private Plot PlotLatency(string title, HistoryKind kind, double share)
+    private Plot CreatePlot(MetricDefinition metric)
     {
-        var plot = CreatePlot(title, (_, buckets) => buckets.GetLatencyQuantiles(kind, share));
-        var isPositive = plot.Lines.All(line => line.Points.All(point => point.Y > 0));
-        return plot with { YLabel = "Latency (ms)", YUnit = "ms", IsYLogarithmic = isPositive };
-    }
-
-    private Plot CreatePlot(string title, RunMeasure measure)
-    {
-        var lines = _runs.Select(one => PlotLine.Of(one.Run.Name, measure(one.Run, one.Buckets)));
-        return _frame with { Title = title, Lines = [.. lines.Select(line => line with { IsDense = true })] };
+        PlotLine[] lines = [.. _runs.Select(one => one.Lines.Create(one.Run.Name, metric) with { IsDense = true })];
+        var isPositive = lines.All(line => line.Points.All(point => point.Y > 0));
+        return _frame with
+        {
+            Title = metric.Label,
+            YLabel = metric.AxisLabel,
+            YUnit = metric.UnitSymbol,
+            IsYLogarithmic = metric.Unit == MetricUnit.Milliseconds && isPositive,
+            Lines = [.. lines],
+        };
     }
 }

@@ -1,6 +1,6 @@
 // Plots that overlay two runs on one time axis.
 using DynamoKv.Engine.Checking.Histories;
-using DynamoKv.Engine.Checking.Histories.Registers;
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.Scenarios.Reports;
@@ -20,34 +20,31 @@ public static class ComparisonPlots
         ArgumentNullException.ThrowIfNull(left);
         ArgumentNullException.ThrowIfNull(right);
         var end = Until(left, right);
-        var slots = new[] { left, right }.Select(run => (Run: run, Slots: HistoryTimeBuckets.FromHistoryBefore(end, run.History))).ToArray();
+        var runs = new[] { left, right }.Select(run => (Run: run, Lines: new MetricLines(run.History, end))).ToArray();
         return
         [
             CreatePlot(
                 "Get latency", "Latency (ms)",
-                run =>
-                    [("median", run.Slots.GetLatencyQuantiles(HistoryKind.Read, 0.5)),
-                        ("99th percentile", run.Slots.GetLatencyQuantiles(HistoryKind.Read, 0.99))]),
+                ("median", MetricCatalog.GetP50), ("99th percentile", MetricCatalog.GetP99)),
             CreatePlot(
                 "Put latency", "Latency (ms)",
-                run =>
-                    [("median", run.Slots.GetLatencyQuantiles(HistoryKind.Write, 0.5)),
-                        ("99th percentile", run.Slots.GetLatencyQuantiles(HistoryKind.Write, 0.99))]),
+                ("median", MetricCatalog.PutP50), ("99th percentile", MetricCatalog.PutP99)),
             CreatePlot(
                 "Operations by outcome", "Operations per second",
-                run =>
-                    [("succeeded", run.Slots.GetRatePerSecond(HistoryOutcome.Ok)),
-                        ("failed", run.Slots.GetRatePerSecond(HistoryOutcome.Fail))]),
-            CreatePlot("Reads that missed an acknowledged write", "Stale reads per second", run => [("stale reads", run.Slots.GetRatePerSecond(FindStaleReads(run.Run.History)))]),
+                ("succeeded", MetricCatalog.Throughput), ("failed or unknown", MetricCatalog.UnsuccessfulPerSecond)),
+            CreatePlot(
+                "Reads that missed an acknowledged write", "Stale reads per second",
+                ("stale reads", MetricCatalog.StaleReadsPerSecond)),
         ];
 
-        Plot CreatePlot(string title, string y, Func<(PlottedRun Run, HistoryTimeBuckets Slots), (string What, ImmutableArray<(double X, double? Y)> Values)[]> lines) => new()
+        Plot CreatePlot(string title, string y, params (string Name, MetricDefinition Metric)[] lines) => new()
         {
             Title = title,
             XLabel = "Simulated time (s)",
             YLabel = y,
-            Lines = [.. slots.SelectMany(run => lines(run).Select(line => PlotLine.Of($"{run.Run.Name}: {line.What}", line.Values)))],
-            Bands = [.. slots.SelectMany(run => run.Run.Faults.Where(fault => fault.From.SinceStart < end).Select(fault =>
+            Lines = [.. runs.SelectMany(run =>
+                lines.Select(line => run.Lines.Create($"{run.Run.Name}: {line.Name}", line.Metric)))],
+            Bands = [.. runs.SelectMany(run => run.Run.Faults.Where(fault => fault.From.SinceStart < end).Select(fault =>
                 new PlotBand(
                     $"{run.Run.Name}: {fault.What}",
                     fault.From.SinceStart.TotalSeconds, Math.Min(fault.Until.SinceStart.TotalSeconds, end.TotalSeconds))))],
@@ -63,6 +60,4 @@ public static class ComparisonPlots
         PlottedRun[] both = [left, right];
         return both.Where(run => !run.History.Rows.IsEmpty).Select(run => run.Ran).DefaultIfEmpty(both.Max(run => run.Ran)).Min();
     }
-
-    private static HashSet<int> FindStaleReads(History history) => [.. new Staleness().Measure(history).Stale.Select(stale => stale.Read.Number)];
 }

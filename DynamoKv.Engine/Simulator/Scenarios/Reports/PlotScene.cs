@@ -127,7 +127,7 @@ public sealed record PlotScene
         var marked = line.IsMarksOnly || nonzero.Length * 2 > positions.Length ? positions : nonzero;
         var stride = Math.Max(1, (marked.Length + MaxMarkers - 1) / MaxMarkers);
         var bars = line.Spreads.Zip(line.Points)
-            .Where(pair => x.Holds(pair.Second.X) && y.Holds(pair.First.High))
+            .Where(pair => x.Holds(pair.Second.X) && (pair.First.IsOpen || y.Holds(pair.First.High)))
             .Select(pair => (x.At(pair.Second.X), Math.Max(y.At(pair.First.High), y.To), y.Holds(pair.First.Low)
                 ? Math.Min(y.At(pair.First.Low), y.From)
                 : y.From));

@@ -27,7 +27,7 @@ public sealed record PlotTable(ImmutableArray<string> Head, ImmutableArray<Immut
         string.Join(", ", Enumerable.Range(0, line.Points.Length).Where(index => line.Points[index].X.Equals(x)).Select(index => FormatNumber(line.Points[index].Y) + FormatInterval(line, index)));
 
     private static string FormatInterval(PlotLine line, int index) =>
-        index < line.Spreads.Length ? $" ({FormatNumber(line.Spreads[index].Low)} to {FormatNumber(line.Spreads[index].High)})" : "";
+        index < line.Spreads.Length ? $" ({line.Spreads[index].Format(FormatNumber)})" : "";
 
     private static string FormatNumber(double value) => value.ToString("0.#####", CultureInfo.InvariantCulture);
 }

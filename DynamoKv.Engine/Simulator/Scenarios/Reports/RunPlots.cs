@@ -1,4 +1,4 @@
-using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.Scenarios.Reports;
@@ -8,11 +8,12 @@ namespace DynamoKv.Engine.Scenarios.Reports;
 public static class RunPlots
 {
     /// <summary>Plots median and 99th percentile latency by each operation's intended start time.</summary>
-    public static Plot Latency(RunOutcome outcome) => Latency(outcome, HistoryTimeBuckets.FromHistory(outcome.History, outcome.Ran));
+    public static Plot Latency(RunOutcome outcome) => Latency(outcome, new MetricLines(outcome.History, outcome.Ran));
 
-    public static Plot Throughput(RunOutcome outcome) => Throughput(outcome, HistoryTimeBuckets.FromHistory(outcome.History, outcome.Ran));
+    public static Plot Throughput(RunOutcome outcome) =>
+        Throughput(outcome, new MetricLines(outcome.History, outcome.Ran));
 
-    private static Plot Latency(RunOutcome outcome, HistoryTimeBuckets buckets) => new()
+    private static Plot Latency(RunOutcome outcome, MetricLines lines) => new()
     {
         Title = "Client latency",
         XLabel = "Simulated time (s)",
@@ -21,12 +22,14 @@ public static class RunPlots
         XRange = (0, Math.Max(outcome.Ran.TotalSeconds, 1e-6)),
         Lines =
         [
-            PlotLine.Of("Get, median", buckets.GetLatencyQuantiles(HistoryKind.Read, 0.5)), PlotLine.Of("Get, 99th percentile", buckets.GetLatencyQuantiles(HistoryKind.Read, 0.99)),
-            PlotLine.Of("Put, median", buckets.GetLatencyQuantiles(HistoryKind.Write, 0.5)), PlotLine.Of("Put, 99th percentile", buckets.GetLatencyQuantiles(HistoryKind.Write, 0.99)),
+            lines.Create("Get, median", MetricCatalog.GetP50),
+            lines.Create("Get, 99th percentile", MetricCatalog.GetP99),
+            lines.Create("Put, median", MetricCatalog.PutP50),
+            lines.Create("Put, 99th percentile", MetricCatalog.PutP99),
         ],
     };
 
-    private static Plot Throughput(RunOutcome outcome, HistoryTimeBuckets buckets) => new()
+    private static Plot Throughput(RunOutcome outcome, MetricLines lines) => new()
     {
         Title = "Operations by outcome",
         XLabel = "Simulated time (s)",
@@ -35,8 +38,9 @@ public static class RunPlots
         XRange = (0, Math.Max(outcome.Ran.TotalSeconds, 1e-6)),
         Lines =
         [
-            PlotLine.Of("Succeeded", buckets.GetRatePerSecond(HistoryOutcome.Ok)), PlotLine.Of("Failed", buckets.GetRatePerSecond(HistoryOutcome.Fail)),
-            PlotLine.Of("Unknown outcome", buckets.GetRatePerSecond(HistoryOutcome.Info)),
+            lines.Create("Succeeded", MetricCatalog.Throughput),
+            lines.Create("Failed", MetricCatalog.FailedPerSecond),
+            lines.Create("Unknown outcome", MetricCatalog.UnknownPerSecond),
         ],
     };
 

@@ -71,7 +71,7 @@ internal sealed record RunEvidence
     public static HistoryReaderOptions GetHistoryReaderOptions(ScenarioFile file) =>
         new() { Mode = file.Cluster.Node.VersionMode, ElementsOf = UsesSets(file) ? ClientSet.ElementsOf : null };
 
-    private static bool UsesSets(ScenarioFile file) => file.Workload is { } workload && (workload.Puts == PutMode.AddToSet || workload.Script.Any(step => step.Ask is ScriptAsk.Add));
+    public static bool UsesSets(ScenarioFile file) => file.Workload is { } workload && (workload.Puts == PutMode.AddToSet || workload.Script.Any(step => step.Ask is ScriptAsk.Add));
 
     // A read performed as part of a set addition counts as an add, not as a get.
     private static History MarkSetAddReads(History history, RunSnapshot run)
@@ -119,8 +119,8 @@ internal sealed record RunEvidence
     {
         var row = CreateUnservedRow(run.ClientNames[record.Client], record.Kind, record.Key, record.Invoked, number) with { Intended = record.Intended };
         return record.Element is not { } element ? row
-            : record.Kind == OperationKind.Put ? row with { Kind = HistoryKind.Add, Written = new HistoryValue(element) }
-            : row with { RequestedKind = HistoryKind.Add };
+            : record.Kind == OperationKind.Get ? row with { RequestedKind = HistoryKind.Add }
+            : row with { Kind = HistoryKind.Add, Written = new HistoryValue(element) };
     }
 
     private static List<HistoryRow> CreateFinalReads(History history, FinalState disks, int number, Instant end)

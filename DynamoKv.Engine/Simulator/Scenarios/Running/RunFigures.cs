@@ -83,7 +83,7 @@ public sealed record RunFigures
             Rate = ComputeThroughput(history),
             Reads = stale.Reads,
             Stale = stale.Stale.Length,
-            MostSiblings = history.Rows.Select(row => row.LiveCount).DefaultIfEmpty(0).Max(),
+            MostSiblings = history.Rows.Select(row => row.SetVersionCount ?? row.LiveCount).DefaultIfEmpty(0).Max(),
             GetP50 = GetQuantileIfEnoughSamples(gets, 0.5),
             GetP99 = GetQuantileIfEnoughSamples(gets, 0.99),
             GetP999 = GetQuantileIfEnoughSamples(gets, 0.999),

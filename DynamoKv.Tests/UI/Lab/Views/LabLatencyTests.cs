@@ -27,7 +27,7 @@ public sealed class LabLatencyTests
             .ToLookup(one => one.Kind == HistoryKind.Read, one => one.Wait!.Value.TotalMilliseconds);
 
         var buckets = PlotBucket.Split(new RunFacts(VersionMode.Dotted).Add(run.Log), Instant.Zero, run.Now);
-        var series = new PlotSeries(buckets, [], [], [], TimeUntilFresh: null);
+        var series = new LabPlots(buckets, [], [], [], TimeUntilFresh: null);
 
         Assert.True(waits[true].Max() > 100);
         foreach (var kind in (PlotKind[])[PlotKind.Gets, PlotKind.Puts])

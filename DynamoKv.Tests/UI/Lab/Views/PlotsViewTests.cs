@@ -23,12 +23,12 @@ public sealed class PlotsViewTests : ViewTestBase
             view.Render(with => with.Add(it => it.Context, context with { IsTableView = true }));
             var log = Session.ReadLog(1, (int)cursor);
             var buckets = PlotBucket.Split(new Engine.Projections.Series.RunFacts(Engine.Versioning.VersionMode.Dotted).Add(log), log[0].At, context.Snapshot.Now);
-            Assert.Equal(log.Count(entry => entry.What is TraceEvent.RequestEntered), buckets.Sum(bucket => bucket.Operations.Length));
+            Assert.Equal(log.Count(entry => entry.What is TraceEvent.RequestEntered), buckets.Sum(bucket => bucket.Attempts.Length));
             var rows = view.Find($"[aria-label='{PlotsText.Rate}'] table").QuerySelectorAll("tbody tr");
             Assert.Equal(buckets.Count, rows.Length);
             var counts = rows.Select(row => double.Parse(row.Children[1].TextContent, CultureInfo.InvariantCulture)).ToArray();
             // With few requests, the plot shows a running total instead of a rate.
-            var isCumulative = buckets.Sum(bucket => bucket.Operations.Length) <= PlotSeries.MaxIndividualRequests;
+            var isCumulative = buckets.Sum(bucket => bucket.Operations.Length) <= LabPlots.MaxIndividualRequests;
             Assert.Equal(CountSuccessfulResponses(log), (int)Math.Round(isCumulative ? counts[^1] : counts.Zip(buckets).Sum(pair => pair.First * pair.Second.DurationSeconds)));
         }
     }
@@ -57,8 +57,8 @@ public sealed class PlotsViewTests : ViewTestBase
     public void An_interval_without_reads_leaves_a_gap_in_the_read_latency_line()
     {
         var facts = Enumerable.Range(0, 3).Select(second => new PlotBucket(
-            AtSecond(second), AtSecond(second + 1), second == 1 ? [] : [.. Enumerable.Repeat(CreateReadAt(second), PlotSeries.MaxIndividualRequests)])).ToArray();
-        var plots = new PlotSeries(facts, [], [], [], TimeUntilFresh: null);
+            AtSecond(second), AtSecond(second + 1), second == 1 ? [] : [.. Enumerable.Repeat(CreateReadAt(second), LabPlots.MaxIndividualRequests)])).ToArray();
+        var plots = new LabPlots(facts, [], [], [], TimeUntilFresh: null);
         var gets = plots.BuildPlot(PlotKind.Gets);
         Assert.Equal([PlotsText.Median, PlotsText.Maximum], gets.Lines.Select(line => line.Name));
         Assert.Equal([1.5], gets.Lines[0].Unknown);
@@ -86,7 +86,7 @@ public sealed class PlotsViewTests : ViewTestBase
 
         string RenderNote(PlotBucket[] shown) =>
             BunitContext.Render<StackedCharts>(with => with.Add(
-                    it => it.Plots, [new PlotSeries(shown, [], [], [], TimeUntilFresh: null).BuildPlot(PlotKind.Gets)]))
+                    it => it.Plots, [new LabPlots(shown, [], [], [], TimeUntilFresh: null).BuildPlot(PlotKind.Gets)]))
                 .Find(".chart-note").TextContent.Trim();
     }
 
@@ -94,7 +94,7 @@ public sealed class PlotsViewTests : ViewTestBase
     public void A_fault_that_predates_the_log_is_drawn_from_the_start_of_the_axis()
     {
         Engine.Projections.Series.FaultWindow[] faults = [new("n3 is slow", AtSecond(10), null, 1)];
-        var plots = new PlotSeries([new(AtSecond(50), AtSecond(55), [])], [], [], faults, TimeUntilFresh: null) { TimeOffsetSeconds = 50 };
+        var plots = new LabPlots([new(AtSecond(50), AtSecond(55), [])], [], [], faults, TimeUntilFresh: null) { TimeOffsetSeconds = 50 };
 
         var band = Assert.Single(plots.BuildPlot(PlotKind.Operations).Bands);
 
@@ -109,11 +109,11 @@ public sealed class PlotsViewTests : ViewTestBase
             AtSecond(0), AtSecond(2), [at, at, at with { State = Engine.Projections.OperationState.Unknown }])];
         Assert.Equal(
             "3 requests in 2 s: 2 succeeded, 1 with an unknown outcome.",
-            new PlotSeries(buckets, [], [], [], TimeUntilFresh: null).FormatSummary());
+            new LabPlots(buckets, [], [], [], TimeUntilFresh: null).FormatSummary());
         Assert.Equal(
             "2 requests in 2 s: 2 succeeded. Stale reads: 1 of 2.",
-            new PlotSeries([new(AtSecond(0), AtSecond(2), [at with { IsStale = true }, at with { IsStale = false }])], [], [], [], TimeUntilFresh: null).FormatSummary());
-        Assert.Equal("1 request in 2 s: 1 succeeded.", new PlotSeries([new(AtSecond(0), AtSecond(2), [at])], [], [], [], TimeUntilFresh: null).FormatSummary());
+            new LabPlots([new(AtSecond(0), AtSecond(2), [at with { IsStale = true }, at with { IsStale = false }])], [], [], [], TimeUntilFresh: null).FormatSummary());
+        Assert.Equal("1 request in 2 s: 1 succeeded.", new LabPlots([new(AtSecond(0), AtSecond(2), [at])], [], [], [], TimeUntilFresh: null).FormatSummary());
     }
 
     [Fact]
@@ -122,11 +122,12 @@ public sealed class PlotsViewTests : ViewTestBase
         var (fresh, stale) = (CreateReadAt(0) with { IsStale = false, Age = TimeSpan.FromSeconds(1) }, CreateReadAt(0) with { IsStale = true, Age = TimeSpan.FromSeconds(1) });
         PlotBucket[] buckets = [new(AtSecond(0), AtSecond(1), [fresh, fresh]), new(AtSecond(1), AtSecond(2), [fresh, stale])];
 
-        var series = new PlotSeries(buckets, [], [], [], new Engine.Experiments.Statistics.Sample([0, 500, 900, 2000]));
+        var series = new LabPlots(buckets, [], [], [], new Engine.Experiments.Statistics.Sample([0, 500, 900, 2000]));
         var plot = series.BuildPlot(PlotKind.Staleness);
 
         // A single read is too few for a percentage.
-        Assert.Null((series with { Buckets = [buckets[0] with { Operations = [fresh] }] }).BuildPlot(PlotKind.Staleness).Note);
+        var single = new LabPlots([new(AtSecond(0), AtSecond(1), [fresh])], [], [], [], series.TimeUntilFresh);
+        Assert.Null(single.BuildPlot(PlotKind.Staleness).Note);
         Assert.Equal(TextTemplate.Format(PlotsText.StalenessOverall, 4, 25.0, 4.6, 69.9, 25.0), plot.Note);
     }
 
@@ -138,7 +139,7 @@ public sealed class PlotsViewTests : ViewTestBase
         var before = after with { IsStale = true, Quorum = weak };
         PlotBucket[] buckets = [new(AtSecond(0), AtSecond(1), [before]), new(AtSecond(1), AtSecond(2), [after])];
 
-        var series = new PlotSeries(buckets, [], [], [], new Engine.Experiments.Statistics.Sample([0, 0]))
+        var series = new LabPlots(buckets, [], [], [], new Engine.Experiments.Statistics.Sample([0, 0]))
         {
             TimeUntilFreshByQuorum = new() { [weak] = new Engine.Experiments.Statistics.Sample([0, 2000]) },
         };
@@ -155,7 +156,7 @@ public sealed class PlotsViewTests : ViewTestBase
     {
         PlotBucket[] buckets = [new(AtSecond(0), AtSecond(1), [CreateReadAt(0) with { IsStale = hasStaleRead }])];
 
-        var plots = new PlotSeries(buckets, [], [], [], TimeUntilFresh: null).BuildAllPlots();
+        var plots = new LabPlots(buckets, [], [], [], TimeUntilFresh: null).BuildAllPlots();
 
         Assert.Equal(hasStaleRead ? PlotsText.Staleness : PlotsText.Rate, plots[0].Title);
         Assert.Equal(PlotKinds.All.Length, plots.Length);
@@ -166,7 +167,7 @@ public sealed class PlotsViewTests : ViewTestBase
     {
         AdvanceTicks(100);
         var titles = BunitContext.Render<PlotsView>(with => with.Add(it => it.Context, GetLatestContext())).FindAll(".chart-title").Select(title => title.TextContent).ToArray();
-        var series = new PlotSeries([new(AtSecond(0), AtSecond(1), [])], [], [], [], TimeUntilFresh: null);
+        var series = new LabPlots([new(AtSecond(0), AtSecond(1), [])], [], [], [], TimeUntilFresh: null);
         foreach (var kind in PlotKinds.All)
         {
             var chosen = SelectionSerializer.Parse(SelectionSerializer.Format(new Selection { Plot = kind }), null);
@@ -213,7 +214,7 @@ public sealed class PlotsViewTests : ViewTestBase
         var context = GetLatestContext();
         var facts = new Engine.Projections.Series.RunFacts(Engine.Versioning.VersionMode.Dotted).Add(Session.ReadLog(1, (int)context.Cursor));
         var buckets = PlotBucket.Split(facts, Session.ReadLog(1, 1)[0].At, context.Snapshot.Now);
-        var series = new PlotSeries(buckets, [], [], [], TimeUntilFresh: null);
+        var series = new LabPlots(buckets, [], [], [], TimeUntilFresh: null);
         Plot[] plots = [series.BuildPlot(PlotKind.Gets), series.BuildPlot(PlotKind.Puts)];
         Assert.All(plots, plot =>
         {
@@ -221,7 +222,9 @@ public sealed class PlotsViewTests : ViewTestBase
             Assert.Equal(0, ValueAxis.Of(plot).Ticks[0]);
             Assert.True(Assert.Single(plot.Lines).IsMarksOnly);
         });
-        Assert.Equal(CountSuccessfulResponses(Session.ReadLog(1, (int)context.Cursor)), plots.Sum(plot => plot.Lines[0].Points.Length));
+        var getsAndPuts = Session.ReadLog(1, (int)context.Cursor).Count(entry =>
+            entry.What is TraceEvent.ClientAnswered { Response: ClientResponse.Read or ClientResponse.Written });
+        Assert.Equal(getsAndPuts, plots.Sum(plot => plot.Lines[0].Points.Length));
     }
 
     [Theory]

@@ -66,13 +66,16 @@ internal static class SeriesPainter
 
     private static void PaintMarkers(Drawing series, List<PlacedSample> run, int shape)
     {
-        foreach (var (_, low, high) in run.Where(sample => sample.High != sample.Low))
+        foreach (var (_, low, high, isOpen) in run.Where(sample => sample.High != sample.Low))
         {
-            series.Path($"M{low}L{high}{Cap(low)}{Cap(high)}", "series-bar");
+            series.Path($"M{low}L{high}{Cap(low)}{(isOpen ? Arrowhead(high) : Cap(high))}", "series-bar");
         }
 
         var markers = run.Select(sample => PlotStyle.Of(shape).Marker(sample.At.X, sample.At.Y, MarkerRadius));
         series.Path(string.Join(' ', markers), "series-marker");
+
+        static string Arrowhead(Point tip) =>
+            $"M{tip.Offset(-CapWidth / 2, CapWidth / 2)}L{tip}L{tip.Offset(CapWidth / 2, CapWidth / 2)}";
 
         static string Cap(Point end) => $"M{end.Offset(-CapWidth / 2, 0)}L{end.Offset(CapWidth / 2, 0)}";
     }
@@ -104,7 +107,7 @@ internal static class SeriesPainter
             var (low, high) = number < line.Spreads.Length
                 ? (line.Spreads[number].Low, line.Spreads[number].High)
                 : (point.Y, point.Y);
-            runs[^1].Add(new PlacedSample(Place(point.Y), Place(low), Place(high)));
+            runs[^1].Add(new PlacedSample(Place(point.Y), Place(low), Place(high), double.IsPositiveInfinity(high)));
 
             Point Place(double y) => chart.Place(index, (point.X, double.IsNaN(y) ? point.Y : y), area);
         }
@@ -112,5 +115,5 @@ internal static class SeriesPainter
         return runs.Where(run => run.Count > 0);
     }
 
-    private readonly record struct PlacedSample(Point At, Point Low, Point High);
+    private readonly record struct PlacedSample(Point At, Point Low, Point High, bool IsOpen);
 }

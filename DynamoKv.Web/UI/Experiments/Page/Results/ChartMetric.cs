@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
 
@@ -21,8 +20,6 @@ internal sealed record ChartMetric(MetricDefinition Definition)
     /// <summary>The definition, or null if the metric exists only for a whole run.</summary>
     public MetricDefinition? OverTime => Definition.Window == MetricWindow.Any ? Definition : null;
 
-    public bool IsKnownForWholeRun => SweepExperiment.KnownFigures.Contains(Word);
-
     public bool IsHigherBetter => Definition.IsHigherBetter;
 
     /// <summary>Returns the metrics that a scenario shows, most important first.</summary>
@@ -35,6 +32,11 @@ internal sealed record ChartMetric(MetricDefinition Definition)
     /// <summary>Formats a range without its unit, which is that of the given value. Null if its ends look the same.</summary>
     public string? FormatRange(double low, double high, double value)
     {
+        if (double.IsPositiveInfinity(high))
+        {
+            return $"≥ {FormatNumber(low, value)}";
+        }
+
         // Large percentages are rounded outward to one decimal, so that the range fits its column.
         if (Unit == MetricUnit.Share && low >= 0.1)
         {
@@ -66,6 +68,7 @@ internal sealed record ChartMetric(MetricDefinition Definition)
     {
         MetricUnit.Share => "%",
         MetricUnit.Milliseconds => value >= 999.5 ? " s" : " ms",
+        MetricUnit.Seconds => " s",
         MetricUnit.PerSecond => "/s",
         _ => "",
     };

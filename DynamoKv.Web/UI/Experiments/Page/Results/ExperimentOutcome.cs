@@ -58,7 +58,8 @@ public sealed class ExperimentOutcome
     {
         var (cell, metric) = (Results.Cells[line], Metrics[chart].OverTime!);
         var (index, interval) = cell.Report.Timeline.Intervals.Index().MinBy(one => Math.Abs(one.Item.Middle - time));
-        var pooled = interval[metric]?.Value ?? 0;
+        var pooled = cell.Report.Timeline.GetChartValues(metric).MinBy(point => Math.Abs(point.Time - time))
+            .Value?.Value ?? 0;
 
         // A rare failure is worth watching only in a run that has it.
         var typical = cell.Runs.MinBy(run => run.Run.Timeline!.Intervals.ElementAtOrDefault(index) is { } slice && metric.Measure(slice) is { } value
@@ -74,23 +75,15 @@ public sealed class ExperimentOutcome
         {
             Title = metric.Label,
             XUnit = "s",
-            YUnit = GetUnit(metric),
+            YUnit = metric.Definition.UnitSymbol,
             Lines = [.. plot.Lines.Zip(LineNames, (line, name) => line with { Name = name })],
         };
     }
 
     private Plot PlotAgainstValue(ChartMetric metric)
     {
-        var plot = SweepFigurePlot.Of(Results.Reports, metric.Word)
+        var plot = SweepFigurePlot.Of(Results.Reports, metric.Definition)
             ?? new Plot { Title = "", XLabel = "", YLabel = metric.Label, Lines = [] };
-        return plot with { Title = metric.Label, YUnit = GetUnit(metric), YRange = null };
+        return plot with { Title = metric.Label, YUnit = metric.Definition.UnitSymbol, YRange = null };
     }
-
-    private static string? GetUnit(ChartMetric metric) => metric.Unit switch
-    {
-        MetricUnit.Share => "%",
-        MetricUnit.Milliseconds => "ms",
-        MetricUnit.PerSecond => "/s",
-        _ => null,
-    };
 }

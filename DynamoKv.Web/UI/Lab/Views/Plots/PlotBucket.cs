@@ -1,51 +1,50 @@
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Projections.Series;
 
 namespace DynamoKv.Web.UI.Lab.Views.Plots;
 
-/// <summary>A time interval of a plot and the operations that started in it.</summary>
+/// <summary>A time interval of a plot and the logical operations that were scheduled in it.</summary>
 /// <param name="From">The inclusive start.</param>
 /// <param name="Until">The end, which is exclusive except for the last bucket.</param>
 public sealed record PlotBucket(Instant From, Instant Until, ImmutableArray<OperationFact> Operations)
 {
-    public const int MaxBuckets = 60;
-
-    private static readonly double[] WidthMultipliers = [1, 2, 5];
+    /// <summary>The single requests that started in the interval and reached a node, including retries.</summary>
+    public ImmutableArray<OperationFact> Attempts { get; init; } = Operations;
 
     /// <summary>The midpoint in seconds, where the bucket's data point is drawn.</summary>
     public double MidpointSeconds => (From.SinceStart.TotalSeconds + Until.SinceStart.TotalSeconds) / 2;
 
     public double DurationSeconds => (Until - From).TotalSeconds;
 
-    /// <summary>
-    /// Splits a time range into at most <see cref="MaxBuckets"/> buckets of a round width. A short final bucket is merged
-    /// into the previous bucket, because its rate would be misleading.
-    /// </summary>
     public static IReadOnlyList<PlotBucket> Split(RunFacts facts, Instant from, Instant until)
     {
-        if (until <= from)
+        var bounds = TimelineGrid.GetPlotBounds(from.Microseconds, until.Microseconds);
+        var operations = facts.LogicalOperations.ToLookup(fact => FindBucket(fact.EnteredAt));
+        var attempts = facts.Operations.ToLookup(fact => FindBucket(fact.Start.Time));
+        return [.. bounds.Skip(1).Select((end, index) =>
+            new PlotBucket(new Instant(bounds[index]), new Instant(end), [.. operations[index]])
+            {
+                Attempts = [.. attempts[index]],
+            })];
+
+        int FindBucket(Instant time)
         {
-            return [];
+            var found = Array.BinarySearch(bounds, time.Microseconds);
+            return time == until ? found - 1 : found >= 0 ? found : ~found - 1;
         }
-
-        var width = ChooseWidth(until - from);
-        var first = from.Microseconds / width;
-        var count = (int)((until.Microseconds - 1) / width) - (int)first + 1;
-        var within = facts.Operations.Where(fact => fact.EnteredAt >= from && fact.EnteredAt <= until)
-            .ToLookup(fact => Math.Min((fact.EnteredAt.Microseconds / width) - first, count - 1));
-        var buckets = Enumerable.Range(0, count).Select(index => new PlotBucket(
-            ToInstant(Math.Max(from.Microseconds, (first + index) * width)), ToInstant(Math.Min(until.Microseconds, (first + index + 1) * width)), [.. within[index]])).ToArray();
-        return buckets is [.., _, var before, var last] && (last.Until - last.From).TotalMicroseconds < 0.9 * width
-            ? [.. buckets[..^2], new PlotBucket(before.From, last.Until, [.. before.Operations, .. last.Operations])]
-            : buckets;
     }
 
-    /// <summary>Returns a bucket width in microseconds that is 1, 2 or 5 times a power of ten.</summary>
-    private static long ChooseWidth(TimeSpan length)
+    /// <summary>Measures consecutive buckets. Operations in progress have no outcome yet, and are left out.</summary>
+    internal static ImmutableArray<RunSlice> Record(IReadOnlyList<PlotBucket> buckets)
     {
-        var minWidth = Math.Max(1_000, length.TotalMicroseconds / (MaxBuckets - 1));
-        var power = Math.Pow(10, Math.Floor(Math.Log10(minWidth)));
-        return (long)WidthMultipliers.Append(10).Select(step => step * power).First(step => step >= minWidth * 0.999);
+        var ended = buckets.SelectMany(bucket => bucket.Operations).Where(fact => fact.State != OperationState.Running);
+        var reads = buckets.SelectMany(GetCheckedReads).Select(read => (read.Start.Time, read.IsStale == true));
+        var bounds = buckets.Take(1).Select(bucket => bucket.From).Concat(buckets.Select(bucket => bucket.Until));
+        return TimelineRecorder.RecordIntervals(
+            ended.Select(fact => fact.ToMeasured()), reads, [.. bounds.Select(time => time.Microseconds)]);
     }
 
-    private static Instant ToInstant(long microseconds) => Instant.After(TimeSpan.FromMicroseconds(microseconds));
+    /// <summary>Returns the reads that were checked for staleness and whose response reached the client.</summary>
+    internal static OperationFact[] GetCheckedReads(PlotBucket bucket) =>
+        [.. bucket.Attempts.Where(fact => fact.IsStale is not null && fact.AtClient is not { Received: null })];
 }

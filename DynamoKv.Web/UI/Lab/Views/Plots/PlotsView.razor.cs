@@ -60,7 +60,7 @@ public sealed partial class PlotsView
         _faults = [.. facts.Faults.Where(fault => fault.From <= _window.Until && (fault.Until is not { } end || end >= _window.From))];
         _gaps = [.. facts.Gaps.Where(gap => gap.From <= _window.Until && (gap.Until is not { } end || end >= _window.From))];
         var timeUntilFresh = facts.Delays.AreKnown ? PredictTimeUntilFresh(facts, Context.Session.Options.Quorum) : null;
-        var series = new PlotSeries(buckets, [.. buckets.Select(GetGauges)], [.. Context.Snapshot.Nodes.Keys], _faults, timeUntilFresh)
+        var series = new LabPlots(buckets, [.. buckets.Select(GetGauges)], [.. Context.Snapshot.Nodes.Keys], _faults, timeUntilFresh)
         {
             TimeUntilFreshByQuorum = PredictOtherQuorums(facts),
             Gaps = _gaps,
@@ -81,8 +81,13 @@ public sealed partial class PlotsView
             facts.Forgotten, timeUntilFresh is not null);
     }
 
-    private RunFacts CreateInitialFacts() =>
-        new RunFacts(Context.Session.Options.VersionMode).BeginAfter(Context.Session.SnapshotAt(Context.Session.FirstEvent - 1));
+    private RunFacts CreateInitialFacts()
+    {
+        var session = Context.Session;
+        var hasSets = session.Scenario is { } file && Engine.Scenarios.Running.RunEvidence.UsesSets(file);
+        var facts = new RunFacts(session.Options.VersionMode) { HasSets = hasSets };
+        return facts.BeginAfter(session.SnapshotAt(session.FirstEvent - 1));
+    }
 
     private (Instant From, Instant Until, long First, long Last) GetSelectedWindow(Instant since, Instant now)
     {

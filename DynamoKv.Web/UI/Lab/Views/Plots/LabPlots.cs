@@ -1,7 +1,9 @@
 using DynamoKv.Engine.Experiments.Statistics;
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Projections.Series;
 using DynamoKv.Engine.Scenarios.Reports;
+using static DynamoKv.Web.UI.Lab.Views.Plots.PlotBucket;
 
 namespace DynamoKv.Web.UI.Lab.Views.Plots;
 
@@ -11,13 +13,17 @@ namespace DynamoKv.Web.UI.Lab.Views.Plots;
 /// The bounded staleness model's distribution of the time after a write, in ms, until reads are fresh. Null if no
 /// prediction is available.
 /// </param>
-public sealed record PlotSeries(
+public sealed record LabPlots(
     IReadOnlyList<PlotBucket> Buckets, IReadOnlyList<ClusterGauges> Gauges, IReadOnlyList<NodeId> Nodes, IReadOnlyList<FaultWindow> Faults, Sample? TimeUntilFresh)
 {
     public const int MaxNodeLines = 10;
 
     /// <summary>The maximum number of requests plotted individually. Beyond this, points show aggregates.</summary>
     public const int MaxIndividualRequests = 200;
+
+    private readonly ImmutableArray<RunSlice> _slices = Record(Buckets);
+
+    public IReadOnlyList<PlotBucket> Buckets { get; } = Buckets;
 
     /// <summary>The offset subtracted from all times, in seconds, because real timestamps count from 1970.</summary>
     public double TimeOffsetSeconds { get; init; }
@@ -65,8 +71,8 @@ public sealed record PlotSeries(
         PlotKind.Replicas => AddIncompleteKeysNote(BuildHintPlot()),
         PlotKind.Operations => BuildOutcomePlot(),
         PlotKind.Staleness => BuildStalenessPlot(),
-        PlotKind.Gets => BuildLatencySeries(PlotsText.GetLatency, isGet: true),
-        PlotKind.Puts => BuildLatencySeries(PlotsText.PutLatency, isGet: false),
+        PlotKind.Gets => BuildLatencyPlot(PlotsText.GetLatency, isGet: true),
+        PlotKind.Puts => BuildLatencyPlot(PlotsText.PutLatency, isGet: false),
         PlotKind.Siblings => AddIncompleteKeysNote(BuildSiblingPlot()),
         _ => BuildLoadPlot(),
     };
@@ -113,15 +119,16 @@ public sealed record PlotSeries(
                 HasIncompleteKeys ? PlotsText.LeadObservedDiffer : PlotsText.LeadDiffers, peak, Gauges[^1].Divergent)
             : null;
 
-    private Plot BuildLatencySeries(string title, bool isGet)
+    private Plot BuildLatencyPlot(string title, bool isGet)
     {
         OperationFact[] answered = [.. Buckets.SelectMany(bucket => GetSuccessfulOperations(bucket, isGet))];
         var latencies = new Sample([.. answered.Select(GetLatencyMilliseconds)]);
-        var definition = LatencyDefinition.Describe(answered.Count(fact => fact.Timing is not null), answered.Length);
+        var definition = LatencyDefinition.Describe(answered.Count(fact => fact.AtClient is not null), answered.Length);
         if (answered.Length > MaxIndividualRequests)
         {
-            var median = BuildLatencySeries(PlotsText.Median, isGet, 0.5);
-            return CreatePlot(title, Milliseconds, median, BuildLatencySeries(PlotsText.Maximum, isGet, 1)) with
+            var median = CreateLine(PlotsText.Median, isGet ? MetricCatalog.GetP50 : MetricCatalog.PutP50);
+            var maximum = CreateLine(PlotsText.Maximum, (_, slice) => slice.GetLatencies(!isGet).GetQuantile(1));
+            return CreatePlot(title, Milliseconds, median, maximum) with
             {
                 IsYLogarithmic = median.Points.All(point => point.Y > 0),
                 Note = TextTemplate.Format(PlotsText.LatencyOverall, latencies.Count, latencies.Quantile(0.5), latencies.Quantile(1), FormatOperationsPerPoint(isGet))
@@ -155,30 +162,35 @@ public sealed record PlotSeries(
     private Plot BuildOutcomePlot()
     {
         var areFew = Buckets.Sum(bucket => bucket.Operations.Length) <= MaxIndividualRequests;
-        Func<string, OperationState, PlotLine> line = areFew ? CreateCumulativeLine : CreateRateLine;
-        return CreatePlot(
-            PlotsText.Rate, areFew ? (PlotsText.CumulativeY, null) : (PlotsText.RateY, "/s"),
-            line(PlotsText.Succeeded, OperationState.Succeeded),
-            line(PlotsText.Failed, OperationState.Failed),
-            line(PlotsText.Unknown, OperationState.Unknown));
+        return areFew
+            ? CreatePlot(
+                PlotsText.Rate, (PlotsText.CumulativeY, null),
+                CreateCumulativeLine(PlotsText.Succeeded, MetricCatalog.Throughput),
+                CreateCumulativeLine(PlotsText.Failed, MetricCatalog.FailedPerSecond),
+                CreateCumulativeLine(PlotsText.Unknown, MetricCatalog.UnknownPerSecond))
+            : CreatePlot(
+                PlotsText.Rate, (PlotsText.RateY, "/s"),
+                CreateLine(PlotsText.Succeeded, MetricCatalog.Throughput),
+                CreateLine(PlotsText.Failed, MetricCatalog.FailedPerSecond),
+                CreateLine(PlotsText.Unknown, MetricCatalog.UnknownPerSecond));
     }
 
-    private PlotLine CreateCumulativeLine(string name, OperationState state)
+    private PlotLine CreateCumulativeLine(string name, MetricDefinition rate)
     {
-        var count = 0;
-        return CreateSteppedLine(name, Buckets.Select(bucket => (double)(count += bucket.Operations.Count(fact => fact.State == state))));
+        var count = 0.0;
+        return CreateSteppedLine(name, _slices.Select(slice => count += rate.Ratio!(slice).Numerator));
     }
 
     private Plot BuildStalenessPlot()
     {
-        var measured = CreateLine(PlotsText.Measured, bucket => GetCheckedReads(bucket) is { Length: > 0 } reads ? 100.0 * reads.Count(read => read.IsStale == true) / reads.Length : null);
+        var measured = CreateLine(PlotsText.Measured, MetricCatalog.StaleReads);
         return TimeUntilFresh is null
             ? CreatePlot(PlotsText.Staleness, (PlotsText.StalenessY, "%"), measured)
             : CreatePlot(
                 PlotsText.Staleness, (PlotsText.StalenessY, "%"), measured,
                 CreateLine(
                     PlotsText.Predicted,
-                    bucket => PredictStalePercent(GetCheckedReads(bucket)))) with
+                    (bucket, _) => PredictStalePercent(GetCheckedReads(bucket)))) with
             { Note = FormatOverallStaleness() };
     }
 
@@ -205,7 +217,9 @@ public sealed record PlotSeries(
 
     private Plot BuildLoadPlot() =>
         CreatePlot(PlotsText.Load, (PlotsText.LoadY, "/s"), [.. Nodes.Take(MaxNodeLines).Select(node =>
-            CreateLine(node.Value, bucket => IsNodeTraced(node, bucket) ? bucket.Operations.Count(fact => fact.Coordinator == node) / bucket.DurationSeconds : null))]);
+            CreateLine(node.Value, (bucket, _) => IsNodeTraced(node, bucket)
+                ? bucket.Attempts.Count(fact => fact.Coordinator == node) / bucket.DurationSeconds
+                : null))]);
 
     private Plot CreatePlot(string title, (string Name, string? Unit) y, params ImmutableArray<PlotLine> lines) => new()
     {
@@ -233,22 +247,10 @@ public sealed record PlotSeries(
 
     private bool HasTraceData(PlotBucket bucket) => Gaps.Count == 0 || Nodes.Any(node => IsNodeTraced(node, bucket));
 
-    private PlotLine BuildLatencySeries(string name, bool isGet, double quantile) => CreateLine(name, bucket =>
-    {
-        double[] latencies = [.. GetSuccessfulOperations(bucket, isGet).Select(GetLatencyMilliseconds)];
-        return latencies.Length == 0 ? null : new Sample(latencies).Quantile(quantile);
-    });
-
     private static IEnumerable<OperationFact> GetSuccessfulOperations(PlotBucket bucket, bool isGet) => bucket.Operations
-        .Where(fact => (fact.Kind == OperationKind.Get) == isGet && fact.Latency is not null);
+        .Where(fact => fact.Kind == (isGet ? OperationKind.Get : OperationKind.Put) && fact.Latency is not null);
 
     private static double GetLatencyMilliseconds(OperationFact fact) => fact.Latency!.Value.TotalMilliseconds;
-
-    private PlotLine CreateRateLine(string name, OperationState state) => CreateLine(name, bucket =>
-        HasTraceData(bucket) ? bucket.Operations.Count(fact => fact.State == state) / bucket.DurationSeconds : null);
-
-    private static OperationFact[] GetCheckedReads(PlotBucket bucket) =>
-        [.. bucket.Operations.Where(fact => fact.IsStale is not null)];
 
     // Averages the model's prediction over the ages of the reads. A key that was never written cannot be stale.
     private double? PredictStalePercent(OperationFact[] reads) => reads.Length > 0
@@ -258,10 +260,18 @@ public sealed record PlotSeries(
     private Sample GetModel(OperationFact read) =>
         read.Quorum is { } quorum && TimeUntilFreshByQuorum.TryGetValue(quorum, out var model) ? model : TimeUntilFresh!;
 
-    private PlotLine CreateLine(string name, Func<PlotBucket, double?> value) =>
-        PlotLine.Of(name, [.. Buckets.Select(bucket => (bucket.MidpointSeconds - TimeOffsetSeconds, value(bucket)))])
-        with
-        { IsDense = true };
+    // Without a trace, a rate is unknown rather than zero.
+    private PlotLine CreateLine(string name, MetricDefinition metric) => CreateLine(name, (bucket, slice) =>
+        metric.Unit == MetricUnit.PerSecond && !HasTraceData(bucket)
+            ? null
+            : metric.Measure(slice) * metric.ChartScale);
+
+    private PlotLine CreateLine(string name, Func<PlotBucket, RunSlice, double?> value)
+    {
+        var points = Buckets.Zip(
+            _slices, (bucket, slice) => (bucket.MidpointSeconds - TimeOffsetSeconds, value(bucket, slice)));
+        return PlotLine.Of(name, [.. points]) with { IsDense = true };
+    }
 
     private PlotLine CreateGaugeLine(string name, Func<ClusterGauges, double> value) => CreateSteppedLine(name, Gauges.Select(value));
 
