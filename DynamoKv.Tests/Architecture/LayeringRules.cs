@@ -39,7 +39,8 @@ internal static class LayeringRules
             Layers =
             [
                 ["Engine.Simulation"], ["Engine.Scenarios.Text", "Engine.Experiments"], ["Engine.Scenarios"], ["Engine.Scenarios.Running"], ["Engine.Scenarios.Reports"],
-                ["Engine.Experiments.Plans"], ["Engine.Experiments.Sweeps"], ["Engine.RunRecords"], ["Engine.Hunting"],
+                ["Engine.Experiments.Impact"], ["Engine.Experiments.Plans"], ["Engine.Experiments.Conclusions"],
+                ["Engine.Experiments.Sweeps"], ["Engine.RunRecords"], ["Engine.Hunting"],
                 ["Engine.Experiments.Published", "Engine.Testing"],
             ],
         },

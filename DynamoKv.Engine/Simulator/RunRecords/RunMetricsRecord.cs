@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Experiments.Timelines;
 
@@ -17,4 +18,7 @@ internal sealed record RunMetricsRecord(
 
     /// <inheritdoc cref="SweepRun.Timeline"/>
     public RunTimeline? Timeline { get; init; }
+
+    /// <inheritdoc cref="SweepRun.Impact"/>
+    public RunImpact? Impact { get; init; }
 }

@@ -54,6 +54,7 @@ internal sealed record RunRecord(
         {
             Warnings = run.Warnings,
             Timeline = run.Timeline,
+            Impact = run.Impact,
         },
     };
 
@@ -61,7 +62,7 @@ internal sealed record RunRecord(
     public RunRecord WithoutPooledData() => this with
     {
         Waits = Waits is null ? null : [],
-        Metrics = Metrics?.Timeline is null ? Metrics : Metrics with { Timeline = RunTimeline.Pooled },
+        Metrics = Metrics?.Timeline is null ? Metrics : Metrics with { Timeline = RunTimeline.Pooled, Impact = null },
     };
 
     /// <summary>Returns the run in the form that sweeps aggregate. An older record has only client metrics.</summary>
@@ -74,6 +75,7 @@ internal sealed record RunRecord(
         Quantiles = Metrics?.Quantiles,
         Unreached = Metrics?.Unreached ?? [],
         Timeline = Metrics?.Timeline,
+        Impact = Metrics?.Impact,
         Warnings = [.. Metrics?.Warnings ?? []],
     };
 

@@ -63,6 +63,9 @@ public sealed record ScenarioFile
     /// <summary>The limits on the faults that a hunt generates, or null for the defaults.</summary>
     internal HuntPart? Hunt { get; init; }
 
+    /// <summary>For a cell of a sweep, the period that covers all cells' faults, if it is not the cell's own.</summary>
+    internal FaultPeriod? SharedFaultPeriod { get; init; }
+
     /// <summary>True for "workload.keys.placement: per_seed".</summary>
     internal bool IsPlacedPerSeed => Workload is { Keys.IsPlacedPerSeed: true };
 
@@ -142,6 +145,17 @@ public sealed record ClusterPart
 
     /// <summary>Returns the nodes in a rack, or an empty array if the rack does not exist.</summary>
     public ImmutableArray<NodeId> NodesOf(string rack) => Racks.FirstOrDefault(one => one.Name == rack).Value is { IsDefault: false } nodes ? nodes : [];
+
+    /// <summary>Returns the number of nodes that a selector chooses if all of the initial nodes are up.</summary>
+    internal int CountSelected(NodeSelector selector) => Math.Clamp(selector switch
+    {
+        NodeSelector.All => Nodes.Length,
+        NodeSelector.AllExcept except => Nodes.Length - except.Others.Distinct().Sum(CountSelected),
+        NodeSelector.Several several => several.Parts.Distinct().Sum(CountSelected),
+        NodeSelector.Rack rack => NodesOf(rack.Name).Length,
+        NodeSelector.Random random => random.Count,
+        _ => 1,
+    }, 0, Nodes.Length);
 
     private int GetTokenCount(NodeId node) => Weights.FirstOrDefault(weight => weight.Name == node.Value) is { Name: not null } own ? own.Value : Tokens;
 

@@ -30,8 +30,18 @@ public static class SweepCells
     public static ImmutableArray<SweepCell> Of(ScenarioFile file)
     {
         ArgumentNullException.ThrowIfNull(file);
-        return file.Sweep.IsEmpty ? [new SweepCell([], file)]
-            : [.. TryBuildCells(file).Select(cell => cell.Value ?? throw new FormatException($"Cannot run one of the sweep's cells: {cell.Error}"))];
+        if (file.Sweep.IsEmpty)
+        {
+            return [new SweepCell([], file)];
+        }
+
+        var cells = TryBuildCells(file)
+            .Select(cell => cell.Value ?? throw new FormatException($"Cannot run one of the sweep's cells: {cell.Error}"))
+            .ToList();
+        var shared = cells.Select(cell => FaultPeriod.Plan(cell.File)).Aggregate(FaultPeriod.None, FaultPeriod.Combine);
+        return [.. cells.Select(cell => FaultPeriod.Plan(cell.File) == shared
+            ? cell
+            : cell with { File = cell.File with { SharedFaultPeriod = shared } })];
     }
 
     /// <summary>Validates each parameter's values separately, and then all combinations.</summary>

@@ -198,6 +198,14 @@ public sealed class SimulationRun : IDisposable
     /// <summary>Returns the time when a planned fault ended, or null if the fault has not ended.</summary>
     public Instant? GetFaultEndTime(string fault) => _world.FaultScheduler.GetEndTime(fault);
 
+    /// <summary>The time when the last join or leave was complete, zero if none began, or null during one.</summary>
+    internal Instant? TransfersEndedAt => _world.Membership.TransfersEndedAt switch
+    {
+        0 => Instant.Zero,
+        { } number when number <= Entries.Count => Entries[(int)number - 1].At,
+        _ => null,
+    };
+
     /// <summary>Returns the newest key placement known to any node at the time of an event.</summary>
     public Placement PlacementAt(long eventNumber) => _world.Membership.GetPlacementAt(eventNumber);
 

@@ -52,7 +52,8 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
         await page.GetByLabel(FaultLaneText.FaultStart).FillAsync("soon");
         await page.Keyboard.PressAsync("Enter");
         await Expect(page.Locator(".fault-popover").GetByRole(AriaRole.Alert)).ToContainTextAsync("'soon'");
-        await user.ExpectAnswerAsync("While D is down");
+        await user.ExpectAnswerAsync("during the outage");
+        await Expect(bar).ToContainTextAsync("D crashes");
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
         await page.Keyboard.PressAsync("Escape");
 
@@ -91,7 +92,7 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
             Assert.Equal(await File.ReadAllTextAsync(Path.Combine(folder.Path, name), TestContext.Current.CancellationToken), await user.DownloadAsync(item));
         }
 
-        Assert.Matches(@"(?s)@font-face.*base64.*While C is down", await user.DownloadAsync(ExperimentPageText.ChartsSvg));
+        Assert.Matches(@"(?s)@font-face.*base64.*of writes", await user.DownloadAsync(ExperimentPageText.ChartsSvg));
     });
 
     [Fact]

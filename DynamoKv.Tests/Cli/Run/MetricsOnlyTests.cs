@@ -9,7 +9,10 @@ namespace DynamoKv.Tests.Cli.Run;
 public sealed class MetricsOnlyTests : IDisposable
 {
     private static readonly string[] SharedFiles =
-        ["means.csv", "timeline.csv", "periods.csv", "summary.txt", "quick-timeline-operations_done.svg"];
+    [
+        "means.csv", "timeline.csv", "periods.csv", "impact.csv", "conclusion.txt", "summary.txt",
+        "quick-timeline-operations_done.svg",
+    ];
 
     private readonly TemporaryFolder _folder = new();
 
@@ -55,6 +58,33 @@ public sealed class MetricsOnlyTests : IDisposable
         Assert.All((string[])[.. SharedFiles, "results.jsonl"], name =>
             Assert.Equal([Read("full", name), Read("full", name)], [Read("metrics", name), Read("merged", name)]));
         Assert.Equal(2, Directory.GetDirectories(GetPath("metrics", "runs")).Length);
+    }
+
+    [Fact]
+    public async Task Merged_shards_give_the_same_impact_table_and_conclusion()
+    {
+        var printed = await RunAsync("run", "whole", "--metrics-only");
+        await RunAsync("run", "first", "--metrics-only", "--shard", "1/2");
+        await RunAsync("run", "second", "--metrics-only", "--shard", "2/2");
+
+        string[] merge = ["merge", GetPath("second"), GetPath("first"), "--out", GetPath("merged")];
+        Assert.Equal(0, await CliRunner.RunAsync(merge, TextWriter.Null, TextWriter.Null));
+
+        Assert.All(SharedFiles, name => Assert.Equal(Read("whole", name), Read("merged", name)));
+        Assert.Contains(Read("whole", "conclusion.txt"), printed, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Runs_that_were_stored_without_their_impact_are_not_measured()
+    {
+        await RunAsync("run", "old", "--metrics-only");
+        var older = Read("old", "results.jsonl").Replace("\"impact\":", "\"ignored\":", StringComparison.Ordinal);
+        await File.WriteAllTextAsync(GetPath("old", "results.jsonl"), older, TestContext.Current.CancellationToken);
+
+        var printed = await RunAsync("run", "old", "--metrics-only", "--resume", "--repeat", "3");
+
+        Assert.Matches("out.for = 1s( +not measured){7}", printed);
+        Assert.Matches(",3,+false,+false,+not measured\n$", Read("old", "impact.csv"));
     }
 
     [Theory]

@@ -43,7 +43,7 @@ public sealed class SweepCellRunnerTests
     [Fact]
     public void Load_balance_confidence_interval_is_capped_at_1()
     {
-        Assert.Equal(1, Assert.Single(SweepReportBuilder.BuildCell([], [(1, RunWith(0.9)), (2, RunWith(0.99))]).Figures).Interval!.Value.High);
+        Assert.Equal(1, Assert.Single(SweepReportBuilder.BuildCell(cell: null, [(1, RunWith(0.9)), (2, RunWith(0.99))]).Figures).Interval!.Value.High);
 
         static SweepRun RunWith(double balance) => new(true, new() { [MetricCatalog.LoadBalance.Name] = balance }, [], [], [], []);
     }

@@ -50,7 +50,7 @@ public sealed class MeasurementTests
 
         var run = SweepCellRunner.Run(file, 1, TestContext.Current.CancellationToken);
 
-        var metrics = SweepReportBuilder.BuildCell([], [(1, run)]).Figures[^2..];
+        var metrics = SweepReportBuilder.BuildCell(cell: null, [(1, run)]).Figures[^2..];
         Assert.Equal([SweepMetrics.TooFewSamplesText, "2"], metrics.Select(one => one.Text));
         Assert.Null(metrics[0].Value);
     }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Published;
 using DynamoKv.Engine.Experiments.Sweeps;
@@ -204,6 +205,11 @@ internal sealed class ExperimentBatchRunner(ExperimentArguments arguments, Comma
         var cells = report.Rows.Zip(report.Cells, (row, cell) => (GetTitle(row, cell), cell)).ToList();
         output.Write(PeriodTable.Format("Cell", cells));
         output.Write(AssertionTable.Format("Cell", cells));
+        if (Conclusion.Create(report) is { } conclusion)
+        {
+            output.Write(ImpactReport.Format(conclusion.Table.Rows[0].Cell.File.Name, conclusion));
+        }
+
         foreach (var warning in ModelWarnings.Describe(report.Cells))
         {
             output.WriteLine($"\nWarning: {warning}");

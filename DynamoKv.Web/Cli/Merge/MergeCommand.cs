@@ -165,8 +165,13 @@ internal sealed class MergeCommand : OfflineCommand
         records[record.Key] = GetDetail(record) > GetDetail(known) ? record : known;
     }
 
-    private static int GetDetail(RunRecord record) =>
-        record.Metrics is null ? 0 : record.Metrics.Timeline is null ? 1 : record.Hash.Length == 0 ? 2 : 3;
+    private static int GetDetail(RunRecord record) => record.Metrics switch
+    {
+        null => 0,
+        { Timeline: null } => 1,
+        { Impact: null } => record.Hash.Length == 0 ? 2 : 3,
+        _ => record.Hash.Length == 0 ? 4 : 5,
+    };
 
     private static void CopyRuns(string[] folders, string target)
     {

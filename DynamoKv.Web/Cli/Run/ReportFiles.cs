@@ -10,7 +10,8 @@ internal static class ReportFiles
     public static void Write(string folder, IExperiment experiment, ExperimentReport report)
     {
         var name = experiment.Name;
-        WriteFile(name is "results" or "means" or "timeline" or "periods" ? "-report.csv" : ".csv", ReportText.ToCsv(report));
+        var isReserved = name is "results" or "means" or "timeline" or "periods" or "impact";
+        WriteFile(isReserved ? "-report.csv" : ".csv", ReportText.ToCsv(report));
 
         // A scenario can be a JSON file, and the user's own file may be in this folder.
         var jsonPath = Path.Combine(folder, $"{name}.json");

@@ -229,6 +229,11 @@ internal sealed class ResultsFolder
         AtomicFile.Write(Path.Combine(folder, "timeline.csv"), TimelineTables.FormatIntervals(sweeps.Sweeps));
         AtomicFile.Write(Path.Combine(folder, "periods.csv"), TimelineTables.FormatPeriods(sweeps.Sweeps));
         AtomicFile.Write(Path.Combine(folder, "summary.txt"), RunTable.ToText(records, sweeps));
+        if (sweeps.Conclude() is [_, ..] conclusions)
+        {
+            AtomicFile.Write(Path.Combine(folder, "impact.csv"), ImpactCsv.Format(sweeps.Sweeps));
+            AtomicFile.Write(Path.Combine(folder, "conclusion.txt"), ImpactReport.FormatConclusions(conclusions));
+        }
     }
 
     /// <summary>Moves a scenario's records and run folders to a new subfolder, and returns that subfolder.</summary>

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.RunRecords;
@@ -19,6 +20,15 @@ internal sealed class RunSweeps
     /// <summary>The name and cells of each scenario in <see cref="Reports"/>.</summary>
     public ImmutableArray<(string Scenario, ImmutableArray<SweepCellReport> Cells)> Sweeps =>
         [.. Reports.Select(one => (one.File.Name, one.Report.Cells))];
+
+    /// <summary>The impact table and conclusion of each scenario that has a workload. Real runs have none.</summary>
+    public ImmutableArray<(string Scenario, Conclusion Conclusion)> Conclude() => Records.Any(run => run.Real is not null) ? [] :
+    [
+        .. from one in Reports
+           let conclusion = Conclusion.Create(one.Report)
+           where conclusion is not null
+           select (one.File.Name, conclusion),
+    ];
 
     /// <summary>The column names for the swept parameters of all scenarios.</summary>
     public ImmutableArray<string> Columns { get; }
@@ -69,7 +79,7 @@ internal sealed class RunSweeps
     public SweepCellReport GetCell(IGrouping<(string Scenario, string Cell), RunRecord> runs) =>
         _reportsByCell.GetValueOrDefault(runs.Key)
         ?? SweepReportBuilder.BuildCell(
-            [], [.. runs.Select(run => (run.Seed, run.ToSweepRun()))], _pooled.GetPool(runs.Key.Scenario, runs.Key.Cell));
+            cell: null, [.. runs.Select(run => (run.Seed, run.ToSweepRun()))], _pooled.GetPool(runs.Key.Scenario, runs.Key.Cell));
 
     /// <summary>Returns the display name of a run's cell, or an empty string if nothing is swept.</summary>
     public string GetLabel(RunRecord record) =>

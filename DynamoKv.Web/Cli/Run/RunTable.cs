@@ -85,6 +85,7 @@ internal static class RunTable
             + AssertionTable.Format("Scenario", cells.Select(cell => (cell.Title, cell.Report)))
             + RealRunTable.Format([.. cells.Select(cell => (cell.Title, cell.Runs))])
             + (cells.Any(cell => cell.Runs.Any(run => run.Figures is { Failed: > 0 } or { Unknown: > 0 })) ? LatencyNote : "")
+            + string.Concat(sweeps.Conclude().Select(one => ImpactReport.Format(one.Scenario, one.Conclusion)))
             + string.Concat(sweeps.Sweeps.SelectMany(sweep => ModelWarnings.Describe(sweep.Cells).Select(
                 warning => $"\nWarning: {(sweeps.Sweeps.Length > 1 ? $"{sweep.Scenario}: " : "")}{warning}\n")));
     }

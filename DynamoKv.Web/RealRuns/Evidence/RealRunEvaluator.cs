@@ -58,7 +58,7 @@ internal sealed class RealRunEvaluator
             Verdicts = [.. _run.File.Assertions.Zip(checkedOutcome.Verdicts, screen.Apply)],
         };
         var (figures, metrics) = SweepCellRunner.Measure(outcome, sampler);
-        var warnings = ModelWarnings.Detect(_run.File, outcome.History, backgroundRows: 0);
+        var warnings = ModelWarnings.Detect(_run.File, outcome.History, metrics, backgroundRows: 0);
         var record = RunRecord.FromOutcome(_run.File.Name, cell: "", outcome, figures)
             .WithMetrics(RemoveUnobserved(metrics with { Warnings = warnings }, screen));
         return new RealRunResult(outcome, record, [.. _run.Nodes.Select(node => node.Id)], _log);

@@ -12,7 +12,8 @@ internal readonly record struct PreviewRunKey(string Setup, ulong Seed)
     public static string HashSetup(ScenarioFile cell)
     {
         var setup = cell with { Name = "run", Title = "", Summary = "", Theme = "", Charts = [], Repeat = 1, Seed = 0 };
-        return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(ScenarioWriter.Write(setup))));
+        var text = ScenarioWriter.Write(setup) + cell.SharedFaultPeriod;
+        return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
     }
 }
 
@@ -60,7 +61,7 @@ internal sealed class PreviewRunCache(long maxBytes)
             + run.Waits!.Values.Sum(histogram => ObjectBytes + (histogram.Length * sizeof(long)))
             + run.Verdicts.Sum(verdict => ObjectBytes + (verdict.Sentence.Length * sizeof(char)))
             + timeline.Faults.Sum(fault => ObjectBytes + (fault.What.Length * sizeof(char)))
-            + timeline.Intervals.Concat(timeline.Periods)
+            + timeline.Intervals.Concat(timeline.Periods).Concat(run.Impact?.Periods ?? [])
                 .Sum(slice => ObjectBytes + slice.Gets.Buckets.Length + slice.Puts.Buckets.Length);
     }
 }

@@ -199,6 +199,18 @@ internal static class MetricCatalog
         Window = MetricWindow.WholeRun,
     };
 
+    public static MetricDefinition LostWrites { get; } = new("lost writes", "Lost writes", MetricUnit.Count)
+    {
+        Description = "Number of acknowledged writes that no disk reflects at the end of a run",
+        Window = MetricWindow.WholeRun,
+    };
+
+    public static MetricDefinition InSyncAfter { get; } = new("in sync after, s", "In sync again", MetricUnit.Seconds)
+    {
+        Description = "Time from the end of the last fault until the replicas are in sync and all transfers have ended",
+        Window = MetricWindow.WholeRun,
+    };
+
     /// <summary>The metrics of any time window, in column order. Add new metrics at the end.</summary>
     public static ImmutableArray<MetricDefinition> OverTime { get; } =
     [

@@ -1,4 +1,5 @@
 // The results of one cell of a parameter sweep.
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
@@ -33,6 +34,9 @@ public sealed record SweepCellReport(
     internal string Label => SweepNames.FormatLabel(Values);
 
     internal CellTimeline Timeline { get; init; } = CellTimeline.Empty;
+
+    /// <summary>The cell's row of the impact table, or null if the cell's scenario is unknown.</summary>
+    internal ImpactRow? Impact { get; init; }
 
     /// <summary>The scenario keywords whose absence makes the results of this cell misleading.</summary>
     internal ImmutableArray<string> Warnings { get; init; } = [];

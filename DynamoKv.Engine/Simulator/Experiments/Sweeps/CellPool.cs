@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Timelines;
 
@@ -13,6 +14,7 @@ internal sealed class CellPool
     private readonly List<SlicePool> _intervals = [];
     private readonly SlicePool?[] _periods = new SlicePool?[(int)RunPeriod.All + 1];
     private SlicePool? _total;
+    private readonly ImpactPool _impact = new();
     private TimelineFault[]? _faults;
     private CellTimeline? _timeline;
     private bool _lacksTimeline;
@@ -38,6 +40,9 @@ internal sealed class CellPool
             .ToDictionary(metric => metric, metric => PercentileSeries.Estimate([.. _intervals], metric)),
     };
 
+    /// <inheritdoc cref="ImpactPool.Estimate"/>
+    public CellImpact? EstimateImpact() => _impact.Estimate();
+
     /// <summary>Returns the latencies of "get", "put" or a latency assertion.</summary>
     public PooledLatencies GetLatencies(string name) =>
         _latencies.TryGetValue(name, out var known) ? known : _latencies[name] = new PooledLatencies();
@@ -49,6 +54,7 @@ internal sealed class CellPool
             GetLatencies(name).Add(histogram);
         }
 
+        _impact.Add(run.Impact, run.Timeline);
         _timeline = null;
         if (run.Timeline is not { } timeline)
         {

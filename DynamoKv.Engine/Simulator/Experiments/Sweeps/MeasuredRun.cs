@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
@@ -33,7 +34,8 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
 
         var outcome = _evaluation.Outcome!;
         var (figures, metrics) = SweepCellRunner.Measure(outcome, _sampler);
-        var warnings = ModelWarnings.Detect(runner.File, outcome.History, _sampler.MaxBackgroundRows);
+        metrics = metrics with { Impact = ImpactRecorder.Record(runner.Run, _evaluation.CollectEvidence(), metrics.Timeline!) };
+        var warnings = ModelWarnings.Detect(runner.File, outcome.History, metrics, _sampler.MaxBackgroundRows);
         Result = (outcome, figures, metrics with { Warnings = warnings });
         return false;
     }

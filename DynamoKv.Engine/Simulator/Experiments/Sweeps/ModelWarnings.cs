@@ -16,6 +16,8 @@ internal static class ModelWarnings
     public const string ClientQueues = "workload.clients";
     public const string FreeRecovery = "cluster.service.background";
     public const string SharedPlacement = "workload.keys.placement";
+    public const string MultipliedClients = "workload.put";
+    public const string FreeHotKey = "cluster.service.time";
 
     private const double MaxQueueFactor = 1.5;
 
@@ -23,16 +25,20 @@ internal static class ModelWarnings
     private const double NegligibleShare = 0.002;
     private const double MaxUnchargedShare = 0.05;
     private const double MaxPlacementError = 0.01;
+    private const int MinClientGrowth = 3;
+    private const double MinHotKeyRate = 10;
 
     /// <summary>Returns the warnings whose effect was material in one run.</summary>
     /// <param name="backgroundRows">The largest number of background rows that one node stored.</param>
-    public static ImmutableArray<string> Detect(ScenarioFile file, History history, int backgroundRows) =>
+    public static ImmutableArray<string> Detect(ScenarioFile file, History history, SweepRun run, int backgroundRows) =>
     [
         .. new[]
         {
             DoClientQueuesDominate(file, history) ? ClientQueues : null,
             IsRecoveryFree(file, backgroundRows) ? FreeRecovery : null,
             DoesPlacementMatter(file, history) ? SharedPlacement : null,
+            DoAddedClientsCauseFailures(file, run) ? MultipliedClients : null,
+            run.Impact is not null && IsHotKeyFree(file, history) ? FreeHotKey : null, // Only in simulations.
         }.OfType<string>(),
     ];
 
@@ -47,19 +53,49 @@ internal static class ModelWarnings
     /// <summary>Returns one message per warning, which names the affected cells unless all are affected.</summary>
     public static IEnumerable<string> Describe(ImmutableArray<SweepCellReport> cells) =>
         cells.SelectMany(cell => cell.Warnings, (cell, warning) => (cell, warning)).GroupBy(one => one.warning, one => one.cell)
-            .Select(affected => GetText(affected.Key, affected.Count() == cells.Length ? ""
+            .Select(affected => GetText(affected, affected.Count() == cells.Length ? ""
                 : affected.Count() > 3 ? string.Create(CultureInfo.InvariantCulture, $" in {affected.Count()} cells")
                 : $" with {string.Join(" and with ", affected.Select(cell => cell.Label))}"));
 
-    private static string GetText(string warning, string where) => warning switch
+    private static string GetText(IGrouping<string, SweepCellReport> affected, string where) => affected.Key switch
     {
         ClientQueues => $"Latency{where} includes long waits in the clients' own queues. "
             + "Set 'workload.clients: auto' to measure the cluster instead.",
         FreeRecovery => $"Handoff, repair and transfers{where} stored many rows at no cost. "
             + "Set 'cluster.service.background' to the time per row.",
+        MultipliedClients => $"The automatic clients{where} {DescribeGrowth(affected)}, and their outdated contexts "
+            + "filled a key with siblings. Set 'workload.clients' to a number, or 'workload.put: { modify: replace }'.",
+        FreeHotKey => $"Unlimited capacity{where} hides the cost of a hot key. "
+            + "Set 'cluster.service.time' to the time per request.",
         _ => $"The confidence intervals{where} hold for only one placement of the keys. "
             + "Set 'workload.keys.placement: per_seed' to vary it.",
     };
+
+    private static string DescribeGrowth(IEnumerable<SweepCellReport> cells) =>
+        cells.Max(cell => cell.Impact?.Impact?.Clients) is var (final, initial)
+            ? string.Create(CultureInfo.InvariantCulture, $"grew from {initial:N0} to {final:N0}")
+            : "multiplied";
+
+    // Each client writes with the context of its own last read, which gets older as the clients get more numerous.
+    private static bool DoAddedClientsCauseFailures(ScenarioFile file, SweepRun run) =>
+        file.Workload is { HasAutoClients: true, Puts: PutMode.LastRead }
+        && run.Impact is { } impact && impact.Clients >= impact.InitialClients * MinClientGrowth
+        && run.Timeline!.Periods.Any(slice => slice.WriteRequests.SiblingLimit > 0);
+
+    // A key is hot if it has a quarter of the requests, or a twentieth and five times as many as the average key.
+    private static bool IsHotKeyFree(ScenarioFile file, History history)
+    {
+        if (file is not { Cluster.Service: null, Workload.Clients: > 0 } || history.Rows.IsEmpty)
+        {
+            return false;
+        }
+
+        var requests = history.Keys.Max(key => key.Rows.Length);
+        var share = (double)requests / history.Rows.Length;
+        var isHot = share >= 0.25 || (share >= 0.05 && share * history.Keys.Length >= 5);
+        var hasIdleNodes = file.Cluster.Nodes.Length > file.Cluster.Node.Quorum.N;
+        return isHot && hasIdleNodes && requests >= MinHotKeyRate * file.Until.TotalSeconds;
+    }
 
     private static bool DoClientQueuesDominate(ScenarioFile file, History history)
     {

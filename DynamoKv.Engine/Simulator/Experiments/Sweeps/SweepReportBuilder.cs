@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Reports;
@@ -17,7 +18,7 @@ internal static class SweepReportBuilder
         IEnumerable<string> plottedMetrics, Func<SweepCell, CellPool>? getPool = null)
     {
         ImmutableArray<SweepCellReport> reports =
-            [.. cells.Select(one => BuildCell(one.Cell.Values, one.Runs, getPool?.Invoke(one.Cell)))];
+            [.. cells.Select(one => BuildCell(one.Cell, one.Runs, getPool?.Invoke(one.Cell)))];
         var runs = cells.SelectMany(one => one.Runs.Select(run => (one.Cell.Label, run.Run))).ToArray();
 
         var charts = cells.SelectMany(one => one.Cell.File.Charts).Distinct().ToList();
@@ -42,13 +43,15 @@ internal static class SweepReportBuilder
         };
     }
 
-    public static SweepCellReport BuildCell(
-        ImmutableArray<(string Path, string Value)> values, (ulong Seed, SweepRun Run)[] runs, CellPool? pool = null)
+    /// <param name="cell">The cell that was run, or null if its scenario file is missing.</param>
+    public static SweepCellReport BuildCell(SweepCell? cell, (ulong Seed, SweepRun Run)[] runs, CellPool? pool = null)
     {
         pool ??= CellPool.Create(runs.Select(one => one.Run));
+        var values = cell?.Values ?? [];
         return new(values, runs.Length, runs.Count(one => one.Run.AsExpected == true), SweepMetrics.Aggregate(runs, pool))
         {
             Timeline = pool.Timeline,
+            Impact = cell is null ? null : new ImpactRow(cell, pool.EstimateImpact()),
             Warnings = ModelWarnings.Combine([.. runs.Select(one => one.Run)]),
             IsAsserted = SweepVerdicts.HasAssertions(runs.Select(one => one.Run)),
             TellingSeed = runs.Length == 0

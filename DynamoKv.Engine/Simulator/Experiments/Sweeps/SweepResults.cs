@@ -1,4 +1,5 @@
 // The runs of a sweep that have finished so far, with their pooled metrics.
+using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Scenarios;
 
@@ -7,7 +8,7 @@ namespace DynamoKv.Engine.Experiments.Sweeps;
 /// <summary>One cell's finished runs, in seed order.</summary>
 internal sealed record CellResults(SweepCell Cell, (ulong Seed, SweepRun Run)[] Runs)
 {
-    public SweepCellReport Report { get; } = SweepReportBuilder.BuildCell(Cell.Values, Runs);
+    public SweepCellReport Report { get; } = SweepReportBuilder.BuildCell(Cell, Runs);
 }
 
 /// <summary>The results of every cell of a scenario, in sweep order. A cell may have no runs yet.</summary>
@@ -17,6 +18,8 @@ internal sealed record SweepResults(ScenarioFile File, ImmutableArray<CellResult
     public int Seeds => Cells.Min(cell => cell.Runs.Length);
 
     public ImmutableArray<SweepCellReport> Reports => [.. Cells.Select(cell => cell.Report)];
+
+    public Conclusion Conclude() => new(Reports, isComplete: Seeds >= File.Repeat);
 
     /// <summary>Runs every cell with every seed, on the calling thread.</summary>
     public static SweepResults Run(ScenarioFile file, CancellationToken cancellationToken) => new(file,

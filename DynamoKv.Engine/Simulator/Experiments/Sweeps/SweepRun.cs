@@ -1,6 +1,7 @@
 // The stored result of one run in a sweep, with its faults and verdicts.
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
@@ -35,6 +36,10 @@ public sealed record SweepRun(
     /// <summary>The metrics over time, or null if an older version stored the run.</summary>
     [JsonInclude]
     internal RunTimeline? Timeline { get; init; }
+
+    /// <summary>The harm in the run, or null for a real run and if an older version stored the run.</summary>
+    [JsonInclude]
+    internal RunImpact? Impact { get; init; }
 
     /// <summary>The <see cref="ModelWarnings"/> that apply to this run.</summary>
     [JsonInclude]

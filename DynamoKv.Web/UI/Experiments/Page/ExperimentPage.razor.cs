@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Archive.Experiments;
+using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Library;

@@ -95,6 +95,16 @@ internal sealed class SimulatedMembership
         }
     }
 
+    /// <summary>The event that ended the last transfer of ranges, 0 if none began, or null during one.</summary>
+    public long? TransfersEndedAt
+    {
+        get
+        {
+            var next = _placements.FindLastIndex(known => known.Placement.Next is not null) + 1;
+            return next < _placements.Count ? _placements[next].Event : null;
+        }
+    }
+
     /// <summary>Returns the newest placement that any node knew at the given log event.</summary>
     public Placement GetPlacementAt(long eventNumber) =>
         _placements.FindLast(known => known.Event <= Math.Max(0, eventNumber)).Placement;

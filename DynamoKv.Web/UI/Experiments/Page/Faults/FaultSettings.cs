@@ -19,7 +19,7 @@ internal static class FaultSettings
     {
         string[] targets = [.. file.Cluster.Nodes.Take(MaxListedNodes).Select(node => node.Value), .. file.Cluster.Racks.Select(rack => rack.Name)];
         ExperimentSetting Target(string field, string label) =>
-            new($"faults.{fault.Id}.{field}", label, "all", [.. targets.Select(ScenarioValueFormatter.FormatString)]) { Format = value => value };
+            new($"faults.{fault.Id}.{field}", label, "all", [.. targets.Select(ScenarioValueFormatter.FormatString)]);
 
         ExperimentSetting[] target = fault.What switch
         {
@@ -44,7 +44,6 @@ internal static class FaultSettings
             {
                 Label = FaultLaneText.FaultDurationNoun,
                 Options = [.. new[] { 0.2, 0.5, 1, 1.5 }.Select(factor => ScenarioValueFormatter.FormatDuration(FaultBars.Snap(third * factor, file.Until)))],
-                PhraseTemplate = FaultLaneText.FaultDurationPhrase,
             },
         ];
         return duration.Concat(GetStrengths(fault))
@@ -59,11 +58,10 @@ internal static class FaultSettings
             PlannedAction.Crash =>
             [
                 ExperimentSetting.CreateChoice(
-                    $"{path}.crash.lose", FaultLaneText.Loses, "unsynced", ("memory", FaultLaneText.LosesMemory),
-                    ("unsynced", FaultLaneText.LosesUnsynced), ("disk", FaultLaneText.LosesDisk)) with { PhraseTemplate = FaultLaneText.LosesPhrase },
+                    $"{path}.crash.lose", FaultLaneText.Loses, "unsynced", "memory", "unsynced", "disk"),
             ],
             PlannedAction.SlowNode { Times: not null } =>
-                [new($"{path}.slow.times", FaultLaneText.Slowdown, "1", "2", "10", "50") { LineTemplate = FaultLaneText.SlowdownLine, PhraseTemplate = FaultLaneText.SlowdownPhrase }],
+                [new($"{path}.slow.times", FaultLaneText.Slowdown, "1", "2", "10", "50")],
             PlannedAction.SlowNode => [CreateDelay($"{path}.slow.by")],
             PlannedAction.Link =>
             [
@@ -71,14 +69,10 @@ internal static class FaultSettings
                 CreateDelay($"{path}.link.delay"),
             ],
             PlannedAction.Clock =>
-                [new($"{path}.clock.offset", FaultLaneText.Offset, "0ms", "-5s", "-100ms", "100ms", "5s") { PhraseTemplate = FaultLaneText.OffsetPhrase }],
+                [new($"{path}.clock.offset", FaultLaneText.Offset, "0ms", "-5s", "-100ms", "100ms", "5s")],
             _ => [],
         };
     }
 
-    private static ExperimentSetting CreateDelay(string path) => new(path, FaultLaneText.AddedDelay, "0ms", "0ms", "10ms", "50ms", "200ms")
-    {
-        Format = ValueWords.FormatDistribution,
-        PhraseTemplate = FaultLaneText.DelayPhrase,
-    };
+    private static ExperimentSetting CreateDelay(string path) => new(path, FaultLaneText.AddedDelay, "0ms", "0ms", "10ms", "50ms", "200ms");
 }

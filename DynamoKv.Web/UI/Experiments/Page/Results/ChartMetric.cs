@@ -20,8 +20,6 @@ internal sealed record ChartMetric(MetricDefinition Definition)
     /// <summary>The definition, or null if the metric exists only for a whole run.</summary>
     public MetricDefinition? OverTime => Definition.Window == MetricWindow.Any ? Definition : null;
 
-    public bool IsHigherBetter => Definition.IsHigherBetter;
-
     /// <summary>Returns the metrics that a scenario shows, most important first.</summary>
     public static ImmutableArray<ChartMetric> GetShown(ScenarioFile file) => file.Charts.IsEmpty
         ? Defaults
@@ -45,24 +43,6 @@ internal sealed record ChartMetric(MetricDefinition Definition)
 
         return (FormatNumber(low, value), FormatNumber(high, value)) is var (from, to) && from == to ? null : $"{from}–{to}";
     }
-
-    /// <summary>States a value as a clause, such as "72% of requests succeed".</summary>
-    public string State(string value) => Word switch
-    {
-        "operations_done" => TextTemplate.Format(ResultText.StateSuccess, value),
-        "stale_reads" => TextTemplate.Format(ResultText.StateStale, value),
-        "reads_with_one_version" => TextTemplate.Format(ResultText.StateOneVersion, value),
-        "nodes_out_of_balance" => TextTemplate.Format(ResultText.StateImbalance, value),
-        "pending_hints" => TextTemplate.Format(ResultText.StateHints, value),
-        "divergent_keys" => TextTemplate.Format(ResultText.StateDivergent, value),
-        "attempts_an_operation" => TextTemplate.Format(ResultText.StateAttempts, value),
-        _ => TextTemplate.Format(ResultText.StateValue, Noun, value),
-    };
-
-    /// <summary>The name in the middle of a sentence, such as "p99 put latency".</summary>
-    public string Noun => Label.Split(", ") is [var name, var statistic] && OverTime is not null
-        ? $"{statistic} {name.ToLowerInvariant()}"
-        : char.ToLowerInvariant(Label[0]) + Label[1..];
 
     private string GetUnitText(double value) => Unit switch
     {

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios.Reports;
@@ -13,22 +14,16 @@ public sealed class ExperimentOutcome
         Results = results;
         IsOverTime = ExperimentLines.AreOverTime(results.File) && reports.All(cell => !cell.Timeline.Intervals.IsEmpty);
         Metrics = ChartMetric.GetShown(results.File);
-        LineNames = [.. ExperimentLines.GetNames(results.File, results.Cells.Select(cell => cell.Cell)).Select(names => names.Name)];
+        Conclusion = results.Conclude();
+        LineNames = results.File.Sweep.IsEmpty
+            ? [ResultText.AllRequests]
+            : [.. results.Cells.Select((_, cell) => Conclusion.Names.GetName(cell))];
         Periods = [.. reports.SelectMany(cell => cell.Timeline.Periods).Select(slice => slice.Period!.Value).Distinct().Order()];
         Plots = [.. Metrics.Select(metric => IsOverTime ? PlotOverTime(metric) : PlotAgainstValue(metric))];
         Warnings = [.. ModelWarnings.Describe(reports)];
-        var headline = new ExperimentHeadline(results, Metrics, IsOverTime);
-        Headline = headline.Write();
-        Harmed = !IsOverTime ? [] :
-        [
-            .. from metric in Metrics
-               from period in Periods.Intersect([RunPeriod.During, RunPeriod.After])
-               from line in headline.FindHarmedLines(metric, period)
-               select (metric.Word, period, line),
-        ];
     }
 
-    public string Headline { get; }
+    public string Headline => Conclusion.Text;
 
     /// <summary>True for lines over time, and false for metrics against the swept value.</summary>
     public bool IsOverTime { get; }
@@ -46,8 +41,7 @@ public sealed class ExperimentOutcome
     /// <summary>The periods that any line has, in time order.</summary>
     internal ImmutableArray<RunPeriod> Periods { get; }
 
-    /// <summary>The values that a fault made significantly worse than the others.</summary>
-    internal HashSet<(string Metric, RunPeriod Period, int Line)> Harmed { get; }
+    internal Conclusion Conclusion { get; }
 
     /// <summary>The mean number of requests that a cell's runs have sent.</summary>
     internal long RequestsPerLine =>

@@ -8,8 +8,6 @@ internal static class ExperimentSettings
 {
     public static ExperimentSetting Nodes { get; } = new("cluster.nodes", SetupText.Nodes, "5", "3", "5", "7", "9", "12", "25")
     {
-        Format = ValueWords.FormatNodeCount,
-        LineTemplate = SetupText.NodesLine,
         Compared = ["5", "7", "9"],
     };
 
@@ -20,67 +18,43 @@ internal static class ExperimentSettings
     public static ExperimentSetting W { get; } = CreateQuorum("w", SetupText.W, "2");
 
     public static ExperimentSetting Sloppy { get; } = ExperimentSetting.CreateChoice(
-        "cluster.quorum.sloppy", SetupText.QuorumKind, "true", ("false", SetupText.Strict), ("true", SetupText.Sloppy)) with
-    {
-        PhraseTemplate = SetupText.QuorumPhrase,
-    };
+        "cluster.quorum.sloppy", SetupText.QuorumKind, "true", "false", "true");
 
     public static ExperimentSetting Latency { get; } = new(
         "network.latency", SetupText.Latency, "1ms", "1ms", "{ dist: exponential, mean: 5ms }",
-        "{ dist: exponential, mean: 50ms }", "10ms", "{ dist: lognormal, median: 5ms, sigma: 1 }")
-    {
-        Format = ValueWords.FormatNetwork,
-        PhraseTemplate = SetupText.LatencyPhrase,
-    };
+        "{ dist: exponential, mean: 50ms }", "10ms", "{ dist: lognormal, median: 5ms, sigma: 1 }");
 
-    public static ExperimentSetting Loss { get; } = new("network.loss", SetupText.Loss, "0", "0", "0.01", "0.05", "0.2")
-    {
-        Format = ValueWords.FormatPercent,
-        LineTemplate = SetupText.LossLine,
-    };
+    public static ExperimentSetting Loss { get; } = new("network.loss", SetupText.Loss, "0", "0", "0.01", "0.05", "0.2");
 
     /// <summary>The time per request. An empty value stands for unlimited capacity.</summary>
     public static ExperimentSetting Capacity { get; } = new("cluster.service.time", SetupText.ServiceTime, "", "", "1ms", "2ms", "5ms", "10ms")
     {
-        Format = value => value.Length == 0 ? SetupText.Unlimited : ValueWords.FormatDistribution(value),
-        PhraseTemplate = SetupText.ServiceTimePhrase,
         Compared = ["1ms", "2ms", "5ms"],
     };
 
     public static ExperimentSetting Background { get; } = new(
         "cluster.service.background", SetupText.Background, "0ms", "0ms", "1ms", "2ms", "5ms", "10ms")
     {
-        Format = ValueWords.FormatDistribution,
-        PhraseTemplate = SetupText.BackgroundPhrase,
         Compared = ["0ms", "2ms", "10ms"],
     };
 
-    public static ExperimentSetting Rate { get; } = new("workload.rate.open", SetupText.Rate, "10/s", "50/s", "100/s", "200/s", "400/s", "800/s")
-    {
-        Format = ValueWords.FormatRate,
-        PhraseTemplate = SetupText.RatePhrase,
-    };
+    public static ExperimentSetting Rate { get; } = new("workload.rate.open", SetupText.Rate, "10/s", "50/s", "100/s", "200/s", "400/s", "800/s");
 
     public static ExperimentSetting Mix { get; } = new(
         "workload.mix", SetupText.Mix, "{ get: 0.5, put: 0.5 }", "{ put: 1 }", "{ get: 0.5, put: 0.5 }", "{ get: 0.9, put: 0.1 }",
         "{ get: 0.99, put: 0.01 }")
     {
-        Format = ValueWords.FormatMix,
         AcceptsOther = false,
     };
 
     public static ExperimentSetting KeyCount { get; } = new("workload.keys.count", SetupText.KeyCount, "100", "1", "20", "1000", "100000")
     {
-        Format = ValueWords.FormatCount,
-        LineTemplate = SetupText.KeysLine,
         Compared = ["20", "1000", "100000"],
     };
 
     public static ExperimentSetting Popularity { get; } = new(
         "workload.keys.pick", SetupText.Popularity, "{ dist: uniform }", "{ dist: uniform }", "{ dist: zipf }")
     {
-        Format = ValueWords.FormatPopularity,
-        PhraseTemplate = SetupText.PopularityPhrase,
         AcceptsOther = false,
     };
 
@@ -89,48 +63,30 @@ internal static class ExperimentSettings
     /// <summary>The settings under "More settings", each with a short label.</summary>
     public static ImmutableArray<(string Label, ExperimentSetting Setting)> More { get; } =
     [
-        (SetupText.Handoff, CreateSwitch("cluster.hints", SetupText.HintedHandoff, "true", SetupText.HandoffPhrase)),
-        (SetupText.HintWindowShort, new("cluster.hints.window", SetupText.HintWindow, "32", "1", "4", "32", "256")
-        {
-            LineTemplate = SetupText.HintWindowLine,
-            PhraseTemplate = SetupText.HintWindowPhrase,
-        }),
+        (SetupText.Handoff, CreateSwitch("cluster.hints", SetupText.HintedHandoff, "true")),
+        (SetupText.HintWindowShort, new("cluster.hints.window", SetupText.HintWindow, "32", "1", "4", "32", "256")),
         (SetupText.ReadRepair, ExperimentSetting.CreateChoice(
-            "cluster.read_repair", SetupText.ReadRepair, "async", ("off", SetupText.Off), ("async", SetupText.Asynchronous),
-            ("sync", SetupText.Synchronous)) with { PhraseTemplate = SetupText.ReadRepairPhrase }),
-        (SetupText.AntiEntropy, CreateSwitch("cluster.anti_entropy", SetupText.AntiEntropy, "true", SetupText.AntiEntropyPhrase)),
+            "cluster.read_repair", SetupText.ReadRepair, "async", "off", "async", "sync")),
+        (SetupText.AntiEntropy, CreateSwitch("cluster.anti_entropy", SetupText.AntiEntropy, "true")),
         (SetupText.Versions, ExperimentSetting.CreateChoice(
-            "cluster.versions.mode", SetupText.Versioning, "dotted", ("last_write_wins", SetupText.Timestamps),
-            ("dotted", SetupText.Dotted), ("vector_clock", SetupText.PlainClocks))),
-        (SetupText.Timeout, new("cluster.timeout", SetupText.QuorumTimeout, "1s", "100ms", "300ms", "1s", "3s")
-        {
-            PhraseTemplate = SetupText.TimeoutPhrase,
-        }),
-        (SetupText.Retries, new("workload.retry.max", SetupText.ClientRetries, "0", "0", "1", "3", "10") { LineTemplate = SetupText.RetriesLine }),
-        (SetupText.RetryBudget, new("workload.retry.budget", SetupText.RetryBudget, "1", "0.1", "0.5", "1")
-        {
-            Format = value => value is "1" or "100%" ? SetupText.NoBudget : TextTemplate.Format(SetupText.Budget, ValueWords.FormatPercent(value)),
-        }),
-        (SetupText.Transfers, new("cluster.transfers.keys_per_second", SetupText.TransferRate, "", "15", "30", "100", "1000")
-        {
-            Format = value => value.Length == 0 ? SetupText.Unlimited : TextTemplate.Format(SetupText.KeysPerSecond, ValueWords.FormatCount(value)),
-        }),
-        (SetupText.Tokens, new("cluster.ring.tokens", SetupText.TokensPerNode, "150", "1", "8", "150") { LineTemplate = SetupText.TokensLine }),
+            "cluster.versions.mode", SetupText.Versioning, "dotted", "last_write_wins", "dotted", "vector_clock")),
+        (SetupText.Timeout, new("cluster.timeout", SetupText.QuorumTimeout, "1s", "100ms", "300ms", "1s", "3s")),
+        (SetupText.Retries, new("workload.retry.max", SetupText.ClientRetries, "0", "0", "1", "3", "10")),
+        (SetupText.RetryBudget, new("workload.retry.budget", SetupText.RetryBudget, "1", "0.1", "0.5", "1")),
+        (SetupText.Transfers, new("cluster.transfers.keys_per_second", SetupText.TransferRate, "", "15", "30", "100", "1000")),
+        (SetupText.Tokens, new("cluster.ring.tokens", SetupText.TokensPerNode, "150", "1", "8", "150")),
         (SetupText.Strategy, new("cluster.ring.strategy", SetupText.PartitioningStrategy, "1", "1", "2", "3")
         {
-            LineTemplate = SetupText.StrategyLine,
             AcceptsOther = false,
         }),
-        (SetupText.Buffering, CreateSwitch("cluster.buffered_writes", SetupText.BufferedWrites, "false", SetupText.BufferingPhrase)),
-        (SetupText.Admission, CreateSwitch("cluster.admission", SetupText.AdmissionControl, "false", SetupText.AdmissionPhrase)),
+        (SetupText.Buffering, CreateSwitch("cluster.buffered_writes", SetupText.BufferedWrites, "false")),
+        (SetupText.Admission, CreateSwitch("cluster.admission", SetupText.AdmissionControl, "false")),
         (SetupText.Coordinator, ExperimentSetting.CreateChoice(
-            "workload.coordination", SetupText.Coordination, "server_driven", ("server_driven", SetupText.ServerDriven),
-            ("client_driven", SetupText.ClientDriven)) with { PhraseTemplate = SetupText.CoordinationPhrase }),
+            "workload.coordination", SetupText.Coordination, "server_driven", "server_driven", "client_driven")),
     ];
 
     private static ExperimentSetting Racks { get; } = new("cluster.racks", SetupText.Racks, "{}")
     {
-        Format = ValueWords.FormatRacks,
         AcceptsOther = false,
     };
 
@@ -142,29 +98,18 @@ internal static class ExperimentSettings
     ];
 
     /// <summary>Returns the setting of a swept path. An unknown path is shown as it is written.</summary>
-    /// <param name="shortPath">The name of the path among the sweep's other paths.</param>
-    public static ExperimentSetting Find(ScenarioFile file, string path, string shortPath)
+    public static ExperimentSetting Find(ScenarioFile file, string path)
     {
         var known = GetComparable(file).Append(Racks).Append(Duration).ToList();
         return known.Find(setting => string.Equals(setting.Path, path, StringComparison.OrdinalIgnoreCase))
             ?? (known.Find(setting => setting.Path == $"{path}.enabled") is { } feature
-                ? feature with { Path = path, Options = ["off", "on"], Format = ValueWords.FormatDistribution }
-                : new ExperimentSetting(path, path, "")
-                {
-                    Format = ValueWords.FormatDistribution,
-                    PhraseTemplate = $"{shortPath.Replace("{", "{{", StringComparison.Ordinal).Replace("}", "}}", StringComparison.Ordinal)} = {{0}}",
-                });
+                ? feature with { Path = path, Options = ["off", "on"] }
+                : new ExperimentSetting(path, path, ""));
     }
 
     private static ExperimentSetting CreateQuorum(string letter, string label, string defaultValue) =>
-        new($"cluster.quorum.{letter}", label, defaultValue, "1", "2", "3", "4", "5")
-        {
-            LineTemplate = $"{letter.ToUpperInvariant()} = {{0}}",
-        };
+        new($"cluster.quorum.{letter}", label, defaultValue, "1", "2", "3", "4", "5");
 
-    private static ExperimentSetting CreateSwitch(string path, string label, string defaultValue, string phrase) =>
-        ExperimentSetting.CreateChoice($"{path}.enabled", label, defaultValue, ("false", SetupText.Off), ("true", SetupText.On)) with
-        {
-            PhraseTemplate = phrase,
-        };
+    private static ExperimentSetting CreateSwitch(string path, string label, string defaultValue) =>
+        ExperimentSetting.CreateChoice($"{path}.enabled", label, defaultValue, "false", "true");
 }

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace DynamoKv.Web.UI.Experiments.Page.Setup;
+namespace DynamoKv.Engine.Experiments.Conclusions;
 
 /// <summary>Converts the YAML values of settings to display text.</summary>
 internal static partial class ValueWords
@@ -11,41 +11,42 @@ internal static partial class ValueWords
     public static string SpaceUnit(string value) => UnitRegex().Replace(value, "$1 $2");
 
     public static string FormatCount(string value) =>
-        long.TryParse(value, CultureInfo.InvariantCulture, out var count) ? TextTemplate.Format("{0:N0}", count) : value;
+        long.TryParse(value, CultureInfo.InvariantCulture, out var count)
+            ? count.ToString("N0", CultureInfo.InvariantCulture)
+            : value;
 
     public static string FormatPercent(string value) => double.TryParse(value, CultureInfo.InvariantCulture, out var share)
-        ? TextTemplate.Format("{0:0.##}%", share * 100)
+        ? share.ToString("0.##%", CultureInfo.InvariantCulture)
         : value;
 
     public static string FormatRate(string value) => value.EndsWith("/s", StringComparison.Ordinal)
-        ? TextTemplate.Format(SetupText.PerSecond, FormatCount(value[..^2]))
-        : value.Length == 0 ? SetupText.NoRate : FormatCount(value);
+        ? $"{FormatCount(value[..^2])} per second"
+        : value.Length == 0 ? "no fixed rate" : FormatCount(value);
 
     public static string FormatNodeCount(string value) => value.StartsWith('[')
-        ? TextTemplate.Format("{0}", value.Count(character => character == ',') + 1)
+        ? value.Split(',').Length.ToString(CultureInfo.InvariantCulture)
         : FindField(value, "count") ?? value;
 
     public static string FormatRacks(string value) => value.Count(character => character == '[') is > 0 and var count
-        ? TextTemplate.Format(SetupText.RackCount, count)
-        : SetupText.NoRacks;
+        ? CountedNoun.Format(count, "rack")
+        : "no racks";
 
-    public static string FormatMix(string value) =>
-        TextTemplate.Format(SetupText.MixValue, FormatPercent(FindField(value, "get") ?? "0"));
+    public static string FormatMix(string value) => $"{FormatPercent(FindField(value, "get") ?? "0")} reads";
 
     public static string FormatNetwork(string value) => FindField(value, "dist") switch
     {
-        null => TextTemplate.Format(SetupText.NetworkConstant, SpaceUnit(value)),
-        "exponential" when FindField(value, "mean") is { } mean => TextTemplate.Format(SetupText.NetworkVariable, SpaceUnit(mean)),
-        "lognormal" when FindField(value, "median") is { } median => TextTemplate.Format(SetupText.NetworkTail, SpaceUnit(median)),
+        null => $"{SpaceUnit(value)}, constant",
+        "exponential" when FindField(value, "mean") is { } mean => $"{SpaceUnit(mean)}, variable",
+        "lognormal" when FindField(value, "median") is { } median => $"{SpaceUnit(median)}, long tail",
         _ => FormatDistribution(value),
     };
 
     /// <summary>Formats a duration, or a distribution without its field names.</summary>
     public static string FormatDistribution(string value) => SpaceUnit(FieldNameRegex().Replace(value, ""));
 
-    public static string FormatPopularity(string value) => FindField(value, "dist") != "zipf" ? SetupText.Uniform
-        : FindField(value, "s") is { } exponent ? TextTemplate.Format(SetupText.ZipfOf, exponent)
-        : SetupText.Zipf;
+    public static string FormatPopularity(string value) => FindField(value, "dist") != "zipf" ? "uniform"
+        : FindField(value, "s") is { } exponent ? $"Zipf {exponent}"
+        : "Zipf";
 
     private static string? FindField(string mapping, string name) =>
         FieldRegex().Matches(mapping).FirstOrDefault(field => field.Groups[1].Value == name)?.Groups[2].Value;

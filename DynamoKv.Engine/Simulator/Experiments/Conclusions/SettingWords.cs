@@ -1,0 +1,98 @@
+namespace DynamoKv.Engine.Experiments.Conclusions;
+
+/// <summary>Names the values of a scenario field in forms, tables and conclusions. Values are YAML text.</summary>
+/// <param name="Phrase">The template for a value after "with" in a sentence, such as "a timeout of {0}".</param>
+/// <param name="Name">The template for the name of a row or a line.</param>
+internal sealed record SettingWords(string Phrase, Func<string, string> Format, string Name = "{0}")
+{
+    // A fault's fields are listed without its ID, and a switch without ".enabled".
+    private static readonly Dictionary<string, SettingWords> Known = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ["until"] = Amount("a run of {0}"),
+        ["cluster.nodes"] = Named("{0} nodes", ValueWords.FormatNodeCount),
+        ["cluster.racks"] = new("{0}", ValueWords.FormatRacks),
+        ["cluster.profile"] = Choice("the protocol {0}", ("plain", "as in the paper"), ("production", "as real nodes")),
+        ["cluster.quorum.n"] = Named("N = {0}"),
+        ["cluster.quorum.r"] = Named("R = {0}"),
+        ["cluster.quorum.w"] = Named("W = {0}"),
+        ["cluster.quorum.sloppy"] = Choice("{0} quorums", ("false", "strict"), ("true", "sloppy")),
+        ["cluster.service.time"] = Choice("{0} per request", ("", "unlimited")),
+        ["cluster.service.background"] = Amount("{0} per row"),
+        ["cluster.hints"] = Switch("hinted handoff {0}"),
+        ["cluster.hints.window"] = new("a hint window of {0}", ValueWords.FormatCount, "{0} at once"),
+        ["cluster.read_repair"] = Choice("read repair {0}", ("async", "asynchronous"), ("sync", "synchronous")),
+        ["cluster.anti_entropy"] = Switch("anti-entropy {0}"),
+        ["cluster.versions.mode"] = Choice(
+            "{0}", ("last_write_wins", "timestamps"), ("dotted", "dotted vectors"), ("vector_clock", "vector clocks")),
+        ["cluster.timeout"] = Amount("a timeout of {0}"),
+        ["cluster.transfers.keys_per_second"] =
+            new("{0}", value => value.Length == 0 ? "unlimited" : $"{ValueWords.FormatCount(value)} keys/s"),
+        ["cluster.ring.tokens"] = Named("{0} tokens"),
+        ["cluster.ring.strategy"] = Named("strategy {0}"),
+        ["cluster.buffered_writes"] = Switch("buffered writes {0}"),
+        ["cluster.admission"] = Switch("admission control {0}"),
+        ["network.latency"] = new("a latency of {0}", ValueWords.FormatNetwork),
+        ["network.loss"] = Named("{0} loss", ValueWords.FormatPercent),
+        ["workload.rate.open"] = new("a load of {0}", ValueWords.FormatRate),
+        ["workload.mix"] = new("{0}", ValueWords.FormatMix),
+        ["workload.keys.count"] = Named("{0} keys"),
+        ["workload.keys.pick"] = new("{0} key popularity", ValueWords.FormatPopularity),
+        ["workload.retry.max"] = Named("{0} retries"),
+        ["workload.retry.budget"] =
+            new("{0} for retries", value => value is "1" or "100%" ? "no limit" : $"{ValueWords.FormatPercent(value)} budget"),
+        ["workload.coordination"] =
+            Choice("{0} coordination", ("server_driven", "server-driven"), ("client_driven", "client-driven")),
+        ["faults.for"] = Amount("a duration of {0}"),
+        ["faults.crash.lose"] = Choice("the loss of {0}", ("unsynced", "unsynced writes"), ("disk", "the disk")),
+        ["faults.slow.times"] = new("a slowdown of {0}", ValueWords.FormatCount, "{0}× slower"),
+        ["faults.slow.by"] = Amount("a delay of {0}"),
+        ["faults.link.delay"] = Amount("a delay of {0}"),
+        ["faults.link.loss"] = Named("{0} loss", ValueWords.FormatPercent),
+        ["faults.clock.offset"] = Amount("an offset of {0}"),
+    };
+
+    /// <summary>Returns the words for a field. An unknown field is named as it is written.</summary>
+    /// <param name="label">The name of the path among the sweep's other paths.</param>
+    public static SettingWords Find(string path, string? label = null) => Known.GetValueOrDefault(Generalize(path))
+        ?? Named($"{label ?? path} = {{0}}", IsNodeField(path) ? value => value : ValueWords.FormatDistribution);
+
+    /// <summary>Removes the ID from the path of a fault's field, and ".enabled" from the path of a switch.</summary>
+    public static string Generalize(string path) => path.ToLowerInvariant().Split('.') switch
+    {
+        ["faults", _, .. var field] => $"faults.{string.Join('.', field)}",
+        [.. var feature, "enabled"] => string.Join('.', feature),
+        var parts => string.Join('.', parts),
+    };
+
+    public string GetName(string value) => ValueWords.Capitalize(Fill(Name, Format(value)));
+
+    /// <summary>Names alternative values after "with", such as "W = 1 or 2".</summary>
+    public string GetPhrase(params IReadOnlyList<string> values)
+    {
+        // A comma inside a value, as in "5 ms, variable", would read as part of the sentence.
+        string[] texts = [.. values.Select(Format)
+            .Select(text => text.Split(", ") is [var amount, var kind] && text[0] != '[' ? $"{amount} ({kind})" : text)];
+        return Fill(Phrase, texts is [var only] ? only : $"{string.Join(", ", texts[..^1])} or {texts[^1]}");
+    }
+
+    private static string Fill(string template, string text) => (template, text) switch
+    {
+        ("the protocol {0}", "as in the paper") => "the paper's protocol",
+        ("the protocol {0}", "as real nodes") => "the real nodes' protocol",
+        ("{0} retries", "1") => "1 retry",
+        ("{0} keys" or "{0} tokens" or "{0} nodes", "1") => $"1{template[3..^1]}",
+        _ => template.Replace("{0}", text, StringComparison.Ordinal),
+    };
+
+    private static bool IsNodeField(string path) => path.Split('.')[^1] is "node" or "from" or "to";
+
+    private static SettingWords Named(string template, Func<string, string>? format = null) =>
+        new(template, format ?? ValueWords.FormatCount, template);
+
+    private static SettingWords Amount(string phrase) => new(phrase, ValueWords.FormatDistribution);
+
+    private static SettingWords Switch(string phrase) => Choice(phrase, ("false", "off"), ("true", "on"));
+
+    private static SettingWords Choice(string phrase, params (string Value, string Text)[] options) => new(
+        phrase, value => Array.Find(options, one => one.Value == value).Text ?? ValueWords.FormatDistribution(value));
+}

@@ -1,0 +1,99 @@
+using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Experiments.Statistics;
+using DynamoKv.Engine.Experiments.Timelines;
+
+namespace DynamoKv.Engine.Experiments.Impact;
+
+/// <summary>Pools the impact of a cell's runs in bounded memory and in any order. Not thread-safe.</summary>
+internal sealed class ImpactPool
+{
+    /// <summary>Comparisons use at most this many seeds, starting with the lowest. Estimates use all.</summary>
+    public const int MaxComparedSeeds = 1_000;
+
+    private readonly SortedDictionary<RunPeriod, PeriodPool> _periods = [];
+    private readonly SortedList<ulong, SeedImpact> _seeds = [];
+    private CellImpact _sums = new();
+    private bool _hasUnmeasuredRun;
+
+    public void Add(RunImpact? run, RunTimeline? timeline)
+    {
+        if (run is null || timeline is null)
+        {
+            _hasUnmeasuredRun = true;
+            return;
+        }
+
+        AddToSums(run);
+        var total = timeline.SumPeriods();
+        var seed = _seeds[run.Seed] = new SeedImpact(run.Seed)
+        {
+            Totals = [.. SeedImpact.TotaledMetrics.Select(metric => total is null ? 0 : metric.Measure(total) ?? 0)],
+        };
+        seed[Harm.LostWrites, RunPeriod.All] = run.LostWrites;
+        seed[Harm.Recovery, RunPeriod.All] = (run.InSyncAfter ?? run.RecoveryLimit) / 1e6;
+        foreach (var slice in run.Periods ?? timeline.Periods)
+        {
+            var period = slice.Period!.Value;
+            if (!_periods.TryGetValue(period, out var pool))
+            {
+                pool = _periods[period] = new PeriodPool();
+            }
+
+            pool.Add(slice);
+            foreach (var harm in ImpactColumns.OverTime)
+            {
+                seed[harm, period] = harm.GetMetric().Measure(slice);
+            }
+        }
+
+        if (_seeds.Count > MaxComparedSeeds)
+        {
+            _seeds.RemoveAt(MaxComparedSeeds);
+        }
+    }
+
+    /// <summary>Returns null if there are no runs, or if any run was stored without these measurements.</summary>
+    public CellImpact? Estimate() => _hasUnmeasuredRun || _sums.Runs == 0
+        ? null
+        : _sums with { Periods = [.. _periods.Values.Select(pool => pool.Estimate())], Seeds = [.. _seeds.Values] };
+
+    private void AddToSums(RunImpact run) => _sums = new CellImpact
+    {
+        Runs = _sums.Runs + 1,
+        LostWrites = run.LostWrites is { } lost ? _sums.LostWrites.Add(lost, 1) : _sums.LostWrites,
+        LostToConflicts = _sums.LostToConflicts + run.LostToConflicts,
+        InSyncAfter = run.InSyncAfter is { } time ? _sums.InSyncAfter.Add(time, 1) : _sums.InSyncAfter,
+        RecoveryLimit = Math.Min(_sums.RecoveryLimit, run.InSyncAfter is null ? run.RecoveryLimit : long.MaxValue),
+        InterruptedReads = _sums.InterruptedReads + run.InterruptedReads,
+        InterruptedWrites = _sums.InterruptedWrites + run.InterruptedWrites,
+        Clients = new[] { _sums.Clients, (run.Clients, run.InitialClients) }.Max(),
+    };
+
+    private sealed class PeriodPool
+    {
+        private readonly SlicePool _slices = new();
+        private readonly Dictionary<Harm, Proportion> _counts = [];
+        private readonly Dictionary<(Harm, FailureCause), long> _causes = [];
+
+        public void Add(RunSlice slice)
+        {
+            _slices.Add(slice);
+            AddRequests(Harm.FailedWrites, slice.WriteRequests);
+            AddRequests(Harm.FailedReads, slice.ReadRequests);
+            Count(Harm.StaleReads, new Proportion(slice.StaleReads, slice.Reads));
+        }
+
+        public PeriodImpact Estimate() => new(_slices.Estimate(), _counts.ToDictionary(), _causes.ToDictionary());
+
+        private void AddRequests(Harm harm, RequestCounts requests)
+        {
+            Count(harm, new Proportion(requests.Failed, requests.Total));
+            foreach (var cause in Enum.GetValues<FailureCause>())
+            {
+                _causes[(harm, cause)] = _causes.GetValueOrDefault((harm, cause)) + requests[cause];
+            }
+        }
+
+        private void Count(Harm harm, Proportion more) => _counts[harm] = _counts.GetValueOrDefault(harm) + more;
+    }
+}

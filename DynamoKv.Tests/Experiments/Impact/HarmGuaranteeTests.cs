@@ -1,0 +1,95 @@
+using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.Scenarios;
+using static DynamoKv.Tests.Experiments.Impact.ImpactScenario;
+
+namespace DynamoKv.Tests.Experiments.Impact;
+
+/// <summary>Tests which harm is ruled out, and searches for a run that has it anyway.</summary>
+public sealed class HarmGuaranteeTests
+{
+    [Theory]
+    [InlineData("r: 2, w: 2", "nodes: 5", "crash: { node: all }", true, true)]
+    [InlineData("r: 1, w: 1", "nodes: 5", "crash: { node: C }", true, false)]
+    [InlineData("r: 2, w: 2", "nodes: 5", "crash: { node: C, lose: disk }", true, false)]
+    [InlineData("r: 2, w: 2", "nodes: 5", "crash: { node: [C, D], lose: disk }", false, false)]
+    [InlineData("r: 2, w: 2", "nodes: 5", "leave: { node: C }", false, false)]
+    [InlineData("r: 2, w: 2", "buffered_writes: on", "crash: { node: C }", false, false)]
+    [InlineData("r: 2, w: 2", "versions: { mode: last_write_wins }", "pause: { node: C }", false, false)]
+    public void Only_covered_settings_and_faults_rule_harm_out(
+        string quorum, string setting, string fault, bool noLoss, bool noStaleRead)
+    {
+        var file = Read(Cluster(quorum, setting), $"faults: [ {{ id: f, at: 1s, {fault} }} ]");
+
+        Assert.Equal(noLoss, HarmGuarantee.ForLostWrites(file).IsRuledOut);
+        Assert.Equal(noStaleRead, HarmGuarantee.ForStaleReads(file).IsRuledOut);
+    }
+
+    /// <summary>Set DYNAMOKV_GUARANTEE_SEEDS for a larger search.</summary>
+    [Fact, Slow]
+    public void No_random_scenario_has_harm_that_is_ruled_out()
+    {
+        var setting = Environment.GetEnvironmentVariable("DYNAMOKV_GUARANTEE_SEEDS");
+        var outcomes = new HashSet<(Harm, bool IsRuledOut, bool IsSeen)>();
+        for (var seed = 0UL; seed < ulong.Parse(setting ?? "400", CultureInfo.InvariantCulture); seed++)
+        {
+            var text = Generate(new DeterministicRandom(seed));
+            var file = ScenarioReader.Require(text);
+            var run = SweepCellRunner.Run(file, seed, TestContext.Current.CancellationToken);
+            Check(Harm.LostWrites, HarmGuarantee.ForLostWrites(file), run.Impact!.LostWrites > 0);
+            Check(Harm.StaleReads, HarmGuarantee.ForStaleReads(file), run.Timeline!.Periods.Any(one => one.StaleReads > 0));
+
+            void Check(Harm harm, HarmGuarantee guarantee, bool isSeen)
+            {
+                Assert.False(guarantee.IsRuledOut && isSeen, $"{harm} with seed {seed}:\n{text}");
+                outcomes.Add((harm, guarantee.IsRuledOut, isSeen));
+            }
+        }
+
+        // The search is strong enough to find each harm where it is possible.
+        Assert.Equal(6, outcomes.Count);
+    }
+
+    private static string Generate(DeterministicRandom random)
+    {
+        string Pick(params string[] options) => options[random.NextInt32(options.Length)];
+        string Node() => Pick("A", "B", "C", "D", "[A, B]");
+        string Fault() => Pick(
+            $"crash: {{ node: {Pick(Node(), "all")}, lose: {Pick("memory", "unsynced")} }}",
+            $"crash: {{ node: {Node()}, lose: disk }}", $"pause: {{ node: {Node()} }}",
+            "partition: { groups: [[A, B], [C, D]] }", "cut: { from: A, to: [B, C] }",
+            "link: { delay: { dist: exponential, mean: 80ms }, loss: 0.2, duplicate: 0.2 }",
+            $"slow: {{ node: {Node()}, by: 30ms }}", $"disk: {{ node: {Node()}, slow: 150ms }}",
+            $"clock: {{ node: {Node()}, offset: {Pick("-30s", "30s")} }}");
+
+        var n = 1 + random.NextInt32(4);
+        var quorum = $"n: {n}, r: {1 + random.NextInt32(n)}, w: {1 + random.NextInt32(n)}";
+        var faults = Enumerable.Range(0, 1 + random.NextInt32(4)).Select(index =>
+            $"{{ id: f{index}, at: {random.NextInt32(1900)}ms, for: {1 + random.NextInt32(800)}ms, {Fault()} }}");
+        return $$"""
+            dynamokv: 1
+            name: guarantee
+            until: 2s
+            settle: {{Pick("0s", "1s")}}
+            cluster:
+              nodes: {{Pick("4", "5")}}
+              profile: {{Pick("plain", "production")}}
+              quorum: { {{quorum}}, sloppy: {{Pick("false", "false", "true")}} }
+              ring: { tokens: 4 }
+              hints: { replay_every: 300ms, fallback_after: 50ms }
+              read_repair: {{Pick("async", "sync", "off")}}
+              coordinator: {{Pick("first_reachable", "any_replica", "fastest_of_last_read")}}
+              disk: { latency: {{Pick("0ms", "10ms")}} }
+              timeout: 200ms
+            network: { latency: { dist: exponential, mean: 10ms }, loss: {{Pick("0", "0.05")}} }
+            workload:
+              clients: auto
+              rate: { open: 60/s }
+              keys: { count: {{Pick("2", "10", "50")}}, placement: per_seed }
+              mix: {{Pick("{ get: 0.5, put: 0.5 }", "{ get: 0.5, put: 0.4, delete: 0.1 }")}}
+              {{Pick("", "put: { modify: replace }")}}
+              {{Pick("", "retry: { max: 2, timeout: 100ms }")}}
+            faults: [ {{string.Join(", ", faults)}} ]
+            """;
+    }
+}
