@@ -56,7 +56,7 @@ public sealed class ExperimentCommandTests
 
         Assert.Equal(
             [
-                "means.csv", "periods.csv", "results.csv", "small-means.csv", "small-runs.csv", "small-verdicts.csv",
+                "impact.csv", "means.csv", "periods.csv", "results.csv", "small-means.csv", "small-runs.csv", "small-verdicts.csv",
                 "small.csv", "timeline.csv",
             ],
             Directory.GetFiles(folder.Path, "*.csv").Select(Path.GetFileName).Order(StringComparer.Ordinal));

@@ -39,7 +39,8 @@ internal static class FaultPhrases
         PlannedAction.SlowNode slow => Create(
             slow.Node, slow.Times is null ? FaultLaneText.IsSlow : FaultLaneText.IsTimesSlower, slow.Times),
         PlannedAction.Clock clock => Create(
-            clock.Node, clock.Offset < TimeSpan.Zero ? FaultLaneText.ClockBehind : clock.Offset > TimeSpan.Zero ? FaultLaneText.ClockAhead : FaultLaneText.ClockDrifts, FormatDuration(clock.Offset.Duration())),
+            clock.Node, clock.Offset < TimeSpan.Zero ? FaultLaneText.ClockBehind : clock.Offset > TimeSpan.Zero ? FaultLaneText.ClockAhead : FaultLaneText.ClockDrifts,
+            FormatDuration(clock.Offset.Duration())),
         PlannedAction.Leave leave => Create(leave.Node, FaultLaneText.Leaves),
         PlannedAction.Do { Action: JoinAction join } =>
             Create(NodeSelector.Named(join.Node), FaultLaneText.Joins),
