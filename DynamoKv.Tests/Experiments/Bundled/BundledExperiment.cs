@@ -20,6 +20,9 @@ internal sealed class BundledExperiment(string folder, string name, params strin
     public static ImmutableArray<BundledExperiment> All { get; } =
     [
         new("questions", "a-node-crashes"),
+        new("questions", "two-disks-fail"),
+        new("questions", "which-quorums"),
+        new("questions", "rolling-restart"),
         new("questions", "the-network-splits"),
         new("questions", "one-node-is-slow", "get_mean_ms"),
         new("questions", "a-node-returns"),
