@@ -19,4 +19,4 @@ faults:
   - { id: crash, at: 10s, for: 10s, crash: { node: C } }
 repeat: 10
 sweep: { workload.keys.count: [1000, 5] }
-charts: [reads_with_one_version, most_siblings]
+charts: [reads_with_one_version]

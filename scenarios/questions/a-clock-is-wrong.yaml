@@ -5,7 +5,7 @@ title: A clock is wrong
 summary: Compare timestamps and vector clocks
 theme: experiments
 until: 30s
-settle: 1s
+settle: 30s
 cluster:
   nodes: 5
   quorum: { n: 3, r: 2, w: 2 }

@@ -5,7 +5,7 @@ title: A data center is lost
 summary: Compare placement with and without racks
 theme: experiments
 until: 30s
-settle: 1s
+settle: 30s
 cluster:
   nodes: 6
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
@@ -19,4 +19,4 @@ faults:
 repeat: 10
 sweep:
   cluster.racks: [{}, { east: [A, B], west: [C, D], north: [E, F] }]
-charts: [operations_done, put_p99_ms, divergent_keys]
+charts: [operations_done, divergent_keys]

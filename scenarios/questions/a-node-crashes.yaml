@@ -5,7 +5,7 @@ title: A node crashes
 summary: Compare W = 1, 2 and 3
 theme: experiments
 until: 30s
-settle: 1s
+settle: 30s
 cluster:
   nodes: 5
   quorum: { n: 3, r: 1, w: 2, sloppy: false }
@@ -18,4 +18,4 @@ faults:
   - { id: crash, at: 10s, for: 10s, crash: { node: C } }
 repeat: 10
 sweep: { cluster.quorum.w: [1, 2, 3] }
-charts: [operations_done, put_p99_ms, stale_reads]
+charts: [operations_done, stale_reads]

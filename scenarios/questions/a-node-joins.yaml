@@ -5,7 +5,7 @@ title: A node joins under load
 summary: Compare transfer rates
 theme: experiments
 until: 30s
-settle: 1s
+settle: 60s
 cluster:
   nodes: 5
   quorum: { n: 3, r: 1, w: 3 }
@@ -22,4 +22,4 @@ faults:
   - { id: join, at: 10s, join: { node: F } }
 repeat: 10
 sweep: { cluster.transfers.keys_per_second: [200, 5] }
-charts: [put_mean_ms, put_p99_ms]
+charts: [put_p99_ms, put_mean_ms]

@@ -5,7 +5,7 @@ title: A node returns after an outage
 summary: Compare handoff with and without a limit
 theme: experiments
 until: 30s
-settle: 1s
+settle: 30s
 cluster:
   nodes: 5
   hints: { replay_every: 500ms, window: 32 }
@@ -21,4 +21,4 @@ faults:
   - { id: outage, at: 5s, for: 10s, crash: { node: C } }
 repeat: 10
 sweep: { cluster.hints.window: [1000, 1] }
-charts: [put_p99_ms, pending_hints, put_mean_ms]
+charts: [put_p99_ms, pending_hints]

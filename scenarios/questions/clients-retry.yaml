@@ -5,7 +5,7 @@ title: Clients retry
 summary: Compare retries with and without a budget
 theme: experiments
 until: 30s
-settle: 1s
+settle: 60s
 cluster:
   nodes: 5
   timeout: 500ms
@@ -21,4 +21,4 @@ faults:
   - { id: slow, at: 10s, for: 3s, slow: { node: all, times: 3 } }
 repeat: 10
 sweep: { workload.retry.budget: [100%, 10%] }
-charts: [operations_done, attempts_an_operation, get_p99_ms]
+charts: [operations_done, attempts_an_operation]

@@ -5,7 +5,7 @@ title: One node is slow
 summary: Compare R = 1, 2 and 3
 theme: experiments
 until: 30s
-settle: 1s
+settle: 30s
 cluster:
   nodes: 5
   quorum: { n: 3, r: 2, w: 2 }
@@ -20,4 +20,4 @@ faults:
   - { id: slow, at: 10s, for: 10s, slow: { node: C, times: 10 } }
 repeat: 10
 sweep: { cluster.quorum.r: [1, 2, 3] }
-charts: [get_mean_ms, get_p50_ms, get_p999_ms]
+charts: [get_mean_ms, get_p999_ms]

@@ -5,7 +5,7 @@ title: The network splits
 summary: Compare strict and sloppy quorums
 theme: experiments
 until: 30s
-settle: 1s
+settle: 30s
 cluster:
   nodes: 5
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
@@ -19,4 +19,4 @@ faults:
   - { id: split, at: 10s, for: 10s, partition: { groups: [[A, B, C], [D, E]] } }
 repeat: 10
 sweep: { cluster.quorum.sloppy: [false, true] }
-charts: [operations_done, stale_reads, divergent_keys]
+charts: [operations_done, stale_reads]
