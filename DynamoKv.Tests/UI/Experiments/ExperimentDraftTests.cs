@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.UI.Experiments.Page;
 using DynamoKv.Web.UI.Experiments.Page.Faults;
 using DynamoKv.Web.UI.Experiments.Page.Setup;
@@ -132,7 +133,7 @@ public sealed class ExperimentDraftTests
         Assert.Null(draft.Apply(template.AddTo(draft.File)));
 
         var bar = Assert.Single(FaultBars.LayOut(draft.File, draft.File.Until, 570));
-        Assert.Equal((1.0 / 3, true), (bar.From, bar.IsMovable));
+        Assert.Equal((bar.Fault.InTurn is null ? 1.0 / 3 : 1.0 / 6, true), (bar.From, bar.IsMovable));
         Assert.Null(draft.RemoveFault(bar.Fault.Id));
         Assert.Empty(draft.File.Faults);
     });
@@ -175,6 +176,111 @@ public sealed class ExperimentDraftTests
 
         Assert.Equal(after, draft.File.Title);
     }
+
+    [Fact]
+    public void Every_R_and_W_follows_N_within_the_limits_of_the_page()
+    {
+        var draft = Open("", "cluster:\n", "cluster:\n  nodes: 7\n");
+        Assert.Null(draft.CompareEveryQuorum());
+
+        foreach (var n in (int[])[1, 5, QuorumSweep.MaxReplicas])
+        {
+            Assert.Null(draft.Set(ExperimentSettings.N, $"{n}"));
+            Assert.Equal(n * n, SweepCells.Of(draft.File).DistinctBy(cell => cell.File.Cluster.Node.Quorum).Count());
+            Assert.Null(PreviewLimits.StaticSite.CheckSweep(draft.File));
+        }
+
+        Assert.Contains("N = 6", draft.Set(ExperimentSettings.N, "7"), StringComparison.Ordinal);
+        Assert.Null(draft.Compare(0, ExperimentSettings.Profile));
+        Assert.Equal("cluster.profile", Assert.Single(draft.File.Sweep).Path);
+    }
+
+    [Theory]
+    [InlineData("3", 6)]
+    [InlineData("9", 54)]
+    public void The_latency_between_sites_applies_only_between_them_at_any_size(string nodes, int pairs)
+    {
+        var draft = Open();
+
+        Assert.Null(draft.Set(ExperimentSettings.Sites, "2"));
+        Assert.Null(draft.Set(ExperimentSettings.SiteLatency, "70ms"));
+        Assert.Null(draft.Set(ExperimentSettings.Sites, "3"));
+        Assert.Null(draft.Set(ExperimentSettings.Nodes, nodes));
+
+        Assert.Equal(("3", "70ms"), (draft.Get(ExperimentSettings.Sites), draft.Get(ExperimentSettings.SiteLatency)));
+        Assert.Equal(pairs, draft.File.Network.ToOptions(draft.File.Cluster).Links.Length);
+        Assert.NotNull(draft.Set(ExperimentSettings.SiteLatency, "far"));
+        Assert.Equal(SetupText.SitesNeedFixedNodes, draft.Compare(0, ExperimentSettings.Nodes));
+    }
+
+    [Fact]
+    public void A_lost_site_becomes_a_crash_of_its_nodes_when_the_sites_are_merged()
+    {
+        var draft = Open();
+        Assert.Null(draft.Set(ExperimentSettings.Sites, "3"));
+        AddFault(draft, FaultLaneText.AddLostSite);
+
+        Assert.Null(draft.Set(ExperimentSettings.Sites, "1"));
+
+        Assert.Empty(draft.File.Network.Links);
+        Assert.Equal("A and B crash", FaultPhrases.GetLabel(draft.File.Faults[0], draft.File));
+    }
+
+    [Theory]
+    [InlineData("5")]
+    [InlineData("12")]
+    public void A_rolling_restart_is_one_bar_that_ends_within_the_run(string nodes)
+    {
+        var draft = Open();
+        AddFault(draft, FaultLaneText.AddRollingRestart);
+
+        Assert.Null(draft.Set(ExperimentSettings.Nodes, nodes));
+
+        var bar = Assert.Single(FaultBars.LayOut(draft.File, draft.File.Until, 570));
+        Assert.Equal("Rolling restart", bar.Label);
+        Assert.Equal(23, bar.Until * 30, tolerance: 0.1);
+        Assert.Equal(23, FaultPeriod.Plan(draft.File).Until / 1e6, tolerance: 0.1);
+    }
+
+    [Fact]
+    public void A_bar_names_lost_disks_and_another_crash_picks_another_node()
+    {
+        var draft = Open("faults:\n  - { id: disks, at: 10s, for: 10s, crash: { node: [C, D], lose: disk } }\n");
+
+        AddFault(draft, FaultLaneText.AddCrash);
+
+        Assert.Equal(
+            [("C and D lose their disks", BarLabelPlace.Inside), ("E crashes for 10 s", BarLabelPlace.Inside)],
+            FaultBars.LayOut(draft.File, draft.File.Until, 570).Select(bar => (bar.Label, bar.LabelPlace)));
+    }
+
+    [Theory]
+    [InlineData("cluster.hints.enabled", "nodes: 5", "Turn on sloppy quorums", "Add a crash")]
+    [InlineData("cluster.quorum.sloppy", "nodes: 3", "Use 5 nodes", "Add a crash")]
+    [InlineData("cluster.quorum.sloppy", "hints: off", "Turn on hinted handoff", "Add a crash")]
+    [InlineData("cluster.admission.enabled", "nodes: 5", "Limit the capacity", "Add a crash")]
+    [InlineData("cluster.buffered_writes.enabled", "nodes: 5", "Add 5 ms of disk latency")]
+    [InlineData("cluster.transfers.keys_per_second", "nodes: 5", "Add a join")]
+    [InlineData("cluster.timeout", "nodes: 5", "Add a pause")]
+    [InlineData("faults.clock.clock.offset", "nodes: 5", "Use timestamps")]
+    public void Accepting_the_offers_meets_every_precondition(string path, string cluster, params string[] labels)
+    {
+        var draft = Open("", "cluster:\n", $"cluster:\n  {cluster}\n");
+        AddFault(draft, FaultLaneText.AddClockSkew);
+        Assert.Null(draft.Compare(0, ExperimentSettings.Find(draft.File, path)));
+
+        foreach (var label in labels)
+        {
+            var offer = PreconditionOffer.Find(draft, path);
+            Assert.Equal(label, offer?.Label);
+            Assert.Null(offer!.Accept());
+        }
+
+        Assert.Null(PreconditionOffer.Find(draft, path));
+    }
+
+    private static void AddFault(ExperimentDraft draft, string label) =>
+        Assert.Null(draft.Apply(FaultTemplates.GetMenu(draft.File).Single(one => one.Label == label).AddTo(draft.File)));
 
     private ExperimentDraft Open(string suffix = "", string old = "\n", string replacement = "\n") => new(
         new ScenarioDraft(NewExperiment.Text.Replace(old, replacement, StringComparison.Ordinal) + suffix), () => _changes++);

@@ -43,6 +43,7 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
         ["workload.coordination"] =
             Choice("{0} coordination", ("server_driven", "server-driven"), ("client_driven", "client-driven")),
         ["faults.for"] = Amount("a duration of {0}"),
+        ["faults.in_turn"] = Amount("{0} between nodes"),
         ["faults.crash.lose"] = Choice("the loss of {0}", ("unsynced", "unsynced writes"), ("disk", "the disk")),
         ["faults.slow.times"] = new("a slowdown of {0}", ValueWords.FormatCount, "{0}× slower"),
         ["faults.slow.by"] = Amount("a delay of {0}"),

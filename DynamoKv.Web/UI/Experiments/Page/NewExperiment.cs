@@ -10,8 +10,9 @@ internal static class NewExperiment
         name: {{Name}}
         title: {{Title}}
         until: 30s
-        settle: 1s
+        settle: 30s
         cluster:
+          profile: production
           quorum: { n: 3, r: 1, w: 2, sloppy: false }
         network:
           latency: { dist: exponential, mean: 5ms }

@@ -1,5 +1,6 @@
 // Lays out a scenario's faults as bars on the time axis.
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Faults;
@@ -20,7 +21,8 @@ internal sealed record FaultBar(
 /// <summary>Assigns faults to rows so that no bars or labels overlap.</summary>
 internal static class FaultBars
 {
-    private const double LabelPadding = 64; // The handles, the marker of a node and the menu sign.
+    private const double LabelPadding = 38; // The handles and the menu sign.
+    private const double MarkerWidth = 22;
     private const double AddButtonWidth = 104;
     private const int MinSteps = 30;
 
@@ -38,16 +40,16 @@ internal static class FaultBars
         List<FaultBar> bars = [];
         foreach (var fault in file.Faults)
         {
-            var (start, end) = GetTimes(fault, file.Until);
+            var (start, end) = FaultTiming.GetTimes(fault, file);
             var (from, until) = (Math.Min(1, start / axis), Math.Min(1, end / axis));
-            var isMovable = fault is { Start: FaultStart.At, InTurn: null }
-                && !file.Sweep.Any(one => one.Path == $"faults.{fault.Id}.at" || one.Path == $"faults.{fault.Id}.for");
+            var isMovable = fault is { Start: FaultStart.At } and ({ InTurn: null } or { For: not null })
+                && !file.Sweep.Any(one => IsTimeOf(fault, one.Path));
             var action = FaultPhrases.GetLabel(fault, file);
             var label = AddTiming(action, fault, isMovable);
 
             // The axis shows the duration too, so it is dropped if the label then fits the bar.
-            label = isMovable && Measure(label) > until - from && Measure(action) <= until - from ? action : label;
-            var labelWidth = Measure(label);
+            label = isMovable && fault.InTurn is null && !Fits(label) && Fits(action) ? action : label;
+            var labelWidth = Measure(label, fault);
             var place = labelWidth <= until - from ? BarLabelPlace.Inside
                 : until + labelWidth <= 1 ? BarLabelPlace.Right
                 : from >= labelWidth ? BarLabelPlace.Left
@@ -63,28 +65,30 @@ internal static class FaultBars
 
             rows[row].Add(extent);
             bars.Add(new FaultBar(fault, label, from, until, row, place, isMovable));
+
+            bool Fits(string text) => Measure(text, fault) <= until - from;
         }
 
         return bars;
 
-        double Measure(string label) => (PictureFont.Bold.Measure(label) + LabelPadding) / width;
+        double Measure(string label, PlannedFault fault)
+        {
+            var marker = fault.What.Selectors is [NodeSelector.One] ? MarkerWidth : 0;
+            return (PictureFont.Bold.Measure(label) + marker + LabelPadding) / width;
+        }
     }
 
-    public static (TimeSpan Start, TimeSpan End) GetTimes(PlannedFault fault, TimeSpan until) => fault switch
-    {
-        { Start: FaultStart.At at } when FaultPhrases.IsInstant(fault) => (at.Time.SinceStart, at.Time.SinceStart),
-        { Start: FaultStart.At at, InTurn: null, For: { } duration } => (at.Time.SinceStart, at.Time.SinceStart + duration),
-        { Start: FaultStart.At at } => (at.Time.SinceStart, until),
-        { Start: FaultStart.Every every } => (every.From.SinceStart, every.To.SinceStart),
-        _ => (TimeSpan.Zero, until),
-    };
+    private static bool IsTimeOf(PlannedFault fault, string path) =>
+        path == $"faults.{fault.Id}.at" || path == $"faults.{fault.Id}.for" || path == $"faults.{fault.Id}.in_turn";
 
     private static string AddTiming(string label, PlannedFault fault, bool hasFixedTime) => fault switch
     {
-        { InTurn: not null } => TextTemplate.Format(FaultLaneText.InTurn, label),
+        { InTurn: not null } when !FaultPhrases.IsRollingRestart(fault) =>
+            TextTemplate.Format(FaultLaneText.InTurn, label),
         { Start: FaultStart.Every } => TextTemplate.Format(FaultLaneText.Repeatedly, label),
         { Start: FaultStart.On } => TextTemplate.Format(FaultLaneText.OnEvent, label),
         _ when !hasFixedTime => TextTemplate.Format(FaultLaneText.TimeCompared, label),
+        { InTurn: not null } or { What: PlannedAction.Crash { Loss: CrashLoss.Disk } } => label,
         { For: { } duration } => TextTemplate.Format(FaultLaneText.ForDuration, label, FaultPhrases.FormatDuration(duration)),
         _ => label,
     };

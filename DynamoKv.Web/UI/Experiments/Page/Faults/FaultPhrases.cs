@@ -11,15 +11,23 @@ internal static class FaultPhrases
     public static bool IsInstant(PlannedFault fault) =>
         fault.What is PlannedAction.Leave or PlannedAction.BitFlip or PlannedAction.Do { Action: JoinAction };
 
+    public static bool IsRollingRestart(PlannedFault fault) => fault is
+    {
+        InTurn: not null, For: not null, What: PlannedAction.Crash { Node: NodeSelector.All, Loss: not CrashLoss.Disk },
+    };
+
     public static string FormatDuration(TimeSpan duration) => duration >= TimeSpan.FromSeconds(1) || duration == TimeSpan.Zero
         ? TextTemplate.Format("{0:0.###} s", duration.TotalSeconds)
         : ValueWords.SpaceUnit(ScenarioValueFormatter.FormatDuration(duration));
 
     /// <summary>Returns the label, or only the kind of fault if the file's sweep varies what the fault does.</summary>
     public static string GetLabel(PlannedFault fault, ScenarioFile file) =>
-        file.Sweep.Any(axis => axis.Path.Split('.') is ["faults", var id, not ("at" or "for"), ..] && id == fault.Id)
+        file.Sweep.Any(axis => axis.Path.Split('.') is ["faults", var id, not ("at" or "for" or "in_turn"), ..] && id == fault.Id)
             ? TextTemplate.Format(FaultLaneText.Varied, fault.What switch
             {
+                _ when IsRollingRestart(fault) => FaultLaneText.AddRollingRestart,
+                PlannedAction.Crash { Loss: CrashLoss.Disk }
+                    when file.Sweep.All(axis => axis.Path != $"faults.{fault.Id}.crash.lose") => FaultLaneText.AddLostDisk,
                 PlannedAction.Crash => FaultLaneText.AddCrash,
                 PlannedAction.SlowNode => FaultLaneText.AddSlowNode,
                 PlannedAction.Clock => FaultLaneText.AddClockSkew,
@@ -30,11 +38,8 @@ internal static class FaultPhrases
 
     private static string Describe(PlannedFault fault) => fault.What switch
     {
-        PlannedAction.Crash { Node: NodeSelector.Several { Parts.Length: > 1 } } crash =>
-            Create(crash.Node, FaultLaneText.NodesCrash),
-        PlannedAction.Crash { Loss: CrashLoss.Disk } crash =>
-            Create(crash.Node, FaultLaneText.LosesItsDisk),
-        PlannedAction.Crash crash => Create(crash.Node, FaultLaneText.Crashes),
+        _ when IsRollingRestart(fault) => FaultLaneText.AddRollingRestart,
+        PlannedAction.Crash crash => Create(crash.Node, GetCrashLabel(crash)),
         PlannedAction.Pause pause => Create(pause.Node, FaultLaneText.Pauses),
         PlannedAction.SlowNode slow => Create(
             slow.Node, slow.Times is null ? FaultLaneText.IsSlow : FaultLaneText.IsTimesSlower, slow.Times),
@@ -51,6 +56,15 @@ internal static class FaultPhrases
             link is { Loss: > 0, Delay.IsZero: true } ? TextTemplate.Format(FaultLaneText.LinkLoss, link.Loss)
             : link.Loss == 0 && !link.Delay.IsZero ? FaultLaneText.AddSlowLinks : FaultLaneText.BadLinks,
         _ => fault.Id,
+    };
+
+    private static string GetCrashLabel(PlannedAction.Crash crash) => (crash.Node, crash.Loss) switch
+    {
+        (NodeSelector.Several { Parts.Length: > 1 }, CrashLoss.Disk) => FaultLaneText.LoseTheirDisks,
+        (NodeSelector.Several { Parts.Length: > 1 }, _) => FaultLaneText.NodesCrash,
+        (NodeSelector.Rack, CrashLoss.Disk) => FaultLaneText.LosesItsDisks,
+        (_, CrashLoss.Disk) => FaultLaneText.LosesItsDisk,
+        _ => FaultLaneText.Crashes,
     };
 
     private static string Create(NodeSelector target, string label, object? detail = null)

@@ -10,45 +10,61 @@ internal static class FaultSettings
 {
     private const int MaxListedNodes = 9;
 
-    public static ExperimentSetting GetStart(PlannedFault fault) => new($"faults.{fault.Id}.at", FaultLaneText.FaultStart, "0ms");
+    private static readonly double[] DurationFactors = [0.2, 0.5, 1, 1.5];
 
-    public static ExperimentSetting GetDuration(PlannedFault fault) => new($"faults.{fault.Id}.for", FaultLaneText.FaultDuration, "");
+    /// <summary>Returns the fields that set when the fault starts and how long it lasts.</summary>
+    public static ExperimentSetting[] GetTimes(PlannedFault fault)
+    {
+        var start = new ExperimentSetting($"faults.{fault.Id}.at", FaultLaneText.FaultStart, "0ms");
+        return FaultPhrases.IsInstant(fault) ? [start] : [start, GetDuration(fault)];
+    }
 
     /// <summary>Returns the fault's target, followed by the fields that set its strength.</summary>
     public static IEnumerable<ExperimentSetting> GetFields(PlannedFault fault, ScenarioFile file)
     {
         string[] targets = [.. file.Cluster.Nodes.Take(MaxListedNodes).Select(node => node.Value), .. file.Cluster.Racks.Select(rack => rack.Name)];
+        targets = fault.InTurn is null ? targets : ["all", .. targets];
+        var nodeLabel = SiteLayout.Count(file) > 1 ? FaultLaneText.NodeOrSite : FaultLaneText.FaultNode;
         ExperimentSetting Target(string field, string label) =>
             new($"faults.{fault.Id}.{field}", label, "all", [.. targets.Select(ScenarioValueFormatter.FormatString)]);
 
         ExperimentSetting[] target = fault.What switch
         {
-            PlannedAction.Crash => [Target("crash.node", FaultLaneText.FaultNode)],
-            PlannedAction.Pause => [Target("pause.node", FaultLaneText.FaultNode)],
-            PlannedAction.SlowNode => [Target("slow.node", FaultLaneText.FaultNode)],
-            PlannedAction.Clock => [Target("clock.node", FaultLaneText.FaultNode)],
-            PlannedAction.Leave => [Target("leave.node", FaultLaneText.FaultNode)],
+            PlannedAction.Crash => [Target("crash.node", nodeLabel)],
+            PlannedAction.Pause => [Target("pause.node", nodeLabel)],
+            PlannedAction.SlowNode => [Target("slow.node", nodeLabel)],
+            PlannedAction.Clock => [Target("clock.node", nodeLabel)],
+            PlannedAction.Leave => [Target("leave.node", nodeLabel)],
             PlannedAction.Link when Target("link.to", FaultLaneText.LinkTarget) is var to => [to with { Options = ["all", .. to.Options] }],
             _ => [],
         };
-        return [.. target, .. GetStrengths(fault)];
+        return [.. GetGap(fault), .. target, .. GetStrengths(fault)];
     }
 
     /// <summary>Returns the fields that the Compare menu offers. Their labels name the fault.</summary>
     public static IEnumerable<ExperimentSetting> GetComparable(PlannedFault fault, ScenarioFile file)
     {
-        var third = file.Until / 3;
+        var durations = fault is { InTurn: not null, For: { } downtime }
+            ? [downtime / 4, downtime / 2, downtime]
+            : DurationFactors.Select(factor => FaultBars.Snap(file.Until / 3 * factor, file.Until));
         ExperimentSetting[] duration = fault.Start is not FaultStart.At || FaultPhrases.IsInstant(fault) ? [] :
         [
             GetDuration(fault) with
             {
                 Label = FaultLaneText.FaultDurationNoun,
-                Options = [.. new[] { 0.2, 0.5, 1, 1.5 }.Select(factor => ScenarioValueFormatter.FormatDuration(FaultBars.Snap(third * factor, file.Until)))],
+                Options = [.. durations.Select(ScenarioValueFormatter.FormatDuration)],
             },
         ];
-        return duration.Concat(GetStrengths(fault))
+        return duration.Concat(GetGap(fault)).Concat(GetStrengths(fault))
             .Select(setting => setting with { Label = TextTemplate.Format(FaultLaneText.FieldOfFault, fault.Id, setting.Label.ToLowerInvariant()) });
     }
+
+    private static ExperimentSetting GetDuration(PlannedFault fault) => new(
+        $"faults.{fault.Id}.for", fault.InTurn is null ? FaultLaneText.FaultDuration : FaultLaneText.TimePerNode, "");
+
+    private static ExperimentSetting[] GetGap(PlannedFault fault) => fault.InTurn is null
+        ? []
+        : [new($"faults.{fault.Id}.in_turn", FaultLaneText.TimeBetweenNodes, "0ms", "0ms", "500ms", "2s")];
 
     private static ExperimentSetting[] GetStrengths(PlannedFault fault)
     {

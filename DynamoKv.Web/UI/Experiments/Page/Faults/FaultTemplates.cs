@@ -5,7 +5,7 @@ using DynamoKv.Web.UI.Experiments.Page.Setup;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Faults;
 
-/// <summary>The faults that the "Add a fault" menu offers. Each starts after a third of the run.</summary>
+/// <summary>The faults that the "Add a fault" menu offers. Most start after a third of the run.</summary>
 internal static class FaultTemplates
 {
     private const int RackCount = 3;
@@ -15,18 +15,50 @@ internal static class FaultTemplates
     /// <summary>Each fault's name in the menu, and the function that adds it to a scenario.</summary>
     public static ImmutableArray<(string Label, Func<ScenarioFile, ScenarioFile> AddTo)> All { get; } =
     [
-        (FaultLaneText.AddCrash, file => Add(file, "crash", new PlannedAction.Crash(PickNode(file), CrashLoss.Unsynced))),
+        (FaultLaneText.AddCrash, AddCrash),
         (FaultLaneText.AddLostDisk, file => Add(file, "disk", new PlannedAction.Crash(PickNode(file), CrashLoss.Disk))),
-        (FaultLaneText.AddPause, file => Add(file, "pause", new PlannedAction.Pause(PickNode(file)))),
+        (FaultLaneText.AddPause, AddPause),
+        (FaultLaneText.AddRollingRestart, AddRollingRestart),
         (FaultLaneText.AddPartition, AddPartition),
         (FaultLaneText.AddLostRack, AddLostRack),
         (FaultLaneText.AddSlowNode, AddSlowNode),
         (FaultLaneText.AddLossyLinks, file => Add(file, "loss", new PlannedAction.Link(null, null, Latency.Constant(TimeSpan.Zero), 0.05))),
         (FaultLaneText.AddSlowLinks, file => Add(file, "delay", new PlannedAction.Link(null, null, Latency.Constant(TimeSpan.FromMilliseconds(50))))),
         (FaultLaneText.AddClockSkew, file => Add(file, "clock", new PlannedAction.Clock(PickNode(file), TimeSpan.FromSeconds(-5)))),
-        (FaultLaneText.AddJoin, file => Add(file, "join", new PlannedAction.Do(new JoinAction(ClusterResizer.GetNextName(file), file.Cluster.Tokens)))),
+        (FaultLaneText.AddJoin, AddJoin),
         (FaultLaneText.AddLeave, file => Add(file, "leave", new PlannedAction.Leave(PickNode(file)))),
     ];
+
+    /// <summary>Returns the faults with the names that fit a scenario, whose racks may be sites.</summary>
+    public static IEnumerable<(string Label, Func<ScenarioFile, ScenarioFile> AddTo)> GetMenu(ScenarioFile file) =>
+        All.Select(template => template.AddTo == AddLostRack && SiteLayout.Count(file) > 1
+            ? (FaultLaneText.AddLostSite, template.AddTo)
+            : template);
+
+    public static ScenarioFile AddCrash(ScenarioFile file) =>
+        Add(file, "crash", new PlannedAction.Crash(PickNode(file), CrashLoss.Unsynced));
+
+    public static ScenarioFile AddPause(ScenarioFile file) =>
+        Add(file, "pause", new PlannedAction.Pause(PickNode(file)));
+
+    public static ScenarioFile AddJoin(ScenarioFile file) =>
+        Add(file, "join", new PlannedAction.Do(new JoinAction(ClusterResizer.GetNextName(file), file.Cluster.Tokens)));
+
+    /// <summary>Returns the name, with a number if another fault already has it.</summary>
+    public static string CreateId(ScenarioFile file, string name) => Enumerable.Range(1, file.Faults.Length + 1)
+        .Select(number => number == 1 ? name : TextTemplate.Format("{0}{1}", name, number))
+        .First(candidate => file.Faults.All(fault => fault.Id != candidate));
+
+    // Downtimes and gaps of equal length take 60% of the run, which is 2 s each for five nodes and 30 s.
+    private static ScenarioFile AddRollingRestart(ScenarioFile file)
+    {
+        var start = FaultBars.Snap(file.Until / 6, file.Until);
+        var turns = (2 * file.Cluster.Nodes.Length) - 1;
+        var turn = TimeSpan.FromMilliseconds(Math.Ceiling(file.Until.TotalMilliseconds * 0.6 / turns));
+        var crash = new PlannedAction.Crash(new NodeSelector.All(), CrashLoss.Unsynced);
+        var restart = new PlannedFault(CreateId(file, "restart"), new FaultStart.At(Instant.After(start)), crash);
+        return file with { Faults = file.Faults.Add(restart with { For = turn, InTurn = turn }) };
+    }
 
     private static ScenarioFile AddPartition(ScenarioFile file)
     {
@@ -41,9 +73,11 @@ internal static class FaultTemplates
             .. file.Cluster.Nodes.Index().GroupBy(one => one.Index % RackCount, one => one.Item)
                 .Select(rack => (TextTemplate.Format("rack{0}", rack.Key + 1), rack.ToImmutableArray())),
         ];
+        var taken = GetTakenNodes(file);
+        var lost = racks.FirstOrDefault(rack => !taken.IsSupersetOf(rack.Value), racks[0]);
         return Add(
-            file with { Cluster = file.Cluster with { Racks = racks } }, "rack",
-            new PlannedAction.Crash(new NodeSelector.Rack(racks[0].Name), CrashLoss.Unsynced));
+            file with { Cluster = file.Cluster with { Racks = racks } }, SiteLayout.Count(file) > 1 ? "site" : "rack",
+            new PlannedAction.Crash(new NodeSelector.Rack(lost.Name), CrashLoss.Unsynced));
     }
 
     // A node with unlimited capacity cannot be several times slower.
@@ -58,17 +92,30 @@ internal static class FaultTemplates
     // Prefers a node that no other fault names, starting in the middle of the list.
     private static NodeSelector PickNode(ScenarioFile file)
     {
-        var (nodes, taken) = (file.Cluster.Nodes, file.Faults.SelectMany(fault => fault.What.Selectors).OfType<NodeSelector.One>());
+        var (nodes, taken) = (file.Cluster.Nodes, GetTakenNodes(file));
         var middle = nodes.Length / 2;
-        return NodeSelector.Named(nodes[middle..].Concat(nodes[..middle]).Except(taken.Select(one => one.Node)).FirstOrDefault(nodes[middle]));
+        return NodeSelector.Named(nodes[middle..].Concat(nodes[..middle]).Except(taken).FirstOrDefault(nodes[middle]));
+    }
+
+    // A partition lists every node, so it does not count.
+    private static HashSet<NodeId> GetTakenNodes(ScenarioFile file)
+    {
+        var actions = file.Faults.Select(fault => fault.What).Where(action => action is not PlannedAction.Partition);
+        return [.. actions.SelectMany(action => action.Selectors).SelectMany(GetNodes)];
+
+        IEnumerable<NodeId> GetNodes(NodeSelector selector) => selector switch
+        {
+            NodeSelector.One one => [one.Node],
+            NodeSelector.Rack rack => file.Cluster.NodesOf(rack.Name),
+            NodeSelector.Several several => several.Parts.SelectMany(GetNodes),
+            _ => [],
+        };
     }
 
     private static ScenarioFile Add(ScenarioFile file, string name, PlannedAction action)
     {
-        var id = Enumerable.Range(1, file.Faults.Length + 1).Select(number => number == 1 ? name : TextTemplate.Format("{0}{1}", name, number))
-            .First(candidate => file.Faults.All(fault => fault.Id != candidate));
         var third = FaultBars.Snap(file.Until / 3, file.Until);
-        var added = new PlannedFault(id, new FaultStart.At(Instant.After(third)), action);
+        var added = new PlannedFault(CreateId(file, name), new FaultStart.At(Instant.After(third)), action);
         return file with { Faults = file.Faults.Add(FaultPhrases.IsInstant(added) ? added : added with { For = third }) };
     }
 }

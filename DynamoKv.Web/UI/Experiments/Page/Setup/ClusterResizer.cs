@@ -1,10 +1,11 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Web.UI.Experiments.Page.Faults;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Setup;
 
-/// <summary>Changes the number of nodes, and adapts the racks, partitions and joins that list them.</summary>
+/// <summary>Changes the number of nodes, and adapts the racks and faults that depend on them.</summary>
 internal static class ClusterResizer
 {
     public static ScenarioFile Resize(ScenarioFile file, int count)
@@ -19,15 +20,21 @@ internal static class ClusterResizer
         }
 
         var newcomers = new Queue<NodeId>(GetUnusedNames([.. nodes, .. GetJoiningNodes(file)], count + file.Faults.Length));
-        return file with
+        var cluster = file.Cluster with
         {
-            Cluster = file.Cluster with
-            {
-                Nodes = nodes,
-                Racks = [.. racks.Where(rack => rack.Nodes.Count > 0).Select(rack => (rack.Name, rack.Nodes.ToImmutableArray()))],
-            },
-            Faults = [.. file.Faults.Select(fault => fault with { What = Adapt(fault.What) })],
+            Nodes = nodes,
+            Racks = [.. racks.Where(rack => rack.Nodes.Count > 0).Select(rack => (rack.Name, rack.Nodes.ToImmutableArray()))],
         };
+
+        // Removing the last nodes would otherwise empty the last site.
+        if (count < old.Length && SiteLayout.Count(file) > 1)
+        {
+            cluster = SiteLayout.Spread(cluster, [.. racks.Select(rack => rack.Name)]);
+        }
+
+        var resized = file with { Cluster = cluster };
+        var faults = file.Faults.Select(fault => FaultTiming.Refit(fault, file, resized));
+        return resized with { Faults = [.. faults.Select(fault => fault with { What = Adapt(fault.What) })] };
 
         PlannedAction Adapt(PlannedAction action) => action switch
         {

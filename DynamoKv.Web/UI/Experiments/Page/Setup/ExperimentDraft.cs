@@ -3,6 +3,7 @@ using DynamoKv.Engine.Scenarios.Text;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
 using DynamoKv.Web.UI.Experiments.Gallery;
+using DynamoKv.Web.UI.Experiments.Page.Faults;
 using DynamoKv.Web.UI.Scenarios;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Setup;
@@ -27,6 +28,11 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
     /// <summary>The last valid scenario.</summary>
     public ScenarioFile File => source.FormModel!;
 
+    public bool ComparesEveryQuorum => QuorumSweep.IsUsedBy(File);
+
+    // "Every R and W" is one entry of the form, so its fields are replaced together.
+    private ImmutableArray<SweepAxis> SeparateAxes => ComparesEveryQuorum ? [] : File.Sweep;
+
     private ScenarioTree Tree =>
         (_parsed is { } known && ReferenceEquals(known.File, File) ? known : (_parsed = (File, new ScenarioTree(File))).Value).Tree;
 
@@ -35,6 +41,8 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         "workload.rate.open" when File.Workload?.Pace is not Engine.Simulation.Clients.ClientPace.Open => "",
         "workload.retry.max" when File.Workload?.Retry is { } retry => Tree.Get(setting.Path) ?? "1",
         "workload.keys.count" when File.Workload is { Keys.Names: [_, ..] names } => TextTemplate.Format("{0}", names.Length),
+        _ when setting == ExperimentSettings.Sites => TextTemplate.Format("{0}", SiteLayout.Count(File)),
+        _ when setting == ExperimentSettings.SiteLatency => FindSiteLatency() ?? "",
         _ => Tree.Get(setting.Path) ?? setting.Default,
     };
 
@@ -47,26 +55,32 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         var isCount = int.TryParse(value, CultureInfo.InvariantCulture, out var count) && count > 0;
         if (setting == ExperimentSettings.Nodes && isCount && count <= ClusterPart.MaxNodes)
         {
-            return Apply(ClusterResizer.Resize(File, count));
+            return count < SiteLayout.Count(File) ? SetupText.InvalidSites : Apply(ClusterResizer.Resize(File, count));
         }
 
-        if (setting == ExperimentSettings.N && isCount)
-        {
-            var quorum = File.Cluster.Node.Quorum;
-            var trimmed = File with { Sweep = [.. File.Sweep.Select(axis => LimitQuorums(axis, count))] };
-            return Apply(trimmed, (setting.Path, value), Limit(ExperimentSettings.R, quorum.R), Limit(ExperimentSettings.W, quorum.W));
-        }
+        return setting == ExperimentSettings.N && isCount ? SetReplicas(count)
+            : setting == ExperimentSettings.Sites ? SetSites(count)
+            : setting == ExperimentSettings.SiteLatency ? ApplySites(File, SiteLayout.Count(File), value)
+            : Apply(File, GetChanges(setting, value));
+    }
 
-        return Apply(File, GetChanges(setting, value));
-
-        (string, string) Limit(ExperimentSetting field, int current) => (field.Path, TextTemplate.Format("{0}", Math.Min(current, count)));
+    /// <summary>Replaces the sweep with one over every R and W.</summary>
+    public string? CompareEveryQuorum()
+    {
+        var n = File.Cluster.Node.Quorum.N;
+        return QuorumSweep.Check(n) ?? Apply(File with { Sweep = QuorumSweep.Create(n) });
     }
 
     /// <summary>Compares a setting in place of one of the sweep's fields.</summary>
     /// <param name="index">The position of the field in the sweep. The sweep's length adds a field.</param>
     public string? Compare(int index, ExperimentSetting setting)
     {
-        var others = File.Sweep.Where((axis, position) => position != index && axis.Path != setting.Path).ToImmutableArray();
+        if (setting == ExperimentSettings.Nodes && SiteLayout.Count(File) > 1)
+        {
+            return SetupText.SitesNeedFixedNodes;
+        }
+
+        var others = SeparateAxes.Where((axis, position) => position != index && axis.Path != setting.Path).ToImmutableArray();
         var candidates = setting.Compared ?? setting.Options;
 
         // A field can be swept only if its section exists.
@@ -88,7 +102,8 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
             : Apply(file with { Sweep = others.Insert(Math.Min(index, others.Length), new SweepAxis(setting.Path, [.. valid])) });
     }
 
-    public string? StopComparing(int index) => Apply(File with { Sweep = File.Sweep.RemoveAt(index) });
+    public string? StopComparing(int index) =>
+        Apply(File with { Sweep = ComparesEveryQuorum ? [] : File.Sweep.RemoveAt(index) });
 
     public string? AddValue(int index, string value)
     {
@@ -110,17 +125,19 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
     public string? ReplaceFault(PlannedFault fault) =>
         Apply(File with { Faults = [.. File.Faults.Select(known => known.Id == fault.Id ? fault : known)] });
 
-    /// <summary>Removes a fault, and stops comparing its fields. A bundled title would no longer be true.</summary>
-    public string? RemoveFault(string id)
+    /// <summary>Removes a fault, and stops comparing its fields.</summary>
+    public string? RemoveFault(string id) => Apply(WithoutFault(id));
+
+    /// <summary>Replaces a crash with a pause of the same nodes at the same time.</summary>
+    public string? ReplaceWithPause(PlannedFault crash)
     {
-        var file = GalleryCard.All.Any(card => card.Title == File.Title)
-            ? File with { Name = NewExperiment.Name, Title = NewExperiment.Title, Summary = "" }
-            : File;
-        return Apply(file with
+        var file = WithoutFault(crash.Id);
+        var pause = crash with
         {
-            Faults = file.Faults.RemoveAll(fault => fault.Id == id),
-            Sweep = file.Sweep.RemoveAll(axis => Overlaps(axis.Path, $"faults.{id}")),
-        });
+            Id = FaultTemplates.CreateId(file, "pause"),
+            What = new PlannedAction.Pause(crash.What.Selectors[0]),
+        };
+        return Apply(file with { Faults = file.Faults.Add(pause) });
     }
 
     /// <summary>Makes a changed copy of the scenario the current one, if it is valid after the further changes.</summary>
@@ -140,6 +157,69 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
 
         return error;
     }
+
+    // A bundled title would no longer be true.
+    private ScenarioFile WithoutFault(string id)
+    {
+        var file = GalleryCard.All.Any(card => card.Title == File.Title)
+            ? File with { Name = NewExperiment.Name, Title = NewExperiment.Title, Summary = "" }
+            : File;
+        return file with
+        {
+            Faults = file.Faults.RemoveAll(fault => fault.Id == id),
+            Sweep = file.Sweep.RemoveAll(axis => Overlaps(axis.Path, $"faults.{id}")),
+        };
+    }
+
+    private string? SetReplicas(int n)
+    {
+        if (ComparesEveryQuorum && QuorumSweep.Check(n) is { } error)
+        {
+            return error;
+        }
+
+        var quorum = File.Cluster.Node.Quorum;
+        var sweep = ComparesEveryQuorum ? QuorumSweep.Create(n) : [.. File.Sweep.Select(axis => LimitQuorums(axis, n))];
+        return Apply(
+            File with { Sweep = sweep },
+            Limit(ExperimentSettings.N, n), Limit(ExperimentSettings.R, quorum.R), Limit(ExperimentSettings.W, quorum.W));
+
+        (string, string) Limit(ExperimentSetting field, int size) =>
+            (field.Path, TextTemplate.Format("{0}", Math.Min(size, n)));
+    }
+
+    private string? SetSites(int count)
+    {
+        if (count == SiteLayout.Count(File))
+        {
+            return null;
+        }
+
+        if (count < 1 || count > Math.Min(SiteLayout.MaxSites, File.Cluster.Nodes.Length))
+        {
+            return SetupText.InvalidSites;
+        }
+
+        if (count > 1 && IsCompared(ExperimentSettings.Nodes))
+        {
+            return SetupText.SitesNeedFixedNodes;
+        }
+
+        // A sweep over racks or links would overwrite the sites.
+        var sweep = File.Sweep.RemoveAll(axis =>
+            Overlaps(axis.Path, ExperimentSettings.Racks.Path) || Overlaps(axis.Path, ExperimentSettings.SiteLatency.Path));
+        var latency = FindSiteLatency() ?? ExperimentSettings.SiteLatency.Default;
+        return ApplySites(File with { Sweep = sweep }, count, latency);
+    }
+
+    private string? ApplySites(ScenarioFile file, int count, string latency)
+    {
+        var divided = SiteLayout.Divide(file, count);
+        return Apply(divided, [.. SiteLayout.GetLatencyPaths(divided).Select(path => (path, latency))]);
+    }
+
+    private string? FindSiteLatency() =>
+        SiteLayout.GetLatencyPaths(File).Select(Tree.Get).Distinct().ToList() is [var shared] ? shared : null;
 
     // Limited capacity also applies to recovery, unless the scenario already says otherwise.
     private (string Path, string Value)[] GetChanges(ExperimentSetting setting, string value) =>

@@ -14,8 +14,14 @@ public sealed record ExperimentSetting(string Path, string Label, string Default
     /// <summary>False if the options are all possible values, so that the user cannot type another one.</summary>
     public bool AcceptsOther { get; init; } = true;
 
+    /// <summary>An explanation that appears below the values.</summary>
+    public string? Note { get; init; }
+
+    /// <summary>Formats the values of a setting that is not a single scenario field.</summary>
+    public Func<string, string>? Formatter { get; init; }
+
     /// <summary>Converts a value to its display text.</summary>
-    public string Format(string value) => SettingWords.Find(Path).Format(value);
+    public string Format(string value) => (Formatter ?? SettingWords.Find(Path).Format)(value);
 
     public string GetLineName(string value) => SettingWords.Find(Path).GetName(value);
 

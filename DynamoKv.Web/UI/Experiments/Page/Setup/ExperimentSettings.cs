@@ -11,6 +11,31 @@ internal static class ExperimentSettings
         Compared = ["5", "7", "9"],
     };
 
+    /// <summary>The number of sites, which <see cref="SiteLayout"/> stores as racks and links.</summary>
+    public static ExperimentSetting Sites { get; } = new("sites", SetupText.Sites, "1", "1", "2", "3")
+    {
+        AcceptsOther = false,
+        Note = SetupText.SitesNote,
+        Formatter = count => count switch
+        {
+            "1" => SetupText.OneSite,
+            "2" => SetupText.TwoSites,
+            "3" => SetupText.ThreeSites,
+            _ => TextTemplate.Format(SetupText.SiteCount, count),
+        },
+    };
+
+    /// <summary>The latency that every link between sites adds. It is empty if the links differ.</summary>
+    public static ExperimentSetting SiteLatency { get; } = new(
+        "network.links", SetupText.SiteLatency, "30ms", "2ms", "30ms", "70ms");
+
+    public static ExperimentSetting Profile { get; } = new(
+        "cluster.profile", SetupText.Protocol, "plain", "production", "plain")
+    {
+        AcceptsOther = false,
+        Note = SetupText.ProtocolNote,
+    };
+
     public static ExperimentSetting N { get; } = CreateQuorum("n", SetupText.N, "3");
 
     public static ExperimentSetting R { get; } = CreateQuorum("r", SetupText.R, "2");
@@ -22,7 +47,10 @@ internal static class ExperimentSettings
 
     public static ExperimentSetting Latency { get; } = new(
         "network.latency", SetupText.Latency, "1ms", "1ms", "{ dist: exponential, mean: 5ms }",
-        "{ dist: exponential, mean: 50ms }", "10ms", "{ dist: lognormal, median: 5ms, sigma: 1 }");
+        "{ dist: exponential, mean: 50ms }", "10ms", "{ dist: lognormal, median: 5ms, sigma: 1 }")
+    {
+        Note = SetupText.LatencyNote,
+    };
 
     public static ExperimentSetting Loss { get; } = new("network.loss", SetupText.Loss, "0", "0", "0.01", "0.05", "0.2");
 
@@ -85,7 +113,7 @@ internal static class ExperimentSettings
             "workload.coordination", SetupText.Coordination, "server_driven", "server_driven", "client_driven")),
     ];
 
-    private static ExperimentSetting Racks { get; } = new("cluster.racks", SetupText.Racks, "{}")
+    public static ExperimentSetting Racks { get; } = new("cluster.racks", SetupText.Racks, "{}")
     {
         AcceptsOther = false,
     };
@@ -93,7 +121,7 @@ internal static class ExperimentSettings
     /// <summary>Lists the settings that the Compare menu offers for a scenario.</summary>
     public static IEnumerable<ExperimentSetting> GetComparable(ScenarioFile file) =>
     [
-        W, R, N, Sloppy, Nodes, Latency, Loss, Capacity, Background, Rate, Mix, KeyCount, Popularity,
+        W, R, N, Sloppy, Nodes, Profile, Latency, Loss, Capacity, Background, Rate, Mix, KeyCount, Popularity,
         .. More.Select(one => one.Setting), .. file.Faults.SelectMany(fault => FaultSettings.GetComparable(fault, file)),
     ];
 

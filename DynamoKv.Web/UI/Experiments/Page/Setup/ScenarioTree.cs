@@ -74,10 +74,10 @@ internal sealed partial class ScenarioTree(ScenarioFile file)
         _ when path.Length == 0 => node,
         TextNode.Mapping map when path.Split('.', 2) is var parts => Find(map.Find(parts[0]), parts.ElementAtOrDefault(1) ?? ""),
         TextNode.Sequence list => list.Items.OfType<TextNode.Mapping>()
-            .Select(item => (Item: item, Id: (item.Find("id") as TextNode.Scalar)?.Value))
+            .Select((item, index) => (Item: item, Id: (item.Find("id") as TextNode.Scalar)?.Value ?? $"{index + 1}"))
             .Where(one => $"{path}.".StartsWith($"{one.Id}.", StringComparison.Ordinal))
-            .OrderByDescending(one => one.Id?.Length)
-            .Select(one => Find(one.Item, path[one.Id!.Length..].TrimStart('.'))).FirstOrDefault(),
+            .OrderByDescending(one => one.Id.Length)
+            .Select(one => Find(one.Item, path[one.Id.Length..].TrimStart('.'))).FirstOrDefault(),
         _ => null,
     };
 
