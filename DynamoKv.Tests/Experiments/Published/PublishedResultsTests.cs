@@ -85,6 +85,25 @@ public sealed class PublishedResultsTests
         Assert.Equal(Agreement.Yes, RunExperiment(new AvailabilityTails(200)).Agrees);
     }
 
+    [Slow]
+    [Fact]
+    public void Plots_show_the_same_predictions_and_measurements_as_the_table() => Assert.All<IExperiment>(
+        [new Inversion(100), new GossipRounds(3, 10), new RingShares(3), new AvailabilityTails(10)],
+        experiment =>
+        {
+            var report = RunExperiment(experiment);
+            var plotted = report.Plots.SelectMany(plot => plot.Lines[0].Points.Zip(
+                plot.Lines[1].Points,
+                (predicted, measured) => (ResultRowBuilder.FormatNumber(predicted.Y), ResultRowBuilder.FormatNumber(measured.Y))));
+
+            Assert.Equal(report.Rows.Select(row => (row.Independent, row.Measured)).Order(), plotted.Order());
+            Assert.All(experiment.Conclude(new Dictionary<int, string>()).Plots, plot =>
+            {
+                Assert.Empty(plot.Lines[1].Points);
+                Assert.DoesNotContain("NaN", plot.ToSvg(), StringComparison.Ordinal);
+            });
+        });
+
     [Fact]
     public void Every_experiment_has_a_unique_name_a_claim_and_a_source()
     {

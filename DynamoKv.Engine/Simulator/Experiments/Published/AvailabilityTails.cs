@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Staleness;
+using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Simulation;
 
 namespace DynamoKv.Engine.Experiments.Published;
@@ -65,6 +66,20 @@ public sealed class AvailabilityTails(int trials) : PublishedExperiment
                 $"{FormatCaseName(quorum)}: fraction of reads that succeed", null,
                 ExpectedAvailability(quorum.N, quorum.R), figures.Share($"{FormatCaseName(quorum)} read"));
         }
+    }
+
+    /// <inheritdoc/>
+    protected override IEnumerable<Plot> Plots(Figures figures)
+    {
+        return [Draw("write", quorum => quorum.W), Draw("read", quorum => quorum.R)];
+
+        Plot Draw(string kind, Func<Quorum, int> getSize) => ReferencePlot.Create(
+            $"Availability of {kind}s", "Replicas required", $"Fraction of {kind}s that succeed",
+            [
+                .. Quorums.OrderBy(quorum => (quorum.N, getSize(quorum))).Select(quorum => new ReferencePlot.ComparedCase(
+                    $"{getSize(quorum)} of {quorum.N}", ExpectedAvailability(quorum.N, getSize(quorum)),
+                    figures.Share($"{FormatCaseName(quorum)} {kind}"))),
+            ]);
     }
 
     // Send to a running replica if possible, so that forwarding cannot affect the result.

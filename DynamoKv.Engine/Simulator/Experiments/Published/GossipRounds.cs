@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Simulation;
 
 namespace DynamoKv.Engine.Experiments.Published;
@@ -18,6 +20,8 @@ public sealed class GossipRounds(int rumors, int largest) : PublishedExperiment
     private static readonly TimeSpan SettlingTime = TimeSpan.FromSeconds(5);
 
     private static readonly ImmutableArray<(int Nodes, string Published)> Sizes = [(10, "3.4"), (100, "6.5"), (1000, "9.2")];
+
+    private readonly ConcurrentDictionary<int, double> _predictions = new();
 
     /// <inheritdoc/>
     public override string Name => "gossip-rounds";
@@ -60,8 +64,23 @@ public sealed class GossipRounds(int rumors, int largest) : PublishedExperiment
     protected override IEnumerable<ResultRow> Rows(Figures figures) =>
         Sizes.Where(size => Parts.Any(part => part.Case == FormatCaseName(size.Nodes))).Select(size => ResultRowBuilder.CompareMean(
         $"{FormatCaseName(size.Nodes)}: gossip rounds to reach every node", size.Published,
-        GossipModel.EstimateMeanPeriods(size.Nodes, size.Nodes < 1000 ? 4000 : 400),
+        PredictRounds(size.Nodes),
         figures.MeanOf(FormatCaseName(size.Nodes))));
+
+    /// <inheritdoc/>
+    protected override IEnumerable<Plot> Plots(Figures figures)
+    {
+        yield return ReferencePlot.Create(
+            "Rounds of unsynchronized gossip to reach every node", "Cluster size", "Gossip rounds",
+            [
+                .. Sizes.Where(size => size.Nodes <= largest).Select(size => new ReferencePlot.ComparedCase(
+                    FormatCaseName(size.Nodes), PredictRounds(size.Nodes), figures.MeanOf(FormatCaseName(size.Nodes)))),
+            ]);
+    }
+
+    // The model is itself a simulation, and both the table and the plot need it for every progress report.
+    private double PredictRounds(int nodes) =>
+        _predictions.GetOrAdd(nodes, count => GossipModel.EstimateMeanPeriods(count, count < 1000 ? 4000 : 400));
 
     private static double MeasurePropagationPeriods(SimulationRun run, NodeId source, CancellationToken stop)
     {

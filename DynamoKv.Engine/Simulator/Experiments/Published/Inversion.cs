@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Staleness;
+using DynamoKv.Engine.Scenarios.Reports;
 
 namespace DynamoKv.Engine.Experiments.Published;
 
@@ -50,6 +51,18 @@ public sealed class Inversion(int trials) : PublishedExperiment
     /// <inheritdoc/>
     protected override IEnumerable<ResultRow> Rows(Figures figures) =>
         Cases.Select(one => ResultRowBuilder.CompareProportion(FormatLabel(one.Write, one.Repair), null, one.Known, figures.Share(one.Case)));
+
+    /// <inheritdoc/>
+    protected override IEnumerable<Plot> Plots(Figures figures)
+    {
+        yield return ReferencePlot.Create(
+            "New/old inversions", "Mean write delay", "Fraction of trials with an inversion",
+            [
+                .. Cases.Select(one => new ReferencePlot.ComparedCase(
+                    ResultRowBuilder.FormatNumber(one.Write) + (one.Repair == ReadRepairMode.Sync ? " ms, read repair" : " ms"),
+                    one.Known, figures.Share(one.Case))),
+            ]);
+    }
 
     // Stored results are keyed by case name, so the display label is built separately.
     private static string FormatLabel(double write, ReadRepairMode repair) => FormattableString.Invariant(

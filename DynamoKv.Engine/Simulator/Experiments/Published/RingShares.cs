@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Scenarios.Reports;
 
 namespace DynamoKv.Engine.Experiments.Published;
 
@@ -53,19 +54,41 @@ public sealed class RingShares(int rings) : PublishedExperiment
         foreach (var size in Sizes)
         {
             var squares = figures.MeanOf($"{FormatCaseName(size)} squares");
-            var expected = (size.Nodes - 1) / ((size.Nodes * (double)size.Tokens) + 1);
             yield return ResultRowBuilder.CompareMean(
                 $"{size.Nodes} nodes with {size.Tokens} {(size.Tokens == 1 ? "token" : "tokens")} each: squared coefficient of variation",
-                "", expected, squares);
+                "", PredictSquaredVariation(size), squares);
         }
 
         foreach (var nodes in SingleTokenNodeCounts)
         {
             yield return ResultRowBuilder.CompareMean(
                 $"{nodes} nodes with 1 token each: ratio of the largest share to the mean",
-                "", Enumerable.Range(1, nodes).Sum(i => 1.0 / i), figures.MeanOf($"{FormatCaseName(nodes)} largest"));
+                "", PredictLargestShare(nodes), figures.MeanOf($"{FormatCaseName(nodes)} largest"));
         }
     }
+
+    /// <inheritdoc/>
+    protected override IEnumerable<Plot> Plots(Figures figures)
+    {
+        yield return ReferencePlot.Create(
+            "Variation of ring shares", "Nodes × tokens per node", "Squared coefficient of variation",
+            [
+                .. Sizes.Select(size => new ReferencePlot.ComparedCase(
+                    $"{size.Nodes} × {size.Tokens}", PredictSquaredVariation(size),
+                    figures.MeanOf($"{FormatCaseName(size)} squares"))),
+            ]);
+        yield return ReferencePlot.Create(
+            "Largest share with one token per node", "Cluster size", "Largest share / mean share",
+            [
+                .. SingleTokenNodeCounts.Select(nodes => new ReferencePlot.ComparedCase(
+                    $"{nodes} nodes", PredictLargestShare(nodes), figures.MeanOf($"{FormatCaseName(nodes)} largest"))),
+            ]);
+    }
+
+    private static double PredictSquaredVariation((int Nodes, int Tokens) size) =>
+        (size.Nodes - 1) / ((size.Nodes * (double)size.Tokens) + 1);
+
+    private static double PredictLargestShare(int nodes) => Enumerable.Range(1, nodes).Sum(i => 1.0 / i);
 
     private static string FormatCaseName((int Nodes, int Tokens) size) =>
         string.Create(CultureInfo.InvariantCulture, $"{size.Nodes} nodes, {size.Tokens} tokens each");
