@@ -24,14 +24,26 @@ internal sealed record ChartFinding(ConclusionClause Clause, bool RanksRows = fa
         return (cells is [var only] ? DescribeOverTime(only, metric) : null) ?? Compare(cells, metric, comparer, names);
     }
 
+    // With only one row, a second chart in the same unit is the comparison, such as the mean beside the tail.
     private static ChartFinding? DescribeOverTime(SweepCellReport cell, MetricDefinition metric)
+    {
+        if (StateRangeOverTime(cell, metric) is not { } first)
+        {
+            return null;
+        }
+
+        var next = cell.Impact!.Cell.File.Charts.Distinct().Skip(1).Select(MetricCatalog.Find).FirstOrDefault();
+        return next is not null && next.Unit == metric.Unit && StateRangeOverTime(cell, next) is { } second
+            ? Create($"over time, {first}, and {second}", $"over time, {first}")
+            : Create($"over time, {first}");
+    }
+
+    private static string? StateRangeOverTime(SweepCellReport cell, MetricDefinition metric)
     {
         double[] values = metric.Window == MetricWindow.Any && !cell.Timeline.Intervals.IsEmpty
             ? [.. cell.Timeline.GetChartValues(metric).Select(point => point.Value?.Value).OfType<double>()]
             : [];
-        return values.Length == 0
-            ? null
-            : Create($"over time, {State(metric, ImpactNumbers.FormatRange(metric.Unit, values))}");
+        return values.Length == 0 ? null : State(metric, ImpactNumbers.FormatRange(metric.Unit, values));
     }
 
     private static ChartFinding? Compare(
@@ -60,7 +72,9 @@ internal sealed record ChartFinding(ConclusionClause Clause, bool RanksRows = fa
 
         var ranking = $"{scope}{State(metric, ImpactNumbers.Format(metric.Unit, high.Value))} with {names.Describe([high.Row])}, "
             + $"compared with {ImpactNumbers.Format(metric.Unit, low.Value)} for {names.Describe([low.Row])}";
-        return Create(ranking, range) with { RanksRows = true };
+        var order = $"{State(metric, "higher")} with {names.Describe([high.Row])} than with {names.Describe([low.Row])}";
+        string[] wordings = metric.Unit == MetricUnit.Milliseconds ? [ranking, order, range] : [ranking, range];
+        return Create(wordings) with { RanksRows = true };
     }
 
     private static CellFigure? GetWholeRunValue(SweepCellReport cell, MetricDefinition metric)
