@@ -48,9 +48,9 @@ public sealed partial class ExperimentBrowserTests(BrowserFixture fixture) : Bro
     [InlineData(ColorScheme.Dark)]
     public async Task Experiment_results_are_accessible_in_both_themes_on_a_phone(ColorScheme scheme)
     {
-        await using var watched = await OpenAsync("/experiments", onPhone: scheme);
+        await using var watched = await OpenAsync("/experiments/published/figure-3", onPhone: scheme);
         var page = watched.Page;
-        await OpenPublishedAsync(page, "figure-3");
+        await Expect(page.Locator(".standing")).ToBeVisibleAsync();
         await OpenSavedListAsync(page);
         var row = page.Locator("tbody tr", new() { HasText = "figure-3" });
         await Expect(row).ToContainTextAsync($"✓ {ExperimentText.Done}");

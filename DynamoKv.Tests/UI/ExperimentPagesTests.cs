@@ -71,9 +71,9 @@ public sealed class ExperimentPagesTests : ComponentTestBase
         var first = page.Find("a.card");
         Assert.Equal("experiments/a-node-crashes", first.GetAttribute("href"));
         Assert.Equal(3, first.QuerySelectorAll("path.line").Length);
-        Assert.Equal(8, page.Find("section").QuerySelectorAll("a.card").Length);
-        Assert.Single(page.FindAll("a[href='experiments/published/figure-3']"));
-        Assert.Single(page.FindAll("a[href='experiments/merkle-cost']"));
+        Assert.Equal(11, page.Find("section").QuerySelectorAll("a.card").Length);
+        Assert.Single(page.FindAll("a[href='experiments/published/partition-strategies']"));
+        Assert.Single(page.FindAll("a[href='experiments/gossip-by-fanout']"));
         Assert.All(page.FindAll("a.card h3"), title => Assert.NotEmpty(title.TextContent));
     }
 
@@ -103,8 +103,14 @@ public sealed class ExperimentPagesTests : ComponentTestBase
 
     [Fact]
     public void Exactly_the_scenarios_of_the_paper_have_notes() => Assert.All(GalleryCard.All, card => Assert.Equal(
-        card.Section == GallerySection.Paper ? 3 : 0,
-        BunitContext.Render<PaperNotes>(with => with.Add(one => one.Name, card.Name)).FindAll("p").Count));
+        card.Section == GallerySection.Paper && !card.Name.StartsWith("published/", StringComparison.Ordinal) ? 3 : 0,
+        BunitContext.Render<PaperNotes>(with => with.Add(one => one.Name, card.Name)).FindAll(".paper-notes p").Count));
+
+    [Fact]
+    public void Cards_that_measure_the_cost_of_recovery_say_that_it_can_be_higher() => Assert.Equal(
+        ["a-node-returns", "a-node-joins", "admission-control"],
+        GalleryCard.All.Select(card => card.Name).Where(name => BunitContext
+            .Render<PaperNotes>(with => with.Add(one => one.Name, name)).Markup.Contains("resend", StringComparison.Ordinal)));
 
     [Fact]
     public void Opening_a_published_experiment_starts_each_size_once()

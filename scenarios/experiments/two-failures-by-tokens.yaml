@@ -1,5 +1,5 @@
 # A range loses its strict quorum if both crashed nodes are among its three replicas. With one token per node, that
-# happens only to nodes that are close together on the ring, which A and B are not. Try other pairs.
+# happens only to nodes that are close together on the ring, as A and B are in some seeds.
 dynamokv: 1
 name: two-failures-by-tokens
 title: Two failures by tokens

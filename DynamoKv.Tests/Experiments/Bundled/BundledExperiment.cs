@@ -6,20 +6,18 @@ using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Experiments.Bundled;
 
-/// <summary>A question or a part of the Dynamo paper. Its first seeds run once, for all tests.</summary>
+/// <summary>A scenario that the gallery shows. Its first seeds run once, for all tests.</summary>
 /// <param name="thumbnail">
 /// The metrics of its thumbnail. The default is the first chart, but p99.9 needs more seeds than the tests run.
 /// </param>
 internal sealed class BundledExperiment(string folder, string name, params string[] thumbnail)
 {
-    private const int Seeds = 3;
-
     private SweepResults? _results;
 
     /// <summary>All experiments in gallery order.</summary>
     public static ImmutableArray<BundledExperiment> All { get; } =
     [
-        new("questions", "a-node-crashes"),
+        new("questions", "a-node-crashes") { Seeds = 5 },
         new("questions", "two-disks-fail"),
         new("questions", "which-quorums"),
         new("questions", "rolling-restart"),
@@ -27,17 +25,22 @@ internal sealed class BundledExperiment(string folder, string name, params strin
         new("questions", "one-node-is-slow", "get_mean_ms"),
         new("questions", "a-node-returns"),
         new("questions", "clients-retry"),
-        new("questions", "a-data-center-is-lost"),
+        new("questions", "a-data-center-is-lost") { Seeds = 5 },
         new("questions", "a-clock-is-wrong"),
         new("questions", "a-node-joins"),
         new("paper", "mean-and-tail-latency", "put_p99_ms", "put_mean_ms"),
         new("paper", "write-buffering", "put_mean_ms"),
         new("paper", "nodes-out-of-balance", "nodes_out_of_balance", "operations_a_second"),
-        new("paper", "three-ways-to-partition"),
         new("paper", "client-or-server-coordination"),
         new("paper", "versions-per-read"),
         new("paper", "admission-control"),
+        new("experiments", "latency-across-data-centers"),
+        new("experiments", "throughput-by-nodes"),
+        new("experiments", "gossip-by-fanout"),
     ];
+
+    /// <summary>The number of seeds to run. Results that depend on key placement need more to rank the rows.</summary>
+    public int Seeds { get; private init; } = 3;
 
     public string Folder => folder;
 
@@ -70,7 +73,7 @@ internal sealed class BundledExperiment(string folder, string name, params strin
     {
         var difference = Mean.Of(higher.Zip(lower, (one, other) => one - other));
         Assert.True(
-            difference.Interval(StudentQuantile.TwoSided95(Seeds - 1)).Low > margin,
+            difference.Interval(StudentQuantile.TwoSided95(higher.Length - 1)).Low > margin,
             $"[{string.Join(", ", higher)}] is not more than {margin} above [{string.Join(", ", lower)}].");
     }
 

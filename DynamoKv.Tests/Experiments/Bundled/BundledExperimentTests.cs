@@ -1,22 +1,70 @@
-using DynamoKv.Engine.Experiments.Published;
+using System.Text.RegularExpressions;
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Architecture;
-using DynamoKv.Web.UI.Experiments.Gallery;
 using static DynamoKv.Engine.Experiments.Timelines.RunPeriod;
 using static DynamoKv.Tests.Experiments.Bundled.BundledExperiment;
 
 namespace DynamoKv.Tests.Experiments.Bundled;
 
 /// <summary>
-/// Checks the conclusions of the questions, the claims in the notes on the Dynamo paper, and the gallery's data file.
+/// Checks the conclusions of the cards, the claims in the notes on the Dynamo paper, and the gallery's data file.
 /// Cells are numbered in sweep order.
 /// </summary>
 [Slow]
 public sealed class BundledExperimentTests
 {
-    private const string GalleryPath = "DynamoKv.Web/UI/Experiments/Gallery/gallery.tsv";
-    private const string RewriteCommand = "DYNAMOKV_REWRITE=1 dotnet test --filter BundledExperimentTests";
     private const string Success = "operations_done";
+
+    /// <summary>A pattern for the part of each card's conclusion that answers its title.</summary>
+    private static readonly Dictionary<string, string> Answers = new()
+    {
+        ["a-node-crashes"] = @"^With W = 3, \d\d% of writes fail",
+        ["two-disks-fail"] = @"^With N = 2, \d+ acknowledged writes are lost",
+        ["which-quorums"] = "^Only R = 2 and W = 2 had no failed requests and no stale reads",
+        ["rolling-restart"] = @"^With W = 3, \d\d% of writes fail during the rolling restart",
+        ["the-network-splits"] = @"^With strict quorums, \S+ of requests fail.*sloppy quorums, \S+ of reads are stale",
+        ["one-node-is-slow"] = "p99 rises .* during the slowdown.* with R = 3",
+        ["a-node-returns"] = "hint window of 1,000, write p99 rises .* after the outage",
+        ["clients-retry"] = @"^With no limit for retries, \S+ of requests fail after the slowdown",
+        ["a-data-center-is-lost"] = @"^With no racks, \S+ of \w+ fail",
+        ["a-clock-is-wrong"] = @"With timestamps, \S+ of reads are stale during the clock skew",
+        ["a-node-joins"] = @"^With 200 keys/s, write p99 rises.*5 keys/s, replicas take \d+ s",
+        ["mean-and-tail-latency"] = @"p99\.9 put latency is \S+ ms, and the mean put latency is",
+        ["write-buffering"] = @"compared with \d+ ms for buffered writes on",
+        ["nodes-out-of-balance"] = @"^Over time, \S+–\d\d% of nodes are out of balance",
+        ["client-or-server-coordination"] = @"latency is \S+ ms with server-driven coordination, compared with",
+        ["versions-per-read"] = "of reads return one version with 1,000 keys, compared with",
+        ["admission-control"] = "admission control off, write p99 rises",
+        ["latency-across-data-centers"] = @"put latency is 8\d ms with W = 3",
+        ["throughput-by-nodes"] = @"^The throughput is \d+/s with 50 nodes",
+        ["gossip-by-fanout"] = "gossip messages with 20 nodes and fanout = 3",
+    };
+
+    private static IEnumerable<BundledExperiment> Questions => BundledExperiment.All.Where(one => one.Folder == "questions");
+
+    [Fact]
+    public void Every_conclusion_answers_the_title_of_its_card() => ProblemAssert.None(
+        from experiment in BundledExperiment.All
+        let conclusion = experiment.Results.Conclude().Text
+        where !Regex.IsMatch(conclusion, Answers[experiment.Scenario.Name], RegexOptions.IgnoreCase)
+        select $"{experiment.Scenario.Title}: {conclusion}");
+
+    [Fact]
+    public void Every_question_settles_until_the_replicas_are_in_sync() => ProblemAssert.None(
+        from question in Questions
+        from row in question.Results.Conclude().Table.Rows
+        where row[Harm.Recovery].Value is null
+        select $"{question.Scenario.Name}: {row[Harm.Recovery].Text}");
+
+    [Fact]
+    public void Every_question_leaves_space_for_the_impact_table() => Assert.All(Questions, question =>
+        Assert.InRange(question.Scenario.Charts.Length, 1, question.Results.Cells.Length > 3 ? 1 : 2));
+
+    [Fact]
+    public void A_card_that_shows_a_time_series_charts_only_metrics_over_time() => Assert.All(
+        BundledExperiment.All.Where(one => one.Folder != "experiments").SelectMany(one => one.Scenario.Charts),
+        chart => Assert.NotNull(FindMetric(chart)));
 
     [Fact]
     public void A_crash_makes_many_requests_fail_only_with_W_3()
@@ -124,9 +172,15 @@ public sealed class BundledExperimentTests
     }
 
     [Fact]
+    public void With_equal_metadata_strategy_3_balances_load_best_and_strategy_2_worst() => Assert.Equal(
+        ["Strategy 2", "Strategy 1", "Strategy 3"],
+        GalleryFile.FigureEightReport.Plots[0].Lines
+            .OrderBy(line => line.Points.Average(point => point.Y)).Select(line => line.Name));
+
+    [Fact]
     public void Strategy_3_balances_load_best_and_the_others_are_close()
     {
-        var ring = Find("three-ways-to-partition");
+        var ring = new BundledExperiment("paper", "three-ways-to-partition");
 
         Assert.All([0, 1], cell => AssertHigher(ring.Measure(2, "load_balance"), ring.Measure(cell, "load_balance")));
         Assert.InRange(GetRatio(ring.Measure(0, "load_balance"), ring.Measure(1, "load_balance")), 0.9, 1.1);
@@ -164,40 +218,22 @@ public sealed class BundledExperimentTests
         from warning in experiment.Results.Reports.SelectMany(cell => cell.Warnings)
         select $"{experiment.Scenario.Name}: {warning}");
 
-    [Theory]
-    [InlineData("questions")]
-    [InlineData("paper")]
-    public void Every_file_has_a_card(string folder) => Assert.Equal(
-        ReadScenarios(folder).Select(file => file.Name).Order(StringComparer.Ordinal),
-        BundledExperiment.All.Where(one => one.Folder == folder).Select(one => one.Scenario.Name)
-            .Order(StringComparer.Ordinal));
+    [Fact]
+    public void Every_question_has_a_card() => Assert.Equal(
+        ReadScenarios("questions").Select(file => file.Name).Order(StringComparer.Ordinal),
+        Questions.Select(one => one.Scenario.Name).Order(StringComparer.Ordinal));
 
     [Fact]
     public void The_gallery_file_matches_the_scenarios_and_their_results()
     {
-        IEnumerable<string>[] rows =
-        [
-            [$"# Section, name, title, summary, fault band and lines. To update this file, run: {RewriteCommand}"],
-            .. BundledExperiment.All.Select(one => Describe(
-                one.Folder == "paper" ? GallerySection.Paper : GallerySection.Questions, one.Scenario)
-                .Concat(GalleryThumbnail.Draw(one))),
-            .. PublishedResults.Of(ExperimentSize.Quick)
-                .Select(one => new[] { nameof(GallerySection.Published), one.Name, one.Title, one.Claim }),
-            .. ReadScenarios("experiments").Select(file => Describe(GallerySection.Sweeps, file)),
-        ];
-        var expected = string.Concat(rows.Select(fields => string.Join('\t', fields) + "\n"));
+        var (path, expected) = (Repository.GetPath(GalleryFile.Path), GalleryFile.Generate());
         if (Environment.GetEnvironmentVariable("DYNAMOKV_REWRITE") == "1")
         {
-            File.WriteAllText(Repository.GetPath(GalleryPath), expected);
+            File.WriteAllText(path, expected);
         }
 
-        Assert.True(
-            expected == File.ReadAllText(Repository.GetPath(GalleryPath)),
-            $"{GalleryPath} is outdated. Run: {RewriteCommand}");
+        Assert.True(expected == File.ReadAllText(path), $"{GalleryFile.Path} is outdated. Run: {GalleryFile.RewriteCommand}");
     }
-
-    private static string[] Describe(GallerySection section, ScenarioFile file) =>
-        [section.ToString(), file.Name, file.Title, file.Summary];
 
     private static IEnumerable<ScenarioFile> ReadScenarios(string folder) =>
         Directory.GetFiles(Repository.GetPath($"scenarios/{folder}"), "*.yaml").Order(StringComparer.Ordinal)

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Web.UI.Experiments.Gallery;
 
 namespace DynamoKv.Tests.Experiments.Bundled;
@@ -8,32 +9,31 @@ internal static class GalleryThumbnail
 {
     private const int Margin = 8;
     private const int MinFaultWidth = 4;
+    private const int MaxCells = 3;
 
     /// <summary>Returns the band of the fault, which may be empty, followed by the lines.</summary>
     public static IEnumerable<string> Draw(BundledExperiment experiment)
     {
-        var (reports, length) = (experiment.Results.Reports, experiment.Scenario.Until.TotalSeconds);
+        var reports = experiment.Results.Reports.Take(MaxCells).ToArray();
+        var length = experiment.Scenario.Until.TotalSeconds;
         var band = string.Concat(reports[0].Timeline.Faults.Select(fault =>
         {
             var (left, right) = (ToX(fault.From / length), ToX(fault.Until / length));
             return $"M{left} 0H{Math.Max(right, left + MinFaultWidth)}V{GalleryCard.ThumbnailHeight}H{left}Z";
         }));
-        if (BundledExperiment.FindMetric(experiment.ThumbnailMetrics[0]) is null)
-        {
-            // A metric of the whole run has one level for each swept value.
-            return DrawOnOneScale([.. reports.Select((_, cell) =>
-            {
-                var level = experiment.Measure(cell, experiment.ThumbnailMetrics[0]).Average();
-                return new[] { ((cell + 0.1) / reports.Length, level), ((cell + 0.9) / reports.Length, level) };
-            })]).Prepend(band);
-        }
-
         return experiment.ThumbnailMetrics.Select(word => BundledExperiment.FindMetric(word)!)
             .GroupBy(metric => metric.Unit)
             .SelectMany(metrics => DrawOnOneScale(
                 [.. metrics.SelectMany(metric => reports.Select(cell => GetPoints(cell.Timeline, metric, length)))]))
             .Prepend(band);
     }
+
+    /// <summary>Returns an empty band, followed by the lines of a plot with their points evenly spaced.</summary>
+    public static IEnumerable<string> Draw(Plot plot) => DrawOnOneScale(
+    [
+        .. plot.Lines.Select(line =>
+            line.Points.Select((point, index) => (index / (line.Points.Length - 1.0), point.Y)).ToArray()),
+    ]).Prepend("");
 
     private static (double, double)[] GetPoints(CellTimeline timeline, MetricDefinition metric, double length) =>
     [

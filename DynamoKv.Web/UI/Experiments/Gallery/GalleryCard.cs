@@ -11,6 +11,7 @@ internal enum GallerySection
 }
 
 /// <summary>A link to a bundled experiment. Coordinates refer to the thumbnail.</summary>
+/// <param name="Name">The name of a scenario, or "published/" and the name of a published experiment.</param>
 /// <param name="FaultPath">The SVG path of the band that marks the faults, or empty.</param>
 /// <param name="Lines">One SVG path per line. Empty if the card has no thumbnail.</param>
 internal sealed record GalleryCard(
@@ -25,7 +26,7 @@ internal sealed record GalleryCard(
     /// </summary>
     public static ImmutableArray<GalleryCard> All { get; } = Load();
 
-    public string Link => Section == GallerySection.Published ? $"experiments/published/{Name}" : $"experiments/{Name}";
+    public string Link => $"experiments/{Name}";
 
     private static ImmutableArray<GalleryCard> Load()
     {
