@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace DynamoKv.Tests.Deployment;
 
 /// <summary>
-/// Tests the last step of publishing the static site, which turns the SDK's output into the site folder. Two small
+/// Tests the last step of publishing the static site, which turns the SDK's output into the site folder. Three small
 /// files take the place of that output, so that nothing needs to be compiled.
 /// </summary>
 [Slow]
@@ -17,6 +17,7 @@ public sealed class SiteFolderTests : IDisposable
     {
         Write("staging/wwwroot/index.html", "<base href=\"./\" />");
         Write("staging/wwwroot/sw-files.js", "new");
+        Write("staging/wwwroot/_results/index.txt", "");
     }
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
@@ -28,6 +29,8 @@ public sealed class SiteFolderTests : IDisposable
         Write("Ann's site/sw-pages.js", """self.sitePages = ["lessons/retired"];""");
         Write("Ann's site/lessons/retired/index.html", SitePage);
         Write("Ann's site/help/index.html", SitePage);
+        Write("Ann's site/_results/index.txt", "_results/old.bin\n");
+        Write("Ann's site/_results/old.bin", "old");
         Write("Ann's site/old.css", "old");
         Write("Ann's site/old.css.br", "old");
         Write("Ann's site/_framework/old.wasm", "old");

@@ -79,7 +79,8 @@ public static class PageServices
 
     private static ExperimentPreviews CreateExperimentPreviews(IServiceProvider provider) => new(
         provider.GetRequiredService<HostingMode>().HasServer ? new PreviewLimits() : PreviewLimits.StaticSite,
-        provider.GetRequiredService<IRunRegistry>().Main.Mode == SessionMode.Live ? LabBridgeText.RealNode : null);
+        provider.GetRequiredService<IRunRegistry>().Main.Mode == SessionMode.Live ? LabBridgeText.RealNode : null,
+        provider.GetService<IPreviewRunner>());
 
     private static RunRecipeConverter CreateRunRecipeConverter(BuiltInScenarios scenarios) =>
         new(name => scenarios.Find(name)?.ParseResult.File);

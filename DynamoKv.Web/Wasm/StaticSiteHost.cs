@@ -1,4 +1,5 @@
 using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Export;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Library;
@@ -47,6 +48,7 @@ internal static class StaticSiteHost
         services.AddScoped<FileDropHandler>();
         services.AddSingleton<IReplayPageRenderer, SessionReplayExporter>();
         services.AddSingleton<IVisitorAccessor, StaticSiteVisitor>();
+        services.AddSingleton<IPreviewRunner, BrowserPreviewRunner>();
         services.AddPageServices();
     }
 }

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using DynamoKv.Tests.Processes;
+using DynamoKv.Web.Sessions.Experiments;
 using Microsoft.Playwright;
 
 namespace DynamoKv.Tests.Browser.Site;
@@ -95,6 +96,23 @@ public sealed class ServiceWorkerTests(StaticSiteFixture fixture) : BrowserTest
         Assert.Equal("activated", state);
         Assert.Equal(NewStyles, await FetchAsync(visitor, StyleSheet));
         Assert.Single(await visitor.Page.EvaluateAsync<string[]>("() => caches.keys()"));
+    }
+
+    [Fact]
+    public async Task Results_are_cached_for_offline_use_only_after_a_page_requests_them()
+    {
+        const string Index = PrecomputedRuns.IndexPath;
+        await using var host = await StartHostAsync();
+        await using var visitor = await InstallWorkerAsync(host);
+        Task<bool> IsCachedAsync() =>
+            visitor.Page.EvaluateAsync<bool>("async path => await caches.match(path) !== undefined", Index);
+        Assert.False(await IsCachedAsync());
+
+        await FetchAsync(visitor, Index);
+
+        await Eventually.AssertAsync(IsCachedAsync, "the worker has cached the file");
+        host.IsUnreachable = true;
+        Assert.Equal(ReadSiteFile(Index), await FetchAsync(visitor, Index));
     }
 
     private static void AssertIsApp(StaticFileHost host, string html) =>

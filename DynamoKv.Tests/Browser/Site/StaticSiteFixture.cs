@@ -18,6 +18,9 @@ public sealed class StaticSiteCollection : ICollectionFixture<StaticSiteFixture>
 /// </summary>
 public sealed class StaticSiteFixture : IAsyncLifetime
 {
+    /// <summary>The only question whose results the fixture publishes, to save time.</summary>
+    public const string Question = "a-node-crashes";
+
     /// <summary>
     /// The environment variable that points to a prebuilt site to test instead of publishing a new build.
     /// </summary>
@@ -77,7 +80,8 @@ public sealed class StaticSiteFixture : IAsyncLifetime
         // The compiler uses every available core, so run it at low priority to protect timing-sensitive tests.
         var (exitCode, output) = await DotnetCommand.RunAsync(
             ProcessPriorityClass.Idle,
-            "publish", "DynamoKv.Web/Wasm", "-v", "quiet", "-o", folder, "-p:DYNAMOKV_COMPRESS=false");
+            "publish", "DynamoKv.Web/Wasm", "-v", "quiet", "-o", folder, "-p:DYNAMOKV_COMPRESS=false",
+            $"-p:SiteQuestions={Question}");
         Assert.True(exitCode == 0, $"Publishing the site failed: {output}");
         return folder;
     }

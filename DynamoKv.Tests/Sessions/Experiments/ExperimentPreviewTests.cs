@@ -1,4 +1,5 @@
 // Tests computing, sharing, canceling and limiting the experiments that pages show.
+using System.Text.Json;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Architecture;
@@ -31,15 +32,17 @@ public sealed class ExperimentPreviewTests : IDisposable
 
     [Slow]
     [Theory]
-    [InlineData(0)]
-    [InlineData(2)]
-    public async Task Gives_the_numbers_of_the_command_line(int threads)
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Gives_the_numbers_of_the_command_line(bool usesMessages)
     {
-        Use(new PreviewLimits { Threads = threads });
+        Use(new PreviewLimits { Threads = 2 }, usesMessages ? new SerializingRunner() : null);
+        var file = Vary(("cluster.quorum.w: [1, 3]", "faults.crash.for: [500ms, 1s]"));
+        Assert.NotNull(SweepCells.Of(file)[0].File.SharedFaultPeriod);
 
-        using var preview = await FinishAsync(Open(Vary()));
+        using var preview = await FinishAsync(Open(file));
 
-        var expected = SweepResults.Run(Vary(), TestContext.Current.CancellationToken);
+        var expected = SweepResults.Run(file, TestContext.Current.CancellationToken);
         Assert.Equal(FormatRuns(expected), FormatRuns(preview.Results!));
         Assert.Equal(
             TimelineTables.FormatPeriods([("small", expected.Reports)]),
@@ -229,10 +232,10 @@ public sealed class ExperimentPreviewTests : IDisposable
     private static string[] FormatRuns(SweepResults results) =>
         [.. results.Cells.SelectMany(cell => cell.Runs.Select(one => $"{one.Seed} {one.Run.ToLine()}"))];
 
-    private void Use(PreviewLimits limits)
+    private void Use(PreviewLimits limits, IPreviewRunner? runner = null)
     {
         _previews.Dispose();
-        _previews = new ExperimentPreviews(limits);
+        _previews = new ExperimentPreviews(limits, runner: runner);
     }
 
     private ExperimentPreview Open(ScenarioFile file) => _previews.Open(file, () => _changed.Release());
@@ -249,6 +252,21 @@ public sealed class ExperimentPreviewTests : IDisposable
         while (!condition())
         {
             Assert.True(await _changed.WaitAsync(Patience, TestContext.Current.CancellationToken));
+        }
+    }
+
+    /// <summary>Passes each request and result through JSON, as the static site's Web Workers do.</summary>
+    private sealed class SerializingRunner : IPreviewRunner
+    {
+        public int Concurrency => 2;
+
+        public Task<PreviewRunResult?> RunAsync(PreviewRun run)
+        {
+            var (requests, results) = (PreviewJson.Default.PreviewRunRequest, PreviewJson.Default.PreviewRunResult);
+            var request = JsonSerializer.Serialize(PreviewRunRequest.Create(run.Cell, run.Key.Seed), requests);
+            using var simulation = JsonSerializer.Deserialize(request, requests)!.Start(PreviewLimits.StaticSite);
+            var result = JsonSerializer.Serialize(simulation.RunUntil(() => false)!, results);
+            return Task.FromResult(JsonSerializer.Deserialize(result, results));
         }
     }
 }

@@ -1,8 +1,4 @@
-using System.Diagnostics;
-using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Scenarios.Running;
-using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Sessions.Experiments;
 
@@ -11,7 +7,9 @@ namespace DynamoKv.Web.Sessions.Experiments;
 /// results, and different files share the runs that they have in common. Thread-safe.
 /// </summary>
 /// <param name="refusal">The reason why this host computes nothing, or null.</param>
-internal sealed class ExperimentPreviews(PreviewLimits limits, string? refusal = null) : IDisposable
+/// <param name="runner">Provides the runs, or null to simulate them on background threads.</param>
+internal sealed class ExperimentPreviews(PreviewLimits limits, string? refusal = null, IPreviewRunner? runner = null)
+    : IDisposable
 {
     private readonly Lock _gate = new();
     private readonly PreviewQueue _queue = new(limits.MaxCacheBytes);
@@ -136,41 +134,32 @@ internal sealed class ExperimentPreviews(PreviewLimits limits, string? refusal =
 
     private void StartWorkers()
     {
-        for (; _workers < Math.Max(1, limits.Threads); _workers++)
+        for (; _workers < (runner?.Concurrency ?? limits.Threads); _workers++)
         {
-            if (limits.Threads == 0)
+            if (runner is not null)
             {
-                _ = Task.Run(() => WorkAsync(new TimeSlicer()));
+                _ = Task.Run(WorkAsync);
             }
             else
             {
-                // Without a time slicer, the task completes on this thread.
-                LowPriorityThread.Start("experiment preview", () => _ = WorkAsync(timeSlicer: null));
+                // Without a runner, the task completes on this thread.
+                LowPriorityThread.Start("experiment preview", () => _ = WorkAsync());
             }
         }
     }
 
-    private async Task WorkAsync(TimeSlicer? timeSlicer)
+    private async Task WorkAsync()
     {
         while (TakeNextOrRetire() is { } run)
         {
-            string? problem;
             try
             {
-                problem = await ComputeAsync(run, timeSlicer);
+                Record(run, runner is null ? Simulate(run) : await runner.RunAsync(run));
             }
             catch (Exception exception)
             {
-                problem = $"The run with seed {run.Key.Seed} failed: {exception.Message} "
-                    + "Change the experiment, or use 'dynamokv run' for details.";
-            }
-
-            if (problem is not null)
-            {
-                lock (_gate)
-                {
-                    _queue.Fail(run, problem);
-                }
+                Record(run, PreviewRunResult.Failure($"The run with seed {run.Key.Seed} failed: {exception.Message} "
+                    + "Change the experiment, or use 'dynamokv run' for details."));
             }
         }
     }
@@ -185,26 +174,24 @@ internal sealed class ExperimentPreviews(PreviewLimits limits, string? refusal =
         }
     }
 
-    /// <summary>Completes a run unless it is canceled. Returns a message if the run exceeds a limit.</summary>
-    private async Task<string?> ComputeAsync(PreviewRun run, TimeSlicer? timeSlicer)
+    private PreviewRunResult? Simulate(PreviewRun run)
     {
-        using var runner = ScenarioRunner.CreateMeasured(run.Cell, run.Key.Seed);
-        var (measured, start) = (new MeasuredRun(runner), Stopwatch.GetTimestamp());
-        while (measured.Step())
-        {
-            var problem = limits.CheckProgress(run.Cell, runner.Run, Stopwatch.GetElapsedTime(start));
-            await (timeSlicer?.YieldIfDueAsync(CancellationToken.None) ?? ValueTask.CompletedTask);
-            if (problem is not null || run.IsCanceled)
-            {
-                return problem;
-            }
-        }
+        using var simulation = new PreviewSimulation(run.Cell, run.Key.Seed, limits);
+        return simulation.RunUntil(() => run.IsCanceled);
+    }
 
+    private void Record(PreviewRun run, PreviewRunResult? result)
+    {
         lock (_gate)
         {
-            _queue.Complete(run, measured.Result.Metrics, runner.Run.Log.Count);
+            if (result?.Metrics is { } metrics)
+            {
+                _queue.Complete(run, metrics, result.Events);
+            }
+            else if (result?.Problem is { } problem)
+            {
+                _queue.Fail(run, problem);
+            }
         }
-
-        return null;
     }
 }

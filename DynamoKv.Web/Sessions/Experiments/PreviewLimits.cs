@@ -8,10 +8,9 @@ namespace DynamoKv.Web.Sessions.Experiments;
 /// <summary>Limits the work that experiment pages cause. The defaults are those of a server.</summary>
 internal sealed record PreviewLimits
 {
-    /// <summary>The limits of the static site, which has one slow thread and little memory.</summary>
+    /// <summary>The limits of the static site, which simulates slowly and has little memory.</summary>
     public static PreviewLimits StaticSite { get; } = new()
     {
-        Threads = 0,
         DefaultSeeds = 3,
         MaxRequests = 50_000,
         MaxEvents = 1_500_000,
@@ -20,7 +19,7 @@ internal sealed record PreviewLimits
         Advice = "download the file and use 'dynamokv run'",
     };
 
-    /// <summary>The number of background threads, or 0 to compute in time slices.</summary>
+    /// <summary>The number of background threads in a host without an <see cref="IPreviewRunner"/>.</summary>
     public int Threads { get; init; } = Math.Clamp(Environment.ProcessorCount / 2, 1, 4);
 
     public int DefaultSeeds { get; init; } = 10;

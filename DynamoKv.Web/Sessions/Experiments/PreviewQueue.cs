@@ -8,7 +8,7 @@ namespace DynamoKv.Web.Sessions.Experiments;
 /// <param name="job">The job whose turn it is. Other jobs may need the same run.</param>
 internal sealed class PreviewRun(PreviewRunKey key, ScenarioFile cell, PreviewJob job)
 {
-    private volatile bool _isCanceled;
+    private readonly TaskCompletionSource _canceled = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public PreviewRunKey Key => key;
 
@@ -16,9 +16,12 @@ internal sealed class PreviewRun(PreviewRunKey key, ScenarioFile cell, PreviewJo
 
     public PreviewJob Job => job;
 
-    public bool IsCanceled => _isCanceled;
+    /// <summary>Completes when no job needs the run anymore.</summary>
+    public Task Canceled => _canceled.Task;
 
-    public void Cancel() => _isCanceled = true;
+    public bool IsCanceled => Canceled.IsCompleted;
+
+    public void Cancel() => _canceled.TrySetResult();
 }
 
 /// <summary>

@@ -35,6 +35,16 @@ async function serveFile(path, request) {
   return await readCache(path) ?? fetch(request, revalidate);
 }
 
+// The results of experiments are cached only once a page has asked for them, which keeps the first visit small.
+async function serveResult(path, event) {
+  const response = await fetch(event.request).catch(() => Response.error());
+  if (!response.ok) return await readCache(path) ?? response;
+
+  const copy = response.clone();
+  event.waitUntil(caches.open(cacheName).then(cache => cache.put(path, copy)).catch(() => {}));
+  return response;
+}
+
 async function serveApp(event) {
   let response = await readCache(indexPage);
   if (!response) {
@@ -70,6 +80,7 @@ self.addEventListener('fetch', event => {
   const path = request.url.slice(scope.length).split(/[?#]/)[0];
   if (request.mode !== 'navigate') {
     if (filePaths.has(path)) event.respondWith(serveFile(path, request));
+    else if (path.startsWith('_results/')) event.respondWith(serveResult(path, event));
   } else if (pages.has(path.replace(/(^|\/)(index\.html)?$/, ''))) {
     event.respondWith(serveApp(event));
   } else if (sections.has(path.split('/')[0])) {

@@ -139,9 +139,10 @@ public sealed partial class ExperimentPage : IDisposable
         }
 
         var isBundled = entry?.Origin == ScenarioOrigin.BuiltIn || text == NewExperiment.Text;
-        if (isBundled && source.FormModel!.Repeat is var repeat && (repeat == 1 || repeat > Previews.DefaultSeeds))
+        var seeds = entry?.Folder == PrecomputedRuns.LibraryFolder ? PrecomputedRuns.Seeds : Previews.DefaultSeeds;
+        if (isBundled && source.FormModel!.Repeat is var repeat && (repeat == 1 || repeat > seeds))
         {
-            source.ApplyFormEdit(file => file with { Repeat = Previews.DefaultSeeds });
+            source.ApplyFormEdit(file => file with { Repeat = seeds });
         }
 
         (_draft, _isUnchanged) = (new ExperimentDraft(source, OnChanged), entry is not null);
