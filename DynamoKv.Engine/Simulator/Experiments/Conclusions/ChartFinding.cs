@@ -73,8 +73,7 @@ internal sealed record ChartFinding(ConclusionClause Clause, bool RanksRows = fa
         var ranking = $"{scope}{State(metric, ImpactNumbers.Format(metric.Unit, high.Value))} with {names.Describe([high.Row])}, "
             + $"compared with {ImpactNumbers.Format(metric.Unit, low.Value)} for {names.Describe([low.Row])}";
         var order = $"{State(metric, "higher")} with {names.Describe([high.Row])} than with {names.Describe([low.Row])}";
-        string[] wordings = metric.Unit == MetricUnit.Milliseconds ? [ranking, order, range] : [ranking, range];
-        return Create(wordings) with { RanksRows = true };
+        return Create(ranking, metric.Unit == MetricUnit.Milliseconds ? order : range) with { RanksRows = true };
     }
 
     private static CellFigure? GetWholeRunValue(SweepCellReport cell, MetricDefinition metric)
