@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Running;
 using static DynamoKv.Tests.Experiments.Impact.ImpactScenario;
 
 namespace DynamoKv.Tests.Experiments.Impact;
@@ -23,6 +24,18 @@ public sealed class HarmGuaranteeTests
 
         Assert.Equal(noLoss, HarmGuarantee.ForLostWrites(file).IsRuledOut);
         Assert.Equal(noStaleRead, HarmGuarantee.ForStaleReads(file).IsRuledOut);
+    }
+
+    // In this run, A crashes while it commits a put, and a later read returns that put's value.
+    [Fact]
+    public void Reading_a_write_whose_commit_a_crash_interrupted_is_not_stale()
+    {
+        const ulong Seed = 5639;
+
+        var history = ScenarioRunner.RunToEnd(ScenarioReader.Require(Generate(new DeterministicRandom(Seed))), Seed).History;
+
+        Assert.Contains(history.Rows, row => row is { Written.Text: "c9-2", IsOk: false, MayHaveHappened: true });
+        Assert.Empty(history.StaleReads.Stale);
     }
 
     /// <summary>Set DYNAMOKV_GUARANTEE_SEEDS for a larger search.</summary>

@@ -55,17 +55,16 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
                 _restartTimes[node] = entry.At;
                 break;
             case TraceEvent.RequestEntered { Request: var request } when !_operationsById.ContainsKey(request.Operation):
-                var operation = new LoggedOperation(_operations.Count + 1, request, entry.At, entry.Number) { Client = FindClient(request.Operation) };
-                _unread?.OnRequest(operation);
-                _operations.Add(operation);
-                _operationsById.Add(request.Operation, operation);
-                _inFlightRequests.Remove(request.Operation);
+                AddOperation(request, entry);
                 break;
             case WorldEvent.ClientHeard received when _operationsById.TryGetValue(received.Operation, out var known):
                 known.RecordResponseReceived(entry.At, entry.Number);
                 break;
             case TraceEvent.VersionsStored { Reason: StoreReason.Coordinated, Operation: { } id } stored when _operationsById.TryGetValue(id, out var known):
                 RecordNewVersions(known, stored.Versions, entry);
+                break;
+            case TraceEvent.VersionsStored { Reason: StoreReason.Coordinated, Operation: { } id } stored:
+                RecoverWrite(id, stored, entry);
                 break;
             case TraceEvent.HintKept { Operation: { } id } hint when _operationsById.TryGetValue(id, out var known):
                 RecordNewVersions(known, hint.Versions, entry); // A fallback node that coordinates stores only a hint.
@@ -97,6 +96,36 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
         rows.AddRange(_inFlightRequests.Where(item => !left.Contains(item.Key)).OrderBy(item => item.Value.Entry.Number)
             .Select(item => CreateUndeliveredRow(item.Value.Asked, item.Value.Entry, null, ++last)));
         return History.Of(SetOperationConverter.ConvertRows(rows, _operations, _options.ElementsOf), _options.Mode != VersionMode.LastWriteWins);
+    }
+
+    private LoggedOperation AddOperation(ClientRequest request, LogEntry entry)
+    {
+        var operation = new LoggedOperation(_operations.Count + 1, request, entry.At, entry.Number)
+        {
+            Client = FindClient(request.Operation),
+        };
+        _unread?.OnRequest(operation);
+        _operations.Add(operation);
+        _operationsById.Add(request.Operation, operation);
+        _inFlightRequests.Remove(request.Operation);
+        return operation;
+    }
+
+    // A node that crashes during a commit logs what it stored, but not the request. The write still took effect.
+    private void RecoverWrite(OperationId id, TraceEvent.VersionsStored stored, LogEntry entry)
+    {
+        var version = stored.Versions.Siblings
+            .FirstOrDefault(one => one.Dot.Actor.Node == entry.Node && !_knownDots.Contains(one.Dot));
+        if (version is null || entry.Node != id.Entry || !_inFlightRequests.ContainsKey(id))
+        {
+            return;
+        }
+
+        var content = new WriteContent(version.Value, version.ContentType);
+        ClientRequest request = version.IsTombstone
+            ? new ClientRequest.Delete(id, stored.Key, RequestOptions.None, Context: null)
+            : new ClientRequest.Put(id, stored.Key, RequestOptions.None, content, Context: null, OnlyIfAbsent: false);
+        RecordNewVersions(AddOperation(request, entry), stored.Versions, entry);
     }
 
     private void RecordAbandonment(OperationId operation, ClientLoss reason, LogEntry entry)
