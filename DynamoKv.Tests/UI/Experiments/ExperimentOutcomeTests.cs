@@ -21,7 +21,7 @@ public sealed class ExperimentOutcomeTests
     }
 
     [Theory]
-    [InlineData("sweep: { cluster.quorum.w: [1, 3], cluster.quorum.r: [1, 2] }", "cluster.quorum.w")]
+    [InlineData("sweep: { cluster.quorum.w: [1, 3], cluster.nodes: [3, 4] }", "cluster.quorum.w")]
     [InlineData("sweep: { cluster.nodes: [3, 4, 5, 6, 7, 8, 9] }", "cluster.nodes")]
     [InlineData("sweep: { cluster.nodes: [3, 5] }\ncharts: [load_balance]", "cluster.nodes")]
     public void Other_sweeps_show_each_metric_against_the_swept_value(string question, string axis)
@@ -30,6 +30,27 @@ public sealed class ExperimentOutcomeTests
 
         Assert.False(outcome.IsOverTime);
         Assert.Equal(axis, outcome.Plots[0].XLabel);
+    }
+
+    [Theory]
+    [InlineData(Crash, "operations_done")]
+    [InlineData("faults: [ { id: slow, at: 1s, for: 1s, link: { delay: 20ms } } ]", "put_p99_ms")]
+    [InlineData(Crash + "charts: [stale_reads]", "stale_reads")]
+    public void The_first_chart_shows_the_worst_harm_unless_the_file_chooses(string question, string metric) =>
+        Assert.Equal(metric, Run(question, seeds: 6).Metrics[0].Word);
+
+    [Fact]
+    public void A_rate_of_zero_has_no_band() => Assert.Equal(
+        0, Run("charts: [stale_reads]").Plots[0].Lines[0].Spreads.Max(band => band.High));
+
+    [Fact]
+    public void A_grid_of_quorums_draws_the_selected_rows_and_ignores_those_that_do_not_exist()
+    {
+        var results = Run("sweep: { cluster.quorum.r: [1, 2], cluster.quorum.w: [1, 3] }", seeds: 1).Results;
+
+        var outcome = new ExperimentOutcome(results, DrawnRowChoice.Parse("4-x-2-99-0-2"));
+
+        Assert.Equal(["R = 2, W = 3", "R = 1, W = 3"], outcome.Plots[0].Lines.Select(line => line.Name));
     }
 
     private static ExperimentOutcome Run(string question, int seeds = 4) => new(SweepResults.Run(

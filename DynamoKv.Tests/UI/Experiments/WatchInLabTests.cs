@@ -3,11 +3,14 @@ using Bunit;
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Tests.Experiments.Impact;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Experiments;
+using DynamoKv.Web.UI.Experiments.Page.Impact;
+using DynamoKv.Web.UI.Experiments.Page.Results;
 using DynamoKv.Web.UI.Lab;
 using DynamoKv.Web.UI.Lab.Views;
 using Microsoft.AspNetCore.Components;
@@ -69,6 +72,22 @@ public sealed class WatchInLabTests : ComponentTestBase
         var stale = Simulate(CreateCell(w: 1)).StaleReads.Stale.Select(one => one.Read)
             .Single(read => read.Operation == address.Selection.Operation.ToString());
         Assert.InRange(stale.Invoked.SinceStart, From.SinceStart, Until.SinceStart);
+    }
+
+    [Fact]
+    public async Task A_lost_write_in_the_table_opens_a_write_that_is_later_lost()
+    {
+        var results = ImpactScenario.Run(
+            ImpactScenario.Cluster("n: 1, r: 1, w: 1"), "repeat: 1", "assert: [ { id: a, kind: no_lost_acked_writes } ]",
+            "faults: [ { id: f, at: 2s, crash: { node: C, lose: disk } } ]");
+        var table = BunitContext.Render<ImpactTableView>(with => with.Add(it => it.Outcome, new ExperimentOutcome(results)));
+
+        await table.Find("[data-metric=lost_writes] .is-lost").ClickAsync(new());
+        await table.Find(".watch-in-lab").ClickAsync(new());
+
+        var run = BunitContext.Render<Routes>().FindComponent<LabPage>().Instance.Workspace.Run;
+        var lost = ScenarioRunner.RunToEnd(results.File, results.File.Seed).Verdicts[0].Witness;
+        Assert.Contains(run.Selection.Operation.ToString(), lost.Select(write => write.Operation));
     }
 
     [Fact]

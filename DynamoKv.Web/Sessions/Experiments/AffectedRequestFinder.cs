@@ -23,8 +23,13 @@ internal static class AffectedRequestFinder
         var metric = MetricCatalog.OverTime.FirstOrDefault(known => known.Word == interval.Metric);
         var affected = metric switch
         {
-            _ when metric == MetricCatalog.SuccessRate => operations.Where(operation => operation.DoneBy is null)
-                .SelectMany(operation => operation.Attempts.Reverse()).Where(attempt => !attempt.IsOk),
+            _ when metric == MetricCatalog.SuccessRate => FindFailed(operations),
+            _ when metric == MetricCatalog.FailedReads => FindFailed(operations.Where(one => one.Kind == HistoryKind.Read)),
+            _ when metric == MetricCatalog.FailedWrites => FindFailed(operations.Where(one => one.Kind != HistoryKind.Read)),
+
+            // Only the whole run shows that a write is lost, so the interval is the instant of a known one.
+            _ when interval.Metric == MetricCatalog.LostWrites.Word =>
+                history.Rows.Where(row => row is { IsOk: true, Kind: HistoryKind.Write } && interval.Contains(row.IntendedAt)),
             _ when metric == MetricCatalog.StaleReads =>
                 history.StaleReads.Stale.Select(stale => stale.Read).Where(read => interval.Contains(read.Invoked)),
             { Unit: MetricUnit.Milliseconds } =>
@@ -37,6 +42,12 @@ internal static class AffectedRequestFinder
             ?? operations.Select(operation => operation.DoneBy).FirstOrDefault(attempt => attempt is not null)
             ?? operations.FirstOrDefault()?.Attempts[0];
     }
+
+    /// <summary>Returns the failed attempts of the failed operations, starting with the most common cause.</summary>
+    private static IEnumerable<HistoryRow> FindFailed(IEnumerable<HistoryIntent> operations) => operations
+        .Where(operation => operation.DoneBy is null)
+        .SelectMany(operation => operation.Attempts.Reverse()).Where(attempt => !attempt.IsOk)
+        .GroupBy(attempt => attempt.FailureCause).OrderByDescending(cause => cause.Count()).SelectMany(cause => cause);
 
     /// <summary>Returns the attempts of the slowest successful operation, longest first.</summary>
     private static IEnumerable<HistoryRow> FindSlowest(List<HistoryIntent> operations, bool isGet) => operations

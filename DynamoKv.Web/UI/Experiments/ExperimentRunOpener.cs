@@ -20,7 +20,7 @@ internal sealed class ExperimentRunOpener(AuthorizedRunRegistry registry, PageRu
     private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The times after the interval at which to check whether its requests have ended.</summary>
-    private static readonly double[] ExtraSeconds = [0.25, 0.5, 1, 2, 4, 8];
+    private static readonly double[] ExtraSeconds = [0.25, 0.5, 1, 2, 4, 8, 16, 32];
 
     private readonly List<(string Name, ScenarioFile File)> _opened = [];
 

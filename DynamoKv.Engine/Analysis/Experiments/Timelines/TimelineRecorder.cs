@@ -23,15 +23,13 @@ internal static class TimelineRecorder
             new TimelineFault(fault.What, fault.From.SinceStart.TotalSeconds, fault.Until.SinceStart.TotalSeconds))]);
     }
 
-    /// <summary>
-    /// Returns the nonempty periods before, during and after a time window, without cluster samples. Times are in
-    /// microseconds.
-    /// </summary>
-    public static ImmutableArray<RunSlice> RecordPeriods(History history, long from, long until, long length)
+    /// <summary>Returns the nonempty periods before, during and after a time window in microseconds.</summary>
+    public static ImmutableArray<RunSlice> RecordPeriods(
+        History history, long from, long until, long length, params IReadOnlyList<ClusterSample> samples)
     {
         var periods = CreatePeriods(from, until, length);
         Count(history, periods);
-        return periods.ToSlices([]);
+        return periods.ToSlices(samples);
     }
 
     /// <summary>Returns the intervals between consecutive bounds. The last interval includes its end.</summary>

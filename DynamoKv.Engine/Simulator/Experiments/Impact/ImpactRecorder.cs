@@ -10,10 +10,11 @@ namespace DynamoKv.Engine.Experiments.Impact;
 /// <summary>Measures the harm in one finished run.</summary>
 internal static class ImpactRecorder
 {
-    public static RunImpact Record(SimulationRun run, RunEvidence evidence, RunTimeline timeline)
+    public static RunImpact Record(
+        SimulationRun run, RunEvidence evidence, RunTimeline timeline, IReadOnlyList<ClusterSample> samples)
     {
         var history = evidence.ClientHistory;
-        var ownPeriods = RecordSharedPeriods(evidence.File, history, timeline);
+        var ownPeriods = RecordSharedPeriods(evidence.File, history, timeline, samples);
         var before = (ownPeriods ?? timeline.Periods).FirstOrDefault(slice => slice.Period == RunPeriod.Before);
         var interrupted = FindInterrupted(history, new Instant(before?.Until ?? 0));
         var warmUp = new Instant((before ?? timeline.Intervals.FirstOrDefault())?.Until ?? 0);
@@ -23,6 +24,7 @@ internal static class ImpactRecorder
         {
             Periods = ownPeriods,
             LostWrites = lost?.Count,
+            LastLostWriteAt = lost is [.., var last] ? last.IntendedAt.Microseconds : null,
             LostToConflicts = lost is [_, ..] ? CountConflicts(lost, evidence) : 0,
             InterruptedReads = interrupted.Count(kind => kind == HistoryKind.Read),
             InterruptedWrites = interrupted.Count(kind => kind != HistoryKind.Read),
@@ -34,14 +36,15 @@ internal static class ImpactRecorder
     }
 
     /// <summary>Returns the writes that 'no_lost_acked_writes' reports, or null if its verdict is unknown.</summary>
-    public static IReadOnlyList<HistoryRow>? FindLostWrites(RunEvidence evidence)
+    private static IReadOnlyList<HistoryRow>? FindLostWrites(RunEvidence evidence)
     {
         var verdict = AssertionEvaluator.Evaluate(new Assertion.NoLostWrites { Id = "lost" }, evidence);
         return verdict.Outcome == VerdictOutcome.Unknown ? null : verdict.Witness;
     }
 
     // Returns null if the timeline already has these periods, as it does in most runs.
-    private static IReadOnlyList<RunSlice>? RecordSharedPeriods(ScenarioFile file, History history, RunTimeline timeline)
+    private static IReadOnlyList<RunSlice>? RecordSharedPeriods(
+        ScenarioFile file, History history, RunTimeline timeline, IReadOnlyList<ClusterSample> samples)
     {
         var length = timeline.Intervals.LastOrDefault()?.Until ?? 0;
         var faults = timeline.Faults
@@ -59,7 +62,7 @@ internal static class ImpactRecorder
         var during = timeline.Periods.FirstOrDefault(slice => slice.Period == RunPeriod.During);
         return (during?.From, during?.Until) == (faults.From, until)
             ? null
-            : TimelineRecorder.RecordPeriods(history, faults.From, until, length);
+            : TimelineRecorder.RecordPeriods(history, faults.From, until, length, samples);
     }
 
     private static List<HistoryKind> FindInterrupted(History history, Instant faultStart) =>

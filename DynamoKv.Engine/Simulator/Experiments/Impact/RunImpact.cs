@@ -11,6 +11,9 @@ internal sealed record RunImpact(ulong Seed)
     /// <summary>The number of acknowledged writes that were lost, or null if the verdict is unknown.</summary>
     public int? LostWrites { get; init; }
 
+    /// <summary>The scheduled time of the last lost write, in microseconds, which identifies it in a replay.</summary>
+    public long? LastLostWriteAt { get; init; }
+
     /// <summary>The lost writes that the versioning scheme discarded in favor of a concurrent write.</summary>
     public int LostToConflicts { get; init; }
 

@@ -34,7 +34,9 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
 
         var outcome = _evaluation.Outcome!;
         var (figures, metrics) = SweepCellRunner.Measure(outcome, _sampler);
-        metrics = metrics with { Impact = ImpactRecorder.Record(runner.Run, _evaluation.CollectEvidence(), metrics.Timeline!) };
+        var evidence = _evaluation.CollectEvidence();
+        var impact = ImpactRecorder.Record(runner.Run, evidence, metrics.Timeline!, _sampler.IntervalSamples);
+        metrics = metrics with { Impact = impact };
         var warnings = ModelWarnings.Detect(runner.File, outcome.History, metrics, _sampler.MaxBackgroundRows);
         Result = (outcome, figures, metrics with { Warnings = warnings });
         return false;

@@ -41,6 +41,12 @@ internal static class TimelinePlots
         };
     }
 
+    // If nothing happened, the interval reflects only the size of the sample, and would fill an otherwise empty chart.
+    private static Interval GetBand(MetricValue point, MetricDefinition metric) =>
+        point.Interval is not { } interval || (metric.Unit == MetricUnit.Share && point.Value is 0 or 1)
+            ? new Interval(point.Value, point.Value)
+            : interval;
+
     private static PlotLine CreateLine(SweepCellReport cell, MetricDefinition metric)
     {
         var (values, scale) = (cell.Timeline.GetChartValues(metric), metric.ChartScale);
@@ -51,7 +57,7 @@ internal static class TimelinePlots
             Spreads =
             [
                 .. values.Select(point => point.Value).OfType<MetricValue>()
-                    .Select(one => one.Interval ?? new Interval(one.Value, one.Value))
+                    .Select(one => GetBand(one, metric))
                     .Select(interval => new Interval(interval.Low * scale, interval.High * scale)),
             ],
         };

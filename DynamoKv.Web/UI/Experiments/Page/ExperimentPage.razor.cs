@@ -44,6 +44,10 @@ public sealed partial class ExperimentPage : IDisposable
     [SupplyParameterFromQuery(Name = "file")]
     public string? LinkedText { get; set; }
 
+    /// <summary>The numbers of the rows to draw, such as "1-3-5".</summary>
+    [SupplyParameterFromQuery(Name = "rows")]
+    public string? LinkedRows { get; set; }
+
     [CascadingParameter]
     public MainLayout? Layout { get; set; }
 
@@ -146,6 +150,7 @@ public sealed partial class ExperimentPage : IDisposable
         }
 
         (_draft, _isUnchanged) = (new ExperimentDraft(source, OnChanged), entry is not null);
+        _results.SelectRows(DrawnRowChoice.Parse(LinkedRows));
         _results.Show(_draft.File, stored?.Id);
     }
 
@@ -160,8 +165,20 @@ public sealed partial class ExperimentPage : IDisposable
         }
 
         _loadedUrl = link is null ? GetUrl(null, DraftName, null) : GetUrl(null, NewName, Uri.UnescapeDataString(link.Split('=', 2)[1]));
-        Navigation.NavigateTo(_loadedUrl, replace: true);
+        UpdateAddress();
         StateHasChanged();
+    }
+
+    private void ToggleRow(int row)
+    {
+        _results.SelectRows(DrawnRowChoice.Toggle(_results.Outcome!.DrawnRows, row));
+        UpdateAddress();
+    }
+
+    private void UpdateAddress()
+    {
+        var rows = new Dictionary<string, object?> { ["rows"] = DrawnRowChoice.Format(_results.SelectedRows) };
+        Navigation.NavigateTo(Navigation.GetUriWithQueryParameters(_loadedUrl!, rows), replace: true);
     }
 
     private void KeepDraft(string text)

@@ -16,11 +16,15 @@ internal sealed class ExperimentResultSource(ExperimentPreviews previews, Experi
 {
     private ExperimentPreview? _preview;
     private long? _storedId;
+    private SweepResults? _current; // The latest results of the current scenario.
 
     public ExperimentOutcome? Outcome { get; private set; }
 
     /// <summary>True if <see cref="Outcome"/> belongs to an earlier version of the scenario.</summary>
-    public bool IsOutdated { get; private set; }
+    public bool IsOutdated => Outcome is null || !ReferenceEquals(Outcome.Results, _current);
+
+    /// <summary>The rows that the user has selected to draw. Empty for the suggested ones.</summary>
+    public ImmutableArray<int> SelectedRows { get; private set; } = [];
 
     /// <summary>The saved experiment that is shown, or null if the results are computed for the page.</summary>
     public StoredExperiment? Stored { get; private set; }
@@ -33,7 +37,7 @@ internal sealed class ExperimentResultSource(ExperimentPreviews previews, Experi
     {
         var next = previews.Open(file, onChanged); // Open first, so that the runs that both need continue.
         Dispose();
-        (_preview, IsOutdated) = (next, true);
+        _preview = next;
         Update();
     }
 
@@ -47,9 +51,15 @@ internal sealed class ExperimentResultSource(ExperimentPreviews previews, Experi
         }
 
         Dispose();
-        (_storedId, IsOutdated) = (id, true);
+        _storedId = id;
         scheduler!.Changed += onChanged;
         Update();
+    }
+
+    public void SelectRows(ImmutableArray<int> rows)
+    {
+        SelectedRows = rows;
+        Outcome = Outcome is null ? null : new ExperimentOutcome(Outcome.Results, rows);
     }
 
     public void Update()
@@ -76,14 +86,15 @@ internal sealed class ExperimentResultSource(ExperimentPreviews previews, Experi
             scheduler!.Changed -= onChanged;
         }
 
-        (_preview, _storedId, Stored) = (null, null, null);
+        (_preview, _storedId, Stored, _current) = (null, null, null, null);
     }
 
     private void Show(SweepResults? results)
     {
-        if (results is not null && results.Cells.Any(cell => cell.Runs.Length > 0) && !ReferenceEquals(results, Outcome?.Results))
+        _current = results;
+        if (IsOutdated && results is not null && results.Cells.Any(cell => cell.Runs.Length > 0))
         {
-            (Outcome, IsOutdated) = (new ExperimentOutcome(results), false);
+            Outcome = new ExperimentOutcome(results, SelectedRows);
         }
     }
 }

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Experiments.Conclusions;
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
 
@@ -6,8 +8,7 @@ namespace DynamoKv.Web.UI.Experiments.Page.Results;
 /// <summary>A metric that the experiment page can chart, and the words and numbers that describe its values.</summary>
 internal sealed record ChartMetric(MetricDefinition Definition)
 {
-    private static readonly ImmutableArray<ChartMetric> Defaults =
-        [new(MetricCatalog.SuccessRate), new(MetricCatalog.PutP99), new(MetricCatalog.StaleReads)];
+    private static readonly MetricDefinition[] Defaults = [MetricCatalog.SuccessRate, MetricCatalog.PutP99];
 
     public static ImmutableArray<ChartMetric> All { get; } = [.. MetricCatalog.All.Select(one => new ChartMetric(one))];
 
@@ -20,29 +21,17 @@ internal sealed record ChartMetric(MetricDefinition Definition)
     /// <summary>The definition, or null if the metric exists only for a whole run.</summary>
     public MetricDefinition? OverTime => Definition.Window == MetricWindow.Any ? Definition : null;
 
-    /// <summary>Returns the metrics that a scenario shows, most important first.</summary>
-    public static ImmutableArray<ChartMetric> GetShown(ScenarioFile file) => file.Charts.IsEmpty
-        ? Defaults
-        : [.. file.Charts.Distinct().Select(word => new ChartMetric(MetricCatalog.Find(word)!))];
+    /// <summary>Returns the metrics that a scenario chooses, most important first. Empty if it chooses none.</summary>
+    public static ImmutableArray<ChartMetric> GetChosen(ScenarioFile file) =>
+        [.. file.Charts.Distinct().Select(word => new ChartMetric(MetricCatalog.Find(word)!))];
 
-    public string Format(double value) => FormatNumber(value, value) + GetUnitText(value);
+    /// <summary>Returns the metrics of the worst harm that has a time series, followed by the usual ones.</summary>
+    public static IEnumerable<ChartMetric> Suggest(Conclusion conclusion) => conclusion.Findings
+        .Where(finding => ImpactColumns.OverTime.Contains(finding.Harm))
+        .Select(finding => finding.Harm.IsFailure() ? MetricCatalog.SuccessRate : finding.Harm.GetMetric())
+        .Union(Defaults).Select(metric => new ChartMetric(metric));
 
-    /// <summary>Formats a range without its unit, which is that of the given value. Null if its ends look the same.</summary>
-    public string? FormatRange(double low, double high, double value)
-    {
-        if (double.IsPositiveInfinity(high))
-        {
-            return $"≥ {FormatNumber(low, value)}";
-        }
-
-        // Large percentages are rounded outward to one decimal, so that the range fits its column.
-        if (Unit == MetricUnit.Share && low >= 0.1)
-        {
-            (low, high) = (Math.Floor((low * 1000) + 1e-9) / 1000, Math.Ceiling((high * 1000) - 1e-9) / 1000);
-        }
-
-        return (FormatNumber(low, value), FormatNumber(high, value)) is var (from, to) && from == to ? null : $"{from}–{to}";
-    }
+    public string Format(double value) => FormatNumber(value) + GetUnitText(value);
 
     private string GetUnitText(double value) => Unit switch
     {
@@ -54,9 +43,9 @@ internal sealed record ChartMetric(MetricDefinition Definition)
     };
 
     // A fraction just below 100% keeps enough digits to differ from it.
-    private string FormatNumber(double number, double value)
+    private string FormatNumber(double value)
     {
-        var scaled = Unit == MetricUnit.Share ? number * 100 : Unit == MetricUnit.Milliseconds && value >= 999.5 ? number / 1000 : number;
+        var scaled = Unit == MetricUnit.Share ? value * 100 : Unit == MetricUnit.Milliseconds && value >= 999.5 ? value / 1000 : value;
         var format = Unit switch
         {
             MetricUnit.Share => scaled is < 10 or > 99.9 ? "{0:0.##}" : "{0:0.#}",

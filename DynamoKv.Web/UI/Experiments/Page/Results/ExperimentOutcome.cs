@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Conclusions;
+using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios.Reports;
@@ -8,17 +9,24 @@ namespace DynamoKv.Web.UI.Experiments.Page.Results;
 /// <summary>Everything that the page shows of a sweep's results: the sentence, the charts and the tables.</summary>
 public sealed class ExperimentOutcome
 {
-    internal ExperimentOutcome(SweepResults results)
+    private const int MaxRowsWithTwoCharts = 4;
+
+    /// <param name="selectedRows">The rows that the user has selected to draw, if any.</param>
+    internal ExperimentOutcome(SweepResults results, params ImmutableArray<int> selectedRows)
     {
         var reports = results.Reports;
         Results = results;
         IsOverTime = ExperimentLines.AreOverTime(results.File) && reports.All(cell => !cell.Timeline.Intervals.IsEmpty);
-        Metrics = ChartMetric.GetShown(results.File);
+        SelectsRows = IsOverTime && ExperimentLines.SelectsRows(results.File);
         Conclusion = results.Conclude();
-        LineNames = results.File.Sweep.IsEmpty
+        DrawnRows = ChooseRows(selectedRows);
+        Metrics = ChartMetric.GetChosen(results.File) is [_, ..] chosen
+            ? chosen
+            : [.. ChartMetric.Suggest(Conclusion).Take(reports.Length > MaxRowsWithTwoCharts ? 1 : 2)];
+        RowNames = results.File.Sweep.IsEmpty
             ? [ResultText.AllRequests]
             : [.. results.Cells.Select((_, cell) => Conclusion.Names.GetName(cell))];
-        Periods = [.. reports.SelectMany(cell => cell.Timeline.Periods).Select(slice => slice.Period!.Value).Distinct().Order()];
+        Periods = [.. reports.SelectMany(GetPeriods).Select(slice => slice.Period!.Value).Distinct().Order()];
         Plots = [.. Metrics.Select(metric => IsOverTime ? PlotOverTime(metric) : PlotAgainstValue(metric))];
         Warnings = [.. ModelWarnings.Describe(reports)];
     }
@@ -30,7 +38,13 @@ public sealed class ExperimentOutcome
 
     public IReadOnlyList<Plot> Plots { get; }
 
-    public ImmutableArray<string> LineNames { get; }
+    public ImmutableArray<string> RowNames { get; }
+
+    /// <summary>True if the charts draw only the rows that the user selects.</summary>
+    public bool SelectsRows { get; }
+
+    /// <summary>The row of each line over time. Empty for charts against the swept value.</summary>
+    public ImmutableArray<int> DrawnRows { get; }
 
     public ImmutableArray<string> Warnings { get; }
 
@@ -47,10 +61,14 @@ public sealed class ExperimentOutcome
     internal long RequestsPerLine =>
         (long)Results.Cells.Average(cell => cell.Runs.Sum(run => run.Run.Shares.GetValueOrDefault(MetricCatalog.SuccessRate.Name)?[1] ?? 0));
 
+    /// <summary>Returns the periods of the impact table, or a row's own if an older version stored its runs.</summary>
+    internal static IEnumerable<SliceEstimates> GetPeriods(SweepCellReport row) =>
+        row.Impact?.Impact?.Periods.Select(period => period.Estimates) ?? row.Timeline.Periods;
+
     /// <summary>Returns the interval of a point, and the seed whose value there is closest to the pooled one.</summary>
     internal (ulong Seed, SliceEstimates Interval) FindTypicalRun(int chart, int line, double time)
     {
-        var (cell, metric) = (Results.Cells[line], Metrics[chart].OverTime!);
+        var (cell, metric) = (Results.Cells[DrawnRows[line]], Metrics[chart].OverTime!);
         var (index, interval) = cell.Report.Timeline.Intervals.Index().MinBy(one => Math.Abs(one.Item.Middle - time));
         var pooled = cell.Report.Timeline.GetChartValues(metric).MinBy(point => Math.Abs(point.Time - time))
             .Value?.Value ?? 0;
@@ -62,15 +80,26 @@ public sealed class ExperimentOutcome
         return (typical.Seed, interval);
     }
 
+    private ImmutableArray<int> ChooseRows(ImmutableArray<int> selected)
+    {
+        if (!SelectsRows)
+        {
+            return IsOverTime ? [.. Enumerable.Range(0, Results.Cells.Length)] : [];
+        }
+
+        var existing = selected.RemoveAll(row => row >= Results.Cells.Length);
+        return existing.IsEmpty ? DrawnRowChoice.Suggest(Conclusion) : existing;
+    }
+
     private Plot PlotOverTime(ChartMetric metric)
     {
-        var plot = TimelinePlots.Create(Results.Reports, metric.OverTime!);
+        var plot = TimelinePlots.Create([.. DrawnRows.Select(row => Results.Cells[row].Report)], metric.OverTime!);
         return plot with
         {
             Title = metric.Label,
             XUnit = "s",
             YUnit = metric.Definition.UnitSymbol,
-            Lines = [.. plot.Lines.Zip(LineNames, (line, name) => line with { Name = name })],
+            Lines = [.. plot.Lines.Zip(DrawnRows, (line, row) => line with { Name = RowNames[row] })],
         };
     }
 

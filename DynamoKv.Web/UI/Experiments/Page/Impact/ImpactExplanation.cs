@@ -1,0 +1,83 @@
+using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Experiments.Conclusions;
+using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Engine.Experiments.Timelines;
+
+namespace DynamoKv.Web.UI.Experiments.Page.Impact;
+
+/// <summary>Explains one value of the impact table: its interval, its causes and its value before the fault.</summary>
+internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
+{
+    private readonly ImpactValue _value = row[harm];
+
+    public string Heading => _value switch
+    {
+        { Value: null } => $"{harm.GetHeading()}: {_value.Note}",
+        { IsRuledOut: true } => TextTemplate.Format(ImpactText.RuledOutHeading, harm.GetHeading()),
+        { Guarantee: not null } => TextTemplate.Format(
+            harm == Harm.LostWrites ? ImpactText.NoLossSeen : ImpactText.NoStaleReadSeen,
+            CountedNoun.Format(row.Impact!.Runs, "run")),
+        { Interval: { } interval } =>
+            TextTemplate.Format(ImpactText.WithInterval, Statement, interval.Format(_value.Format)),
+        _ => Statement,
+    };
+
+    private string Statement => TextTemplate.Format(
+        harm switch
+        {
+            Harm.LostWrites => ImpactText.StateLost,
+            Harm.FailedWrites => ImpactText.StateFailedWrites,
+            Harm.FailedReads => ImpactText.StateFailedReads,
+            Harm.StaleReads => ImpactText.StateStale,
+            Harm.WriteLatency => ImpactText.StateWriteLatency,
+            Harm.ReadLatency => ImpactText.StateReadLatency,
+            _ => ImpactText.StateRecovery,
+        },
+        _value.Format(_value.Value!.Value));
+
+    public IEnumerable<string> ListSentences()
+    {
+        string?[] sentences = row.Impact is null
+            ? [ImpactText.NotMeasured]
+            : [DescribeReason(), .. _value.Causes.Select(DescribeCause), DescribeOtherPeriod(), DescribeBefore()];
+        return sentences.OfType<string>();
+    }
+
+    private string? DescribeReason() => _value switch
+    {
+        { IsRuledOut: true } => _value.Guarantee!.Reason,
+        { Harm: Harm.LostWrites, Size: null } => ImpactText.LossUnknown,
+        { Harm: Harm.LostWrites } => $"{HarmGuarantee.ForLostWrites(row.Cell.File).Reason} {ImpactTable.HiddenLossNote}",
+        { Harm: Harm.StaleReads, Value: not null } => HarmGuarantee.ForStaleReads(row.Cell.File).Reason,
+        { Harm: Harm.Recovery, Value: null } => ImpactText.NotRecovered,
+        { Harm: Harm.Recovery } => ImpactText.RecoveryMeaning,
+        _ => harm.IsLatency() ? ImpactText.LatencyMeaning : null,
+    };
+
+    private string DescribeCause((FailureCause Cause, long Count) failures)
+    {
+        var share = (double)failures.Count / _value.Causes.Sum(one => one.Count);
+        var template = failures.Cause switch
+        {
+            FailureCause.TooFewReplicas => ImpactText.CauseTooFewReplicas,
+            FailureCause.Timeout => ImpactText.CauseTimeout,
+            FailureCause.Overload => ImpactText.CauseOverload,
+            FailureCause.SiblingLimit => ImpactText.CauseSiblingLimit,
+            _ => ImpactText.CauseOther,
+        };
+        var (node, request) = (row.Cell.File.Cluster.Node, row.Cell.File.Workload?.Request);
+        var quorum = harm == Harm.FailedWrites
+            ? TextTemplate.Format("W = {0}", request?.Write ?? node.Quorum.W)
+            : TextTemplate.Format("R = {0}", request?.Read ?? node.Quorum.R);
+        var amount = _value.Causes.Length == 1 ? ImpactText.All : _value.Format(share);
+        return ValueWords.Capitalize(TextTemplate.Format(template, amount, quorum, node.MaxSiblings));
+    }
+
+    private string? DescribeOtherPeriod() => _value.Period == RunPeriod.After
+        ? TextTemplate.Format(ImpactText.AfterAndDuring, row[harm, RunPeriod.During].Text)
+        : null;
+
+    private string? DescribeBefore() => _value is { Guarantee: null, Before: { } before }
+        ? TextTemplate.Format(ImpactText.BeforeFault, _value.Format(before))
+        : null;
+}
