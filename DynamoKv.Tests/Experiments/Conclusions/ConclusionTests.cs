@@ -14,7 +14,7 @@ public sealed class ConclusionTests
 
     [Fact]
     public void Lost_writes_come_before_any_number_of_failures() => AssertConcludes(
-        @"^With the loss of the disk, [\d.]+ acknowledged writes are lost per run.* requests fail",
+        @"^With the loss of the disk, about [\d.]+ acknowledged writes are lost per run.* requests fail",
         Cluster("n: 1, r: 1, w: 1"), Workload(keys: 1000), Crash, "sweep: { faults.f.crash.lose: [memory, disk] }");
 
     [Fact]

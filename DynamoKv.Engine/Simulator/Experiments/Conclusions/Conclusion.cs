@@ -143,9 +143,15 @@ internal sealed class Conclusion
         }
 
         var needsSeeds = !_comparer.CanRank || Findings.Any(finding => finding is { IsLarge: true, Varies: true });
-        return new(IsEssential: false, needsSeeds
-            ? "more seeds are needed to tell whether the rows differ"
-            : "no significant difference was found between the rows");
+        if (needsSeeds)
+        {
+            return new(IsEssential: false, "more seeds are needed to tell whether the rows differ");
+        }
+
+        // If small harm varies visibly, stating it is more useful than calling the difference insignificant.
+        return Findings.Any(finding => finding.Varies)
+            ? null
+            : new(IsEssential: false, "no significant difference was found between the rows");
     }
 
     private ConclusionClause? FindPrecondition(ChartFinding? chart)

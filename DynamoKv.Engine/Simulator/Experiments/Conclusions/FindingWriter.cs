@@ -22,13 +22,13 @@ internal sealed class FindingWriter(ImpactTable table, CellNames names, FaultNou
         if (finding.Worse.IsEmpty)
         {
             var isUniform = all.Length > 1 && !finding.Varies && finding.Values.All(value => value.Size is not null);
-            var state = finding.Varies ? State(finding, [finding.Worst], "up to ") : State(finding, all);
+            var state = finding.Varies ? StateWorst(finding) : State(finding, all);
             var scope = isUniform && finding.Harm is Harm.LostWrites or Harm.FailedWrites ? "in every row, " : "";
             return new(isEssential, scope + state + time + cause, state + time + cause, state + time, state + shortTime);
         }
 
         var named = $"{DescribeRows(finding.Worse)}, {State(finding, finding.Worse)}";
-        var unnamed = State(finding, [finding.Worst], "up to ");
+        var unnamed = StateWorst(finding);
         var (contrast, shortContrast) = DescribeContrast(finding);
         var needsContrast = finding.HarmsOtherRows || finding.Harm == Harm.LostWrites
             || (finding.Harm.IsLatency() && !finding.WorstValue.IsCausedByFault);
@@ -38,14 +38,18 @@ internal sealed class FindingWriter(ImpactTable table, CellNames names, FaultNou
             named + time + cause + required, named + time + required, named + shortTime + required, unnamed + shortTime);
     }
 
+    private string StateWorst(HarmFinding finding) => finding.Harm.IsLatency() && finding.Highest != finding.Worst
+        ? $"{DescribeRows([finding.Worst])}, {State(finding, [finding.Worst])}"
+        : State(finding, [finding.Highest], "up to ");
+
     private string State(HarmFinding finding, IReadOnlyList<int> rows, string limit = "")
     {
         var amount = limit + FormatValues(finding, rows);
         return finding.Harm switch
         {
-            Harm.LostWrites => StateLoss(finding, rows, amount),
+            Harm.LostWrites => StateLoss(finding, rows, limit.Length == 0 ? $"about {amount}" : amount),
             Harm.FailedWrites when finding.Reads is { } reads =>
-                StateFailures(finding, rows, reads, limit.Length > 0 ? [reads.Worst] : rows, limit),
+                StateFailures(finding, rows, reads, limit.Length > 0 ? [reads.Highest] : rows, limit),
             Harm.FailedWrites => $"{amount} of writes fail",
             Harm.FailedReads => $"{amount} of reads fail",
             Harm.StaleReads => $"{amount} of reads are stale",
@@ -62,21 +66,25 @@ internal sealed class FindingWriter(ImpactTable table, CellNames names, FaultNou
             : conflicts == lost ? $" to conflicts{(table.HasFaults ? ", which need no fault" : "")}"
             : $", {ImpactNumbers.Format(MetricUnit.Share, (double)conflicts / lost)} of them to conflicts";
         var bound = finding.WorstValue.Value is null ? " or more" : "";
-        return $"{amount}{bound} acknowledged {(amount + bound == "1" ? "write is" : "writes are")} lost per run{reason}";
+        var isOne = (amount + bound).EndsWith(" 1", StringComparison.Ordinal);
+        return $"{amount}{bound} acknowledged {(isOne ? "write is" : "writes are")} lost per run{reason}";
     }
 
     private static string StateFailures(
         HarmFinding writes, IReadOnlyList<int> writeRows, HarmFinding reads, IReadOnlyList<int> readRows, string limit)
     {
-        double[] worst = [writes.WorstValue.Size!.Value, reads.WorstValue.Size!.Value];
-        if (worst.Max() > 1.5 * worst.Min())
+        if (AreFarApart(writes, reads))
         {
             return $"{limit}{FormatValues(writes, writeRows)} of writes and {FormatValues(reads, readRows)} of reads fail";
         }
 
-        double[] values = limit.Length > 0 ? [worst.Max()] : [.. GetSizes(writes, writeRows), .. GetSizes(reads, readRows)];
+        double[] values = [.. GetSizes(writes, writeRows), .. GetSizes(reads, readRows)];
+        values = limit.Length > 0 ? [values.Max()] : values;
         return $"{limit}{ImpactNumbers.FormatRange(MetricUnit.Share, values)} of requests fail";
     }
+
+    private static bool AreFarApart(HarmFinding writes, HarmFinding reads) =>
+        writes.WorstValue.Size / reads.WorstValue.Size is > 1.5 or < 1 / 1.5;
 
     private static string StateLatency(HarmFinding finding, IReadOnlyList<int> rows, string limit)
     {
@@ -132,6 +140,11 @@ internal sealed class FindingWriter(ImpactTable table, CellNames names, FaultNou
     private static string FormatOthers(HarmFinding finding, IReadOnlyList<int> rows)
     {
         double[] sizes = [.. GetSizes(finding, rows), .. finding.Reads is { } reads ? GetSizes(reads, rows) : []];
+        if (finding.Reads is not null && sizes.Max() > 0 && AreFarApart(finding, finding.Reads))
+        {
+            return $"{FormatValues(finding, rows)} and {FormatValues(finding.Reads, rows)}";
+        }
+
         if (rows.Any(row => finding.Values[row].Guarantee is null))
         {
             return ImpactNumbers.FormatRange(finding.Harm.GetMetric().Unit, sizes);
@@ -146,7 +159,7 @@ internal sealed class FindingWriter(ImpactTable table, CellNames names, FaultNou
             : string.Create(CultureInfo.InvariantCulture, $"in {rows.Count} of {table.Rows.Length} rows");
 
     private static string FormatValues(HarmFinding finding, IReadOnlyList<int> rows) =>
-        ImpactNumbers.FormatRange(finding.Harm.GetMetric().Unit, GetSizes(finding, rows));
+        GetSizes(finding, rows) is [_, ..] sizes ? ImpactNumbers.FormatRange(finding.Harm.GetMetric().Unit, sizes) : "none";
 
     private static double[] GetSizes(HarmFinding finding, IReadOnlyList<int> rows) =>
         [.. rows.Select(row => finding.Values[row].Size).OfType<double>()];

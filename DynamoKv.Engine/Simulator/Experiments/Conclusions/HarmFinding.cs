@@ -20,20 +20,25 @@ internal sealed record HarmFinding(Harm Harm, RunPeriod Period, ImmutableArray<I
 
     public ImpactValue WorstValue => Values[Worst];
 
-    public bool IsLarge => IsLargeHarm(WorstValue);
+    public bool IsLarge => IsLargeHarm(WorstValue) || Reads is { IsLarge: true };
 
     /// <summary>True if the rows' values are far enough apart to matter, whether or not that is significant.</summary>
-    public bool Varies => RowComparer.Matters(Harm, WorstValue.Size!.Value, Values.Min(value => value.Size)!.Value);
+    public bool Varies => Reads is { Varies: true }
+        || RowComparer.Matters(Harm, Values.Max(value => value.Size)!.Value, Values.Min(value => value.Size)!.Value);
+
+    /// <summary>The row with the highest value, which is not the worst if its value was as high without the fault.</summary>
+    public int Highest => Values.Index().MaxBy(one => one.Item.Size).Index;
 
     /// <summary>True if naming only the worse rows would suggest that another row with large harm has none.</summary>
-    public bool HarmsOtherRows => Values.Where((_, row) => !Worse.Contains(row)).Any(IsLargeHarm);
+    public bool HarmsOtherRows => Values.Where((_, row) => !Worse.Contains(row)).Any(IsLargeHarm)
+        || Reads is { HarmsOtherRows: true };
 
     /// <summary>Finds the harm in a table: lost writes, then large harm, then the rest of the faults' harm.</summary>
     public static List<HarmFinding> FindAll(ImpactTable table, RowComparer comparer)
     {
         var found = ImpactColumns.All.Select(harm => Find(table, comparer, harm)).OfType<HarmFinding>().ToList();
         Combine(found, Harm.FailedWrites, (writes, reads) => writes with { Reads = reads });
-        Combine(found, Harm.WriteLatency, (writes, reads) => reads.WorstValue.Size > 2 * writes.WorstValue.Size ? reads : writes);
+        Combine(found, Harm.WriteLatency, ChooseLatency);
         return [.. found.OrderBy(one => one.IsLarge ? 0 : one.WorstValue.IsCausedByFault ? 1 : 2)];
     }
 
@@ -99,8 +104,15 @@ internal sealed record HarmFinding(Harm Harm, RunPeriod Period, ImmutableArray<I
         }
     }
 
-    private bool IsLike(HarmFinding other) => Worse.SequenceEqual(other.Worse)
-        && (Period, IsLarge, WorstValue.IsCausedByFault) == (other.Period, other.IsLarge, other.WorstValue.IsCausedByFault);
+    private static HarmFinding ChooseLatency(HarmFinding writes, HarmFinding reads)
+    {
+        var isReadWorse = reads.WorstValue.Size > 1.2 * writes.WorstValue.Size;
+        return (reads.IsLarge == writes.IsLarge ? isReadWorse : reads.IsLarge) ? reads : writes;
+    }
+
+    // One latency is enough to show that a fault slows requests down.
+    private bool IsLike(HarmFinding other) => WorstValue.IsCausedByFault == other.WorstValue.IsCausedByFault
+        && ((Harm.IsLatency() && WorstValue.IsCausedByFault) || (Period == other.Period && Worse.SequenceEqual(other.Worse)));
 
     private static bool IsHarm(ImpactValue value) => value.IsHarmful || value.Harm switch
     {

@@ -11,7 +11,6 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
     private const double WorseShareFactor = 1.5;
     private const double WorseShareDifference = 0.05;
     private const double WorseLatencyFactor = 1.25;
-    private const double StandardErrors = 3;
 
     // The upper end of the 95% interval of a Poisson count of zero.
     private const double UnseenEvents = 3.689;
@@ -117,7 +116,7 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
 
         // A zero must not hide harm that follows it, however little.
         var during = _main.Counts[harm];
-        return during.Hits == 0 ? after.Value > 0 : IsClearlyHigher(_after.Counts[harm], during);
+        return during.Hits == 0 ? after.Value > 0 : IsClearlyHigher(_after.Counts[harm], during, standardErrors: 2.5);
     }
 
     private bool ExceedsBaseline(Harm harm, Proportion counts)
@@ -141,19 +140,19 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
 
         // A short baseline cannot prove a rise, but it must not excuse large harm either.
         var hasMultiplied = counts is { Share: >= ImpactValue.LargeShare, Hits: >= 5 } && counts.Share > 3 * baseline.Share;
-        return hasMultiplied || IsClearlyHigher(counts, baseline);
+        return hasMultiplied || IsClearlyHigher(counts, baseline, standardErrors: 3);
     }
 
     // Rare harm can be absent before the fault and still have nothing to do with it.
     private bool CanOccurByChance(Harm harm) =>
         file.Network.Options.Loss > 0 || (harm == Harm.StaleReads && !file.Cluster.Node.Quorum.Overlaps);
 
-    private static bool IsClearlyHigher(Proportion one, Proportion other)
+    private static bool IsClearlyHigher(Proportion one, Proportion other, double standardErrors)
     {
         var (difference, pooled) = (one.Share - other.Share, (one + other).Share);
         var error = Math.Sqrt(pooled * (1 - pooled) * ((1.0 / one.Trials) + (1.0 / other.Trials)));
         var matters = one.Share >= other.Share * WorseShareFactor || difference >= WorseShareDifference;
-        return matters && difference > StandardErrors * error;
+        return matters && difference > standardErrors * error;
     }
 
     // A percentile on the edge of a few very slow requests has a wide interval, which must not hide them.
