@@ -87,7 +87,13 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
         using var output = new StringWriter();
         Assert.Equal(0, await CliRunner.RunAsync(["run", path, "--metrics-only", "--out", folder.Path], output, output));
 
-        foreach (var (item, name) in new[] { (ExperimentPageText.TimelineCsv, "timeline.csv"), (ExperimentPageText.PeriodsCsv, "periods.csv") })
+        (string, string)[] tables =
+        [
+            (ExperimentPageText.ImpactCsv, "impact.csv"), (ExperimentPageText.TimelineCsv, "timeline.csv"),
+            (ExperimentPageText.PeriodsCsv, "periods.csv"),
+        ];
+        Assert.Contains(await user.Headline.InnerTextAsync(), output.ToString(), StringComparison.Ordinal);
+        foreach (var (item, name) in tables)
         {
             Assert.Equal(await File.ReadAllTextAsync(Path.Combine(folder.Path, name), TestContext.Current.CancellationToken), await user.DownloadAsync(item));
         }
@@ -119,6 +125,30 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
         await LabPageDriver.WaitUntilReadyAsync(page);
         await Expect(page).ToHaveURLAsync(new Regex(@"/lab/run-\d+\?.*e=\d+"));
         await Expect(page.Locator(".lab-settings")).ToContainTextAsync(new Regex(@"W\s*3"));
+    });
+
+    [Fact]
+    public Task A_value_explains_itself_and_becomes_the_first_chart() => RunAsync(async (page, user) =>
+    {
+        var value = user.GetValue("W = 3", "failed_writes");
+        await value.PressAsync("Enter");
+        await Expect(user.Details).ToContainTextAsync(new Regex("(?s)95% interval.*fewer than W = 3.*Before the fault"));
+
+        await user.ClickButtonAsync("Show over time");
+
+        await Expect(page.Locator(".chart-title").First).ToHaveTextAsync("Failed writes");
+        await Expect(value).ToBeFocusedAsync();
+    });
+
+    [Fact]
+    public Task Selecting_the_current_value_again_keeps_the_results() => RunAsync(async (page, user) =>
+    {
+        await user.ClickButtonAsync("Nodes: 5, one site");
+        await user.ClickButtonAsync("5");
+        await user.CloseMenuAsync();
+
+        await Expect(page.GetByText("4 of 4 seeds")).ToBeVisibleAsync();
+        await Expect(user.Headline).ToBeVisibleAsync();
     });
 
     [Fact]

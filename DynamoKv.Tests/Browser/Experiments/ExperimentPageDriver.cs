@@ -11,6 +11,19 @@ internal sealed class ExperimentPageDriver(IPage page)
 
     public ILocator Headline => page.Locator(".experiment-headline:not(.is-outdated)");
 
+    public ILocator Details => page.Locator(".impact-details");
+
+    /// <summary>Locates a current value of the impact table.</summary>
+    public ILocator GetValue(string row, string metric) =>
+        page.Locator($".impact:not(.is-outdated) tr:has(th span:text-is('{row}')) [data-metric={metric}] > button");
+
+    public async Task CloseMenuAsync()
+    {
+        Clicks++;
+        await page.Mouse.ClickAsync(4, 400);
+        await Expect(page.Locator(".exports-behind")).ToHaveCountAsync(0);
+    }
+
     public Task ClickAsync(ILocator target)
     {
         Clicks++;

@@ -11,37 +11,85 @@ namespace DynamoKv.Tests.Browser.Experiments;
 [Collection(LessonBrowserCollection.Name)]
 public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
 {
-    private const int MaxClicks = 6;
+    private const int MaxClicks = 8;
     private const int MaxClicksFromTheLab = 10;
 
-    [Fact]
-    public Task A_node_crashes_in_a_cluster_of_seven() => AskAsync("A node crashes", async (page, user) =>
-    {
-        await user.ClickButtonAsync("Nodes: 5");
-        await user.ClickButtonAsync("7");
-        await Expect(HomePageDriver.GetButton(page.Locator("main"), "Nodes: 7")).ToBeVisibleAsync();
+    private static readonly LocatorAssertionsToContainTextOptions Patiently = new() { Timeout = 180_000 };
 
-        // Half of the requests are puts, and 3 of 7 nodes store each key.
-        await user.ExpectAnswerAsync(@"^\s*While C is down, (7[4-9]|8[0-4])(\.\d)?% of requests succeed with W = 3, and 99");
+    [Fact]
+    public Task W_1_can_lose_data_when_a_disk_dies() => AskAsync("A node crashes", async (page, user) =>
+    {
+        await user.ClickAsync(page.Locator(".fault-bar button"));
+        await user.ClickButtonAsync("The disk");
+        await user.CloseMenuAsync();
+        await Expect(user.GetValue("W = 1", "lost_writes")).ToHaveTextAsync("None seen");
+        await Expect(user.GetValue("W = 2", "lost_writes")).ToHaveTextAsync("Ruled out");
+        await user.ClickAsync(user.GetValue("W = 1", "lost_writes"));
+        await Expect(user.Details).ToContainTextAsync("W = 1 disk, and this experiment destroys 1 disk");
+        await user.ClickButtonAsync(HuntText.Title);
+
+        await Expect(page.Locator(".findings")).ToContainTextAsync("and then lost", Patiently);
     });
 
     [Fact]
-    public Task Strict_and_sloppy_quorums_in_a_partition() => AskAsync("The network splits", (_, user) =>
-        user.ExpectAnswerAsync(@"During the partition, [4-7]\d(\.\d)?% of requests succeed with strict quorums, and (9\d|100)"));
-
-    [Fact]
-    public Task The_tail_latency_of_each_R_with_a_slow_node() => AskAsync("One node is slow", async (page, user) =>
+    public Task Quorums_of_up_to_three_survive_two_crashes_with_N_5() => AskAsync("Which quorums should I use?", async (_, user) =>
     {
-        await user.ExpectAnswerAsync(@"While C is slow, mean get latency is .* R = 3");
-        await Expect(page.Locator(".fault-bar")).ToContainTextAsync("C is 10× slower");
-        var tail = page.Locator(".period-values", new PageLocatorOptions { HasText = "p99.9" });
-        await Expect(tail.Locator("tbody th")).ToHaveTextAsync(["R = 1", "R = 2", "R = 3"]);
-        await Expect(tail.Locator("td.is-during")).ToContainTextAsync([" ms", " ms", " ms"]);
+        await user.ClickButtonAsync("Quorums: N 3 · strict");
+        await user.ClickButtonAsync("5");
+        await user.CloseMenuAsync();
+        await user.ClickButtonAsync(FaultLaneText.AddFault);
+        await user.ClickButtonAsync(FaultLaneText.AddCrash);
+
+        await Expect(user.GetValue("R = 3, W = 4", "failed_writes")).ToContainTextAsync(new Regex("^(99|100)"), Patiently);
+        await Expect(user.GetValue("R = 3, W = 3", "failed_writes")).ToHaveTextAsync("0%");
+        await user.ExpectAnswerAsync("W = 4 or 5.*R = 4 or 5");
     });
 
     [Fact]
-    public Task The_cost_of_recovery() => AskAsync("A node returns after an outage", (_, user) =>
-        user.ExpectAnswerAsync(@"After C returns, p99 put latency is .* with hints sent 1,?000 at a time, and .* with hints sent 1 at"));
+    public Task A_rolling_restart_fails_writes_with_W_3() => AskAsync("A rolling restart", async (page, user) =>
+    {
+        await Expect(page.Locator(".fault-bar")).ToHaveCountAsync(1);
+        await Expect(user.Headline).ToContainTextAsync(new Regex(@"With W = 3, \d\d% of writes fail"), Patiently);
+    });
+
+    [Fact]
+    public Task Losing_one_of_three_sites_loses_no_writes() => AskAsync("A data center is lost", async (page, user) =>
+    {
+        await user.ClickButtonAsync("Nodes: 6");
+        await user.ClickButtonAsync("Three sites");
+        await user.ClickButtonAsync("70 ms");
+        await user.CloseMenuAsync();
+
+        // A quorum needs a round trip to another site.
+        await Expect(user.GetValue(ResultText.AllRequests, "put_p99_ms")).ToHaveTextAsync(new Regex(@"^[1-4]\d\d ms"));
+        await Expect(user.GetValue(ResultText.AllRequests, "lost_writes")).ToHaveTextAsync("Ruled out");
+        await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
+    });
+
+    [Fact]
+    public Task A_hot_key_reaches_the_sibling_limit_after_a_pause() => AskAsync("A node crashes", async (page, user) =>
+    {
+        await user.ClickAsync(page.Locator(".fault-bar button"));
+        await user.ClickButtonAsync(FaultLaneText.PauseInstead);
+        await user.ClickButtonAsync("Keys: 20, uniform");
+        await user.ClickButtonAsync("1");
+        await user.CloseMenuAsync();
+        await Expect(user.GetValue("W = 2", "failed_writes")).ToContainTextAsync("after it", Patiently);
+        await user.ClickAsync(user.GetValue("W = 2", "failed_writes"));
+
+        await Expect(user.Details).ToContainTextAsync("limit of 100 siblings");
+        await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
+    });
+
+    [Fact]
+    public Task Selected_rows_are_drawn_and_survive_a_reload() => AskAsync("Which quorums should I use?", async (page, user) =>
+    {
+        await user.ClickAsync(page.GetByLabel("Draw R = 3, W = 3"));
+        await Expect(page).ToHaveURLAsync(new Regex(@"rows=[\d-]+9$"));
+        await page.ReloadAsync();
+
+        await Expect(page.Locator(".period-values tbody th").Last).ToHaveTextAsync("R = 3, W = 3");
+    });
 
     [Fact]
     public async Task A_fault_from_the_Lab_is_varied_and_shared()
@@ -58,7 +106,7 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.Locator(".fault-bar", new PageLocatorOptions { HasText = "D pauses" })).ToBeVisibleAsync();
         await user.ClickAsync(page.Locator("[aria-controls=compare-0]"));
         await user.ClickButtonAsync(SetupText.R);
-        await user.ExpectAnswerAsync("R = 3");
+        await Expect(user.GetValue("R = 3", "failed_reads")).ToBeVisibleAsync();
         await user.ClickButtonAsync(ExperimentPageText.Share);
         await user.ClickButtonAsync(ExperimentPageText.CopyLink);
         await Expect(page.GetByText(ExperimentPageText.LinkCopied)).ToBeVisibleAsync();
@@ -73,7 +121,7 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
     }
 
     [Fact]
-    public async Task Every_bundled_question_is_readable_and_up_to_three_values_fit_the_window()
+    public async Task Every_bundled_question_is_readable_and_fits_the_window()
     {
         await using var watched = await OpenAsync("/help");
         var page = watched.Page;

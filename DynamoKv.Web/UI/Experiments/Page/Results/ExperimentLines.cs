@@ -18,7 +18,4 @@ internal static class ExperimentLines
 
     /// <summary>Returns the duration that the time axis shows.</summary>
     public static TimeSpan GetDuration(ScenarioFile file) => new Instant(ScenarioTimeline.CreateGrid(file).Length).SinceStart;
-
-    public static ExperimentSetting FindSetting(ScenarioFile file, int axis) =>
-        ExperimentSettings.Find(file, file.Sweep[axis].Path);
 }
