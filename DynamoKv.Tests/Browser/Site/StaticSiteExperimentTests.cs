@@ -3,7 +3,6 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Architecture;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Links;
-using DynamoKv.Web.UI.Experiments.Page;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Experiments.Sweeps;
-using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.UI.Experiments.Page.Results;
 

@@ -1,6 +1,5 @@
 // Lays out a scenario's faults as bars on the time axis.
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Faults;
