@@ -20,13 +20,13 @@ public sealed class BundledExperimentTests
     private static readonly Dictionary<string, string> Answers = new()
     {
         ["a-node-crashes"] = @"^With W = 3, \d\d% of writes fail",
-        ["two-disks-fail"] = @"^With N = 2, \d+ acknowledged writes are lost",
+        ["two-disks-fail"] = @"^With N = 2, about \d+ acknowledged writes are lost",
         ["which-quorums"] = "^Only R = 2 and W = 2 had no failed requests and no stale reads",
         ["rolling-restart"] = @"^With W = 3, \d\d% of writes fail during the rolling restart",
         ["the-network-splits"] = @"^With strict quorums, \S+ of requests fail.*sloppy quorums, \S+ of reads are stale",
         ["one-node-is-slow"] = "p99 rises .* during the slowdown.* with R = 3",
         ["a-node-returns"] = "hint window of 1,000, write p99 rises .* after the outage",
-        ["clients-retry"] = @"^With no limit for retries, \S+ of requests fail after the slowdown",
+        ["clients-retry"] = @"^With no retry budget, \S+ of requests fail after the slowdown",
         ["a-data-center-is-lost"] = @"^With no racks, \S+ of \w+ fail",
         ["a-clock-is-wrong"] = @"With timestamps, \S+ of reads are stale during the clock skew",
         ["a-node-joins"] = @"^With 200 keys/s, write p99 rises.*5 keys/s, replicas take \d+ s",

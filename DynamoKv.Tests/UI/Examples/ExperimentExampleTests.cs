@@ -17,6 +17,6 @@ public sealed class ExperimentExampleTests : ExperimentTestBase
             sweep: { cluster.quorum.w: [2, 3] }
             """);
 
-        Assert.Matches("While C is down, .* of requests succeed with W = 3, and 100% with W = 2", page.Summary());
+        Assert.Matches("With W = 3, .* of writes fail during the outage", page.Summary());
     }
 }

@@ -21,9 +21,18 @@ internal static class ClausePacker
         }
 
         wordings ??= [chosen[0].Wordings[^1]];
-        string[][] sentences = [wordings[..(wordings.Length / 2)], wordings[(wordings.Length / 2)..]];
+        var split = FindSentenceBreak(wordings);
+        string[][] sentences = [wordings[..split], wordings[split..]];
         return string.Join(' ', sentences.Where(parts => parts.Length > 0)
             .Select(parts => $"{ValueWords.Capitalize(string.Join("; ", parts))}."));
+    }
+
+    // A clause about all rows must start a sentence, or it would seem to be about the rows that the previous one names.
+    private static int FindSentenceBreak(string[] wordings)
+    {
+        bool[] namesRows = [.. wordings.Select(text => text.StartsWith("with ", StringComparison.Ordinal))];
+        return Enumerable.Range(1, wordings.Length - 1)
+            .FirstOrDefault(index => namesRows[index - 1] && !namesRows[index], wordings.Length / 2);
     }
 
     // Shortens the clauses in turn, starting with the last. Returns null if even their shortest wordings are too long.

@@ -65,7 +65,8 @@ internal sealed class Conclusion
             Table.HasFaults ? faultless : null,
             chart?.Clause,
             precondition is null ? DescribeAbsenceOfRanking() : null,
-            .. Findings.Except(major).Select(finding => writer.Write(finding, isEssential: false)),
+            .. Findings.Except(major).Select(finding =>
+                writer.Write(finding, isEssential: finding == Findings[0] && finding.WorstValue.IsHarmful)),
             Table.HasFaults ? null : faultless,
         ];
     }
@@ -142,7 +143,8 @@ internal sealed class Conclusion
             return null;
         }
 
-        var needsSeeds = !_comparer.CanRank || Findings.Any(finding => finding is { IsLarge: true, Varies: true });
+        var needsSeeds = !_comparer.CanRank || IsFarApart(Harm.WriteLatency) || IsFarApart(Harm.ReadLatency)
+            || Findings.Any(finding => finding is { IsLarge: true, Varies: true });
         if (needsSeeds)
         {
             return new(IsEssential: false, "more seeds are needed to tell whether the rows differ");
@@ -154,6 +156,9 @@ internal sealed class Conclusion
             : new(IsEssential: false, "no significant difference was found between the rows");
     }
 
+    private bool IsFarApart(Harm harm) =>
+        Table.Rows.Max(row => row[harm].Value) > 1.5 * Table.Rows.Min(row => row[harm].Value);
+
     private ConclusionClause? FindPrecondition(ChartFinding? chart)
     {
         var files = Table.Rows.Select(row => row.Cell.File).ToList();
@@ -163,7 +168,7 @@ internal sealed class Conclusion
             .FirstOrDefault(axis => axis.Precondition is not null && ChangedNothing(axis.Index)).Precondition;
         return unmet is null || (axes.Length == 1 && chart is { RanksRows: true })
             ? null
-            : new(IsEssential: true, $"{unmet.Text} to make a difference", unmet.Text);
+            : new(IsEssential: true, $"{unmet.Text} to {unmet.Purpose}", unmet.Text);
     }
 
     // Looks at the rows that differ in this field alone.

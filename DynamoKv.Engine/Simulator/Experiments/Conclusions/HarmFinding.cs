@@ -23,7 +23,7 @@ internal sealed record HarmFinding(Harm Harm, RunPeriod Period, ImmutableArray<I
     public bool IsLarge => IsLargeHarm(WorstValue) || Reads is { IsLarge: true };
 
     /// <summary>True if the rows' values are far enough apart to matter, whether or not that is significant.</summary>
-    public bool Varies => Reads is { Varies: true }
+    public bool Varies => Reads is { Varies: true } || Values.Any(value => value.Size == 0)
         || RowComparer.Matters(Harm, Values.Max(value => value.Size)!.Value, Values.Min(value => value.Size)!.Value);
 
     /// <summary>The row with the highest value, which is not the worst if its value was as high without the fault.</summary>

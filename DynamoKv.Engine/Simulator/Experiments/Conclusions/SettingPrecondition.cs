@@ -7,7 +7,8 @@ namespace DynamoKv.Engine.Experiments.Conclusions;
 /// <summary>Something without which a compared setting has no effect.</summary>
 /// <param name="Path">The setting, or the section of settings, that needs it.</param>
 /// <param name="Text">A clause such as "hinted handoff needs sloppy quorums".</param>
-internal sealed record SettingPrecondition(string Path, SettingNeed Need, string Text)
+/// <param name="Purpose">What the setting cannot do without it.</param>
+internal sealed record SettingPrecondition(string Path, SettingNeed Need, string Text, string Purpose = "make a difference")
 {
     private static readonly SettingPrecondition[] All =
     [
@@ -19,7 +20,7 @@ internal sealed record SettingPrecondition(string Path, SettingNeed Need, string
         new("cluster.anti_entropy", SettingNeed.Outage, "anti-entropy needs a replica that missed writes"),
         new("cluster.timeout", SettingNeed.Outage, "the timeout needs a replica that does not respond"),
         new("cluster.transfers", SettingNeed.MembershipChange, "the transfer rate needs a join or a leave"),
-        new("cluster.buffered_writes", SettingNeed.DiskLatency, "buffered writes need a disk latency"),
+        new("cluster.buffered_writes", SettingNeed.DiskLatency, "buffered writes need a disk latency", "speed up requests"),
         new("cluster.admission", SettingNeed.LimitedCapacity, "admission control needs limited capacity"),
         new("cluster.admission", SettingNeed.Outage, "admission control needs a fault to recover from"),
         new("cluster.service.background", SettingNeed.Outage, "the time per row needs a fault to recover from"),

@@ -80,6 +80,8 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
     {
         ("the protocol {0}", "as in the paper") => "the paper's protocol",
         ("the protocol {0}", "as real nodes") => "the real nodes' protocol",
+        ("{0} for retries", _) => text.Replace("no limit", "no budget", StringComparison.Ordinal)
+            .Replace("budget", "retry budget", StringComparison.Ordinal),
         ("{0} retries", "1") => "1 retry",
         ("{0} keys" or "{0} tokens" or "{0} nodes", "1") => $"1{template[3..^1]}",
         _ => template.Replace("{0}", text, StringComparison.Ordinal),

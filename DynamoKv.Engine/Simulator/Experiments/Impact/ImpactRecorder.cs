@@ -23,9 +23,9 @@ internal static class ImpactRecorder
         return new RunImpact(run.Scenario.Seed)
         {
             Periods = ownPeriods,
-            LostWrites = lost?.Count,
+            LostWrites = lost?.Length,
             LastLostWriteAt = lost is [.., var last] ? last.IntendedAt.Microseconds : null,
-            LostToConflicts = lost is [_, ..] ? CountConflicts(lost, evidence) : 0,
+            LostToConflicts = lost is [_, ..] writes ? CountConflicts(writes, evidence) : 0,
             InterruptedReads = interrupted.Count(kind => kind == HistoryKind.Read),
             InterruptedWrites = interrupted.Count(kind => kind != HistoryKind.Read),
             InSyncAfter = MeasureInSyncTime(run, evidence),
@@ -36,14 +36,14 @@ internal static class ImpactRecorder
     }
 
     /// <summary>Returns the writes that 'no_lost_acked_writes' reports, or null if its verdict is unknown.</summary>
-    private static IReadOnlyList<HistoryRow>? FindLostWrites(RunEvidence evidence)
+    private static ImmutableArray<HistoryRow>? FindLostWrites(RunEvidence evidence)
     {
         var verdict = AssertionEvaluator.Evaluate(new Assertion.NoLostWrites { Id = "lost" }, evidence);
         return verdict.Outcome == VerdictOutcome.Unknown ? null : verdict.Witness;
     }
 
     // Returns null if the timeline already has these periods, as it does in most runs.
-    private static IReadOnlyList<RunSlice>? RecordSharedPeriods(
+    private static ImmutableArray<RunSlice>? RecordSharedPeriods(
         ScenarioFile file, History history, RunTimeline timeline, IReadOnlyList<ClusterSample> samples)
     {
         var length = timeline.Intervals.LastOrDefault()?.Until ?? 0;
@@ -74,7 +74,7 @@ internal static class ImpactRecorder
     ];
 
     // A write that lost to an older one, or left no value at all, points to a fault instead.
-    private static int CountConflicts(IReadOnlyList<HistoryRow> lost, RunEvidence evidence)
+    private static int CountConflicts(ImmutableArray<HistoryRow> lost, RunEvidence evidence)
     {
         if (evidence.File.Cluster.Node.VersionMode == VersionMode.Dotted)
         {
