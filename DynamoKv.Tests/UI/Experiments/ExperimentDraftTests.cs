@@ -279,6 +279,30 @@ public sealed class ExperimentDraftTests
         Assert.Null(PreconditionOffer.Find(draft, path));
     }
 
+    [Fact]
+    public void Changing_a_crash_to_a_pause_keeps_the_compared_durations()
+    {
+        var draft = Open();
+        AddFault(draft, FaultLaneText.AddCrash);
+        Assert.Null(draft.Compare(0, ExperimentSettings.Find(draft.File, "faults.crash.for")));
+
+        Assert.Null(draft.ReplaceWithPause(draft.File.Faults[0]));
+
+        Assert.Equal(("faults.pause.for", 3), (draft.File.Sweep[0].Path, draft.File.Sweep[0].Values.Length));
+    }
+
+    [Fact]
+    public void Changing_the_latency_between_sites_keeps_the_files_links()
+    {
+        var draft = Open();
+        Assert.Null(draft.Set(ExperimentSettings.Sites, "3"));
+        Assert.Null(draft.Apply(draft.File with { Network = draft.File.Network with { Links = draft.File.Network.Links[..1] } }));
+
+        Assert.Null(draft.Set(ExperimentSettings.SiteLatency, "9ms"));
+
+        Assert.Equal(TimeSpan.FromMilliseconds(9), Assert.Single(draft.File.Network.Links).Added!.Median);
+    }
+
     private static void AddFault(ExperimentDraft draft, string label) =>
         Assert.Null(draft.Apply(FaultTemplates.GetMenu(draft.File).Single(one => one.Label == label).AddTo(draft.File)));
 

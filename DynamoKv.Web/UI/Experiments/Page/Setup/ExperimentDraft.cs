@@ -60,7 +60,8 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
 
         return setting == ExperimentSettings.N && isCount ? SetReplicas(count)
             : setting == ExperimentSettings.Sites ? SetSites(count)
-            : setting == ExperimentSettings.SiteLatency ? ApplySites(File, SiteLayout.Count(File), value)
+            : setting == ExperimentSettings.SiteLatency
+                ? Apply(File, [.. SiteLayout.GetLatencyPaths(File).Select(path => (path, value))])
             : Apply(File, GetChanges(setting, value));
     }
 
@@ -137,7 +138,13 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
             Id = FaultTemplates.CreateId(file, "pause"),
             What = new PlannedAction.Pause(crash.What.Selectors[0]),
         };
-        return Apply(file with { Faults = file.Faults.Add(pause) });
+        var (from, to) = ($"faults.{crash.Id}.", $"faults.{pause.Id}.");
+        var sweep = File.Sweep.Where(axis => !Overlaps(axis.Path, $"{from}crash.lose")).Select(axis => axis with
+        {
+            Path = axis.Path.Replace($"{from}crash.", $"{to}pause.", StringComparison.Ordinal)
+                .Replace(from, to, StringComparison.Ordinal),
+        });
+        return Apply(file with { Faults = file.Faults.Add(pause), Sweep = [.. sweep] });
     }
 
     /// <summary>Makes a changed copy of the scenario the current one, if it is valid after the further changes.</summary>
@@ -209,12 +216,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         var sweep = File.Sweep.RemoveAll(axis =>
             Overlaps(axis.Path, ExperimentSettings.Racks.Path) || Overlaps(axis.Path, ExperimentSettings.SiteLatency.Path));
         var latency = FindSiteLatency() ?? ExperimentSettings.SiteLatency.Default;
-        return ApplySites(File with { Sweep = sweep }, count, latency);
-    }
-
-    private string? ApplySites(ScenarioFile file, int count, string latency)
-    {
-        var divided = SiteLayout.Divide(file, count);
+        var divided = SiteLayout.Divide(File with { Sweep = sweep }, count);
         return Apply(divided, [.. SiteLayout.GetLatencyPaths(divided).Select(path => (path, latency))]);
     }
 
