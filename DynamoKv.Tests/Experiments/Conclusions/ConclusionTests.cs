@@ -49,6 +49,28 @@ public sealed class ConclusionTests
         AssertConcludes(expected, Crash, $"sweep: {{ {sweep} }}");
 
     [Fact]
+    public void A_lost_disk_is_not_excused_as_conflicts() => AssertConcludes(
+        @"^About [\d.]+ acknowledged writes are lost per run\.",
+        Cluster("n: 1, r: 1, w: 1", "versions: { mode: last_write_wins }"), Workload(keys: 5),
+        "faults: [ { id: f, at: 1s, for: 1s, crash: { node: all, lose: disk } } ]");
+
+    [Fact]
+    public void A_latency_without_a_baseline_is_stated() => AssertConcludes(
+        @"but a p99 of \d+ ms has no earlier value", "faults: [ { id: f, at: 0s, link: { delay: 30ms } } ]");
+
+    [Fact]
+    public void Harm_that_cannot_be_counted_is_not_reported_as_absent() => AssertConcludes(
+        "but lost writes and stale reads could not be counted", Workload(keys: 2, "put: { modify: add_to_set }"));
+
+    [Fact]
+    public void Harm_after_the_fault_in_one_row_does_not_hide_harm_during_it_in_another() => AssertConcludes(
+        @"\b(99[\d.]*|100)% of writes fail.*\b[3-6]\d% of writes fail after the outage",
+        "until: 5s", "cluster: {}", Crash,
+        Workload(keys: 1, "rate: { open: 50/s, changes: [ { at: 2s, to: 400/s } ] }, mix: { put: 1 }"),
+        "sweep: { cluster: [ { nodes: 3, quorum: { w: 3 }, profile: production }, "
+            + "{ nodes: 3, service: { time: 5ms, queue: 10 }, profile: production } ] }");
+
+    [Fact]
     public void Rows_are_ranked_only_after_every_seed_has_finished()
     {
         var cells = Run("sweep: { network.latency: [1ms, 5ms] }").Reports;

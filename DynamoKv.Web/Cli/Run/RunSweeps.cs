@@ -25,7 +25,8 @@ internal sealed class RunSweeps
     public ImmutableArray<(string Scenario, Conclusion Conclusion)> Conclude() => Records.Any(run => run.Real is not null) ? [] :
     [
         .. from one in Reports
-           let conclusion = Conclusion.Create(one.Report)
+           let plannedCells = one.File.Sweep.Aggregate(1, (count, axis) => count * axis.Values.Length)
+           let conclusion = Conclusion.Create(one.Report, hasAllCells: one.Report.Cells.Length == plannedCells)
            where conclusion is not null
            select (one.File.Name, conclusion),
     ];

@@ -2,7 +2,7 @@ using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Engine.Experiments.Conclusions;
 
-/// <summary>Names the cells of a sweep, one by one for a table and in groups for a sentence.</summary>
+/// <summary>Names the cells of a sweep, individually for a table and in groups for a sentence.</summary>
 internal sealed class CellNames
 {
     private const int MaxListedValues = 3;

@@ -48,8 +48,11 @@ internal sealed class Conclusion
     private IEnumerable<int> Rows => Enumerable.Range(0, Table.Rows.Length);
 
     /// <summary>Returns the conclusion of a sweep, or null if the report is of something else or has no workload.</summary>
-    public static Conclusion? Create(ExperimentReport report) =>
-        report.Cells.Any(cell => cell.Impact is { HasWorkload: true }) ? new(report.Cells, report.Done >= report.Parts) : null;
+    /// <param name="hasAllCells">False if the report covers only some of the sweep's cells.</param>
+    public static Conclusion? Create(ExperimentReport report, bool hasAllCells = true) =>
+        report.Cells.Any(cell => cell.Impact is { HasWorkload: true })
+            ? new(report.Cells, hasAllCells && report.Done >= report.Parts)
+            : null;
 
     private IEnumerable<ConclusionClause?> ListClauses(ChartFinding? chart)
     {
@@ -114,11 +117,12 @@ internal sealed class Conclusion
             return null;
         }
 
-        var isLossUnknown = Table.Rows.Any(row => row[Harm.LostWrites].Size is null && row[Harm.FailedWrites].Value < 1);
-        var caveat = isLossUnknown ? ", but lost writes could not be counted" : "";
+        var caveat = UnmeasuredHarm.Describe(Table) is { } gap ? $", but {gap}" : "";
         if (!Table.HasFaults)
         {
-            var claim = isLossUnknown ? $"no request failed{caveat}" : "no lost writes, failed requests or stale reads were seen";
+            var claim = caveat.Length > 0
+                ? $"no request failed{caveat}"
+                : "no lost writes, failed requests or stale reads were seen";
             return Findings.Any(finding => finding.Harm <= Harm.StaleReads) ? null : new(IsEssential: false, claim);
         }
 

@@ -18,7 +18,8 @@ internal sealed record FaultNouns(string Noun, string During, string After)
             : "the fault";
 
         // The shared period is longer than some rows' own faults.
-        if (files.Exists(file => file.SharedFaultPeriod is not null) && table.Rows[0].During is { } during)
+        var periods = table.Rows.Select(row => row.During).DistinctBy(period => (period?.From, period?.Until)).ToList();
+        if (files.Exists(file => file.SharedFaultPeriod is not null) && periods is [{ } during])
         {
             var (from, until) = (FormatTime(during.From), FormatTime(during.Until));
             return new(noun, $"between {from} and {until}", $"after {noun}");

@@ -18,7 +18,7 @@ internal sealed class FindingWriter(ImpactTable table, CellNames names, FaultNou
         var (time, cause) = (DescribeTime(finding), DescribeCause(finding));
 
         // Without its time, harm that needs no fault would seem to be the fault's.
-        var shortTime = finding.WorstValue.IsCausedByFault ? "" : time;
+        var shortTime = finding is { WorstValue.IsCausedByFault: true, IsSecondPeriod: false } ? "" : time;
         if (finding.Worse.IsEmpty)
         {
             var isUniform = all.Length > 1 && !finding.Varies && finding.Values.All(value => value.Size is not null);
@@ -33,6 +33,12 @@ internal sealed class FindingWriter(ImpactTable table, CellNames names, FaultNou
         var needsContrast = finding.HarmsOtherRows || finding.Harm == Harm.LostWrites
             || (finding.Harm.IsLatency() && !finding.WorstValue.IsCausedByFault);
         var required = needsContrast ? shortContrast : "";
+        if (finding.Better.Any(row => table.Rows[row][finding.Harm].Period != finding.Period))
+        {
+            // The table shows a worse period for such a row, so an optional contrast would flatter it.
+            (contrast, shortContrast) = (required, required);
+        }
+
         return new(
             isEssential, named + time + cause + contrast, named + time + cause + shortContrast,
             named + time + cause + required, named + time + required, named + shortTime + required, unnamed + shortTime);
@@ -116,6 +122,7 @@ internal sealed class FindingWriter(ImpactTable table, CellNames names, FaultNou
     private string DescribeTime(HarmFinding finding) => finding.WorstValue switch
     {
         { Period: RunPeriod.All } => "",
+        { IsCausedByFault: true } when !finding.Harm.IsLatency() && !finding.Values[finding.Highest].IsCausedByFault => "",
         { IsCausedByFault: true } or { Before: null } => $" {faults.GetTime(finding.Period)}",
         var value => value.Before * 2 >= value.Value ? $" regardless of {faults.Noun}" : "",
     };

@@ -18,6 +18,9 @@ internal sealed record HarmFinding(Harm Harm, RunPeriod Period, ImmutableArray<I
     /// <summary>The failed reads, if they are reported together with these failed writes.</summary>
     public HarmFinding? Reads { get; init; }
 
+    /// <summary>True if another finding has the same harm in another period.</summary>
+    public bool IsSecondPeriod { get; init; }
+
     public ImpactValue WorstValue => Values[Worst];
 
     public bool IsLarge => IsLargeHarm(WorstValue) || Reads is { IsLarge: true };
@@ -39,7 +42,25 @@ internal sealed record HarmFinding(Harm Harm, RunPeriod Period, ImmutableArray<I
         var found = ImpactColumns.All.Select(harm => Find(table, comparer, harm)).OfType<HarmFinding>().ToList();
         Combine(found, Harm.FailedWrites, (writes, reads) => writes with { Reads = reads });
         Combine(found, Harm.WriteLatency, ChooseLatency);
-        return [.. found.OrderBy(one => one.IsLarge ? 0 : one.WorstValue.IsCausedByFault ? 1 : 2)];
+        var others = found.Select(finding => finding.FindInOtherPeriod(table, comparer)).OfType<HarmFinding>();
+        return [.. found.Concat(others).OrderBy(one => (one.IsLarge ? 0 : one.WorstValue.IsCausedByFault ? 1 : 2, one.Harm))];
+    }
+
+    // A row that looks good in this finding's period can have the same harm in the other one.
+    private HarmFinding? FindInOtherPeriod(ImpactTable table, RowComparer comparer)
+    {
+        var (row, value) = table.Rows.Select(one => one[Harm]).Index()
+            .MaxBy(one => one.Item.Period == Period ? null : one.Item.Size);
+        var isHidden = value.Period != Period && IsLargeHarm(value) && value.Size > 2 * (Values[row].Size ?? 0)
+            && value.Size * 5 > WorstValue.Size;
+        return isHidden ? Create(table, comparer, row, Harm) with { IsSecondPeriod = true } : null;
+    }
+
+    private static HarmFinding Create(ImpactTable table, RowComparer comparer, int worst, Harm harm)
+    {
+        var period = table.Rows[worst][harm].Period;
+        var finding = new HarmFinding(harm, period, [.. table.Rows.Select(row => row[harm, period])], worst);
+        return finding.SplitBySignificance(comparer) ?? finding.SplitByPresence(table) ?? finding;
     }
 
     private static HarmFinding? Find(ImpactTable table, RowComparer comparer, Harm harm)
@@ -51,8 +72,7 @@ internal sealed record HarmFinding(Harm Harm, RunPeriod Period, ImmutableArray<I
             return null;
         }
 
-        var finding = new HarmFinding(harm, value.Period, [.. table.Rows.Select(row => row[harm, value.Period])], worst);
-        finding = finding.SplitBySignificance(comparer) ?? finding.SplitByPresence(table) ?? finding;
+        var finding = Create(table, comparer, worst, harm);
         return IsHarm(value) || !finding.Worse.IsEmpty ? finding : null;
     }
 

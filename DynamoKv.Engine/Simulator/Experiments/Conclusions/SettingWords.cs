@@ -55,7 +55,7 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
     /// <summary>Returns the words for a field. An unknown field is named as it is written.</summary>
     /// <param name="label">The name of the path among the sweep's other paths.</param>
     public static SettingWords Find(string path, string? label = null) => Known.GetValueOrDefault(Generalize(path))
-        ?? Named($"{label ?? path} = {{0}}", IsNodeField(path) ? value => value : ValueWords.FormatDistribution);
+        ?? Named($"{label ?? path} = {{0}}", IsNodeField(path) ? value => value : FormatUnknown);
 
     /// <summary>Removes the ID from the path of a fault's field, and ".enabled" from the path of a switch.</summary>
     public static string Generalize(string path) => path.ToLowerInvariant().Split('.') switch
@@ -72,7 +72,7 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
     {
         // A comma inside a value, as in "5 ms, variable", would read as part of the sentence.
         string[] texts = [.. values.Select(Format)
-            .Select(text => text.Split(", ") is [var amount, var kind] && text[0] != '[' ? $"{amount} ({kind})" : text)];
+            .Select(text => text.Split(", ") is [var amount, var kind] && text[0] is not ('[' or '{') ? $"{amount} ({kind})" : text)];
         return Fill(Phrase, texts is [var only] ? only : $"{string.Join(", ", texts[..^1])} or {texts[^1]}");
     }
 
@@ -86,6 +86,10 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
         ("{0} keys" or "{0} tokens" or "{0} nodes", "1") => $"1{template[3..^1]}",
         _ => template.Replace("{0}", text, StringComparison.Ordinal),
     };
+
+    private static string FormatUnknown(string value) => value.StartsWith("{ dist:", StringComparison.Ordinal)
+        ? ValueWords.FormatDistribution(value)
+        : ValueWords.SpaceUnit(value);
 
     private static bool IsNodeField(string path) => path.Split('.')[^1] is "node" or "from" or "to";
 

@@ -4,6 +4,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Experiments.Impact;
 
@@ -76,7 +77,7 @@ internal static class ImpactRecorder
     // A write that lost to an older one, or left no value at all, points to a fault instead.
     private static int CountConflicts(ImmutableArray<HistoryRow> lost, RunEvidence evidence)
     {
-        if (evidence.File.Cluster.Node.VersionMode == VersionMode.Dotted)
+        if (evidence.File.Cluster.Node.VersionMode == VersionMode.Dotted || CanDestroyRows(evidence.File))
         {
             return 0;
         }
@@ -86,6 +87,13 @@ internal static class ImpactRecorder
             .ToLookup(write => write.Key);
         return lost.Count(write => winners[write.Key].Any(winner => !winner.Precedes(write)));
     }
+
+    // A destroyed write that is later overwritten looks like one that lost a conflict.
+    private static bool CanDestroyRows(ScenarioFile file) => file.Faults.Any(fault => fault.What switch
+    {
+        PlannedAction.Crash crash => crash.Loss == CrashLoss.Disk || file.Cluster.Node.BufferedWrites is not null,
+        _ => fault.What is PlannedAction.Rollback or PlannedAction.BitFlip,
+    });
 
     private static long? MeasureInSyncTime(SimulationRun run, RunEvidence evidence)
     {
