@@ -56,7 +56,7 @@ public sealed class ConclusionTests
 
     [Fact]
     public void A_latency_without_a_baseline_is_stated() => AssertConcludes(
-        @"but a p99 of \d+ ms has no earlier value", "faults: [ { id: f, at: 0s, link: { delay: 30ms } } ]");
+        @"but a p99 of \d+ ms has no baseline", "faults: [ { id: f, at: 0s, link: { delay: 30ms } } ]");
 
     [Fact]
     public void Harm_that_cannot_be_counted_is_not_reported_as_absent() => AssertConcludes(

@@ -30,7 +30,7 @@ internal static class UnmeasuredHarm
             .Where(value => value.Harm.IsLatency() && value.Before is null).MaxBy(value => value.Value);
         if (uncompared is { Value: { } latency })
         {
-            return $"a p99 of {uncompared.Format(latency)} has no earlier value to compare with";
+            return $"a p99 of {uncompared.Format(latency)} has no baseline";
         }
 
         var lacksLatency = table.Rows.Any(row =>
