@@ -208,6 +208,7 @@ public sealed class ExperimentDraftTests
         Assert.Null(draft.Set(ExperimentSettings.Nodes, nodes));
 
         Assert.Equal(("3", "70ms"), (draft.Get(ExperimentSettings.Sites), draft.Get(ExperimentSettings.SiteLatency)));
+        Assert.Equal(nodes, draft.Get(ExperimentSettings.Nodes));
         Assert.Equal(pairs, draft.File.Network.ToOptions(draft.File.Cluster).Links.Length);
         Assert.NotNull(draft.Set(ExperimentSettings.SiteLatency, "far"));
         Assert.Equal(SetupText.SitesNeedFixedNodes, draft.Compare(0, ExperimentSettings.Nodes));

@@ -38,6 +38,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
 
     public string Get(ExperimentSetting setting) => setting.Path switch
     {
+        "cluster.nodes" => TextTemplate.Format("{0}", File.Cluster.Nodes.Length),
         "workload.rate.open" when File.Workload?.Pace is not Engine.Simulation.Clients.ClientPace.Open => "",
         "workload.retry.max" when File.Workload?.Retry is { } retry => Tree.Get(setting.Path) ?? "1",
         "workload.keys.count" when File.Workload is { Keys.Names: [_, ..] names } => TextTemplate.Format("{0}", names.Length),
