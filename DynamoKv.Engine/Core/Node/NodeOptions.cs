@@ -91,7 +91,21 @@ public sealed record NodeOptions
     public AdmissionOptions? Admission { get; init; }
 
     /// <summary>The policy for choosing a request's coordinator (Dynamo paper, sections 5 and 6.4).</summary>
-    public CoordinatorChoice Coordinator { get; init; } = CoordinatorChoice.FirstReachable;
+    /// <remarks>Unless a policy is set, a real node coordinates every get that it receives.</remarks>
+    public CoordinatorChoice Coordinator
+    {
+        get => ExplicitCoordinator ?? CoordinatorChoice.FirstReachable;
+        init => ExplicitCoordinator = value;
+    }
+
+    /// <summary>The policy that was set, or null if the protocol profile decides.</summary>
+    internal CoordinatorChoice? ExplicitCoordinator { get; init; }
+
+    /// <summary>
+    /// How long a read that has asked only R replicas waits before it asks another, or
+    /// <see cref="TimeSpan.MaxValue"/> for never. If null, a read asks every replica at once.
+    /// </summary>
+    internal TimeSpan? HedgeAfter { get; init; }
 
     /// <summary>
     /// The maximum number of operations that a node coordinates at once. Further requests are rejected. Forwarded

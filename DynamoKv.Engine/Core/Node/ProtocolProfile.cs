@@ -18,7 +18,7 @@ internal sealed record ProtocolProfile(ProtocolFeatures Features)
         ProtocolFeatures.RequestBatching | ProtocolFeatures.BulkPuts | ProtocolFeatures.RowDigests
         | ProtocolFeatures.EncodedRows | ProtocolFeatures.SendBeforeCommit | ProtocolFeatures.ScanThrottling
         | ProtocolFeatures.ClockChecks | ProtocolFeatures.DisconnectDetection | ProtocolFeatures.SingleRequestBypass
-        | ProtocolFeatures.ReplicaRebuild);
+        | ProtocolFeatures.ReplicaRebuild | ProtocolFeatures.EntryNodeReads | ProtocolFeatures.StartupAntiEntropy);
 
     /// <summary>The limits that apply if <see cref="ProtocolFeatures.ScanThrottling"/> is enabled.</summary>
     public ScanThrottle ScanThrottle { get; init; } = ScanThrottle.Production;

@@ -3,6 +3,12 @@ namespace DynamoKv.Engine.Node;
 /// <summary>Combines the cluster's settings with a request's overrides.</summary>
 internal static class RequestOptionsExtensions
 {
+    /// <summary>Returns the policy that chooses the coordinator of a get.</summary>
+    public static CoordinatorChoice GetReadCoordinator(this NodeOptions options, ProtocolProfile profile) =>
+        options.ExplicitCoordinator is null && profile.Has(ProtocolFeatures.EntryNodeReads)
+            ? CoordinatorChoice.EntryNode
+            : options.Coordinator;
+
     public static Quorum WithOverrides(this Quorum cluster, RequestOptions request)
     {
         if (HasNoQuorumOverrides(request))

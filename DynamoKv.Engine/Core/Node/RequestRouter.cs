@@ -3,7 +3,8 @@ namespace DynamoKv.Engine.Node;
 /// <summary>Routes each client request to a coordinator (Dynamo paper, sections 4.5 and 5).</summary>
 /// <remarks>
 /// Any node accepts any request. By default, a replica of the key coordinates the request itself, and any other node
-/// forwards it once to the first reachable primary replica.
+/// forwards it once to the first reachable primary replica. In the production profile, only writes are forwarded
+/// (section 6.4), so that a read never depends on a single peer.
 /// </remarks>
 internal sealed class RequestRouter(
     NodeScope scope, Coordinator coordinator, PeerProber peers, ResponseRouter responses)
@@ -150,13 +151,17 @@ internal sealed class RequestRouter(
             return fastest;
         }
 
-        if (scope.Options.Coordinator == CoordinatorChoice.EntryNode)
+        if (GetPolicy(request) == CoordinatorChoice.EntryNode)
         {
             return scope.Self;
         }
 
         return primaries.Contains(scope.Self) ? scope.Self : SelectAvailablePrimary(primaries) ?? SelectFallbackCoordinator(request);
     }
+
+    private CoordinatorChoice GetPolicy(ClientRequest request) => request.Kind == OperationKind.Get
+        ? scope.Options.GetReadCoordinator(scope.Environment.Profile)
+        : scope.Options.Coordinator;
 
     private NodeId? FindFirstReachable(ImmutableArray<NodeId> primaries)
     {

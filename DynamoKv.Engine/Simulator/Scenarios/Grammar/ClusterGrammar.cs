@@ -56,8 +56,11 @@ internal static class ClusterGrammar
             "admission", "Admission control for background work (Dynamo paper, section 6.5).",
             new FeatureToggleCodec<AdmissionOptions>(NodeFeatureGrammar.Admission), node => node.Admission,
             (node, admission) => node with { Admission = admission }),
-        NodeOptionField("coordinator", "How the coordinator is chosen (Dynamo paper, sections 5 and 6.4).",
-            CreateCoordinatorChoiceCodec(), node => node.Coordinator, (node, choice) => node with { Coordinator = choice }),
+        NodeOptionField("coordinator",
+            "How the coordinator is chosen (Dynamo paper, sections 5 and 6.4). If omitted, requests use "
+                + "`first_reachable`, except that gets use `entry_node` in the production profile.",
+            new NullableCodec<CoordinatorChoice>(CreateCoordinatorChoiceCodec()), node => node.ExplicitCoordinator,
+            (node, choice) => node with { ExplicitCoordinator = choice }),
         NodeOptionField("timeout", "How long a coordinator waits for a quorum.", ScalarCodecs.Duration, node => node.RequestTimeout, (node, timeout) => node with { RequestTimeout = timeout }),
         NodeOptionField("suspicion", "How long a node treats an unresponsive peer as unreachable before trying it again.", ScalarCodecs.Duration, node => node.SuspicionPeriod,
             (node, period) => node with { SuspicionPeriod = period }),

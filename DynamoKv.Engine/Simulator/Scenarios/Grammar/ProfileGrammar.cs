@@ -38,7 +38,12 @@ internal static class ProfileGrammar
         Define("disconnect_detection", ProtocolFeatures.DisconnectDetection,
             "Whether a node stops forwarding requests to a crashed peer without waiting for a timeout."),
         Define("replica_rebuild", ProtocolFeatures.ReplicaRebuild,
-            "Whether a node that lost its disk runs anti-entropy at once, and refuses strict reads until it is rebuilt."));
+            "Whether a node that lost its disk runs anti-entropy at once, and refuses strict reads until it is rebuilt."),
+        Define("entry_node_reads", ProtocolFeatures.EntryNodeReads,
+            "Whether the node that receives a get coordinates it, even if it is not a replica. "
+            + "Setting `coordinator` overrides this."),
+        Define("startup_anti_entropy", ProtocolFeatures.StartupAntiEntropy,
+            "Whether a node compares its ranges with the other replicas as soon as it starts."));
 
     private static MappingField<FeatureOverrides> Define(string name, ProtocolFeatures feature, string summary) =>
         Fields.DefineOptional(

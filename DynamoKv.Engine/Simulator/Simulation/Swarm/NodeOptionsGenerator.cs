@@ -3,6 +3,9 @@ namespace DynamoKv.Engine.Simulation.Swarm;
 /// <summary>Generates node options with short intervals and a random set of enabled subsystems.</summary>
 internal static class NodeOptionsGenerator
 {
+    private static readonly CoordinatorChoice?[] Coordinators =
+        [null, CoordinatorChoice.AnyReplica, CoordinatorChoice.FastestOfLastRead];
+
     public static NodeOptions Generate(SwarmRandom random, SwarmCluster cluster) => new()
     {
         Quorum = cluster.Quorum,
@@ -11,7 +14,7 @@ internal static class NodeOptionsGenerator
         StragglerWait = random.NextMilliseconds(60, 160),
         SuspicionPeriod = random.NextMilliseconds(150, 500),
         ReadRepair = (ReadRepairMode)random.NextBelow(3),
-        Coordinator = (CoordinatorChoice)random.NextBelow(3),
+        ExplicitCoordinator = Coordinators[random.NextBelow(Coordinators.Length)],
         MaxSiblings = random.NextBool(0.15) ? 3 : 100,
         Handoff = GenerateHandoffOptions(random),
         AntiEntropy = GenerateAntiEntropyOptions(random),
