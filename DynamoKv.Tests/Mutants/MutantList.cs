@@ -123,8 +123,8 @@ internal static class MutantList
         new("A rolled-back node keeps the values that the cluster has reaped", "Core/Node/Rollback/RollbackAudit.cs",
             "!version.IsTombstone && (local", "version.IsTombstone && (local", 1),
         new("A rolled-back node discards its rows and relies on the rebuild", "Core/Node/Rollback/RollbackAudit.cs",
-            "scope.IsWithholdingRows = true;",
-            "scope.IsWithholdingRows = true; foreach (var row in local.Store.Scan(null, int.MaxValue)) { local.Remove(row.Key, row.Value, RemoveReason.SetAside); }", 7),
+            "scope.Recovery.BeginAudit();",
+            "scope.Recovery.BeginAudit(); foreach (var row in local.Store.Scan(null, int.MaxValue)) { local.Remove(row.Key, row.Value, RemoveReason.SetAside); }", 7),
         new("A rolled-back node sets a value aside although no complete replica lacks it", "Core/Node/Rollback/AuditedKey.cs",
             "_hasWitness ? SiblingSet.Of(doubtful) : SiblingSet.Empty", "SiblingSet.Of(doubtful)", 33),
     ];

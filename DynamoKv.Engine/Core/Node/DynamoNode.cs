@@ -113,7 +113,7 @@ public sealed class DynamoNode : INodeRoles
         Transfers = _transfers.Snapshot(),
         Reaping = _tombstoneReaping.UnresponsiveVoters,
         CorruptRows = _localReplica.Store.CorruptRowCount,
-        IsAuditingRollback = _scope.IsWithholdingRows,
+        Audit = _rollbackAudit.GetStatus(),
         BufferedRows = _localReplica.Buffer.Count,
         Admission = _scope.Admission?.Snapshot(),
         StartedAt = _scope.Clocks.ToWallTime(_scope.StartedAt),
@@ -170,7 +170,7 @@ public sealed class DynamoNode : INodeRoles
 
     void INodeRoles.OnRolledBack()
     {
-        _scope.Counters.Rollbacks += _scope.IsWithholdingRows ? 0 : 1;
+        _scope.Counters.Rollbacks += _scope.Recovery.IsAuditing ? 0 : 1;
         _gate.DropWaiting();
         _rollbackAudit.OnRolledBack();
         _antiEntropy.RestartRebuild();

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Engine.Node.Rollback;
 
 namespace DynamoKv.Engine.Node;
 
@@ -36,8 +37,7 @@ internal sealed class NodeScope(
 
     public bool RebuildsReplicas { get; } = environment.Profile.Has(ProtocolFeatures.ReplicaRebuild);
 
-    /// <summary>True from the detection of a rollback until the old data has been audited (docs/adr/0068).</summary>
-    public bool IsWithholdingRows { get; set; }
+    public RecoveryState Recovery { get; } = new();
 
     /// <summary>True from the restore of a backup until all rows that belong elsewhere have been handed off.</summary>
     public bool HasRestoredRows { get; set; }

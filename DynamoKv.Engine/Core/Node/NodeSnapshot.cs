@@ -4,6 +4,7 @@ using DynamoKv.Engine.Node.Exchanges;
 using DynamoKv.Engine.Node.Gossiping;
 using DynamoKv.Engine.Node.Handoff;
 using DynamoKv.Engine.Node.Reaping;
+using DynamoKv.Engine.Node.Rollback;
 using DynamoKv.Engine.Node.Transfers;
 
 namespace DynamoKv.Engine.Node;
@@ -56,8 +57,8 @@ public sealed record NodeSnapshot(
     /// <summary>The clock measurements, or null if the node is simulated or too old to report them.</summary>
     internal ClockStatus? Clocks { get; init; }
 
-    /// <summary>True while the node checks its data after a disk rollback. Not reported to other members.</summary>
-    internal bool IsAuditingRollback { get; init; }
+    /// <summary>The audit that follows a disk rollback, or null if none is in progress.</summary>
+    internal AuditStatus? Audit { get; init; }
 
     /// <summary>A real node's warnings about its links and settings.</summary>
     internal IReadOnlyList<string> Warnings { get; init; } = [];

@@ -37,7 +37,7 @@ internal sealed class ReadCoordinator(
         _pendingReads.Add(operation.Id, read);
         var isReplica = operation.Replicas.Nodes.Contains(scope.Self);
         var isStrict = scope.RebuildsReplicas && !operation.IsSloppy;
-        var isRebuilding = scope.IsWithholdingRows || (isStrict && rebuild.MayHaveLostWrites(operation.Key, scope.RingEpoch));
+        var isRebuilding = scope.Recovery.IsWithheld(operation.Key) || (isStrict && rebuild.MayHaveLostWrites(operation.Key, scope.RingEpoch));
         var localRow = isReplica && !isRebuilding ? local.Read(operation.Key) : null;
         read.RowSentAsDigest = scope.SendsDigests ? localRow : null;
         var message = new Message.ReplicaGet(operation.Id, operation.Key, scope.RingEpoch)

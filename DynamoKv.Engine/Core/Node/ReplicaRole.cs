@@ -31,7 +31,7 @@ internal sealed class ReplicaRole(
 
     private Message CreateReadResponse(Message.ReplicaGet get)
     {
-        if (scope.IsWithholdingRows || (get.IsStrict && rebuild.MayHaveLostWrites(get.Key, get.RingEpoch)))
+        if (scope.Recovery.IsWithheld(get.Key) || (get.IsStrict && rebuild.MayHaveLostWrites(get.Key, get.RingEpoch)))
         {
             return new Message.ReplicaGetRefused(get.Operation, RefusalReason.Rebuilding);
         }

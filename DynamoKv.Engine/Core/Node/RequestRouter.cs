@@ -70,7 +70,7 @@ internal sealed class RequestRouter(
         }
 
         var primaries = scope.GetPrimaryReplicas(message.Request.Key);
-        if (scope.IsWithholdingRows)
+        if (scope.Recovery.IsAuditing)
         {
             Relay(message, primaries, sender);
             return;
@@ -135,7 +135,7 @@ internal sealed class RequestRouter(
 
     private NodeId? SelectCoordinator(ClientRequest request, ImmutableArray<NodeId> primaries)
     {
-        if (scope.IsWithholdingRows)
+        if (scope.Recovery.IsAuditing)
         {
             return FindFirstReachable(primaries.Remove(scope.Self));
         }

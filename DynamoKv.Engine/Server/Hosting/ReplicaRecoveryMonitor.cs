@@ -12,7 +12,7 @@ internal sealed class ReplicaRecoveryMonitor(string? folder, HostClock clock, IR
     /// <summary>Call after each commit. A failed export is repeated at the next start.</summary>
     public void Update(HostedIncarnation incarnation)
     {
-        if (_isAuditing != incarnation.Node.Scope.IsWithholdingRows)
+        if (_isAuditing != incarnation.Node.Scope.Recovery.IsAuditing)
         {
             (_isAuditing, _lastExported) = (!_isAuditing, null);
             observer?.AuditChanged(_isAuditing);

@@ -172,7 +172,7 @@ public sealed class SimulationRun : IDisposable
     /// <summary>Returns true if the node's process is running or paused.</summary>
     public bool IsUp(NodeId node) => GetSimulatedNode(node).IsUp;
 
-    internal bool IsWithholdingRows(NodeId node) => GetSimulatedNode(node).IsWithholdingRows;
+    internal bool IsAuditing(NodeId node) => GetSimulatedNode(node).IsAuditing;
 
     internal IReadOnlyList<KeyVersions> SetAsideRows(NodeId node) => GetSimulatedNode(node).ReadSetAsideRows();
 

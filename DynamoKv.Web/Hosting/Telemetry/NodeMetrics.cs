@@ -80,7 +80,7 @@ internal sealed class NodeMetrics
             "Effective number of replicas per key: N, or the number of members if that is smaller.");
         AddSnapshotGaugeSeries("key.copies.wanted", snapshot => MeasureReplicaCount(snapshot, placement => placement.Quorum.N), "{copy}",
             "Configured replication factor (N).");
-        AddSnapshotGauge("rollback.checking", snapshot => snapshot.IsAuditingRollback ? 1 : 0, "{node}",
+        AddSnapshotGauge("rollback.checking", snapshot => snapshot.Audit is not null ? 1 : 0, "{node}",
             "1 while the node checks its data after a disk rollback, otherwise 0.");
         AddSnapshotGauge("merkle.ready", snapshot => snapshot.AntiEntropy?.IsReady == true ? 1 : 0, "{node}",
             "1 if the Merkle trees are fully built, otherwise 0.");

@@ -17,7 +17,7 @@ internal static class KeyListingScan
     /// <exception cref="NodeBusyException">The rows may include deleted keys, because of a disk rollback.</exception>
     public static IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(DynamoNode node, Key? after, int limit, long bytes)
     {
-        if (node.Scope.IsWithholdingRows)
+        if (!node.Scope.Recovery.CanShareRanges)
         {
             throw new NodeBusyException($"{node.Scope.Self} is checking its data after a disk rollback.");
         }

@@ -38,7 +38,7 @@ public static class NodeHealthSummary
     /// <summary>Returns an operator warning if the node is rebuilding its replicas; otherwise, null.</summary>
     public static string? FormatRebuildWarning(NodeSnapshot reported) => reported.IsRebuilding ? FormatRebuildWarning([reported.Self]) : null;
 
-    internal static string? FormatRollbackWarning(NodeSnapshot reported) => reported.IsAuditingRollback
+    internal static string? FormatRollbackWarning(NodeSnapshot reported) => reported.Audit is not null
         ? $"{reported.Self} is checking its data after a disk rollback. Start any stopped members."
         : null;
 

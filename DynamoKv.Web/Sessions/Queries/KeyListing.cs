@@ -27,7 +27,7 @@ public static class KeyListing
         IReadOnlyCluster session, ClusterSnapshot head, string prefix, Key? after, int limit, CancellationToken cancellation)
     {
         var up = head.Nodes.Values.Where(node => node.Condition == NodeCondition.Up).Select(node => node.Id)
-            .Where(node => session.GetNodeStatus(node) is not { IsAuditingRollback: true }).ToList();
+            .Where(node => session.GetNodeStatus(node) is not { Audit: not null }).ToList();
         var unresponsive = new List<NodeId>();
         var live = ImmutableArray.CreateBuilder<NodeRow>();
         var rules = VersionRules.For(session.Options.VersionMode);

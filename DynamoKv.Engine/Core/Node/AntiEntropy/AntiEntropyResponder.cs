@@ -28,7 +28,7 @@ internal sealed class AntiEntropyResponder(NodeScope scope, LocalReplica local, 
     private ExchangeRefusal? GetRejectionReason(ExchangeTerms terms, MerkleView? view, bool isPaused) =>
         isPaused && !terms.IsByHand ? ExchangeRefusal.Paused
         : terms.RingEpoch != scope.RingEpoch || view is null || view.Shape != terms.Shape ? ExchangeRefusal.OtherRing
-        : !trees.IsReady || scope.IsWithholdingRows ? ExchangeRefusal.Building
+        : !trees.IsReady || !scope.Recovery.CanShareRanges ? ExchangeRefusal.Building
         : null;
 
     private Message.OfAntiEntropy CreateResponse(Message.OfExchange request, MerkleView view) => request switch

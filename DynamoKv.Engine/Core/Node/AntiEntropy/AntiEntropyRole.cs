@@ -131,7 +131,7 @@ internal sealed class AntiEntropyRole
         }
 
         _scope.Outbox.Schedule(CheckInterval, due);
-        if (!_isPaused && _forestManager.IsReady && !_scope.IsWithholdingRows && _currentExchange is null && SelectNextPeer() is { } peer
+        if (!_isPaused && _forestManager.IsReady && _scope.Recovery.CanShareRanges && _currentExchange is null && SelectNextPeer() is { } peer
             && _scope.TryAdmitBackgroundWork(BackgroundWorkKind.AntiEntropy))
         {
             (_lastPeer, _nextRoutineExchangeAt) = (peer, _scope.Now + _options!.Every);
@@ -176,7 +176,7 @@ internal sealed class AntiEntropyRole
         StartExchange(parameters);
     }
 
-    private string? ValidatePeer(NodeId peer) => _scope.IsWithholdingRows
+    private string? ValidatePeer(NodeId peer) => !_scope.Recovery.CanShareRanges
         ? $"Node {_scope.Self} is still checking its data after a disk rollback. Try again when the check has finished."
         : ExchangeErrorMessages.ValidatePeer(_scope, peer, _forestManager, _currentExchange?.Parameters);
 

@@ -101,12 +101,12 @@ internal sealed class MembershipRole
         }
 
         // Other disks may be as old as this one. They must learn that before they respond to this node's audit.
-        if (_scope.IsWithholdingRows && !_hasSharedRollback)
+        if (_scope.Recovery.IsAuditing && !_hasSharedRollback)
         {
             View.Members.Select(member => member.Record.Id).Where(peer => peer != _scope.Self).ToList().ForEach(SendGossip);
         }
 
-        _hasSharedRollback = _scope.IsWithholdingRows;
+        _hasSharedRollback = _scope.Recovery.IsAuditing;
         return true;
     }
 

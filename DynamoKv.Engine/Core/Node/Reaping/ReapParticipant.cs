@@ -18,7 +18,7 @@ internal sealed class ReapParticipant(NodeScope scope, LocalReplica local, ReapH
 
     public ImmutableArray<bool> Vote(ImmutableArray<ReapedKey> keys, ReapHorizon? proposer = null)
     {
-        if (scope.IsReapingSuspended || scope.IsWithholdingRows)
+        if (scope.IsReapingSuspended || scope.Recovery.IsAuditing)
         {
             return [.. keys.Select(_ => false)];
         }

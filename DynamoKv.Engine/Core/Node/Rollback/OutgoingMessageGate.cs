@@ -16,7 +16,7 @@ internal sealed class OutgoingMessageGate(NodeScope scope)
     /// <summary>Holds back or drops the messages from an index of the outbox onward.</summary>
     public void Filter(int start)
     {
-        if (!IsEnabled && !scope.IsWithholdingRows)
+        if (!IsEnabled && !scope.Recovery.IsAuditing)
         {
             return;
         }
@@ -25,7 +25,7 @@ internal sealed class OutgoingMessageGate(NodeScope scope)
         for (var index = start; index < scope.Outbox.MessageSpan.Length; index++)
         {
             var (peer, message) = scope.Outbox.MessageSpan[index];
-            if (scope.IsWithholdingRows && MayRevealRows(message))
+            if (scope.Recovery.IsAuditing && MayRevealRows(message))
             {
                 scope.Outbox.RemoveMessageAt(index--);
             }

@@ -31,6 +31,14 @@ internal sealed class RollbackAudit(
     public static bool IsAuditResponse(Message.OfOperation message) =>
         message.Operation.Number >= FirstRequestNumber && message is not Message.ReplicaGet;
 
+    public AuditStatus? GetStatus()
+    {
+        var undecided = _page.Where(audited => !audited.IsDecided(scope)).ToList();
+        return scope.Recovery.IsAuditing
+            ? new AuditStatus([.. undecided.SelectMany(audited => audited.Pending).Distinct().Order()], undecided.Count)
+            : null;
+    }
+
     public void OnStarted()
     {
         if (horizon.Current is not null && local.Store.ReadNote(MarkerName) is not null)
@@ -50,7 +58,7 @@ internal sealed class RollbackAudit(
     /// <summary>Asks the new replicas of the current page.</summary>
     public void OnPlacementChanged()
     {
-        if (scope.IsWithholdingRows)
+        if (scope.Recovery.IsAuditing)
         {
             StartPage([.. _page.Select(audited => audited.Key)]);
         }
@@ -105,7 +113,7 @@ internal sealed class RollbackAudit(
 
     private void Begin()
     {
-        scope.IsWithholdingRows = true;
+        scope.Recovery.BeginAudit();
         (_cursor, _isAtEnd) = (null, scope.Environment.DeletedKeysMayReturn);
         _hintKeys = new(local.Store.HintTargets.SelectMany(kept => local.Store.HintKeysFor(kept.Target, int.MaxValue))
             .Distinct().Order(Utf8KeyOrder.Instance));
@@ -128,7 +136,7 @@ internal sealed class RollbackAudit(
         else
         {
             local.Store.WriteNote(MarkerName, null);
-            scope.IsWithholdingRows = false;
+            scope.Recovery.EndAudit();
             scope.Roles.OnRollbackAudited();
         }
     }

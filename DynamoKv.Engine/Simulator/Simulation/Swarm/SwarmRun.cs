@@ -103,7 +103,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
     private string? FindPendingWork() =>
         FindPendingMembershipChange()
         ?? FindUnflushedRows()
-        ?? _run.Nodes.Where(_run.IsWithholdingRows).Select(node => $"Node {node} is auditing.").FirstOrDefault()
+        ?? _run.Nodes.Where(_run.IsAuditing).Select(node => $"Node {node} is auditing.").FirstOrDefault()
         ?? HintsAreDrained.FindViolation(CaptureFinalState())
         ?? (plan.ExpectsConvergence ? ReplicasAreEqual.FindViolation(_checker.Ledger, CaptureFinalState()) ?? FindMerkleTreeMismatch() : null);
 

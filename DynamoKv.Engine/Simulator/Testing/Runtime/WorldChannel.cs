@@ -173,7 +173,7 @@ internal sealed class WorldChannel(
             .Select(member => engine.Nodes[member.Id])
             .Where(node => node == entry || !(engine.Network.IsCut(entry, node) || engine.Network.IsCut(node, entry)))
             .Select(node => engine.Processes[node])
-            .Where(node => node is { IsUp: true, IsPaused: false } && !node.GetSnapshot()!.IsAuditingRollback).ToList();
+            .Where(node => node is { IsUp: true, IsPaused: false } && node.GetSnapshot()!.Audit is null).ToList();
         var isComplete = KeyListingCoverage.OverlapsWriteQuorums(
             placement.Current, placement.Quorum, responding.ConvertAll(node => node.GetSnapshot()!));
         var rows = responding.Select(node => node.ReadRows()

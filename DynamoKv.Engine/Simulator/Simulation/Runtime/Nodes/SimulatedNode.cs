@@ -31,7 +31,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     /// <summary>True if the node will start on an empty disk that may have replaced another.</summary>
     public bool IsDiskErased { get; set; }
 
-    public bool IsWithholdingRows => _node?.Scope.IsWithholdingRows == true;
+    public bool IsAuditing => _node?.Scope.Recovery.IsAuditing == true;
 
     public DiskFaults DiskFaults { get; } = new();
 
