@@ -129,6 +129,36 @@ public sealed class StaleRingTests : IDisposable
         Assert.Equal([_coordinator, _newReplica], Assert.IsType<ClientResponse.Read>(_cluster.Responses[get]).Replicas.Succeeded.ToArray());
     }
 
+    [Fact]
+    public void Outsider_with_an_outdated_ring_completes_a_read_only_on_the_new_ring()
+    {
+        using var cluster = new TestCluster(nodes: 4, new NodeOptions { Coordinator = CoordinatorChoice.EntryNode });
+        var milk = TestRows.CreateValue("milk");
+        cluster.GetStore(_remainingReplica).Write(Key.Of(Cart), milk);
+        cluster.GetStore(_newReplica).Write(Key.Of(Cart), milk);
+        cluster.SetPlacement(_coordinator, _transitionalPlacement);
+        cluster.SetPlacement(_remainingReplica, _transitionalPlacement);
+
+        var get = cluster.Get(_newReplica, Cart);
+        Assert.False(cluster.Deliver().Responses.ContainsKey(get));
+        cluster.SetPlacement(_newReplica, _transitionalPlacement);
+
+        Assert.Equal(milk, Assert.IsType<ClientResponse.Read>(cluster.Deliver().Responses[get]).Versions);
+    }
+
+    [Fact]
+    public void Hedged_read_asks_the_old_and_the_new_replicas_while_the_key_moves()
+    {
+        using var cluster = new TestCluster(nodes: 4, new NodeOptions { HedgeAfter = TimeSpan.MaxValue });
+        cluster.SetPlacement(_coordinator, _transitionalPlacement);
+        cluster.DeadNodes.Add(_remainingReplica);
+
+        var get = cluster.Get(_coordinator, Cart);
+
+        var read = Assert.IsType<ClientResponse.Read>(cluster.Deliver().Responses[get]);
+        Assert.Equal([_coordinator, _leavingReplica, _newReplica], read.Replicas.Succeeded.ToArray());
+    }
+
     public void Dispose() => _cluster.Dispose();
 
     private OperationId[] SubmitPutBatch() => _cluster.SubmitBatch(

@@ -40,6 +40,17 @@ internal static class SimulationTestHelpers
         return id;
     }
 
+    /// <summary>Reads the cart key, and runs until after the default timeout.</summary>
+    public static (ClientResponse Response, TimeSpan Latency) ReadCart(
+        this SimulationRun run, NodeId via, RequestOptions? options = null)
+    {
+        var (id, start) = (run.NextOperation(via), run.Now);
+        run.Apply(new RequestAction(via, new ClientRequest.Get(id, CartKey, options ?? RequestOptions.None)));
+        run.RunFor(1500);
+        var end = run.Log.Single(entry => (entry.What as TraceEvent.ClientAnswered)?.Response.Operation == id);
+        return (((TraceEvent.ClientAnswered)end.What).Response, end.At - start);
+    }
+
     /// <summary>Writes key-0, key-1 and so on through the first node, one at a time.</summary>
     public static void PutNumberedKeys(this SimulationRun run, int count)
     {

@@ -8,7 +8,7 @@ internal static class CaptionTemplates
     public const string DeleteReceived = "{1} receives a request to delete {0}.";
     public const string RequestForwarded = "{0} is not a replica of {1}, so it forwards the request to {2}.";
     public const string CoordinatingWrite = "{0} coordinates the write and sends it to {1} (quorum: {2}).";
-    public const string CoordinatingAsOnlyReplica = "{0} coordinates the request as the only replica.";
+    public const string CoordinatingAsOnlyReplica = "{0} coordinates the request and uses only its own copy.";
     public const string CoordinatingRead = "{0} coordinates the read and queries {1} (quorum: {2}).";
     public const string CoordinatingDelete = "{0} coordinates the delete and contacts {1} (quorum: {2}).";
     public const string CoordinatorStoredWrite = "{0} stores the write on its own disk.";

@@ -115,7 +115,8 @@ internal sealed class Coordinator
 
         if (_scope.Outbox.IsTracing)
         {
-            _scope.Outbox.Trace(new TraceEvent.Coordinating(operation.Id, request.Kind, request.Key, replicas.Nodes, operation.RequiredResponses));
+            var asked = _readCoordinator.FanOut.SelectFirst(operation);
+            _scope.Outbox.Trace(new TraceEvent.Coordinating(operation.Id, request.Kind, request.Key, asked, operation.RequiredResponses));
         }
 
         Execute(operation);

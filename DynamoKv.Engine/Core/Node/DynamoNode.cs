@@ -248,6 +248,7 @@ public sealed class DynamoNode : INodeRoles
             case NodeTimer.FallbackDue due: _coordinator.BulkWrites.Handle(due); break;
             case NodeTimer.ForwardTimeout timeout: _router.Forwarder.Handle(timeout); break;
             case NodeTimer.StragglersDue due: _coordinator.Reads.Handle(due); break;
+            case NodeTimer.HedgeDue due: _coordinator.Reads.Handle(due); break;
             case NodeTimer.ProbeSuspects probe: _peerProber.Handle(probe); break;
             case NodeTimer.FlushDue due: _localReplica.Buffer.Handle(due); break;
             case NodeTimer.OfHandoff handoff: _handoff.Handle(handoff); break;

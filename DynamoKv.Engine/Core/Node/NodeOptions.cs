@@ -103,9 +103,9 @@ public sealed record NodeOptions
 
     /// <summary>
     /// How long a read that has asked only R replicas waits before it asks another, or
-    /// <see cref="TimeSpan.MaxValue"/> for never. If null, a read asks every replica at once.
+    /// <see cref="TimeSpan.MaxValue"/> for never. With zero, a read asks every replica at once.
     /// </summary>
-    internal TimeSpan? HedgeAfter { get; init; }
+    internal TimeSpan HedgeAfter { get; init; }
 
     /// <summary>
     /// The maximum number of operations that a node coordinates at once. Further requests are rejected. Forwarded

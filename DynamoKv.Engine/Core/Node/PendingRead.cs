@@ -14,6 +14,20 @@ internal sealed class PendingRead(CoordinatedOperation operation)
 
     public Tally QuorumCounter { get; } = operation.CreateReadQuorumCounter();
 
+    /// <summary>The replicas that a hedged read has not asked yet (<see cref="ReadFanOut"/>).</summary>
+    public ImmutableArray<NodeId> Unasked { get; set; } = [];
+
+    /// <summary>The request to send to the replicas in <see cref="Unasked"/>.</summary>
+    public Message.ReplicaGet? Request { get; set; }
+
+    public Instant LastAskedAt { get; set; }
+
+    /// <summary>The replicas that were asked and have not responded.</summary>
+    public ImmutableArray<NodeId> Silent =>
+        Unasked.IsEmpty ? QuorumCounter.Silent : QuorumCounter.Silent.RemoveRange(Unasked);
+
+    public bool HaveAllResponded => Unasked.IsEmpty ? QuorumCounter.IsComplete : Silent.IsEmpty;
+
     /// <summary>The coordinator's local row, if its digest was sent to the other replicas.</summary>
     public SiblingSet? RowSentAsDigest { get; set; }
 
@@ -43,7 +57,7 @@ internal sealed class PendingRead(CoordinatedOperation operation)
     /// </remarks>
     public PendingRead CreateRetry(CoordinatedOperation retry)
     {
-        var obsolete = QuorumCounter.Silent.Except(_staleRingRejections ?? []).Where(node => retry.Quorum != Operation.Quorum
+        var obsolete = Silent.Except(_staleRingRejections ?? []).Where(node => retry.Quorum != Operation.Quorum
             || (retry.Replicas.Primaries.Contains(node) && !Operation.Replicas.Primaries.Contains(node)));
         return new PendingRead(retry) { _obsoleteResponders = [.. _obsoleteResponders ?? [], .. obsolete] };
     }
@@ -53,13 +67,15 @@ internal sealed class PendingRead(CoordinatedOperation operation)
 
     public void RecordStaleRingRejection(NodeId replica) => (_staleRingRejections ??= []).Add(replica);
 
+    public bool HasRejectedRing(NodeId replica) => _staleRingRejections?.Contains(replica) == true;
+
     /// <summary>
     /// Records a replica's response. Pass null versions for a failure. Returns false if the replica already responded
     /// or was not contacted.
     /// </summary>
     public bool TryRecordResponse(NodeId replica, SiblingSet? versions, VersionRules rules)
     {
-        if (!CountResponse(replica, versions))
+        if (Unasked.Contains(replica) || !CountResponse(replica, versions))
         {
             return false;
         }

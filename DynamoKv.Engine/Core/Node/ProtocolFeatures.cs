@@ -36,7 +36,7 @@ internal enum ProtocolFeatures
     /// <summary>A node that lost its disk rebuilds it at once, and refuses strict reads (docs/adr/0052).</summary>
     ReplicaRebuild = 512,
 
-    /// <summary>The node that receives a get coordinates it, even if it is not a replica (docs/adr/0059).</summary>
+    /// <summary>The node that receives a get coordinates it, even if it is not a replica (docs/adr/0069).</summary>
     EntryNodeReads = 1024,
 
     /// <summary>A node runs anti-entropy as soon as it starts, and is catching up until that has finished.</summary>

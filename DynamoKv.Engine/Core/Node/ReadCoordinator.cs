@@ -19,6 +19,8 @@ internal sealed class ReadCoordinator(
     private readonly StragglerTracker<PendingRead> _stragglerTracker = new(scope);
     private readonly ReadRepairer _repairer = new(scope, local, hints);
 
+    public ReadFanOut FanOut { get; } = new(scope);
+
     public int PendingCount => _pendingReads.Count;
 
     public int InFlightCount => _pendingReads.Count - _stragglerTracker.Count;
@@ -45,14 +47,7 @@ internal sealed class ReadCoordinator(
             Digest = read.RowSentAsDigest?.Digest ?? 0,
             IsStrict = isStrict,
         };
-        foreach (var replica in operation.Replicas.Nodes)
-        {
-            if (replica != scope.Self)
-            {
-                scope.Outbox.Send(replica, message);
-            }
-        }
-
+        FanOut.Start(read, message);
         if (isReplica)
         {
             ProcessResponse(operation.Id, scope.Self, localRow is null ? null : hints.MergeWithHints(localRow, operation.Key));
@@ -103,6 +98,14 @@ internal sealed class ReadCoordinator(
         }
     }
 
+    public void Handle(NodeTimer.HedgeDue timer)
+    {
+        if (_pendingReads.TryGetValue(timer.Operation, out var read))
+        {
+            FanOut.OnHedgeDue(read);
+        }
+    }
+
     public void Handle(NodeTimer.StragglersDue timer)
     {
         if (_pendingReads.Remove(timer.Operation, out var read))
@@ -120,13 +123,13 @@ internal sealed class ReadCoordinator(
         }
 
         _pendingReads.Remove(timer.Operation);
-        foreach (var silent in read.QuorumCounter.Silent)
+        foreach (var silent in read.Silent)
         {
             peers.RecordTimeout(silent);
         }
 
         responses.Complete(read.Operation, new ClientResponse.TimedOut(
-            timer.Operation, scope.Self, Participation.Of(read.RepairQuorumCounter ?? read.QuorumCounter), read.Operation.Request.Kind,
+            timer.Operation, scope.Self, Participation.Of(read.RepairQuorumCounter ?? read.QuorumCounter, read.Unasked), read.Operation.Request.Kind,
             scope.Now - read.Operation.StartedAt));
     }
 
@@ -140,6 +143,7 @@ internal sealed class ReadCoordinator(
         }
 
         _staleRingRetries.Add(read.Operation.Id, read, replica);
+        FanOut.ReplaceFailedReplicas(read);
     }
 
     private void RetryOnNewRing(PendingRead read)
@@ -167,13 +171,14 @@ internal sealed class ReadCoordinator(
             scope.Outbox.Trace(new TraceEvent.AnswerCounted(id, replica, versions is not null, read.QuorumCounter.SucceededCount, read.QuorumCounter.Needed));
         }
 
+        FanOut.ReplaceFailedReplicas(read);
         CompleteIfDecided(read);
         RepairIfAllResponded(read);
     }
 
     private void RepairIfAllResponded(PendingRead read)
     {
-        if (read.IsCompleted && read.QuorumCounter.IsComplete && _pendingReads.Remove(read.Operation.Id))
+        if (read.IsCompleted && read.HaveAllResponded && _pendingReads.Remove(read.Operation.Id))
         {
             if (read.IsAwaitingSlowReplicas)
             {
@@ -191,7 +196,7 @@ internal sealed class ReadCoordinator(
             return;
         }
 
-        if (read.IsInconclusive && read.QuorumCounter.State == TallyState.Reached && read.QuorumCounter.Silent.Any(scope.IsReachable))
+        if (read.IsInconclusive && read.QuorumCounter.State == TallyState.Reached && read.Silent.Any(scope.IsReachable))
         {
             return; // A primary replica may still respond.
         }
@@ -204,12 +209,13 @@ internal sealed class ReadCoordinator(
         else if (read.QuorumCounter.State == TallyState.Missed || read.IsInconclusive)
         {
             read.IsCompleted = true;
-            responses.Complete(read.Operation, CreateQuorumMissedResponse(read.Operation, Participation.Of(read.QuorumCounter)));
+            responses.Complete(read.Operation, CreateQuorumMissedResponse(read.Operation, Participation.Of(read.QuorumCounter, read.Unasked)));
             // Repair even after a failed read, or a damaged row could block all reads of the key.
             AwaitSlowReplicas(read);
         }
         else if (UsesRepairMode(ReadRepairMode.Sync, read))
         {
+            FanOut.PrepareSynchronousRepair(read);
             read.RepairQuorumCounter = _repairer.StartSynchronousRepair(read);
             CompleteIfRepaired(read, read.RepairQuorumCounter);
         }
@@ -242,7 +248,7 @@ internal sealed class ReadCoordinator(
         CoreInvariant.Assert(!read.IsCompleted, "a read must complete only once", read.IsCompleted);
         read.IsCompleted = true;
         var context = new CausalContext(read.MergedVersions.Context, read.FastestReplica);
-        onQuorumReached(new ReadOutcome(read.Operation, Participation.Of(read.QuorumCounter), read.MergedVersions.AsOf(scope.WallTime), context, repaired));
+        onQuorumReached(new ReadOutcome(read.Operation, Participation.Of(read.QuorumCounter, read.Unasked), read.MergedVersions.AsOf(scope.WallTime), context, repaired));
     }
 
     private void AwaitSlowReplicas(PendingRead read)
@@ -251,7 +257,7 @@ internal sealed class ReadCoordinator(
         {
             _pendingReads.Remove(read.Operation.Id);
         }
-        else if (!read.QuorumCounter.IsComplete)
+        else if (!read.HaveAllResponded)
         {
             scope.Outbox.Schedule(scope.Options.StragglerWait, new NodeTimer.StragglersDue(read.Operation.Id));
             read.IsAwaitingSlowReplicas = true;
@@ -265,7 +271,7 @@ internal sealed class ReadCoordinator(
     private void RepairAfterResponse(PendingRead read)
     {
         // If the quorum was not reached, repair is safe only after every replica has responded.
-        if (ShouldRepairAfterResponse(read) && !IsTooOldToRepair(read) && (read.QuorumCounter.State == TallyState.Reached || read.QuorumCounter.IsComplete))
+        if (ShouldRepairAfterResponse(read) && !IsTooOldToRepair(read) && (read.QuorumCounter.State == TallyState.Reached || read.HaveAllResponded))
         {
             _repairer.RepairReplicas(read.GetStaleReplicas(), read);
         }

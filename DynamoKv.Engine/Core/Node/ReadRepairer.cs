@@ -15,12 +15,12 @@ internal sealed class ReadRepairer(NodeScope scope, LocalReplica local, HintMana
 
     /// <summary>
     /// Starts a synchronous repair that needs W acknowledgements. Up-to-date replicas count immediately, and all other
-    /// replicas are sent the merged versions.
+    /// replicas that were asked are sent the merged versions.
     /// </summary>
     public Tally StartSynchronousRepair(PendingRead read)
     {
         var repair = read.Operation.CreateRepairQuorumCounter();
-        foreach (var replica in read.Operation.Replicas.Nodes)
+        foreach (var replica in read.Operation.Replicas.Nodes.Except(read.Unasked))
         {
             if (read.IsUpToDate(replica) || RepairReplica(replica, read))
             {

@@ -21,6 +21,9 @@ public abstract partial record NodeTimer
     /// <summary>Ends a read's wait for slow replicas and starts read repair (Dynamo paper, section 5).</summary>
     public sealed record StragglersDue(OperationId Operation) : NodeTimer;
 
+    /// <summary>Checks whether a read that has asked only some replicas must ask another.</summary>
+    internal sealed record HedgeDue(OperationId Operation) : NodeTimer;
+
     public sealed record ProbeSuspects : NodeTimer;
 
     /// <summary>Continues the audit after a rollback, unless a timer with a higher number exists.</summary>

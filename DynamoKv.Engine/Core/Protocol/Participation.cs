@@ -55,6 +55,9 @@ public sealed record Participation
     /// <summary>The replicas that had not responded when the operation completed.</summary>
     public ImmutableArray<NodeId> Silent => NodeBitmask.ToNodes(Asked, _silent);
 
+    /// <summary>The selected replicas, except those that a hedged read did not need.</summary>
+    internal ImmutableArray<NodeId> Contacted => NodeBitmask.ToNodes(Asked, _succeeded | _failed | _silent);
+
     /// <summary>
     /// True if enough nodes responded, but some were fallback nodes. If the operation still failed, too few primary
     /// replicas responded.
@@ -64,10 +67,14 @@ public sealed record Participation
     /// <summary>The succeeded, failed and unresponsive replicas, as bit masks over <see cref="Asked"/>.</summary>
     internal (ulong Succeeded, ulong Failed, ulong Silent) ResultMasks => (_succeeded, _failed, _silent);
 
-    public static Participation Of(Tally tally)
+    public static Participation Of(Tally tally) => Of(tally, unasked: []);
+
+    /// <summary>Describes an operation that did not contact every replica. Those replicas are not silent.</summary>
+    internal static Participation Of(Tally tally, ImmutableArray<NodeId> unasked)
     {
         var (succeeded, failed) = tally.ResponseMasks;
-        return new Participation(tally.Asked, succeeded, failed, NodeBitmask.GetFullMask(tally.Asked) & ~(succeeded | failed), tally.Needed)
+        var contacted = NodeBitmask.GetFullMask(tally.Asked) & ~NodeBitmask.GetMask(tally.Asked, unasked);
+        return new Participation(tally.Asked, succeeded, failed, contacted & ~(succeeded | failed), tally.Needed)
         {
             Hinted = tally.Replicas.StandIns.IsEmpty ? [] : GetSuccessfulFallbacks(tally.Replicas, succeeded),
         };

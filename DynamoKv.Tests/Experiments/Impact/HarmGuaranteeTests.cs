@@ -91,7 +91,8 @@ public sealed class HarmGuaranteeTests
               ring: { tokens: 4 }
               hints: { replay_every: 300ms, fallback_after: 50ms }
               read_repair: {{Pick("async", "sync", "off")}}
-              coordinator: {{Pick("first_reachable", "any_replica", "fastest_of_last_read")}}
+              hedge_after: {{Pick("0ms", "0ms", "5ms", "never")}}
+              {{Pick("", "coordinator: any_replica", "coordinator: fastest_of_last_read")}}
               disk: { latency: {{Pick("0ms", "10ms")}} }
               timeout: 200ms
             network: { latency: { dist: exponential, mean: 10ms }, loss: {{Pick("0", "0.05")}} }

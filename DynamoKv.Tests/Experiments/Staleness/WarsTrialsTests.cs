@@ -26,6 +26,22 @@ public sealed class WarsTrialsTests
         Assert.True(fresh.StandardErrorsFrom(expected) < 4, $"{fresh.Share} of {expected}");
     }
 
+    // Only the first replica has the write. Of the five entry nodes, only the two other replicas do not ask it.
+    [Fact]
+    public void Read_without_hedging_asks_itself_or_the_first_replica()
+    {
+        var cluster = new WarsTrials(new Quorum(3, 1, 1), CoordinatorChoice.FirstReachable, 5)
+        {
+            ReadCoordinator = CoordinatorChoice.EntryNode,
+            HedgeAfter = TimeSpan.MaxValue,
+        };
+        var model = new WarsByMeasurement([1000], [1], [1, 2, 3, 4], [1, 2, 3, 4]);
+
+        var fresh = model.Draw(cluster, Trials, new DeterministicRandom(3)).AtMost(0);
+
+        Assert.InRange(fresh.StandardErrorsFrom(3 / 5.0), 0, 4);
+    }
+
     [Slow]
     [Fact]
     public void Staleness_approaches_the_published_model_as_the_cluster_grows()

@@ -68,6 +68,7 @@ internal sealed class RandomScenarioGenerator
         MaybeAppendLine(() => $"  reaping: {{ grace: {NextDuration()}, every: {NextDuration()} }}");
         MaybeAppendLine(() => $"  buffered_writes: {{ flush_every: {NextDuration()}, max_rows: 10 }}");
         MaybeAppendLine(() => $"  admission: {{ p99: {NextDuration()}, window: 30s }}");
+        MaybeAppendLine(() => $"  hedge_after: {PickRandom("0ms", "3ms", "never")}");
         MaybeAppendLine(() => $"  coordinator: {PickRandom("first_reachable", "any_replica", "fastest_of_last_read", "entry_node")}");
         MaybeAppendLine(() => $"  timeout: {NextDuration()}");
         MaybeAppendLine(() => $"  max_siblings: {1 + NextInt(50)}");

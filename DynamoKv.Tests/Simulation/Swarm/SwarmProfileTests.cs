@@ -41,7 +41,8 @@ public sealed class SwarmProfileTests
         var mixed = ProfileGenerator.Apply(plan, SwarmProfile.Mixed);
 
         Assert.NotEqual(plan, mixed);
-        Assert.Equal(plan, mixed with { Scenario = mixed.Scenario with { Profile = ProtocolProfile.Plain } });
+        var unhedged = mixed.Scenario with { Node = mixed.Scenario.Node with { HedgeAfter = TimeSpan.Zero } };
+        Assert.Equal(plan, mixed with { Scenario = unhedged with { Profile = ProtocolProfile.Plain } });
         Assert.Equal(plan, ProfileGenerator.Apply(plan, SwarmProfile.Plain));
     }
 
@@ -49,7 +50,7 @@ public sealed class SwarmProfileTests
     [Fact]
     public void Standard_runs_exercise_the_production_features_and_plain_runs_do_not()
     {
-        string[] expected = ["bulk put", "clock sample", "digest match", "send before commit"];
+        string[] expected = ["bulk put", "clock sample", "digest match", "hedged read", "send before commit"];
 
         Assert.Equal(expected, ObserveFeatures(SwarmProfile.Mixed, seeds: 40));
         Assert.Empty(ObserveFeatures(SwarmProfile.Plain, seeds: 5));
@@ -75,6 +76,8 @@ public sealed class SwarmProfileTests
             Message.BulkPut => "bulk put",
             Message.ReplicaGetMatched => "digest match",
             Message.OfMembership gossip when gossip.SenderWallTime != Instant.Zero => "clock sample",
+            _ when (entry.What as TraceEvent.ClientAnswered)?.Response is ClientResponse.Read read
+                && read.Replicas.Contacted.Length < read.Replicas.Asked.Length => "hedged read",
             _ => null,
         };
 }

@@ -77,7 +77,8 @@ internal static class DataResults
     public static string GetFirstPrimaryReplica(ApiRequestContext call) =>
         call.Client.Ring.PreferenceListOf(call.Key, 1)[0].Value;
 
-    public static IReadOnlyList<string> GetContactedNodes(ClientResponse response) => ApiDtoMapper.ToNodeNames(response.Replicas.Asked);
+    public static IReadOnlyList<string> GetContactedNodes(ClientResponse response) => ApiDtoMapper.ToNodeNames(
+        response is ClientResponse.Read ? response.Replicas.Contacted : response.Replicas.Asked);
 
     private static IResult CreateRejection(ApiRequestContext call, ClientResponse response)
     {

@@ -57,7 +57,7 @@ internal static class RealRunNotes
             ("buffered_writes", node.BufferedWrites is not null),
             ("admission", node.Admission is not null),
             ("coordinator", node.ExplicitCoordinator is not null),
-            ("hedge_after", node.HedgeAfter is not null),
+            ("hedge_after", node.HedgeAfter != real.HedgeAfter),
             ("timeout", node.RequestTimeout != real.RequestTimeout),
             ("suspicion", node.SuspicionPeriod != real.SuspicionPeriod),
             ("max_siblings", node.MaxSiblings != real.MaxSiblings),

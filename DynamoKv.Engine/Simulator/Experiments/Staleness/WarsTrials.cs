@@ -9,6 +9,12 @@ namespace DynamoKv.Engine.Experiments.Staleness;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record WarsTrials(Quorum Quorum, CoordinatorChoice CoordinatedBy, int Nodes)
 {
+    /// <summary>The policy for gets, if it differs from the policy for writes.</summary>
+    internal CoordinatorChoice? ReadCoordinator { get; init; }
+
+    /// <summary>The delay between the requests to the replicas after the first R.</summary>
+    internal TimeSpan HedgeAfter { get; init; }
+
     /// <summary>
     /// Runs trials with the given delay samplers, which return milliseconds. Each trial makes
     /// <paramref name="versions"/> consecutive writes, and times are measured from the last write.
@@ -23,7 +29,9 @@ public sealed record WarsTrials(Quorum Quorum, CoordinatorChoice CoordinatedBy, 
         var (writes, reads, freshFrom, within) = (new double[trials], new double[trials], new double[trials], new long[versions]);
         for (var trial = 0; trial < trials; trial++)
         {
-            var (writer, reader, started, committed) = (ChooseCoordinator(random), ChooseCoordinator(random), 0.0, 0.0);
+            var writer = ChooseCoordinator(CoordinatedBy, random);
+            var reader = ChooseCoordinator(ReadCoordinator ?? CoordinatedBy, random);
+            var (started, committed) = (0.0, 0.0);
             for (var version = 0; version < versions; version++)
             {
                 started = committed;
@@ -33,7 +41,7 @@ public sealed record WarsTrials(Quorum Quorum, CoordinatorChoice CoordinatedBy, 
                     acknowledged[replica] = arrived[version, replica] + (replica == writer ? 0 : acknowledgement());
                     if (version == versions - 1)
                     {
-                        readArrived[replica] = replica == reader ? 0 : read();
+                        readArrived[replica] = replica == reader ? 0 : GetHedgeDelay(replica, reader) + read();
                         replied[replica] = replica == reader ? 0 : readArrived[replica] + reply();
                         order[replica] = replica;
                     }
@@ -61,8 +69,15 @@ public sealed record WarsTrials(Quorum Quorum, CoordinatorChoice CoordinatedBy, 
         return new WarsResult(new Sample(writes), new Sample(reads), new Sample(freshFrom)) { Within = [.. within.Select(hits => new Proportion(hits, trials))] };
     }
 
+    // A coordinator that is a replica asks itself first, and then the others in order.
+    private double GetHedgeDelay(int replica, int reader)
+    {
+        var askedBefore = reader > replica && reader < Quorum.N ? replica + 1 : replica;
+        return Math.Max(0, askedBefore + 1 - Quorum.R) * HedgeAfter.TotalMilliseconds;
+    }
+
     /// <summary>Returns the coordinator's replica index. A value of N or more means a non-replica node.</summary>
-    private int ChooseCoordinator(DeterministicRandom random) => CoordinatedBy switch
+    private int ChooseCoordinator(CoordinatorChoice choice, DeterministicRandom random) => choice switch
     {
         CoordinatorChoice.FirstReachable => 0,
         CoordinatorChoice.EntryNode => random.NextInt32(Math.Max(Nodes, Quorum.N)),

@@ -61,6 +61,12 @@ internal static class ClusterGrammar
                 + "`first_reachable`, except that gets use `entry_node` in the production profile.",
             new NullableCodec<CoordinatorChoice>(CreateCoordinatorChoiceCodec()), node => node.ExplicitCoordinator,
             (node, choice) => node with { ExplicitCoordinator = choice }),
+        NodeOptionField("hedge_after",
+            "How long a get waits for R replicas before it asks another one. With `0ms`, it asks all N at once. "
+                + "The coordinator asks itself first, then the reachable replicas in preference order, and always "
+                + "replaces one that refuses or disconnects. It asks all of them if the key is moving or has fallback "
+                + "nodes, or if a synchronous repair finds fewer than W up-to-date replicas.",
+            ScalarCodecs.DurationOrNever, node => node.HedgeAfter, (node, delay) => node with { HedgeAfter = delay }),
         NodeOptionField("timeout", "How long a coordinator waits for a quorum.", ScalarCodecs.Duration, node => node.RequestTimeout, (node, timeout) => node with { RequestTimeout = timeout }),
         NodeOptionField("suspicion", "How long a node treats an unresponsive peer as unreachable before trying it again.", ScalarCodecs.Duration, node => node.SuspicionPeriod,
             (node, period) => node with { SuspicionPeriod = period }),

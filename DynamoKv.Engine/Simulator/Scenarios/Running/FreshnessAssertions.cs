@@ -76,7 +76,11 @@ internal static class FreshnessAssertions
     private static (HistoryRow Read, bool IsFresh, double Chance)[] PredictFreshness(RunEvidence evidence)
     {
         var (scenario, node) = (evidence.Scenario, evidence.Scenario.Node);
-        var cluster = new WarsTrials(node.Quorum, node.Coordinator, scenario.Members.Length);
+        var cluster = new WarsTrials(node.Quorum, node.Coordinator, scenario.Members.Length)
+        {
+            ReadCoordinator = node.GetReadCoordinator(scenario.Profile),
+            HedgeAfter = node.HedgeAfter,
+        };
         var freshFrom = WarsByLatency.Draw(scenario.Network, cluster, ModelTrials, new DeterministicRandom(scenario.Seed).Stream("pbs"));
         return
         [

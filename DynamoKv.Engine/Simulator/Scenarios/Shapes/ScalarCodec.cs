@@ -72,6 +72,13 @@ internal static class ScalarCodecs
 
     public static ScenarioValueCodec<TimeSpan> SignedDuration { get; } = CreateDurationCodec("a positive or negative duration (such as 20ms or -5s)", isSigned: true);
 
+    /// <summary>A duration, or "never" for <see cref="TimeSpan.MaxValue"/>.</summary>
+    public static ScenarioValueCodec<TimeSpan> DurationOrNever { get; } = new ScalarCodec<TimeSpan>(
+        "duration or `never`", "a duration (such as 20ms), or 'never'",
+        text => MatchesKeyword(text, "never") ? (true, TimeSpan.MaxValue) : ParseDuration(text, isSigned: false),
+        value => value == TimeSpan.MaxValue ? "never" : FormatDuration(value),
+        () => CreateAnyOfSchema(Duration.BuildJsonSchema(), new JsonObject { ["const"] = "never" }));
+
     /// <summary>A fraction from 0 to 1, or a percentage.</summary>
     public static ScenarioValueCodec<double> Fraction { get; } = new ScalarCodec<double>(
         "percentage", "a percentage or a fraction from 0 to 1 (such as 5% or 0.05)",

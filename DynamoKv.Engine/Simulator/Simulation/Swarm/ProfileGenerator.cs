@@ -1,21 +1,31 @@
 namespace DynamoKv.Engine.Simulation.Swarm;
 
-/// <summary>Chooses the protocol features of a random run, and leaves the rest of its scenario unchanged.</summary>
+/// <summary>Chooses the protocol features and the hedge delay of a random run, and changes nothing else.</summary>
 internal static class ProfileGenerator
 {
+    private static readonly TimeSpan[] HedgeDelays =
+        [TimeSpan.Zero, TimeSpan.Zero, TimeSpan.FromMilliseconds(15), TimeSpan.MaxValue];
+
     public static SwarmPlan Apply(SwarmPlan plan, SwarmProfile choice)
     {
-        var scenario = plan.Scenario;
+        var isDrawn = choice == SwarmProfile.Mixed && plan.Scenario.Seed % 2 == 0;
+        var scenario = isDrawn ? DrawHedgeDelay(plan.Scenario) : plan.Scenario;
         var features = plan.RequiredFeatures | choice switch
         {
             SwarmProfile.Plain => scenario.Profile.Features,
-            SwarmProfile.Mixed when scenario.Seed % 2 == 0 => DrawFeatures(scenario.Seed),
+            SwarmProfile.Mixed when isDrawn => DrawFeatures(scenario.Seed),
             _ => ProtocolProfile.Production.Features,
         };
         var rebuilds = features.HasFlag(ProtocolFeatures.ReplicaRebuild) && scenario.Node.AntiEntropy is not null;
         return new SwarmPlan(
             scenario with { Profile = scenario.Profile with { Features = features } },
             plan.Expectations with { RebuildsReplicas = rebuilds });
+    }
+
+    private static Scenario DrawHedgeDelay(Scenario scenario)
+    {
+        var index = new DeterministicRandom(scenario.Seed).Stream("profile/hedge").NextInt32(HedgeDelays.Length);
+        return scenario with { Node = scenario.Node with { HedgeAfter = HedgeDelays[index] } };
     }
 
     // Each feature has its own stream, so adding or removing one does not change the others.
