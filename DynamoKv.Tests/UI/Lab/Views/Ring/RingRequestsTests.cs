@@ -1,5 +1,6 @@
 // Tests the clients and the quorum meter in the ring picture.
 using Bunit;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Lab.Requests;
 using DynamoKv.Web.UI.Lab.Views;
@@ -198,6 +199,27 @@ public sealed class RingRequestsTests : ViewTestBase
         Assert.EndsWith("The last write used N = 1.", RingSummaryText.Format(written), StringComparison.Ordinal);
         Assert.EndsWith(
             "No node has the key.", RingSummaryText.Format(empty with { Requests = Latest }), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("never", "not asked", "not asked")]
+    [InlineData("20ms", "no value", "replica")]
+    public void A_replica_that_a_hedged_read_did_not_ask_is_shown_as_not_asked(string delay, string slot, string lane)
+    {
+        var file = ScenarioReader.Require($"dynamokv: 1\nname: h\nuntil: 9s\ncluster: {{ hedge_after: {delay} }}");
+        var run = Harness.Runs.Create(file, seed: 3);
+        var replicas = run.Ring.PreferenceListOf(Tea, 3);
+        run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(1)), TestContext.Current.CancellationToken);
+        run.Controls.Apply(new PauseAction(replicas[1]));
+        var get = new ClientRequest.Get(new OperationId(replicas[0], 1), Tea, RequestOptions.None);
+        run.Controls.Apply(new RequestAction(replicas[0], get));
+        run.Controls.AdvanceTo(Instant.After(TimeSpan.FromSeconds(3)), TestContext.Current.CancellationToken);
+
+        var shown = new KeyRequestTracker().GetAt(run, run.LastEvent, Tea, You);
+
+        Assert.Equal("no response", shown.Quorum!.Slots.Single(one => one.Node == replicas[1]).Outcome);
+        Assert.Equal(slot, shown.Quorum.Slots.Single(one => one.Node == replicas[2]).Outcome);
+        Assert.Equal(lane, shown.Flow!.Lanes.Single(one => one.Node == replicas[2]).Role);
     }
 
     private IRenderedComponent<RingView> RenderStage(StageOptions? stage = null) => BunitContext.Render<RingView>(

@@ -120,7 +120,14 @@ public sealed partial class PlotsView
     {
         var options = Context.Session.Options;
         var model = new WarsByMeasurement([.. facts.Delays.Writes], [.. facts.Delays.Acknowledgements], [.. facts.Delays.Reads], [.. facts.Delays.Replies]);
-        var cluster = new WarsTrials(quorum, options.Coordinator, Context.Snapshot.Nodes.Count);
+        var profile = Context.Session.Scenario?.Cluster is { } part
+            ? part.Features.ApplyTo(part.Profile)
+            : ProtocolProfile.Production;
+        var cluster = new WarsTrials(quorum, options.Coordinator, Context.Snapshot.Nodes.Count)
+        {
+            ReadCoordinator = options.GetReadCoordinator(profile),
+            HedgeAfter = options.HedgeAfter,
+        };
         return model.Draw(cluster, PredictionTrials, new DeterministicRandom(1).Stream("staleness"));
     }
 

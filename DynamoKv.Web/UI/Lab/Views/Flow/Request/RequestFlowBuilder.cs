@@ -107,6 +107,7 @@ internal static class RequestFlowBuilder
             var role = isAbsent
                 ? TextTemplate.Format(FlowText.RoleWas, NodeConditionFormatter.GetLabel(condition!.Value))
                 : node == traced.Coordinator ? FlowText.RoleCoordinator
+                : replicas.Spares.Contains(node) && !traced.HasSentGetTo(node) ? FlowText.RoleNotAsked
                 : traced.Coordinator is not null && Array.IndexOf(contacted, node) < 0 ? FlowText.RoleSkipped
                 : replicas.Replaced.ContainsKey(node) ? FlowText.RoleFallback
                 : replicas.Owners.Contains(node) || traced.Chosen.Contains(node) ? FlowText.RoleReplica

@@ -20,7 +20,8 @@ internal static class QuorumMeterBuilder
         var hasFailed = hasEnded && !isReached;
 
         // Of a replica and its fallback nodes, only the one that was contacted last is still expected to respond.
-        var expected = traced.Chosen.Union(traced.Fallbacks.Select(fallback => fallback.Holder))
+        var chosen = traced.Chosen.AddRange(replicas.Spares);
+        var expected = chosen.Union(traced.Fallbacks.Select(fallback => fallback.Holder))
             .GroupBy(node => replaced.GetValueOrDefault(node, node))
             .Where(candidates => !candidates.Any(node => Array.IndexOf(succeeded, node) >= 0))
             .Select(candidates => candidates.Last())
@@ -30,7 +31,7 @@ internal static class QuorumMeterBuilder
                 : hasFailed || traced.IsPastTimeout ? RingText.NoResponse : RingText.SlotPending));
         var filled = traced.IsReading ? DescribeReads(traced, succeeded, isStale, session)
             : succeeded.Select(node => new QuorumSlot(node, true, RingText.SlotStored));
-        var slots = filled.Concat(expected).Take(Math.Max(traced.Chosen.Length, succeeded.Length))
+        var slots = filled.Concat(expected).Take(Math.Max(chosen.Length, succeeded.Length))
             .Select(slot => replaced.TryGetValue(slot.Node, out var replica) ? slot with { Replaces = replica } : slot);
 
         // A quorum of the old replicas and a quorum of the new replicas need not consist of the same nodes.
@@ -45,8 +46,9 @@ internal static class QuorumMeterBuilder
         };
 
         // A coordinator that suspects too many replicas fails at once, without asking the others or itself.
-        bool WasNotAsked(NodeId node) =>
-            traced is { Decision: ClientResponse.QuorumMissed missed, Answers: [] } && !missed.Replicas.Silent.Contains(node);
+        bool WasNotAsked(NodeId node) => replicas.Spares.Contains(node)
+            ? !traced.HasSentGetTo(node)
+            : traced is { Decision: ClientResponse.QuorumMissed missed, Answers: [] } && !missed.Replicas.Silent.Contains(node);
     }
 
     private static IEnumerable<QuorumSlot> DescribeReads(

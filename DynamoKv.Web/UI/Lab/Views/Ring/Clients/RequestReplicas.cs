@@ -9,7 +9,10 @@ internal sealed record RequestReplicas(
     ImmutableArray<NodeId> Primaries, ImmutableArray<NodeId> Owners, Dictionary<NodeId, NodeId> Replaced,
     bool IsChanging)
 {
-    public static RequestReplicas Find(TracedRequest traced, IClusterLog log)
+    /// <summary>The replicas that a hedged read did not ask at first.</summary>
+    public ImmutableArray<NodeId> Spares { get; private init; } = [];
+
+    public static RequestReplicas Find(TracedRequest traced, IClusterSession log)
     {
         var (position, limit) = (RingPosition.OfKey(traced.Request.Key), traced.Request.Options.Replicas);
         var start = Math.Max(traced.CoordinatedAt, traced.Entries[0].Number);
@@ -26,8 +29,13 @@ internal sealed record RequestReplicas(
             replaced[holder] = intended;
         }
 
+        var isHedged = log.Options.HedgeAfter > TimeSpan.Zero
+            && traced is { Request: ClientRequest.Get, Coordinator: not null };
         return new([.. Limit(groups[0].Primaries)], [.. groups.SelectMany(GetOwners).Distinct()], replaced,
-            groups.Any(group => group.IsMoving));
+            groups.Any(group => group.IsMoving))
+        {
+            Spares = isHedged && replaced.Count == 0 ? [.. first.Except(traced.Chosen)] : [],
+        };
     }
 
     /// <summary>Returns the placement of an epoch. A coordinator can be behind the newest placement.</summary>

@@ -142,6 +142,9 @@ internal sealed class TracedRequest(ClientRequest request)
         ((entry.What as WorldEvent.MessageSent)?.Number ?? (entry.What as WorldEvent.MessageSeen)?.Number) == number)
         || Hints.Exists(hint => hint.Attempt?.Number == number);
 
+    public bool HasSentGetTo(NodeId node) => Entries.Exists(entry =>
+        entry.What is WorldEvent.MessageSent { Message: Message.ReplicaGet } sent && sent.Receiver == node);
+
     public void Abandon() => IsAbandoned = Response is null;
 
     /// <summary>Records the time. Returns true only for the first call after the timeout has passed.</summary>
