@@ -58,7 +58,11 @@ public sealed record NodeSnapshot(
     internal ClockStatus? Clocks { get; init; }
 
     /// <summary>The audit that follows a disk rollback, or null if none is in progress.</summary>
+    [JsonInclude]
     internal AuditStatus? Audit { get; init; }
+
+    /// <summary>The error that keeps a real node from working, such as a full disk. Null if there is none.</summary>
+    internal string? HostError { get; init; }
 
     /// <summary>A real node's warnings about its links and settings.</summary>
     internal IReadOnlyList<string> Warnings { get; init; } = [];

@@ -8,6 +8,9 @@ public abstract partial record NodeTimer
     /// <summary>Triggers the anti-entropy exchange with the next peer.</summary>
     public sealed record ExchangeDue : OfAntiEntropy;
 
+    /// <summary>Continues the exchanges that follow a restart.</summary>
+    internal sealed record CatchUpDue : OfAntiEntropy;
+
     public sealed record ExchangeTimeout(ExchangeId Exchange, int Step) : OfAntiEntropy;
 
     /// <summary>Resumes an anti-entropy exchange after a pause.</summary>

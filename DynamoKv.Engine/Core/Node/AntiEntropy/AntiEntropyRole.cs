@@ -14,6 +14,7 @@ internal sealed class AntiEntropyRole
     private readonly MerkleForestManager _forestManager;
     private readonly AntiEntropyResponder _responder;
     private readonly ReplicaRebuild _rebuild;
+    private readonly StartupCatchUp _catchUp;
     private readonly ExchangeHistory _history = new();
     private AntiEntropyExchange? _currentExchange;
     private NodeId? _lastPeer;
@@ -26,10 +27,14 @@ internal sealed class AntiEntropyRole
     {
         (_scope, _localReplica, _options) = (scope, local, scope.Options.AntiEntropy);
         (_forestManager, _rebuild) = (trees, rebuild);
+        _catchUp = new StartupCatchUp(scope, trees, isNewDisk: local.Store.Incarnation == 0);
         _responder = new AntiEntropyResponder(scope, local, trees, _options ?? new AntiEntropyOptions());
     }
 
     private TimeSpan CheckInterval => _rebuild.IsUrgent && ReplicaRebuild.CheckInterval < _options!.Every ? ReplicaRebuild.CheckInterval : _options!.Every;
+
+    private bool CanStartExchange =>
+        !_isPaused && _forestManager.IsReady && _scope.Recovery.CanShareRanges && _currentExchange is null;
 
     public void OnStarted()
     {
@@ -42,6 +47,8 @@ internal sealed class AntiEntropyRole
         _forestManager.OnStarted();
         _rebuild.OnStarted();
         _scope.Outbox.Schedule(CheckInterval * _scope.Random.Stream("anti-entropy").NextDouble(), new NodeTimer.ExchangeDue());
+        _catchUp.OnStarted();
+        ContinueCatchUp();
     }
 
     public void Handle(Message.OfAntiEntropy message, NodeId sender)
@@ -66,6 +73,10 @@ internal sealed class AntiEntropyRole
         switch (timer)
         {
             case NodeTimer.ExchangeDue due: HandleExchangeDue(due); break;
+            case NodeTimer.CatchUpDue:
+                _catchUp.OnCheckDue();
+                ContinueCatchUp();
+                break;
             case NodeTimer.ExchangeTimeout timeout when timeout.Exchange == _currentExchange?.Id: HandleTimeout(timeout, _currentExchange); break;
             case NodeTimer.ExchangeRested rested when rested.Exchange == _currentExchange?.Id: ResumeExchange(rested, _currentExchange); break;
             // The timer belongs to an exchange that has ended.
@@ -100,6 +111,7 @@ internal sealed class AntiEntropyRole
         [.. _forestManager.Forest.Trees.Select(tree => new TreeSummary(tree.Range, tree.Walk(0).Hash, tree.KeyCount, tree.Depth))])
     {
         FilledFrom = [.. _rebuild.AwaitedPeers],
+        CatchingUpWith = _catchUp.RemainingPeers,
     };
 
     /// <summary>Returns the tree that covers a position, or null if there is none or it is not built yet.</summary>
@@ -116,6 +128,7 @@ internal sealed class AntiEntropyRole
 
         AbandonExchange(ExchangeRefusal.Interrupted);
         _rebuild.Restart();
+        _catchUp.RestartIfUnfinished();
         _extraTimerCount++;
         _scope.Outbox.Schedule(ReplicaRebuild.CheckInterval, new NodeTimer.ExchangeDue());
     }
@@ -131,10 +144,18 @@ internal sealed class AntiEntropyRole
         }
 
         _scope.Outbox.Schedule(CheckInterval, due);
-        if (!_isPaused && _forestManager.IsReady && _scope.Recovery.CanShareRanges && _currentExchange is null && SelectNextPeer() is { } peer
+        if (CanStartExchange && SelectNextPeer() is { } peer
             && _scope.TryAdmitBackgroundWork(BackgroundWorkKind.AntiEntropy))
         {
             (_lastPeer, _nextRoutineExchangeAt) = (peer, _scope.Now + _options!.Every);
+            StartExchange(new ExchangeParameters(peer, IsDryRun: false, SyncMode.Both, CommandNumber: null));
+        }
+    }
+
+    private void ContinueCatchUp()
+    {
+        if (CanStartExchange && _catchUp.TakeNextPeer() is { } peer)
+        {
             StartExchange(new ExchangeParameters(peer, IsDryRun: false, SyncMode.Both, CommandNumber: null));
         }
     }
@@ -226,6 +247,7 @@ internal sealed class AntiEntropyRole
         if (exchange.HasPulledAllPeerData)
         {
             _rebuild.MarkSynchronized(result.Target);
+            _catchUp.MarkSynchronized(result.Target);
         }
 
         UpdateCounters(result.Counts);
@@ -235,6 +257,8 @@ internal sealed class AntiEntropyRole
         {
             RespondToCommand(new CommandAnswer.Compared(number, result));
         }
+
+        ContinueCatchUp();
     }
 
     private void UpdateCounters(in ComparisonCounts counts)
@@ -272,6 +296,7 @@ internal sealed class AntiEntropyRole
         AbandonExchange(ExchangeRefusal.Interrupted); // Abandon the exchange before its trees are replaced.
         _forestManager.OnPlacementChanged();
         _rebuild.OnPlacementChanged();
+        _catchUp.RestartIfUnfinished();
     }
 
     private void Pause(long number)

@@ -1,4 +1,5 @@
 // Snapshots of a node's anti-entropy state, for display.
+using System.Text.Json.Serialization;
 
 namespace DynamoKv.Engine.Node.Exchanges;
 
@@ -21,6 +22,13 @@ public sealed record AntiEntropySnapshot(
 {
     /// <summary>The peers from which this node still needs data, sorted by ID. Empty unless it is rebuilding.</summary>
     public ImmutableArray<NodeId> FilledFrom { get; init; } = [];
+
+    /// <summary>
+    /// The sorted peers that may hold writes that this node missed while it was stopped. Null if the node does not
+    /// track them, because it lacks <see cref="ProtocolFeatures.StartupAntiEntropy"/>.
+    /// </summary>
+    [JsonInclude]
+    internal ImmutableArray<NodeId>? CatchingUpWith { get; init; }
 
     /// <summary>The progress of the Merkle tree build, from 0 to 1.</summary>
     public double Progress => IsReady ? 1 : RowsToRead == 0 ? 0 : Math.Min(1, (double)RowsRead / RowsToRead);

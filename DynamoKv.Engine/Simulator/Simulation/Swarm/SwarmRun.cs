@@ -21,6 +21,8 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
     private readonly Coverage _coverage = new();
     private int _processedEventCount;
 
+    private CatchUpCheck CatchUp => field ??= new CatchUpCheck(_run, _checker.Verdict);
+
     public SwarmOutcome RunAndCheck(string reproCommand)
     {
         StepUntil(SwarmScenario.Calm);
@@ -55,6 +57,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
         {
             var entry = _run.Log[_processedEventCount];
             _checker.ProcessEvent(entry);
+            CatchUp.ProcessEvent(entry);
             _coverage.Take(entry);
             if (entry is { What: WorldEvent.NodeCrashed { IsRollback: false }, Node: { } node } && !_run.IsUp(node))
             {
@@ -102,6 +105,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
     // Explains why the cluster has not converged, or returns null if it has.
     private string? FindPendingWork() =>
         FindPendingMembershipChange()
+        ?? CatchUp.FindPendingWork()
         ?? FindUnflushedRows()
         ?? _run.Nodes.Where(_run.IsAuditing).Select(node => $"Node {node} is auditing.").FirstOrDefault()
         ?? HintsAreDrained.FindViolation(CaptureFinalState())
