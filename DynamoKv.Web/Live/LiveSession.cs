@@ -129,6 +129,9 @@ internal sealed class LiveSession : IClusterSession, IDisposable
 
     public NodeSnapshot? GetNodeStatus(NodeId node) => _members.Read(node, member => member.Snapshot);
 
+    public Task<NodeSnapshot?> QueryNodeStatusAsync(NodeId node, CancellationToken cancellation) =>
+        _poller.QueryStatusAsync(node).WaitAsync(cancellation);
+
     public TimeSpan? GetRoundTripTime(NodeId node) => _members.Read(node, member => member.RoundTripTime);
 
     public BuildInfo? GetBuildInfo(NodeId node) => _members.Read(node, member => member.Build);

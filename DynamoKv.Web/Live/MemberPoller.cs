@@ -52,6 +52,17 @@ internal sealed class MemberPoller(
     /// <summary>Polls one member immediately, so that the next status query reflects a command's effect.</summary>
     public Task RefreshMemberAsync(NodeId node) => members.Read(node, PollAsync) ?? Task.CompletedTask;
 
+    /// <summary>Returns a status that the member produced after this call, or null if it does not respond.</summary>
+    public async Task<NodeSnapshot?> QueryStatusAsync(NodeId node)
+    {
+        var client = members.Read(node, member => member.Client);
+        var report = client is null ? null : await RequestReportAsync(client);
+        lock (gate)
+        {
+            return _blockedPeers.Contains(node) ? null : report?.ToSnapshot(_ringCache);
+        }
+    }
+
     /// <summary>Polls the local member to get the member list, and then polls the others in parallel.</summary>
     private async Task PollAllAsync()
     {
@@ -126,17 +137,7 @@ internal sealed class MemberPoller(
         var (poll, incarnation) = (++member.PollCount, members.GetGossipState(member.Node)?.Life);
         await Task.Yield();
         var (sentAt, start) = (Now, time.GetTimestamp());
-        MemberReport? response = null;
-        try
-        {
-            using var timeout = new CancellationTokenSource(options.RequestTimeout, time);
-            response = await member.Client.GetReportAsync(timeout.Token);
-        }
-        catch (Exception error) when (MemberDirectory.IsNoResponseError(error))
-        {
-            // The missing response is recorded below.
-        }
-
+        var response = await RequestReportAsync(member.Client);
         lock (gate)
         {
             if (events.IsClosed || member.PollCount != poll || members.Find(member.Node) != member)
@@ -155,6 +156,19 @@ internal sealed class MemberPoller(
             }
 
             events.Publish();
+        }
+    }
+
+    private async Task<MemberReport?> RequestReportAsync(IMemberClient client)
+    {
+        try
+        {
+            using var timeout = new CancellationTokenSource(options.RequestTimeout, time);
+            return await client.GetReportAsync(timeout.Token);
+        }
+        catch (Exception error) when (MemberDirectory.IsNoResponseError(error))
+        {
+            return null;
         }
     }
 

@@ -14,7 +14,7 @@ public sealed class ClusterEndpointTests(SharedServer server)
     {
         var status = await server.GetAsync("/api/v1/status");
 
-        Assert.Equal(["node", "storage", "replication", "mode", "version", "timestamp", "message", "commit", "waiting"], status.PropertyNames);
+        Assert.Equal(["node", "storage", "replication", "mode", "version", "timestamp", "message", "commit", "waiting", "stop_blockers"], status.PropertyNames);
         Assert.Equal(NodeFieldNames, status["node"].GetPropertyNames());
         Assert.Equal(StorageFieldNames, status["storage"].GetPropertyNames());
         Assert.Equal(

@@ -130,6 +130,7 @@ public sealed class DiskRollbackTests : IAsyncDisposable
         using var output = new StringWriter();
         await CliRunner.RunAsync(["admin", "status", $"--url={_nodes.Url(1)}"], output, output);
         Assert.Contains(Warning, output.ToString(), StringComparison.Ordinal);
+        Assert.Contains("Rollback audit of node-2", output.ToString(), StringComparison.Ordinal);
         var metrics = (await _nodes.SendAsync(1, "GET", "../../metrics")).Body;
         Assert.Matches(@"dynamokv_rollback_checking(\{.*\})? 1\b", metrics);
         await _nodes.StartAsync(0, "a/node-1");

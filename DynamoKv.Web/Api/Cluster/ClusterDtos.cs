@@ -77,9 +77,11 @@ internal sealed record ReplStatus(
 [Description(
     "version and commit identify the build of the responding server. commit is null if the server was built outside "
     + "a Git checkout. The 'waiting' field lists the tasks that are waiting for other nodes. The clock field is "
-    + "absent in a simulation, and if the node did not respond or runs an older release.")]
+    + "absent in a simulation, and if the node did not respond or runs an older release. stop_blockers is empty if it "
+    + "is safe to stop the next member in a rolling restart.")]
 internal sealed record StatusAnswer(
-    NodeInfo Node, StorageStats Storage, ReplStatus Replication, string Mode, string Version, double Timestamp, string Message, string? Commit, IReadOnlyList<WaitInfo> Waiting)
+    NodeInfo Node, StorageStats Storage, ReplStatus Replication, string Mode, string Version, double Timestamp, string Message, string? Commit, IReadOnlyList<WaitInfo> Waiting,
+    IReadOnlyList<StopBlockerInfo> StopBlockers)
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ClockInfo? Clock { get; init; }
@@ -87,8 +89,8 @@ internal sealed record StatusAnswer(
 
 /// <summary>A task, such as hint delivery or a membership change, that is waiting for other nodes.</summary>
 [Description(
-    "The 'what' field names the task: a membership change, a replica rebuild, hint delivery or tombstone reaping. "
-    + "The 'for' field lists the nodes that the task is waiting for.")]
+    "The 'what' field names the task: a membership change, a rollback audit, a replica rebuild, a catch-up, hint "
+    + "delivery or tombstone reaping. The 'for' field lists the nodes that the task is waiting for.")]
 internal sealed record WaitInfo(string What, IReadOnlyList<string> For, double Seconds);
 
 /// <summary>The response to GET /api/v1/ring.</summary>

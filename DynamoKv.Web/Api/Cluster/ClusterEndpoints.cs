@@ -12,13 +12,17 @@ internal static class ClusterEndpoints
 {
     private const int MaxListedKeys = 1_000;
 
+    private static readonly QueryParameter Fresh = new("fresh", ApiValueKind.Flag,
+        "Whether to compute stop_blockers from a new response of every member, instead of their cached status. An "
+        + "unresponsive member then delays the response by two seconds. Default: false.");
+
     public static string GetServerDescription(IClusterState session) =>
         session.Mode == SessionMode.Live ? "DynamoKv: a Dynamo-style key-value cluster." :
             "DynamoKv: a simulated Dynamo-style key-value cluster.";
 
     public static void Map(IEndpointRouteBuilder routes)
     {
-        routes.MapApi("GET", "/status", GetStatusAsync, ApiQueryParameters.QueriedNode)
+        routes.MapApi("GET", "/status", GetStatusAsync, ApiQueryParameters.QueriedNode, Fresh)
             .Describe<StatusAnswer>(ApiTag.Cluster, "getNodeStatus", "Get node status",
                 "Returns the node's state, storage statistics and replication status.", 400, 404);
         routes.MapApi("GET", "/ring", call => JsonBodyResult.Create(GetRing(call)))
@@ -41,25 +45,41 @@ internal static class ClusterEndpoints
 
     private static async Task<IResult> GetStatusAsync(ApiRequestContext call)
     {
+        var blockers = await FindStopBlockersAsync(call);
         var (session, tick, viewer) = (call.Session, call.Session.Current, call.GetReportingNode());
         return JsonBodyResult.Create(new StatusAnswer(
             ClusterDtoMapper.BuildNodeInfo(session, tick, viewer), await ClusterDtoMapper.GetStorageStatsAsync(session, tick, viewer, call.CancellationToken),
             ClusterDtoMapper.BuildReplicationStatus(session, tick, viewer), FormatMode(session),
             BuildInfo.Current.Version, call.UnixTimeNow, FormatStatusMessage(session, session.Title, tick, viewer),
             BuildInfo.Current.Commit,
-            [.. GetPendingTasks(session, viewer).Select(one => new WaitInfo(one.What, ApiDtoMapper.ToNodeNames(one.WaitingFor), Math.Max(0, (session.Now - one.Since).TotalSeconds)))])
+            [.. GetPendingTasks(session, viewer).Select(one => new WaitInfo(one.What, ApiDtoMapper.ToNodeNames(one.WaitingFor), Math.Max(0, (session.Now - one.Since).TotalSeconds)))],
+            [.. blockers.Select(StopBlockerInfo.From)])
         {
             Clock = ClockInfo.From(session.GetNodeStatus(viewer)?.Clocks),
         });
     }
 
-    // Include every member's replica rebuild, so that an operator can query any one member before moving on to the next
-    // node.
+    private static async Task<IReadOnlyList<StopBlocker>> FindStopBlockersAsync(ApiRequestContext call)
+    {
+        var (session, cluster) = (call.Session, call.Session.Current.Head);
+        if (!call.Query.GetFlag(Fresh.Name))
+        {
+            return StopSafety.FindBlockers(session, cluster);
+        }
+
+        var responses = await Task.WhenAll(cluster.Nodes.Keys.Select(
+            async node => (node, await session.QueryNodeStatusAsync(node, call.CancellationToken))));
+        return StopSafety.FindBlockers(responses.ToDictionary());
+    }
+
+    // Include every member's recovery, so that an operator can query any one member.
     private static IEnumerable<PendingClusterTask> GetPendingTasks(IClusterMembers session, NodeId viewer)
     {
         var nodes = session.Mode == SessionMode.Live ? session.Current.Head.Nodes.Keys : [viewer];
         return nodes.Select(session.GetNodeStatus).OfType<NodeSnapshot>()
-            .SelectMany(snapshot => snapshot.Self == viewer ? PendingClusterTask.FromSnapshot(snapshot) : PendingClusterTask.GetPendingRebuild(snapshot) is { } rebuild ? [rebuild] : []);
+            .SelectMany(snapshot => snapshot.Self == viewer
+                ? PendingClusterTask.FromSnapshot(snapshot)
+                : PendingClusterTask.GetRecoveryTasks(snapshot));
     }
 
     private static string FormatMode(IClusterState session) => session.Mode == SessionMode.Live ? "node" : "simulation";
@@ -85,6 +105,8 @@ internal static class ClusterEndpoints
                 $"{alive} of {members} members are responding.",
             // A member that has not been contacted yet is not counted as down.
             quorum.GetShortageWarning(members), DefaultQuorumCheck.DescribeShortfall(quorum, members - unresponsive, Math.Max(1, members)),
+            .. tick.Head.Nodes.Keys.Where(node => node != viewer).Select(session.GetNodeStatus)
+                .SelectMany(NodeHealthSummary.GetRecoveryWarnings),
             .. NodeHealthSummary.GetRebuildWarnings(session, tick.Head),
             ClockWarnings.Describe(session.GetNodeStatus(viewer)),
         ];

@@ -19,12 +19,13 @@ internal sealed class AdminCommand : CliCommand
 
     private readonly Func<AdminCommandContext, Task<int>> _handler;
 
-    /// <summary>The given options are added to those from <see cref="CreateCommonOptions"/>.</summary>
+    /// <summary>The given options add to or replace those from <see cref="CreateCommonOptions"/>.</summary>
     public AdminCommand(string name, string description, Func<AdminCommandContext, Task<int>> handler, params Option[] options)
         : base(name, description)
     {
         _handler = handler;
-        AddOptions([.. options, .. CreateCommonOptions().Where(option => name != "compact" || option.Name == "--json")]);
+        var common = CreateCommonOptions().Where(option => name != "compact" || option.Name == "--json");
+        AddOptions([.. options.UnionBy(common, option => option.Name)]);
     }
 
     public override string HelpNotes => ExitCodeNotes;

@@ -66,6 +66,7 @@ internal sealed class AdminCommandGroup : Command
     [
         new("status", "Show the status of the node and its cluster.",
             call => call.GetAndPrintAsync("/api/v1/status", AdminTables.WriteStatus)),
+        AdminWaitCommand.Create(),
         new("members", "List the cluster members known to the node.",
             call => call.GetAndPrintAsync("/gossip/members", AdminTables.WriteMembers)),
         new("ring", "Show each node's share of the ring.", call => call.GetAndPrintAsync("/api/v1/ring", AdminTables.WriteRing)),

@@ -40,7 +40,7 @@ internal sealed record AdminConnectionOptions(TimeSpan Timeout, X509Certificate2
         return handler;
     }
 
-    private static TimeSpan ParseTimeout(string text) =>
+    public static TimeSpan ParseTimeout(string text) =>
         double.TryParse(text.EndsWith('s') ? text[..^1] : text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds) && seconds is >= 0.1 and <= 3_600
             ? TimeSpan.FromSeconds(seconds)
             : throw new SettingException($"Invalid value '{text}' for --timeout. Expected a number of seconds from 0.1 to 3600.");

@@ -24,6 +24,13 @@ internal static class AdminTables
     {
         var (node, storage, replication) = (response.GetProperty("node"), response.GetProperty("storage"), response.GetProperty("replication"));
         output.WriteLine(response.GetProperty("message").GetString());
+        if (response.TryGetProperty("stop_blockers", out var blockers) && blockers.GetArrayLength() > 0)
+        {
+            var reasons = blockers.EnumerateArray()
+                .Select(blocker => $"{GetText(blocker, "node")} is {GetText(blocker, "reason").Replace('_', ' ')}");
+            output.WriteLine($"Do not stop a member yet: {string.Join(", ", reasons)}.");
+        }
+
         if (response.TryGetProperty("waiting", out var waiting) && waiting.GetArrayLength() > 0)
         {
             var waits = new TextTable("TASK", "WAITING FOR", "DURATION");

@@ -47,7 +47,7 @@ internal sealed class NodeReadiness(
     [
         DefaultQuorumCheck.DescribeShortfall(sample), NodeHealthSummary.FormatRebuildWarning(sample),
         ClockWarnings.DescribeSkew(sample), CorruptRowText.Describe(sample.Self, sample.CorruptRows),
-        NodeHealthSummary.FormatRollbackWarning(sample), .. peers.GetWarnings(),
+        NodeHealthSummary.FormatRecoveryWarning(sample), .. peers.GetWarnings(),
     ];
 
     // A peer that has not been tried yet may still reject this node.

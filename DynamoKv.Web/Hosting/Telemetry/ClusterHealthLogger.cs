@@ -20,7 +20,9 @@ internal sealed partial class ClusterHealthLogger(ILogger<ClusterHealthLogger> l
         PendingClusterTask.MembershipChange => "Membership change",
         PendingClusterTask.HintDelivery => "Hinted handoff",
         PendingClusterTask.TombstoneReaping => "Tombstone reaping",
-        _ => what.Replace("the filling of", "Replica rebuild of", StringComparison.Ordinal),
+        _ => what.Replace("the filling of", "Replica rebuild of", StringComparison.Ordinal)
+            .Replace("the audit of", "Rollback audit of", StringComparison.Ordinal)
+            .Replace("the catch-up of", "Catch-up of", StringComparison.Ordinal),
     };
 
     public void Update(NodeSnapshot snapshot)

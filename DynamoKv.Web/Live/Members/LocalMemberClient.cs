@@ -54,7 +54,7 @@ internal sealed class LocalMemberClient(
             Warnings =
             [
                 .. (peers?.GetWarnings() ?? []).Append(CorruptRowText.Describe(Node, snapshot.CorruptRows))
-                    .Append(NodeHealthSummary.FormatRollbackWarning(snapshot)).OfType<string>(),
+                    .Append(NodeHealthSummary.FormatRecoveryWarning(snapshot)).OfType<string>(),
             ],
             BlockedPeers = [.. peers?.Links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer) ?? []],
             Faults = [.. faults?.ActiveFaults ?? []],

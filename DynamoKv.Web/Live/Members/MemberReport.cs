@@ -53,8 +53,13 @@ internal sealed record MemberReport(
     };
 
     /// <summary>Returns the node's snapshot with its placement rebuilt from the reported membership.</summary>
-    public NodeSnapshot ToSnapshot(RingCache rings) =>
-        Said with { Placement = rings.GetPlacement(this), Clocks = Clocks, Warnings = Warnings ?? [] };
+    public NodeSnapshot ToSnapshot(RingCache rings) => Said with
+    {
+        Placement = rings.GetPlacement(this),
+        Clocks = Clocks,
+        Warnings = Warnings ?? [],
+        HostError = Trouble,
+    };
 }
 
 /// <summary>Builds and caches the hash rings described by member reports. Not thread-safe.</summary>

@@ -103,6 +103,9 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
 
     public NodeSnapshot? GetNodeStatus(NodeId node) => run.GetNodeStatus(node);
 
+    public Task<NodeSnapshot?> QueryNodeStatusAsync(NodeId node, CancellationToken cancellation) =>
+        run.QueryNodeStatusAsync(node, cancellation);
+
     public ValueTask<MerkleNode?> GetMerkleTreeAsync(NodeId node, RingPosition position, int levels, CancellationToken cancellation) =>
         run.GetMerkleTreeAsync(node, position, levels, cancellation);
 

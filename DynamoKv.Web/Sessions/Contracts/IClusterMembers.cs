@@ -22,6 +22,10 @@ public interface IClusterMembers : IClusterState
     /// <summary>The status that a node reports about itself, or null if the node is down or unknown.</summary>
     NodeSnapshot? GetNodeStatus(NodeId node);
 
+    /// <summary>Requests a node's status, bypassing any cache. Returns null if the node does not respond.</summary>
+    Task<NodeSnapshot?> QueryNodeStatusAsync(NodeId node, CancellationToken cancellation) => Task.FromResult(
+        Current.Head.Nodes.GetValueOrDefault(node)?.Condition == NodeCondition.Up ? GetNodeStatus(node) : null);
+
     /// <summary>A node's network address, or an empty string if it is unknown.</summary>
     string GetAddress(NodeId node);
 

@@ -38,9 +38,19 @@ public static class NodeHealthSummary
     /// <summary>Returns an operator warning if the node is rebuilding its replicas; otherwise, null.</summary>
     public static string? FormatRebuildWarning(NodeSnapshot reported) => reported.IsRebuilding ? FormatRebuildWarning([reported.Self]) : null;
 
-    internal static string? FormatRollbackWarning(NodeSnapshot reported) => reported.Audit is not null
-        ? $"{reported.Self} is checking its data after a disk rollback. Start any stopped members."
-        : null;
+    /// <summary>Returns an operator warning if the node is auditing or catching up; otherwise, null.</summary>
+    internal static string? FormatRecoveryWarning(NodeSnapshot reported) =>
+        (StopBlocker.FromAudit(reported) ?? StopBlocker.FromCatchUp(reported))?.Message;
+
+    /// <summary>Returns the warnings about a member's audit or catch-up, whichever release it runs.</summary>
+    internal static IEnumerable<string> GetRecoveryWarnings(NodeSnapshot? reported) => reported switch
+    {
+        not null when FormatRecoveryWarning(reported) is { } warning => [warning],
+
+        // An older release reports an audit as a rebuild with a warning.
+        { IsRebuilding: true, AntiEntropy.CatchingUpWith: null } => reported.Warnings,
+        _ => [],
+    };
 
     /// <summary>Returns a warning that covers all rebuilding members, if the cluster is real.</summary>
     public static IEnumerable<string> GetRebuildWarnings(IClusterMembers session, ClusterSnapshot cluster) =>
@@ -75,7 +85,8 @@ public static class NodeHealthSummary
 
         var uptime = node.StartedAt is { } start ? $"uptime {DurationText.Coarse(now - start)}, " : "";
         var state = uptime + FormatCount(GetLiveKeyCount(node, reported), "key");
-        string[] sentences = [.. problems.Select(problem => $"It {problem}."), .. reported?.Warnings ?? []];
+        var warnings = GetRecoveryWarnings(reported).Union(reported?.Warnings ?? []);
+        string[] sentences = [.. problems.Select(problem => $"It {problem}."), .. warnings];
         return sentences.Length == 0
             ? $"{node.Id} is healthy ({state})."
             : $"{node.Id} is up ({state}). {string.Join(' ', sentences)}";

@@ -22,11 +22,7 @@ public sealed record PendingClusterTask(string What, ImmutableArray<NodeId> Wait
             all.Add(new PendingClusterTask(MembershipChange, GetBlockingNodes(snapshot, membership.WaitingFor), startedAt));
         }
 
-        if (GetPendingRebuild(snapshot) is { } rebuild)
-        {
-            all.Add(rebuild);
-        }
-
+        all.AddRange(GetRecoveryTasks(snapshot));
         all.AddRange(snapshot.Handoff.Targets.Where(hints => !hints.IsReachable).Select(hints => new PendingClusterTask(HintDelivery, [hints.Target], hints.Oldest)));
         if (snapshot.Reaping is { } reaping)
         {
@@ -36,12 +32,26 @@ public sealed record PendingClusterTask(string What, ImmutableArray<NodeId> Wait
         return all;
     }
 
-    /// <summary>Returns the member's unfinished replica rebuild, or null if there is none.</summary>
-    public static PendingClusterTask? GetPendingRebuild(NodeSnapshot snapshot)
+    /// <summary>Returns the member's unfinished audit, replica rebuild and catch-up.</summary>
+    public static IEnumerable<PendingClusterTask> GetRecoveryTasks(NodeSnapshot snapshot)
     {
-        return snapshot.AntiEntropy is { FilledFrom: [_, ..] sources }
-            ? new PendingClusterTask($"the filling of {snapshot.Self}", GetBlockingNodes(snapshot, sources), snapshot.StartedAt)
-            : null;
+        if (snapshot.Audit is { } audit)
+        {
+            yield return CreateTask("audit", audit.WaitingFor);
+        }
+
+        if (snapshot.AntiEntropy is { FilledFrom: [_, ..] sources })
+        {
+            yield return CreateTask("filling", sources);
+        }
+
+        if (StopBlocker.FromCatchUp(snapshot) is { } catchUp)
+        {
+            yield return CreateTask("catch-up", catchUp.WaitingFor);
+        }
+
+        PendingClusterTask CreateTask(string name, ImmutableArray<NodeId> peers) =>
+            new($"the {name} of {snapshot.Self}", GetBlockingNodes(snapshot, peers), snapshot.StartedAt);
     }
 
     // If some nodes are unreachable, report only those, because the other nodes are waiting for them too.

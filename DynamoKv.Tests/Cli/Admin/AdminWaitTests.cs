@@ -1,0 +1,52 @@
+// Tests 'admin wait' and the reports of a catch-up on complete node servers.
+using DynamoKv.Tests.Hosting.Startup;
+
+namespace DynamoKv.Tests.Cli.Admin;
+
+[Slow]
+public sealed class AdminWaitTests : IAsyncDisposable
+{
+    private readonly NodeServers _nodes = new();
+
+    public ValueTask DisposeAsync() => _nodes.DisposeAsync();
+
+    [Fact]
+    public async Task Wait_outlasts_a_restart_and_returns_once_the_node_has_the_missed_write()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1, 2], "--anti-entropy-interval=1h");
+        await _nodes.StopAsync(2);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+
+        var wait = WaitAsync(2, seconds: 60);
+        await _nodes.StartAsync(2, "a/node-3", "--anti-entropy-interval=1h");
+
+        Assert.Equal(0, (await wait).Code);
+        Assert.Equal(1, await _nodes.InspectAsync(2, node => node.Disk.Statistics.Keys));
+    }
+
+    [Fact]
+    public async Task Every_member_reports_a_catch_up_that_waits_for_a_stopped_peer()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1, 2]);
+        await _nodes.StopAsync(1, 2);
+        await _nodes.StartAsync(2, "a/node-3");
+
+        const string Warning = "node-3 is catching up with node-2 and";
+        await _nodes.SucceedAsync(2, "GET", "../../health/ready", Warning);
+        await _nodes.SucceedAsync(0, "GET", "status", Warning);
+        var status = await AdminCommandFixture.RunAsync(null, "admin", "status", "--url", _nodes.Url(0));
+        Assert.Equal(0, status.Code);
+        Assert.Matches("Catch-up of node-3 +node-2", status.Output);
+
+        var wait = await WaitAsync(0, seconds: 6);
+        Assert.Equal(1, wait.Code);
+        Assert.Matches($"Timed out.*node-2 is not responding.*{Warning}", wait.Errors);
+    }
+
+    [Fact]
+    public async Task Server_that_stays_unreachable_exits_with_3() =>
+        Assert.Equal(3, (await WaitAsync(0, seconds: 1)).Code);
+
+    private Task<(int Code, string Output, string Errors)> WaitAsync(int slot, int seconds) =>
+        AdminCommandFixture.RunAsync(null, "admin", "wait", "--url", _nodes.Url(slot), $"--timeout={seconds}");
+}

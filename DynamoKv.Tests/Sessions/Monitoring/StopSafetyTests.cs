@@ -1,0 +1,100 @@
+// Tests the rule for stopping the next member, on status that has passed through the format between members.
+using DynamoKv.Engine.Node.Rollback;
+using DynamoKv.Tests.Simulation;
+using DynamoKv.Web.Live.Members;
+using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Serialization;
+using static DynamoKv.Tests.Simulation.AntiEntropyTestCluster;
+
+namespace DynamoKv.Tests.Sessions.Monitoring;
+
+public sealed class StopSafetyTests : IDisposable
+{
+    private readonly SimulationRun _run = SimulationTestHelpers.StartRun(ManualExchangeScenario with
+    {
+        Profile = ProtocolProfile.Production,
+        Node = ManualExchangeScenario.Node with { Gossip = new GossipOptions(), Quorum = new Quorum(2, 1, 1) },
+    });
+
+    public StopSafetyTests() => _run.RunFor(5000);
+
+    private NodeSnapshot Status => _run.Inspect(C)!;
+
+    public void Dispose() => _run.Dispose();
+
+    [Fact]
+    public void Settled_cluster_has_no_blockers() => Assert.Empty(FindBlockers(Status));
+
+    [Fact]
+    public void Member_without_a_status_blocks() => AssertBlocks(null, StopBlockerKind.NotResponding);
+
+    [Fact]
+    public void Host_error_blocks() =>
+        AssertBlocks(Status with { HostError = "The disk is full." }, StopBlockerKind.NotOperational);
+
+    [Fact]
+    public void Broken_link_blocks() => AssertBlocks(Status with { Suspects = [A] }, StopBlockerKind.Disconnected, A);
+
+    [Fact]
+    public void Audit_blocks_and_names_the_awaited_members()
+    {
+        var auditing = Status with { Audit = new AuditStatus([B], 3) };
+
+        AssertBlocks(auditing, StopBlockerKind.Auditing, B);
+        Assert.Matches("waiting for B", Assert.Single(NodeHealthSummary.GetRecoveryWarnings(Transmit(auditing))));
+    }
+
+    [Theory]
+    [InlineData(CrashLoss.Memory)]
+    [InlineData(CrashLoss.Disk)]
+    public void Restarted_member_blocks_until_it_has_its_data(CrashLoss loss)
+    {
+        _run.Apply(new CrashAction(C, loss));
+        _run.Apply(new RestartAction(C));
+        _run.RunFor(0.01);
+        AssertBlocks(Status, loss == CrashLoss.Disk ? StopBlockerKind.Rebuilding : StopBlockerKind.CatchingUp, A, B);
+
+        _run.RunFor(3000);
+        Assert.Empty(FindBlockers(Status));
+    }
+
+    [Fact]
+    public void Member_that_does_not_report_catching_up_blocks_until_it_has_compared_with_every_peer()
+    {
+        NodeSnapshot GetOldStatus() => Status with { AntiEntropy = Status.AntiEntropy! with { CatchingUpWith = null } };
+
+        _run.RunExchange(C, A);
+        AssertBlocks(GetOldStatus(), StopBlockerKind.Unverified, B);
+
+        _run.RunExchange(C, B);
+        Assert.Empty(FindBlockers(GetOldStatus()));
+    }
+
+    [Fact]
+    public void Membership_change_blocks_but_a_former_member_does_not()
+    {
+        _run.Apply(new LeaveAction(C));
+        _run.RunFor(1);
+        Assert.Equal([StopBlockerKind.Transferring], FindBlockers(Status).Select(blocker => blocker.Kind).Distinct());
+
+        _run.RunFor(30_000);
+        Assert.Empty(FindBlockers(null));
+    }
+
+    private static NodeSnapshot Transmit(NodeSnapshot status)
+    {
+        var json = LiveJson.Serialize(MemberReport.FromSnapshot(status, Instant.Zero, status.HostError));
+        return LiveJson.Deserialize<MemberReport>(json).ToSnapshot(new RingCache());
+    }
+
+    private IReadOnlyList<StopBlocker> FindBlockers(NodeSnapshot? third) => StopSafety.FindBlockers(
+        new[] { _run.Inspect(A), _run.Inspect(B), third }.OfType<NodeSnapshot>()
+            .ToDictionary(status => status.Self, NodeSnapshot? (status) => Transmit(status)));
+
+    private void AssertBlocks(NodeSnapshot? status, StopBlockerKind kind, params NodeId[] waitingFor)
+    {
+        var blocker = Assert.Single(FindBlockers(status));
+        Assert.Equal((C, kind), (blocker.Node, blocker.Kind));
+        Assert.Equal(waitingFor, blocker.WaitingFor);
+    }
+}

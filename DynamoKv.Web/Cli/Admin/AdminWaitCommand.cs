@@ -1,0 +1,80 @@
+using System.Net;
+using System.Text.Json;
+
+namespace DynamoKv.Web.Cli.Admin;
+
+/// <summary>The 'admin wait' command, which polls a server until it reports no reason to delay a stop.</summary>
+internal static class AdminWaitCommand
+{
+    private const string DefaultTimeoutSeconds = "600";
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+
+    public static AdminCommand Create() => new("wait",
+        "Wait until it is safe to stop the next node: every member is up, "
+        + "and none is catching up, auditing, rebuilding or transferring.",
+        RunAsync,
+        CliOptions.CreateString("--timeout", "value",
+            $"Total time to wait, in seconds. Default: {DefaultTimeoutSeconds}."));
+
+    private static async Task<int> RunAsync(AdminCommandContext call)
+    {
+        var timeout = AdminConnectionOptions.ParseTimeout(call.GetOption("timeout") ?? DefaultTimeoutSeconds);
+        using var deadline = new CancellationTokenSource(timeout);
+        var latest = new WaitOutcome(ExitCodes.ServerUnreachable, $"{call.Client.Url} did not respond.");
+        try
+        {
+            while (true)
+            {
+                var outcome = await PollAsync(call).WaitAsync(deadline.Token);
+                if (outcome.ExitCode == ExitCodes.Success)
+                {
+                    return await call.PrintResponseAsync(outcome.Status, (_, text) => text.WriteLine(outcome.Message));
+                }
+
+                await call.WarnAsync(outcome.Message == latest.Message ? null : $"Waiting: {outcome.Message}");
+                latest = outcome;
+                await Task.Delay(PollInterval, deadline.Token);
+            }
+        }
+        catch (OperationCanceledException) when (deadline.IsCancellationRequested)
+        {
+            await call.WarnAsync(string.Create(CultureInfo.InvariantCulture,
+                $"Timed out after {timeout.TotalSeconds:0.#} s. Do not stop a member yet. {latest.Message}"));
+            return latest.ExitCode;
+        }
+    }
+
+    // The server may be the node that is restarting, so its failures are retried, and each poll selects a server again.
+    private static async Task<WaitOutcome> PollAsync(AdminCommandContext call)
+    {
+        using var client = call.Client.WithUrl(call.GetOption("url") ?? AdminClient.DefaultUrl);
+        try
+        {
+            var status = await GetFreshStatusAsync(client);
+            var reasons = status.GetProperty("stop_blockers").EnumerateArray()
+                .Select(blocker => blocker.GetProperty("message").GetString()).ToList();
+            return reasons.Count == 0
+                ? new(ExitCodes.Success, "Every member is up, and none is recovering or transferring data.", status)
+                : new(ExitCodes.Failure, string.Join(' ', reasons));
+        }
+        catch (ServerUnreachableException error)
+        {
+            return new(ExitCodes.ServerUnreachable, error.Message);
+        }
+        catch (RequestRejectedException error) when (error.Status >= HttpStatusCode.InternalServerError)
+        {
+            return new(ExitCodes.Failure, error.Message);
+        }
+    }
+
+    // An older release rejects the parameter with the same status as other bad requests, so check for the field first.
+    private static async Task<JsonElement> GetFreshStatusAsync(AdminClient client) =>
+        await client.GetAsync("/api/v1/status") is { ValueKind: JsonValueKind.Object } cached
+        && cached.TryGetProperty("stop_blockers", out _)
+            ? await client.GetAsync("/api/v1/status?fresh=true")
+            : throw new RequestRejectedException(
+                $"{client.Url} runs a release that does not support 'admin wait'. Set --url to an upgraded member.");
+
+    private sealed record WaitOutcome(int ExitCode, string Message, JsonElement Status = default);
+}

@@ -1,0 +1,66 @@
+namespace DynamoKv.Web.Sessions.Monitoring;
+
+/// <summary>Decides whether a rolling procedure may stop the next member, in a simulated or real cluster.</summary>
+/// <remarks>No condition depends on equal replicas or empty queues, which continuous writes would prevent.</remarks>
+internal static class StopSafety
+{
+    /// <summary>Applies the rule to a session's cached status.</summary>
+    public static IReadOnlyList<StopBlocker> FindBlockers(IClusterMembers session, ClusterSnapshot cluster) =>
+        FindBlockers(cluster.Nodes.Values.ToDictionary(
+            node => node.Id, node => node.Condition == NodeCondition.Up ? session.GetNodeStatus(node.Id) : null));
+
+    /// <summary>Returns each member's most serious condition, sorted by ID. If there is none, a stop is safe.</summary>
+    /// <param name="nodes">Each known node's own status, or null if the node is not responding.</param>
+    public static IReadOnlyList<StopBlocker> FindBlockers(IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes)
+    {
+        var newest = nodes.Values.Select(node => node?.Placement).OfType<Placement>().MaxBy(known => known.Epoch);
+        var members = newest?.Current.Members.Concat(newest.Next?.Members ?? []).Select(member => member.Id);
+        SortedSet<NodeId> ids = [.. members ?? nodes.Keys];
+        var responding = ids.Where(id => nodes.GetValueOrDefault(id) is not null).ToHashSet();
+        return [.. ids.Select(FindBlocker).OfType<StopBlocker>()];
+
+        StopBlocker? FindBlocker(NodeId id) => nodes.GetValueOrDefault(id) is { } member
+            ? FindError(member) ?? StopBlocker.FromAudit(member) ?? FindRebuild(member)
+                ?? StopBlocker.FromCatchUp(member) ?? FindTransfer(member, newest?.Epoch)
+                ?? FindBrokenLinks(member, responding) ?? FindUncomparedPeers(member)
+            : new(id, StopBlockerKind.NotResponding, [], $"{id} is not responding.");
+    }
+
+    private static StopBlocker? FindError(NodeSnapshot member) =>
+        (member.HostError ?? (member.Placement is null ? "It has not joined a cluster." : null)) is { } error
+            ? new(member.Self, StopBlockerKind.NotOperational, [], $"{member.Self} is not operational. {error}")
+            : null;
+
+    private static StopBlocker? FindRebuild(NodeSnapshot member) => member.IsRebuilding
+        ? new(member.Self, StopBlockerKind.Rebuilding, member.AntiEntropy?.FilledFrom ?? [],
+            $"{member.Self} is rebuilding its replicas.")
+        : null;
+
+    private static StopBlocker? FindTransfer(NodeSnapshot member, long? newestEpoch)
+    {
+        var isChanging = member.Placement?.Next is not null || member.Membership.Numbers is { IsChanging: true };
+        return isChanging || member.Placement?.Epoch != newestEpoch
+            ? new(member.Self, StopBlockerKind.Transferring, member.Membership.WaitingFor,
+                $"{member.Self} is waiting for a membership change and its transfers to finish.")
+            : null;
+    }
+
+    private static StopBlocker? FindBrokenLinks(NodeSnapshot member, HashSet<NodeId> responding)
+    {
+        var down = member.Membership.Members.Where(peer => peer.Status == PeerStatus.Down);
+        ImmutableArray<NodeId> peers =
+            [.. down.Select(peer => peer.Record.Id).Union(member.Suspects).Where(responding.Contains).Order()];
+        return peers.IsEmpty ? null : new(
+            member.Self, StopBlockerKind.Disconnected, peers, $"{member.Self} cannot reach {string.Join(", ", peers)}.");
+    }
+
+    // Older releases and the plain profile do not report catching up, but a restart resets their exchange history.
+    private static StopBlocker? FindUncomparedPeers(NodeSnapshot member)
+    {
+        ImmutableArray<NodeId> peers = member.AntiEntropy is { CatchingUpWith: null } state
+            ? [.. state.Peers.Where(latest => latest.EvenAt is null).Select(latest => latest.Peer)]
+            : [];
+        return peers.IsEmpty ? null : new(member.Self, StopBlockerKind.Unverified, peers,
+            $"{member.Self} has not compared its data with {string.Join(", ", peers)} since it started.");
+    }
+}
