@@ -50,8 +50,8 @@ internal static class StopSafety
         var down = member.Membership.Members.Where(peer => peer.Status == PeerStatus.Down);
         ImmutableArray<NodeId> peers =
             [.. down.Select(peer => peer.Record.Id).Union(member.Suspects).Where(responding.Contains).Order()];
-        return peers.IsEmpty ? null : new(
-            member.Self, StopBlockerKind.Disconnected, peers, $"{member.Self} cannot reach {string.Join(", ", peers)}.");
+        return peers.IsEmpty ? null : new(member.Self, StopBlockerKind.Disconnected, peers,
+            $"{member.Self} cannot reach {string.Join(", ", peers)}.");
     }
 
     // Older releases and the plain profile do not report catching up, but a restart resets their exchange history.
