@@ -22,7 +22,7 @@ internal sealed class FindingWriter(ImpactTable table, CellNames names, FaultNou
         if (finding.Worse.IsEmpty)
         {
             var isUniform = all.Length > 1 && !finding.Varies && finding.Values.All(value => value.Size is not null);
-            var state = finding.Varies ? StateWorst(finding) : State(finding, all);
+            var state = finding.Varies ? StateWorst(finding) : StateSimilar(finding, all);
             var scope = isUniform && finding.Harm is Harm.LostWrites or Harm.FailedWrites ? "in every row, " : "";
             return new(isEssential, scope + state + time + cause, state + time + cause, state + time, state + shortTime);
         }
@@ -42,6 +42,20 @@ internal sealed class FindingWriter(ImpactTable table, CellNames names, FaultNou
         return new(
             isEssential, named + time + cause + contrast, named + time + cause + shortContrast,
             named + time + cause + required, named + time + required, named + shortTime + required, unnamed + shortTime);
+    }
+
+    // Rows can end at the same latency although some of them were as slow before the fault.
+    private string StateSimilar(HarmFinding finding, int[] rows)
+    {
+        var isRise = finding.Harm.IsLatency() && finding.WorstValue.IsCausedByFault;
+        var lowest = GetSizes(finding, rows).Min();
+        if (!isRise || !rows.Any(row => finding.Values[row].Before >= lowest))
+        {
+            return State(finding, rows);
+        }
+
+        var name = finding.Harm.GetHeading().ToLowerInvariant();
+        return $"in every row, {name} is {FormatValues(finding, rows)}";
     }
 
     private string StateWorst(HarmFinding finding) => finding.Harm.IsLatency() && finding.Highest != finding.Worst
