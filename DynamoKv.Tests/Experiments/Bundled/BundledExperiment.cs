@@ -23,6 +23,7 @@ internal sealed class BundledExperiment(string folder, string name, params strin
         new("questions", "rolling-restart"),
         new("questions", "the-network-splits"),
         new("questions", "one-node-is-slow", "get_mean_ms"),
+        new("questions", "ask-every-replica"),
         new("questions", "a-node-returns"),
         new("questions", "clients-retry"),
         new("questions", "a-data-center-is-lost") { Seeds = 5 },

@@ -25,6 +25,7 @@ public sealed class BundledExperimentTests
         ["rolling-restart"] = @"^With W = 3, \d\d% of writes fail during the rolling restart",
         ["the-network-splits"] = @"^With strict quorums, \S+ of requests fail.*sloppy quorums, \S+ of reads are stale",
         ["one-node-is-slow"] = "p99 rises .* during the slowdown.* with R = 3",
+        ["ask-every-replica"] = @"^With only R asked, \S+ of reads fail",
         ["a-node-returns"] = "hint window of 1,000, write p99 rises .* after the outage",
         ["clients-retry"] = @"^With no retry budget, \S+ of requests fail after the slowdown",
         ["a-data-center-is-lost"] = @"^With no racks, \S+ of \w+ fail",
@@ -94,6 +95,24 @@ public sealed class BundledExperimentTests
         AssertHigher(slow.Measure(2, "get_p999_ms", During), slow.Measure(0, "get_p999_ms", During));
         AssertHigher(slow.Measure(2, "get_p50_ms", During), slow.Measure(1, "get_p50_ms", During), 1);
     }
+
+    [Fact]
+    public void Hedging_saves_capacity_without_the_stall()
+    {
+        var reads = Find("ask-every-replica");
+
+        AssertHigher(reads.Measure(0, "get_mean_ms", Before), reads.Measure(1, "get_mean_ms", Before));
+        AssertHigher(reads.Measure(1, Success, During), reads.Measure(2, Success, During));
+        Assert.All([0, 1], cell => Assert.Equal(1, reads.Measure(cell, Success, During).Min()));
+    }
+
+    [Fact]
+    public void No_conclusion_says_that_a_latency_rises_to_a_lower_value() => ProblemAssert.None(
+        from experiment in BundledExperiment.All
+        from rise in Regex.Matches(experiment.Results.Conclude().Text, @"rises from \S*?([\d.]+) ms to \S*?([\d.]+) ms")
+        let values = rise.Groups.Values.Skip(1).Select(one => double.Parse(one.Value, CultureInfo.InvariantCulture))
+        where values.First() >= values.Last()
+        select $"{experiment.Scenario.Name}: {rise.Value}");
 
     [Theory]
     [InlineData("a-node-returns")]

@@ -24,6 +24,7 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
         ["cluster.anti_entropy"] = Switch("anti-entropy {0}"),
         ["cluster.versions.mode"] = Choice(
             "{0}", ("last_write_wins", "timestamps"), ("dotted", "dotted vectors"), ("vector_clock", "vector clocks")),
+        ["cluster.hedge_after"] = new("{0}", FormatHedge),
         ["cluster.timeout"] = Amount("a timeout of {0}"),
         ["cluster.transfers.keys_per_second"] =
             new("{0}", value => value.Length == 0 ? "unlimited" : $"{ValueWords.FormatCount(value)} keys/s"),
@@ -85,6 +86,13 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
         ("{0} retries", "1") => "1 retry",
         ("{0} keys" or "{0} tokens" or "{0} nodes", "1") => $"1{template[3..^1]}",
         _ => template.Replace("{0}", text, StringComparison.Ordinal),
+    };
+
+    private static string FormatHedge(string value) => value.ToLowerInvariant() switch
+    {
+        "0" or "0ms" or "0s" => "all N asked",
+        "never" => "only R asked",
+        _ => $"hedging at {ValueWords.SpaceUnit(value)}",
     };
 
     private static string FormatUnknown(string value) => value.StartsWith("{ dist:", StringComparison.Ordinal)

@@ -99,6 +99,11 @@ internal static class ExperimentSettings
         (SetupText.Versions, ExperimentSetting.CreateChoice(
             "cluster.versions.mode", SetupText.Versioning, "dotted", "last_write_wins", "dotted", "vector_clock")),
         (SetupText.Timeout, new("cluster.timeout", SetupText.QuorumTimeout, "1s", "100ms", "300ms", "1s", "3s")),
+        (SetupText.Hedging, new("cluster.hedge_after", SetupText.ReplicasAsked, "0ms", "0ms", "10ms", "50ms", "never")
+        {
+            Compared = ["0ms", "50ms", "never"],
+            Note = SetupText.HedgingNote,
+        }),
         (SetupText.Retries, new("workload.retry.max", SetupText.ClientRetries, "0", "0", "1", "3", "10")),
         (SetupText.RetryBudget, new("workload.retry.budget", SetupText.RetryBudget, "1", "0.1", "0.5", "1")),
         (SetupText.Transfers, new("cluster.transfers.keys_per_second", SetupText.TransferRate, "", "15", "30", "100", "1000")),
