@@ -29,7 +29,7 @@ public sealed class DynamoNode : INodeRoles
     private readonly MembershipRole _membership;
     private readonly TransferRole _transfers;
     private readonly TombstoneReapingRole _tombstoneReaping;
-    private readonly OutgoingMessageGate _gate;
+    private readonly StartupMessageBuffer _startupBuffer;
     private readonly RollbackAudit _rollbackAudit;
     private readonly ReplicaRebuild _rebuild;
 
@@ -62,7 +62,8 @@ public sealed class DynamoNode : INodeRoles
         _antiEntropy = new AntiEntropyRole(_scope, _localReplica, trees, rebuild);
         _transfers = new TransferRole(_scope, _localReplica, rebuild);
         _tombstoneReaping = new TombstoneReapingRole(_scope, _localReplica, History.Horizon);
-        _gate = new OutgoingMessageGate(_scope);
+        PeerGossip = new PeerGossipTracker(_scope);
+        _startupBuffer = new StartupMessageBuffer(_scope, PeerGossip);
         _rollbackAudit = new RollbackAudit(_scope, _localReplica, hints, History.Horizon, _coordinator);
     }
 
@@ -100,7 +101,8 @@ public sealed class DynamoNode : INodeRoles
                 throw new InvalidOperationException($"Node {_scope.Self} cannot handle the input type {input.What.GetType().Name}.");
         }
 
-        _gate.Filter(firstMessage);
+        WithheldRowFilter.Apply(_scope.Recovery, outbox, firstMessage);
+        _startupBuffer.HoldOutgoing(firstMessage);
     }
 
     public NodeSnapshot Snapshot() => new(
@@ -134,6 +136,8 @@ public sealed class DynamoNode : INodeRoles
     internal NodeScope Scope => _scope;
 
     internal DiskRegistryTracker History => _membership.History;
+
+    internal PeerGossipTracker PeerGossip { get; }
 
     internal SetAsideRows SetAsideRows => _rollbackAudit.SetAside;
 
@@ -171,7 +175,7 @@ public sealed class DynamoNode : INodeRoles
     void INodeRoles.OnRolledBack()
     {
         _scope.Counters.Rollbacks += _scope.Recovery.IsAuditing ? 0 : 1;
-        _gate.DropWaiting();
+        _startupBuffer.DropWaiting();
         _rollbackAudit.OnRolledBack();
         _antiEntropy.RestartRebuild();
     }
@@ -201,7 +205,7 @@ public sealed class DynamoNode : INodeRoles
         _localReplica.DotGenerator.StartIncarnation();
         outbox.Trace(new TraceEvent.Started(_localReplica.DotGenerator.Incarnation, _localReplica.Statistics.Keys));
         _membership.OnStarted(previousIncarnation); // The other components need the key placement.
-        _gate.IsEnabled = History.Current is not null && previousIncarnation > 0;
+        _startupBuffer.IsEnabled = History.Current is not null && previousIncarnation > 0;
         _rollbackAudit.OnStarted();
         _handoff.OnStarted();
         _transfers.OnStarted();
@@ -219,7 +223,7 @@ public sealed class DynamoNode : INodeRoles
             case Message.ReplicaPutRefused refused: _coordinator.Writes.Handle(refused, sender); break;
             case Message.BulkPut bulk: _replicaRole.Handle(bulk, sender); break;
             case Message.BulkPutAnswered answered: _coordinator.BulkWrites.Handle(answered, sender); break;
-            case Message.ReplicaGet get when _gate.TryHoldRead(get, sender): break;
+            case Message.ReplicaGet get when _startupBuffer.TryHoldRead(get, sender): break;
             case Message.ReplicaGet get: _replicaRole.Handle(get, sender); break;
             case Message.ReplicaGetAnswered answered: _coordinator.Reads.Handle(answered, sender); break;
             case Message.ReplicaGetMatched matched: _coordinator.Reads.Handle(matched, sender); break;
@@ -232,7 +236,10 @@ public sealed class DynamoNode : INodeRoles
             case Message.Pong: break; // The sender was already marked reachable, so a pong needs no further handling.
             case Message.OfHandoff handoff: _handoff.Handle(handoff, sender); break;
             case Message.OfAntiEntropy antiEntropy: _antiEntropy.Handle(antiEntropy, sender); break;
-            case Message.OfMembership gossip when _membership.TryHandle(gossip, sender): _gate.Open(sender, _replicaRole); break;
+            case Message.OfMembership gossip when _membership.TryHandle(gossip, sender):
+                PeerGossip.Record(gossip, sender);
+                _startupBuffer.Release(sender, _replicaRole);
+                break;
             case Message.OfMembership: break;
             case Message.OfTransfer transfer: _transfers.Handle(transfer, sender); break;
             case Message.OfReaping reaping: _tombstoneReaping.Handle(reaping, sender); break;
@@ -256,7 +263,7 @@ public sealed class DynamoNode : INodeRoles
             case NodeTimer.AuditDue due: _rollbackAudit.Handle(due); break;
             case NodeTimer.OfMembership membership:
                 _membership.Handle(membership);
-                _gate.Retry();
+                _startupBuffer.Retry();
                 break;
             case NodeTimer.OfTransfer transfer: _transfers.Handle(transfer); break;
             case NodeTimer.OfReaping reaping: _tombstoneReaping.Handle(reaping); break;

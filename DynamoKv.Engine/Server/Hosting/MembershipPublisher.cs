@@ -31,7 +31,7 @@ internal sealed class MembershipPublisher(NodeId id, NodeOptions options)
             Guard?.Update(history);
         }
 
-        _bindsContexts = incarnation.Node.History.AllAcceptBoundContexts;
+        _bindsContexts = incarnation.Node.PeerGossip.AllAcceptBoundContexts;
         _ring = incarnation.Node.Scope.Placement?.Current ?? _ring;
         var (digest, quorum) = (incarnation.Node.MembershipDigest, incarnation.Node.Scope.Quorum);
         if (incarnation.PublishedDigest == digest && ReferenceEquals(incarnation.PublishedQuorum, quorum))

@@ -12,7 +12,7 @@ public sealed class MixedReleaseContextTests : IAsyncDisposable
     public async Task The_latest_gossip_of_each_member_decides_whether_contexts_are_bound()
     {
         await _nodes.StartClusterAsync("a", [0, 1]);
-        await _nodes.WaitAsync(0, node => node.History.AllAcceptBoundContexts);
+        await _nodes.WaitAsync(0, node => node.PeerGossip.AllAcceptBoundContexts);
 
         var (downgraded, upgraded) = await _nodes.InspectAsync(
             0, node => (Receive(node, horizon: null), Receive(node, ReapHorizon.Unknown)));
@@ -22,7 +22,8 @@ public sealed class MixedReleaseContextTests : IAsyncDisposable
         static bool Receive(DynamoNode node, ReapHorizon? horizon)
         {
             var gossip = new Message.Gossip(MembershipView.Empty) { History = node.History.Current, Horizon = horizon };
-            return node.History.TryMerge(gossip, new NodeId("node-2")) && node.History.AllAcceptBoundContexts;
+            node.PeerGossip.Record(gossip, new NodeId("node-2"));
+            return node.PeerGossip.AllAcceptBoundContexts;
         }
     }
 }

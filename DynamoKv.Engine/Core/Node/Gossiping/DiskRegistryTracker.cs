@@ -17,9 +17,6 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
 
     // The membership digest in each peer's latest gossip. Never enumerated.
     private readonly Dictionary<NodeId, ulong> _reportedDigests = [];
-
-    // The peers whose latest gossip had a reap horizon, which older releases do not send. Never enumerated.
-    private readonly HashSet<NodeId> _upgradedPeers = [];
     private long? _reportedChangeCount;
     private bool _isConfirmed; // True once every member has had the chance to reveal a rollback.
     private bool _isNewDisk;
@@ -34,12 +31,9 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
     /// <summary>True unless this node or a peer knows that the node may have had another disk.</summary>
     public bool MayBeFirstDisk => Current?.Find(scope.Self).FirstDisk is not (null or DiskRecord.MaybeReplaced);
 
-    /// <summary>True if every current and joining member is known to accept contexts that are bound to a key.</summary>
-    public bool AllAcceptBoundContexts =>
-        scope.Placement is { } placement && IsUpgraded(placement.Current) && IsUpgraded(placement.Next);
-
     private long ChangeCount => local.ChangeCount + Horizon.VoteCount;
 
+    /// <summary>Returns true if a peer's history has been merged and stored since this node started.</summary>
     public bool HasHeardFrom(NodeId peer) => _reportedDigests.ContainsKey(peer);
 
     public bool HasRecordOf(NodeId peer) => Current?.Disks.Any(disk => disk.Node == peer) == true;
@@ -80,7 +74,6 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
             return false;
         }
 
-        _ = gossip.Horizon is null ? _upgradedPeers.Remove(sender) : _upgradedPeers.Add(sender);
         Horizon.Merge(gossip.Horizon);
         var isBehind = peer.Find(scope.Self).Revision > Current.Find(scope.Self).Revision;
         var isConfirmed = _isConfirmed || scope.Placement?.Current.Members.All(
@@ -123,20 +116,6 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
         {
             members[1..].ForEach(peer => scope.Outbox.Send(peer, new Message.Gossip(view) { History = Current, Horizon = Horizon.Current }));
         }
-    }
-
-    // The host asks after every commit, so this loop must not allocate.
-    private bool IsUpgraded(HashRing? ring)
-    {
-        foreach (var member in ring?.Members ?? [])
-        {
-            if (member.Id != scope.Self && !_upgradedPeers.Contains(member.Id))
-            {
-                return false;
-            }
-        }
-
-        return true;
     }
 
     // Only an empty disk can be a first disk. Any other disk shows that the cluster and its members existed before.

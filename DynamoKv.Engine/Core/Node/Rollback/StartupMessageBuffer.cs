@@ -1,22 +1,22 @@
+using DynamoKv.Engine.Node.Gossiping;
+
 namespace DynamoKv.Engine.Node.Rollback;
 
-/// <summary>Keeps the contents of a disk that may be an old copy from reaching other nodes (docs/adr/0068).</summary>
-/// <remarks>
-/// After a restart, messages to a peer wait until that peer has gossiped, because its history would reveal a rollback.
-/// After a rollback, only messages that reveal no stored data leave the node, until <see cref="RollbackAudit"/> ends.
-/// </remarks>
-internal sealed class OutgoingMessageGate(NodeScope scope)
+/// <summary>
+/// After a restart, holds the messages to a peer and the reads from it until that peer has gossiped, because its
+/// history would reveal a rollback (docs/adr/0068).
+/// </summary>
+internal sealed class StartupMessageBuffer(NodeScope scope, PeerGossipTracker peers)
 {
-    private readonly HashSet<NodeId> _openPeers = [scope.Self];
     private readonly SortedDictionary<NodeId, Queue<HeldMessage>> _waiting = [];
 
     /// <summary>True if the node detects rollbacks and has run on this disk before.</summary>
     public bool IsEnabled { get; set; }
 
-    /// <summary>Holds back or drops the messages from an index of the outbox onward.</summary>
-    public void Filter(int start)
+    /// <summary>Holds back the messages from an index of the outbox onward.</summary>
+    public void HoldOutgoing(int start)
     {
-        if (!IsEnabled && !scope.Recovery.IsAuditing)
+        if (!IsEnabled)
         {
             return;
         }
@@ -25,11 +25,7 @@ internal sealed class OutgoingMessageGate(NodeScope scope)
         for (var index = start; index < scope.Outbox.MessageSpan.Length; index++)
         {
             var (peer, message) = scope.Outbox.MessageSpan[index];
-            if (scope.Recovery.IsAuditing && MayRevealRows(message))
-            {
-                scope.Outbox.RemoveMessageAt(index--);
-            }
-            else if (IsEnabled && !_openPeers.Contains(peer) && !IsProbe(message))
+            if (!peers.HasGossiped(peer) && !IsProbe(message))
             {
                 scope.Outbox.RemoveMessageAt(index--);
                 Hold(peer, message, isIncoming: false);
@@ -40,7 +36,7 @@ internal sealed class OutgoingMessageGate(NodeScope scope)
     /// <summary>Holds a read from a peer that has not gossiped, so that the response is current when sent.</summary>
     public bool TryHoldRead(Message.ReplicaGet get, NodeId peer)
     {
-        var isClosed = IsEnabled && !_openPeers.Contains(peer);
+        var isClosed = IsEnabled && !peers.HasGossiped(peer);
         if (isClosed)
         {
             Hold(peer, get, isIncoming: true);
@@ -50,9 +46,9 @@ internal sealed class OutgoingMessageGate(NodeScope scope)
     }
 
     /// <summary>Releases the messages to and from a peer whose history has been merged.</summary>
-    public void Open(NodeId peer, ReplicaRole replica)
+    public void Release(NodeId peer, ReplicaRole replica)
     {
-        if (IsEnabled && _openPeers.Add(peer) && _waiting.Remove(peer, out var queue))
+        if (_waiting.Remove(peer, out var queue))
         {
             DropExpired(queue);
             foreach (var (_, message, isIncoming) in queue)
@@ -86,11 +82,6 @@ internal sealed class OutgoingMessageGate(NodeScope scope)
     }
 
     private static bool IsProbe(Message message) => message is Message.OfMembership or Message.Ping or Message.Pong;
-
-    private static bool MayRevealRows(Message message) => !IsProbe(message) && message is not (
-        Message.ForwardedRequest or Message.ForwardedResponse or Message.ReplicaGet or Message.ReplicaGetRefused
-        or Message.ReplicaPutAcknowledged or Message.ReplicaPutRefused or Message.BulkPutAnswered
-        or Message.ReadRepairAcknowledged or Message.HintAcknowledged or Message.ExchangeRefused);
 
     private void Hold(NodeId peer, Message message, bool isIncoming)
     {
