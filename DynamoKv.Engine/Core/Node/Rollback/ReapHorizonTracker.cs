@@ -5,7 +5,7 @@ internal sealed class ReapHorizonTracker(NodeScope scope, LocalReplica local)
 {
     private const string StorageKey = "reaping/horizon", IncarnationKey = "reaping/horizon-incarnation";
 
-    private byte[]? _encoded; // The current horizon, which most gossip leaves unchanged.
+    private (ReapHorizon Horizon, long Incarnation)? _saved; // Most gossip leaves both unchanged.
 
     /// <summary>Null if the node does not detect rollbacks.</summary>
     public ReapHorizon? Current { get; private set; }
@@ -47,19 +47,15 @@ internal sealed class ReapHorizonTracker(NodeScope scope, LocalReplica local)
 
     private bool TrySave(ReapHorizon horizon)
     {
-        if (_encoded is null || horizon != Current)
-        {
-            _encoded = horizon.Encode();
-        }
-
-        var incarnation = Encode(local.DotGenerator.Incarnation);
         Current = horizon;
+        var state = (horizon, local.DotGenerator.Incarnation);
         try
         {
-            if (!IsStored(StorageKey, _encoded) || !IsStored(IncarnationKey, incarnation))
+            if (_saved != state)
             {
-                local.Store.WriteNote(StorageKey, _encoded);
-                local.Store.WriteNote(IncarnationKey, incarnation);
+                local.Store.WriteNote(StorageKey, horizon.Encode());
+                local.Store.WriteNote(IncarnationKey, Encode(state.Incarnation));
+                _saved = state;
             }
 
             return true;
