@@ -75,12 +75,22 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
             return;
         }
 
-        AbandonIncompleteVote();
-        if (_pausedRounds.Count > 0)
+        if (scope.Recovery.IsAuditing)
         {
+            scope.Outbox.Answer(new CommandAnswer.Refused(
+                command.Number,
+                $"Node {scope.Self} cannot reap while it checks its data after a disk rollback. "
+                    + "Run 'admin status' for details."));
+            return;
+        }
+
+        AbandonOverdueVote();
+        if (_round is not null || _pausedRounds.Count > 0)
+        {
+            var keyCount = _pausedRounds.Sum(round => round.Keys.Length) + (_round?.Keys.Length ?? 0);
             scope.Outbox.Answer(new CommandAnswer.Done(
                 command.Number,
-                $"Node {scope.Self} is already checking with the other members whether it can reap {CountedNoun.Format(_pausedRounds.Sum(round => round.Keys.Length), "deleted key")}. "
+                $"Node {scope.Self} is already checking with the other members whether it can reap {CountedNoun.Format(keyCount, "deleted key")}. "
                     + "A second check will follow shortly."));
             return;
         }
@@ -95,12 +105,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
 
     private void HandleReapingDue(NodeTimer timer)
     {
-        // With a backlog, a vote can be open at any moment.
-        if (!scope.ScanThrottle.IsThrottled || scope.Now - _voteStartedAt >= scope.Options.RequestTimeout)
-        {
-            AbandonIncompleteVote();
-        }
-
+        AbandonOverdueVote();
         if (_round is null && _pausedRounds.Count == 0 && scope.TryAdmitBackgroundWork(BackgroundWorkKind.Reaping))
         {
             Propose(isManual: false);
@@ -111,7 +116,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
 
     private int Propose(bool isManual)
     {
-        if (scope.Placement is not { } placement)
+        if (scope.Placement is not { } placement || scope.Recovery.IsAuditing)
         {
             return 0;
         }
@@ -128,6 +133,8 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
 
     private void StartVote(ImmutableArray<ReapedKey> keys, Placement placement, bool isSecondPhase)
     {
+        CoreInvariant.Assert(_round is null, "only one reaping vote may be open", _round?.Number);
+
         // Round numbers keep increasing across restarts, so an old vote cannot match this round.
         _lastRoundNumber = Math.Max(_lastRoundNumber + 1, scope.Now.Microseconds);
         _voteStartedAt = scope.Now;
@@ -189,6 +196,8 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
         else if (!agreed.IsEmpty)
         {
             _pausedRounds.Enqueue(round);
+            CoreInvariant.Assert(
+                _pausedRounds.Count <= MaxPausedRounds, "the paused rounds must be bounded", _pausedRounds.Count);
             scope.Outbox.Schedule(scope.Options.Reaping!.Settle, new NodeTimer.ReapAgainDue(round.Number));
         }
     }
@@ -202,9 +211,11 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
         }
     }
 
-    private void AbandonIncompleteVote()
+    private void AbandonOverdueVote()
     {
-        if (_round is { } round)
+        // With a backlog, a vote can be open at any moment.
+        var isOverdue = !scope.ScanThrottle.IsThrottled || scope.Now - _voteStartedAt >= scope.Options.RequestTimeout;
+        if (isOverdue && _round is { } round)
         {
             _round = null;
             _pausedRounds.Clear(); // Their second votes would wait for the same members. A later scan finds their keys.
