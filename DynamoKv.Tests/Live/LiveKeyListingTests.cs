@@ -20,7 +20,11 @@ public sealed class LiveKeyListingTests : IAsyncDisposable
         await AssertListingAsync("", """["cart"]""", """{"answered":2,"needed":2,"missing":["node-3"]}""");
         Assert.NotEqual(200, (await _nodes.SendAsync(0, "GET", "export")).Status);
 
-        await _nodes.InspectAsync(1, node => node.Scope.Recovery.BeginAudit());
+        await _nodes.InspectAsync(1, node =>
+        {
+            node.Scope.Recovery.BeginAudit();
+            return true;
+        });
         await AssertListingAsync("", """["cart"]""", """{"answered":1,"needed":3,"missing":["node-2","node-3"]}""");
     }
 

@@ -57,6 +57,12 @@ internal static class MessageSamples
         new Message.ReplicaGetAnswered(Operation, SampleSiblings),
         new Message.ReplicaGetMatched(Operation, ulong.MaxValue),
         .. Enum.GetValues<RefusalReason>().Select(reason => new Message.ReplicaGetRefused(Operation, reason)),
+        new Message.ReplicaGetRefused(Operation, RefusalReason.Rebuilding) { Evidence = new(null, null) },
+        new Message.ReplicaGetRefused(Operation, RefusalReason.Rebuilding)
+        {
+            IsWithheld = true,
+            Evidence = new(SiblingSet.Empty, new([new Dot(new VersionActor(C, 1), 2)])),
+        },
         new Message.ReadRepair(Operation, Key2, SampleSiblings),
         new Message.ReadRepair(Operation, Key2, SampleSiblings, C),
         new Message.ReadRepairAcknowledged(Operation),
@@ -105,6 +111,7 @@ internal static class MessageSamples
         new ClientResponse.Changed(Operation, B, Replicas, SampleContext),
         new ClientResponse.TooManySiblings(Operation, B, Replicas, 101, 100, SampleContext),
         .. Enum.GetValues<OperationKind>().Select(kind => new ClientResponse.QuorumMissed(Operation, B, Replicas, kind, MayBeSeen: true)),
+        new ClientResponse.QuorumMissed(Operation, B, Replicas, OperationKind.Get, false) { IsKeyWithheld = true },
         new ClientResponse.TimedOut(Operation, B, Replicas, OperationKind.Put, TimeSpan.FromSeconds(2)),
         new ClientResponse.Refused(Operation, B, Replicas, "R is more than N: ask for fewer replies. ä"),
         new ClientResponse.Overloaded(Operation, B, Replicas, 1_000),

@@ -1,4 +1,5 @@
 // Restores snapshots of simulated disks, and checks what the cluster holds afterward.
+using DynamoKv.Engine.DataApi;
 
 namespace DynamoKv.Tests.Simulation;
 
@@ -108,6 +109,191 @@ public sealed class SnapshotRestoreTests
         Assert.All(run.Nodes, node => Assert.Empty(run.SetAsideRows(node)));
     }
 
+    [Fact]
+    public void Four_of_five_restored_members_serve_every_key()
+    {
+        using var run = Start(ProtocolProfile.Production, size: 5);
+        var keys = Enumerable.Range(0, 12).Select(number => Key.Of($"key{number}")).ToList();
+        keys.ForEach(key => Put(run, A, key));
+        keys.ForEach(key => RaiseHorizon(run, key));
+        var restored = run.Nodes.Take(4).ToList();
+        restored.ForEach(node => TakeSnapshot(run, node));
+
+        RestoreCluster(run, restored);
+
+        Assert.All(restored, node => Assert.Null(run.Inspect(node)!.Audit));
+        Assert.All(keys, key => AssertServed(run, A, key));
+    }
+
+    [Fact]
+    public void Value_stays_deleted_if_the_other_replicas_have_later_snapshots()
+    {
+        using var run = Start(ProtocolProfile.Production, size: 5);
+        var order = run.Ring.PreferenceListOf(Cart, 5).ToList();
+        Put(run, A, Cart);
+        TakeSnapshot(run, order[0]);
+        Delete(run, Cart, seconds: 5);
+        order[1..].ForEach(node => TakeSnapshot(run, node));
+
+        RestoreCluster(run, order);
+
+        Assert.Empty(GetHolders(run, Cart));
+        Assert.Equal(Cart, Assert.Single(run.SetAsideRows(order[0])).Key);
+    }
+
+    [Fact]
+    public void Value_is_kept_if_the_other_replicas_have_earlier_snapshots()
+    {
+        using var run = Start(ProtocolProfile.Production, size: 5);
+
+        RestoreCluster(run, TakeSnapshotsWithOneCopy(run));
+
+        Assert.Equal(3, GetHolders(run, Cart).Length);
+    }
+
+    [Fact]
+    public void Undecided_key_is_refused_and_not_reported_absent()
+    {
+        using var run = Start(ProtocolProfile.Production, size: 5);
+        var restored = TakeSnapshotsWithOneCopy(run)[1..];
+
+        RestoreCluster(run, restored);
+
+        restored.ForEach(via => Get(run, via, Cart)); // A timeout makes each node use a fallback node.
+        Assert.All(restored, via => AssertWithheld(Get(run, via, Cart)));
+        Assert.Equal([restored[1]], GetHolders(run, Cart));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Undecided_key_waits_for_its_replicas_while_other_keys_are_served(bool restartsWhileWaiting)
+    {
+        using var run = Start(ProtocolProfile.Production, size: 5);
+        var replicas = run.Ring.PreferenceListOf(Cart, 3).ToList();
+        var (restored, absent, neighbor) = (replicas[0], replicas[1..], FindNeighbor(run, Cart));
+        Put(run, restored, Cart);
+        Put(run, absent[0], neighbor); // No write of this coordinator is reaped.
+        TakeSnapshot(run, restored);
+        Send(run, new ClientRequest.Delete(run.NextOperation(restored), Cart, RequestOptions.None, null), 5);
+        absent.ForEach(node => run.Apply(new CrashAction(node, CrashLoss.Memory)));
+        run.Apply(new HealAction(restored.Value));
+        Wait(run, 3);
+        if (restartsWhileWaiting)
+        {
+            Restart(run, restored);
+            Wait(run, 3);
+        }
+
+        Assert.Equal(absent.Order(), run.Inspect(restored)!.Audit!.WaitingFor);
+        Assert.Equal(1, run.Inspect(restored)!.Audit!.UndecidedKeys);
+        Get(run, restored, neighbor); // A timeout makes the node use fallback nodes.
+        AssertServed(run, restored, neighbor);
+        Put(run, restored, neighbor);
+        AssertWithheld(Get(run, restored, Cart));
+
+        absent.ForEach(node => run.Apply(new RestartAction(node)));
+        Wait(run, 3);
+        Assert.Null(run.Inspect(restored)!.Audit);
+        Assert.Empty(GetHolders(run, Cart));
+    }
+
+    [Fact]
+    public void Conditional_writes_share_a_coordinator_while_the_first_replica_withholds_the_key()
+    {
+        using var run = Start(ProtocolProfile.Production);
+        var replicas = run.Ring.PreferenceListOf(Cart, 3);
+        Put(run, A, Cart);
+        RaiseHorizon(run, Cart);
+        var context = Get(run, A, Cart).GetContext();
+        TakeSnapshot(run, replicas[0]);
+        run.Apply(new HealAction(replicas[0].Value));
+        while (!run.IsAuditing(replicas[0]))
+        {
+            run.Step();
+        }
+
+        var (options, content) = (new RequestOptions { OnlyIfUnchanged = true }, WriteContent.Text("eggs"));
+        foreach (var via in replicas[1..])
+        {
+            var put = new ClientRequest.Put(run.NextOperation(via), Cart, options, content, context, false);
+            run.Apply(new RequestAction(via, put));
+        }
+
+        Wait(run, 1);
+        var responses = run.TakeResponses().ToList();
+        Assert.Equal([replicas[1], replicas[1]], responses.Select(response => response.Coordinator));
+        Assert.Single(responses.OfType<ClientResponse.Written>());
+        Assert.Single(responses.OfType<ClientResponse.Changed>());
+    }
+
+    [Fact]
+    public void Reaping_on_demand_does_not_abandon_an_open_vote()
+    {
+        using var run = Start(ProtocolProfile.Production);
+        Put(run, A, Cart);
+        Delete(run, Cart);
+        while (!run.Log.Any(entry => entry.What is WorldEvent.MessageSent { Message: Message.ReapProposed }))
+        {
+            Wait(run, 0.001);
+        }
+
+        run.Apply(new CommandAction(run.Ring.PreferenceListOf(Cart, 1)[0], new NodeCommand.ReapNow(1)));
+        Wait(run, 0.5);
+
+        Assert.Empty(GetHolders(run, Cart));
+        Assert.Equal(2, run.Log.Count(entry => entry.What is TraceEvent.ReapingProposed));
+    }
+
+    // Returns the nodes in the cart's preference order. Of its replicas, only the third has it in its snapshot.
+    private static List<NodeId> TakeSnapshotsWithOneCopy(SimulationRun run)
+    {
+        var order = run.Ring.PreferenceListOf(Cart, 5).ToList();
+        order[..2].ForEach(node => TakeSnapshot(run, node));
+        Put(run, A, Cart);
+        RaiseHorizon(run, Cart);
+        order[2..].ForEach(node => TakeSnapshot(run, node));
+        return order;
+    }
+
+    // The restart gives the disk a later revision, which the peers remember.
+    private static void TakeSnapshot(SimulationRun run, NodeId node)
+    {
+        run.Apply(new RollbackAction(node.Value, node));
+        Restart(run, node);
+    }
+
+    // Every disk with a snapshot is restored, but only the given nodes start.
+    private static void RestoreCluster(SimulationRun run, List<NodeId> started)
+    {
+        run.Nodes.ToList().ForEach(node => run.Apply(new CrashAction(node, CrashLoss.Unsynced)));
+        run.Nodes.Select(node => new HealAction(node.Value)).Where(heal => run.Validate(heal) is null).ToList()
+            .ForEach(heal => run.Apply(heal));
+        started.ForEach(node => run.Apply(new RestartAction(node)));
+        Wait(run, 5);
+    }
+
+    // Reaps a later write of the key's coordinator, so that an audit must ask about the key.
+    private static void RaiseHorizon(SimulationRun run, Key key)
+    {
+        Put(run, A, FindNeighbor(run, key));
+        Delete(run, FindNeighbor(run, key), seconds: 2.5);
+    }
+
+    private static Key FindNeighbor(SimulationRun run, Key key) => Enumerable.Range(0, 10_000)
+        .Select(number => Key.Of($"neighbor{number}"))
+        .First(other => run.Ring.PreferenceListOf(other, 3).SequenceEqual(run.Ring.PreferenceListOf(key, 3)));
+
+    private static ClientResponse Get(SimulationRun run, NodeId via, Key key) =>
+        Send(run, new ClientRequest.Get(run.NextOperation(via), key, RequestOptions.None), 0.5);
+
+    private static void AssertServed(SimulationRun run, NodeId via, Key key) =>
+        Assert.True(Assert.IsType<ClientResponse.Read>(Get(run, via, key)).Versions.HasLiveValue);
+
+    private static void AssertWithheld(ClientResponse response) => Assert.Contains(
+        "disk rollback", FailedResponses.Describe(Assert.IsType<ClientResponse.QuorumMissed>(response)).Error,
+        StringComparison.Ordinal);
+
     private static bool ReturnsAfterDelayedDecision(int decisionDelay)
     {
         using var run = Start(ProtocolProfile.Production);
@@ -126,20 +312,20 @@ public sealed class SnapshotRestoreTests
         return GetHolders(run, Cart).Length > 0;
     }
 
-    private static SimulationRun Start(ProtocolProfile profile)
+    private static SimulationRun Start(ProtocolProfile profile, int size = 3)
     {
         var interval = TimeSpan.FromMilliseconds(300);
         var scenario = new Scenario
         {
             Name = "rollback",
             Seed = 1,
-            Members = [new(A, 4), new(B, 4), new(C, 4)],
+            Members = [.. "ABCDE"[..size].Select(name => new RingMember(new($"{name}"), 4))],
             Profile = profile,
             Network = new() { Latency = Latency.Constant(TimeSpan.FromMilliseconds(2)) },
             Node = new()
             {
                 RequestTimeout = interval,
-                Handoff = null,
+                Handoff = size > 3 ? new() : null,
                 Gossip = new() { Every = TimeSpan.FromMilliseconds(100), Seeds = [A] },
                 AntiEntropy = new() { Every = interval },
                 Reaping = new() { Grace = interval, Every = interval, Settle = interval },

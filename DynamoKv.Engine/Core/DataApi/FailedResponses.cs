@@ -17,6 +17,10 @@ internal static class FailedResponses
         ClientResponse.Overloaded overloaded => (503,
             $"Node {overloaded.Coordinator} is overloaded, with {overloaded.Limit:N0} operations in progress. "
             + "Retry in a moment."),
+        ClientResponse.QuorumMissed { IsKeyWithheld: true } missed => (503,
+            "A node withholds this key while it checks its data after a disk rollback. "
+            + $"The request failed on {string.Join(", ", missed.Replicas.Failed)}. "
+            + "Run 'admin status', start any members that the check waits for, and retry."),
         ClientResponse.QuorumMissed missed => (503,
             $"The {(missed.Kind == OperationKind.Get ? "read" : "write")} quorum was not reached. "
             + DescribeReplicaResponses(missed.Replicas)

@@ -11,6 +11,13 @@ internal sealed record ReapHorizon(ImmutableArray<Dot> Latest)
 
     public bool MayHaveReaped(Dot dot) => !Latest.Any(bound => IsBelow(bound, dot));
 
+    /// <summary>
+    /// Returns true if a write preceded this horizon. A bound that covers a whole incarnation proves nothing about that
+    /// incarnation, because it also covers future writes.
+    /// </summary>
+    public bool IsLaterThan(Dot dot) => Latest.Any(bound => bound.Actor.Node == dot.Actor.Node
+        && bound.CompareTo(dot) >= 0 && bound != new Dot(dot.Actor, long.MaxValue));
+
     /// <summary>Merges two horizons. Commutative, associative and idempotent.</summary>
     public ReapHorizon Merge(ReapHorizon other) => Equals(other) ? this : new(
         [.. Latest.Concat(other.Latest).GroupBy(dot => dot.Actor.Node).Select(group => group.Max()).Order()]);

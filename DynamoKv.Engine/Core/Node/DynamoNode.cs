@@ -211,6 +211,7 @@ public sealed class DynamoNode : INodeRoles
         _transfers.OnStarted();
         _antiEntropy.OnStarted();
         _tombstoneReaping.OnStarted();
+        _replicaRole.OnStarted(History.Horizon.Current); // The audit and the rebuild have read their markers.
     }
 
     private void Handle(Message message, NodeId sender)

@@ -8,7 +8,8 @@ internal sealed class PendingRead(CoordinatedOperation operation)
     private List<NodeId>? _staleRingRejections;
     // The nodes that have not yet responded to an earlier attempt, once per missing response.
     private List<NodeId>? _obsoleteResponders;
-    private bool _hasPrimaryResponded;
+    private int _primaryResponseCount;
+    private bool _isWithheldByPrimary;
 
     public CoordinatedOperation Operation { get; } = operation;
 
@@ -45,6 +46,9 @@ internal sealed class PendingRead(CoordinatedOperation operation)
     /// <summary>True once the client has a response or, for a read before a write, the write has started.</summary>
     public bool IsCompleted { get; set; }
 
+    /// <summary>True if a node refused because it withholds the key after a disk rollback.</summary>
+    public bool IsKeyWithheld { get; private set; }
+
     public bool IsAwaitingSlowReplicas { get; set; }
 
     /// <summary>Counts the up-to-date replicas in a synchronous read repair. Null until the repair starts.</summary>
@@ -67,6 +71,14 @@ internal sealed class PendingRead(CoordinatedOperation operation)
 
     public void RecordStaleRingRejection(NodeId replica) => (_staleRingRejections ??= []).Add(replica);
 
+    public bool IsPrimary(NodeId replica) => Operation.Replicas.IntendedOf(replica) is null;
+
+    public void RecordWithheld(NodeId replica)
+    {
+        IsKeyWithheld = true;
+        _isWithheldByPrimary |= IsPrimary(replica);
+    }
+
     public bool HasRejectedRing(NodeId replica) => _staleRingRejections?.Contains(replica) == true;
 
     /// <summary>
@@ -80,7 +92,7 @@ internal sealed class PendingRead(CoordinatedOperation operation)
             return false;
         }
 
-        _hasPrimaryResponded |= versions is not null && Operation.Replicas.IntendedOf(replica) is null;
+        _primaryResponseCount += versions is not null && IsPrimary(replica) ? 1 : 0;
         FastestReplica ??= versions is null ? null : replica;
         _responses[Operation.Replicas.Nodes.IndexOf(replica)] = versions ?? SiblingSet.Empty;
         MergedVersions = versions is null ? MergedVersions : rules.Merge(MergedVersions, versions);
@@ -94,10 +106,14 @@ internal sealed class PendingRead(CoordinatedOperation operation)
     public bool IsNotFound(Instant now) => QuorumCounter is { State: TallyState.Missed, FailedByAbsence: true } && !IsInconclusive && !MergedVersions.AsOf(now).HasLiveValue;
 
     /// <summary>
-    /// True if only fallback nodes responded and they found nothing. A fallback node sees only recent writes, so it
-    /// cannot confirm that a key is absent.
+    /// True if nothing was found, and no primary replica responded or one withholds the key. A fallback node sees only
+    /// recent writes, so it cannot confirm that a key is absent.
     /// </summary>
-    public bool IsInconclusive => !_hasPrimaryResponded && MergedVersions.IsEmpty && !Operation.Replicas.StandIns.IsEmpty;
+    public bool IsInconclusive => AbsenceDependsOnFallbacks && (_primaryResponseCount == 0 || _isWithheldByPrimary);
+
+    /// <summary>True if nothing was found, and the quorum needs the response of a fallback node.</summary>
+    public bool AbsenceDependsOnFallbacks =>
+        MergedVersions.IsEmpty && !Operation.Replicas.StandIns.IsEmpty && _primaryResponseCount < QuorumCounter.Needed;
 
     private bool CountResponse(NodeId replica, SiblingSet? versions) => versions switch
     {

@@ -50,7 +50,8 @@ internal sealed class ReadCoordinator(
         FanOut.Start(read, message);
         if (isReplica)
         {
-            ProcessResponse(operation.Id, scope.Self, localRow is null ? null : hints.MergeWithHints(localRow, operation.Key));
+            var versions = localRow is null ? null : hints.MergeWithHints(localRow, operation.Key);
+            ProcessResponse(operation.Id, scope.Self, versions, scope.Recovery.IsWithheld(operation.Key));
             CoreInvariant.Assert(
                 !isRebuilding || read.QuorumCounter.SucceededCount == 0,
                 "a rebuilding replica must not count toward a strict read", read.QuorumCounter.SucceededCount);
@@ -73,7 +74,7 @@ internal sealed class ReadCoordinator(
     {
         if (message.Reason != RefusalReason.StaleRing)
         {
-            ProcessResponse(message.Operation, sender, versions: null);
+            ProcessResponse(message.Operation, sender, versions: null, message.IsWithheld);
         }
         else if (_pendingReads.TryGetValue(message.Operation, out var read) && !read.TryDiscardObsoleteResponse(sender) && !read.IsCompleted)
         {
@@ -152,7 +153,7 @@ internal sealed class ReadCoordinator(
         Start(read.CreateRetry(selector.ReselectReplicas(read.Operation)));
     }
 
-    private void ProcessResponse(OperationId id, NodeId replica, SiblingSet? versions)
+    private void ProcessResponse(OperationId id, NodeId replica, SiblingSet? versions, bool isWithheld = false)
     {
         // A lower epoch means that the read's replicas came from a founders list that the cluster has overruled.
         if (_pendingReads.TryGetValue(id, out var read) && read.Operation.RingEpoch > scope.RingEpoch)
@@ -164,6 +165,11 @@ internal sealed class ReadCoordinator(
             || read.TryDeferResponse(replica, versions) || !read.TryRecordResponse(replica, versions, local.Rules))
         {
             return; // The response is late, deferred or a duplicate.
+        }
+
+        if (isWithheld)
+        {
+            read.RecordWithheld(replica);
         }
 
         if (scope.Outbox.IsTracing)
@@ -196,9 +202,9 @@ internal sealed class ReadCoordinator(
             return;
         }
 
-        if (read.IsInconclusive && read.QuorumCounter.State == TallyState.Reached && read.Silent.Any(scope.IsReachable))
+        if (read.QuorumCounter.State == TallyState.Reached && MustConfirmAbsence(read))
         {
-            return; // A primary replica may still respond.
+            return;
         }
 
         if (read.IsNotFound(scope.WallTime))
@@ -209,7 +215,8 @@ internal sealed class ReadCoordinator(
         else if (read.QuorumCounter.State == TallyState.Missed || read.IsInconclusive)
         {
             read.IsCompleted = true;
-            responses.Complete(read.Operation, CreateQuorumMissedResponse(read.Operation, Participation.Of(read.QuorumCounter, read.Unasked)));
+            var missed = CreateQuorumMissedResponse(read.Operation, Participation.Of(read.QuorumCounter, read.Unasked));
+            responses.Complete(read.Operation, missed with { IsKeyWithheld = read.IsKeyWithheld });
             // Repair even after a failed read, or a damaged row could block all reads of the key.
             AwaitSlowReplicas(read);
         }
@@ -226,6 +233,12 @@ internal sealed class ReadCoordinator(
             AwaitSlowReplicas(read);
         }
     }
+
+    // A replica that has not responded yet may hold the key, or withhold it after a rollback.
+    private bool MustConfirmAbsence(PendingRead read) => read.IsInconclusive
+        ? read.Silent.Any(scope.IsReachable)
+        : scope.RebuildsReplicas && read.AbsenceDependsOnFallbacks
+            && read.Silent.Where(read.IsPrimary).Any(scope.IsReachable);
 
     private void CompleteIfRepaired(PendingRead read, Tally repair)
     {

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Node.AntiEntropy;
 using DynamoKv.Engine.Node.Handoff;
+using DynamoKv.Engine.Node.Rollback;
 
 namespace DynamoKv.Engine.Node;
 
@@ -10,6 +11,13 @@ namespace DynamoKv.Engine.Node;
 internal sealed class ReplicaRole(
     NodeScope scope, LocalReplica local, HintManager hints, HintedHandoffRole handoff, ReplicaRebuild rebuild)
 {
+    // Null if the disk was already known to be incomplete when the node started.
+    private (ReapHorizon? Horizon, long RingEpoch)? _diskAtStart;
+
+    /// <param name="horizon">The reap horizon on the disk, before any gossip.</param>
+    public void OnStarted(ReapHorizon? horizon) =>
+        _diskAtStart = rebuild.IsActive || scope.Recovery.IsAuditing ? null : (horizon, scope.RingEpoch);
+
     public void Handle(Message.ReplicaPut message, NodeId sender)
     {
         scope.Outbox.Send(sender, StoreOrReject(message, sender) is { } reason
@@ -33,7 +41,11 @@ internal sealed class ReplicaRole(
     {
         if (scope.Recovery.IsWithheld(get.Key) || (get.IsStrict && rebuild.MayHaveLostWrites(get.Key, get.RingEpoch)))
         {
-            return new Message.ReplicaGetRefused(get.Operation, RefusalReason.Rebuilding);
+            return new Message.ReplicaGetRefused(get.Operation, RefusalReason.Rebuilding)
+            {
+                IsWithheld = scope.Recovery.IsWithheld(get.Key),
+                Evidence = AuditPage.IsAuditOperation(get.Operation) ? CreateEvidence(get) : null,
+            };
         }
 
         if (local.HasDigest(get.Key, get.Digest) && local.Store.HintsOf(get.Key).Count == 0)
@@ -44,6 +56,18 @@ internal sealed class ReplicaRole(
         return local.Read(get.Key) is { } stored
             ? new Message.ReplicaGetAnswered(get.Operation, hints.MergeWithHints(stored, get.Key))
             : new Message.ReplicaGetRefused(get.Operation, RefusalReason.RowDamaged);
+    }
+
+    private AuditEvidence? CreateEvidence(Message.ReplicaGet get)
+    {
+        if (local.Read(get.Key) is not { } row)
+        {
+            return null;
+        }
+
+        var versions = hints.MergeWithHints(row, get.Key);
+        var horizon = _diskAtStart is { } disk && disk.RingEpoch == get.RingEpoch ? disk.Horizon : null;
+        return versions.Digest == get.Digest ? new(Versions: null, DiskHorizon: null) : new(versions, horizon);
     }
 
     // A coordinator with an outdated membership might not contact the key's current replicas.

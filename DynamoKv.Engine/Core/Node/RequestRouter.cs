@@ -49,8 +49,7 @@ internal sealed class RequestRouter(
         }
         else if (SelectCoordinator(request, primaries) is not { } coordinating)
         {
-            var missed = new Participation(primaries, [], [], primaries, 1);
-            responses.RespondToClient(new ClientResponse.QuorumMissed(request.Operation, scope.Self, missed, request.Kind, MayBeSeen: false));
+            responses.RespondToClient(CreateNoCoordinatorResponse(request, primaries));
         }
         else if (coordinating != scope.Self)
         {
@@ -70,7 +69,7 @@ internal sealed class RequestRouter(
         }
 
         var primaries = scope.GetPrimaryReplicas(message.Request.Key);
-        if (scope.Recovery.IsAuditing)
+        if (!scope.Recovery.CanCoordinate(message.Request))
         {
             Relay(message, primaries, sender);
             return;
@@ -87,7 +86,8 @@ internal sealed class RequestRouter(
         scope.Outbox.Send(sender, new Message.ForwardedResponse(message.Operation, refused));
     }
 
-    // Only later primary replicas are candidates, so that a request cannot circle among nodes that withhold their rows.
+    // Only later primary replicas are candidates, so that a request cannot circle among nodes that withhold the key.
+    // The entry node is a candidate too, because all conditional writes to a key must reach the same coordinator.
     private void Relay(Message.ForwardedRequest message, ImmutableArray<NodeId> primaries, NodeId sender)
     {
         if (!coordinator.TryClaim(message.Request))
@@ -95,15 +95,28 @@ internal sealed class RequestRouter(
             return;
         }
 
-        if (FindFirstReachable(primaries[(primaries.IndexOf(scope.Self) + 1)..].Remove(message.Operation.Entry)) is { } next)
+        if (FindFirstReachable(primaries[(primaries.IndexOf(scope.Self) + 1)..]) is { } next)
         {
             scope.Outbox.Send(next, message);
             return;
         }
 
-        var missed = new ClientResponse.QuorumMissed(
-            message.Operation, scope.Self, new Participation(primaries, [], [], primaries, 1), message.Request.Kind, MayBeSeen: false);
+        var missed = CreateNoCoordinatorResponse(message.Request, primaries);
         scope.Outbox.Send(sender, new Message.ForwardedResponse(message.Operation, missed));
+    }
+
+    private ClientResponse.QuorumMissed CreateNoCoordinatorResponse(
+        ClientRequest request, ImmutableArray<NodeId> primaries)
+    {
+        var isWithheld = !scope.Recovery.CanCoordinate(request);
+        var replicas = isWithheld
+            ? new Participation(
+                [.. primaries.Union([scope.Self])], [], [scope.Self], primaries.RemoveAll(scope.IsReachable), 1)
+            : new Participation(primaries, [], [], primaries, 1);
+        return new(request.Operation, scope.Self, replicas, request.Kind, MayBeSeen: false)
+        {
+            IsKeyWithheld = isWithheld,
+        };
     }
 
     private void Coordinate(
@@ -135,7 +148,7 @@ internal sealed class RequestRouter(
 
     private NodeId? SelectCoordinator(ClientRequest request, ImmutableArray<NodeId> primaries)
     {
-        if (scope.Recovery.IsAuditing)
+        if (!scope.Recovery.CanCoordinate(request))
         {
             return FindFirstReachable(primaries.Remove(scope.Self));
         }

@@ -1,5 +1,6 @@
 // The first phase of a write, in which the coordinator creates the new version and stores it locally.
 using DynamoKv.Engine.Node.Handoff;
+using DynamoKv.Engine.Node.Rollback;
 
 namespace DynamoKv.Engine.Node;
 
@@ -49,6 +50,10 @@ internal sealed class VersionFactory(
 
     private CreatedVersion? ReadAndCreateVersion(ClientRequest request, CoordinatedOperation operation, WriteIntent write)
     {
+        CoreInvariant.Assert(
+            scope.Recovery.Phase == RecoveryPhase.Draining || !scope.Recovery.IsWithheld(request.Key),
+            "only a write from before an audit may build on a withheld row", scope.Recovery.Phase);
+
         // Read before generating the dot, because a damaged row starts a new incarnation.
         var row = local.Read(request.Key) ?? SiblingSet.Empty;
         // If this node had to read from disk, the other replicas probably would too.

@@ -110,6 +110,9 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
     public sealed record QuorumMissed(OperationId Operation, NodeId Coordinator, Participation Replicas, OperationKind Kind, bool MayBeSeen)
         : ClientResponse(Operation, Coordinator, Replicas)
     {
+        /// <summary>True if a node refused because it withholds the key after a disk rollback.</summary>
+        internal bool IsKeyWithheld { get; init; }
+
         /// <summary>Returns true if the coordinator contacted no replicas because too few were reachable.</summary>
         public bool IsUnasked() => this is { MayBeSeen: false, Replicas: { Succeeded.IsEmpty: true, Failed.IsEmpty: true } };
     }

@@ -16,7 +16,7 @@ public abstract partial record Message
     }
 
     /// <summary>
-    /// Forwards a client request to its coordinator. Only a node that withholds its rows forwards it again.
+    /// Forwards a client request to its coordinator. Only a node that withholds the key forwards it again.
     /// </summary>
     /// <param name="EnteredAt">
     /// The time at which the request entered the cluster, used to discard expired requests.
@@ -71,7 +71,14 @@ public abstract partial record Message
     /// <summary>Reports that a replica's row matches the coordinator's digest (docs/adr/0051).</summary>
     public sealed record ReplicaGetMatched(OperationId Operation, ulong Digest) : OfOperation(Operation);
 
-    public sealed record ReplicaGetRefused(OperationId Operation, RefusalReason Reason) : OfOperation(Operation);
+    public sealed record ReplicaGetRefused(OperationId Operation, RefusalReason Reason) : OfOperation(Operation)
+    {
+        /// <summary>True if the replica withholds the key until it has audited it after a disk rollback.</summary>
+        internal bool IsWithheld { get; init; }
+
+        /// <summary>Set only in response to an audit. Older releases send none.</summary>
+        internal AuditEvidence? Evidence { get; init; }
+    }
 
     /// <summary>Sends the merged versions of a read to a stale replica (Dynamo paper, section 5).</summary>
     /// <param name="IntendedFor">

@@ -40,7 +40,7 @@ internal sealed class ReplicaRecoveryMonitor(string? folder, HostClock clock, IR
         {
             for (var rest = rows.Read(); rest.Any(); rest = rows.Read().Skip(exported))
             {
-                // A backup must be in key order, which starts again if an audit was restarted.
+                // A backup must be in key order, which starts again if an audit restarted or returned to a key.
                 var count = 1 + rest.Zip(rest.Skip(1))
                     .TakeWhile(pair => Utf8KeyOrder.Instance.Compare(pair.First.Key, pair.Second.Key) < 0).Count();
                 var path = paths.First(candidate => !Path.Exists(candidate));

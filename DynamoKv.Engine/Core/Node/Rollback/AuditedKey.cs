@@ -1,9 +1,15 @@
 namespace DynamoKv.Engine.Node.Rollback;
 
 /// <summary>Collects what a key's other replicas know about the versions on an old copy of a disk.</summary>
+/// <remarks>
+/// A witness is a complete replica that has responded, and its word is final. A replica that is auditing or rebuilding
+/// may hold a reaped version or lack a live one, so its evidence counts only if no witness is available.
+/// </remarks>
 /// <param name="doubtful">The live versions that the cluster may have reaped.</param>
-internal sealed class AuditedKey(Key key, ulong digest, List<Sibling> doubtful, List<NodeId> replicas)
+internal sealed class AuditedKey(
+    Key key, ulong digest, List<Sibling> doubtful, List<NodeId> replicas, VersionRules rules)
 {
+    private readonly List<AuditEvidence?> _refusals = []; // Null if a replica did not say what it holds.
     private bool _hasWitness;
 
     public Key Key => key;
@@ -13,29 +19,50 @@ internal sealed class AuditedKey(Key key, ulong digest, List<Sibling> doubtful, 
     /// <summary>The replicas that have not responded.</summary>
     public IReadOnlyList<NodeId> Pending => replicas;
 
-    /// <summary>The versions that a complete replica lacks, and that no responding replica knows.</summary>
-    public SiblingSet Reaped => _hasWitness ? SiblingSet.Of(doubtful) : SiblingSet.Empty;
+    /// <summary>The versions to set aside, once the key is decided.</summary>
+    public SiblingSet Reaped => SiblingSet.Of(_hasWitness ? doubtful : doubtful.Where(IsMissingFromLaterDisk));
 
-    /// <summary>Records a response. A replica that is rebuilding refuses, because it may lack any version.</summary>
-    public void Record(NodeId replica, Message response, VersionRules rules)
+    public void Record(NodeId replica, Message response)
     {
-        replicas.Remove(replica);
-        if (response is Message.ReplicaGetMatched)
+        var isFirstResponse = replicas.Remove(replica);
+        switch (response)
         {
-            doubtful.Clear();
-        }
-        else if (response is Message.ReplicaGetAnswered { Versions: var theirs })
-        {
-            // Reaping removes the whole row, so any related version shows that this one was not reaped.
-            _hasWitness = true;
-            doubtful.RemoveAll(version => rules.Merge(theirs, SiblingSet.Single(version)).Count <= theirs.Count);
+            case Message.ReplicaGetMatched:
+                doubtful.Clear();
+                break;
+            case Message.ReplicaGetAnswered answered:
+                _hasWitness = true;
+                doubtful.RemoveAll(version => HasRelatedVersion(answered.Versions, version));
+                break;
+            case Message.ReplicaGetRefused refused when isFirstResponse:
+                _refusals.Add(refused.Evidence);
+                break;
         }
     }
 
-    /// <summary>
-    /// With a witness, an unreachable replica is not awaited, because anti-entropy returns any version that it holds.
-    /// </summary>
-    public bool IsDecided(NodeScope scope) => doubtful.Count == 0 || replicas.All(replica =>
-        (_hasWitness && (!scope.IsReachable(replica) || scope.IsPresumedLost(replica)))
-        || (scope.Placement!.Next?.HasMember(replica) == false && scope.IsPresumedLost(replica)));
+    public bool IsDecided(NodeScope scope) =>
+        doubtful.Count == 0 || replicas.TrueForAll(replica => CanDecideWithout(replica, scope));
+
+    private bool CanDecideWithout(NodeId replica, NodeScope scope)
+    {
+        if (_hasWitness)
+        {
+            // Anti-entropy returns any version that the absent replica holds.
+            return !scope.IsReachable(replica) || scope.IsPresumedLost(replica);
+        }
+
+        var isLeaving = scope.Placement!.Next?.HasMember(replica) == false;
+        return scope.IsPresumedLost(replica) && (isLeaving || doubtful.TrueForAll(IsHeldElsewhere));
+    }
+
+    // After a single rollback, no other replica can hold a reaped version, because every member voted to reap it.
+    private bool IsHeldElsewhere(Sibling version) => _refusals.Exists(evidence =>
+        evidence is not null && (evidence.Versions is not { } theirs || HasRelatedVersion(theirs, version)));
+
+    private bool IsMissingFromLaterDisk(Sibling version) => !_refusals.Contains(null) && !IsHeldElsewhere(version)
+        && _refusals.Exists(evidence => evidence!.DiskHorizon?.IsLaterThan(version.Dot) == true);
+
+    // Reaping removes the whole row, so any related version shows that the replica has not reaped this one.
+    private bool HasRelatedVersion(SiblingSet theirs, Sibling version) =>
+        rules.Merge(theirs, SiblingSet.Single(version)).Count <= theirs.Count;
 }

@@ -7,36 +7,42 @@ namespace DynamoKv.Engine.Node.Rollback;
 /// </summary>
 /// <remarks>
 /// The audit visits the rows and hints in key order, and sends a strict read to the other replicas of each key that may
-/// have been reaped. The node withholds its data until the audit ends. A marker on disk restarts the audit after a crash.
+/// have been reaped. It then repeats the reads for the keys that it could not decide. <see cref="RecoveryState"/>
+/// describes the phases. A marker on disk restarts the audit after a crash.
 /// </remarks>
 internal sealed class RollbackAudit(
     NodeScope scope, LocalReplica local, HintManager hints, ReapHorizonTracker horizon, Coordinator coordinator)
 {
     private const string MarkerName = "rollback";
-    private const int PageKeys = 256;
-    private const long FirstRequestNumber = 1L << 62; // Far above the numbers of client operations.
+    private const int PageKeys = AuditPage.MaxKeys;
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan PauseWithoutProgress = TimeSpan.FromSeconds(1);
 
     private readonly DeterministicRandom _random = scope.Random.Stream("rollback");
-    private readonly List<AuditedKey> _page = [];
+    private readonly ReapedVersionRemover _remover = new(scope, local, hints);
+    private UndecidedKeyQueue _undecided = new();
+    private AuditPage? _page;
     private Queue<Key> _hintKeys = [];
     private Key? _cursor;
     private bool _isAtEnd;
-    private long _firstNumberOfPage;
     private long _timerNumber;
 
-    public SetAsideRows SetAside { get; } = new(local.Store);
+    public SetAsideRows SetAside => _remover.SetAside;
 
     public static bool IsAuditResponse(Message.OfOperation message) =>
-        message.Operation.Number >= FirstRequestNumber && message is not Message.ReplicaGet;
+        AuditPage.IsAuditOperation(message.Operation) && message is not Message.ReplicaGet;
 
     public AuditStatus? GetStatus()
     {
-        var undecided = _page.Where(audited => !audited.IsDecided(scope)).ToList();
-        return scope.Recovery.IsAuditing
-            ? new AuditStatus([.. undecided.SelectMany(audited => audited.Pending).Distinct().Order()], undecided.Count)
-            : null;
+        if (!scope.Recovery.IsAuditing)
+        {
+            return null;
+        }
+
+        var open = _page?.Undecided.ToList() ?? [];
+        var awaited = open.SelectMany(audited => audited.Pending).Union(_undecided.AwaitedReplicas);
+        return new AuditStatus([.. awaited.Order()], open.Count + _undecided.Count);
     }
 
     public void OnStarted()
@@ -58,27 +64,22 @@ internal sealed class RollbackAudit(
     /// <summary>Asks the new replicas of the current page.</summary>
     public void OnPlacementChanged()
     {
-        if (scope.Recovery.IsAuditing)
+        if (_page is not null)
         {
-            StartPage([.. _page.Select(audited => audited.Key)]);
+            StartPage(_page.Keys.Select(audited => audited.Key));
         }
     }
 
     public void Handle(Message.OfOperation response, NodeId sender)
     {
-        var index = response.Operation.Number - _firstNumberOfPage;
         if (response is Message.ReplicaGetRefused { Reason: RefusalReason.StaleRing })
         {
             scope.Roles.RequestMembership(sender);
         }
-        else if (index >= 0 && index < _page.Count && _page[(int)index] is var audited && !audited.IsDecided(scope)
-            && TryAdoptNewerVersions(audited.Key, response))
+        else if (_page?.FindAwaited(response.Operation) is { } audited && TryAdoptNewerVersions(audited.Key, response)
+            && _page.Record(response, sender))
         {
-            audited.Record(sender, response, local.Rules);
-            if (_page.All(other => other.IsDecided(scope)))
-            {
-                Schedule(TimeSpan.Zero);
-            }
+            Schedule(TimeSpan.Zero);
         }
     }
 
@@ -86,12 +87,6 @@ internal sealed class RollbackAudit(
     {
         if (due.Number != _timerNumber)
         {
-            return;
-        }
-
-        if (scope.Placement is null || !_page.All(audited => audited.IsDecided(scope)))
-        {
-            SendRequests();
             return;
         }
 
@@ -107,38 +102,98 @@ internal sealed class RollbackAudit(
 
     // The replica may be about to reap the versions that supersede this node's, before the rebuild can copy them.
     private bool TryAdoptNewerVersions(Key key, Message response) =>
-        response is not Message.ReplicaGetAnswered { Versions: { IsEmpty: false } theirs }
+        GetServedVersions(response) is not { IsEmpty: false } theirs
         || ((local.Read(key) is { IsEmpty: true } || local.Merge(null, key, theirs, StoreReason.Repaired))
             && local.Store.HintsOf(key).ToList().TrueForAll(hint => hints.TryStore(null, hint.Target, key, theirs)));
+
+    private static SiblingSet? GetServedVersions(Message response) => response switch
+    {
+        Message.ReplicaGetAnswered answered => answered.Versions,
+        Message.ReplicaGetRefused { IsWithheld: false } refused => refused.Evidence?.Versions,
+        _ => null,
+    };
 
     private void Begin()
     {
         scope.Recovery.BeginAudit();
-        (_cursor, _isAtEnd) = (null, scope.Environment.DeletedKeysMayReturn);
-        _hintKeys = new(local.Store.HintTargets.SelectMany(kept => local.Store.HintKeysFor(kept.Target, int.MaxValue))
-            .Distinct().Order(Utf8KeyOrder.Instance));
-        _page.Clear();
+        (_page, _undecided) = (null, new());
         Schedule(TimeSpan.Zero);
     }
 
     private void Advance()
     {
-        SetAsideReapedVersions();
-        _page.Clear();
-        if (!_isAtEnd)
+        switch (scope.Recovery.Phase)
         {
-            StartPage(ReadNextKeys());
+            case RecoveryPhase.Draining when coordinator.PendingCount > 0 || scope.Placement is null:
+                Schedule(RetryInterval); // An operation from before the audit could still resend a reaped version.
+                break;
+            case RecoveryPhase.Draining:
+                BeginScan();
+                break;
+            case RecoveryPhase.Scanning or RecoveryPhase.Waiting when _page is not null:
+                ContinuePage(_page);
+                break;
+            case RecoveryPhase.Scanning when !_isAtEnd:
+                StartPage(_undecided.IsFull ? DequeueUndecidedKeys() : ReadNextKeys());
+                break;
+            case RecoveryPhase.Scanning:
+                scope.Recovery.EndScan();
+                Advance();
+                break;
+            case RecoveryPhase.Waiting when _undecided.Count > 0:
+                StartPage(DequeueUndecidedKeys());
+                break;
+            default:
+                local.Store.WriteNote(MarkerName, null);
+                _undecided = new(); // Frees the queue's memory.
+                scope.Recovery.EndAudit();
+                scope.Roles.OnRollbackAudited();
+                break;
         }
-        else if (coordinator.PendingCount > 0)
+    }
+
+    private void BeginScan()
+    {
+        scope.Recovery.BeginScan();
+        (_cursor, _isAtEnd) = (null, scope.Environment.DeletedKeysMayReturn);
+        _hintKeys = new(local.Store.HintTargets.SelectMany(kept => local.Store.HintKeysFor(kept.Target, int.MaxValue))
+            .Distinct().Order(Utf8KeyOrder.Instance));
+        Schedule(TimeSpan.Zero);
+    }
+
+    private void ContinuePage(AuditPage page)
+    {
+        if (!page.IsFinished)
         {
-            Schedule(RetryInterval); // An operation from before the audit could still resend a reaped version.
+            page.SendRequests();
+            Schedule(RetryInterval);
+            return;
         }
-        else
+
+        var decided = page.Keys.Where(audited => audited.IsDecided(scope)).ToList();
+        _remover.Remove(decided);
+        decided.ForEach(audited => scope.Recovery.MarkDecided(audited.Key));
+        foreach (var audited in page.Undecided)
         {
-            local.Store.WriteNote(MarkerName, null);
-            scope.Recovery.EndAudit();
-            scope.Roles.OnRollbackAudited();
+            scope.Recovery.MarkUndecided(audited.Key);
+            _undecided.Enqueue(audited);
         }
+
+        _page = null;
+        var isRepeating = scope.Recovery.Phase == RecoveryPhase.Waiting || _undecided.IsFull;
+        Schedule(isRepeating && decided.Count == 0 && page.Keys.Count > 0 ? PauseWithoutProgress : TimeSpan.Zero);
+    }
+
+    private List<Key> DequeueUndecidedKeys()
+    {
+        var (keys, bytes) = (new List<Key>(), 0L);
+        while (_undecided.Count > 0 && keys.Count < PageKeys && bytes < scope.ScanThrottle.PageBytes)
+        {
+            keys.Add(_undecided.Dequeue());
+            bytes += ReadWithHints(keys[^1]).TotalValueBytes;
+        }
+
+        return keys;
     }
 
     private List<Key> ReadNextKeys()
@@ -155,94 +210,32 @@ internal sealed class RollbackAudit(
         return keys;
     }
 
-    private void StartPage(List<Key> keys)
+    private void StartPage(IEnumerable<Key> keys)
     {
-        _page.Clear();
-        _firstNumberOfPage = FirstRequestNumber + (long)(_random.NextUInt64() >> 3);
+        var audited = new List<AuditedKey>();
         foreach (var key in keys)
         {
-            var stored = hints.MergeWithHints(local.Read(key) ?? SiblingSet.Empty, key);
+            var stored = ReadWithHints(key);
             if (stored.Siblings.Where(MayHaveBeenReaped).ToList() is [_, ..] doubtful)
             {
-                _page.Add(new AuditedKey(key, stored.Digest, doubtful, [.. scope.GetPrimaryReplicas(key).Remove(scope.Self)]));
+                var others = scope.GetPrimaryReplicas(key).Remove(scope.Self);
+                audited.Add(new AuditedKey(key, stored.Digest, doubtful, [.. others], local.Rules));
+            }
+            else
+            {
+                scope.Recovery.MarkDecided(key);
             }
         }
 
-        SendRequests();
+        _page = new AuditPage(scope, audited, _random);
+        Schedule(TimeSpan.Zero);
     }
+
+    private SiblingSet ReadWithHints(Key key) => hints.MergeWithHints(local.Read(key) ?? SiblingSet.Empty, key);
 
     // Only dotted versions record everything that a row has superseded.
     private bool MayHaveBeenReaped(Sibling version) =>
         !version.IsTombstone && (local.Rules.Mode != VersionMode.Dotted || horizon.Current!.MayHaveReaped(version.Dot));
-
-    private void SendRequests()
-    {
-        var isWaiting = scope.Placement is null;
-        foreach (var (index, audited) in _page.Index().Where(entry => !entry.Item.IsDecided(scope)))
-        {
-            var operation = new OperationId(scope.Self, _firstNumberOfPage + index);
-            var get = new Message.ReplicaGet(operation, audited.Key, scope.RingEpoch) { Digest = audited.Digest, IsStrict = true };
-            isWaiting = true;
-            foreach (var replica in audited.Pending.Where(scope.IsReachable))
-            {
-                scope.Outbox.Send(replica, get);
-            }
-        }
-
-        Schedule(isWaiting ? RetryInterval : TimeSpan.Zero);
-    }
-
-    private void SetAsideReapedVersions()
-    {
-        var reaped = _page.Select(audited => new KeyVersions(audited.Key, audited.Reaped)).Where(row => !row.Versions.IsEmpty).ToList();
-        if (reaped.Count == 0)
-        {
-            return;
-        }
-
-        SetAside.Append(reaped);
-        foreach (var (key, versions) in reaped)
-        {
-            Remove(key, versions);
-            scope.Counters.RowsSetAside++;
-        }
-    }
-
-    // A hint can also hold an older version that only the removed versions superseded.
-    private void Remove(Key key, SiblingSet reaped)
-    {
-        SiblingSet GetRemainder(SiblingSet stored) => SiblingSet.Of(
-            stored.Siblings.Where(version => !local.Rules.Merge(reaped, SiblingSet.Single(version)).Equals(reaped)));
-
-        var row = local.Read(key) ?? SiblingSet.Empty;
-        var kept = GetRemainder(row);
-        if (!kept.IsEmpty && !kept.Equals(row))
-        {
-            scope.Outbox.Trace(new TraceEvent.RowRemoved(key, RemoveReason.SetAside)); // The rest is stored again.
-        }
-
-        if (!kept.Equals(row) && !(kept.IsEmpty
-            ? local.Remove(key, row, RemoveReason.SetAside)
-            : local.Replace(null, key, kept, StoreReason.Repaired)))
-        {
-            throw new StoreFullException($"The disk of {scope.Self} is full.");
-        }
-
-        var changed = local.Store.HintsOf(key).Where(hint => !GetRemainder(hint.Versions).Equals(hint.Versions));
-        foreach (var hint in changed.ToList())
-        {
-            scope.Outbox.Trace(new TraceEvent.HintDropped(hint.Target, key, HintLoss.Reaped));
-            if (GetRemainder(hint.Versions) is { IsEmpty: false } remainder)
-            {
-                local.Store.WriteHint(hint with { Versions = remainder });
-                scope.Outbox.Trace(new TraceEvent.HintKept(null, hint.Target, key, remainder));
-            }
-            else
-            {
-                hints.Remove(hint);
-            }
-        }
-    }
 
     private void Schedule(TimeSpan delay) => scope.Outbox.Schedule(delay, new NodeTimer.AuditDue(++_timerNumber));
 }

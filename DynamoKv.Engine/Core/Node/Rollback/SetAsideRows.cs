@@ -20,7 +20,7 @@ internal sealed class SetAsideRows(IReplicaStore store)
             $"{Convert.ToBase64String(Encoding.UTF8.GetBytes(row.Key.Text))}:{Convert.ToBase64String(row.Versions.Encode())}"))));
     }
 
-    /// <summary>Returns the rows in the order in which they were set aside, which is key order within an audit.</summary>
+    /// <summary>Returns the rows in the order in which they were set aside, which is key order within a scan.</summary>
     public IEnumerable<KeyVersions> Read()
     {
         for (var page = 0; store.ReadNote(GetName(page)) is { } bytes; page++)

@@ -41,7 +41,10 @@ internal static class ClientResponseCodec
             AlreadyExistsField => new ClientResponse.AlreadyExists(operation, coordinator, replicas, body.ContextField(1)),
             TooManySiblingsField => new ClientResponse.TooManySiblings(
                 operation, coordinator, replicas, body.ReadInt32(1), body.ReadInt32(2), body.ContextField(3)),
-            QuorumFailedField => new ClientResponse.QuorumMissed(operation, coordinator, replicas, body.ReadEnum<OperationKind>(1), body.ReadBool(2)),
+            QuorumFailedField => new ClientResponse.QuorumMissed(operation, coordinator, replicas, body.ReadEnum<OperationKind>(1), body.ReadBool(2))
+            {
+                IsKeyWithheld = body.ReadBool(3),
+            },
             TimedOutField => new ClientResponse.TimedOut(
                 operation, coordinator, replicas, body.ReadEnum<OperationKind>(1), TimeSpan.FromTicks(body.ReadInt64(2))),
             RejectedField => new ClientResponse.Refused(operation, coordinator, replicas, body.ReadString(1)),
@@ -94,6 +97,7 @@ internal static class ClientResponseCodec
             case ClientResponse.QuorumMissed missed:
                 writer.WriteInt64(1, (int)missed.Kind);
                 writer.WriteBool(2, missed.MayBeSeen);
+                writer.WriteBool(3, missed.IsKeyWithheld);
                 break;
             case ClientResponse.TimedOut timedOut:
                 writer.WriteInt64(1, (int)timedOut.Kind);

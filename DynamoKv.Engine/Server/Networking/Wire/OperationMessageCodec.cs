@@ -33,7 +33,11 @@ internal static class OperationMessageCodec
                 writer.WriteNodeId(4, repair.IntendedFor);
                 break;
             case Message.ReplicaPutRefused refused: writer.WriteInt64(2, (int)refused.Reason); break;
-            case Message.ReplicaGetRefused refused: writer.WriteInt64(2, (int)refused.Reason); break;
+            case Message.ReplicaGetRefused refused:
+                writer.WriteInt64(2, (int)refused.Reason);
+                writer.WriteBool(3, refused.IsWithheld);
+                WriteEvidence(writer, 4, refused.Evidence);
+                break;
             case Message.ForwardedRequest forwarded:
                 ClientRequestCodec.Write(writer, 2, forwarded.Request);
                 writer.WriteInstant(3, forwarded.EnteredAt);
@@ -63,7 +67,11 @@ internal static class OperationMessageCodec
         },
         EnvelopeField.ReplicaGetAnswered => new Message.ReplicaGetAnswered(reader.OperationIdField(1), reader.ReadSiblingSet(2)),
         EnvelopeField.ReplicaGetMatched => new Message.ReplicaGetMatched(reader.OperationIdField(1), reader.ReadFixed64(2)),
-        EnvelopeField.ReplicaGetRefused => new Message.ReplicaGetRefused(reader.OperationIdField(1), reader.ReadEnum<RefusalReason>(2)),
+        EnvelopeField.ReplicaGetRefused => new Message.ReplicaGetRefused(reader.OperationIdField(1), reader.ReadEnum<RefusalReason>(2))
+        {
+            IsWithheld = reader.ReadBool(3),
+            Evidence = reader.TrySeekField(4) ? ReadEvidence(reader.ReadMessage(4)) : null,
+        },
         EnvelopeField.ReadRepair => new Message.ReadRepair(reader.OperationIdField(1), reader.ReadKey(2), reader.ReadSiblingSet(3), reader.ReadNodeIdOrNull(4)),
         EnvelopeField.ReadRepairAcknowledged => new Message.ReadRepairAcknowledged(reader.OperationIdField(1)),
         EnvelopeField.ForwardedRequest =>
@@ -83,6 +91,26 @@ internal static class OperationMessageCodec
     }
 
     public static ReplacedRow ReadReplacedRow(ref WireReader reader, int field) => new(reader.ReadFixed64(field), reader.ReadInt64(field + 1));
+
+    private static void WriteEvidence(WireWriter writer, int field, AuditEvidence? evidence)
+    {
+        if (evidence is null)
+        {
+            return;
+        }
+
+        var mark = writer.BeginMessage(field);
+        if (evidence.Versions is { } versions)
+        {
+            writer.WriteSiblingSet(1, versions);
+        }
+
+        MembershipMessageCodec.WriteHorizon(writer, 2, evidence.DiskHorizon);
+        writer.EndMessage(mark);
+    }
+
+    private static AuditEvidence ReadEvidence(WireReader reader) => new(
+        reader.TrySeekField(1) ? reader.ReadSiblingSet(1) : null, MembershipMessageCodec.ReadHorizon(ref reader, 2));
 
     private static int GetFieldNumber(Message.OfOperation message) => message switch
     {

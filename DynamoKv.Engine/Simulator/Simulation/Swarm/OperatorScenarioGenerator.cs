@@ -28,6 +28,11 @@ internal sealed class OperatorScenarioGenerator(SwarmRandom random, ImmutableArr
             2 or 3 => generator.Restore(nodes),
             _ => generator.Restore([random.Pick(nodes)]),
         };
+        if (new DeterministicRandom(seed).Stream("absent members").NextBool(0.3))
+        {
+            operations = generator.RestoreWithAbsentMembers();
+        }
+
         scenario = scenario with { Node = node, Timeline = [.. standard, .. generator.WriteKeys(), .. operations] };
         return new SwarmPlan(scenario, SwarmPlan.GetExpectations(node) with { FixedMembers = nodes })
         {
@@ -56,7 +61,7 @@ internal sealed class OperatorScenarioGenerator(SwarmRandom random, ImmutableArr
     {
         for (var number = 1; number <= KeyCount; number++)
         {
-            var key = Key.Of(string.Create(CultureInfo.InvariantCulture, $"old:{number}"));
+            var key = GetKey(number);
             var (at, value, options) = (At(20, 500), WriteContent.Text(key.Text), RequestOptions.None);
             yield return Send(at, id => new ClientRequest.Put(id, key, options, value, null, OnlyIfAbsent: false));
             var expiring = value with { TimeToLive = random.NextMilliseconds(20, 300) };
@@ -70,9 +75,9 @@ internal sealed class OperatorScenarioGenerator(SwarmRandom random, ImmutableArr
     }
 
     // The snapshots are taken at different times. All of the nodes stop before the first one starts again.
-    private IEnumerable<TimedAction> Restore(IReadOnlyList<NodeId> restored)
+    private IEnumerable<TimedAction> Restore(IReadOnlyList<NodeId> restored, Instant? at = null)
     {
-        var (stop, latestSnapshot) = (At(1600, 2900), random.Pick([700, 1500]));
+        var (stop, latestSnapshot) = (at ?? At(1600, 2900), random.Pick([700, 1500]));
         foreach (var node in restored)
         {
             var snapshot = new RollbackAction($"snapshot-{node}", node);
@@ -80,6 +85,29 @@ internal sealed class OperatorScenarioGenerator(SwarmRandom random, ImmutableArr
             yield return new TimedAction(stop, new CrashAction(node, CrashLoss.Unsynced));
             yield return new TimedAction(stop + TimeSpan.FromMicroseconds(1), new HealAction(snapshot.Fault));
             yield return new TimedAction(stop + random.NextMilliseconds(1, 99), new RestartAction(node));
+        }
+    }
+
+    // Some members stay down long enough to be presumed lost, while clients read the keys that are being audited.
+    private IEnumerable<TimedAction> RestoreWithAbsentMembers()
+    {
+        var (stop, absent) = (At(1500, 1900), random.PickSubset(nodes));
+        var present = nodes.RemoveRange(absent);
+        var restored = random.NextBool(0.4) ? present : [random.Pick(present)];
+        foreach (var action in Restore(restored, stop))
+        {
+            yield return action;
+        }
+
+        foreach (var node in absent)
+        {
+            yield return new TimedAction(stop, new CrashAction(node, CrashLoss.Unsynced));
+            yield return new TimedAction(At(2900, 2990), new RestartAction(node));
+        }
+
+        foreach (var key in Enumerable.Range(1, KeyCount).Select(GetKey))
+        {
+            yield return Send(At(2000, 2990), id => new ClientRequest.Get(id, key, RequestOptions.None));
         }
     }
 
@@ -97,6 +125,8 @@ internal sealed class OperatorScenarioGenerator(SwarmRandom random, ImmutableArr
     }
 
     private Instant At(int min, int max) => Instant.After(random.NextMilliseconds(min, max));
+
+    private static Key GetKey(int number) => Key.Of(string.Create(CultureInfo.InvariantCulture, $"old:{number}"));
 
     private static TimeSpan Milliseconds(int count) => TimeSpan.FromMilliseconds(count);
 }

@@ -28,7 +28,8 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
             _deferredRequests.Add(request);
             _lastDeferredCause = queued.Cause;
         }
-        else if (batchesRequests && queued.Input.What is Message.ForwardedRequest forwarded)
+        else if (batchesRequests && queued.Input.What is Message.ForwardedRequest forwarded
+            && forwarded.Operation.Entry == queued.Input.Sender) // A batch does not record who relayed a request.
         {
             _deferredForwardedRequests.Add(forwarded);
             _lastDeferredCause = queued.Cause;
