@@ -242,7 +242,7 @@ public sealed class ClusterEndpointTests(SharedServer server)
     [InlineData("/api/v1/events?cursor=YWJj", 400, "next_cursor")]
     [InlineData("/api/v1/events?key=", 400, "The key is empty")]
     [InlineData("/api/v1/storage?node=A", 400, "parameters: via")]
-    [InlineData("/api/v1/runs/run-99/status", 404, "Run 'run-99'")]
+    [InlineData("/api/v1/runs/run-99999/status", 404, "Run 'run-99999'")]
     [InlineData("/api/v1/nothing", 404, "No route matches /api/v1/nothing")]
     [InlineData("/api", 404, "No route matches /api")]
     [InlineData("/health/other", 404, "No route matches /health/other")]

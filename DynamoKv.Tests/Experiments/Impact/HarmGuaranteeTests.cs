@@ -32,7 +32,12 @@ public sealed class HarmGuaranteeTests
     {
         const ulong Seed = 5639;
 
-        var history = ScenarioRunner.RunToEnd(ScenarioReader.Require(Generate(new DeterministicRandom(Seed))), Seed).History;
+        var file = ScenarioReader.Require(Generate(new DeterministicRandom(Seed)));
+        var node = file.Cluster.Node with { HedgeAfter = TimeSpan.Zero, Coordinator = file.Cluster.Node.Coordinator };
+        var features = file.Cluster.Features.With(ProtocolFeatures.StartupAntiEntropy, false);
+        var cluster = file.Cluster with { Node = node, Features = features };
+
+        var history = ScenarioRunner.RunToEnd(file with { Cluster = cluster }, Seed).History;
 
         Assert.Contains(history.Rows, row => row is { Written.Text: "c9-2", IsOk: false, MayHaveHappened: true });
         Assert.Empty(history.StaleReads.Stale);
@@ -75,6 +80,7 @@ public sealed class HarmGuaranteeTests
             $"slow: {{ node: {Node()}, by: 30ms }}", $"disk: {{ node: {Node()}, slow: 150ms }}",
             $"clock: {{ node: {Node()}, offset: {Pick("-30s", "30s")} }}");
 
+        string[] hedgeDelays = ["0ms", "0ms", "5ms", "never"];
         var n = 1 + random.NextInt32(4);
         var quorum = $"n: {n}, r: {1 + random.NextInt32(n)}, w: {1 + random.NextInt32(n)}";
         var faults = Enumerable.Range(0, 1 + random.NextInt32(4)).Select(index =>
@@ -91,7 +97,7 @@ public sealed class HarmGuaranteeTests
               ring: { tokens: 4 }
               hints: { replay_every: 300ms, fallback_after: 50ms }
               read_repair: {{Pick("async", "sync", "off")}}
-              hedge_after: {{Pick("0ms", "0ms", "5ms", "never")}}
+              hedge_after: {{hedgeDelays[random.Stream("hedge").NextInt32(hedgeDelays.Length)]}}
               {{Pick("", "coordinator: any_replica", "coordinator: fastest_of_last_read")}}
               disk: { latency: {{Pick("0ms", "10ms")}} }
               timeout: 200ms
