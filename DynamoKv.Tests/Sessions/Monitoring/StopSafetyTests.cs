@@ -1,4 +1,5 @@
 // Tests the rule for stopping the next member, on status that has passed through the format between members.
+using DynamoKv.Engine.Node.Handoff;
 using DynamoKv.Engine.Node.Rollback;
 using DynamoKv.Tests.Simulation;
 using DynamoKv.Web.Live.Members;
@@ -34,6 +35,18 @@ public sealed class StopSafetyTests : IDisposable
 
     [Fact]
     public void Broken_link_blocks() => AssertBlocks(Status with { Suspects = [A] }, StopBlockerKind.Disconnected, A);
+
+    [Theory]
+    [InlineData(4900, false)]
+    [InlineData(1000, true)]
+    public void Only_hints_that_have_waited_block_on_behalf_of_their_target(int storedAt, bool blocks)
+    {
+        var hints = new HintTargetView(A, 5, 500, SimulationTestHelpers.AtMs(storedAt), true, 0);
+
+        var blockers = FindBlockers(Status with { Handoff = new HandoffSnapshot([hints], 0, 0) });
+
+        Assert.Equal(blocks, blockers is [{ Kind: StopBlockerKind.CatchingUp } only] && only.Node == A);
+    }
 
     [Fact]
     public void Audit_blocks_and_names_the_awaited_members()
@@ -89,7 +102,8 @@ public sealed class StopSafetyTests : IDisposable
 
     private IReadOnlyList<StopBlocker> FindBlockers(NodeSnapshot? third) => StopSafety.FindBlockers(
         new[] { _run.Inspect(A), _run.Inspect(B), third }.OfType<NodeSnapshot>()
-            .ToDictionary(status => status.Self, NodeSnapshot? (status) => Transmit(status)));
+            .ToDictionary(status => status.Self, NodeSnapshot? (status) => Transmit(status)),
+        _run.Now);
 
     private void AssertBlocks(NodeSnapshot? status, StopBlockerKind kind, params NodeId[] waitingFor)
     {

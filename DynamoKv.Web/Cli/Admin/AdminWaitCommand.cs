@@ -51,12 +51,16 @@ internal static class AdminWaitCommand
         using var client = call.Client.WithUrl(call.GetOption("url") ?? AdminClient.DefaultUrl);
         try
         {
-            var status = await GetFreshStatusAsync(client);
+            var status = await GetFreshStatusAsync(client).WaitAsync(AdminClient.DefaultTimeout);
             var reasons = status.GetProperty("stop_blockers").EnumerateArray()
                 .Select(blocker => blocker.GetProperty("message").GetString()).ToList();
             return reasons.Count == 0
                 ? new(ExitCodes.Success, "Every member is up, and none is recovering or transferring data.", status)
                 : new(ExitCodes.Failure, string.Join(' ', reasons));
+        }
+        catch (TimeoutException)
+        {
+            return new(ExitCodes.ServerUnreachable, $"{client.Url} did not respond.");
         }
         catch (ServerUnreachableException error)
         {

@@ -45,7 +45,8 @@ internal sealed record StopBlocker(NodeId Node, StopBlockerKind Kind, ImmutableA
             return null;
         }
 
-        var pause = state.IsPaused ? " Resume anti-entropy to let it finish." : "";
+        var isPaused = state.IsPaused || state.Peers.Any(latest => latest.Failure == ExchangeRefusal.Paused);
+        var pause = isPaused ? " Resume anti-entropy to let it finish." : "";
         return new(member.Self, StopBlockerKind.CatchingUp, peers,
             $"{member.Self} is catching up with {string.Join(", ", peers)} and may be missing recent writes.{pause}");
     }

@@ -4,14 +4,18 @@ namespace DynamoKv.Web.Sessions.Monitoring;
 /// <remarks>No condition depends on equal replicas or empty queues, which continuous writes would prevent.</remarks>
 internal static class StopSafety
 {
+    // A busy cluster always has a few new hints, which must not block a procedure forever.
+    private static readonly TimeSpan MaxHintAge = TimeSpan.FromSeconds(2);
+
     /// <summary>Applies the rule to a session's cached status.</summary>
     public static IReadOnlyList<StopBlocker> FindBlockers(IClusterMembers session, ClusterSnapshot cluster) =>
         FindBlockers(cluster.Nodes.Values.ToDictionary(
-            node => node.Id, node => node.Condition == NodeCondition.Up ? session.GetNodeStatus(node.Id) : null));
+            node => node.Id, node => node.Condition == NodeCondition.Up ? session.GetNodeStatus(node.Id) : null),
+            session.Now);
 
     /// <summary>Returns each member's most serious condition, sorted by ID. If there is none, a stop is safe.</summary>
     /// <param name="nodes">Each known node's own status, or null if the node is not responding.</param>
-    public static IReadOnlyList<StopBlocker> FindBlockers(IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes)
+    public static IReadOnlyList<StopBlocker> FindBlockers(IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, Instant now)
     {
         var newest = nodes.Values.Select(node => node?.Placement).OfType<Placement>().MaxBy(known => known.Epoch);
         var members = newest?.Current.Members.Concat(newest.Next?.Members ?? []).Select(member => member.Id);
@@ -22,7 +26,8 @@ internal static class StopSafety
         StopBlocker? FindBlocker(NodeId id) => nodes.GetValueOrDefault(id) is { } member
             ? FindError(member) ?? StopBlocker.FromAudit(member) ?? FindRebuild(member)
                 ?? StopBlocker.FromCatchUp(member) ?? FindTransfer(member, newest?.Epoch)
-                ?? FindBrokenLinks(member, responding) ?? FindUncomparedPeers(member)
+                ?? FindBrokenLinks(member, responding) ?? FindPendingHints(id, nodes.Values, now)
+                ?? FindUncomparedPeers(member)
             : new(id, StopBlockerKind.NotResponding, [], $"{id} is not responding.");
     }
 
@@ -52,6 +57,20 @@ internal static class StopSafety
             [.. down.Select(peer => peer.Record.Id).Union(member.Suspects).Where(responding.Contains).Order()];
         return peers.IsEmpty ? null : new(member.Self, StopBlockerKind.Disconnected, peers,
             $"{member.Self} cannot reach {string.Join(", ", peers)}.");
+    }
+
+    // A member that was frozen or cut off has not restarted, so only the hints for it show that it is behind.
+    private static StopBlocker? FindPendingHints(NodeId member, IEnumerable<NodeSnapshot?> nodes, Instant now)
+    {
+        ImmutableArray<NodeId> holders =
+        [
+            .. from node in nodes.OfType<NodeSnapshot>()
+               where node.Handoff.Targets.Any(hints => hints.Target == member && now - hints.Oldest >= MaxHintAge)
+               orderby node.Self
+               select node.Self,
+        ];
+        return holders.IsEmpty ? null : new(member, StopBlockerKind.CatchingUp, holders,
+            $"{member} is catching up with hints from {string.Join(", ", holders)}.");
     }
 
     // Older releases and the plain profile do not report catching up, but a restart resets their exchange history.
