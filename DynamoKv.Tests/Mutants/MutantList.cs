@@ -126,7 +126,7 @@ internal static class MutantList
             "scope.Recovery.BeginAudit();",
             "scope.Recovery.BeginAudit(); foreach (var row in local.Store.Scan(null, int.MaxValue)) { local.Remove(row.Key, row.Value, RemoveReason.SetAside); }", 7),
         new("A rolled-back node sets a value aside although no complete replica lacks it", "Core/Node/Rollback/AuditedKey.cs",
-            "_hasWitness ? doubtful : doubtful.Where(IsMissingFromLaterDisk)", "doubtful", 33),
+            "_hasWitness ? doubtful : doubtful.Where(IsUnconfirmed)", "doubtful", 33),
         new("A rolled-back node trusts its own copy while the other replicas are down", "Core/Node/Rollback/AuditedKey.cs",
             "isLeaving || doubtful.TrueForAll(IsHeldElsewhere)", "true", 57),
         new("A rolled-back node serves its undecided keys", "Core/Node/Rollback/RollbackAudit.cs",

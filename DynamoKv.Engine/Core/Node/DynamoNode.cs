@@ -257,6 +257,7 @@ public sealed class DynamoNode : INodeRoles
             case NodeTimer.ForwardTimeout timeout: _router.Forwarder.Handle(timeout); break;
             case NodeTimer.StragglersDue due: _coordinator.Reads.Handle(due); break;
             case NodeTimer.HedgeDue due: _coordinator.Reads.Handle(due); break;
+            case NodeTimer.AbsenceWaitEnded ended: _coordinator.Reads.Handle(ended); break;
             case NodeTimer.ProbeSuspects probe: _peerProber.Handle(probe); break;
             case NodeTimer.FlushDue due: _localReplica.Buffer.Handle(due); break;
             case NodeTimer.OfHandoff handoff: _handoff.Handle(handoff); break;

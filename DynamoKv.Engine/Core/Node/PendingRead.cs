@@ -49,6 +49,11 @@ internal sealed class PendingRead(CoordinatedOperation operation)
     /// <summary>True if a node refused because it withholds the key after a disk rollback.</summary>
     public bool IsKeyWithheld { get; private set; }
 
+    /// <summary>True once the read has started its limited wait for a replica that may withhold the key.</summary>
+    public bool HasAbsenceWaitStarted { get; set; }
+
+    public bool HasAbsenceWaitEnded { get; set; }
+
     public bool IsAwaitingSlowReplicas { get; set; }
 
     /// <summary>Counts the up-to-date replicas in a synchronous read repair. Null until the repair starts.</summary>
@@ -109,7 +114,15 @@ internal sealed class PendingRead(CoordinatedOperation operation)
     /// True if nothing was found, and no primary replica responded or one withholds the key. A fallback node sees only
     /// recent writes, so it cannot confirm that a key is absent.
     /// </summary>
-    public bool IsInconclusive => AbsenceDependsOnFallbacks && (_primaryResponseCount == 0 || _isWithheldByPrimary);
+    public bool IsInconclusive =>
+        (AbsenceDependsOnFallbacks && _primaryResponseCount == 0) || (_isWithheldByPrimary && MayMissUndecidedKey);
+
+    /// <summary>
+    /// True if nothing was found, but too few primary replicas responded to rule out that one of them withholds the key
+    /// while its audit waits for another.
+    /// </summary>
+    public bool MayMissUndecidedKey => AbsenceDependsOnFallbacks
+        || (MergedVersions.IsEmpty && _primaryResponseCount < Operation.Replicas.Primaries.Length - 1);
 
     /// <summary>True if nothing was found, and the quorum needs the response of a fallback node.</summary>
     public bool AbsenceDependsOnFallbacks =>

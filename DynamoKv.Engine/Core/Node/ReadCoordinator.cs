@@ -14,6 +14,8 @@ internal sealed class ReadCoordinator(
     NodeScope scope, LocalReplica local, HintManager hints, ReplicaSelector selector, PeerProber peers, ResponseRouter responses,
     ReplicaRebuild rebuild, Action<ReadOutcome> onQuorumReached)
 {
+    private static readonly TimeSpan MaxAbsenceWait = TimeSpan.FromMilliseconds(250);
+
     private readonly Dictionary<OperationId, PendingRead> _pendingReads = [];
     private readonly StaleRingRetryQueue<PendingRead> _staleRingRetries = new(scope);
     private readonly StragglerTracker<PendingRead> _stragglerTracker = new(scope);
@@ -104,6 +106,15 @@ internal sealed class ReadCoordinator(
         if (_pendingReads.TryGetValue(timer.Operation, out var read))
         {
             FanOut.OnHedgeDue(read);
+        }
+    }
+
+    public void Handle(NodeTimer.AbsenceWaitEnded timer)
+    {
+        if (_pendingReads.TryGetValue(timer.Operation, out var read) && read.HasAbsenceWaitStarted)
+        {
+            read.HasAbsenceWaitEnded = true;
+            CompleteIfDecided(read);
         }
     }
 
@@ -202,7 +213,7 @@ internal sealed class ReadCoordinator(
             return;
         }
 
-        if (read.QuorumCounter.State == TallyState.Reached && MustConfirmAbsence(read))
+        if (read.QuorumCounter.State == TallyState.Reached && TryAwaitConfirmation(read))
         {
             return;
         }
@@ -235,10 +246,36 @@ internal sealed class ReadCoordinator(
     }
 
     // A replica that has not responded yet may hold the key, or withhold it after a rollback.
-    private bool MustConfirmAbsence(PendingRead read) => read.IsInconclusive
-        ? read.Silent.Any(scope.IsReachable)
-        : scope.RebuildsReplicas && read.AbsenceDependsOnFallbacks
-            && read.Silent.Where(read.IsPrimary).Any(scope.IsReachable);
+    private bool TryAwaitConfirmation(PendingRead read)
+    {
+        if (read.IsInconclusive)
+        {
+            FanOut.AskRemaining(read);
+            return read.Silent.Any(scope.IsReachable);
+        }
+
+        if (read.HasAbsenceWaitEnded || !read.MayMissUndecidedKey || !SuspectsRollback(read))
+        {
+            return false;
+        }
+
+        FanOut.AskRemaining(read);
+        var isWaiting = read.Silent.Where(read.IsPrimary).Any(scope.IsReachable);
+        if (isWaiting && !read.HasAbsenceWaitStarted)
+        {
+            read.HasAbsenceWaitStarted = true;
+            var share = scope.Options.GetTimeout(read.Operation.Request.Options) / 4;
+            var wait = share < MaxAbsenceWait ? share : MaxAbsenceWait;
+            scope.Outbox.Schedule(wait, new NodeTimer.AbsenceWaitEnded(read.Operation.Id));
+        }
+
+        return isWaiting;
+    }
+
+    // A complete primary replica need not wait, because an audit accepts its word that the key is absent.
+    private bool SuspectsRollback(PendingRead read) => scope.RebuildsReplicas
+        && (rebuild.MayHaveLostWrites(read.Operation.Key, scope.RingEpoch)
+            || !read.Operation.Replicas.Primaries.Contains(scope.Self));
 
     private void CompleteIfRepaired(PendingRead read, Tally repair)
     {

@@ -75,6 +75,14 @@ internal sealed class ReadFanOut(NodeScope scope)
         }
     }
 
+    public void AskRemaining(PendingRead read)
+    {
+        while (CanAskMore(read))
+        {
+            AskNext(read);
+        }
+    }
+
     private static bool CanAskMore(PendingRead read) => !read.Unasked.IsEmpty && !read.IsCompleted;
 
     // A moving key needs a quorum of two groups, and a fallback node holds only recent writes.

@@ -12,11 +12,11 @@ internal sealed class ReplicaRole(
     NodeScope scope, LocalReplica local, HintManager hints, HintedHandoffRole handoff, ReplicaRebuild rebuild)
 {
     // Null if the disk was already known to be incomplete when the node started.
-    private (ReapHorizon? Horizon, long RingEpoch)? _diskAtStart;
+    private (ReapHorizon? Horizon, Placement? Placement)? _diskAtStart;
 
     /// <param name="horizon">The reap horizon on the disk, before any gossip.</param>
     public void OnStarted(ReapHorizon? horizon) =>
-        _diskAtStart = rebuild.IsActive || scope.Recovery.IsAuditing ? null : (horizon, scope.RingEpoch);
+        _diskAtStart = rebuild.IsActive || scope.Recovery.IsAuditing ? null : (horizon, scope.Placement);
 
     public void Handle(Message.ReplicaPut message, NodeId sender)
     {
@@ -66,9 +66,18 @@ internal sealed class ReplicaRole(
         }
 
         var versions = hints.MergeWithHints(row, get.Key);
-        var horizon = _diskAtStart is { } disk && disk.RingEpoch == get.RingEpoch ? disk.Horizon : null;
+        var horizon = GetDiskHorizon(get.Key);
         return versions.Digest == get.Digest ? new(Versions: null, DiskHorizon: null) : new(versions, horizon);
     }
+
+    // A missing row says nothing about a key that belonged elsewhere, or that this node has since handed off.
+    private ReapHorizon? GetDiskHorizon(Key key) =>
+        _diskAtStart is { } disk && IsPrimary(disk.Placement, key) && IsPrimary(scope.Placement, key)
+            ? disk.Horizon
+            : null;
+
+    private bool IsPrimary(Placement? placement, Key key) =>
+        placement?.GroupOf(scope.GetRingPosition(key)).Primaries.Contains(scope.Self) == true;
 
     // A coordinator with an outdated membership might not contact the key's current replicas.
     private bool IsSenderRingStale(long epoch, NodeId sender)

@@ -24,6 +24,9 @@ public abstract partial record NodeTimer
     /// <summary>Checks whether a read that has asked only some replicas must ask another.</summary>
     internal sealed record HedgeDue(OperationId Operation) : NodeTimer;
 
+    /// <summary>Ends a read's wait for a replica that may withhold the key after a disk rollback.</summary>
+    internal sealed record AbsenceWaitEnded(OperationId Operation) : NodeTimer;
+
     public sealed record ProbeSuspects : NodeTimer;
 
     /// <summary>Continues the audit after a rollback, unless a timer with a higher number exists.</summary>

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Node.Background;
+using DynamoKv.Engine.Node.Rollback;
 
 namespace DynamoKv.Engine.Node.Handoff;
 
@@ -171,7 +172,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             _windowsByTarget.Add(target, window = new HandoffWindow(options.Window, scope.ScanThrottle.PageBytes));
         }
 
-        foreach (var key in local.Store.HintKeysFor(target, options.Window))
+        foreach (var key in GetDeliverableKeys(target, window, options.Window))
         {
             if (window.IsFull || window.IsInFlight(key) || hints.ReadOrDropDamaged(target, key) is not { } hint)
             {
@@ -192,6 +193,28 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
 
             window.Add(hint);
             scope.Outbox.Send(target, new Message.HintDelivery(hint.Key, hint.Versions));
+        }
+    }
+
+    // Skipping the withheld hints can be expensive, so an auditing node refills only an empty window.
+    private IReadOnlyList<Key> GetDeliverableKeys(NodeId target, HandoffWindow window, int count) =>
+        scope.Recovery.Phase switch
+        {
+            RecoveryPhase.Normal => local.Store.HintKeysFor(target, count),
+            RecoveryPhase.Waiting when window.Count == 0 => ReadPastWithheldKeys(target, count),
+            _ => [],
+        };
+
+    private List<Key> ReadPastWithheldKeys(NodeId target, int count)
+    {
+        for (var limit = count; ; limit *= 2)
+        {
+            var oldest = local.Store.HintKeysFor(target, limit);
+            var deliverable = oldest.Where(key => !scope.Recovery.IsWithheld(key)).Take(count).ToList();
+            if (deliverable.Count == count || oldest.Count < limit)
+            {
+                return deliverable;
+            }
         }
     }
 

@@ -1,7 +1,9 @@
 namespace DynamoKv.Engine.Node.Rollback;
 
 /// <summary>Sends the requests for the keys that an audit checks together, and matches the responses to them.</summary>
-internal sealed class AuditPage(NodeScope scope, List<AuditedKey> keys, DeterministicRandom random)
+/// <param name="unresponsive">The replicas that the page does not wait for, because an earlier page timed out.</param>
+internal sealed class AuditPage(
+    NodeScope scope, List<AuditedKey> keys, IReadOnlySet<NodeId> unresponsive, DeterministicRandom random)
 {
     public const int MaxKeys = 256;
 
@@ -19,7 +21,9 @@ internal sealed class AuditPage(NodeScope scope, List<AuditedKey> keys, Determin
     public IEnumerable<AuditedKey> Undecided => keys.Where(audited => !audited.IsDecided(scope));
 
     /// <summary>True if no further response is expected, although some keys may be undecided.</summary>
-    public bool IsFinished => scope.Now - _startedAt >= Timeout || !keys.Exists(AwaitsResponse);
+    public bool IsFinished => HasTimedOut || !keys.Exists(AwaitsResponse);
+
+    public bool HasTimedOut => scope.Now - _startedAt >= Timeout;
 
     public static bool IsAuditOperation(OperationId operation) => operation.Number >= FirstRequestNumber;
 
@@ -58,5 +62,8 @@ internal sealed class AuditPage(NodeScope scope, List<AuditedKey> keys, Determin
     }
 
     private bool AwaitsResponse(AuditedKey audited) =>
-        !audited.IsDecided(scope) && !audited.Pending.All(scope.IsPresumedLost);
+        !audited.IsDecided(scope) && audited.Pending.Any(IsExpectedToRespond);
+
+    private bool IsExpectedToRespond(NodeId replica) =>
+        !scope.IsPresumedLost(replica) && !unresponsive.Contains(replica);
 }

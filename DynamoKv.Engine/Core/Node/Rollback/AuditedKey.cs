@@ -10,6 +10,7 @@ internal sealed class AuditedKey(
     Key key, ulong digest, List<Sibling> doubtful, List<NodeId> replicas, VersionRules rules)
 {
     private readonly List<AuditEvidence?> _refusals = []; // Null if a replica did not say what it holds.
+    private readonly bool _hasOtherReplicas = replicas.Count > 0;
     private bool _hasWitness;
 
     public Key Key => key;
@@ -20,7 +21,7 @@ internal sealed class AuditedKey(
     public IReadOnlyList<NodeId> Pending => replicas;
 
     /// <summary>The versions to set aside, once the key is decided.</summary>
-    public SiblingSet Reaped => SiblingSet.Of(_hasWitness ? doubtful : doubtful.Where(IsMissingFromLaterDisk));
+    public SiblingSet Reaped => SiblingSet.Of(_hasWitness ? doubtful : doubtful.Where(IsUnconfirmed));
 
     public void Record(NodeId replica, Message response)
     {
@@ -59,8 +60,15 @@ internal sealed class AuditedKey(
     private bool IsHeldElsewhere(Sibling version) => _refusals.Exists(evidence =>
         evidence is not null && (evidence.Versions is not { } theirs || HasRelatedVersion(theirs, version)));
 
-    private bool IsMissingFromLaterDisk(Sibling version) => !_refusals.Contains(null) && !IsHeldElsewhere(version)
-        && _refusals.Exists(evidence => evidence!.DiskHorizon?.IsLaterThan(version.Dot) == true);
+    private bool IsUnconfirmed(Sibling version) =>
+        _hasOtherReplicas && !_refusals.Contains(null) && !IsHeldElsewhere(version) && !MayPostdateOtherDisks(version);
+
+    // Earlier snapshots explain why the other replicas lack a version. An empty disk has no horizon.
+    private bool MayPostdateOtherDisks(Sibling version)
+    {
+        var horizons = _refusals.Select(evidence => evidence?.DiskHorizon).OfType<ReapHorizon>().ToList();
+        return horizons.Count > 0 && !horizons.Exists(horizon => horizon.IsLaterThan(version.Dot));
+    }
 
     // Reaping removes the whole row, so any related version shows that the replica has not reaped this one.
     private bool HasRelatedVersion(SiblingSet theirs, Sibling version) =>

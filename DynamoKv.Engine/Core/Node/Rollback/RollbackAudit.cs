@@ -21,6 +21,7 @@ internal sealed class RollbackAudit(
 
     private readonly DeterministicRandom _random = scope.Random.Stream("rollback");
     private readonly ReapedVersionRemover _remover = new(scope, local, hints);
+    private readonly HashSet<NodeId> _unresponsive = []; // Never enumerated.
     private UndecidedKeyQueue _undecided = new();
     private AuditPage? _page;
     private Queue<Key> _hintKeys = [];
@@ -155,6 +156,7 @@ internal sealed class RollbackAudit(
     private void BeginScan()
     {
         scope.Recovery.BeginScan();
+        _unresponsive.Clear();
         (_cursor, _isAtEnd) = (null, scope.Environment.DeletedKeysMayReturn);
         _hintKeys = new(local.Store.HintTargets.SelectMany(kept => local.Store.HintKeysFor(kept.Target, int.MaxValue))
             .Distinct().Order(Utf8KeyOrder.Instance));
@@ -177,6 +179,7 @@ internal sealed class RollbackAudit(
         {
             scope.Recovery.MarkUndecided(audited.Key);
             _undecided.Enqueue(audited);
+            _unresponsive.UnionWith(page.HasTimedOut ? audited.Pending : []);
         }
 
         _page = null;
@@ -186,6 +189,7 @@ internal sealed class RollbackAudit(
 
     private List<Key> DequeueUndecidedKeys()
     {
+        _unresponsive.Clear(); // These keys need the replicas that the scan stopped waiting for.
         var (keys, bytes) = (new List<Key>(), 0L);
         while (_undecided.Count > 0 && keys.Count < PageKeys && bytes < scope.ScanThrottle.PageBytes)
         {
@@ -227,7 +231,7 @@ internal sealed class RollbackAudit(
             }
         }
 
-        _page = new AuditPage(scope, audited, _random);
+        _page = new AuditPage(scope, audited, _unresponsive, _random);
         Schedule(TimeSpan.Zero);
     }
 
