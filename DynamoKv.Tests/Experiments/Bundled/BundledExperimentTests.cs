@@ -101,7 +101,9 @@ public sealed class BundledExperimentTests
     {
         var reads = Find("ask-every-replica");
 
-        AssertHigher(reads.Measure(0, "get_mean_ms", Before), reads.Measure(1, "get_mean_ms", Before));
+        Assert.All(
+            reads.Measure(0, "get_mean_ms", Before).Zip(reads.Measure(1, "get_mean_ms", Before)),
+            seed => Assert.InRange(seed.First / seed.Second, 1.25, 10));
         AssertHigher(reads.Measure(1, Success, During), reads.Measure(2, Success, During));
         Assert.All([0, 1], cell => Assert.Equal(1, reads.Measure(cell, Success, During).Min()));
     }
