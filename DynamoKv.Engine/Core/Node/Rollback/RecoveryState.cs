@@ -1,3 +1,4 @@
+// The phases of a node's recovery from a disk rollback, and what each phase allows.
 namespace DynamoKv.Engine.Node.Rollback;
 
 /// <summary>The steps of a node's recovery from an old copy of its disk.</summary>
