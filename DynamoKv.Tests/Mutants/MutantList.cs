@@ -128,7 +128,7 @@ internal static class MutantList
         new("A rolled-back node sets a value aside although no complete replica lacks it", "Core/Node/Rollback/AuditedKey.cs",
             "_hasWitness ? doubtful : doubtful.Where(IsUnconfirmed)", "doubtful", 33),
         new("A rolled-back node trusts its own copy while the other replicas are down", "Core/Node/Rollback/AuditedKey.cs",
-            "isLeaving || doubtful.TrueForAll(IsHeldElsewhere)", "true", 57),
+            "isLeaving || doubtful.TrueForAll(IsHeldElsewhere)", "doubtful.RemoveAll(_ => true) >= 0", 57),
         new("A rolled-back node serves its undecided keys", "Core/Node/Rollback/RollbackAudit.cs",
             "scope.Recovery.MarkUndecided(audited.Key);", "", 40),
     ];
