@@ -98,7 +98,7 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
             fixture, "/help", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 375, Height = 700 } });
         var menu = watched.Page.GetByRole(AriaRole.Navigation, new PageGetByRoleOptions { Name = NavText.Label, Exact = true });
         await menu.GetByRole(AriaRole.Button).PressAsync("Enter");
-        await menu.GetByRole(AriaRole.Link, new LocatorGetByRoleOptions { Name = "Lessons" }).PressAsync("Enter");
+        await menu.GetByRole(AriaRole.Link, new LocatorGetByRoleOptions { Name = "Learn" }).PressAsync("Enter");
 
         await Expect(watched.Page).ToHaveURLAsync(new Regex("/lessons$"));
         await watched.Page.Keyboard.PressAsync("?");
@@ -106,7 +106,7 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
         await watched.Page.Keyboard.PressAsync("Escape");
         await Expect(watched.Page.GetByRole(AriaRole.Dialog)).ToHaveCountAsync(0);
         await Expect(menu.GetByRole(AriaRole.Link)).ToHaveCountAsync(0);
-        await Expect(menu.GetByRole(AriaRole.Button)).ToContainTextAsync("Lessons");
+        await Expect(menu.GetByRole(AriaRole.Button)).ToContainTextAsync("Learn");
         watched.AssertNoErrors();
     }
 

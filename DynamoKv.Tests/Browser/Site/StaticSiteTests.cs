@@ -101,8 +101,8 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         foreach (var (menuPath, needsServer) in new[]
                  {
                      ("Experiments/Scenarios", false), ("Experiments/Questions", false), ("Experiments/Saved", true),
-                     ("Experiments/Runs", true), ("Lessons/Lessons", false), ("Lessons/Class", true), ("Help", true),
-                     ("Lessons/Challenges", false), ("Lessons/Practice", false), ("Lessons/Homework", false),
+                     ("Lab/Runs", true), ("Learn/Lessons", false), ("Learn/Class", true), ("Help", true),
+                     ("Learn/Challenges", false), ("Learn/Practice", false), ("Learn/Homework", false),
                  })
         {
             await NavigateByMenuAsync(watched.Page, menuPath.Split('/'));
@@ -182,7 +182,12 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
     {
         await page.Locator(".places-button").ClickAsync();
         await page.Locator("#places").GetByRole(AriaRole.Link, new LocatorGetByRoleOptions { Name = menuPath[0], Exact = true }).ClickAsync();
-        if (menuPath.Length > 1)
+        if (menuPath is ["Lab", _])
+        {
+            await page.Locator("[aria-controls=lab-more]").ClickAsync();
+            await page.GetByRole(AriaRole.Link, new() { Name = RunsText.AllRuns }).ClickAsync();
+        }
+        else if (menuPath.Length > 1)
         {
             await page.Locator(".place-tabs").GetByRole(AriaRole.Link, new LocatorGetByRoleOptions { Name = menuPath[1], Exact = true }).ClickAsync();
         }

@@ -42,7 +42,7 @@ public sealed class LiveKeyPagesTests : LivePageTestBase
         var places = BunitContext.Render<NavMenu>().FindAll("a").Select(link => link.TextContent.Trim()).ToArray();
         Assert.Equal(["Live", "Lab"], places[..2]);
         Assert.Contains("Cluster", places);
-        Assert.DoesNotContain("Play", places);
+        Assert.DoesNotContain("Start", places);
         Assert.DoesNotContain("Experiments", places);
     }
 }

@@ -22,13 +22,13 @@ public sealed class NavigationMenuTests : ComponentTestBase
         NavItem.Create(mode), place => Assert.Contains(RouteTemplates, route => route == place.Path || place.Path == route.Replace("{Run}", "main", StringComparison.Ordinal)));
 
     [Theory]
-    [InlineData("/", "Play")]
+    [InlineData("/", "Start")]
     [InlineData("/lab/main", "Lab")]
     [InlineData("/lab/run-7?e=12", "Lab")]
-    [InlineData("/keys/cart", "Lab")]
-    [InlineData("/class/K3X9", "Lessons")]
-    [InlineData("/challenges/any", "Lessons")]
-    [InlineData("/compare?a=main&b=run-2", "Experiments")]
+    [InlineData("/keys/cart", "Cluster")]
+    [InlineData("/class/K3X9", "Learn")]
+    [InlineData("/challenges/any", "Learn")]
+    [InlineData("/compare?a=main&b=run-2", "Lab")]
     [InlineData("/settings", "Settings")]
     public void The_current_section_is_highlighted(string address, string name)
     {
@@ -40,14 +40,16 @@ public sealed class NavigationMenuTests : ComponentTestBase
     }
 
     [Theory]
-    [InlineData("/scenarios", "Scenarios", "Questions", "Scenarios", "Saved", "Runs")]
-    [InlineData("/compare?a=main&b=run-2", "Runs", "Questions", "Scenarios", "Saved", "Runs")]
-    [InlineData("/experiments/saved", "Saved", "Questions", "Scenarios", "Saved", "Runs")]
+    [InlineData("/scenarios", "Scenarios", "Questions", "Scenarios", "Saved")]
+    [InlineData("/compare?a=main&b=run-2", "Runs", "Lab", "Runs")]
+    [InlineData("/experiments/saved", "Saved", "Questions", "Scenarios", "Saved")]
     [InlineData("/experiments/a-node-crashes", null)]
     [InlineData("/class", "Class", "Lessons", "Challenges", "Practice", "Homework", "Class")]
     [InlineData("/challenges/any", null)]
     [InlineData("/lessons/two-calls", null)]
-    [InlineData("/cluster", null)]
+    [InlineData("/lab/main", null)]
+    [InlineData("/keys", "Keys", "Overview", "Keys", "Membership", "Repairs")]
+    [InlineData("/cluster/repairs", "Repairs", "Overview", "Keys", "Membership", "Repairs")]
     public void Pages_in_the_same_section_are_shown_as_tabs(string address, string? currentTab, params string[] expectedTabs)
     {
         BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(address);
@@ -63,7 +65,7 @@ public sealed class NavigationMenuTests : ComponentTestBase
     {
         var menu = BunitContext.Render<NavMenu>();
 
-        Assert.Equal(["Play", "Lessons", "Lab", "Experiments", "Cluster"], menu.FindAll("#places > li > a").Select(link => link.TextContent.Trim()));
+        Assert.Equal(["Start", "Learn", "Lab", "Experiments", "Cluster"], menu.FindAll("#places > li > a").Select(link => link.TextContent.Trim()));
         Assert.Equal(["Settings", "Help"], menu.FindAll("#more-places a").Select(link => link.TextContent.Trim()));
     }
 

@@ -1,3 +1,5 @@
+using DynamoKv.Web.Sessions.Registry;
+
 namespace DynamoKv.Web.UI.Shared.Layout;
 
 /// <summary>An item in the top navigation bar. Every page belongs to one item.</summary>
@@ -15,21 +17,27 @@ public sealed record NavItem(string Path, string Text, params ImmutableArray<str
     public string Link => Path == "/" ? "./" : Path[1..];
 
     public static IReadOnlyList<NavItem> Create(SessionMode mode) => mode == SessionMode.Live
-        ? [new("/", NavText.Live), new(LabPath, NavText.Lab, "/lab"), new("/keys", NavText.Keys, "/keys"), Cluster, Scenarios with { IsInOverflowMenu = true }, .. OverflowItems]
-        : [new("/", NavText.Play), Lessons, new(LabPath, NavText.Lab, "/lab", "/keys"), Experiments, Cluster, .. OverflowItems];
+        ? [new("/", NavText.Live), LabPage, Cluster, Scenarios with { IsInOverflowMenu = true }, .. OverflowItems]
+        : [new("/", NavText.Start), Learn, Lab, Experiments, Cluster, .. OverflowItems];
 
-    private static NavItem Lessons => Create(
-        NavText.Lessons, new("/lessons", NavText.Lessons, "/lessons"),
+    private static NavItem LabPage => new(LabPath, NavText.Lab, "/lab");
+
+    private static NavItem Lab => Create(NavText.Lab, LabPage, new("/runs", NavText.Runs, "/runs", "/compare"));
+
+    private static NavItem Learn => Create(
+        NavText.Learn, new("/lessons", NavText.Lessons, "/lessons"),
         new("/challenges", NavText.Challenges, "/challenges"), new("/practice", NavText.Practice, "/practice"),
         new("/homework", NavText.Homework, "/homework"), new("/class", NavText.Class, "/class"));
 
     private static NavItem Experiments => Create(
         NavText.Experiments, new("/experiments", NavText.Questions, "/experiments"), Scenarios,
-        new("/experiments/saved", NavText.Saved), new("/runs", NavText.Runs, "/runs", "/compare"));
+        new("/experiments/saved", NavText.Saved));
 
     private static NavItem Scenarios => new("/scenarios", NavText.Scenarios, "/scenarios");
 
-    private static NavItem Cluster => new("/cluster", NavText.Cluster, "/cluster");
+    private static NavItem Cluster => Create(
+        NavText.Cluster, new("/cluster", NavText.Overview, "/cluster"), new("/keys", NavText.Keys, "/keys"),
+        new("/cluster/membership", NavText.Membership), new("/cluster/repairs", NavText.Repairs));
 
     private static NavItem[] OverflowItems =>
         [new("/settings", NavText.Settings) { IsInOverflowMenu = true }, new("/help", NavText.Help) { IsInOverflowMenu = true }];
@@ -37,6 +45,10 @@ public sealed record NavItem(string Path, string Text, params ImmutableArray<str
     /// <summary>Returns the browser's current path, starting with a slash.</summary>
     public static string GetCurrentPath(NavigationManager navigation) =>
         "/" + navigation.ToBaseRelativePath(navigation.Uri).Split('?', '#')[0];
+
+    /// <summary>Returns the link for a visitor. On a shared server, the Lab opens the visitor's own run.</summary>
+    public string GetLink(SessionMode mode, bool isMultiUser) =>
+        Path == LabPath && isMultiUser && mode == SessionMode.Simulation ? $"lab/{HomeRunSelector.OwnRunAlias}" : Link;
 
     /// <summary>Returns true if the path matches this item. The path must start with a slash.</summary>
     public bool Matches(string path) =>
