@@ -4,6 +4,7 @@ FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props .editorconfig appsettings.json ./
 COPY docs/reference/glossary.md docs/reference/
+COPY docs/examples/quorums-homework.yaml docs/examples/
 COPY scenarios/ scenarios/
 COPY exercises/ exercises/
 COPY DynamoKv.Client/ DynamoKv.Client/

@@ -59,6 +59,17 @@ public sealed class HomeworkPageTests : LessonPageTestBase
     }
 
     [Fact]
+    public void A_visitor_without_an_assignment_can_open_a_sample()
+    {
+        _page = Open("/homework", ".is-empty");
+
+        Click(HomeworkPageText.OpenSample);
+
+        Assert.Equal(6, _page.WaitForElements(".items > li").Count);
+        Assert.Equal("quorums-homework", Session.Assignment!.Id);
+    }
+
+    [Fact]
     public void A_damaged_link_is_reported()
     {
         _page = Open(AssignmentLink.Create("/", Text)![..^40], ".homework [role=alert]");

@@ -98,6 +98,14 @@ public sealed partial class HomeworkPage : IDisposable
         }
     }
 
+    private async Task OpenSampleAsync()
+    {
+        await using var sample = typeof(HomeworkPage).Assembly.GetManifestResourceStream("sample-homework.yaml")!;
+        var bytes = new byte[sample.Length];
+        await sample.ReadExactlyAsync(bytes);
+        await OpenFileAsync(bytes);
+    }
+
     private async Task SelectStudentAsync()
     {
         _studentError = StudentIds.FindProblem(_typedStudent ?? "");
