@@ -14,6 +14,7 @@ using DynamoKv.Web.UI.Hunting;
 using DynamoKv.Web.UI.Lab.Requests;
 using DynamoKv.Web.UI.Lab.Workspace;
 using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Runs;
 using DynamoKv.Web.UI.Scenarios;
 using DynamoKv.Web.UI.Settings;
 using DynamoKv.Web.UI.Shared.Layout;
@@ -64,6 +65,7 @@ public static class PageServices
         services.AddScoped<BrowserSettings>();
         services.AddScoped<BrowserStorage>();
         services.AddScoped<ScenarioDraftCache>();
+        services.AddScoped<RunTitles>();
         services.AddScoped<LessonFileLauncher>();
         services.AddHomework();
         services.AddScoped<BrowserUrlSync>();

@@ -27,7 +27,7 @@ public sealed class ClassVisitorTests : ClassroomPageTestBase
     {
         var run = Harness.Runs.Create(null);
 
-        var delete = Open("/runs").WaitForElement($"[aria-label='{TextTemplate.Format(RunsText.DeleteLabel, run.Name)}']");
+        var delete = Open("/runs").WaitForElement($"[data-run={run.Name}] [aria-label^=Delete]");
 
         Assert.True(delete.HasAttribute("disabled"));
         Assert.Contains("teacher", delete.GetAttribute("title"), StringComparison.Ordinal);

@@ -54,14 +54,30 @@ public sealed class RunsPageTests : ComponentTestBase
         var stored = _archiveHarness.Runs.StoredRuns!.Find(id)!;
         var page = BunitContext.Render<RunsPage>();
 
-        var cells = FindRow(page, RunArchiveService.FormatRunName(id)).QuerySelectorAll("td").Select(cell => cell.TextContent.Trim()).ToArray();
-        Assert.Equal(["small", "7", "3/1/2", "✓ as expected"], cells[1..5]);
-        Assert.Equal(stored.Events.ToString("N0", System.Globalization.CultureInfo.InvariantCulture), cells[5]);
-        Assert.Equal(RunsText.ReplayOnOpen, cells[7]);
+        var row = FindRow(page, RunArchiveService.FormatRunName(id));
+        Assert.Equal(
+            ["Small", TextTemplate.Format("N = 3, R = 1, W = 2 · seed 7 · {0:N0} events", stored.Events), "✓ as expected"],
+            row.QuerySelectorAll(".run-title, .run-facts, .verdict").Select(part => part.TextContent));
+        Assert.Contains(RunsText.ReplayOnOpen, row.TextContent, StringComparison.Ordinal);
 
-        FindByLabel(page, $"Open {RunArchiveService.FormatRunName(id)}").Click();
+        FindControl(page, RunArchiveService.FormatRunName(id), "Open").Click();
         page.WaitForAssertion(() => Assert.StartsWith("/lab/run-", CurrentPath, StringComparison.Ordinal));
         Assert.Equal((stored.Events, 7ul), (OpenedRun.LastEvent, OpenedRun.Seed!.Value));
+    }
+
+    [Theory]
+    [InlineData("n-r-w", "Lesson: Quorums")]
+    [InlineData("five-siblings", "Challenge: Five siblings")]
+    [InlineData("demo-join", "Keys move to a new node")]
+    [InlineData("my-own-scenario", "My own scenario")]
+    public void A_row_says_what_the_run_was_without_internal_names(string scenario, string title)
+    {
+        var session = _archiveHarness.Runs.Create(SmallScenario with { Name = scenario }, seed: 1);
+
+        var page = BunitContext.Render<RunsPage>();
+
+        Assert.Equal(title, FindRow(page, session.Name).QuerySelector(".run-title")!.TextContent);
+        Assert.DoesNotMatch(@"\b(main|carts|run-\d|stored-\d)", page.Find("tbody").TextContent);
     }
 
     [Fact]
@@ -81,7 +97,7 @@ public sealed class RunsPageTests : ComponentTestBase
         var page = BunitContext.Render<RunsPage>();
         Assert.Contains(TextTemplate.Format(RunsText.OtherEngine, "0.0.1"), FindRow(page, RunArchiveService.FormatRunName(id)).TextContent, StringComparison.Ordinal);
 
-        FindByLabel(page, $"Open {RunArchiveService.FormatRunName(id)}").Click();
+        FindControl(page, RunArchiveService.FormatRunName(id), "Open").Click();
         page.WaitForAssertion(() => Assert.StartsWith("/lab/run-", CurrentPath, StringComparison.Ordinal));
 
         var again = BunitContext.Render<RunsPage>();
@@ -93,9 +109,9 @@ public sealed class RunsPageTests : ComponentTestBase
     {
         var (one, other) = (RunArchiveService.FormatRunName(CreateStoredRun(seed: 7)), RunArchiveService.FormatRunName(CreateStoredRun(seed: 8)));
         var page = BunitContext.Render<RunsPage>();
-        FindByLabel(page, TextTemplate.Format(RunsText.ChooseLabel, one)).Change(true);
+        FindControl(page, one, "Select").Change(true);
         Assert.True(FindCompareButton(page).IsDisabled());
-        FindByLabel(page, TextTemplate.Format(RunsText.ChooseLabel, other)).Change(true);
+        FindControl(page, other, "Select").Change(true);
 
         FindCompareButton(page).Click();
 
@@ -108,10 +124,9 @@ public sealed class RunsPageTests : ComponentTestBase
     {
         var id = CreateStoredRun(seed: 7);
         var page = BunitContext.Render<RunsPage>();
-        Assert.Empty(page.FindAll("[aria-label='Delete main']"));
-        Assert.Contains(RunsText.Shared, FindRow(page, "main").TextContent, StringComparison.Ordinal);
+        Assert.Empty(page.FindAll("[data-run=main] [aria-label^=Delete]"));
 
-        FindByLabel(page, $"Delete {RunArchiveService.FormatRunName(id)}").Click();
+        FindControl(page, RunArchiveService.FormatRunName(id), "Delete").Click();
         Assert.NotNull(_archiveHarness.Runs.StoredRuns!.Find(id));
         FindRow(page, RunArchiveService.FormatRunName(id)).QuerySelectorAll("button").Single(button => button.TextContent.Trim() == RunsText.DeleteYes).Click();
 
@@ -134,9 +149,10 @@ public sealed class RunsPageTests : ComponentTestBase
     }
 
     private static IElement FindRow(IRenderedComponent<RunsPage> page, string name) =>
-        page.FindAll("tbody tr").Single(row => row.QuerySelector("th")!.TextContent.Trim() == name);
+        page.Find($"[data-run={name}]");
 
-    private static IElement FindByLabel(IRenderedComponent<RunsPage> page, string label) => page.Find($"[aria-label='{label}']");
+    private static IElement FindControl(IRenderedComponent<RunsPage> page, string name, string action) =>
+        page.Find($"[data-run={name}] [aria-label^={action}]");
 
     private static IElement FindCompareButton(IRenderedComponent<RunsPage> page) =>
         page.FindAll("button").Single(button => button.TextContent.Trim() == RunsText.Compare);

@@ -8,16 +8,18 @@ namespace DynamoKv.Web.UI.Runs;
 
 /// <summary>A row on the Runs page, for either an open run or an archived run.</summary>
 /// <param name="Name">The run's identifier, such as "run-2" or "stored-17".</param>
-/// <param name="Seed">The seed, or a dash if the run has none.</param>
-/// <param name="Quorum">N/R/W, or a dash if an earlier version archived the run without it.</param>
+/// <param name="Title">The name of the scenario, until <see cref="RunTitles"/> replaces it.</param>
+/// <param name="Description">The settings and the length that tell runs of one scenario apart.</param>
 /// <param name="Verdict">The combined outcome of all assertions, or null if the run has no assertions.</param>
 /// <param name="SavedAt">The time of the last save, or null if the run was never saved.</param>
 /// <param name="ArchiveId">The archive ID, or null if the run is not archived.</param>
 /// <param name="StatusText">The status of an open run, or a description of how an archived run will open.</param>
 public sealed record RunListItem(
-    string Name, string Title, string Seed, string Quorum, VerdictOutcome? Verdict, long EventCount, DateTimeOffset? SavedAt, long? ArchiveId, string StatusText, bool IsOpen)
+    string Name, string Title, string Description, VerdictOutcome? Verdict, DateTimeOffset? SavedAt, long? ArchiveId,
+    string StatusText, bool IsOpen)
 {
-    private const string Placeholder = "–";
+    /// <summary>Identifies the row in the accessible names of its controls.</summary>
+    public string Label => $"{Title} ({Description})";
 
     /// <summary>False for the shared main run, which cannot be deleted.</summary>
     public bool CanDelete => Name != RunRegistry.MainName;
@@ -32,10 +34,10 @@ public sealed record RunListItem(
         var isInconclusive =
             RecordedSession.FindRecording(session)?.Record is { Real.IsValid: false, AsExpected: not false };
         return new RunListItem(
-            session.Name, session.Title, session.Seed is { } seed ? TextTemplate.Format("{0}", seed) : Placeholder, Format(session.Options.Quorum),
+            session.Name, session.Title, Describe(session.Options.Quorum, session.Seed, session.LastEvent, archived),
             isInconclusive ? VerdictOutcome.Unknown
             : CombineVerdicts(session.Verdicts.IsEmpty && archived is not null ? archived.Verdicts : session.Verdicts, hasAssertions),
-            session.LastEvent, archived?.KeptAt, session.ArchiveStatus.ArchiveId, FormatStatus(session), IsOpen: true)
+            archived?.KeptAt, session.ArchiveStatus.ArchiveId, FormatStatus(session), IsOpen: true)
         {
             CanBeSaved = RecordedSession.FindRecording(session) is null,
         };
@@ -44,8 +46,8 @@ public sealed record RunListItem(
     public static RunListItem From(StoredRun run)
     {
         return new RunListItem(
-            RunArchiveService.FormatRunName(run.Id), run.Title, TextTemplate.Format("{0}", run.Seed), run.Quorum is { } quorum ? Format(quorum) : Placeholder,
-            CombineVerdicts(run.Verdicts, run.Assertions is null or > 0), run.Events, run.KeptAt, run.Id, FormatStatus(run), IsOpen: false);
+            RunArchiveService.FormatRunName(run.Id), run.Title, Describe(run.Quorum, run.Seed, run.Events, run),
+            CombineVerdicts(run.Verdicts, run.Assertions is null or > 0), run.KeptAt, run.Id, FormatStatus(run), IsOpen: false);
     }
 
     public static string Format(VerdictOutcome? verdict) => verdict switch
@@ -56,7 +58,17 @@ public sealed record RunListItem(
         _ => "– " + RunsText.NothingAsserted,
     };
 
-    private static string Format(Quorum quorum) => TextTemplate.Format("{0}/{1}/{2}", quorum.N, quorum.R, quorum.W);
+    private static string Describe(Quorum? quorum, ulong? seed, long events, StoredRun? archived)
+    {
+        string?[] facts =
+        [
+            quorum is { } known ? TextTemplate.Format("N = {0}, R = {1}, W = {2}", known.N, known.R, known.W) : null,
+            seed is null ? null : TextTemplate.Format(RunPageText.Seed, seed),
+            TextTemplate.Format(RunsText.EventCount, events),
+            archived?.ForkEvent is { } fork ? TextTemplate.Format(RunsText.ForkedAt, fork) : null,
+        ];
+        return string.Join(" · ", facts.OfType<string>());
+    }
 
     private static VerdictOutcome? CombineVerdicts(IReadOnlyCollection<AssertionVerdict> verdicts, bool hasAssertions) =>
         verdicts.Any(verdict => verdict.IsAsExpected == false) ? VerdictOutcome.Fail

@@ -50,6 +50,9 @@ public sealed partial class RunsPage
     [Inject]
     private ISnackbar Snackbar { get; set; } = null!;
 
+    [Inject]
+    private RunTitles Titles { get; set; } = null!;
+
     private bool IsLive => Registry.Main.Mode == SessionMode.Live;
 
     private bool IsComparing =>
@@ -60,8 +63,8 @@ public sealed partial class RunsPage
     private string SelectionSummary => _selectedRuns.Count switch
     {
         0 => RunsText.ChooseTwo,
-        1 => TextTemplate.Format(RunsText.ChooseOneMore, _selectedRuns[0]),
-        2 => TextTemplate.Format(RunsText.ChosenTwo, _selectedRuns[0], _selectedRuns[1]),
+        1 => RunsText.ChooseOneMore,
+        2 => RunsText.ChosenTwo,
         _ => RunsText.ChosenMore,
     };
 
@@ -95,7 +98,8 @@ public sealed partial class RunsPage
         {
             var all = Registry.StoredRuns?.All ?? [];
             var open = Registry.All;
-            _openRunRows = [.. open.Select(session => RunListItem.From(session, all.FirstOrDefault(run => run.Id == session.ArchiveStatus.ArchiveId)))];
+            _openRunRows = [.. open.Select(session => RunListItem.From(session, all.FirstOrDefault(run => run.Id == session.ArchiveStatus.ArchiveId)))
+                .Select(AddTitle)];
             _storedRuns = [.. all.Where(run => open.All(session => session.ArchiveStatus.ArchiveId != run.Id))];
             UpdateStoredRows();
         }
@@ -103,9 +107,11 @@ public sealed partial class RunsPage
 
     private void UpdateStoredRows()
     {
-        _storedRunRows = [.. _storedRuns.Take(_maxStoredRows).Select(RunListItem.From)];
+        _storedRunRows = [.. _storedRuns.Take(_maxStoredRows).Select(RunListItem.From).Select(AddTitle)];
         _selectedRuns.RemoveAll(name => _openRunRows.Concat(_storedRunRows).All(row => row.Name != name));
     }
+
+    private RunListItem AddTitle(RunListItem row) => row with { Title = Titles.Find(row) };
 
     private void ShowMore()
     {
@@ -121,14 +127,14 @@ public sealed partial class RunsPage
         }
     }
 
-    private Task OpenRunAsync(RunListItem row) => RunWithProgressAsync(TextTemplate.Format(RunsText.Opening, row.Name), async () =>
+    private Task OpenRunAsync(RunListItem row) => RunWithProgressAsync(TextTemplate.Format(RunsText.Opening, row.Title), async () =>
     {
         var session = await GetOrOpenSessionAsync(row.Name);
         Snackbar.Add(session is RecordedSession ? session.Restrictions.SpeedDisabledReason ?? RunsText.Recorded : row.IsOpen ? RunsText.WasOpen : RunsText.Replayed, Severity.Info);
         Navigation.NavigateTo(GetLabUrl(session.Name));
     });
 
-    private Task CompareAsync() => RunWithProgressAsync(TextTemplate.Format(RunsText.Opening, string.Join(", ", _selectedRuns)), async () =>
+    private Task CompareAsync() => RunWithProgressAsync(RunsText.OpeningBoth, async () =>
     {
         var (first, second) = (await GetOrOpenSessionAsync(_selectedRuns[0]), await GetOrOpenSessionAsync(_selectedRuns[1]));
         _shouldFocusComparison = true;
