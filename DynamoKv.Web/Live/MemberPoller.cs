@@ -196,6 +196,8 @@ internal sealed class MemberPoller(
             member.Node, status.Incarnation, status.StartedAt, status.Store.Keys, [.. hints], status.Suspects)
         {
             Tombstones = status.Store.Tombstones,
+            Peers = [.. status.Membership.Members.Select(
+                peer => new PeerAssessment(peer.Record.Id, peer.Status, peer.Record.Phase))],
         });
         if (status.Placement is { } placement)
         {

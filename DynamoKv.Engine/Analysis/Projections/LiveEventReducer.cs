@@ -38,7 +38,11 @@ internal static class LiveEventReducer
         Incarnation = report.Incarnation,
         StartedAt = report.Since,
         Suspects = [.. report.Suspects],
-        Told = new NodeAccount(now, report.Keys, report.Kept) { Tombstones = report.Tombstones },
+        Told = new NodeAccount(now, report.Keys, report.Kept)
+        {
+            Tombstones = report.Tombstones,
+            Peers = report.Peers.ToImmutableDictionary(assessment => assessment.Peer),
+        },
     };
 
     private static ImmutableSortedDictionary<Key, SiblingSet> ToRowDictionary(WorldEvent.RowsShown shown) =>

@@ -8,4 +8,8 @@ public sealed record NodeAccount(Instant At, long Keys, ImmutableArray<KeptFor> 
 {
     /// <summary>The number of rows in <see cref="Keys"/> that are tombstones.</summary>
     public long Tombstones { get; init; }
+
+    /// <summary>The node's view of each member.</summary>
+    internal ImmutableDictionary<NodeId, PeerAssessment> Peers { get; init; } =
+        ImmutableDictionary<NodeId, PeerAssessment>.Empty;
 }

@@ -46,6 +46,10 @@ public sealed record NodeView(
     /// <summary>The peers that the node's failure detector marks as down.</summary>
     internal ImmutableSortedSet<NodeId> MarkedDown { get; init; } = [];
 
+    /// <summary>The latest status and phase that the node has logged for each peer.</summary>
+    internal ImmutableDictionary<NodeId, PeerAssessment> LoggedPeers { get; init; } =
+        ImmutableDictionary<NodeId, PeerAssessment>.Empty;
+
     /// <summary>The peers that the node avoids. A live node's log has gaps, so only its report counts.</summary>
     internal ImmutableSortedSet<NodeId> AvoidedPeers => Told is null ? Suspects.Union(MarkedDown) : Suspects;
 
@@ -85,4 +89,8 @@ public sealed record NodeView(
 
     public static NodeView Unheard(NodeId node) => new(
         node, NodeCondition.Unknown, 0, null, ImmutableSortedDictionary<Key, SiblingSet>.Empty, ImmutableSortedSet<NodeId>.Empty);
+
+    /// <summary>Returns what the node believes about a peer. For a live node, only its report counts.</summary>
+    internal PeerAssessment GetAssessment(NodeId peer) =>
+        (Told?.Peers ?? LoggedPeers).GetValueOrDefault(peer, new PeerAssessment(peer, PeerStatus.Unknown, null));
 }

@@ -47,6 +47,7 @@ internal static class NodeViewReducer
         StartedAt = null,
         Suspects = ImmutableSortedSet<NodeId>.Empty,
         MarkedDown = [],
+        LoggedPeers = loss == CrashLoss.Disk ? node.LoggedPeers.Clear() : ForgetStatuses(node),
         Rows = loss == CrashLoss.Disk ? ImmutableSortedDictionary<Key, SiblingSet>.Empty : node.Rows,
         Hints = loss == CrashLoss.Disk ? HintReducer.Empty : node.Hints,
         Buffered = ImmutableSortedDictionary<Key, SiblingSet>.Empty,
@@ -77,12 +78,24 @@ internal static class NodeViewReducer
         TraceEvent.RowDamaged damaged => node with { Rows = node.Rows.Remove(damaged.Key) },
         TraceEvent.PeerSuspected suspected => node with { Suspects = node.Suspects.Add(suspected.Peer) },
         TraceEvent.PeerHeardAgain recovered => node with { Suspects = node.Suspects.Remove(recovered.Peer) },
-        TraceEvent.PeerStatusChanged { Status: PeerStatus.Down } down =>
-            node with { MarkedDown = node.MarkedDown.Add(down.Peer) },
-        TraceEvent.PeerStatusChanged changed when node.MarkedDown.Contains(changed.Peer) =>
-            node with { MarkedDown = node.MarkedDown.Remove(changed.Peer) },
+        TraceEvent.PeerStatusChanged changed =>
+            ApplyAssessment(node, node.GetAssessment(changed.Peer) with { Status = changed.Status }) with
+            {
+                MarkedDown = changed.Status == PeerStatus.Down
+                    ? node.MarkedDown.Add(changed.Peer)
+                    : node.MarkedDown.Remove(changed.Peer),
+            },
+        TraceEvent.MemberChanged changed =>
+            ApplyAssessment(node, node.GetAssessment(changed.Member) with { Phase = changed.Phase }),
         _ => node,
     };
+
+    private static NodeView ApplyAssessment(NodeView node, PeerAssessment assessment) =>
+        node with { LoggedPeers = node.LoggedPeers.SetItem(assessment.Peer, assessment) };
+
+    // The membership is on disk, but the failure detector's state is only in memory.
+    private static ImmutableDictionary<NodeId, PeerAssessment> ForgetStatuses(NodeView node) => node.LoggedPeers.Values
+        .ToImmutableDictionary(known => known.Peer, known => known with { Status = PeerStatus.Unknown });
 
     private static NodeView ApplyFlush(NodeView node, ImmutableArray<Key> keys) => node with
     {

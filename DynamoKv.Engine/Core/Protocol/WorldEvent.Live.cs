@@ -22,10 +22,14 @@ public abstract partial record WorldEvent
     {
         public long Tombstones { get; init; }
 
+        /// <summary>The member's view of every member, sorted. It is not part of the event's JSON.</summary>
+        internal ImmutableArray<PeerAssessment> Peers { get; init; } = [];
+
         /// <inheritdoc/>
         public bool Equals(MemberTold? other) =>
             other is not null && Node == other.Node && Incarnation == other.Incarnation && Since == other.Since && Keys == other.Keys
-            && Tombstones == other.Tombstones && Kept.AsSpan().SequenceEqual(other.Kept.AsSpan()) && Suspects.AsSpan().SequenceEqual(other.Suspects.AsSpan());
+            && Tombstones == other.Tombstones && Kept.AsSpan().SequenceEqual(other.Kept.AsSpan()) && Suspects.AsSpan().SequenceEqual(other.Suspects.AsSpan())
+            && Peers.SequenceEqual(other.Peers);
 
         /// <inheritdoc/>
         public override int GetHashCode() => unchecked((Node.GetHashCode() * 31) + (int)Keys);

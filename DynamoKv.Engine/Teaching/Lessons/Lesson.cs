@@ -12,7 +12,8 @@ public sealed record Lesson
     /// <summary>The current version of the lesson file format.</summary>
     public const int Format = 1;
 
-    public static ImmutableArray<string> ViewWords { get; } = ["ring", "flow", "versions", "merkle", "state", "log", "plots", "topology"];
+    public static ImmutableArray<string> ViewWords { get; } =
+        ["ring", "flow", "versions", "merkle", "state", "log", "plots", "topology", "gossip"];
 
     public int Version { get; init; } = Format;
 

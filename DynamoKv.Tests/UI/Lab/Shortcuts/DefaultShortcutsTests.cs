@@ -17,7 +17,7 @@ public sealed class DefaultShortcutsTests : ComponentTestBase
     {
         var keys = DefaultShortcuts.All.SelectMany(line => line.Keys).ToArray();
         Assert.Equal(keys.Distinct(), keys);
-        Assert.All(keys, key => Assert.Matches("^([^A-Z]|Home|End|Escape|(Shift[+])?Arrow(Left|Right)|Shift[+][1-8])$", key));
+        Assert.All(keys, key => Assert.Matches("^([^A-Z]|Home|End|Escape|(Shift[+])?Arrow(Left|Right)|Shift[+][1-9])$", key));
         Assert.All(DefaultShortcuts.All, line => Assert.All(line.Keys, key => Assert.Equal(line.Action, KeyboardMap.Default.FindAction(key))));
         Assert.Null(KeyboardMap.Default.FindAction("q"));
     }

@@ -1,4 +1,5 @@
 using DynamoKv.Web.UI.Lab.Views.Flow;
+using DynamoKv.Web.UI.Lab.Views.Gossip;
 using DynamoKv.Web.UI.Lab.Views.Log;
 using DynamoKv.Web.UI.Lab.Views.Merkle;
 using DynamoKv.Web.UI.Lab.Views.Plots;
@@ -29,6 +30,7 @@ public static class ViewCatalog
         new(ViewKind.Log, ViewText.Log, Icons.Material.Filled.ListAlt, typeof(LogView)) { HasDiagram = false },
         new(ViewKind.Plots, ViewText.Plots, Icons.Material.Filled.ShowChart, typeof(PlotsView)),
         new(ViewKind.Topology, ViewText.Topology, Icons.Material.Filled.Hub, typeof(TopologyView)),
+        new(ViewKind.Gossip, ViewText.Gossip, Icons.Material.Filled.GridOn, typeof(GossipView)),
     ];
 
     public static ViewDescriptor? Find(ViewKind kind) => All.FirstOrDefault(view => view.Kind == kind);

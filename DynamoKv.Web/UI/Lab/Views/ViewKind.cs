@@ -20,4 +20,7 @@ public enum ViewKind
     Plots = 7,
 
     Topology = 8,
+
+    /// <summary>How each node sees the other nodes.</summary>
+    Gossip = 9,
 }
