@@ -2,7 +2,7 @@
 dynamokv: 1
 name: ask-every-replica
 title: Should reads ask every replica?
-summary: Compare asking all, hedging and asking only R
+summary: Compare all N, hedging and only R
 theme: experiments
 until: 30s
 settle: 30s

@@ -92,7 +92,7 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
     {
         "0" or "0ms" or "0s" => "all N asked",
         "never" => "only R asked",
-        _ => $"hedging at {ValueWords.SpaceUnit(value)}",
+        _ => $"{ValueWords.SpaceUnit(value)} hedging",
     };
 
     private static string FormatUnknown(string value) => value.StartsWith("{ dist:", StringComparison.Ordinal)
