@@ -42,7 +42,6 @@ public sealed class ClusterBrowserTests(BrowserFixture fixture) : BrowserTest
     private async Task<MonitoredBrowserPage> OpenPrivateRunAsync()
     {
         var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/");
-        await HomePageDriver.WaitUntilRunningAsync(watched.Page);
         await HomePageDriver.OpenPrivateRunAsync(watched.Page);
         await LabPageDriver.OpenDrawerAsync(watched.Page, LabControlText.TabCluster);
         return watched;

@@ -21,24 +21,16 @@ public sealed class CopyImageBrowserTests(BrowserFixture fixture) : BrowserTest
         }
         """;
 
-    /// <summary>The pages to test, each with the name of the button that reveals the copy button.</summary>
-    public static TheoryData<string, string> Pages => new()
-    {
-        { "/?run=", TextTemplate.Format(GuidedDemoText.DoSave, "milk", "cart:you") },
-        { "/lab/", LabControlText.ShareLabel },
-    };
-
-    [Theory]
-    [MemberData(nameof(Pages))]
-    public async Task The_copy_image_button_puts_the_ring_diagram_on_the_clipboard(string path, string revealButtonName)
+    [Fact]
+    public async Task The_copy_image_button_puts_the_ring_diagram_on_the_clipboard()
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, path + fixture.Runs.Create(null).Name, new BrowserNewContextOptions { Permissions = ["clipboard-read", "clipboard-write"] });
+            fixture, "/lab/" + fixture.Runs.Create(null).Name, new BrowserNewContextOptions { Permissions = ["clipboard-read", "clipboard-write"] });
         var page = watched.Page;
         await Expect(page.Locator(".node")).ToHaveCountAsync(5);
-        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = revealButtonName }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = LabControlText.ShareLabel }).ClickAsync();
 
-        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new("^Copy (image|the .+ view as an image)") }).First.ClickAsync();
+        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new("^Copy the .+ view as an image") }).First.ClickAsync();
 
         await Expect(page.GetByText(RunPageText.ImageCopied)).ToBeVisibleAsync();
         var copied = await page.EvaluateAsync<int[]>(ReadClipboardImageScript);

@@ -44,9 +44,10 @@ public sealed class DocumentationScreenshotTests(BrowserFixture fixture) : Brows
                 ViewportSize = new ViewportSize { Width = 1280, Height = 720 },
             });
             await HomePageDriver.WaitUntilLoadedAsync(watched.Page);
-            await watched.Page.GetByText(TextTemplate.Format(GuidedDemoText.DoSave, "milk", "cart:you")).ClickAsync();
-            await watched.Page.GetByText(new Regex("^Crash [A-E]$")).ClickAsync();
-            await Assertions.Expect(watched.Page.Locator(".headline")).ToContainTextAsync("is down");
+            await watched.Page.GetByText(TextTemplate.Format(StartText.DoWrite, "milk")).ClickAsync();
+            await watched.Page.GetByText(new Regex("^Next: crash [A-E]$")).ClickAsync();
+            await watched.Page.GetByText(StartText.DoRead).ClickAsync();
+            await Assertions.Expect(watched.Page.Locator(".tour-text")).ToContainTextAsync("so you got");
             await watched.Page.ScreenshotAsync(new PageScreenshotOptions { Path = path });
         }
 

@@ -1,4 +1,4 @@
-// Tests the accessibility of the Play page: themes, narrow screens, keyboard and assistive technology.
+// Tests the accessibility of the start page: themes, keyboard and assistive technology.
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -26,7 +26,7 @@ public sealed class HomePageAccessibilityTests(BrowserFixture fixture) : Browser
     [Theory]
     [InlineData(ColorScheme.Light)]
     [InlineData(ColorScheme.Dark)]
-    public async Task The_play_page_has_no_serious_accessibility_violations(ColorScheme scheme)
+    public async Task The_start_page_has_no_serious_accessibility_violations(ColorScheme scheme)
     {
         await using var watched = await OpenAsync(scheme);
 
@@ -34,19 +34,7 @@ public sealed class HomePageAccessibilityTests(BrowserFixture fixture) : Browser
     }
 
     [Fact]
-    public async Task The_play_page_does_not_overflow_a_375_pixel_screen()
-    {
-        await using var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, "/", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 375, Height = 800 } });
-        await HomePageDriver.WaitUntilRunningAsync(watched.Page);
-
-        Assert.Equal(375, await watched.Page.EvaluateAsync<int>("() => Math.max(document.documentElement.scrollWidth, 375)"));
-        await Expect(HomePageDriver.GetButton(HomePageDriver.GetPanel(watched.Page, RequestText.Title), "Put")).ToBeVisibleAsync();
-        watched.AssertNoErrors();
-    }
-
-    [Fact]
-    public async Task The_play_page_can_be_controlled_by_keyboard_alone()
+    public async Task The_start_page_can_be_controlled_by_keyboard_alone()
     {
         await using var watched = await OpenAsync(ColorScheme.Light);
         var keyboard = watched.Page.Keyboard;
@@ -76,7 +64,7 @@ public sealed class HomePageAccessibilityTests(BrowserFixture fixture) : Browser
     private async Task<MonitoredBrowserPage> OpenAsync(ColorScheme scheme)
     {
         var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/", new BrowserNewContextOptions { ColorScheme = scheme });
-        await HomePageDriver.WaitUntilRunningAsync(watched.Page);
+        await HomePageDriver.WaitUntilLoadedAsync(watched.Page);
         return watched;
     }
 }

@@ -1,5 +1,6 @@
-// Tests what a single user sees and does on the Play page in a real browser.
+// Tests what a single user sees and does from the start page onward in a real browser.
 using System.Text.RegularExpressions;
+using DynamoKv.Tests.Architecture;
 using DynamoKv.Tests.Browser.Lab;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -14,39 +15,39 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/");
 
-        await HomePageDriver.WaitUntilRunningAsync(watched.Page);
+        await HomePageDriver.ContinueInLabAsync(watched.Page);
         var before = await HomePageDriver.GetCurrentEventAsync(watched.Page);
         await HomePageDriver.ExpectOtherEventAsync(watched.Page, before);
         Assert.True(await HomePageDriver.GetCurrentEventAsync(watched.Page) > before);
         watched.AssertNoErrors();
     }
 
-    [Fact]
-    public async Task A_new_visitor_sees_the_whole_ring_and_at_most_15_controls()
+    [Theory]
+    [InlineData(1280, ColorScheme.Light)]
+    [InlineData(375, ColorScheme.Dark)]
+    public async Task Every_step_of_the_tour_is_legible_and_works_by_keyboard(int width, ColorScheme scheme)
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, $"/?run={fixture.Runs.Create(null).Name}", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 1280, Height = 720 } });
-        var page = watched.Page;
+            fixture, $"/?run={fixture.Runs.Create(null).Name}",
+            new BrowserNewContextOptions { ViewportSize = new() { Width = width, Height = 720 }, ColorScheme = scheme });
+        var (page, button) = (watched.Page, watched.Page.Locator(".tour-next"));
         await HomePageDriver.WaitUntilLoadedAsync(page);
+        await button.FocusAsync();
 
-        // The dots that represent keys are excluded, because their number depends on the stored data.
-        var controls = await page.EvaluateAsync<string[]>(
-            """
-            () => [...document.querySelectorAll('a[href], button, input, select, textarea, summary, [role=button]:not(.key-dot)')]
-              .filter(control => control.checkVisibility() && control.getBoundingClientRect().top < innerHeight && control.getBoundingClientRect().bottom > 0)
-              .map(control => control.ariaLabel ?? control.textContent)
-            """);
-        Assert.True(controls.Length <= 15, string.Join('\n', controls));
-        foreach (var part in new[] { page.Locator(".headline"), HomePageDriver.GetRing(page), HomePageDriver.GetPanel(page, PlaybackText.Title) })
+        foreach (var label in new[] { "Write", "crash", "read", "restart", "split", StartText.DoLearn })
         {
-            await Expect(part).ToBeInViewportAsync(new LocatorAssertionsToBeInViewportOptions { Ratio = 1 });
+            await Expect(button).ToContainTextAsync(label, new() { Timeout = 90_000 });
+            ProblemAssert.None(await PictureGeometry.FindProblemsAsync(page, label));
+            await LabPageDriver.AssertNoHorizontalOverflowAsync(page, label);
+            await Expect(width > 375 ? page.Locator(".start-links") : button).ToBeInViewportAsync(new() { Ratio = 1 });
+            if (label != StartText.DoLearn)
+            {
+                await page.Keyboard.PressAsync("Enter");
+            }
         }
 
-        await page.GetByText(TextTemplate.Format(GuidedDemoText.DoSave, "milk", "cart:you")).ClickAsync();
-        await Expect(page.GetByText(new Regex("^Write acknowledged by [23] of 3"))).ToBeVisibleAsync();
-        await page.GetByText(new Regex("^Crash [A-E]$")).ClickAsync();
-        await page.GetByText("Read cart:you").ClickAsync();
-        await Expect(page.GetByText("cart:you survived")).ToBeVisibleAsync();
+        await Expect(page.Locator(".client-card .slip-value")).ToHaveTextAsync(["eggs", "tea"]);
+        await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
         watched.AssertNoErrors();
     }
 
@@ -94,11 +95,11 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
     public async Task A_put_from_the_form_shows_its_result_and_a_caption()
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/");
-        await HomePageDriver.WaitUntilRunningAsync(watched.Page);
+        await HomePageDriver.ContinueInLabAsync(watched.Page);
 
         await HomePageDriver.PutAsync(watched.Page, "tea-form", "green");
 
-        await Expect(watched.Page.GetByText("tea-form was acknowledged by a quorum")).ToBeVisibleAsync();
+        await Expect(watched.Page.GetByText("tea-form was acknowledged by a quorum")).ToBeAttachedAsync();
         await Expect(HomePageDriver.GetCaptionsContaining(watched.Page, "tea-form").First).ToBeVisibleAsync();
         watched.AssertNoErrors();
     }
@@ -107,11 +108,11 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
     public async Task A_put_through_the_api_appears_on_the_page()
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/");
-        await HomePageDriver.WaitUntilRunningAsync(watched.Page);
+        await HomePageDriver.WaitUntilLoadedAsync(watched.Page);
 
         await PutAsync("tea-terminal");
 
-        await Expect(HomePageDriver.GetCaptionsContaining(watched.Page, "tea-terminal").First).ToBeVisibleAsync();
+        await Expect(watched.Page.Locator(".node .slip-value")).ToHaveTextAsync(["mint", "mint", "mint"]);
         watched.AssertNoErrors();
     }
 
@@ -120,7 +121,6 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/");
         var page = watched.Page;
-        await HomePageDriver.WaitUntilRunningAsync(page);
         await HomePageDriver.OpenPrivateRunAsync(page);
 
         await LabPageDriver.OpenDrawerAsync(page, LabControlText.TabNodes);
@@ -139,7 +139,7 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/");
         var page = watched.Page;
-        await HomePageDriver.WaitUntilRunningAsync(page);
+        await HomePageDriver.ContinueInLabAsync(page);
 
         var here = await HomePageDriver.PauseAsync(page);
         await HomePageDriver.GetPlaybackButton(page, "Step back").ClickAsync();
@@ -153,7 +153,7 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/");
         var page = watched.Page;
-        await HomePageDriver.WaitUntilRunningAsync(page);
+        await HomePageDriver.ContinueInLabAsync(page);
 
         await HomePageDriver.PauseAsync(page);
         await HomePageDriver.GetPanel(page, PlaybackText.Title).GetByRole(AriaRole.Slider).FillAsync("3");
@@ -169,8 +169,8 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
     {
         await using var left = await MonitoredBrowserPage.OpenAsync(fixture, "/");
         await using var right = await MonitoredBrowserPage.OpenAsync(fixture, "/");
-        await HomePageDriver.WaitUntilRunningAsync(left.Page);
-        await HomePageDriver.WaitUntilRunningAsync(right.Page);
+        await HomePageDriver.ContinueInLabAsync(left.Page);
+        await HomePageDriver.ContinueInLabAsync(right.Page);
 
         await HomePageDriver.PutAsync(left.Page, "tea-shared", "black");
 
@@ -182,7 +182,6 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
     public async Task A_private_run_has_its_own_url()
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/");
-        await HomePageDriver.WaitUntilRunningAsync(watched.Page);
 
         await HomePageDriver.OpenPrivateRunAsync(watched.Page);
 
@@ -196,7 +195,7 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
 
         await Expect(watched.Page.GetByText(RunPageText.UnknownRunTitle)).ToBeVisibleAsync();
         await watched.Page.GetByText("Open the shared run").ClickAsync();
-        await HomePageDriver.WaitUntilRunningAsync(watched.Page);
+        await HomePageDriver.ContinueInLabAsync(watched.Page);
     }
 
     private async Task PutAsync(string key)

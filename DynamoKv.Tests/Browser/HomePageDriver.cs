@@ -1,10 +1,11 @@
 using System.Text.RegularExpressions;
+using DynamoKv.Tests.Browser.Lab;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace DynamoKv.Tests.Browser;
 
-/// <summary>Locates and operates the elements of the Play page by their ARIA roles and labels.</summary>
+/// <summary>Locates and operates the elements of the start page and the Lab by their ARIA roles and labels.</summary>
 internal static partial class HomePageDriver
 {
     public static ILocator GetRing(IPage page) => page.GetByLabel(RingLabelRegex());
@@ -27,18 +28,13 @@ internal static partial class HomePageDriver
     public static ILocator GetButton(ILocator panel, string name) =>
         panel.GetByRole(AriaRole.Button, new LocatorGetByRoleOptions { Name = name, Exact = true });
 
-    /// <summary>Waits for the page to load, expands all tool panels, and waits for the first caption.</summary>
-    public static async Task WaitUntilRunningAsync(IPage page)
+    /// <summary>Goes from the start page to the Lab's list of events, and waits for the first caption.</summary>
+    public static async Task ContinueInLabAsync(IPage page)
     {
         await WaitUntilLoadedAsync(page);
-        var tools = page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "All tools", Exact = true });
-        if (await tools.CountAsync() > 0)
-        {
-            await tools.ClickAsync();
-            // The next key press must go to the page, not to the button.
-            await page.EvaluateAsync("document.activeElement?.blur()");
-        }
-
+        await page.GetByRole(AriaRole.Link, new() { Name = StartText.Continue }).ClickAsync();
+        await LabPageDriver.WaitUntilReadyAsync(page);
+        await LabPageDriver.OpenDrawerAsync(page, LabControlText.TabEvents);
         await Expect(GetCaptions(page).GetByRole(AriaRole.Listitem).First).ToBeVisibleAsync();
     }
 
@@ -49,13 +45,13 @@ internal static partial class HomePageDriver
         await Expect(GetRing(page)).ToBeVisibleAsync();
     }
 
-    /// <summary>Uses the page's button to open a new private run.</summary>
+    /// <summary>Goes from the start page to the Lab, and opens a new private run.</summary>
     public static async Task OpenPrivateRunAsync(IPage page)
     {
-        await WaitUntilRunningAsync(page);
-        // A click could miss because the side column is still expanding.
-        await page.GetByRole(AriaRole.Button, new() { Name = RunPageText.OpenOwn }).First.PressAsync("Enter");
-        await page.WaitForURLAsync(new Regex("/lab/"));
+        await ContinueInLabAsync(page);
+        await page.Locator("[aria-controls=lab-more]").PressAsync("Enter");
+        await GetButton(page.Locator("#lab-more"), LabText.StartNewRun).PressAsync("Enter");
+        await page.WaitForURLAsync(new Regex("/lab/run-"));
         // The URL changes before the new run is rendered.
         await Expect(page.GetByRole(AriaRole.Status).GetByText(new Regex("^run-"))).ToBeVisibleAsync();
         await WaitUntilLoadedAsync(page);

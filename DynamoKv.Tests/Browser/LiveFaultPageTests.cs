@@ -1,5 +1,6 @@
 // Tests fault injection on a real node's page: permissions, display and healing.
 using System.Security.Cryptography;
+using DynamoKv.Tests.Browser.Lab;
 using DynamoKv.Tests.Hosting.Chaos;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -47,7 +48,10 @@ public sealed class LiveFaultPageTests(BrowserFixture fixture) : BrowserTest
         var watched = await MonitoredBrowserPage.OpenAsync(browser, node.Address, "/");
         await watched.Page.GetByLabel("Access token").FillAsync(token);
         await watched.Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Sign in" }).ClickAsync();
-        await watched.Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "All tools", Exact = true }).ClickAsync();
+        await watched.Page.GetByRole(AriaRole.Link, new() { Name = StartText.Continue }).ClickAsync();
+        await LabPageDriver.OpenDrawerAsync(watched.Page, LabControlText.TabNodes);
+        await HomePageDriver.GetNodeRow(watched.Page, "node-1").ClickAsync();
+        await LabPageDriver.OpenDrawerAsync(watched.Page, LabControlText.TabFaults);
         await Expect(HomePageDriver.GetPanel(watched.Page, FaultText.FaultsTitle)).ToBeVisibleAsync();
         return watched;
     }

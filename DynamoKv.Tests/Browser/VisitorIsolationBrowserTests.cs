@@ -30,7 +30,8 @@ public sealed class VisitorIsolationBrowserTests(BrowserFixture fixture) : Brows
         await Expect(HomePageDriver.GetNodeRow(other.Page, "C", "down")).ToBeVisibleAsync();
 
         await one.Page.ReloadAsync(); // The owner is still recognized after a reload.
-        await HomePageDriver.WaitUntilRunningAsync(one.Page);
+        await HomePageDriver.ContinueInLabAsync(one.Page);
+        await LabPageDriver.OpenDrawerAsync(one.Page, LabControlText.TabNodes);
         await Expect(HomePageDriver.GetNodeRow(one.Page, "C", "up")).ToBeVisibleAsync();
         await HomePageDriver.PutAsync(one.Page, "tea", "green");
         await Expect(one.Page.GetByText("tea was acknowledged by a quorum")).ToBeVisibleAsync();

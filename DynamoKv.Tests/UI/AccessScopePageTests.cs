@@ -16,16 +16,14 @@ namespace DynamoKv.Tests.UI;
 public sealed class AccessScopePageTests : ComponentTestBase
 {
     [Fact]
-    public async Task Disabled_actions_show_a_read_only_user_the_required_scope()
+    public void Disabled_actions_show_a_read_only_user_the_required_scope()
     {
         Visitor.Scopes = AccessScope.Read;
-        var page = await RenderHomeWithAllToolsAsync();
+        var page = RenderLabDrawer(LabControlText.TabFaults);
 
         Assert.False(FindButton(page, ".request", "Get").HasAttribute("disabled"));
         Assert.Contains("required scope: write", GetDisabledReason(FindButton(page, ".request", "Put")), StringComparison.Ordinal);
-        Assert.Contains("required scope: write", GetDisabledReason(page.Find(".prompt button")), StringComparison.Ordinal);
         Assert.Contains("required scope: chaos", page.Find(".faults .choice").GetAttribute("title"), StringComparison.Ordinal);
-        Assert.Contains("required scope: admin", GetDisabledReason(page.FindAll(".side-more button")[^1]), StringComparison.Ordinal);
         Assert.Contains("required scope: admin", GetDisabledReason(page.Find(".transport-speed button")), StringComparison.Ordinal);
         Assert.All(page.FindAll(".faults button"), button => Assert.True(button.HasAttribute("disabled")));
     }
@@ -36,6 +34,7 @@ public sealed class AccessScopePageTests : ComponentTestBase
         Visitor.Scopes = AccessScope.Read;
         var page = BunitContext.Render<HomePage>();
         var before = Harness.Runs.All.Count;
+        Assert.Contains("required scope: write", GetDisabledReason(page.Find(".tour-next")), StringComparison.Ordinal);
 
         await Assert.ThrowsAsync<ScopeMissingException>(() => page.InvokeAsync(() => page.Instance.Workspace.Requests.SubmitAsync(null, SessionTestHarness.CreatePut("k", "v"))));
         await page.InvokeAsync(() => page.Instance.Workspace.Faults.Apply(new CrashAction(SessionTestHarness.NodeA, CrashLoss.Memory)));
@@ -46,18 +45,17 @@ public sealed class AccessScopePageTests : ComponentTestBase
     }
 
     [Fact]
-    public async Task Write_scope_allows_a_put_but_not_crashing_a_node()
+    public void Write_scope_allows_a_put_but_not_crashing_a_node()
     {
         Visitor.Scopes = AccessScope.Read | AccessScope.Write;
-        var page = await RenderHomeWithAllToolsAsync();
+        var page = BunitContext.Render<HomePage>();
 
-        Assert.False(FindButton(page, ".request", "Put").HasAttribute("disabled"));
-        page.Find(".prompt button").Click();
+        page.Find(".tour-next").Click();
         AdvanceTicks(100);
         page.WaitForAssertion(() =>
         {
             AdvanceTicks(1); // The page waits for the response animation to finish.
-            var crash = page.FindAll(".prompt button").First(button => button.TextContent.Contains("Crash", StringComparison.Ordinal));
+            var crash = page.Find(".tour-next");
             Assert.Contains("required scope: chaos", GetDisabledReason(crash), StringComparison.Ordinal);
         });
     }

@@ -5,12 +5,10 @@ using DynamoKv.Tests.UI.Lab.Views;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Home;
 using DynamoKv.Web.UI.Lab.Player;
 using DynamoKv.Web.UI.Lab.Views;
 using DynamoKv.Web.UI.Lab.Views.Ring;
 using DynamoKv.Web.UI.Lab.Views.Ring.Animation;
-using DynamoKv.Web.UI.Settings;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 using Key = DynamoKv.Engine.Primitives.Key;
@@ -68,11 +66,13 @@ public abstract class ComponentTestBase(bool usesCarts = false) : IAsyncLifetime
             with.TryAdd(nameof(RingView.Context), context), $"{typeof(TView).Name} is not a view of the Lab."));
     }
 
-    /// <summary>Renders the home page with all tools enabled.</summary>
-    private protected async Task<IRenderedComponent<HomePage>> RenderHomeWithAllToolsAsync()
+    /// <summary>Renders the main run in the Lab, with a tab of the drawer open.</summary>
+    private protected IRenderedComponent<Routes> RenderLabDrawer(string tab)
     {
-        await BunitContext.Services.GetRequiredService<BrowserSettings>().UpdateAsync(settings => settings with { HasAllTools = true });
-        return BunitContext.Render<HomePage>();
+        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("/lab/main?v=ring");
+        var page = BunitContext.Render<Routes>();
+        page.OpenDrawer(tab);
+        return page;
     }
 
     private protected void AdvanceTicks(int ticks)

@@ -5,8 +5,6 @@ using DynamoKv.Web.Live;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Home;
-using DynamoKv.Web.UI.Settings;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -42,11 +40,13 @@ public abstract class LivePageTestBase(LiveOptions? options = null, Quorum? quor
         await Harness.WaitUntilAsync(LocalNodeId, tick => tick.Head.Nodes.Count == 3 && tick.Head.Nodes.Values.Sum(node => node.KeyCount) == 2);
     }
 
-    /// <summary>Renders the home page with all tools enabled.</summary>
-    private protected async Task<IRenderedComponent<HomePage>> RenderHomeWithAllToolsAsync()
+    /// <summary>Renders the main run in the Lab, with a tab of the drawer open.</summary>
+    private protected IRenderedComponent<Routes> RenderLabDrawer(string tab)
     {
-        await BunitContext.Services.GetRequiredService<BrowserSettings>().UpdateAsync(settings => settings with { HasAllTools = true });
-        return BunitContext.Render<HomePage>();
+        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("/lab/main?v=ring");
+        var page = BunitContext.Render<Routes>();
+        page.OpenDrawer(tab);
+        return page;
     }
 
     /// <summary>Opens a page and waits until it receives trace events from every member.</summary>

@@ -101,7 +101,7 @@ public sealed class LivePartialViewTests : LivePageTestBase
     {
         await Harness.SubmitAsync(LocalNodeId, LiveClusterHarness.Delete("tea"));
 
-        var page = await RenderHomeWithAllToolsAsync();
+        var page = RenderLabDrawer(LabControlText.TabNodes);
 
         await Harness.WaitUntilAsync(LocalNodeId, tick => tick.Head.Nodes.Values.Sum(node => node.Told!.Tombstones) == 2);
         page.WaitForAssertion(() => Assert.Equal(["0 keys", "0 keys", "0 keys"], page.FindAll(".node-keys").Select(keys => keys.TextContent)));

@@ -30,7 +30,7 @@ internal static class EmbeddedScenarioFiles
         return ScenarioReader.Read(text.ReadToEnd()).File;
     }
 
-    /// <summary>Extracts the files on first use, because the home page does not need them.</summary>
+    /// <summary>Extracts the files on first use, because not every page needs them.</summary>
     public static TLibrary CreateAfterExtracting<TLibrary>(Func<TLibrary> createLibrary)
     {
         if (!Directory.Exists(BuiltInScenarios.DefaultRoot))

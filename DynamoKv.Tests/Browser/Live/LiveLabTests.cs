@@ -113,14 +113,14 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
     [Fact]
     public async Task Writing_to_a_live_cluster_requires_typing_the_cluster_name()
     {
-        await using var watched = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[1], "/");
+        await using var watched = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[1], "/lab/main?v=ring");
         var page = watched.Page;
         // Text typed before the page is interactive is lost.
         await Expect(page.Locator("html[data-keys=heard]")).ToHaveCountAsync(1);
-        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "All tools", Exact = true }).ClickAsync();
+        await LabPageDriver.OpenDrawerAsync(page, LabControlText.TabCluster);
         var form = HomePageDriver.GetPanel(page, RequestText.Title);
         await Expect(HomePageDriver.GetButton(form, "Put")).ToBeDisabledAsync();
-        await Expect(HomePageDriver.GetPanel(page, FaultText.FaultsTitle)).ToHaveCountAsync(0);
+        await Expect(HomePageDriver.GetButton(page.Locator(".drawer-tabs"), LabControlText.TabFaults)).ToHaveCountAsync(0);
         await Expect(HomePageDriver.GetButton(HomePageDriver.GetPanel(page, "Members"), "Plan join")).ToBeDisabledAsync();
 
         await page.GetByLabel(LiveText.GateLabel).FillAsync("dynamo");

@@ -59,7 +59,11 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         var page = watched.Page;
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new Regex("^Write “milk”") }).ClickAsync();
         await Expect(page.Locator("svg.ring")).ToContainTextAsync("milk");
-        var moment = await HomePageDriver.PauseAsync(page);
+        await Expect(page.Locator(".tour-next")).ToContainTextAsync("crash");
+        await page.Locator(".tour-next").BlurAsync();
+        await page.Keyboard.PressAsync("Space");
+        await Expect(HomePageDriver.GetPlaybackButton(page, "Play")).ToBeVisibleAsync();
+        var moment = await HomePageDriver.GetCurrentEventAsync(page);
         await page.WaitForURLAsync(new Regex($"[?&]e={moment}&s=carts&did="));
         var link = page.Url;
 

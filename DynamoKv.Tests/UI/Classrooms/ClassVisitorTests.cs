@@ -38,7 +38,7 @@ public sealed class ClassVisitorTests : ClassroomPageTestBase
     }
 
     [Theory]
-    [InlineData("/", ".prompt")]
+    [InlineData("/", ".tour")]
     [InlineData("/lessons/n-r-w", ".lesson-pane")]
     [InlineData("/challenges/stale-read", ".lesson-timeline")]
     public void A_student_controls_the_run_that_a_page_creates(string address, string content)

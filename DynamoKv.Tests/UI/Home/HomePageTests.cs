@@ -3,6 +3,7 @@ using Bunit;
 using Bunit.Extensions.WaitForHelpers;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Home;
 using Microsoft.AspNetCore.Components;
@@ -13,71 +14,71 @@ namespace DynamoKv.Tests.UI.Home;
 public sealed class HomePageTests : ComponentTestBase
 {
     [Fact]
-    public void The_page_initially_shows_only_the_ring_a_question_and_playback_controls()
+    public void The_first_frame_shows_the_key_and_its_replicas()
     {
         var page = BunitContext.Render<HomePage>();
-        Assert.Equal(Harness.Main.Title, page.Find("h1").TextContent);
-        Assert.Equal(5, page.FindAll(".node").Count);
-        Assert.Equal(GuidedDemoText.AskSave, page.Find(".prompt h2").TextContent);
-        Assert.Equal([PlaybackText.Title], page.FindAll(".panel").Select(panel => panel.GetAttribute("aria-label")));
-    }
-
-    [Fact]
-    public async Task The_all_tools_button_opens_every_panel()
-    {
-        var page = BunitContext.Render<HomePage>();
-        page.Find(".tools-button").Click();
-        Assert.Equal("true", page.Find(".tools-button").GetAttribute("aria-expanded"));
-        Assert.All([".request", ".nodes", ".faults", ".captions", ".live-figures", ".members", ".repair", ".log", ".scenario"], panel => Assert.NotNull(page.Find(panel)));
-
-        await BunitContext.DisposeComponentsAsync();
-        Assert.NotNull(BunitContext.Render<HomePage>().Find(".request"));
-    }
-
-    [Fact]
-    public async Task The_guided_tour_shows_a_value_surviving_a_crash()
-    {
-        var page = BunitContext.Render<HomePage>();
-        Task ClickAsync(string buttonText, string nextPrompt) => ClickTourButtonAsync(page, buttonText, nextPrompt);
-
-        await ClickAsync("Write", "What if");
-        Assert.Matches("^Write acknowledged by [23] of 3 replicas[.]( [A-E] stored it a moment later[.])?$", page.Find(".headline").TextContent);
-        Assert.Contains(Harness.Controls.ScenarioLines, line => line.Contains("milk", StringComparison.Ordinal));
-        await ClickAsync("Crash", "Is cart:you lost?");
-        Assert.Empty(page.FindAll(".nodes, .request, .captions")); // The other panels are hidden during the tour.
-        await ClickAsync("Read", " restarts?");
-        Assert.StartsWith("cart:you survived", page.Find(".headline").TextContent, StringComparison.Ordinal);
-        await ClickAsync("Restart", "What else");
-        Assert.NotNull(page.Find(".quorum-panel"));
-        Assert.Empty(page.FindAll(".nodes, .request, .faults")); // The panels stay hidden until the user opens them.
-        await ClickAsync(GuidedDemoText.StartOver, GuidedDemoText.AskSave);
+        Assert.Equal("cart:you", page.Find(".key-name").TextContent);
+        Assert.Equal(Replicas.Select(node => node.Value), page.FindAll(".node")
+            .Where(node => node.QuerySelector(".node-role")!.TextContent == "replica")
+            .Select(node => node.QuerySelector(".badge-name")!.TextContent));
+        Assert.StartsWith(
+            $"{LessonLibrary.BuiltInOnly.All.Count} lessons and {ChallengeLibrary.BuiltIn.All.Count} challenges",
+            page.Find(".start-links span").TextContent, StringComparison.Ordinal);
     }
 
     [Slow]
     [Fact]
-    public async Task A_reopened_page_resumes_the_guided_tour()
+    public void Five_clicks_end_with_two_siblings_also_after_starting_over()
     {
-        var before = BunitContext.Render<HomePage>();
-        await ClickTourButtonAsync(before, "Write", "What if");
-        await ClickTourButtonAsync(before, "Crash", "Is cart:you lost?");
-
-        Assert.Contains("Is cart:you lost?", BunitContext.Render<HomePage>().Markup, StringComparison.Ordinal);
-        await ClickTourButtonAsync(before, "Read", " restarts?");
-        Assert.Contains(" restarts?", BunitContext.Render<HomePage>().Markup, StringComparison.Ordinal);
-        await ClickTourButtonAsync(before, "Restart", "What else");
-        for (var round = 0; round < 3; round++)
+        var page = BunitContext.Render<HomePage>();
+        for (var round = 0; round < 2; round++)
         {
-            await ClickTourButtonAsync(before, GuidedDemoText.StartOver, GuidedDemoText.AskSave);
-            await ClickTourButtonAsync(before, "Write", "What if");
-            var selected = before.Find(".node.is-selected .badge-name").TextContent;
-            // The node named in the question is selected.
-            Assert.Contains(
-                TextTemplate.Format(GuidedDemoText.AskCrash, selected), before.Find(".play").TextContent, StringComparison.Ordinal);
-            await ClickTourButtonAsync(before, "Crash", "Is cart:you lost?");
-            await ClickTourButtonAsync(before, "Read", " restarts?");
-            await ClickTourButtonAsync(before, "Restart", "What else");
+            Continue(page, "succeeded as soon as");
+            Continue(page, $"{Replicas[1]} is down");
+            AdvanceTicks(round * 400); // The second time, the other nodes detect the crash.
+            Continue(page, $"{Replicas[0]} and {Replicas[2]} answered, so you got “milk”.");
+            Continue(page, $"{Replicas[1]} is back");
+            Continue(page, "your read got “eggs” and “tea”.");
+            Assert.Empty(Harness.Main.Current.Head.Faults);
+            Assert.NotNull(LessonLibrary.BuiltInOnly.Find(page.Find("a.tour-next").GetAttribute("href")!.Split('/')[1]));
+            page.Interact(it => it.Find(".start-over").Click());
+            WaitForText(page, StartText.IntroUsed);
         }
     }
+
+    [Slow]
+    [Fact]
+    public void The_tour_follows_failures_that_it_did_not_cause()
+    {
+        var page = BunitContext.Render<HomePage>();
+        Continue(page, "succeeded");
+        Array.ForEach(Replicas[..2], node => Harness.Controls.Apply(new CrashAction(node, CrashLoss.Memory)));
+        WaitForText(page, $"{Replicas[0]} and {Replicas[1]} are down. Your cart still holds “milk” on {Replicas[2]}.");
+        Continue(page, "so it failed");
+        Continue(page, "are back");
+
+        Harness.Controls.Apply(new PartitionAction("own", [[Replicas[0]], [.. Snapshot.Nodes.Keys.Except(Replicas[..1])]]));
+        WaitForText(page, $"The network is split: {Replicas[0]} cannot reach");
+        Continue(page, "your read got “eggs” and “tea”.");
+    }
+
+    [Fact]
+    public void A_reopened_page_resumes_the_tour_and_can_start_it_over()
+    {
+        var first = BunitContext.Render<HomePage>();
+        Continue(first, "succeeded");
+        Continue(first, "is down");
+
+        var second = BunitContext.Render<HomePage>();
+        Assert.Equal(StartText.DoRead, second.Find(".tour-next").TextContent);
+        second.Interact(it => it.Find(".start-over").Click());
+        WaitForText(second, StartText.IntroUsed);
+        Assert.Equal(5, second.FindAll(".node.is-up").Count);
+    }
+
+    [Fact]
+    public void The_Lab_has_the_quorum_dials() =>
+        Assert.Single(RenderLabDrawer(LabControlText.TabCluster).FindAll(".quorum-panel"));
 
     [Fact]
     public async Task A_put_from_another_client_appears_on_the_ring_until_the_tour_continues()
@@ -87,33 +88,11 @@ public sealed class HomePageTests : ComponentTestBase
         var response = Harness.Main.SubmitAsync(via: null, put, watcher: null, TestContext.Current.CancellationToken);
         AdvanceUntil(page, () => page.FindAll(".node .slip")
             .Count(label => label.TextContent.Contains("<tea>", StringComparison.Ordinal)) == 3);
-        Assert.Contains("cart", page.Find(".headline").TextContent, StringComparison.Ordinal);
+        Assert.Contains("cart", page.Find(".start-external").TextContent, StringComparison.Ordinal);
         Assert.IsType<ClientResponse.Written>(await response);
 
-        await ClickTourButtonAsync(page, "Write", "What if");
+        Continue(page, "succeeded");
         Assert.DoesNotContain("<tea>", page.Find(".stage-box").TextContent, StringComparison.Ordinal);
-    }
-
-    [Slow]
-    [Fact]
-    public async Task A_value_is_available_again_after_all_its_replicas_crash_and_restart()
-    {
-        var page = BunitContext.Render<HomePage>();
-        Task ClickAsync(string buttonText, string nextPrompt) => ClickTourButtonAsync(page, buttonText, nextPrompt);
-
-        await ClickAsync("Write", "What if");
-        await ClickAsync("Crash", "Is cart:you lost?");
-        await ClickAsync("Read", "Also crash");
-        await ClickAsync("Also crash", "Is cart:you lost?");
-        AdvanceTicks(400); // Wait until the other nodes detect that two nodes are down.
-        await ClickAsync("Read", "Also crash");
-        Assert.Matches("^cart:you survived: [A-E] returned “milk”[.]$", page.Find(".headline").TextContent);
-        await ClickAsync("Also crash", "Is cart:you lost?");
-        await ClickAsync("Read", " restart?");
-        await ClickAsync("Restart", "Is cart:you lost?");
-        AdvanceTicks(400); // Wait until the other nodes detect that all replicas are back.
-        await ClickAsync("Read", "What else");
-        Assert.StartsWith("cart:you is available again", page.Find(".headline").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -131,43 +110,6 @@ public sealed class HomePageTests : ComponentTestBase
     }
 
     [Fact]
-    public async Task The_first_read_is_served_by_the_live_replicas_even_after_the_crash_is_detected()
-    {
-        var page = BunitContext.Render<HomePage>();
-        await ClickTourButtonAsync(page, "Write", "What if");
-        await ClickTourButtonAsync(page, "Crash", "Is cart:you lost?");
-        AdvanceTicks(400); // Wait until the other nodes detect the crash.
-        await ClickTourButtonAsync(page, "Read", " restarts?");
-
-        Assert.Matches("^cart:you survived: [A-E] and [A-E] returned", page.Find(".headline").TextContent);
-        Assert.Equal("✓ R = 2 reached", page.Find(".meter-label").TextContent);
-        Assert.Empty(page.FindAll(".meter-slot.is-fallback"));
-    }
-
-    [Fact]
-    public async Task A_second_browser_can_start_the_tour_over_with_all_nodes_up()
-    {
-        var first = BunitContext.Render<HomePage>();
-        await ClickTourButtonAsync(first, "Write", "What if");
-        await ClickTourButtonAsync(first, "Crash", "Is cart:you lost?");
-        Assert.Empty(first.FindAll(".prompt-resumed"));
-
-        var second = BunitContext.Render<HomePage>();
-        Assert.Single(second.FindAll(".prompt-resumed"));
-        await ClickTourButtonAsync(second, GuidedDemoText.StartOver, GuidedDemoText.AskSave);
-        AdvanceUntil(second, () => second.FindAll(".node.is-up").Count == 5);
-        Assert.Empty(second.FindAll(".prompt-resumed, .quorum-meter"));
-    }
-
-    [Fact]
-    public async Task Creating_a_private_run_navigates_to_its_Lab_url()
-    {
-        var page = await RenderHomeWithAllToolsAsync();
-        page.FindAll(".side-more button")[^1].Click();
-        Assert.Contains("/lab/", CurrentUrl, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public void Each_visitor_to_a_shared_server_gets_a_private_run()
     {
         BunitContext.Services.AddSingleton(new HostingMode(AllowsRemoteClients: true));
@@ -175,6 +117,7 @@ public sealed class HomePageTests : ComponentTestBase
         Assert.Equal(5, page.FindAll(".node.is-up").Count); // All nodes are up in the very first render.
         var own = Assert.Single(Harness.Runs.All, run => run != Harness.Main);
         Assert.EndsWith($"/?run={own.Name}", CurrentUrl, StringComparison.Ordinal);
+        Assert.StartsWith($"lab/{own.Name}?", page.Find(".start-foot a").GetAttribute("href"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -217,12 +160,17 @@ public sealed class HomePageTests : ComponentTestBase
         Assert.True(runs.Run.Monitor.Cancellation.IsCancellationRequested);
     }
 
-    /// <summary>Clicks a button in the guided tour and advances the run until the next prompt appears.</summary>
-    private async Task ClickTourButtonAsync(IRenderedComponent<HomePage> page, string buttonText, string nextPrompt)
+    private void Continue(IRenderedComponent<HomePage> page, string outcome)
     {
-        await page.InteractAsync(it => it.FindAll(".prompt button").First(button => button.TextContent.Contains(buttonText, StringComparison.Ordinal)).Click());
-        AdvanceUntil(page, () => page.Find(".prompt").TextContent.Contains(nextPrompt, StringComparison.Ordinal));
+        page.Interact(it => it.Find(".tour-next").Click());
+        WaitForText(page, outcome);
+        Assert.All(page.FindAll(".tour-text, svg.ring text"), text =>
+            Assert.DoesNotMatch("(?i)context|quorum|coordinator|token|hint|fallback", text.TextContent));
     }
+
+    private void WaitForText(IRenderedComponent<HomePage> page, string text) => AdvanceUntil(page, () =>
+        page.Find(".tour-text").TextContent.Contains(text, StringComparison.Ordinal)
+        && page.FindAll(".start-over[disabled], .tour-next[aria-disabled]").Count == 0);
 
     private void AdvanceUntil(IRenderedComponent<HomePage> page, Func<bool> condition)
     {
@@ -239,8 +187,10 @@ public sealed class HomePageTests : ComponentTestBase
             }
         }
 
-        Assert.True(condition(), page.Find(".play").TextContent);
+        Assert.True(condition(), page.Find(".tour-text").TextContent);
     }
+
+    private NodeId[] Replicas => [.. Harness.Main.Ring.PreferenceListOf(TourCluster.Key, 3).Order()];
 
     private string CurrentUrl => BunitContext.Services.GetRequiredService<NavigationManager>().Uri;
 }

@@ -1,4 +1,4 @@
-// Tests the home page for a live cluster.
+// Tests the start page and the Lab's tools for a live cluster.
 using Bunit;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.UI.Home;
@@ -11,31 +11,33 @@ namespace DynamoKv.Tests.UI.Home;
 public sealed class LiveHomePageTests : LivePageTestBase
 {
     [Fact]
-    public void The_page_opens_with_cluster_totals_and_few_controls()
+    public void The_start_page_leads_to_the_dashboard_and_cannot_change_the_cluster()
     {
         var page = BunitContext.Render<HomePage>();
-        Assert.Equal("3 of 3", page.Find($"[data-figure='{ClusterMetricsText.Nodes}'] .figure").TextContent);
-        Assert.Empty(page.FindAll(".side input, .side select"));
-        // The navigation bar has seven more controls.
-        Assert.InRange(page.FindAll("button:not([disabled]), input, select, a").Count, 1, 8);
+        Assert.Equal("Nodes up: 3 of 3", page.Find(".start-live h2").TextContent);
+        Assert.Equal("cluster", page.Find(".start-live a").GetAttribute("href"));
+        page.Interact(it => it.Find(".node").Click());
+        Assert.Empty(page.FindAll(".tour, .start-over, .node-menu, .can-partition"));
     }
 
     [Fact]
-    public async Task The_page_lists_all_members_and_summarizes_a_nodes_health()
+    public void The_Lab_lists_all_members_and_summarizes_a_nodes_health()
     {
-        var page = await RenderHomeWithAllToolsAsync();
+        var page = RenderLabDrawer(LabControlText.TabNodes);
         Assert.Contains("shop", page.Find("h1").TextContent, StringComparison.Ordinal);
         Assert.Equal(["n1", "n2", "n3"], page.FindAll(".node-row .node-name").Select(name => name.TextContent));
+        page.Interact(it => it.Find(".node-row").Click());
         Assert.Matches("^n1 is (healthy|up) [(]uptime ", page.Find(".node-health").TextContent.Trim());
         Assert.Contains(TextTemplate.Format(LiveText.Responding, 3, 3), page.Find(".live-gate").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Simulator_tools_are_unavailable_on_a_live_cluster()
+    public void Simulator_tools_are_unavailable_on_a_live_cluster()
     {
-        var page = await RenderHomeWithAllToolsAsync();
-        Assert.Empty(page.FindAll(".faults"));
-        var own = page.FindAll(".side-more button")[^1];
+        var page = RenderLabDrawer(LabControlText.TabNodes);
+        Assert.DoesNotContain(page.FindAll(".drawer-tabs button"), tab => tab.TextContent == LabControlText.TabFaults);
+        page.Interact(it => it.Find("[aria-controls=lab-more]").Click());
+        var own = page.FindAll("#lab-more button")[^1];
         Assert.True(own.HasAttribute("disabled"));
         Assert.Contains("start a simulator", own.GetAttribute("title"), StringComparison.Ordinal);
     }
@@ -43,7 +45,7 @@ public sealed class LiveHomePageTests : LivePageTestBase
     [Fact]
     public async Task Changes_are_disabled_until_the_cluster_name_is_typed()
     {
-        var page = await RenderHomeWithAllToolsAsync();
+        var page = RenderLabDrawer(LabControlText.TabCluster);
         Assert.Contains("Type its name (shop)", FindPutButton(page).GetAttribute("title"), StringComparison.Ordinal);
         Assert.True(FindPutButton(page).HasAttribute("disabled"));
         Assert.True(page.Find(".members form button").HasAttribute("disabled"));
@@ -59,7 +61,7 @@ public sealed class LiveHomePageTests : LivePageTestBase
     [Fact]
     public async Task Joining_a_node_to_a_live_cluster_requires_its_address()
     {
-        var page = await RenderHomeWithAllToolsAsync();
+        var page = RenderLabDrawer(LabControlText.TabCluster);
         await TypeClusterNameAsync(page);
         page.WaitForAssertion(() => Assert.False(page.Find(".members form button").HasAttribute("disabled")));
         await page.InteractAsync(it => it.Find(".members form").Submit());
@@ -85,6 +87,6 @@ public sealed class LiveHomePageTests : LivePageTestBase
         await Harness.WaitUntilAsync(LiveClusterHarness.N1, _ => Harness.GetHost(LiveClusterHarness.N3).ListenerCount == 0);
     }
 
-    private static AngleSharp.Dom.IElement FindPutButton(IRenderedComponent<HomePage> page) =>
+    private static AngleSharp.Dom.IElement FindPutButton(IRenderedComponent<IComponent> page) =>
         page.Find(".request form button[type=submit]");
 }

@@ -10,7 +10,7 @@ public sealed class ViewSettingsTests
     public void Settings_round_trip_through_their_stored_form()
     {
         var keys = KeyboardMap.Default.WithShortcut(ShortcutAction.Crash, "q").WithShortcut(ShortcutAction.Help, "ä");
-        var settings = new ViewSettings { Theme = ThemeChoice.Dark, IsStill = true, HasLetterKeys = false, IsProjector = true, HasAllTools = false, Keys = keys };
+        var settings = new ViewSettings { Theme = ThemeChoice.Dark, IsStill = true, HasLetterKeys = false, IsProjector = true, Keys = keys };
 
         Assert.Equal(settings, ViewSettings.FromJson(settings.ToJson()));
         Assert.NotEqual(settings with { Keys = KeyboardMap.Default }, ViewSettings.FromJson(settings.ToJson()));

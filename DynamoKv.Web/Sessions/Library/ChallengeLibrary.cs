@@ -14,6 +14,9 @@ internal sealed class ChallengeLibrary(string root)
 
     public static ChallengeLibrary BuiltIn { get; } = new(BuiltInScenarios.DefaultRoot);
 
+    /// <summary>The number of challenges. Counting parses no file.</summary>
+    public int Count => _files.Value.Count;
+
     /// <summary>All challenges, sorted by number, with invalid files last.</summary>
     public IReadOnlyList<ChallengeEntry> All =>
     [

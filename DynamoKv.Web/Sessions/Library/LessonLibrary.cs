@@ -30,6 +30,7 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
 
     private readonly Lock _gate = new();
     private readonly FileTextStore? _store = savedFolder is null ? null : new FileTextStore(savedFolder);
+    private readonly string _builtInFolder = Path.Combine(root, LessonsFolder);
     private readonly Lazy<LessonEntry[]> _builtIn = new(() => LoadBuiltIn(Path.Combine(root, LessonsFolder), scenarios));
     private IReadOnlyList<LessonEntry>? _cachedEntries;
 
@@ -38,6 +39,10 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
         BuiltInScenarios.DefaultRoot, new BuiltInScenarios(BuiltInScenarios.DefaultRoot), Path.Combine(dataFolder ?? ServerFolder.GetDefaultRoot(), LessonsFolder));
 
     public bool CanSave => _store is not null;
+
+    /// <summary>The number of lessons in <see cref="All"/>. Counting parses no file.</summary>
+    public int Count => ListFiles(_builtInFolder).Select(file => Path.GetFileNameWithoutExtension(file))
+        .Union(_store?.GetNames() ?? []).Count();
 
     /// <summary>
     /// All lessons, sorted by number, with invalid lessons last. A saved lesson hides the built-in lesson with its ID.
@@ -116,8 +121,11 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
     private static Func<string, ScenarioFile?> CreateScenarioResolver(BuiltInScenarios scenarios) =>
         name => scenarios.Find(name)?.ParseResult.File;
 
-    private static LessonEntry[] LoadBuiltIn(string folder, BuiltInScenarios scenarios) => !Directory.Exists(folder) ? [] :
-        [.. Directory.EnumerateFiles(folder, "*.yaml").Select(file => Parse(file, File.ReadAllBytes(file), scenarios))];
+    private static LessonEntry[] LoadBuiltIn(string folder, BuiltInScenarios scenarios) =>
+        [.. ListFiles(folder).Select(file => Parse(file, File.ReadAllBytes(file), scenarios))];
+
+    private static string[] ListFiles(string folder) =>
+        Directory.Exists(folder) ? Directory.GetFiles(folder, "*.yaml") : [];
 
     private static LessonEntry[] SortByNumber(IEnumerable<LessonEntry> entries) =>
         [.. entries.OrderBy(entry => entry.Lesson?.Number ?? int.MaxValue).ThenBy(entry => entry.Id, StringComparer.Ordinal)];

@@ -2,6 +2,7 @@ using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Lab.Player;
 using DynamoKv.Web.UI.Lab.Shortcuts;
+using DynamoKv.Web.UI.Lab.Views;
 using DynamoKv.Web.UI.Lab.Views.Ring;
 using DynamoKv.Web.UI.Lab.Views.Ring.Animation;
 using DynamoKv.Web.UI.Lab.Views.Ring.Clients;
@@ -11,21 +12,14 @@ using DynamoKv.Web.UI.Shared.Layout;
 namespace DynamoKv.Web.UI.Home;
 
 /// <summary>
-/// The home page, which shows a run's ring and a guided demo. The URL identifies the run and the event at which
+/// The start page, which shows a run's ring and the tour. The URL identifies the run and the event at which
 /// playback is paused.
 /// </summary>
 public sealed partial class HomePage : IAsyncDisposable
 {
-    private const int LongHeadlineLength = 110; // The number of characters that fit on two lines.
-    private const int LongPhoneHeadlineLength = 85; // The number of characters that fit on three lines on a phone.
-
-    private readonly RingTokenPreview _ringPreview = new();
-    private GuidedDemo _demo = null!;
+    private readonly LastResult<RingLayout> _layout = new();
+    private Tour _tour = null!;
     private RingPicture? _picture;
-    private RingLayout? _ringLayout;
-    private (object Nodes, object Faults, object Placement, object? Preview, Key? Key, bool IsSimplified,
-        DemoStep Step, bool ExplainsPlacement, RingRequests Requests) _layoutCacheKey;
-    private bool _isBackgroundShown;
     private bool _isTableView;
 
     [SupplyParameterFromQuery(Name = "run")] public string? RunName { get; set; }
@@ -39,47 +33,30 @@ public sealed partial class HomePage : IAsyncDisposable
     private ViewerState State => Run.State;
     private RunPermissions Permissions => Workspace.Permissions;
     private long? RequestedEvent => PageUrl.ParseEvent(EventQuery);
+    private PlaybackController Playback => Workspace.Playback;
+    private bool IsFollowing => State.IsPlaying && State.IsAtHead;
+    private MessageFocus Subject => new(Run.Selection.Key, HidesOtherKeys: !Run.IsLive);
 
-    /// <summary>Whether all tools are shown, instead of only those that the demo has introduced.</summary>
-    private bool ShowsAllTools => Settings.Current.HasAllTools == true;
+    /// <summary>The last step narrates its own partition, so the user cannot heal it halfway.</summary>
+    private bool CanActOnRing =>
+        Permissions.CanApplyActions && _tour is not { IsBusy: true, State.Step: TourStep.Split };
 
-    /// <summary>Whether the ring shows a single key and hides the requests of the simulated workload.</summary>
-    private bool IsSimplified => !Run.IsLive && !ShowsAllTools;
+    private string ContinueUrl =>
+        new LabUrl(Session.Name, null, IsFollowing ? null : State.Cursor, ViewCatalog.Overview, Run.Selection).Format();
 
-    private ImmutableArray<NodeId> DownNodes =>
-        [.. State.Snapshot.Nodes.Values.Where(node => node.Condition == NodeCondition.Down).Select(node => node.Id)];
-
-    private MessageFocus Subject => new(Run.Selection.Key, IsSimplified, _isBackgroundShown && ShowsAllTools);
-
-    /// <summary>The layout of the ring, cached until one of its inputs changes.</summary>
     private RingLayout CurrentLayout
     {
         get
         {
-            var (plan, snapshot, placement) = (_demo.CurrentState, State.Snapshot, Session.PlacementAt(State.Cursor));
-
-            // A value saved during an earlier visit would give away the answer to the demo's first question.
-            var hidesKeys = IsSimplified && _demo.ShowsDemoKey && plan.Step == DemoStep.NotStarted && RequestedEvent is null;
-            var selected = hidesKeys ? null : Run.Selection.Key;
-            var requests = hidesKeys ? RingRequests.None
-                : Run.RequestTracker.GetAt(
-                    Session, State.Cursor, selected, new RingClientNames(Workspace.Requests.GetOperations(Session)));
-            var key = (snapshot.Nodes, snapshot.Faults, placement, (object?)_ringPreview.GetPreviewRing(placement.Current),
-                selected, IsSimplified, plan.Step, plan.ExplainsPlacement, requests);
-            if (_ringLayout is null || _layoutCacheKey != key)
+            var (snapshot, placement, key) = (State.Snapshot, Session.PlacementAt(State.Cursor), Run.Selection.Key);
+            var requests = GetShownRequests();
+            return _layout.Get((snapshot.Nodes, snapshot.Faults, placement, key, requests), () =>
             {
-                _layoutCacheKey = key;
                 var options = Session.Options;
-                var scene = _ringPreview.BuildLayout(placement, snapshot, selected, options.Quorum.N, options.VersionMode);
-                var hasWalk = !_demo.ShowsDemoKey || (plan.ExplainsPlacement && plan.Step != DemoStep.Saving);
-                scene = hidesKeys ? scene with { Keys = [], Tokens = [] }
-                    : IsSimplified ? scene.Simplify(_demo.DisplayedKey, hasWalk)
-                    : scene;
-                _ringLayout =
-                    scene with { Requests = requests.Clients.IsEmpty && !Run.IsLive ? RingRequests.Idle : requests };
-            }
-
-            return _ringLayout;
+                var scene = RingLayout.Create(placement, snapshot, key, options.Quorum.N, options.VersionMode);
+                scene = scene with { Requests = requests };
+                return Run.IsLive ? scene : scene.Simplify(key ?? TourCluster.Key);
+            });
         }
     }
 
@@ -88,16 +65,11 @@ public sealed partial class HomePage : IAsyncDisposable
     protected override void OnInitialized()
     {
         Workspace = RunWorkspace.Create(Services, new(StateHasChanged, InvokeAsync, DispatchExceptionAsync, BuildUrl));
-        var (playback, tasks) = (Workspace.Playback, Workspace.Tasks);
-        var slowMotion = new DemoSlowMotion(Run, playback, tasks, DefaultRun);
-        _demo = new GuidedDemo(
-            Run, playback, Workspace.Requests, Workspace.Faults, tasks, slowMotion, Time, () => ShowsAllTools);
-
-        Run.Replaced += () => _ringLayout = null;
-        Run.Replaced += _demo.Reset;
-        Run.Refreshed += _demo.Update;
+        _tour = new Tour(Workspace, new TourSlowMotion(Run, Playback, DefaultRun), Time, StateHasChanged);
+        Run.Replaced += _tour.Restore;
+        Run.Refreshed += FollowRun;
         Workspace.FrameLoop.Animate = AnimateAsync;
-        Workspace.BindShortcuts(FocusToolAsync);
+        Workspace.BindShortcuts(_ => OpenLabAsync());
         Workspace.Keyboard.Bind(ShortcutAction.Table, ToggleTable);
     }
 
@@ -133,26 +105,38 @@ public sealed partial class HomePage : IAsyncDisposable
     private ValueTask AnimateAsync(IRunPlaybackView viewer) =>
         _isTableView || _picture is null ? ValueTask.CompletedTask : _picture.PushFrameAsync(viewer);
 
-    private async Task FocusToolAsync(string fieldId)
+    private void FollowRun()
     {
-        if (!ShowsAllTools)
+        if (Run.IsLive)
         {
-            await ToggleToolsAsync();
-            StateHasChanged();
+            var key = Run.Selection.Key ?? InformativeKeyFinder.Find(Session, State.Snapshot);
+            Run.Selection = Run.Selection with { Key = key };
+            return;
         }
 
-        await Workspace.Focus.FocusAsync(fieldId);
+        _tour.Update();
+        SelectKey(_tour.ExternalKey ?? TourCluster.Key);
     }
 
-    private Task ToggleToolsAsync()
+    /// <summary>Omits the arrows of an earlier request while the tour's text is about something else.</summary>
+    private RingRequests GetShownRequests()
     {
-        var showTools = !ShowsAllTools;
-        if (!showTools)
+        var names = new RingClientNames(Workspace.Requests.GetOperations(Session));
+        var requests = Run.RequestTracker.GetAt(Session, State.Cursor, Run.Selection.Key, names);
+        return _tour.State switch
         {
-            _demo.ReturnToDemoKey();
-        }
+            _ when Run.IsLive || !IsFollowing || _tour.ExternalKey is not null => requests,
+            { HasStarted: false, Response: null } when _tour.Activity is null => RingRequests.Idle,
+            { Step: TourStep.Crash or TourStep.Restart } => requests with { Quorum = null, LostMessages = [] },
+            _ => requests.Clients.IsEmpty ? RingRequests.Idle : requests,
+        };
+    }
 
-        return Settings.UpdateAsync(settings => settings with { HasAllTools = showTools });
+    /// <summary>Handles the shortcuts for forms, which only the Lab has.</summary>
+    private Task OpenLabAsync()
+    {
+        Workspace.Url.NavigateTo(ContinueUrl);
+        return Task.CompletedTask;
     }
 
     private void ToggleTable() => _isTableView = !_isTableView;

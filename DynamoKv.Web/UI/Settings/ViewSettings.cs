@@ -41,9 +41,6 @@ public sealed record ViewSettings
     /// <summary>Whether projector mode is on, which uses large text and the light theme.</summary>
     public bool IsProjector { get; init; }
 
-    /// <summary>Whether the home page shows all tools, or null if the user has not chosen.</summary>
-    public bool? HasAllTools { get; init; }
-
     /// <summary>Parses stored settings. Returns the defaults if the text is null or invalid.</summary>
     public static ViewSettings FromJson(string? text)
     {

@@ -3,7 +3,6 @@ using Bunit;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Home;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -60,15 +59,16 @@ public sealed class LiveFaultToolsTests : LivePageTestBase
         Assert.True(corrupt.HasAttribute("disabled"));
     }
 
-    private async Task<IRenderedComponent<HomePage>> OpenWithLocalNodeSelectedAsync()
+    private async Task<IRenderedComponent<Routes>> OpenWithLocalNodeSelectedAsync()
     {
-        var page = await RenderHomeWithAllToolsAsync();
+        var page = RenderLabDrawer(LabControlText.TabNodes);
         page.WaitForElements(".node-row", 3);
         await page.InteractAsync(it => it.FindAll(".node-row").Single(row => row.TextContent.Contains("n2", StringComparison.Ordinal)).Click());
         page.WaitForAssertion(() => Assert.Contains("n2", page.Find(".node-row.is-selected").TextContent, StringComparison.Ordinal));
+        page.OpenDrawer(LabControlText.TabFaults);
         return page;
     }
 
-    private static AngleSharp.Dom.IElement FindFaultButton(IRenderedComponent<HomePage> page, string name) =>
+    private static AngleSharp.Dom.IElement FindFaultButton(IRenderedComponent<Routes> page, string name) =>
         page.FindAll(".faults button").Single(button => button.TextContent.Trim() == name);
 }

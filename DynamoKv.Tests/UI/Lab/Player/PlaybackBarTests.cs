@@ -31,16 +31,6 @@ public sealed class PlaybackBarTests : ComponentTestBase
         BunitContext.Render<PlaybackBar>(with => with.Add(it => it.State, Viewer.State)).Find(".now-button").GetAttribute("title"));
 
     [Fact]
-    public void The_compact_bar_hides_step_and_speed_controls_at_the_latest_event()
-    {
-        var bar = BunitContext.Render<PlaybackBar>(with => with.Add(it => it.State, Viewer.State).Add(it => it.IsCompact, true));
-        Assert.NotEmpty(bar.FindAll(".transport.is-quiet"));
-        Viewer.Seek(12);
-        bar.Render(with => with.Add(it => it.State, Viewer.State));
-        Assert.Empty(bar.FindAll(".transport.is-quiet"));
-    }
-
-    [Fact]
     public async Task The_help_dialog_lists_the_keyboard_shortcuts()
     {
         var dialogs = BunitContext.Render<MudBlazor.MudDialogProvider>();

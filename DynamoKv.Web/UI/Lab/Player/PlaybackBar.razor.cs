@@ -6,10 +6,6 @@ public sealed partial class PlaybackBar
     [Parameter, EditorRequired]
     public ViewerState State { get; set; } = null!;
 
-    /// <summary>True to hide the step and speed controls while playback follows the newest event.</summary>
-    [Parameter]
-    public bool IsCompact { get; set; }
-
     [Parameter]
     public bool CanChangeSpeed { get; set; } = true;
 
@@ -47,8 +43,6 @@ public sealed partial class PlaybackBar
     [Parameter]
     public EventCallback<double> OnSpeedChange { get; set; }
 
-    private bool IsCollapsed => IsCompact && IsFollowingLatest;
-
     private bool IsFollowingLatest => State.IsPlaying && State.IsAtHead;
 
     private string PlayButtonLabel => State.IsPlaying ? PlaybackText.Pause : PlaybackText.Play;
@@ -65,7 +59,6 @@ public sealed partial class PlaybackBar
     {
         { IsAtHead: false } => PlaybackText.StatusPast,
         { IsPlaying: false } => PlaybackText.StatusPaused,
-        { IsHeadMoving: true, Speed: < 1 } when IsCollapsed => TextTemplate.Format(PlaybackText.StatusLiveAtSpeed, PlaybackSpeeds.Format(State.Speed)), // The speed control is hidden in this state.
         { IsHeadMoving: true } => PlaybackText.StatusLive,
         _ => PlaybackText.StatusIdle,
     };

@@ -83,7 +83,7 @@ public sealed class RingLayoutTests : ComponentTestBase
         Assert.Equal(40, diagram.Find(".token").GetAttribute("d")!.Count('M'));
         Assert.Empty(diagram.FindAll(".walk-stop"));
 
-        diagram.Render(with => with.Add(it => it.Scene, whole.Simplify(key, hasWalk: true)));
+        diagram.Render(with => with.Add(it => it.Scene, whole));
         Assert.Equal(3, diagram.FindAll(".walk-stop").Count);
 
         var many = HypotheticalRing.WithTokensPerNode(Harness.Main.Ring, 150);

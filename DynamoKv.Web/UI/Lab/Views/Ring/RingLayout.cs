@@ -61,6 +61,9 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     /// <summary>The source and target of each active transfer, as reported by the nodes.</summary>
     public ImmutableArray<(NodeId Source, NodeId Target)> Transfers { get; init; } = [];
 
+    /// <summary>True to leave out ranks, tokens, contexts, quorums and hints, which newcomers do not know.</summary>
+    internal bool IsSimplified { get; private init; }
+
     internal RingNetwork Network { get; private init; } = RingNetwork.Connected;
 
     /// <summary>What the current lesson step names, or null outside a lesson.</summary>
@@ -81,14 +84,18 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     private const int MaxUncrowdedNodes = 20;
 
     /// <summary>Returns a simplified layout for beginners, with one key and no advanced markers.</summary>
-    /// <param name="hasWalk">True to draw the key's path along the ring to its replicas.</param>
-    public RingLayout Simplify(Key key, bool hasWalk = false) => this with
+    public RingLayout Simplify(Key key) => this with
     {
+        IsSimplified = true,
         Keys = [.. Keys.Where(mark => mark.Key == key)],
-        Nodes = [.. Nodes.Select(node =>
-            node with { PreferenceRank = hasWalk ? node.PreferenceRank : null, Hints = [], TagLines = [] })],
-        Walk = hasWalk ? Walk : [],
+        Nodes = [.. Nodes.Select(node => node with { Hints = [], TagLines = [] })],
+        Walk = [],
         Moves = KeyMoves.None,
+        Requests = Requests with
+        {
+            Clients = [.. Requests.Clients.Where(client => client.IsLatest || client.Entry is null)
+                .Select(client => client.HasFailed ? client with { Response = RingText.ResponseFailed } : client)],
+        },
     };
 
     /// <summary>Returns a layout that hides a key's replicas while a lesson asks the user to predict them.</summary>

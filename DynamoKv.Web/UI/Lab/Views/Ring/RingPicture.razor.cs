@@ -64,7 +64,10 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
     private HashRing DisplayedRing => Scene.WhatIfRing ?? Ring;
 
     /// <summary>A picture for students and audiences is magnified sooner than one in the Lab.</summary>
-    private Extent FullSize => !ShowsHints ? new(760, 580) : Scene.HasRing ? new(750, 490) : new(720, 465);
+    private Extent FullSize => Scene.IsSimplified ? new(780, 430)
+        : !ShowsHints ? new(760, 580)
+        : Scene.HasRing ? new(750, 490)
+        : new(720, 465);
 
     private bool CanPartition => Scene.Nodes.Length > 1 && IsAllowed(new PartitionAction("", []));
 

@@ -14,6 +14,10 @@ public sealed partial class MotionLayer : IAsyncDisposable
     [Parameter, EditorRequired]
     public RingFrame Frame { get; set; } = null!;
 
+    /// <summary>The text beside the cross that marks a lost message.</summary>
+    [Parameter]
+    public string LostLabel { get; set; } = "";
+
     [Inject]
     private IJSRuntime Browser { get; set; } = null!;
 
@@ -35,7 +39,7 @@ public sealed partial class MotionLayer : IAsyncDisposable
     /// <inheritdoc/>
     protected override Task OnAfterRenderAsync(bool firstRender) => firstRender
         ? _script.EnsureStartedAsync(
-            Browser, () => [_canvas, CaptureNodePositions(), Frame.Size.Width, RingText.NotDelivered])
+            Browser, () => [_canvas, CaptureNodePositions(), Frame.Size.Width, LostLabel])
         : Task.CompletedTask;
 
     /// <inheritdoc/>

@@ -12,7 +12,8 @@ public sealed record RingRequests(
     public static RingRequests None { get; } = new([], null, []);
 
     /// <summary>The user's client before it has sent a request.</summary>
-    public static RingRequests Idle { get; } = new([new ClientMark(RingText.ClientYou, RingText.NoContext)], null, []);
+    public static RingRequests Idle { get; } =
+        new([new ClientMark(RingText.ClientYou, RingText.NoContext) { Verb = RingText.ClientReady }], null, []);
 
     /// <summary>The messages and events of the request whose quorum is shown, or null if there is none.</summary>
     internal RequestFlow? Flow { get; init; }

@@ -110,11 +110,13 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
         var font = isSubject ? PictureFont.Bold : PictureFont.Small;
         var name = font.Fit(TextTemplate.FormatKey(key.Key), isSubject ? 130 : 90);
         var (width, reach) = (font.Measure(name) + 6, isSubject ? 8 : 3);
+        var clearance = key.IsSelected && !scene.IsSimplified ? WalkOffset + 2 : 10;
         var candidates =
             from column in Enumerable.Range(-3, 7)
             from row in Enumerable.Range(-reach, (2 * reach) + 1)
+            where row >= 0 || !scene.IsSimplified // The client's arrow passes above the key.
             let box = Bounds.Around(center.Offset(column * ((width / 4) + 7), row * 11), width, 18)
-            let isOutside = box.DistanceTo(frame.Center) > frame.Radius + (key.IsSelected ? WalkOffset + 2 : 10)
+            let isOutside = box.DistanceTo(frame.Center) > frame.Radius + clearance
             where isOutside || box.ReachFrom(frame.Center) < frame.Radius - 10
             orderby box.DistanceTo(center) + (box.Center.DistanceTo(center) / 8) + (isOutside ? 0 : 25)
             select box;

@@ -12,15 +12,13 @@ internal static class ClientCard
     public static RingInset Create(ClientMark client, double width, bool isDetailed, bool hasContexts)
     {
         var room = width - (2 * Padding);
-        string[] notes = !hasContexts || (!isDetailed && client.Entry is not null) ? [] :
+        string[] notes = !hasContexts || !isDetailed ? [] :
         [
             .. new[] { client.SentContext ?? "", TextTemplate.Format(RingText.CardHolds, client.Context) }
                 .SelectMany(note => PictureFont.Small.Wrap(note, room)),
         ];
         string[] values = client.Value is { } value ? [value] : [.. client.ReturnedValues];
-        string[][] rows = client.Entry is null ? []
-            : isDetailed && values.Length is 2 or 3 ? [.. values.Chunk(1)]
-            : [values];
+        string[][] rows = isDetailed && values.Length is 2 or 3 ? [.. values.Chunk(1)] : [values];
         var height = 30 + (rows.Length * RowHeight) + (notes.Length * PictureFont.LineHeight)
             + (client.IsStale ? WarningHeight : 0);
         return new RingInset(new Extent(width, height), default, (drawing, box) =>

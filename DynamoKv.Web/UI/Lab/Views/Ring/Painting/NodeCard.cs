@@ -46,8 +46,8 @@ internal static class NodeCard
         }
         else
         {
-            var valueNote = noteRows == 0 && node.Freshness == ReplicaFreshness.MissingSibling
-                ? RingText.CardIncomplete
+            var valueNote = scene.IsSimplified ? ""
+                : noteRows == 0 && node.Freshness == ReplicaFreshness.MissingSibling ? RingText.CardIncomplete
                 : GetValueNote(node);
             PaintValues(
                 card, row, width, node, selection.Version, valueNote, box.Height >= Tall.Height && notes.Count == 0);
@@ -65,7 +65,7 @@ internal static class NodeCard
     private static List<(string[] Wordings, string Ink)> GetNotes(NodeMark node, RingLayout scene)
     {
         List<(string[] Wordings, string Ink)> notes = [];
-        if (node.Freshness == ReplicaFreshness.MissingSibling)
+        if (node.Freshness == ReplicaFreshness.MissingSibling && !scene.IsSimplified)
         {
             notes.Add(([RingText.CardMissingSibling], "ink-bad"));
         }
@@ -118,14 +118,16 @@ internal static class NodeCard
             : node.IsAbsent ? node.ConditionLabel
             : RingMemberStatuses.Format(node.MemberStatus);
         var target = node.ValueLabels.Select(value => value.HintTarget).FirstOrDefault(found => found is not null);
-        string[] roles = node.PreferenceRank is { } rank
+        string[] roles = node.PreferenceRank is { } rank && !scene.IsSimplified
             ? [TextTemplate.Format(RingText.WalkTaken, rank), TextTemplate.Format("#{0}", rank)]
+            : target is not null && scene.IsSimplified
+            ? [TextTemplate.Format(RingText.CardCopyFor, target), RingText.CardCopy]
             : target is not null ? [TextTemplate.Format(RingText.ValueLabelHintLine, target), RingText.CardHint]
             : scene.Keys.Any(key => key.IsSelected && key.PreferenceList.Contains(node.View.Id))
             ? [FlowText.RoleReplica]
             : scene.Keys.Any(key => key.IsSelected && key.NextPreferenceList.Contains(node.View.Id))
                 && !scene.Moves.Keys.IsEmpty && state is null ? [RingText.CardNewReplica]
-            : scene.Requests.Quorum?.Coordinator == node.View.Id ? [FlowText.RoleCoordinator, ""]
+            : scene.Requests.Quorum?.Coordinator == node.View.Id && !scene.IsSimplified ? [FlowText.RoleCoordinator, ""]
             : [];
         IEnumerable<string> Combine(string text) =>
             roles.Where(role => role.Length > 0).Select(role => $"{role}, {text}");
@@ -139,7 +141,7 @@ internal static class NodeCard
         node.PreferenceRank is not null ? (node.View.IsWhole ? RingText.SlotEmpty : RingText.ValueUnknown)
         : node.Hints.Any(hints => hints.Count > 0) ? node.HintSummary
         : node.HasDeparted ? RingText.CardLeft
-        : scene.Walk.IsEmpty ? ""
+        : scene.Walk.IsEmpty && !scene.IsSimplified ? ""
         : scene.Moves.Keys.Any(move => move.To.Contains(node.View.Id)
             && scene.Keys.Any(key => key.IsSelected && key.Key == move.Key)) ? RingText.SlotEmpty
         : RingText.CardNotReplica;

@@ -15,7 +15,7 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
     {
         var isNarrow = size.Width < NarrowWidth;
         var width = isDetailed ? 180 : isNarrow && !hasCards ? NodeCard.Small.Width : NodeCard.Regular.Width;
-        var hasSpareWidth = size.Width >= size.Height + ExtraWidthForShares;
+        var hasSpareWidth = size.Width >= size.Height + ExtraWidthForShares && !scene.IsSimplified;
         if (scene.HasRing && (selection.ShowsOwnership || (hasSpareWidth && !hasCards && scene.Subject is null)))
         {
             yield return ShareList.Create(scene, width, size.Height);
@@ -49,8 +49,9 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
         var entry = scene.Requests.Clients.FirstOrDefault(client => client.IsLatest)?.Entry;
         var turn = (double)scene.Nodes.TakeWhile(node => node.View.Id != entry)
             .Count() / Math.Max(1, scene.Nodes.Length) % 1;
-        var corner = isDetailed ? TopRight : new Point(turn <= 0.5 ? 1 : 0, turn is > 0.25 and < 0.75 ? 1 : 0);
-        var hasContexts = scene.Subject?.HasContexts ?? true;
+        var corner = isDetailed || scene.IsSimplified ? TopRight
+            : new Point(turn <= 0.5 ? 1 : 0, turn is > 0.25 and < 0.75 ? 1 : 0);
+        var hasContexts = scene.Subject?.HasContexts ?? !scene.IsSimplified;
         foreach (var client in scene.Requests.Clients.Where(
             client => client.IsLatest || client.Entry is null
                 || (isDetailed && scene.Subject?.Words.Contains(client.Name) != false)))
@@ -58,7 +59,7 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
             yield return ClientCard.Create(client, width, isDetailed, hasContexts) with { Corner = corner };
         }
 
-        if (scene.Requests.Quorum is { } meter)
+        if (scene.Requests.Quorum is { } meter && !scene.IsSimplified)
         {
             var free = isDetailed ? TopRight : new(corner == new Point(0, 1) ? 1 : 0, 1);
             yield return QuorumCard.Create(meter, scene, width, isDetailed) with { Corner = free };

@@ -60,9 +60,23 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
 
     private void ConnectUnlessCut(Drawing drawing, NodeId sender, NodeId receiver, string cssClass)
     {
-        if (!scene.Requests.IsCutLater(sender, receiver))
+        if (!scene.Requests.IsCutLater(sender, receiver) && sender != receiver
+            && _boxes.TryGetValue(sender, out var from) && _boxes.TryGetValue(receiver, out var to))
         {
-            Connect(drawing, sender, receiver, cssClass);
+            ConnectRequest(drawing, from, to, cssClass);
+        }
+    }
+
+    /// <summary>The simplified picture has no quorum card, so its arrows show where a read's value came from.</summary>
+    private void ConnectRequest(Drawing drawing, Bounds requester, Bounds responder, string cssClass)
+    {
+        if (scene is { IsSimplified: true, Requests.Clients: [{ ReturnedValues.IsEmpty: false }] })
+        {
+            Connect(drawing, responder, requester, cssClass + " ink-good");
+        }
+        else
+        {
+            Connect(drawing, requester, responder, cssClass);
         }
     }
 
@@ -76,7 +90,7 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
         var client = frame.Insets.FirstOrDefault(inset => inset.PointsAt is not null);
         if (client?.PointsAt is { } entry && _boxes.TryGetValue(entry, out var entryBox))
         {
-            Connect(drawing, client.Box, entryBox, "client-line");
+            ConnectRequest(drawing, client.Box, entryBox, "client-line");
             var coordinator = scene.Requests.Quorum?.Coordinator ?? entry;
             ConnectUnlessCut(drawing, entry, coordinator, "request-line");
         }

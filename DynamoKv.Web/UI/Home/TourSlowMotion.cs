@@ -4,9 +4,8 @@ using DynamoKv.Web.UI.Lab.Workspace;
 
 namespace DynamoKv.Web.UI.Home;
 
-/// <summary>Slows the simulation during a demo request, so that the user can follow each message.</summary>
-internal sealed class DemoSlowMotion(
-    DisplayedRun run, PlaybackController playback, PageTaskRunner tasks, HomeRunSelector defaultRun)
+/// <summary>Slows the simulation during a request of the tour, so that the user can follow each message.</summary>
+internal sealed class TourSlowMotion(DisplayedRun run, PlaybackController playback, HomeRunSelector defaultRun)
 {
     private const double MessageSpeed = 0.1;
 
@@ -18,27 +17,33 @@ internal sealed class DemoSlowMotion(
     private double _originalSpeed;
     private double _appliedSpeed;
     private Instant _lastMessageAt;
-
-    public bool IsActive { get; private set; }
+    private bool _isActive;
 
     private bool IsSpeedOverridden => run.Session.Current.Playback.Speed != _appliedSpeed;
 
     /// <summary>Runs an operation in slow motion, unless other users may be watching the same run.</summary>
-    public async Task RunAsync(Func<Task> operation)
+    public async Task<T> RunAsync<T>(Func<Task<T>> operation)
     {
         var speed = run.State.Speed;
         var slowsDown = playback.CanSetSpeed && speed > MessageSpeed && (!run.IsShared || !defaultRun.IsMultiUser);
         if (slowsDown)
         {
-            (IsActive, _lastMessageAt, _originalSpeed, _appliedSpeed) = (true, run.State.Now, speed, MessageSpeed);
+            (_isActive, _lastMessageAt, _originalSpeed, _appliedSpeed) = (true, run.State.Now, speed, MessageSpeed);
             playback.SetSpeed(MessageSpeed);
         }
 
-        await operation();
-        IsActive = false;
-        if (slowsDown && !tasks.PageClosedToken.IsCancellationRequested && !IsSpeedOverridden)
+        try
         {
-            playback.SetSpeed(speed);
+            return await operation();
+        }
+        finally
+        {
+            // The run outlives the page, so the speed is also restored if the user leaves during the operation.
+            _isActive = false;
+            if (slowsDown && !IsSpeedOverridden)
+            {
+                playback.SetSpeed(speed);
+            }
         }
     }
 
@@ -48,7 +53,7 @@ internal sealed class DemoSlowMotion(
     /// </summary>
     public void Update(OperationId? operation)
     {
-        if (!IsActive || IsSpeedOverridden)
+        if (!_isActive || IsSpeedOverridden)
         {
             return;
         }
