@@ -1,5 +1,4 @@
 # Nodes gossip twice per second. With a phi threshold of 8, a node is marked as down after about 11 seconds of silence.
-# No step sets shows.key before "bypass", because later steps would inherit the key and the log would be filtered by it.
 dynamokv_lesson: 1
 id: gossip
 number: 10
@@ -52,18 +51,20 @@ steps:
     id: newcomer
     title: "A new node joins"
     speed: 0.25
-    views_then: [log]
+    views: [gossip]
     text: |
+      Each row of this grid shows how one node sees the others.
+
       An administrator is about to add node X to the cluster. The command goes only to node A.
     question: "Which nodes know about X half a second later?"
     options:
       - text: "All of them, because A broadcasts the change"
-        says: "A does not broadcast. The log shows that gossip has reached only F and E, so most nodes do not know yet."
+        says: "A does not broadcast. Gossip has reached only F and E, so most nodes do not know yet."
       - text: "A and the few nodes that gossip has reached"
         right: true
-        says: "The log shows that only A, F and E have learned that X is joining. The nodes briefly disagree, and each one that knows helps to spread the change."
+        says: "Only A, F and E have learned that X is joining. The nodes briefly disagree, and each one that knows helps to spread the change."
       - text: "Only A, until the administrator updates the others"
-        says: "Updating one node is enough. The log shows that gossip has already carried the change to F and E."
+        says: "Updating one node is enough. Gossip has already carried the change to F and E."
     reveal:
       - { join: { node: X, tokens: 5 } }
       - { wait: 500ms }
@@ -72,19 +73,19 @@ steps:
       of:
         - { see: views, agree: false }
         - { see: event, that: { event: placement.changed, nth: 2 } } # The first node after A.
-    picture: { shows: ["Ring with 7 nodes"], hides: ["joining"] }
+    picture: { shows: ["All nodes see each other as up."], hides: ["joining"] }
     picture_then:
-      shows: ["F learns that X is joining", "E learns that X is joining"]
-      hides: ["B learns that X is joining"]
+      shows: ["A sees X as joining", "F sees X as joining", "E sees X as joining"]
+      hides: ["B sees X as joining"]
 
   - kind: do
     id: agree
     title: "Let the change spread"
-    views: [log]
+    views: [gossip]
     text: |
-      The log lists the newest events first. The number of nodes that know about X grows exponentially at first, like an epidemic.
+      Watch X's column. The number of nodes that know about X grows exponentially at first, like an epidemic.
 
-      Press *Advance time* until every node lists X as a member.
+      Press *Advance time* until every node sees X as up.
     allow: []
     check:
       see: all
@@ -101,8 +102,8 @@ steps:
         says: "Every node knows that X is joining. X must still take over its ranges, and gossip must spread that too."
         path: [ { wait: 1800ms } ]
     good: [ { wait: 5s } ]
-    picture: { shows: ["E learns that X is joining"], hides: ["lists X as a member"] }
-    picture_then: { shows: ["A now lists X as a member", "B now lists X as a member"] }
+    picture: { shows: ["Three of seven nodes see X as joining.", "B sees X as not yet known"] }
+    picture_then: { shows: ["All nodes see each other as up."] }
 
   - kind: hook
     id: figure
@@ -145,9 +146,9 @@ steps:
     title: "Detect the failure"
     speed: 2.5
     shows: { background: true }
-    views_then: [log]
+    views: [gossip]
     text: |
-      Gossip also carries each node's *heartbeat*, a counter that keeps increasing while the node runs. C is paused, so its heartbeat has stopped.
+      Gossip also carries each node's *heartbeat*, a counter that keeps increasing while the node runs. C is paused, so its heartbeat has stopped. So far, only A suspects C, because of the timeout.
     question: "What will the other nodes do within 15 seconds?"
     options:
       - text: "Remove C and redistribute its data"
@@ -156,7 +157,7 @@ steps:
         says: "No agreement is needed. Each node decides for itself, and a wrong decision only sends its requests to other nodes."
       - text: "Mark C as down, but keep it as a member"
         right: true
-        says: "The log shows each node marking C as down at a different time, on its own. C remains in the cluster and keeps its data."
+        says: "Each node first suspected C and then marked it as down, at its own pace. C remains in the cluster and keeps its data."
     reveal: [ { wait: 15s } ]
     holds:
       see: all
@@ -164,8 +165,8 @@ steps:
         - { see: opinion, node: A, peer: C, is: down }
         - { see: opinion, node: G, peer: C, is: down }
         - { see: views, agree: true, member: C }
-    picture: { shows: ["Node C: paused"], hides: ["marks C as down"] }
-    picture_then: { shows: ["B marks C as down", "A marks C as down", "F marks C as down"] }
+    picture: { shows: ["C: no view while paused", "A sees C as suspected", "One of seven"], hides: ["as down"] }
+    picture_then: { shows: ["Seven of seven nodes have marked C as down."] }
 
   - kind: hook
     id: phi
@@ -174,9 +175,8 @@ steps:
     text: |
       A pause looks just like a crash. A short timeout raises false alarms, and a long one reacts slowly.
 
-      These nodes use a *phi accrual detector*. Phi measures how unusual the silence is, given C's past heartbeats. In the log, each node marks C as down once its phi passes 8.
-    picture:
-      shows: ["F marks C as down after 13.31 s without a new heartbeat (phi = 8.3)", "B marks C as down after 11.33 s"]
+      These nodes use a *phi accrual detector*. Phi measures how unusual the silence is, given C's past heartbeats. Each node suspects C when its own phi passes 4, and marks C as down at 8.
+    picture: { shows: ["F sees C as down", "B sees C as down", "after 11 s", "after 13 s"] }
 
   - kind: hook
     id: bypass
@@ -295,12 +295,13 @@ steps:
   - kind: sandbox
     id: free
     title: "Experiment"
+    views: [gossip]
     text: "All controls are now available."
     ideas:
       - "Cut B off, then heal the partition. How soon is B marked as up?"
       - "Add a node during a partition. When does the other side find out?"
       - "Slow the network. Is any node marked as down?"
-    picture: { shows: ["Ring with"] }
+    picture: { shows: ["B sees"] }
 
   - kind: recap
     id: recap
@@ -312,4 +313,4 @@ steps:
       - { term: "Heartbeat", means: "A counter that a running node keeps increasing." }
       - { term: "Failure detector", means: "A node's local, fallible estimate of which peers are down." }
       - { term: "Seed", means: "A well-known node that all other nodes can contact." }
-    picture: { shows: ["Ring with"] }
+    picture: { shows: ["B sees"] }

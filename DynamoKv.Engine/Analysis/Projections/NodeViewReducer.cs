@@ -78,17 +78,19 @@ internal static class NodeViewReducer
         TraceEvent.RowDamaged damaged => node with { Rows = node.Rows.Remove(damaged.Key) },
         TraceEvent.PeerSuspected suspected => node with { Suspects = node.Suspects.Add(suspected.Peer) },
         TraceEvent.PeerHeardAgain recovered => node with { Suspects = node.Suspects.Remove(recovered.Peer) },
-        TraceEvent.PeerStatusChanged changed =>
-            ApplyAssessment(node, node.GetAssessment(changed.Peer) with { Status = changed.Status }) with
-            {
-                MarkedDown = changed.Status == PeerStatus.Down
-                    ? node.MarkedDown.Add(changed.Peer)
-                    : node.MarkedDown.Remove(changed.Peer),
-            },
+        TraceEvent.PeerStatusChanged changed => ApplyPeerStatus(node, changed),
         TraceEvent.MemberChanged changed =>
             ApplyAssessment(node, node.GetAssessment(changed.Member) with { Phase = changed.Phase }),
         _ => node,
     };
+
+    private static NodeView ApplyPeerStatus(NodeView node, TraceEvent.PeerStatusChanged changed)
+    {
+        var (peer, status, _, silence) = changed;
+        var markedDown = status == PeerStatus.Down ? node.MarkedDown.Add(peer) : node.MarkedDown.Remove(peer);
+        var assessment = node.GetAssessment(peer) with { Status = status, Silence = silence };
+        return ApplyAssessment(node with { MarkedDown = markedDown }, assessment);
+    }
 
     private static NodeView ApplyAssessment(NodeView node, PeerAssessment assessment) =>
         node with { LoggedPeers = node.LoggedPeers.SetItem(assessment.Peer, assessment) };

@@ -65,7 +65,11 @@ public sealed record GossipGrid
     {
         var reason = FindMissingReason(observer, isLive);
         ImmutableArray<GossipState> cells = reason is null ? [.. nodes.Select(peer => Assess(observer, peer.Id))] : [];
-        return new GossipRow(observer.Id, NodeStyle.ForNode(observer), reason, cells);
+        return new GossipRow(observer.Id, NodeStyle.ForNode(observer), reason, cells)
+        {
+            Silences = [.. cells.Zip(nodes, (state, peer) =>
+                state == GossipState.Down ? observer.GetAssessment(peer.Id).Silence : TimeSpan.Zero)],
+        };
     }
 
     private GossipState Assess(NodeView observer, NodeId peer) => observer.GetAssessment(peer) switch

@@ -2,7 +2,7 @@ using DynamoKv.Web.UI.Lab.Views.Ring.Painting;
 
 namespace DynamoKv.Web.UI.Lab.Views.Gossip;
 
-/// <summary>Draws a <see cref="GossipGrid"/>. As its cells shrink, words give way to symbols, and then to bars.</summary>
+/// <summary>Draws a <see cref="GossipGrid"/>. As cells shrink, words give way to symbols, and then to bars.</summary>
 internal sealed class GossipPainter
 {
     private const double Margin = 4;
@@ -10,6 +10,7 @@ internal sealed class GossipPainter
     private const double WordWidth = 59;
     private const double SymbolWidth = 20;
     private const double TextHeight = 16;
+    private const double TwoLineHeight = 40;
     private const double MaxColumnWidth = 110;
     private const double MaxRowHeight = 48;
     private const double LegendLineHeight = 20;
@@ -24,6 +25,7 @@ internal sealed class GossipPainter
     private readonly double _columnWidth;
     private readonly bool _hasWords;
     private readonly bool _hasText;
+    private readonly bool _showsSilences;
 
     /// <summary>The number of leading columns that are widened, so that the unhealthy nodes keep their names.</summary>
     private readonly int _namedColumns;
@@ -41,6 +43,7 @@ internal sealed class GossipPainter
         height -= _legend.Count == 0 ? 0 : _legend[^1].Start.Y + LegendLineHeight;
         _rowHeight = Math.Min(height / count, MaxRowHeight);
         _hasText = width / count >= SymbolWidth && _rowHeight >= TextHeight;
+        _showsSilences = _hasWords && _rowHeight >= TwoLineHeight;
 
         var maxNamed = width / count >= SymbolWidth ? 0 : Math.Min(MaxNamedColumns, (int)(width / 2 / _badgeWidth));
         _namedColumns = Enumerable.Range(0, maxNamed).TakeWhile(grid.NeedsAttention).Count();
@@ -68,6 +71,9 @@ internal sealed class GossipPainter
 
         return entries;
     }
+
+    private static string FormatSilence(TimeSpan silence) =>
+        TextTemplate.Format(GossipText.Silence, silence.TotalSeconds);
 
     private Drawing PaintGrid()
     {
@@ -158,19 +164,26 @@ internal sealed class GossipPainter
             end = first + (isMerged ? row.Cells.Skip(first).TakeWhile(next => next == state).Count() : 1);
             if (state != GossipState.Self)
             {
-                PaintCell(group, GetBox(index, first, end), state);
+                PaintCell(group, GetBox(index, first, end), state, row.Silences[first]);
             }
         }
     }
 
-    private void PaintCell(Drawing group, Bounds box, GossipState state)
+    private void PaintCell(Drawing group, Bounds box, GossipState state, TimeSpan silence = default)
     {
         var (look, isNotable) = (GossipLook.For(state), state > GossipState.Unknown);
         if (_hasText)
         {
             var font = isNotable ? PictureFont.SmallBold : PictureFont.Small;
             group.Rect(box, $"gossip-cell {look.CssClass} {(isNotable ? "is-strong" : null)}");
-            group.CenteredText(box.Center, _hasWords ? look.Word : look.Symbol, font, look.CssClass);
+            var hasSilence = _showsSilences && silence > TimeSpan.Zero;
+            var center = box.Center.Offset(0, hasSilence ? -TextHeight / 2 : 0);
+            group.CenteredText(center, _hasWords ? look.Word : look.Symbol, font, look.CssClass);
+            if (hasSilence)
+            {
+                var text = PictureFont.Small.Fit(FormatSilence(silence), box.Width);
+                group.CenteredText(center.Offset(0, TextHeight), text, PictureFont.Small, look.CssClass);
+            }
         }
         else if (look.BarWidth > 0)
         {

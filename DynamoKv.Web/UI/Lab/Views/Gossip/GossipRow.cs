@@ -5,11 +5,14 @@ namespace DynamoKv.Web.UI.Lab.Views.Gossip;
 /// <param name="Cells">The state of each node, in the order of the grid's rows. Empty without a view.</param>
 internal sealed record GossipRow(NodeId Node, NodeStyle Style, string? MissingReason, ImmutableArray<GossipState> Cells)
 {
+    /// <summary>For each cell, the silence after which the peer was marked as down, or zero if there is none.</summary>
+    public ImmutableArray<TimeSpan> Silences { get; init; } = [];
+
     public bool HasView => MissingReason is null;
 
     public bool Equals(GossipRow? other) =>
         other is not null && (Node, Style, MissingReason) == (other.Node, other.Style, other.MissingReason)
-        && Cells.SequenceEqual(other.Cells);
+        && Cells.SequenceEqual(other.Cells) && Silences.SequenceEqual(other.Silences);
 
     public override int GetHashCode() => Node.GetHashCode();
 }
