@@ -133,7 +133,7 @@ public sealed class OverviewGeometryTests(BrowserFixture fixture) : BrowserTest
                 .CountAsync() == 0, $"A picture scrolls at {width} pixels.");
         }
 
-        foreach (var view in ViewCatalog.Overview)
+        foreach (var view in ViewCatalog.Overview.Append(ViewKind.Gossip))
         {
             await page.Keyboard.PressAsync($"{(int)view}");
             await LabPageDriver.WaitForViewsAsync(page, view.ToString());

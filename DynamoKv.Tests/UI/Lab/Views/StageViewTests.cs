@@ -34,6 +34,7 @@ public sealed class StageViewTests : ViewTestBase
     [InlineData(ViewKind.Log, ".log-story")]
     [InlineData(ViewKind.Plots, ".chart-picture")]
     [InlineData(ViewKind.Topology, ".board-picture")]
+    [InlineData(ViewKind.Gossip, ".gossip-grid")]
     public void A_view_shows_only_its_picture_and_one_summary(ViewKind kind, string picture)
     {
         AdvanceTicks(100);
