@@ -22,7 +22,7 @@ internal static class PictureGeometry
             Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0.5 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 0.5;
           const contains = (a, b) => b.left >= a.left - 1 && b.right <= a.right + 1 && b.top >= a.top - 1 && b.bottom <= a.bottom + 1;
           for (const svg of [...document.querySelectorAll(`svg.picture${others}`)].filter(one => one.checkVisibility())) {
-            const pane = svg.closest('.pane, .stage-box, .follow-pane') ?? svg.closest('.chart-stack');
+            const pane = svg.closest('.pane, .stage-box, .follow-pane') ?? svg.closest('.chart-stack, .dashboard > .panel');
             const overlays = [...pane.querySelectorAll('button, p:not(.visually-hidden, .ring-says)')].filter(one => one.checkVisibility());
             // Flow's All is a window on a longer diagram. What lies outside the window is not drawn.
             const isDrawn = element => !element.closest('.flow-plot') || element.getClientRects().length > 0

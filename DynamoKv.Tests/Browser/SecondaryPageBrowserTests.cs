@@ -14,6 +14,7 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
         "/challenges", "/challenges/stale-read", "/challenges/fresh-reads", "/practice", "/homework",
         "/scenarios", "/scenarios/stale-read-under-partition/edit", "/keys", "/keys/cart%3Aalice",
         "/keys/named?key=..", "/runs", "/compare", "/experiments", "/experiments/saved", "/settings", "/help",
+        "/cluster/membership", "/cluster/repairs",
     ];
 
     /// <summary>A script that lists the tables that are wider than their containers.</summary>

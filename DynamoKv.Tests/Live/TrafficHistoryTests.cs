@@ -53,10 +53,10 @@ public sealed class TrafficHistoryTests
             Record(second, Counters(second, gets: second * 5));
         }
 
-        var reads = new TrafficPlots(_history.Samples).Throughput.Lines[0];
+        var reads = new TrafficPlots(_history.Samples).Requests.Lines[0];
 
         Assert.Equal([(-60.0, 5.0), (0.0, 5.0)], reads.Points);
-        Assert.Equal([-62.0, -2.0], reads.Unknown);
+        Assert.Equal([-2.0], reads.Unknown);
     }
 
     [Fact]
@@ -67,10 +67,11 @@ public sealed class TrafficHistoryTests
         Record(4, Counters(4, gets: 4), Counters(2) with { StartedAt = At(1) });
         Record(6, Counters(6, gets: 6), null);
 
-        var plot = new TrafficPlots(_history.Samples).Throughput;
+        var plots = new TrafficPlots(_history.Samples);
+        var band = Assert.Single(plots.FindBands([]));
 
-        Assert.Equal([1.0, 1.0, 1.0], plot.Lines[0].Points.Select(point => point.Y));
-        Assert.Equal((-6.0, 0.0), (Assert.Single(plot.Bands).From, plot.Bands[0].Until));
+        Assert.Equal([1.0, 1.0, 1.0], plots.Requests.Lines[0].Points.Select(point => point.Y));
+        Assert.Equal((-6.0, 0.0), (band.From, band.Until));
     }
 
     [Fact]

@@ -138,7 +138,7 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
     [Fact]
     public async Task A_join_staged_on_one_member_is_previewed_on_another()
     {
-        await using var planning = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[1], "/cluster");
+        await using var planning = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[1], "/cluster/membership");
         await using var watched = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[0], "/lab/main?v=ring");
         var (members, ring) = (HomePageDriver.GetPanel(planning.Page, "Members"), watched.Page.Locator(".lab"));
         await LabPageDriver.OpenDrawerAsync(watched.Page, LabControlText.TabViews);
@@ -192,23 +192,23 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
             fixture, cluster.Nodes[0], "/lab/main?v=flow,ring&sel=flow:all");
         await LabPageDriver.WaitUntilReadyAsync(flow.Page);
         var health = watched.Page.Locator(".cluster-health");
-        await Expect(health).ToContainTextAsync("All 3 members are up. Every key has all 3 replicas available");
+        await Expect(health).ToContainTextAsync("All 3 nodes are up. Every key can be read and written.");
         await cluster.PutAsync(cluster.Nodes[0], "cart-kill", "tea");
 
         await killed.KillAsync();
-        await Expect(health).ToContainTextAsync("2 of 3 members are up (not responding: node-3). Every key has at least 2 of 3 replicas available, enough for R = 2 and W = 2");
+        await Expect(health).ToContainTextAsync("node-3 is unreachable. Every key can be read and written.");
         var row = watched.Page.Locator("tr[data-node=node-3]");
-        await Expect(row.Locator(".node-state")).ToContainTextAsync(new System.Text.RegularExpressions.Regex("unreachable|down"));
-        // Four columns show "unknown": keys, hints, CPU and memory.
-        await Expect(row.GetByText("unknown")).ToHaveCountAsync(4);
+        await Expect(row.Locator(".member-state")).ToContainTextAsync("Unreachable");
+        await Expect(row.GetByText("unknown")).ToHaveCountAsync(1);
         await Expect(flow.Page.GetByText("no trace from node-3").First).ToBeAttachedAsync();
         await Expect(flow.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Node node-3: (unreachable|down)") }).First).ToBeVisibleAsync();
         await cluster.PutAsync(cluster.Nodes[1], "cart-kill", "coffee", writeQuorum: 2);
         await Expect(GetOperationRows(watched.Page).Filter(new LocatorFilterOptions { HasText = "put cart-kill" })).Not.ToHaveCountAsync(0);
 
         await killed.StartAsync();
-        await Expect(health).ToContainTextAsync("All 3 members are up. Every key has all 3 replicas available");
-        await Expect(row.Locator(".node-state")).ToContainTextAsync("up");
+        await Expect(health).ToContainTextAsync("All 3 nodes are up. Every key can be read and written.");
+        await Expect(row.Locator(".member-state")).ToContainTextAsync("Up");
+        await DashboardBrowserTests.AssertLayoutAsync(watched.Page);
         await Expect(row.GetByText("unknown")).ToHaveCountAsync(0);
         await Expect(flow.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Node node-3: up") }).First).ToBeVisibleAsync();
         watched.AssertNoErrors();
@@ -226,7 +226,7 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
     private static Task<string> CaptureClusterSummaryAsync(IPage page) => page.EvaluateAsync<string>(
         """
         () => [document.querySelector('.cluster-health').textContent,
-          ...[...document.querySelectorAll('.cluster-nodes tbody tr')].map(row => [0, 1, 2, 3, 4].map(cell => row.cells[cell].textContent.trim()).join(' ')),
+          ...[...document.querySelectorAll('.cluster-nodes tbody tr')].map(row => [0, 1, 4, 5, 6].map(cell => row.cells[cell].textContent.trim()).join(' ')),
           ...[...document.querySelectorAll('.cluster-operations tbody tr')].filter(row => row.textContent.includes('cart-both'))
             .map(row => [0, 1, 2, 5, 6].map(cell => row.cells[cell].textContent.trim()).join(' '))].join('\n')
         """);

@@ -103,7 +103,7 @@ public sealed class StopSafetyTests : IDisposable
     private IReadOnlyList<StopBlocker> FindBlockers(NodeSnapshot? third) => StopSafety.FindBlockers(
         new[] { _run.Inspect(A), _run.Inspect(B), third }.OfType<NodeSnapshot>()
             .ToDictionary(status => status.Self, NodeSnapshot? (status) => Transmit(status)),
-        _run.Now);
+        _run.Now, SessionMode.Live);
 
     private void AssertBlocks(NodeSnapshot? status, StopBlockerKind kind, params NodeId[] waitingFor)
     {

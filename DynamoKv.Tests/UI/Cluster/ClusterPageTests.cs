@@ -1,8 +1,10 @@
-// Tests the cluster page. In the simulator, this page explains how to start a real cluster.
+// Tests the cluster page of a real cluster.
 using Bunit;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.UI.Cluster;
 using DynamoKv.Web.UI.Shared.Layout;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Cluster;
 
@@ -12,35 +14,41 @@ public sealed class ClusterPageTests : LivePageTestBase
     public async Task Shows_a_health_summary_for_the_cluster_and_for_each_member()
     {
         var page = BunitContext.Render<ClusterPage>();
-        Assert.Equal("All 3 members are up. Every key has all 2 replicas available.", page.Find(".cluster-health").TextContent);
+        page.WaitForAssertion(() => Assert.Contains(DashboardText.AllKeysAvailable, page.Find(".cluster-health").TextContent, StringComparison.Ordinal));
         Assert.Equal(["n1", "n2", "n3"], GetNodeRows(page).Select(row => row.GetAttribute("data-node")));
-        Assert.All(GetNodeRows(page), row => Assert.Matches($"^{row.GetAttribute("data-node")} is (healthy|up) [(]uptime ", row.QuerySelector(".node-health")!.TextContent.Trim()));
+        await page.InteractAsync(it => it.Find("#details-of-n3").Click());
+        Assert.Matches("^n3 is (healthy|up) [(]uptime ", page.Find(".node-health").TextContent);
+        page.WaitForAssertion(() => Assert.EndsWith(" MB", page.Find("[data-fact=Memory]").TextContent, StringComparison.Ordinal));
 
         Harness.Network.Isolate(LiveClusterHarness.N3);
-        page.WaitForAssertion(() => Assert.Matches(
-            "^2 of 3 .*not responding: n3.*Some keys .*1 of their 2 .*too few for R = 2 and W = 2 without fallback", page.Find(".cluster-health").TextContent));
-        var unreachableRow = GetNodeRows(page)[2];
-        Assert.Contains(RunPageText.ConditionUnreachable, unreachableRow.TextContent, StringComparison.Ordinal);
-        Assert.Equal("unknown", unreachableRow.QuerySelector("td.number")!.TextContent);
+        page.WaitForAssertion(() => Assert.Matches("^n3 is unreachable.*Do not stop another", page.Find(".cluster-health").TextContent));
+        page.WaitForAssertion(() => Assert.Equal("unknown", page.Find("[data-node=n3] [data-label=Keys]").TextContent));
+        page.WaitForAssertion(() => Assert.Equal("unknown", page.Find("[data-fact=Memory]").TextContent));
 
         Harness.Network.Reconnect(LiveClusterHarness.N3);
-        page.WaitForAssertion(() => Assert.StartsWith("All 3 members are up", page.Find(".cluster-health").TextContent, StringComparison.Ordinal));
-        await page.InteractAsync(it => Assert.Contains("up", GetNodeRows(it)[2].TextContent, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Contains("n3 began to respond again", page.Find(".cluster-events").TextContent, StringComparison.Ordinal));
     }
 
     [Fact]
-    public void The_dashboard_shows_each_nodes_health_and_a_table_for_a_measured_chart()
+    public async Task The_traffic_has_four_charts_and_a_table_view()
     {
         var page = BunitContext.Render<ClusterPage>();
-        Assert.Equal(3, page.FindAll(".health-ring .member.is-up").Count);
-        Assert.Equal(4, page.FindAll(".traffic .chart").Count);
-        page.Find($"[aria-label='{DashboardText.PendingHints}'] .chart-table-button").Click();
-        page.WaitForElement(".traffic .chart-table tbody tr");
+        Assert.Equal(4, page.FindAll(".traffic-row").Count);
 
-        Harness.Network.Isolate(LiveClusterHarness.N3);
+        await page.InteractAsync(it => it.Find(".traffic-toggle").Click());
+        page.WaitForElement(".traffic tbody tr");
+    }
 
-        page.WaitForAssertion(() => Assert.Equal(
-            RunPageText.ConditionUnreachable, page.Find("[data-member=n3] .member-status").TextContent));
+    [Fact]
+    public async Task A_real_nodes_menu_offers_a_put_only_after_confirmation_and_never_a_crash()
+    {
+        var page = BunitContext.Render<ClusterPage>();
+        string[] GetActions() => [.. page.FindAll(".card-actions button").Select(button => button.TextContent)];
+        await page.InteractAsync(it => it.Find("#details-of-n2").Click());
+        Assert.Equal(["Get through n2"], GetActions());
+
+        await TypeClusterNameAsync(page);
+        page.WaitForAssertion(() => Assert.Equal(["Get through n2", "Put through n2"], GetActions()));
     }
 
     [Fact]
@@ -50,7 +58,7 @@ public sealed class ClusterPageTests : LivePageTestBase
         Harness.Network.Isolate(LiveClusterHarness.N2);
         Harness.Network.Isolate(LiveClusterHarness.N3);
 
-        page.WaitForAssertion(() => Assert.Matches("No key .* for R = 2 and W = 2[.]$", page.Find(".cluster-health").TextContent));
+        page.WaitForAssertion(() => Assert.Matches("No key can be read or written[.]", page.Find(".cluster-health").TextContent));
         page.WaitForAssertion(() => Assert.Equal(ClusterMetricsText.QuorumUnavailable, GetMetricText(page, ClusterMetricsText.Quorum)));
         page.WaitForAssertion(
             () =>
@@ -72,14 +80,12 @@ public sealed class ClusterPageTests : LivePageTestBase
         Assert.EndsWith(" MB", GetMetric("Memory"), StringComparison.Ordinal);
         Assert.EndsWith("highest usage among 3 nodes", page.Find("[data-figure='Memory'] .figure-more").TextContent, StringComparison.Ordinal);
         page.WaitForAssertion(() => Assert.EndsWith("%", GetMetric(ClusterMetricsText.Cpu), StringComparison.Ordinal), TimeSpan.FromSeconds(5));
-        page.WaitForAssertion(() => Assert.All(GetNodeRows(page), row => Assert.EndsWith(" MB", row.QuerySelector("[data-label=Memory]")!.TextContent, StringComparison.Ordinal)));
         page.WaitForAssertion(() => Assert.Equal("2 of 2", GetMetric("Heartbeats")));
 
         Harness.Network.Isolate(LiveClusterHarness.N3);
         page.WaitForAssertion(() => Assert.Equal("2 of 3", GetMetric(ClusterMetricsText.Nodes)));
         Assert.Equal(ClusterMetricsText.QuorumPartial, GetMetric("Quorum"));
         Assert.Equal("1 of 2", GetMetric("Heartbeats"));
-        page.WaitForAssertion(() => Assert.Equal("unknown", GetNodeRows(page)[2].QuerySelector("[data-label=Memory]")!.TextContent));
     }
 
     [Slow]
@@ -123,7 +129,13 @@ public sealed class ClusterPageTests : LivePageTestBase
         page.WaitForAssertion(() => Assert.Equal($"{written.Operation}", page.Find(".cluster-operations tbody th").TextContent.Trim()));
         Assert.StartsWith("lab/main?v=flow&sel=op", page.Find(".cluster-operations tbody a").GetAttribute("href"), StringComparison.Ordinal);
 
-        Assert.All(page.FindAll(".members button, .transfers button, .repair button"), button => Assert.True(button.HasAttribute("disabled")));
+        foreach (var tab in (string[])["repairs", "membership"])
+        {
+            BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("cluster/" + tab);
+            page.Render();
+            Assert.All(page.WaitForElements(".cluster-panels button"), button => Assert.True(button.HasAttribute("disabled")));
+        }
+
         await TypeClusterNameAsync(page);
         page.WaitForAssertion(() => Assert.False(page.Find(".members form button").HasAttribute("disabled")));
         page.WaitForAssertion(() => Assert.False(page.Find(".transfers button").HasAttribute("disabled")));
@@ -155,14 +167,6 @@ public sealed class NewestMemberClusterPageTests : LivePageTestBase
 /// <summary>Tests the cluster page on a server that runs only the simulator.</summary>
 public sealed class SimulatorClusterPageTests : ComponentTestBase
 {
-    [Fact]
-    public void The_simulator_explains_how_to_start_a_real_cluster()
-    {
-        var page = BunitContext.Render<ClusterPage>();
-        Assert.Contains("dotnet run --project DynamoKv.Web -- cluster --nodes 3", page.Find("pre").TextContent, StringComparison.Ordinal);
-        Assert.Empty(page.FindAll(".live-gate, .members, .cluster-nodes"));
-    }
-
     [Fact]
     public void The_navigation_bar_links_to_lessons_experiments_and_the_cluster_page()
     {

@@ -14,7 +14,7 @@ public sealed class UnevenQuorumTests() : LivePageTestBase(quorum: new Quorum(2,
         Harness.Network.Isolate(LiveClusterHarness.N2);
         Harness.Network.Isolate(LiveClusterHarness.N3);
 
-        page.WaitForAssertion(() => Assert.Matches("No key .* for W = 2[.]$", page.Find(".cluster-health").TextContent));
+        page.WaitForAssertion(() => Assert.Matches("No key can be written[.]", page.Find(".cluster-health").TextContent));
         page.WaitForAssertion(() => Assert.Equal(ClusterMetricsText.QuorumUnavailable, page.Find("[data-figure='Quorum'] .figure").TextContent));
     }
 }

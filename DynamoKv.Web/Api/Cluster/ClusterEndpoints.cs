@@ -69,7 +69,7 @@ internal static class ClusterEndpoints
 
         var responses = await Task.WhenAll(cluster.Nodes.Keys.Select(
             async node => (node, await session.QueryNodeStatusAsync(node, call.CancellationToken))));
-        return StopSafety.FindBlockers(responses.ToDictionary(), session.Now);
+        return StopSafety.FindBlockers(responses.ToDictionary(), session.Now, session.Mode);
     }
 
     // Include every member's recovery, so that an operator can query any one member.

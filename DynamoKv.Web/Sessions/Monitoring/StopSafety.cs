@@ -9,13 +9,17 @@ internal static class StopSafety
 
     /// <summary>Applies the rule to a session's cached status.</summary>
     public static IReadOnlyList<StopBlocker> FindBlockers(IClusterMembers session, ClusterSnapshot cluster) =>
-        FindBlockers(cluster.Nodes.Values.ToDictionary(
-            node => node.Id, node => node.Condition == NodeCondition.Up ? session.GetNodeStatus(node.Id) : null),
-            session.Now);
+        FindBlockers(GetStatuses(session, cluster), session.Now, session.Mode);
+
+    /// <summary>Returns each node's cached status, or null for a node that is not responding.</summary>
+    public static Dictionary<NodeId, NodeSnapshot?> GetStatuses(IClusterMembers session, ClusterSnapshot cluster) =>
+        cluster.Nodes.Values.ToDictionary(
+            node => node.Id, node => node.Condition == NodeCondition.Up ? session.GetNodeStatus(node.Id) : null);
 
     /// <summary>Returns each member's most serious condition, sorted by ID. If there is none, a stop is safe.</summary>
     /// <param name="nodes">Each known node's own status, or null if the node is not responding.</param>
-    public static IReadOnlyList<StopBlocker> FindBlockers(IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, Instant now)
+    public static IReadOnlyList<StopBlocker> FindBlockers(
+        IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, Instant now, SessionMode mode)
     {
         var newest = nodes.Values.Select(node => node?.Placement).OfType<Placement>().MaxBy(known => known.Epoch);
         var members = newest?.Current.Members.Concat(newest.Next?.Members ?? []).Select(member => member.Id);
@@ -27,7 +31,7 @@ internal static class StopSafety
             ? FindError(member) ?? StopBlocker.FromAudit(member) ?? FindRebuild(member)
                 ?? StopBlocker.FromCatchUp(member) ?? FindTransfer(member, newest?.Epoch)
                 ?? FindBrokenLinks(member, responding) ?? FindPendingHints(id, nodes.Values, now)
-                ?? FindUncomparedPeers(member)
+                ?? (mode == SessionMode.Live ? FindUncomparedPeers(member) : null)
             : new(id, StopBlockerKind.NotResponding, [], $"{id} is not responding.");
     }
 
@@ -73,7 +77,7 @@ internal static class StopSafety
             $"{member} is catching up with hints from {string.Join(", ", holders)}.");
     }
 
-    // Older releases and the plain profile do not report catching up, but a restart resets their exchange history.
+    // Older releases do not report catching up, but a restart resets their exchange history.
     private static StopBlocker? FindUncomparedPeers(NodeSnapshot member)
     {
         ImmutableArray<NodeId> peers = member.AntiEntropy is { CatchingUpWith: null } state

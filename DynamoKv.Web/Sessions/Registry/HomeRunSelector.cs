@@ -51,6 +51,18 @@ public sealed class HomeRunSelector(IRunRegistry registry, PageRunTracker runs, 
         return ((_visitorRunName ?? runs.Owner?.HomeRunName) is { } own ? runs.Find(own) : null) ?? CreateVisitorRun();
     }
 
+    /// <summary>Returns the named simulation, or else the run that was last shown, or else the home run.</summary>
+    internal IClusterSession SelectLastShown(string? runName = null)
+    {
+        if (runName is not null && runs.Find(runName) is { } requested)
+        {
+            runs.RememberShown(requested);
+        }
+
+        var last = registry.Main.Mode != SessionMode.Live && runs.LastShownName is { } name ? runs.Find(name) : null;
+        return last ?? SelectRun(null, linksToEvent: false);
+    }
+
     private IClusterSession CreateVisitorRun()
     {
         try

@@ -23,6 +23,9 @@ public sealed class PageRunTracker(IRunRegistry registry, int maxRuns, Func<stri
     /// <summary>The visitor who owns this tab's runs, or null if any visitor may modify any run.</summary>
     public RunOwner? Owner { get; init; }
 
+    /// <summary>The simulation that this tab last showed, or null if it has shown none.</summary>
+    internal string? LastShownName { get; private set; }
+
     /// <summary>True if the tab can open another run only in place of an old one.</summary>
     internal bool IsFull => _openRunNames.Count(name => registry.Find(name) is not null) + _pendingCount >= maxRuns;
 
@@ -68,6 +71,9 @@ public sealed class PageRunTracker(IRunRegistry registry, int maxRuns, Func<stri
         using var slot = AcquireSlot();
         return slot.Assign(await open());
     }
+
+    /// <summary>Remembers a run for the cluster pages, unless it has no running nodes, as in a recording.</summary>
+    internal void RememberShown(IClusterRun run) => LastShownName = run.Controls is null ? LastShownName : run.Name;
 
     private RunSlotLease AcquireSlot()
     {

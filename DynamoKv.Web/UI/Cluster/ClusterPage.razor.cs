@@ -1,39 +1,68 @@
-using DynamoKv.Web.UI.Lab.Player;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Lab.Shortcuts;
 using DynamoKv.Web.UI.Lab.Workspace;
 using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Web.UI.Cluster;
 
-/// <summary>
-/// Shows the current state of a real cluster or, on a simulator, explains how to start one. The page has no history
-/// view, so it registers no playback shortcuts.
-/// </summary>
+/// <summary>Shows the current state of a cluster. It has no history view, and so no playback shortcuts.</summary>
 public sealed partial class ClusterPage : IAsyncDisposable
 {
-    private readonly HealthSummaryCache _healthSummaryCache = new();
+    private const string OverviewPath = "cluster";
+    private const string MembershipPath = "cluster/membership";
+    private const string RepairsPath = "cluster/repairs";
 
-    [SupplyParameterFromQuery(Name = "e")] public string? EventQuery { get; set; }
+    private string _path = OverviewPath;
+    private bool _isStartDialogOpen;
+    private bool _needsRunInUrl;
+
+    /// <summary>The name of the run. If it is missing or closed, the page shows the run that was last open.</summary>
+    [SupplyParameterFromQuery(Name = "run")] public string? RunQuery { get; set; }
+
+    [SupplyParameterFromQuery(Name = "start")] public string? StartQuery { get; set; }
+
     [CascadingParameter] public KeyboardMap Keys { get; set; } = KeyboardMap.Default;
+
     [CascadingParameter] public MainLayout? Layout { get; set; }
 
     private RunWorkspace Workspace { get; set; } = null!;
+
     private IClusterSession Session => Workspace.Run.Session;
-    private ViewerState State => Workspace.Run.State;
+
     private RunPermissions Permissions => Workspace.Permissions;
-    private bool AreAllNodesUp => State.Snapshot.Nodes.Values.All(node => node.Condition == NodeCondition.Up);
 
     public ValueTask DisposeAsync() => Workspace.DisposeAsync();
 
-    protected override void OnInitialized() =>
-        Workspace = RunWorkspace.Create(Services, new(StateHasChanged, InvokeAsync, DispatchExceptionAsync, BuildUrl));
+    protected override void OnInitialized()
+    {
+        Workspace = RunWorkspace.Create(
+            Services, new(StateHasChanged, InvokeAsync, DispatchExceptionAsync, _ => BuildUrl(Session)));
+        Workspace.Forker.OnForkCreated = BuildUrl;
+        _isStartDialogOpen = StartQuery == "real";
+    }
 
-    protected override void OnParametersSet() => Workspace.Run.Show(
-        Registry.Main.Mode == SessionMode.Live ? Registry.Main : null, PageUrl.ParseEvent(EventQuery));
+    protected override void OnParametersSet()
+    {
+        var path = NavItem.GetCurrentPath(Navigation).Trim('/').ToLowerInvariant();
+        _path = path is OverviewPath or MembershipPath or RepairsPath ? path : _path;
+        if (!Workspace.Run.IsOpen || !Workspace.Url.HasLeftPage)
+        {
+            Workspace.Run.Show(RunChoice.SelectLastShown(RunQuery), null);
+            _needsRunInUrl = Session.Name != (RunQuery ?? RunRegistry.MainName);
+        }
+    }
 
-    protected override Task OnAfterRenderAsync(bool firstRender) =>
-        firstRender ? Workspace.StartAsync(() => Keys, Layout) : Task.CompletedTask;
+    protected override Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (_needsRunInUrl)
+        {
+            _needsRunInUrl = false;
+            Workspace.Url.Sync(); // A reload then shows the same run.
+        }
 
-    private static string BuildUrl(long? eventNumber) =>
-        eventNumber is { } number ? TextTemplate.Format("lab/main?e={0}", number) : "cluster";
+        return firstRender ? Workspace.StartAsync(() => Keys, Layout) : Task.CompletedTask;
+    }
+
+    private string BuildUrl(IRunInfo run) =>
+        run.Name == RunRegistry.MainName ? _path : $"{_path}?run={Uri.EscapeDataString(run.Name)}";
 }

@@ -6,44 +6,66 @@ namespace DynamoKv.Web.UI.Cluster;
 /// <summary>Builds the dashboard's charts from a cluster's traffic samples. The latest sample is at time 0.</summary>
 internal sealed class TrafficPlots(IReadOnlyList<TrafficSample> samples)
 {
-    private const double SecondsPerMinute = 60;
+    public static TimeSpan Window { get; } = TimeSpan.FromMinutes(1);
 
-    public Plot Throughput => CreatePlot(
-        DashboardText.Throughput, DashboardText.RequestsPerSecond, "/s",
-        CreateLine(DashboardText.Reads, sample => sample.ReadsPerSecond),
-        CreateLine(DashboardText.Writes, sample => sample.WritesPerSecond));
+    public Plot Requests => CreatePlot(DashboardText.Requests, "/s", GetRate);
 
-    public Plot Latency => CreatePlot(
-        DashboardText.Latency, DashboardText.Milliseconds, "ms",
-        CreateLine(DashboardText.P50, sample => sample.P50Milliseconds),
-        CreateLine(DashboardText.P95, sample => sample.P95Milliseconds),
-        CreateLine(DashboardText.P99, sample => sample.P99Milliseconds));
+    public Plot[] CreateAll() =>
+    [
+        Requests,
+        CreatePlot(DashboardText.Latency, "ms", sample => sample.P99Milliseconds),
+        CreatePlot(
+            DashboardText.Failed, "%",
+            sample => GetRate(sample) == 0 ? 0 : 100 * sample.ErrorsPerSecond / GetRate(sample)),
+        CreatePlot(DashboardText.PendingHints, null, sample => sample.PendingHints),
+    ];
 
-    public Plot Errors => CreatePlot(
-        DashboardText.Errors, DashboardText.RequestsPerSecond, "/s",
-        CreateLine(DashboardText.Failed, sample => sample.ErrorsPerSecond));
-
-    public Plot Hints => CreatePlot(
-        DashboardText.PendingHints, DashboardText.Hints, unit: null,
-        CreateLine(DashboardText.Undelivered, sample => sample.PendingHints));
-
-    private Plot CreatePlot(string title, string label, string? unit, params ImmutableArray<PlotLine> lines) => new()
+    /// <summary>Returns the outages, and any other periods in which some members were not measured.</summary>
+    public PlotBand[] FindBands(IEnumerable<ClusterJournal.Outage> outages)
     {
-        Title = title,
-        XLabel = DashboardText.TimeAxis,
-        XUnit = "s",
-        YLabel = label,
-        YUnit = unit,
-        Lines = lines,
-        Bands = [.. FindPartialPeriods()],
-        XRange =
-            (Math.Min(-1, Math.Floor((samples.Count == 0 ? 0 : GetX(samples[0])) / SecondsPerMinute)) * SecondsPerMinute, 0),
-    };
+        if (samples.Count == 0)
+        {
+            return [];
+        }
 
-    private PlotLine CreateLine(string name, Func<TrafficSample, double?> getValue) => PlotLine.Of(
-        name, [.. samples.Select(sample =>
-            (GetX(sample), getValue(sample) is { } value ? Math.Round(value, 2) : (double?)null))]) with
-    { IsDense = true };
+        var bands = outages.GroupBy(
+            outage =>
+                (outage.State, From: GetX(outage.From), Until: outage.Until is { } end ? GetX(end) : (double?)null),
+            outage => outage.Node,
+            (period, nodes) => new PlotBand(
+                DescribeOutage([.. nodes.Distinct()], period.State, period.Until is null),
+                period.From, period.Until ?? 0))
+            .ToList();
+        var unexplained = FindPartialPeriods()
+            .Where(period => !bands.Exists(band => band.From <= period.Until && period.From <= band.Until));
+        return [.. bands.Concat(unexplained).Where(band => band.From <= 0 && band.Until > -Window.TotalSeconds)];
+    }
+
+    private static string DescribeOutage(NodeId[] nodes, string state, bool isOngoing)
+    {
+        var template = nodes.Length == 1
+            ? (isOngoing ? DashboardText.NodeIs : DashboardText.NodeWas)
+            : (isOngoing ? DashboardText.NodesAre : DashboardText.NodesWere);
+        return TextTemplate.Format(template, NodeNameList.Format(nodes), state);
+    }
+
+    private static double? GetRate(TrafficSample sample) => sample.ReadsPerSecond + sample.WritesPerSecond;
+
+    private Plot CreatePlot(string title, string? unit, Func<TrafficSample, double?> getValue)
+    {
+        var points = samples.Select(sample => (X: GetX(sample.At), Y: getValue(sample)))
+            .Where(point => point.X >= -Window.TotalSeconds).ToArray();
+        return new()
+        {
+            Title = title,
+            XLabel = DashboardText.Time,
+            XUnit = "s",
+            XRange = (-Window.TotalSeconds, 0),
+            YLabel = title,
+            YUnit = unit,
+            Lines = [PlotLine.Of(title, [.. points]) with { IsDense = true }],
+        };
+    }
 
     private List<PlotBand> FindPartialPeriods()
     {
@@ -52,16 +74,16 @@ internal sealed class TrafficPlots(IReadOnlyList<TrafficSample> samples)
         {
             if (before.IsPartial && periods.Count > 0)
             {
-                periods[^1] = periods[^1] with { Until = GetX(sample) };
+                periods[^1] = periods[^1] with { Until = GetX(sample.At) };
             }
             else
             {
-                periods.Add(new PlotBand(DashboardText.Partial, GetX(before), GetX(sample)));
+                periods.Add(new PlotBand(DashboardText.Partial, GetX(before.At), GetX(sample.At)));
             }
         }
 
         return periods;
     }
 
-    private double GetX(TrafficSample sample) => Math.Round((sample.At - samples[^1].At).TotalSeconds);
+    private double GetX(Instant time) => Math.Round((time - samples[^1].At).TotalSeconds);
 }

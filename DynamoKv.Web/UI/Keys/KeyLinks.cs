@@ -13,7 +13,7 @@ public static class KeyLinks
         : $"keys/named{BuildQuery(session, $"{KeyParameter}={Uri.EscapeDataString(key.Text)}")}";
 
     /// <summary>Returns the URL of a run's key list.</summary>
-    public static string GetUrl(IRunInfo session) => $"keys{BuildQuery(session)}";
+    public static string GetUrl(IRunInfo session) => $"keys?run={Uri.EscapeDataString(session.Name)}";
 
     public static string GetEventUrl(IRunInfo session, long number, Key key) =>
         TextTemplate.Format("lab/{0}?e={1}&k={2}", Uri.EscapeDataString(session.Name), number, Uri.EscapeDataString(key.Text));

@@ -21,7 +21,7 @@ public sealed partial class KeysPage : IDisposable
     private Key? _startAfterKey;
     private bool _isBusy;
 
-    /// <summary>The name of the run, or null for the shared run.</summary>
+    /// <summary>The name of the run, or null for the run that the dashboard shows.</summary>
     [SupplyParameterFromQuery(Name = "run")]
     public string? Run { get; set; }
 
@@ -34,7 +34,10 @@ public sealed partial class KeysPage : IDisposable
     [Inject]
     private NavigationManager Navigation { get; set; } = null!;
 
-    private IClusterSession? Session => Run is null ? Registry.Main : Runs.Find(Run);
+    [Inject]
+    private HomeRunSelector RunChoice { get; set; } = null!;
+
+    private IClusterSession? Session => Run is null ? RunChoice.SelectLastShown() : Runs.Find(Run);
 
     /// <inheritdoc/>
     public void Dispose()
@@ -92,5 +95,10 @@ public sealed partial class KeysPage : IDisposable
         }
     }
 
-    private void SelectRun(string? name) => Navigation.NavigateTo(Registry.Find(name ?? RunBar.MainName) is { } session ? KeyLinks.GetUrl(session) : "keys");
+    private void SelectRun(string? name)
+    {
+        var session = Registry.Find(name ?? RunBar.MainName) ?? Registry.Main;
+        Runs.RememberShown(session);
+        Navigation.NavigateTo(KeyLinks.GetUrl(session));
+    }
 }

@@ -39,6 +39,14 @@ internal sealed class RunWorkspace : IAsyncDisposable
         Keyboard = new KeyboardShortcuts(Run, _script, browser, page.Render);
         Focus = new PageFocus(_script);
         Clipboard = new DiagramClipboard(Run, Tasks, browser);
+        Run.Replaced += () =>
+        {
+            // The dashboard lets time pass, which would disturb the scripted run of a lesson or a challenge.
+            if (Run.IsOpen && NavItem.GetCurrentPath(navigation).Split('/')[1] is "" or "lab")
+            {
+                runs.RememberShown(Run.Session);
+            }
+        };
     }
 
     public PageTaskRunner Tasks { get; }

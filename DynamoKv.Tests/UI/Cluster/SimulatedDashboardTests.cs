@@ -1,0 +1,127 @@
+// Tests the dashboard's claims against a simulated cluster.
+using Bunit;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.UI.Cluster;
+using DynamoKv.Web.UI.Keys;
+using DynamoKv.Web.UI.Lab;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace DynamoKv.Tests.UI.Cluster;
+
+public sealed class SimulatedDashboardTests : ComponentTestBase
+{
+    [Theory]
+    [InlineData(5, "Any one node can be stopped.")]
+    [InlineData(2, "Stopping a node would make keys unavailable.")]
+    public void A_healthy_cluster_allows_a_stop_only_if_its_quorums_tolerate_it(int nodes, string advice)
+    {
+        var cluster = StartCluster(nodes);
+        cluster.Advance(1);
+
+        Assert.Empty(StopSafety.FindBlockers(cluster.Session, cluster.Session.Current.Head));
+        Assert.StartsWith(
+            $"All {nodes} nodes are up. Every key can be read and written. {advice}", Observe(cluster).Health.Text,
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("BC", "Every key can be read and written.")]
+    [InlineData("BCD", "Some keys cannot be read.")]
+    [InlineData("BCDE", "No key can be read or written.")]
+    public void The_sentence_predicts_the_outcome_of_requests(string crashed, string claim)
+    {
+        var cluster = StartCluster(5);
+        var keys = Enumerable.Range(0, 40).Select(number => $"key-{number}").ToList();
+        keys.ForEach(key => cluster.Put(key, "old", via: "A"));
+        crashed.ToList().ForEach(node => cluster.Crash($"{node}"));
+        cluster.Advance(30);
+
+        Assert.EndsWith(
+            $" down. {claim} Do not stop another node yet.", Observe(cluster).Health.Text, StringComparison.Ordinal);
+        Assert.Equal(
+            claim == DashboardText.AllKeysAvailable,
+            keys.All(key => cluster.Get(key, via: "A") is ClientResponse.Read { Versions.HasLiveValue: true }));
+        Assert.Equal(
+            !claim.Contains("or written", StringComparison.Ordinal),
+            keys.All(key => cluster.Put(key, "new", via: "A") is ClientResponse.Written));
+    }
+
+    [Fact]
+    public void A_strict_quorum_counts_only_primary_replicas() => Assert.Equal(
+        (KeyCoverage.All, KeyCoverage.NotAll),
+        ClusterHealth.GetCoverage(new Quorum(3, 2, 3), isSloppy: false, members: 4, replicas: 2));
+
+    [Fact]
+    public void A_partition_names_the_nodes_that_cannot_serve_requests()
+    {
+        var cluster = StartCluster(5);
+        cluster.Partition(["A"], ["B", "C", "D", "E"]);
+
+        Assert.Contains(
+            "No key can be read or written through A. Do not", Observe(cluster).Health.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_outage_appears_in_the_nodes_the_traffic_and_the_events()
+    {
+        var cluster = StartCluster(8);
+        var replicas = cluster.ReplicasOf("cart").Order().ToArray();
+        cluster.Advance(70);
+        cluster.Crash(replicas[2]);
+        cluster.Advance(20);
+        cluster.Put("cart", "milk", via: replicas[0]);
+        cluster.Advance(4);
+        var model = Observe(cluster);
+
+        Assert.Equal((replicas[2], 1L), (model.Nodes[0].View.Id.Value, model.Nodes[0].HintsForIt));
+        Assert.Equal(1, model.Traffic[^1].PendingHints);
+        Assert.Equal(0.5, model.Traffic.Sum(sample => sample.WritesPerSecond));
+
+        cluster.Restart(replicas[2]);
+        cluster.Advance(20);
+        model.Update(cluster.Session.Current);
+
+        Assert.Equal(HealthLevel.Good, model.Health.Level);
+        Assert.Equal(0, model.Traffic[^1].PendingHints);
+        Assert.Equal(
+            $"{replicas[2]} was down", Assert.Single(new TrafficPlots(model.Traffic).FindBands(model.Journal.Outages)).What);
+        Assert.Contains(
+            model.Journal.Items, item => item.Text.EndsWith($"handed 1 hint to {replicas[2]}.", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_dashboard_and_the_keys_show_the_run_that_was_last_open()
+    {
+        var cluster = StartCluster(7);
+        cluster.Put("only-here", "tea", via: "A");
+        var navigation = BunitContext.Services.GetRequiredService<NavigationManager>();
+        navigation.NavigateTo($"lab/{cluster.Session.Name}");
+        BunitContext.Render<LabPage>(parameters => parameters.Add(lab => lab.Run, cluster.Session.Name));
+        await BunitContext.DisposeComponentsAsync();
+
+        navigation.NavigateTo("cluster");
+        Assert.Equal(7, BunitContext.Render<ClusterPage>().FindAll("tr[data-node]").Count);
+        await BunitContext.DisposeComponentsAsync();
+
+        navigation.NavigateTo("keys");
+        Assert.Equal("only-here", BunitContext.Render<KeysPage>().WaitForElement("th.key").TextContent);
+    }
+
+    [Theory]
+    [InlineData("/tools/dynamokv", "/tools/.store/dynamokv/tools/net10.0/any/", "dynamokv")]
+    [InlineData("/usr/bin/dotnet", "/src/", "dotnet DynamoKv.Web.dll")]
+    [InlineData("/my apps/dynamokv", "/my apps/", "\"/my apps/dynamokv\"")]
+    [InlineData("DynamoKv.Web", "/src/DynamoKv.Web/bin/Release/net10.0/", "dotnet run --project DynamoKv.Web --")]
+    public void Commands_start_the_program_in_the_way_that_it_was_started(
+        string executable, string folder, string command) =>
+        Assert.Equal(command, LaunchCommand.Find(executable, folder, "/src"));
+
+    private static DashboardModel Observe(SimulatedCluster cluster)
+    {
+        var model = new DashboardModel(cluster.Session);
+        model.Update(cluster.Session.Current);
+        return model;
+    }
+}

@@ -1,0 +1,209 @@
+namespace DynamoKv.Web.UI.Cluster;
+
+/// <summary>Collects the outages and the events that matter to an operator. Reads each log entry once.</summary>
+internal sealed class ClusterJournal(IClusterLog log)
+{
+    private const int MaxItems = 30;
+    private const int MaxBacklog = 200_000;
+    private const int BatchSize = 8_192;
+
+    private static readonly TimeSpan GroupingTime = TimeSpan.FromSeconds(10);
+
+    private readonly List<Item> _items = [];
+    private readonly List<Outage> _outages = [];
+    private readonly HashSet<(NodeId Observer, NodeId Peer)> _markedDown = [];
+    private readonly Dictionary<NodeId, (int Generation, MemberPhase Phase)> _phases = [];
+    private readonly Dictionary<string, string> _faults = [];
+    private long _readThrough = -1;
+
+    /// <summary>The latest events, newest first.</summary>
+    public IReadOnlyList<Item> Items => _items;
+
+    /// <summary>The ongoing outages, and those that ended within the time that the charts show.</summary>
+    public IReadOnlyList<Outage> Outages => _outages;
+
+    public void Update(ClusterSnapshot head)
+    {
+        var earliest = Math.Max(log.FirstEvent - 1, head.EventNumber - MaxBacklog);
+        if (_readThrough < earliest)
+        {
+            SkipTo(earliest);
+        }
+
+        while (_readThrough < head.EventNumber)
+        {
+            var count = (int)Math.Min(BatchSize, head.EventNumber - _readThrough);
+            foreach (var entry in log.ReadLog(_readThrough + 1, count))
+            {
+                ApplyHostEvent(entry);
+                ApplyNodeEvent(entry);
+            }
+
+            _readThrough += count;
+        }
+
+        _outages.RemoveAll(outage => outage.Until is { } end && head.Now - end > TrafficPlots.Window);
+    }
+
+    private void SkipTo(long eventNumber)
+    {
+        var snapshot = log.SnapshotAt(_readThrough = eventNumber);
+        foreach (var node in snapshot.Nodes.Values)
+        {
+            if (node.Condition is NodeCondition.Up or NodeCondition.Unknown)
+            {
+                EndOutage(node.Id, snapshot.Now);
+            }
+            else
+            {
+                BeginOutage(new(node.Id, MemberHealth.Of(node, null, true).Words, snapshot.Now, IsStartKnown: false));
+            }
+        }
+    }
+
+    private void ApplyHostEvent(LogEntry entry)
+    {
+        switch (entry.What)
+        {
+            case WorldEvent.NodeCrashed crashed:
+                BeginOutage(new(crashed.Node, DashboardText.StateDown, entry.At));
+                var hasLostDisk = crashed is { Loss: CrashLoss.Disk, IsRollback: false };
+                Add(entry, hasLostDisk ? DashboardText.EventLostDisk : DashboardText.EventCrashed, crashed.Node);
+                break;
+            case WorldEvent.NodePaused paused:
+                BeginOutage(new(paused.Node, DashboardText.StatePaused, entry.At));
+                Add(entry, DashboardText.EventPaused, paused.Node);
+                break;
+            case WorldEvent.MemberSilent silent when BeginOutage(new(silent.Node, DashboardText.StateSilent, entry.At)):
+                Add(entry, DashboardText.EventSilent, silent.Node);
+                break;
+            case WorldEvent.NodeRestarted restarted when EndOutage(restarted.Node, entry.At):
+                Add(entry, DashboardText.EventRestarted, restarted.Node);
+                break;
+            case WorldEvent.NodeResumed resumed when EndOutage(resumed.Node, entry.At):
+                Add(entry, DashboardText.EventResponding, resumed.Node);
+                break;
+            case WorldEvent.MemberTold told when EndOutage(told.Node, entry.At):
+                Add(entry, DashboardText.EventResponding, told.Node);
+                break;
+            case WorldEvent.MemberGone gone:
+                EndOutage(gone.Node, entry.At);
+                break;
+            case WorldEvent.FaultInjected fault:
+                _faults[fault.Fault] = fault.DisplayDescription.TrimEnd('.');
+                Add(entry, DashboardText.EventFault, null, _faults[fault.Fault]);
+                break;
+            case WorldEvent.FaultHealed healed:
+                _faults.Remove(healed.Fault, out var description);
+                Add(entry, DashboardText.EventHealed, null, description ?? healed.Fault);
+                break;
+        }
+    }
+
+    private void ApplyNodeEvent(LogEntry entry)
+    {
+        if (entry.Node is not { } node)
+        {
+            return;
+        }
+
+        switch (entry.What)
+        {
+            case TraceEvent.Started when entry.At == Instant.Zero:
+                Add(entry, DashboardText.EventStarted, node);
+                break;
+            case TraceEvent.PeerStatusChanged { Status: PeerStatus.Down } change:
+                _markedDown.Add((node, change.Peer));
+                Add(entry, DashboardText.EventMarkedDown, node, change.Peer.Value);
+                break;
+            case TraceEvent.PeerStatusChanged { Status: PeerStatus.Up } change
+                when _markedDown.Remove((node, change.Peer)):
+                Add(entry, DashboardText.EventMarkedUp, node, change.Peer.Value);
+                break;
+            case TraceEvent.PeerStatusChanged { Status: PeerStatus.Suspect } change:
+                Add(entry, DashboardText.EventSuspected, node, change.Peer.Value);
+                break;
+            case TraceEvent.HintDelivered delivered:
+                Add(entry, DashboardText.EventHints, node, delivered.Target.Value);
+                break;
+            case TraceEvent.MemberChanged change:
+                ApplyPhase(entry, change);
+                break;
+        }
+    }
+
+    // Every node logs a change when it learns of it, and a new node also learns of all existing members.
+    private void ApplyPhase(LogEntry entry, TraceEvent.MemberChanged change)
+    {
+        var phase = (change.Generation, change.Phase);
+        var isNews = _phases.TryGetValue(change.Member, out var known)
+            ? phase.CompareTo(known) > 0
+            : change.Phase != MemberPhase.Joined;
+        if (isNews)
+        {
+            _phases[change.Member] = phase;
+            var template = change.Phase switch
+            {
+                MemberPhase.Joining => DashboardText.EventJoining,
+                MemberPhase.Joined => DashboardText.EventJoined,
+                MemberPhase.Leaving => DashboardText.EventLeaving,
+                _ => DashboardText.EventLeft,
+            };
+            Add(entry, template, change.Member);
+        }
+    }
+
+    private bool BeginOutage(Outage outage)
+    {
+        if (_outages.Exists(open => open.Node == outage.Node && open.Until is null && open.State == outage.State))
+        {
+            return false;
+        }
+
+        EndOutage(outage.Node, outage.From);
+        _outages.Add(outage);
+        return true;
+    }
+
+    private bool EndOutage(NodeId node, Instant at)
+    {
+        var index = _outages.FindIndex(outage => outage.Node == node && outage.Until is null);
+        if (index >= 0)
+        {
+            _outages[index] = _outages[index] with { Until = at };
+        }
+
+        return index >= 0;
+    }
+
+    /// <summary>Adds an event. Nodes that react to the same subject, or act at the same time, share a row.</summary>
+    private void Add(LogEntry entry, string template, NodeId? actor, string? subject = null)
+    {
+        var maxGap = actor is null || subject is null ? TimeSpan.Zero : GroupingTime;
+        var item = new Item(entry.At, template, subject, actor is { } node ? [node] : [], 1);
+        var same = _items.Find(old => old.Template == template && old.Subject == subject);
+        if (same is not null && entry.At - same.At <= maxGap)
+        {
+            _items.Remove(same);
+            item = item with { Actors = same.Actors.Union(item.Actors), Count = same.Count + 1 };
+        }
+
+        _items.Insert(0, item);
+        if (_items.Count > MaxItems)
+        {
+            _items.RemoveAt(MaxItems);
+        }
+    }
+
+    /// <summary>One or more similar events, with the time of the latest.</summary>
+    internal sealed record Item(
+        Instant At, string Template, string? Subject, ImmutableHashSet<NodeId> Actors, int Count)
+    {
+        public string Text =>
+            TextTemplate.Format(Template, NodeNameList.Format(Actors), Subject, CountedNoun.Format(Count, "hint"));
+    }
+
+    /// <summary>A period in which a node did not work. It has no end while it lasts.</summary>
+    internal sealed record Outage(
+        NodeId Node, string State, Instant From, bool IsStartKnown = true, Instant? Until = null);
+}

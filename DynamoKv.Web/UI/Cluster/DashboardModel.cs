@@ -1,0 +1,41 @@
+using DynamoKv.Web.Sessions.Monitoring;
+
+namespace DynamoKv.Web.UI.Cluster;
+
+/// <summary>What the dashboard shows about one simulated or real cluster, as of the latest update.</summary>
+internal sealed class DashboardModel(IReadOnlyCluster session)
+{
+    private readonly HealthSentence _sentence = new();
+    private readonly SimulatedTraffic _simulatedTraffic = new(session);
+
+    public IReadOnlyCluster Session => session;
+
+    public ClusterJournal Journal { get; } = new(session);
+
+    public IReadOnlyList<DashboardNode> Nodes { get; private set; } = [];
+
+    public (HealthLevel Level, string Text) Health { get; private set; }
+
+    public IReadOnlyList<TrafficSample> Traffic { get; private set; } = [];
+
+    public void Update(SessionTick tick)
+    {
+        Journal.Update(tick.Head);
+        Nodes = DashboardNode.List(session, tick.Head);
+        Health = _sentence.Describe(session, tick.Head, Nodes);
+        Traffic = session.Mode == SessionMode.Live ? session.Traffic : _simulatedTraffic.Measure(tick.Playback.Now);
+    }
+
+    /// <summary>Returns how long a node has been out of service, or null if it works or the time is unknown.</summary>
+    public TimeSpan? GetDowntime(DashboardNode node)
+    {
+        // Real members are polled only while a page is open, so the log may have noticed the outage late.
+        if (session.Mode == SessionMode.Live)
+        {
+            return node.View.IsSilent ? node.HeartbeatAge : null;
+        }
+
+        var outage = Journal.Outages.LastOrDefault(one => one.Node == node.View.Id);
+        return outage is { Until: null, IsStartKnown: true } ? session.Now - outage.From : null;
+    }
+}

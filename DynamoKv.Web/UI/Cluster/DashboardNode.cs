@@ -1,0 +1,58 @@
+using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.UI.Lab.Views.Ring;
+
+namespace DynamoKv.Web.UI.Cluster;
+
+/// <summary>One row of the dashboard's node table.</summary>
+internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlocker? Blocker)
+{
+    /// <summary>The number of rows that fit in a small window. A longer table starts with unhealthy nodes.</summary>
+    public const int VisibleRows = 5;
+
+    /// <summary>The median age of the node's latest heartbeat at its running peers. Null if none has one.</summary>
+    public TimeSpan? HeartbeatAge { get; init; }
+
+    /// <summary>The number of keys with a value, or null if a real node is not responding.</summary>
+    public long? Keys { get; init; }
+
+    /// <summary>True if the node reports a problem that does not block a stop, such as a corrupt row.</summary>
+    public bool HasWarnings { get; init; }
+
+    public long HintsForIt { get; init; }
+
+    public double RingShare { get; init; }
+
+    public static DashboardNode[] List(IReadOnlyCluster session, ClusterSnapshot cluster)
+    {
+        var statuses = StopSafety.GetStatuses(session, cluster);
+        var blockers = StopSafety.FindBlockers(statuses, session.Now, session.Mode).ToDictionary(one => one.Node);
+        var placement = session.PlacementAt(cluster.EventNumber);
+        var shares = RingDisplayData.GetOrCreate(placement.Current).OwnershipShares;
+        var hints = cluster.Nodes.Values.SelectMany(node => node.KeptHints).ToLookup(kept => kept.Target);
+        var heartbeats = statuses.Values.OfType<NodeSnapshot>()
+            .SelectMany(peer => peer.Membership.Members.Where(seen => seen.Record.Id != peer.Self))
+            .Where(seen => seen.LastHeard is not null)
+            .ToLookup(seen => seen.Record.Id, seen => session.Now - seen.LastHeard.GetValueOrDefault());
+        var rows = cluster.Nodes.Values.Select(CreateRow);
+        return [.. cluster.Nodes.Count > VisibleRows
+            ? rows.OrderBy(row => (row.Health.Level, !row.HasWarnings))
+            : rows];
+
+        DashboardNode CreateRow(NodeView node)
+        {
+            var blocker = blockers.GetValueOrDefault(node.Id);
+            var ages = heartbeats[node.Id].Order().ToArray();
+            var isMember = blocker is not null || placement.HasMember(node.Id);
+            return new(node, MemberHealth.Of(node, blocker, isMember), blocker)
+            {
+                HeartbeatAge = ages.Length == 0 ? null : ages[(ages.Length - 1) / 2],
+                Keys = statuses[node.Id] is { } status ? NodeHealthSummary.GetLiveKeyCount(node, status)
+                    : session.Mode == SessionMode.Live ? null
+                    : node.KeyCount - node.TombstoneCount,
+                HasWarnings = statuses[node.Id] is { Warnings.Count: > 0 } or { CorruptRows: > 0 },
+                HintsForIt = hints[node.Id].Sum(kept => kept.Count),
+                RingShare = shares.GetValueOrDefault(node.Id),
+            };
+        }
+    }
+}
