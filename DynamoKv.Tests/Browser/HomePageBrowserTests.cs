@@ -46,7 +46,8 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
             }
         }
 
-        await Expect(page.Locator(".client-card .slip-value")).ToHaveTextAsync(["eggs", "tea"]);
+        Assert.Contains("“eggs” and “tea”", await page.Locator(".tour-text").InnerTextAsync(), StringComparison.Ordinal);
+        Assert.Equal(["eggs", "tea"], await page.Locator(".client-card .slip-value").AllTextContentsAsync());
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
         watched.AssertNoErrors();
     }

@@ -6,6 +6,8 @@ internal static class NodeCard
     private const double Padding = 6;
     private const double RowHeight = 23;
 
+    public static Extent Narrow { get; } = new(96, 54);
+
     public static Extent Small { get; } = new(110, 54);
 
     public static Extent Regular { get; } = new(134, 60);

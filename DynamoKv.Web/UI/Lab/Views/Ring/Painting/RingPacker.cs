@@ -45,7 +45,9 @@ internal sealed class RingPacker(RingLayout scene, RingInsets insets)
         Extent[] noted = scene.Nodes.Any(node => NodeCard.NeedsNoteRow(node, scene))
             ? [NodeCard.WithNote, NodeCard.WithNote with { Width = NodeCard.Small.Width }]
             : [];
-        Extent[] cards = scene.IsSimplified ? [NodeCard.Small] : [.. tall, .. noted, NodeCard.Regular, NodeCard.Small];
+        Extent[] cards = scene.IsSimplified
+            ? [NodeCard.Small, NodeCard.Narrow]
+            : [.. tall, .. noted, NodeCard.Regular, NodeCard.Small];
         var frame = PlaceRing(size, [.. insets.Create(size, isDetailed, hasCards: true)
             .Select(inset => inset.IsLegend && !hasLegend ? SidePainter.HealSpace : inset)]);
         return frame is null ? null : cards.Select(card => PlaceCards(frame, card))
