@@ -37,6 +37,15 @@ public sealed class KeyboardMapTests
         Assert.Throws<ArgumentException>(() => KeyboardMap.Default.WithShortcut(action, key));
 
     [Fact]
+    public void A_stored_override_keeps_a_digit_that_a_view_now_uses()
+    {
+        var map = KeyboardMap.FromOverrides([new(ShortcutAction.Crash, "9")]);
+
+        Assert.Equal(ShortcutAction.Crash, map.FindAction("9"));
+        Assert.Equal(ShortcutAction.ShowView, map.FindAction("8"));
+    }
+
+    [Fact]
     public void Reports_which_action_already_uses_a_key()
     {
         Assert.Equal(ShortcutAction.Partition, KeyboardMap.Default.FindConflict("p", ShortcutAction.Crash)!.Action);

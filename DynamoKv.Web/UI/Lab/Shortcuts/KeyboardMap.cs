@@ -10,7 +10,7 @@ public sealed class KeyboardMap : IEquatable<KeyboardMap>
     {
         Overrides = overrides;
         AreCharacterKeysEnabled = areCharacterKeysEnabled;
-        Shortcuts = [.. DefaultShortcuts.All.Select(shortcut => overrides.TryGetValue(shortcut.Action, out var key) ? shortcut with { Keys = [key] } : shortcut)];
+        Shortcuts = [.. DefaultShortcuts.All.Select(shortcut => overrides.TryGetValue(shortcut.Action, out var key) ? shortcut with { Keys = [key] } : YieldViewKeys(shortcut))];
     }
 
     public static KeyboardMap Default { get; } = new(ImmutableSortedDictionary<ShortcutAction, string>.Empty);
@@ -59,12 +59,17 @@ public sealed class KeyboardMap : IEquatable<KeyboardMap>
     /// <summary>Appends the table view shortcut to a diagram's accessible name, if that shortcut is enabled.</summary>
     public string AppendTableShortcutHint(string diagramName) => FormatWithShortcut(ShortcutText.WithTableKey, diagramName, ShortcutAction.Table);
 
+    // A new view takes the next digit, which a stored override may already use.
+    private KeyboardShortcut YieldViewKeys(KeyboardShortcut shortcut) => shortcut.Action == ShortcutAction.ShowView
+        ? shortcut with { Keys = [shortcut.Keys[0], .. shortcut.Keys.Skip(1).Except(Overrides.Values)] }
+        : shortcut;
+
     private string FormatWithShortcut(string template, string text, ShortcutAction action) =>
         IsKeyEnabled(FindShortcut(Shortcuts, action)!.Keys[0]) ? TextTemplate.Format(template, text, GetKeyLabel(action)) : text;
 
     /// <summary>Returns a copy in which the action is bound to the given key.</summary>
     /// <exception cref="ArgumentException">
-    /// The shortcut cannot be overrides, or the key is invalid or already in use.
+    /// The shortcut cannot be overridden, or the key is invalid or already in use.
     /// </exception>
     public KeyboardMap WithShortcut(ShortcutAction action, string key) =>
         IsAssignableKey(key) && FindShortcut(Shortcuts, action) is { IsRemappable: true } && FindConflict(key, action) is null
