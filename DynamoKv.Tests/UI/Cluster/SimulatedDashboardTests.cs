@@ -86,7 +86,7 @@ public sealed class SimulatedDashboardTests : ComponentTestBase
         Assert.Equal(HealthLevel.Good, model.Health.Level);
         Assert.Equal(0, model.Traffic[^1].PendingHints);
         Assert.Equal(
-            $"{replicas[2]} was down", Assert.Single(new TrafficPlots(model.Traffic).FindBands(model.Journal.Outages)).What);
+            $"{replicas[2]} was down", Assert.Single(new TrafficPlots(model.Traffic).FindBands(model.Outages)).What);
         Assert.Contains(
             model.Journal.Items, item => item.Text.EndsWith($"handed 1 hint to {replicas[2]}.", StringComparison.Ordinal));
     }
@@ -106,7 +106,39 @@ public sealed class SimulatedDashboardTests : ComponentTestBase
         await BunitContext.DisposeComponentsAsync();
 
         navigation.NavigateTo("keys");
-        Assert.Equal("only-here", BunitContext.Render<KeysPage>().WaitForElement("th.key").TextContent);
+        var keys = BunitContext.Render<KeysPage>();
+        Assert.Equal("only-here", keys.WaitForElement("th.key").TextContent);
+
+        Harness.Runs.Close(cluster.Session.Name);
+        await keys.Find("form").SubmitAsync();
+        Assert.Equal(KeyText.OpenMain, keys.Find("a[href='keys?run=main']").TextContent.Trim());
+    }
+
+    [Fact]
+    public async Task On_a_shared_server_the_address_names_the_main_run_so_that_a_reload_keeps_it()
+    {
+        BunitContext.Services.AddSingleton(new HostingMode(AllowsRemoteClients: true));
+        var navigation = BunitContext.Services.GetRequiredService<NavigationManager>();
+        navigation.NavigateTo("lab/main");
+        BunitContext.Render<LabPage>(parameters => parameters.Add(lab => lab.Run, "main"));
+        await BunitContext.DisposeComponentsAsync();
+
+        navigation.NavigateTo("cluster");
+        BunitContext.Render<ClusterPage>().WaitForAssertion(
+            () => Assert.EndsWith("/cluster?run=main", navigation.Uri, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Stopping_a_node_that_has_left_is_not_an_outage()
+    {
+        var cluster = StartCluster(5);
+        cluster.Advance(5);
+        cluster.Apply(new LeaveAction(new NodeId("C")));
+        cluster.Advance(60);
+        cluster.Crash("C");
+        cluster.Crash("D");
+
+        Assert.Equal("D", Assert.Single(Observe(cluster).Outages).Node.Value);
     }
 
     [Theory]

@@ -48,7 +48,7 @@ public sealed partial class ClusterPage : IAsyncDisposable
         if (!Workspace.Run.IsOpen || !Workspace.Url.HasLeftPage)
         {
             Workspace.Run.Show(RunChoice.SelectLastShown(RunQuery), null);
-            _needsRunInUrl = Session.Name != (RunQuery ?? RunRegistry.MainName);
+            _needsRunInUrl = RunQuery is null ? !IsDefault(Session) : RunQuery != Session.Name;
         }
     }
 
@@ -63,6 +63,10 @@ public sealed partial class ClusterPage : IAsyncDisposable
         return firstRender ? Workspace.StartAsync(() => Keys, Layout) : Task.CompletedTask;
     }
 
+    /// <summary>On a shared simulator, an address without a run opens the visitor's own, not the main run.</summary>
+    private bool IsDefault(IRunInfo run) =>
+        run.Name == RunRegistry.MainName && (Workspace.Run.IsLive || !RunChoice.IsMultiUser);
+
     private string BuildUrl(IRunInfo run) =>
-        run.Name == RunRegistry.MainName ? _path : $"{_path}?run={Uri.EscapeDataString(run.Name)}";
+        IsDefault(run) ? _path : $"{_path}?run={Uri.EscapeDataString(run.Name)}";
 }

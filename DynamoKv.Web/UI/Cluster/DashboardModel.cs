@@ -18,6 +18,10 @@ internal sealed class DashboardModel(IReadOnlyCluster session)
 
     public IReadOnlyList<TrafficSample> Traffic { get; private set; } = [];
 
+    /// <summary>The outages of members. A node that has left the cluster may stay off for good.</summary>
+    public IEnumerable<ClusterJournal.Outage> Outages => Journal.Outages.Where(
+        outage => !Nodes.Any(node => node.View.Id == outage.Node && node.Health.Level == HealthLevel.Neutral));
+
     public void Update(SessionTick tick)
     {
         Journal.Update(tick.Head);

@@ -14,6 +14,7 @@ public sealed partial class KeysPage : IDisposable
     private readonly ComponentLifetime _lifetime = new();
     private KeyListPage? _page;
     private IClusterSession? _displayedSession;
+    private string _runName = RunRegistry.MainName;
     private string _prefix = string.Empty;
     private string _appliedPrefix = string.Empty;
     private string _keyToOpen = string.Empty;
@@ -37,7 +38,7 @@ public sealed partial class KeysPage : IDisposable
     [Inject]
     private HomeRunSelector RunChoice { get; set; } = null!;
 
-    private IClusterSession? Session => Run is null ? RunChoice.SelectLastShown() : Runs.Find(Run);
+    private IClusterSession? Session => Runs.Find(_runName);
 
     /// <inheritdoc/>
     public void Dispose()
@@ -49,6 +50,7 @@ public sealed partial class KeysPage : IDisposable
     /// <inheritdoc/>
     protected override async Task OnParametersSetAsync()
     {
+        _runName = Run ?? RunChoice.SelectLastShown().Name;
         if (Session is { } session && session != _displayedSession)
         {
             _displayedSession = session;
