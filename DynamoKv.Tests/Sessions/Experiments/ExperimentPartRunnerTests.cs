@@ -12,10 +12,14 @@ public sealed class ExperimentPartRunnerTests
     [Fact]
     public async Task Each_part_runs_once_on_a_low_priority_thread()
     {
-        var (done, priorities) = (new ConcurrentBag<int>(), new ConcurrentBag<ThreadPriority>());
+        static int ReadNiceValue() => OperatingSystem.IsLinux()
+            ? int.Parse(
+                File.ReadAllText("/proc/thread-self/stat").Split(") ")[^1].Split(' ')[16], CultureInfo.InvariantCulture)
+            : ThreadPriority.Normal - Thread.CurrentThread.Priority;
+        var (before, done, niceValues) = (ReadNiceValue(), new ConcurrentBag<int>(), new ConcurrentBag<int>());
         var experiment = new StubExperiment(part =>
         {
-            priorities.Add(Thread.CurrentThread.Priority);
+            niceValues.Add(ReadNiceValue());
             return $"{part.Number}";
         });
 
@@ -25,7 +29,7 @@ public sealed class ExperimentPartRunnerTests
             TestContext.Current.CancellationToken);
 
         Assert.Equal(Enumerable.Range(0, 50), done.Order());
-        Assert.Equal([ThreadPriority.Lowest], priorities.Distinct());
+        Assert.All(niceValues, nice => Assert.InRange(nice, Math.Min(19, before + 1), 19));
     }
 
     [Fact]

@@ -211,21 +211,6 @@ public sealed class ExperimentPreviewTests : IDisposable
         });
     }
 
-    [Fact]
-    public async Task Worker_threads_have_a_lower_priority()
-    {
-        static int ReadNiceValue() => OperatingSystem.IsLinux()
-            ? int.Parse(
-                File.ReadAllText("/proc/thread-self/stat").Split(") ")[^1].Split(' ')[16], CultureInfo.InvariantCulture)
-            : ThreadPriority.Normal - Thread.CurrentThread.Priority;
-        var (before, worker) =
-            (ReadNiceValue(), new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously));
-
-        LowPriorityThread.Start("test", () => worker.SetResult(ReadNiceValue()));
-
-        Assert.InRange(await worker.Task, Math.Min(19, before + 1), 19);
-    }
-
     private static ScenarioFile Vary(params (string From, string To)[] changes) => ScenarioReader.Require(
         changes.Aggregate(Small, (text, change) => text.Replace(change.From, change.To, StringComparison.Ordinal)));
 

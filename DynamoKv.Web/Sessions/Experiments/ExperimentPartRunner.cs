@@ -41,7 +41,7 @@ internal static class ExperimentPartRunner
     private static Task RunOnLowPriorityThread(Action work)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var thread = new Thread(() =>
+        LowPriorityThread.Start("experiment", () =>
         {
             try
             {
@@ -56,13 +56,7 @@ internal static class ExperimentPartRunner
             {
                 done.SetException(exception);
             }
-        })
-        {
-            IsBackground = true,
-            Priority = ThreadPriority.Lowest,
-            Name = "experiment",
-        };
-        thread.Start();
+        });
         return done.Task;
     }
 }
