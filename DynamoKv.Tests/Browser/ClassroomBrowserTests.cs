@@ -29,10 +29,11 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await Expect(projector.Page.Locator(".wall-caption")).Not.ToBeEmptyAsync();
 
         await OpenPredictionAsync(teacher.Page, "Who answers first?", "A\n* B\nC");
-        await GetVoteOption(ann.Page, "(b) B").CheckAsync();
-        await GetVoteOption(bob.Page, "(a) A").CheckAsync();
+        await LoseVoteAsync(ann.Page, "(b) B");
+        await VoteAsync(ann.Page, "(b) B");
+        await VoteAsync(bob.Page, "(a) A");
         await Expect(teacher.Page.GetByText(TextTemplate.Format(ClassroomText.VotingOpen, 2, 2))).ToBeVisibleAsync();
-        await GetVoteOption(bob.Page, "(c) C").CheckAsync();
+        await VoteAsync(bob.Page, "(c) C");
         await Expect(bob.Page.GetByText(TextTemplate.Format(ClassroomText.Answered, "(c)"))).ToBeVisibleAsync();
         await Expect(projector.Page.GetByText(TextTemplate.Format(ClassroomText.VotingOpen, 2, 2))).ToBeVisibleAsync();
         await GetButton(teacher.Page, ClassroomText.CloseVoting).ClickAsync();
@@ -98,17 +99,17 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await StartTeachingAsync(teacher.Page);
         var at = await PauseAndWaitForStudentsAsync(teacher.Page, ann.Page);
         await OpenPredictionAsync(teacher.Page, "Is it saved?", "yes\nno");
-        await GetVoteOption(ann.Page, "(a) yes").CheckAsync();
+        await VoteAsync(ann.Page, "(a) yes");
         await Expect(ann.Page.GetByText(TextTemplate.Format(ClassroomText.Answered, "(a)"))).ToBeVisibleAsync();
 
         await ann.Page.ReloadAsync();
         await Expect(ann.Page.GetByText(TextTemplate.Format(ClassroomText.JoinedAs, "Ann"))).ToBeVisibleAsync();
-        await Expect(GetVoteOption(ann.Page, "(a) yes")).ToBeCheckedAsync();
+        await Expect(GetVoteOption(ann.Page, "(a) yes")).ToHaveAttributeAsync("aria-pressed", "true");
         await ExpectEventAsync(ann.Page, at);
 
         var page = await teacher.Page.Context.NewPageAsync();
         await teacher.Page.CloseAsync();
-        await GetVoteOption(ann.Page, "(b) no").CheckAsync();
+        await VoteAsync(ann.Page, "(b) no");
         await page.GotoAsync(fixture.Address + "/class");
         await Expect(page.GetByText(TextTemplate.Format(ClassroomText.VotingOpen, 1, 1))).ToBeVisibleAsync();
         await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = ClassroomText.ContinueInLab }).ClickAsync();
@@ -232,7 +233,30 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         return at;
     }
 
-    private static ILocator GetVoteOption(IPage page, string label) => page.Locator(".bet-options").GetByLabel(label);
+    private static ILocator GetVoteOption(IPage page, string label) =>
+        page.Locator(".bet-choice").Filter(new() { HasText = label });
+
+    // The browser handles the click, but the server never hears of it, as on a phone that is offline.
+    private static async Task LoseVoteAsync(IPage page, string label)
+    {
+        await GetVoteOption(page, label).EvaluateAsync("""
+            option => {
+              const lost = new AbortController();
+              for (const type of ['click', 'input', 'change']) {
+                addEventListener(type, event => event.stopPropagation(), { capture: true, signal: lost.signal });
+              }
+              option.click();
+              lost.abort();
+            }
+            """);
+        await Expect(page.Locator(".bet-options :is(:checked, [aria-pressed=true])")).ToHaveCountAsync(0);
+    }
+
+    private static async Task VoteAsync(IPage page, string label)
+    {
+        await GetVoteOption(page, label).ClickAsync();
+        await Expect(GetVoteOption(page, label)).ToHaveAttributeAsync("aria-pressed", "true");
+    }
 
     private static Task ExpectEventAsync(IPage student, long number) =>
         Expect(student.Locator(".student-place")).ToContainTextAsync($"event {number} of");

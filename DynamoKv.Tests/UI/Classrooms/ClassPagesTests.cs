@@ -73,7 +73,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
         var page = Open($"/class/{classroom.Code}");
         page.WaitForAssertion(() => Assert.Contains(TextTemplate.Format(ClassroomText.JoinedAs, StudentName), page.Markup, StringComparison.Ordinal));
         Assert.Contains(TextTemplate.Format(ClassroomText.Answered, "(c)"), page.Find(".bet-state").TextContent, StringComparison.Ordinal);
-        Assert.True(page.FindAll(".bet-choice input")[2].HasAttribute("checked"));
+        Assert.Equal("true", page.FindAll(".bet-choice")[2].GetAttribute("aria-pressed"));
     }
 
     [Fact]
@@ -82,8 +82,8 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
         var classroom = StartClassWithPrediction();
         SetUpBrowserIdentity(null, "id-1", classroom);
         var page = Open($"/class/{classroom.Code}");
-        page.WaitForElements(".bet-choice input");
-        page.Interact(it => it.FindAll(".bet-choice input")[1].Change(true));
+        page.WaitForElements(".bet-choice");
+        page.Interact(it => it.FindAll(".bet-choice")[1].Click());
         Assert.Equal(1, classroom.State.CurrentPrediction!.GetAnswer(MemberId));
         Assert.Single(classroom.State.CurrentPrediction.Answers);
     }

@@ -142,9 +142,9 @@ public sealed class ClassResultTests : ClassroomPageTestBase
         _classroom.Apply(now => now.OpenPrediction(Model.ClassStateHelpers.SamplePrediction));
         _database.Ask(connection => connection.Execute("PRAGMA query_only = ON"));
         var page = Open($"/class/{_classroom.Code}");
-        page.WaitForElements(".bet-choice input");
+        page.WaitForElements(".bet-choice");
 
-        page.Interact(it => it.FindAll(".bet-choice input")[1].Change(true));
+        page.Interact(it => it.FindAll(".bet-choice")[1].Click());
 
         page.WaitForAssertion(
             () => Assert.Contains(ClassroomText.RefusedNotSaved, page.Markup, StringComparison.Ordinal));
