@@ -3,10 +3,13 @@ using Bunit;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Tests.UI.Classrooms.Model;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Lab.Demos;
+using DynamoKv.Web.UI.Lab.Views;
 using DynamoKv.Web.UI.Lessons.Figures;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -117,6 +120,73 @@ public sealed class ClassExhibitTests : ClassroomPageTestBase
         AdvanceUntil(button, () => BunitContext.Services.GetRequiredService<ClassMemberships>().IsLoaded);
         AdvanceTicks(1);
         AdvanceUntil(button, () => button.FindAll("button").Count == buttons);
+    }
+
+    [Theory]
+    [InlineData("/experiments")]
+    [InlineData("/help")]
+    [InlineData("/lab/main")]
+    public void Other_pages_link_the_teacher_back_to_the_presented_moment(string address)
+    {
+        SetUpBrowserIdentity(_classroom.TeacherKey, null, _classroom);
+        var (page, cursor) = (Open(address), _classroom.State.Cursor!);
+
+        AdvanceUntil(page, () => page.FindAll(".class-reminder a").Count == 1);
+
+        var link = page.Find(".class-reminder a").GetAttribute("href");
+        Assert.Matches($"^lab/{cursor.RunName}.*e={cursor.EventNumber}", link);
+    }
+
+    [Slow]
+    [Fact]
+    public void The_teacher_sees_a_question_with_the_stage_options_of_the_class()
+    {
+        var (lab, student) = (PresentLesson("n-r-w"), RenderStudent());
+
+        Click(lab, ClassroomText.AskNext);
+
+        AdvanceUntil(lab, () => _classroom.State is { PredictionRun: { PredictionNumber: 1 } run } now
+            && now.Cursor!.RunName == run.RunName);
+        var shown = lab.FindComponent<ViewPane>().Instance.Context;
+        AdvanceUntil(student, () => student.FindComponents<ViewPane>().Any(
+            pane => pane.Instance.Context.Session.Name == shown.Session.Name));
+        Assert.Equal(student.FindComponent<ViewPane>().Instance.Context.Stage, shown.Stage);
+    }
+
+    [Slow]
+    [Fact]
+    public void The_teacher_can_play_every_demo_for_the_class_and_then_return()
+    {
+        var lab = PresentLesson(LessonId);
+        var lessonRun = _classroom.State.Cursor!.RunName;
+
+        foreach (var (index, demo) in DemoCatalog.All.Index())
+        {
+            lab.Interact(page => page.Find("[aria-controls=lab-demos]").Click());
+            lab.Interact(page => page.FindAll("#lab-demos button")[index].Click());
+            AdvanceUntil(lab, () => Harness.Runs.Find(_classroom.State.Cursor!.RunName)?.Title == demo.ScenarioId);
+        }
+
+        Assert.StartsWith($"lab/{lessonRun}?", lab.Find(".class-strip > a").GetAttribute("href"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_finished_question_gives_way_to_the_next_figure_or_run(bool isFigure)
+    {
+        _classroom.Apply(now => now.OpenPrediction(ClassStateHelpers.SamplePrediction));
+        _classroom.Apply(now => now.ClosePrediction());
+        _classroom.Apply(now => now.RevealPrediction());
+        var student = RenderStudent();
+        AdvanceUntil(student, () => student.FindAll(".student-bet.is-current").Count == 1);
+
+        _classroom.Apply(now => isFigure
+            ? now.SetExhibit(new ClassExhibit.OfFigure(Subject.Figures[0]))
+            : now.SetCursor(new TeacherCursor("main", 1)));
+
+        AdvanceUntil(student, () => student.FindAll(".student-bet:not(.is-current)").Count == 1);
+        Assert.False(_classroom.State.OpenPrediction(ClassStateHelpers.SamplePrediction).State.HasMovedOn);
     }
 
     private IRenderedComponent<ProjectorPage> RenderProjector() =>

@@ -2,6 +2,7 @@
 using System.Runtime.CompilerServices;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Lab.Demos;
 using DynamoKv.Web.UI.Lab.Player;
 using DynamoKv.Web.UI.Lab.Views;
 
@@ -35,7 +36,7 @@ public sealed class ClassScreen(IRunRegistry registry)
             if (!isSameStage || _frame!.Cursor != cursor)
             {
                 _predictionRun = state.PredictionRun;
-                var stage = isSameStage ? _frame!.Stage : CreateStage(_predictionRun, cursor.RunName);
+                var stage = isSameStage ? _frame!.Stage : CreateStage(_predictionRun, session);
                 _frame = new PresentationFrame(session, cursor, BuildViewerState(session, cursor), stage);
             }
 
@@ -43,12 +44,14 @@ public sealed class ClassScreen(IRunRegistry registry)
         }
     }
 
+    internal static bool IsDemo(IRunInfo run) => DemoCatalog.All.Any(demo => demo.ScenarioId == run.Title);
+
     // In another run, such as a fork, the same operation IDs can belong to other requests.
-    private static StageOptions CreateStage(PredictionRun? prediction, string runName) => prediction is null
+    internal static StageOptions CreateStage(PredictionRun? prediction, IRunInfo run) => prediction is null || IsDemo(run)
         ? StageOptions.Default
         : new StageOptions
         {
-            ClientNames = prediction.RunName == runName ? prediction.ClientNames : [],
+            ClientNames = prediction.RunName == run.Name ? prediction.ClientNames : [],
             ShowsTokens = prediction.ShowsTokens,
             ShowsBackground = prediction.ShowsBackground,
         };

@@ -64,6 +64,9 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
     private protected string? RunsDeniedReason =>
         Visitor.Current is { IsStudent: false } user ? user.GetDenialReason(AccessScope.Admin) : null;
 
+    /// <summary>The teacher's Lab at the position that the class sees, or null if no run is presented.</summary>
+    private protected string? PresenterUrl => GetLabUrl(ClassSnapshot?.Cursor);
+
     private protected bool IsLive => Registry.Main.Mode == SessionMode.Live;
 
     /// <inheritdoc/>
@@ -80,6 +83,19 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
     /// </summary>
     private protected Caption? GetCaption(PresentationFrame frame) => (_captionSelector ??= new CaptionSelector(Time, isFollowing: true))
         .GetCaption(frame.State, SelectionSerializer.Parse(frame.Cursor.Selection, frame.Cursor.SelectedKey).Key, frame.Cursor.LastOwnOperation);
+
+    /// <summary>Returns the address of a position in the class's Lab, or null if its run is not open.</summary>
+    private protected string? GetLabUrl(TeacherCursor? cursor)
+    {
+        if (cursor is null || Registry.Find(cursor.RunName) is null)
+        {
+            return null;
+        }
+
+        var selection = SelectionSerializer.Parse(cursor.Selection, cursor.SelectedKey);
+        var url = new LabUrl(cursor.RunName, null, cursor.EventNumber, ViewCatalog.Parse(cursor.Views), selection);
+        return (url with { ClassroomCode = ClassSnapshot?.Code.Text }).Format();
+    }
 
     private protected void SetClassroom(Classroom? classroom)
     {

@@ -22,17 +22,6 @@ public sealed partial class TeachPage
     [Inject]
     private ClassSubjectCatalog Subjects { get; set; } = null!;
 
-    /// <summary>The URL at which the teacher resumes presenting, or null if no run is being presented.</summary>
-    private string? PresenterUrl => ClassSnapshot?.Cursor is { } cursor && Registry.Find(cursor.RunName) is not null
-        ? new LabUrl(
-            cursor.RunName, null, cursor.EventNumber, ViewCatalog.Parse(cursor.Views),
-            SelectionSerializer.Parse(cursor.Selection, cursor.SelectedKey))
-        {
-            ClassroomCode =
-                ClassSnapshot.Code.Text
-        }.Format()
-        : null;
-
     /// <inheritdoc/>
     protected override void OnInitialized() => RunAndCaptureError(() =>
     {

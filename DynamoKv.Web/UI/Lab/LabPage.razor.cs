@@ -32,6 +32,7 @@ public sealed partial class LabPage : IAsyncDisposable
     private ViewExporter _exporter = null!;
     private MissingRunRecovery _missingRun = null!;
     private ClassPredictionRunner _predictions = null!;
+    private ClassPresenter _presenter = null!;
     private DemoPlayer _demos = null!;
     private RequestPanel? _requestPanel;
     private SendThroughNode _nodeRequests = null!;
@@ -82,8 +83,9 @@ public sealed partial class LabPage : IAsyncDisposable
     private bool CanHunt =>
         Class is null && !IsRealRun && Session.Scenario is not null && Permissions.CanHunt;
 
-    private string? DemosDisabledReason =>
-        Permissions.NewRunsDisabledReason ?? Session.Restrictions.RunsDisabledReason;
+    private string? DemosDisabledReason => Class is not null && !_presenter.IsPresenting
+        ? LabControlText.NoNewRunInClass
+        : Permissions.NewRunsDisabledReason ?? Session.Restrictions.RunsDisabledReason;
 
     private LabUrl Moment =>
         new(Run, Branch, State.Cursor, _views.VisibleViews, ShownSelection);
@@ -124,7 +126,8 @@ public sealed partial class LabPage : IAsyncDisposable
         _missingRun = new MissingRunRecovery(run, tasks, Registry, Runs);
         _predictions = new ClassPredictionRunner(
             run, playback, _views, tasks, Subjects, Registry, Runs, NavigateToClassRun);
-        _demos = new DemoPlayer(Workspace, _views, Scenarios);
+        _presenter = new(run, _views, () => Class is null ? null : Memberships.FindTaughtClass(Classrooms));
+        _demos = new DemoPlayer(Workspace, _views, Scenarios) { PrepareClass = _presenter.PrepareDemo };
         _nodeRequests = (node, isPut) => _requestPanel?.SendThroughAsync(node, isPut) ?? Task.CompletedTask;
 
         run.Refreshed += _demos.Update;
@@ -187,7 +190,7 @@ public sealed partial class LabPage : IAsyncDisposable
             return;
         }
 
-        if ((Class is null ? DemosDisabledReason : LabControlText.NoNewRunInClass) is { } reason)
+        if (DemosDisabledReason is { } reason)
         {
             Workspace.Tasks.ShowWarning(reason);
             return;
@@ -221,8 +224,12 @@ public sealed partial class LabPage : IAsyncDisposable
         }
     }
 
-    private ViewContext CreateViewContext(ViewKind kind) =>
-        _viewHost.CreateViewContext(kind) with { DefaultKey = DefaultKey, DefaultOperation = _subject.Operation };
+    private ViewContext CreateViewContext(ViewKind kind) => _viewHost.CreateViewContext(kind) with
+    {
+        DefaultKey = DefaultKey,
+        DefaultOperation = _subject.Operation,
+        Stage = _presenter.Stage,
+    };
 
     private async Task FocusFaultAsync(string fieldId)
     {
@@ -283,17 +290,4 @@ public sealed partial class LabPage : IAsyncDisposable
             OnParametersSet(); // Blazor skips this call if the run kept its name, because the URL is unchanged.
         });
     }
-
-    private TeacherCursor CreateTeacherCursor() => new(Session.Name, State.Cursor)
-    {
-        IsPlaying = State.IsPlaying,
-        IsFollowing = State.IsFollowing,
-        Now = State.Now,
-        Speed = State.Speed,
-        Views = ViewCatalog.Format(_views.VisibleViews),
-        Selection = SelectionSerializer.Format(Selection),
-        SelectedKey = Selection.Key?.Text,
-        LastOwnOperation = Workspace.Run.Viewer.OwnOperation,
-        IsCausal = _views.UsesCausalSpacing,
-    };
 }

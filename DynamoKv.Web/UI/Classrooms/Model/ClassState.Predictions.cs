@@ -12,6 +12,7 @@ public sealed partial record ClassState
         : Accept(
             this with
             {
+                HasMovedOn = false,
                 Predictions =
                 Predictions.Add(
                     new ClassPrediction(
@@ -50,5 +51,20 @@ public sealed partial record ClassState
         : CurrentPrediction is not { State: not PredictionState.Open } prediction ? Reject(ClassroomError.PredictionNotClosed)
         : Accept(WithLatestPrediction(prediction with { State = PredictionState.Revealed }));
 
-    private ClassState WithLatestPrediction(ClassPrediction newest) => this with { Predictions = Predictions.SetItem(Predictions.Count - 1, newest) };
+    private ClassState WithLatestPrediction(ClassPrediction newest) =>
+        this with { Predictions = Predictions.SetItem(Predictions.Count - 1, newest), HasMovedOn = false };
+
+    private bool MovesOn(TeacherCursor next)
+    {
+        if (Cursor is null || CurrentPrediction is not { State: PredictionState.Revealed, AwaitsOutcome: false })
+        {
+            return false;
+        }
+
+        var showsOutcome = next.RunName == PredictionRun?.RunName && next.EventNumber == PredictionRun.OutcomeEvent;
+        var hasActed = next.RunName != Cursor.RunName || next.Views != Cursor.Views
+            || next.LastOwnOperation != Cursor.LastOwnOperation
+            || (!Cursor.IsPlaying && (next.IsPlaying || next.EventNumber != Cursor.EventNumber));
+        return hasActed && !showsOutcome;
+    }
 }

@@ -19,6 +19,9 @@ public sealed partial record ClassState(ClassroomCode Code, ClassLimits Limits)
     /// <summary>The teacher's position in the presented run, or null if nothing is presented yet.</summary>
     public TeacherCursor? Cursor { get; init; }
 
+    /// <summary>The position to which the teacher returns after a demo. Not stored.</summary>
+    public TeacherCursor? CursorBeforeDemo { get; init; }
+
     /// <summary>The figure or experiment that replaces the run, or null. Like playback, it is not stored.</summary>
     public ClassExhibit? Exhibit { get; init; }
 
@@ -48,6 +51,9 @@ public sealed partial record ClassState(ClassroomCode Code, ClassLimits Limits)
     /// <summary>The latest prediction for the current subject, or null if there is none.</summary>
     public ClassPrediction? CurrentPrediction => Predictions.Count == EarlierPredictionCount ? null : Predictions[^1];
 
+    /// <summary>True if the teacher has presented something else since the prediction ended. Not stored.</summary>
+    public bool HasMovedOn { get; private init; }
+
     public ClassMember? FindMember(string? id) => Members.Find(member => member.Id == id);
 
     /// <summary>Adds a student under a unique nickname. Has no effect if the ID has already joined.</summary>
@@ -67,10 +73,17 @@ public sealed partial record ClassState(ClassroomCode Code, ClassLimits Limits)
             : AcceptIfSaved(this with { Members = Members.Add(member) });
     }
 
-    public ClassTransition SetCursor(TeacherCursor cursor) => HasEnded ? Reject(ClassroomError.ClassEnded) : Accept(Cursor == cursor ? this : this with { Cursor = cursor });
+    public ClassTransition SetCursor(TeacherCursor cursor) =>
+        HasEnded ? Reject(ClassroomError.ClassEnded)
+        : Accept(Cursor == cursor ? this : this with { Cursor = cursor, HasMovedOn = HasMovedOn || MovesOn(cursor) });
 
-    public ClassTransition SetExhibit(ClassExhibit? exhibit) =>
-        HasEnded ? Reject(ClassroomError.ClassEnded) : Accept(this with { Exhibit = exhibit });
+    public ClassTransition SetExhibit(ClassExhibit? exhibit)
+    {
+        var movesOn = exhibit != Exhibit && CurrentPrediction is { State: not PredictionState.Open };
+        return HasEnded
+            ? Reject(ClassroomError.ClassEnded)
+            : Accept(this with { Exhibit = exhibit, HasMovedOn = HasMovedOn || movesOn });
+    }
 
     /// <summary>
     /// Starts or restarts a subject. Keeps earlier results, adds the subject's steps to the progress grid and closes

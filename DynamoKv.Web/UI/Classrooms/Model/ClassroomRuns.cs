@@ -40,6 +40,9 @@ public sealed partial class ClassroomRuns
         set => _isExplorationAllowed = value;
     }
 
+    /// <summary>The teacher's open runs, oldest first.</summary>
+    internal IReadOnlyList<IClusterSession> TeacherRuns => GetStudentRuns(TeacherOwnerId);
+
     public int StudentRunCount
     {
         get

@@ -33,6 +33,9 @@ internal sealed class DemoPlayer(RunWorkspace workspace, ViewArrangement views, 
 
     public bool IsComplete => _stoppedAt >= _demo?.End;
 
+    /// <summary>Prepares the class that will follow a demo, and returns its code, or null if there is none.</summary>
+    public Func<string?>? PrepareClass { get; init; }
+
     private DisplayedRun Run => workspace.Run;
 
     private bool IsDisplayed => Run.IsOpen && Run.Session.Name == _runName;
@@ -48,12 +51,13 @@ internal sealed class DemoPlayer(RunWorkspace workspace, ViewArrangement views, 
             return;
         }
 
+        var classCode = PrepareClass?.Invoke();
         var session = workspace.Forker.CreateRun(file);
         (_demo, _runName, _followed, _stoppedAt, _lastFrame) = (demo, session.Name, null, null, null);
         _normalSpeed = session.Current.Playback.Speed;
         session.Controls!.SetSpeed(Speed);
         var address = new LabUrl(session.Name, null, null, [demo.View], new() { Key = demo.Key });
-        workspace.Url.NavigateTo(address.Format(), replacesUrl);
+        workspace.Url.NavigateTo((address with { ClassroomCode = classCode }).Format(), replacesUrl);
     });
 
     /// <summary>Shows each request as it starts, and pauses at the end. Call whenever the cursor has moved.</summary>
