@@ -32,13 +32,13 @@ public sealed class LessonPhraseTests : IDisposable
             .Where(part => part.Node is not null).Select(part => part.Text)));
 
     [Fact]
-    public void A_node_name_has_the_color_and_shape_of_its_node()
+    public void A_node_name_has_a_disc_in_the_color_of_its_node()
     {
         var prose = Render("Ask B.");
 
         var style = NodeStyle.ForNode(Cluster, new NodeId("B"));
         Assert.Contains(style.HueClass, prose.Find(".node-mention").ClassList);
-        Assert.Equal(style, prose.FindComponent<NodeMarker>().Instance.Style);
+        Assert.Equal("circle", prose.Find($".node-marker.{style.HueClass} > *").LocalName);
     }
 
     [Fact]

@@ -19,7 +19,7 @@ internal sealed class ThumbnailCanvas
         Shapes.Add((cssClass, $"M{string.Join('L', points)}"));
 
     public void AddDisc(string cssClass, Point center, double radius) =>
-        Shapes.Add((cssClass, RingGeometry.BuildMarkerPath(MarkerShape.Circle, center, radius)));
+        Shapes.Add((cssClass, RingGeometry.BuildCirclePath(center, radius)));
 
     public void AddBox(string cssClass, double x, double y, double width, double height) =>
         Shapes.Add((cssClass, TextTemplate.Format("M{0}h{1:0.#}v{2:0.#}h-{1:0.#}Z", new Point(x, y), width, height)));

@@ -25,8 +25,4 @@ public sealed class RingGeometryTests
         Assert.Equal("M504 270A234 234 0 0 1 270 504", RingGeometry.BuildArcPath(0.25, 0.25, RingGeometry.BandRadius));
         Assert.Equal("M504 270A234 234 0 0 1 270 504A234 234 0 0 1 36 270", RingGeometry.BuildArcPath(0.25, 0.5, RingGeometry.BandRadius));
     }
-
-    [Fact]
-    public void Every_marker_shape_has_a_distinct_outline() =>
-        Assert.Equal(5, Enum.GetValues<MarkerShape>().Select(shape => RingGeometry.BuildMarkerPath(shape, new Point(0, 0), 5)).Distinct().Count());
 }

@@ -49,7 +49,7 @@ internal sealed class MerklePainter
         }
 
         var dots = places.Except(_compared.Keys)
-            .Select(place => RingGeometry.BuildMarkerPath(MarkerShape.Circle, Locate(place), 4));
+            .Select(place => RingGeometry.BuildCirclePath(Locate(place), 4));
         _drawing.Path(string.Concat(dots), "merkle-skipped solid ink-faint");
         _drawing.Path(string.Concat(bottom.Where(_ => IsCollapsed)
             .Select(place => $"M{Locate(place).Offset(0, 4)}l7 22h-14z")), "solid ink-faint is-pale");

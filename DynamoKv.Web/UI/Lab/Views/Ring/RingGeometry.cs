@@ -32,30 +32,11 @@ public static class RingGeometry
             $"M{center.Orbit(from, radius)}{middle}A{radius} {radius} 0 0 1 {center.Orbit(from + span, radius)}");
     }
 
-    public static string BuildMarkerPath(MarkerShape shape, Point center, double radius) => shape switch
-    {
-        MarkerShape.Circle => BuildCirclePath(center, radius),
-        MarkerShape.Square => BuildPolygonPath(center, radius * 0.88, [(-1, -1), (1, -1), (1, 1), (-1, 1)]),
-        MarkerShape.Triangle => BuildPolygonPath(center, radius, [(0, -1.05), (1, 0.8), (-1, 0.8)]),
-        MarkerShape.Diamond => BuildPolygonPath(center, radius * 1.15, [(0, -1), (1, 0), (0, 1), (-1, 0)]),
-        MarkerShape.Cross => BuildPolygonPath(center, radius, CrossCorners),
-        _ => throw new ArgumentOutOfRangeException(nameof(shape), shape, "Unknown marker shape."),
-    };
-
-    private static (double X, double Y)[] CrossCorners { get; } =
-    [
-        (-0.35, -1), (0.35, -1), (0.35, -0.35), (1, -0.35), (1, 0.35), (0.35, 0.35),
-        (0.35, 1), (-0.35, 1), (-0.35, 0.35), (-1, 0.35), (-1, -0.35), (-0.35, -0.35),
-    ];
-
-    private static string BuildCirclePath(Point center, double radius)
+    public static string BuildCirclePath(Point center, double radius)
     {
         var left = new Point(center.X - radius, center.Y);
         var right = new Point(center.X + radius, center.Y);
         return string.Create(
             CultureInfo.InvariantCulture, $"M{left}A{radius} {radius} 0 1 1 {right}A{radius} {radius} 0 1 1 {left}Z");
     }
-
-    private static string BuildPolygonPath(Point center, double radius, IEnumerable<(double X, double Y)> corners) =>
-        "M" + string.Join('L', corners.Select(c => new Point(center.X + (c.X * radius), center.Y + (c.Y * radius)))) + "Z";
 }
