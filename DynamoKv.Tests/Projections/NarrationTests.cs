@@ -56,6 +56,16 @@ public sealed class NarrationTests
     }
 
     [Fact]
+    public void Caption_states_no_quorum_size_if_no_replica_could_coordinate()
+    {
+        var missed = new ClientResponse.QuorumMissed(
+            FirstOperationId, A, new Participation([B, C, D], [], [], [B, C, D], 1), OperationKind.Put, false);
+        Assert.Equal(
+            "A cannot reach any replica of cart (B, C, D), so the request fails.",
+            LogWithRunningPut.Append(A, new TraceEvent.ClientAnswered(missed)).LastCaptionText);
+    }
+
+    [Fact]
     public void Caption_describes_the_fault_that_was_healed() => Assert.Equal(
         "Fault healed: A is cut off.",
         new EventLogBuilder().Append(null, new WorldEvent.FaultInjected("cut-1", "A is cut off"))

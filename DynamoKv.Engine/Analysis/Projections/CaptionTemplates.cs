@@ -36,6 +36,7 @@ internal static class CaptionTemplates
         "The write is rejected because {0} has too many siblings ({1}; the limit is {2}).";
     public const string WriteQuorumFailed =
         "The write to {0} fails to reach a quorum ({1} of {2} required). Nothing is written.";
+    public const string NoReplicaReachable = "{0} cannot reach any replica of {1} ({2}), so the request fails.";
     public const string QuorumUnreachable =
         "Too few nodes are reachable for a quorum on {0} ({1} of {2} required), so no replica is contacted.";
     public const string ReadQuorumFailed = "The read of {0} fails to reach a quorum ({1} of {2} required).";

@@ -25,6 +25,9 @@ internal static class ClientResponseNarration
             ClientResponse.Changed => (CaptionTone.Trouble, FillTemplate(KeyChangedSinceRead, key)),
             ClientResponse.TooManySiblings many => (
                 CaptionTone.Trouble, FillTemplate(TooManySiblings, key, many.Count, many.Limit)),
+            ClientResponse.QuorumMissed missed when missed.HasNoReachableReplica() => (
+                CaptionTone.Trouble,
+                FillTemplate(NoReplicaReachable, missed.Coordinator, key, string.Join(", ", missed.Replicas.Silent))),
             ClientResponse.QuorumMissed { Replicas: var replicas } missed when missed.IsUnasked() => (
                 CaptionTone.Trouble, FillTemplate(QuorumUnreachable, key, replicas.Asked.Length - replicas.Silent.Length, replicas.Required)),
             ClientResponse.QuorumMissed missed => (CaptionTone.Trouble, FormatWithCounts(GetQuorumFailureTemplate(missed), key, missed)),

@@ -115,6 +115,13 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
 
         /// <summary>Returns true if the coordinator contacted no replicas because too few were reachable.</summary>
         public bool IsUnasked() => this is { MayBeSeen: false, Replicas: { Succeeded.IsEmpty: true, Failed.IsEmpty: true } };
+
+        /// <summary>
+        /// Returns true if every replica was unreachable. The required count may then be the one replica that is needed
+        /// as a coordinator, instead of R or W.
+        /// </summary>
+        internal bool HasNoReachableReplica() =>
+            IsUnasked() && !Replicas.Silent.IsEmpty && Replicas.Silent.Length == Replicas.Asked.Length;
     }
 
     /// <summary>The operation timed out before reaching its quorum. The outcome of a write is unknown.</summary>

@@ -131,6 +131,18 @@ public sealed class RequestPanelTests : ComponentTestBase
         Assert.Equal(TextTemplate.Format(RequestText.ResultUnreachable, EventLogBuilder.B, EventLogBuilder.C), ClientResponseFormatter.FormatParticipants(missed));
     }
 
+    [Fact]
+    public void A_quorum_error_does_not_suggest_a_smaller_quorum_if_no_replica_is_reachable()
+    {
+        var replicas = new Participation([EventLogBuilder.C], [], [], [EventLogBuilder.C], 1);
+        var missed = new ClientResponse.QuorumMissed(
+            EventLogBuilder.FirstOperationId, EventLogBuilder.B, replicas, OperationKind.Put, MayBeSeen: false);
+
+        Assert.Equal(
+            TextTemplate.Format(RequestText.ResultNoneReachable, EventLogBuilder.B),
+            ClientResponseFormatter.FormatSummary(EventLogBuilder.Cart, missed));
+    }
+
     [Theory]
     [InlineData(OperationKind.Get)]
     [InlineData(OperationKind.Put)]

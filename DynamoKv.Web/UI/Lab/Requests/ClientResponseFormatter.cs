@@ -116,6 +116,11 @@ public static class ClientResponseFormatter
 
     private static string FormatQuorumFailure(ClientResponse.QuorumMissed missed)
     {
+        if (missed.HasNoReachableReplica())
+        {
+            return TextTemplate.Format(RequestText.ResultNoneReachable, missed.Coordinator);
+        }
+
         if (missed.IsUnasked())
         {
             return TextTemplate.Format(
