@@ -57,6 +57,16 @@ public sealed class DemoTests : LabTestBase
 
     [Slow]
     [Fact]
+    public async Task Read_repair_ends_with_the_old_value_and_its_replacement()
+    {
+        await PlayAsync("read-repair");
+        Assert.Equal(["milk (old)"], Read(".read-value.is-old"));
+        Assert.Equal(["eggs", "eggs"], Read(".read-value:not(.is-old)"));
+        Assert.Equal(["eggs"], Read(".repaired-value"));
+    }
+
+    [Slow]
+    [Fact]
     public async Task Only_some_keys_move_and_only_to_the_new_node()
     {
         await PlayAsync("join");

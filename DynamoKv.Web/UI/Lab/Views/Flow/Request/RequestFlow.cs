@@ -1,3 +1,4 @@
+using DynamoKv.Web.UI.Lab.Views.Ring.Animation;
 using DynamoKv.Web.UI.Lab.Views.Ring.Clients;
 
 namespace DynamoKv.Web.UI.Lab.Views.Flow.Request;
@@ -16,6 +17,17 @@ internal sealed record RequestFlow(
 
     /// <summary>The moments at which the coordinator counted a response toward the quorum.</summary>
     public ImmutableArray<Milestone> Counts { get; init; } = [];
+
+    /// <summary>The values that each replica held after a read repair.</summary>
+    public ImmutableArray<(NodeId Node, double At, ImmutableArray<string> Values)> Repairs { get; init; } = [];
+
+    /// <summary>The responses to a read, each with the time at which its replica read the key.</summary>
+    public IEnumerable<(QuorumSlot Slot, double At)> Reads =>
+        from slot in Quorum?.Slots ?? []
+        where !slot.Values.IsEmpty
+        let style = slot.Node == Quorum!.Coordinator ? MessageStyle.ReplicaRead : MessageStyle.Response
+        from sent in Arrows.Where(arrow => arrow.Sender == slot.Node && arrow.Style == style).Take(1)
+        select (slot, GetStart(sent));
 
     public ImmutableArray<RequestHandoff> Handoffs { get; init; } = [];
 

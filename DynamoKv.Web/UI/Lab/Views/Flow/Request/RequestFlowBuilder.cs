@@ -41,6 +41,13 @@ internal static class RequestFlowBuilder
                 TraceEvent.HintKept hint => TextTemplate.Format(FlowText.MarkHint, hint.Target),
                 _ => null,
             }),
+            Repairs =
+            [
+                .. from entry in traced.Entries
+                   let stored = entry.What as TraceEvent.VersionsStored
+                   where stored is { Reason: StoreReason.Repaired, Versions.HasLiveValue: true }
+                   select (entry.Node!.Value, Since(entry.HappenedAt), ClientMarkBuilder.FormatValues(stored.Versions)),
+            ],
             Counts = Mark(what => what is TraceEvent.AnswerCounted { IsSuccess: true } counted
                 && counted.Reached <= Math.Max(counted.Required, meter is { IsJoint: true } ? meter.Required : 0)
                 ? TextTemplate.Format("{0}", counted.Reached)

@@ -10,6 +10,7 @@ internal sealed class RequestFlowPainter
     private const double AxisHeight = 28;
     private const double MinLaneGap = 28;
     private const double MaxDeliveredWidth = 72;
+    private const double MaxValuesWidth = 120;
 
     private readonly RequestFlow _flow;
     private readonly Selection _selection;
@@ -54,6 +55,7 @@ internal sealed class RequestFlowPainter
             Label(GetEnd(lost), "ink-bad", FlowFormatter.FormatState(lost), FlowText.LegendLost);
         }
 
+        PaintReplicaValues();
         return (_drawing, Size);
     }
 
@@ -251,6 +253,44 @@ internal sealed class RequestFlowPainter
         }
     }
 
+    /// <summary>Shows what each replica returned and what a repair stored. Old values get their space first.</summary>
+    private void PaintReplicaValues()
+    {
+        foreach (var (node, time, _) in _flow.Stores)
+        {
+            _space.Occupy(Bounds.Around(Locate(node, time), 16, 11));
+        }
+
+        foreach (var (slot, time) in _flow.Reads.OrderBy(read => !read.Slot.IsStale))
+        {
+            var values = slot.Values
+                .Select(text => slot.IsOutdated ? TextTemplate.Format(RingText.ValueLabelStale, text) : text);
+            PaintValues(Locate(slot.Node, time), [.. values], slot.IsStale ? "read-value is-old" : "read-value");
+        }
+
+        var isRepairStale = _flow.Client.IsStale && _flow.Reads.All(read => read.Slot.IsStale);
+        foreach (var (node, time, values) in _flow.Repairs)
+        {
+            PaintValues(Locate(node, time), values, isRepairStale ? "repaired-value is-old" : "repaired-value");
+        }
+    }
+
+    /// <summary>Puts values beside a point, close enough to its lane that they cannot belong to another.</summary>
+    private void PaintValues(Point point, ImmutableArray<string> values, string cssClass)
+    {
+        var width = Math.Min(MaxValuesWidth, ValueRow.Measure(values));
+        var side = (width / 2) + 14;
+        Point[] offsets = [new(side, 0), new(-side, 0), new(side, 6), new(side, -6), new(-side, 6)];
+        if (TakeLeastCrossed(point, offsets, width, 20) is { } box)
+        {
+            _drawing.Values(box.At(0, 10), width, [.. values.Select(text => (text, cssClass))]);
+        }
+    }
+
+    private Bounds? TakeLeastCrossed(Point point, Point[] offsets, double width, double height) => _space.Take(offsets
+        .Select(offset => Bounds.Around(point.Offset(offset.X, offset.Y), width, height))
+        .OrderBy(box => _arrowPoints.Count(crossed => box.DistanceTo(crossed) < 2)));
+
     /// <summary>Puts the first wording that fits beside a point, where the fewest arrows cross it.</summary>
     private void Label(Point point, string ink, params string[] wordings)
     {
@@ -260,9 +300,7 @@ internal sealed class RequestFlowPainter
             var side = (width / 2) + 10;
             Point[] offsets = [new(0, 17), new(side, -10), new(0, -17), new(side, 10), new(side, -17), new(-side, 10),
                 new(-side, -10)];
-            var candidates = offsets.Select(offset => Bounds.Around(point.Offset(offset.X, offset.Y), width, 15));
-            if (_space.Take(
-                candidates.OrderBy(box => _arrowPoints.Count(crossed => box.DistanceTo(crossed) < 2))) is { } free)
+            if (TakeLeastCrossed(point, offsets, width, 15) is { } free)
             {
                 _drawing.CenteredText(free.Center, text, PictureFont.Small, "request-note text-halo " + ink);
                 return;
