@@ -11,7 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace DynamoKv.Tests.UI;
 
 /// <summary>
-/// A base class for bUnit tests against a live cluster of n1, n2 and n3. Fault injection is enabled on n2, and both
+/// A base class for bUnit tests against a live cluster of n1, n2 and n3. Fault injection is enabled on n2, and all
 /// replicas of the key "tea" hold "green".
 /// </summary>
 /// <param name="options">The limits of the live view, or null for the defaults.</param>
@@ -37,7 +37,8 @@ public abstract class LivePageTestBase(LiveOptions? options = null, Quorum? quor
         BunitContext.Services.AddSingleton<IRunRegistry>(new LiveRunRegistry(Harness[LocalNodeId]));
         BunitContext.Services.AddSingleton(TimeProvider.System);
         await Harness.SubmitAsync(LocalNodeId, LiveClusterHarness.Put("tea", "green"));
-        await Harness.WaitUntilAsync(LocalNodeId, tick => tick.Head.Nodes.Count == 3 && tick.Head.Nodes.Values.Sum(node => node.KeyCount) == 2);
+        await Harness.WaitUntilAsync(LocalNodeId, tick => tick.Head.Nodes.Count == 3
+            && tick.Head.Nodes.Values.Sum(node => node.KeyCount) == Harness[LocalNodeId].Options.Quorum.N);
     }
 
     /// <summary>Renders the main run in the Lab, with a tab of the drawer open.</summary>

@@ -89,7 +89,8 @@ internal sealed class MerklePainter
     private void PaintCell(MerkleCell cell)
     {
         var ((left, right), center) = (_scene.Pair, Locate(cell.Place));
-        var (sign, ink) = cell.IsEqual ? ("=", cell.Level == 0 ? "ink-good" : "ink-quiet") : ("≠", "ink-bad");
+        var confirmsRange = cell.Level == 0 && _scene.UnreachableNote is null;
+        var (sign, ink) = cell.IsEqual ? ("=", confirmsRange ? "ink-good" : "ink-quiet") : ("≠", "ink-bad");
         var (mine, theirs) = (FormatHash(cell.LeftHash, cell.LeftKeys), FormatHash(cell.RightHash, cell.RightKeys));
         string[] wordings = cell.Level == 0 ? [$"{left} {mine} {sign} {right} {theirs}", $"{mine} {sign} {theirs}"]
             : cell.IsEqual ? ["= " + MerkleLabels.FormatKeyCount(cell.LeftKeys)]

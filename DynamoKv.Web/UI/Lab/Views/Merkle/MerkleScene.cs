@@ -9,6 +9,9 @@ internal sealed record MerkleScene(MerkleMatch Match, int Steps, ReplicaPair Pai
     /// <summary>The running exchange that decides what is compared so far, and the range's index in it.</summary>
     public (ExchangeProgress Progress, int Range)? Exchange { get; init; }
 
+    /// <summary>A warning about replicas of the range that cannot be compared, or null if there are none.</summary>
+    public string? UnreachableNote { get; init; }
+
     /// <summary>True while a running exchange has not yet reached all differing leaves.</summary>
     public bool IsDescending => Exchange is not null && FindCompared().Count < Match.Cells.Length;
 
@@ -22,7 +25,7 @@ internal sealed record MerkleScene(MerkleMatch Match, int Steps, ReplicaPair Pai
 
     public string Footnote => IsDescending ? DescribeDescent()
         : Steps == 0 ? MerkleText.StepNone
-        : TextTemplate.Format(
+        : UnreachableNote ?? TextTemplate.Format(
             Root.IsEqual ? MerkleText.NoteEqual : MerkleText.NoteDifferent, Match.Steps[Steps - 1].Hashes,
             CountedNoun.Format(Math.Max(Root.LeftKeys, Root.RightKeys), "key"));
 

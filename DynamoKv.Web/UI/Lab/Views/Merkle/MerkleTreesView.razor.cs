@@ -109,9 +109,10 @@ public sealed partial class MerkleTreesView : IDisposable
     private Task CompareLiveAsync(ReplicaPairFinder finder, ReplicaPair pair, bool resetRange)
     {
         var divergent = !_isUserChoice && AreTreesEqual ? finder.FindReportedDifference() : null;
-        _pair = divergent ?? pair;
+        var reachable = _isUserChoice || finder.AreBothUp(pair) ? pair : finder.FindDefault();
+        _pair = divergent ?? reachable ?? pair;
         return _live.UpdateAsync(
-            Context.Session, _pair.Value, finder.FocusPosition, resetRange || divergent is not null,
+            Context.Session, _pair.Value, finder.FocusPosition, resetRange || divergent is not null || _pair != pair,
             preferDiffering: Context.Selection.Key is null || Context.IsOnStage);
     }
 
@@ -169,6 +170,7 @@ public sealed partial class MerkleTreesView : IDisposable
     private MerkleScene CreateScene(MerkleMatch match, ReplicaPair pair) =>
         new(match, VisibleStepCount, pair, Context.Key, Context.Selection.Node)
         {
+            UnreachableNote = DescribeUnreachable(match),
             Exchange = _runningExchange is { } exchange && _stepLimit is null && !match.Cells[0].IsEqual
                 && exchange.Ranges == _simulated.AllRangesComparison?.Ranges.Length
                 ? (exchange, _simulated.RangeIndex)
@@ -191,6 +193,13 @@ public sealed partial class MerkleTreesView : IDisposable
     private NodeId? FindDownNode(ReplicaPair pair) => Context.IsLive ? null : new NodeId?[] { pair.Left, pair.Right }
         .FirstOrDefault(node => Context.Snapshot.Nodes.GetValueOrDefault(node!.Value)?.Condition == NodeCondition.Down);
 
+    private string? DescribeUnreachable(MerkleMatch match) => Finder.FindUnreachable(match.Cells[0].Range) switch
+    {
+        [] => null,
+        [var node] => TextTemplate.Format(MerkleText.UnreachableOne, node),
+        var nodes => TextTemplate.Format(MerkleText.UnreachableMany, TextTemplate.FormatList(nodes)),
+    };
+
     private string DescribeMissingTrees(ReplicaPair pair) => _live.IsFetching ? MerkleText.Requesting
         : Context.IsLive ? TextTemplate.Format(MerkleText.NoTrees, pair.Left, pair.Right)
         : MerkleText.NoPair;
@@ -210,6 +219,11 @@ public sealed partial class MerkleTreesView : IDisposable
 
     private string Summarize(MerkleMatch match, ReplicaPair pair)
     {
+        if (Context.IsCompact && AreTreesEqual && Finder.FindUnreachable(match.Cells[0].Range) is [_, ..] unreachable)
+        {
+            return TextTemplate.Format(MerkleText.BriefUnreachable, TextTemplate.FormatList(unreachable));
+        }
+
         var count = _simulated.SelectedRange?.DifferingKeys;
         var brief = match.Cells[0].IsEqual
             ? MerkleText.BriefSame
@@ -239,6 +253,7 @@ public sealed partial class MerkleTreesView : IDisposable
         string?[] sentences =
         [
             DescribeDifferences(match, pair),
+            DescribeUnreachable(match),
             VisibleStepCount == match.Steps.Length ? DescribeCost(match.Steps[^1].Bytes) : null,
             _simulated.Exchange?.StartSnapshot is null ? null : MerkleText.WhenCompared,
             FindDownNode(pair) is { } down ? TextTemplate.Format(MerkleText.Down, down) : null,

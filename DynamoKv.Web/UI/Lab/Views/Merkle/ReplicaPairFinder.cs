@@ -89,6 +89,16 @@ internal sealed class ReplicaPairFinder(ViewContext context)
         && context.GetPreferenceList(key) is var replicas && replicas.Contains(pair.Left)
         && replicas.Contains(pair.Right);
 
+    public bool AreBothUp(ReplicaPair pair) => IsUp(pair.Left) && IsUp(pair.Right);
+
+    /// <summary>Returns the replicas of a range whose current trees a real cluster cannot provide.</summary>
+    public NodeId[] FindUnreachable(RingRange range) => !context.IsLive ? [] :
+    [
+        .. from node in context.Session.Ring.PreferenceList(range.End, context.Session.Options.Quorum.N)
+           where context.Session.Current.Head.Nodes.GetValueOrDefault(node)?.Condition != NodeCondition.Up
+           select node,
+    ];
+
     private NodeId[] OrderUpNodesFirst(IEnumerable<NodeId> nodes) =>
         [.. nodes.OrderBy(node => (!IsUp(node), context.IsOnStage || node != context.Selection.Node))];
 
