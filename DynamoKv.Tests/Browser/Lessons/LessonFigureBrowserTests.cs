@@ -24,6 +24,7 @@ public sealed class LessonFigureBrowserTests(BrowserFixture fixture) : BrowserTe
             await watched.Page.Keyboard.PressAsync(key);
             await Expect(typed).ToHaveAttributeAsync("aria-pressed", isPressed);
             await Expect(typed).ToBeFocusedAsync();
+            await Expect(typed).ToHaveCSSAsync("outline-style", "solid");
         }
 
         watched.AssertNoErrors();

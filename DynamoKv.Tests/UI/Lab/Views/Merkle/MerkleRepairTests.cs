@@ -3,6 +3,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.UI.Lab.Player;
 using DynamoKv.Web.UI.Lab.Views;
 using DynamoKv.Web.UI.Lab.Views.Merkle;
+using Microsoft.AspNetCore.Components;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Merkle;
 
@@ -74,6 +75,18 @@ public sealed class MerkleRepairTests() : ComponentTestBase(usesCarts: true)
         }
 
         Assert.Equal([0, 1, 2, 3, 4, 5], drawn.Distinct().Take(6));
+    }
+
+    [Fact]
+    public void Repair_moves_the_focus_to_the_picture_because_the_button_disappears()
+    {
+        var view = BunitContext.Render<MerkleTreesView>(with => with.Add(it => it.Context, GetContext()));
+        var picture = view.Find(".merkle-view[tabindex]").GetAttribute("blazor:elementreference");
+
+        view.Find(".merkle-repair button").Click();
+
+        var focused = BunitContext.JSInterop.VerifyFocusAsyncInvoke().Arguments[0];
+        Assert.Equal(picture, Assert.IsType<ElementReference>(focused).Id);
     }
 
     private void Advance(double seconds) => Harness.Controls.AdvanceTo(

@@ -15,6 +15,7 @@ public sealed partial class MerkleTreesView : IDisposable
     private readonly IncrementalLogProjection<ImmutableList<ExchangeProgress>> _exchanges =
         new(() => [], ExchangeProgress.Apply);
 
+    private ElementReference _picture;
     private ExchangeProgress? _runningExchange;
     private (string Members, int Replicas) _placement;
     private ReplicaPair? _pair;
@@ -154,8 +155,20 @@ public sealed partial class MerkleTreesView : IDisposable
 
     private Task FetchAsync() => _live.FetchAsync(Context.Session, _pair!.Value, Finder.FocusPosition);
 
+    /// <summary>Takes the focus from a button that disappears once its action has taken effect.</summary>
+    private ValueTask FocusPictureAsync() =>
+        SafeJsInterop.TryStartScriptAsync(() => _picture.FocusAsync(preventScroll: true), () => _lifetime.IsCanceled);
+
+    private async Task CrashAsync(NodeId node)
+    {
+        await FocusPictureAsync();
+        Context.Host.ApplyAction(new CrashAction(node, CrashLoss.Memory));
+    }
+
     private async Task RepairAsync(ReplicaPair pair)
     {
+        await FocusPictureAsync();
+
         // A simulation fast-forwards while a caller waits for a command. An action plays at the run's speed.
         var command = new NodeCommand.ExchangeWith(default, pair.Right);
         if (Context is { CanApplyActions: true, IsLive: false })
