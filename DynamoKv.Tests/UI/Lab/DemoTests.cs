@@ -67,16 +67,29 @@ public sealed class DemoTests : LabTestBase
 
     [Slow]
     [Fact]
+    public async Task Anti_entropy_ends_with_equal_trees_and_no_estimated_cost()
+    {
+        await PlayAsync("anti-entropy");
+        Assert.Single(Read(".merkle-box.is-equal"));
+        Assert.Empty(Read(".merkle-box.is-different, .merkle-repair"));
+        Assert.DoesNotContain("bytes", Assert.Single(Read(".view-now")), StringComparison.Ordinal);
+
+        var found = DemoCatalog.Find("anti-entropy")!.Story[^2];
+        await Page.InvokeAsync(() => Workspace.Playback.Seek(Run.EventAt(Instant.After(found.At))));
+        Page.WaitForAssertion(() => Assert.Contains("C: milk", Read(".merkle-end text")));
+    }
+
+    [Slow]
+    [Fact]
     public async Task Only_some_keys_move_and_only_to_the_new_node()
     {
         await PlayAsync("join");
-        var arrived = ReadStores(StoreReason.Transferred).Length;
-        Assert.NotNull(Run.PlacementAt(Shown.EventNumber).Next);
+        Assert.Null(Run.PlacementAt(Shown.EventNumber).Next);
+        Assert.Equal(["A milk", "D milk", "F milk"], ReadReplicas());
+        Assert.Equal(3 * 25, Shown.Nodes.Values.Sum(node => node.Rows.Count));
 
-        await AdvanceAsync(30);
         var moved = ReadStores(StoreReason.Transferred);
-        Assert.InRange(arrived, 1, moved.Length - 1);
-        Assert.InRange(moved.Length, 2, 24);
+        Assert.Contains($"{moved.Length} of the 25 keys", LabDemoText.JoinEnd, StringComparison.Ordinal);
         Assert.All(moved, one => Assert.Equal("F", one.Node));
         Assert.Contains(moved, one => one.Key == DemoCatalog.Find("join")!.Key);
     }
@@ -120,6 +133,6 @@ public sealed class DemoTests : LabTestBase
         Assert.Equal(demo.Story.Length, Read(".story-step").Length);
         Assert.EndsWith(demo.Story[^1].Text, Read(".story-step[aria-current]")[0], StringComparison.Ordinal);
         Assert.False(Workspace.Run.State.IsPlaying);
-        Assert.True(demo.IsResult?.Invoke(Run.ReadLog(Shown.EventNumber, 1)[0].What) ?? Workspace.Run.State.IsAtHead);
+        Assert.True(Workspace.Run.State.IsAtHead);
     }
 }

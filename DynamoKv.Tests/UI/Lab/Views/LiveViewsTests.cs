@@ -63,8 +63,7 @@ public sealed class LiveViewsTests : LivePageTestBase
         var page = await OpenAsync("/lab/main?v=merkle&k=tea");
         page.OpenDrawer(LabControlText.TabViews);
         page.WaitForAssertion(() => Assert.Equal(
-            TextTemplate.Format(MerkleText.NowSame, first, second) + " " + TextTemplate.Format(
-                MerkleText.CostHashesOnly, 16), page.Find(".view-now").TextContent));
+            TextTemplate.Format(MerkleText.NowSame, first, second), page.Find(".view-now").TextContent));
         Assert.Contains("Past trees are not stored", page.Find(".view-details").TextContent, StringComparison.Ordinal);
         Assert.Contains("keys: 1", page.Find(".merkle-cost").TextContent, StringComparison.Ordinal);
         Assert.Single(page.FindAll(".merkle-box.is-equal")); // Equal roots end the comparison.

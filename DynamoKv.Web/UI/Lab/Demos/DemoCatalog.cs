@@ -45,18 +45,21 @@ internal static class DemoCatalog
             At(0, LabDemoText.TreeStart),
             At(1_100, LabDemoText.TreePut),
             At(2_500, LabDemoText.TreeCompare),
+            At(3_150, LabDemoText.TreeFound),
             At(3_700, LabDemoText.TreeEnd),
-        ])
-        {
-            IsResult = what => what is TraceEvent.ExchangeEnded, // Afterward, the picture has two equal trees.
-        },
+        ]),
         new("join", LabDemoText.JoinSteps, ViewKind.Ring,
         [
             At(0, LabDemoText.JoinStart),
             At(1_000, LabDemoText.JoinNode),
-            At(1_600, LabDemoText.JoinCopy),
-            At(3_000, LabDemoText.JoinEnd),
-        ]),
+            At(2_500, LabDemoText.JoinCopy),
+            At(5_600, LabDemoText.JoinCopied),
+            At(7_900, LabDemoText.JoinCleanup),
+            At(11_200, LabDemoText.JoinEnd),
+        ])
+        {
+            Speed = 0.5,
+        },
     ];
 
     public static LabDemo? Find(string id) => All.FirstOrDefault(demo => demo.Id == id);

@@ -8,8 +8,6 @@ namespace DynamoKv.Web.UI.Lab.Demos;
 /// <summary>Plays a demo slowly in a new run, until its last caption or until the user changes the run.</summary>
 internal sealed class DemoPlayer(RunWorkspace workspace, ViewArrangement views, BuiltInScenarios scenarios)
 {
-    private const double Speed = 0.2;
-
     private LabDemo? _demo;
     private string? _runName;
     private double _normalSpeed;
@@ -55,7 +53,7 @@ internal sealed class DemoPlayer(RunWorkspace workspace, ViewArrangement views, 
         var session = workspace.Forker.CreateRun(file);
         (_demo, _runName, _followed, _stoppedAt, _lastFrame) = (demo, session.Name, null, null, null);
         _normalSpeed = session.Current.Playback.Speed;
-        session.Controls!.SetSpeed(Speed);
+        session.Controls!.SetSpeed(demo.Speed);
         var address = new LabUrl(session.Name, null, null, [demo.View], new() { Key = demo.Key });
         workspace.Url.NavigateTo((address with { ClassroomCode = classCode }).Format(), replacesUrl);
     });
@@ -87,12 +85,11 @@ internal sealed class DemoPlayer(RunWorkspace workspace, ViewArrangement views, 
         if (!hasUserActed)
         {
             workspace.Playback.TogglePlayback();
-            var log = Run.Session.ReadLog(1, (int)Run.State.Cursor);
-            _lastFrame = log.LastOrDefault(entry => demo.IsResult?.Invoke(entry.What) ?? true)?.Number;
-            workspace.Playback.Seek(_lastFrame ?? Run.State.Cursor);
+            _lastFrame = Run.State.Cursor;
+            workspace.Playback.Seek(Run.State.Cursor);
         }
 
-        if (Run.State.Speed == Speed)
+        if (Run.State.Speed == demo.Speed)
         {
             workspace.Playback.SetSpeed(_normalSpeed);
         }

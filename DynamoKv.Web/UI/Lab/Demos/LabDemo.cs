@@ -11,8 +11,8 @@ internal sealed record LabDemo(string Id, string Steps, ViewKind View, Immutable
     /// <summary>The key that the pictures follow.</summary>
     public Key Key { get; init; } = Key.Of("cart:home");
 
-    /// <summary>Matches the event whose picture shows the result, or null if the latest event shows it.</summary>
-    public Func<TraceEvent, bool>? IsResult { get; init; }
+    /// <summary>The playback speed, in simulated seconds per second.</summary>
+    public double Speed { get; init; } = 0.2;
 
     public string ScenarioId => "demo-" + Id;
 

@@ -39,7 +39,7 @@ public sealed class MerkleTreesViewTests : ViewTestBase
             if (digests[0] == digests[1])
             {
                 Assert.Matches(
-                    @"1 key in sync \(cart:alice\)\. .*16 bytes of hashes\D+[0-9]+ bytes\.$|Replicas . and .(, in this range)?: " + MerkleText.RangeEmpty,
+                    @"1 key in sync \(cart:alice\)\.|Replicas . and .(, in this range)?: " + MerkleText.RangeEmpty,
                     view.Find(".view-now").TextContent);
                 var drawn = view.FindAll(".merkle-box").Select(box => box.GetAttribute("aria-label")!.Split('.')[0]);
                 Assert.Equal(digests[0] == 0 ? [] : table, drawn);

@@ -44,7 +44,9 @@ public sealed partial class MerkleTreesView : IDisposable
 
     private ReplicaPairFinder Finder => new(Context);
 
-    private bool OffersRepair => Gate is null && Comparison?.Cells[0].IsEqual == false
+    private bool NeedsRepair => Comparison?.Cells[0].IsEqual == false && _simulated.Exchange is null;
+
+    private bool OffersRepair => Gate is null && NeedsRepair
         && Context is { IsOnStage: false, HasTools: true, CommandsDisabledReason: null };
 
     private MerkleMatch? Comparison => Context.IsLive ? _live.Comparison : _simulated.RangeComparison;
@@ -263,11 +265,13 @@ public sealed partial class MerkleTreesView : IDisposable
 
     private string DescribeResult(MerkleMatch match, ReplicaPair pair)
     {
+        // After a repair, the event's caption states the actual cost for all ranges. An estimate would contradict it.
+        var showsCost = NeedsRepair && VisibleStepCount == match.Steps.Length;
         string?[] sentences =
         [
             DescribeDifferences(match, pair),
             DescribeUnreachable(match),
-            VisibleStepCount == match.Steps.Length ? DescribeCost(match.Steps[^1].Bytes) : null,
+            showsCost ? DescribeCost(match.Steps[^1].Bytes) : null,
             _simulated.Exchange?.StartSnapshot is null ? null : MerkleText.WhenCompared,
             FindDownNode(pair) is { } down ? TextTemplate.Format(MerkleText.Down, down) : null,
         ];
