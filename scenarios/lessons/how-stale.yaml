@@ -222,13 +222,13 @@ steps:
         says: "A single read is unpredictable, but the stale share of hundreds of reads is not. Compare the measured and predicted rates."
       - text: "Within a few percentage points"
         right: true
-        says: "From 32 seconds on, the two curves stay close. Most reads are fresh, because they arrive long after a write. The earlier points are single reads from previous steps."
+        says: "The overall rates are close. The curves fluctuate because each point covers only about ten reads. Most reads are fresh, because they arrive long after a write."
       - text: "Far too low, because it ignores failures"
         says: "The model does ignore failures, but B's outage ended before this traffic began. Staleness is then just a race between messages."
     reveal: [ { wait: 42s } ]
     holds: { see: as_predicted, reads: 200 }
     picture: { shows: ["Replicas for cart:ann"], hides: ["predicted"] }
-    picture_then: { shows: ["measured: 5.5%, predicted: 6.3%."] }
+    picture_then: { shows: ["measured: 4.7%, predicted: 6.0%."], hides: ["100%", "B is down"] }
 
   - kind: do
     id: buy

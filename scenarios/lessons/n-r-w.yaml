@@ -147,7 +147,7 @@ steps:
       The measured curve shows the share of reads that were stale. No node has failed. Slow links alone cause these stale reads. Lesson 7 explains the predicted curve.
     play:
       - { wait: 6600ms }
-    picture: { shows: ["Stale reads: 16 of 98.", "predicted (PBS model)"] }
+    picture: { shows: ["Stale reads: 14 of 95.", "predicted (PBS model)"] }
 
   - kind: bet
     id: thousand
@@ -171,8 +171,8 @@ steps:
       - { command: { node: B, plan: commit } }
       - { wait: 7500ms }
     holds: { see: reads, at_least: 80, max_stale: 0 }
-    picture: { shows: ["Stale reads: 16 of 98."] }
-    picture_then: { shows: ["None of the last 94 reads was stale."], hides: ["16 of 191"] }
+    picture: { shows: ["Stale reads: 14 of 95."] }
+    picture_then: { shows: ["None of the last 93 reads was stale."], hides: ["14 of 188"] }
 
   - kind: bet
     id: cheapest

@@ -55,7 +55,7 @@ public sealed partial class PlotsView
         _plotCacheKey = cacheKey;
         _logProjection ??= new IncrementalLogProjection<RunFacts>(CreateInitialFacts, (facts, entries) => facts.Add(entries), mutatesState: true);
         var facts = _logProjection.GetStateAt(Context.Session, Context.Cursor);
-        _window = GetSelectedWindow(facts.Since ?? Context.Snapshot.Now, Context.Snapshot.Now);
+        _window = GetSelectedWindow(FindTrafficStart() ?? facts.Since ?? Context.Snapshot.Now, Context.Snapshot.Now);
         var buckets = PlotBucket.Split(facts, _window.From, _window.Until);
         _faults = [.. facts.Faults.Where(fault => fault.From <= _window.Until && (fault.Until is not { } end || end >= _window.From))];
         _gaps = [.. facts.Gaps.Where(gap => gap.From <= _window.Until && (gap.Until is not { } end || end >= _window.From))];
@@ -80,6 +80,16 @@ public sealed partial class PlotsView
                     : buckets.Sum(bucket => bucket.DurationSeconds),
             facts.Forgotten, timeUntilFresh is not null);
     }
+
+    /// <summary>
+    /// On a stage, the share of stale reads is plotted from the start of the background traffic. A single earlier read
+    /// is either 0% or 100% stale, and would dictate the scale. Returns null to plot the whole run.
+    /// </summary>
+    private Instant? FindTrafficStart() =>
+        Context is { IsOnStage: true, Selection.Plot: PlotKind.Staleness, Session.Scenario.Workload: { } workload }
+        && Instant.After(workload.Start) < Context.Snapshot.Now
+            ? Instant.After(workload.Start)
+            : null;
 
     private RunFacts CreateInitialFacts()
     {
