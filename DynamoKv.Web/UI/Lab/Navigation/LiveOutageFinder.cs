@@ -35,7 +35,7 @@ internal sealed class LiveOutageFinder(IClusterLog log)
         }
 
         _ended.RemoveAll(outage => outage.LastEvent <= beforeFirst);
-        return _ended.Concat(_open.Values.Select(outage => outage with { LastEvent = head }))
+        return _ended.Concat(_open.Values.Select(outage => outage with { LastEvent = head, IsOngoing = true }))
             .Select(outage => outage with { FirstEvent = Math.Max(beforeFirst, outage.FirstEvent) });
     }
 

@@ -6,11 +6,19 @@ namespace DynamoKv.Web.UI.Lab.Navigation;
 /// <summary>A marker on the timeline: a range of events for a fault, or one event for an assertion violation.</summary>
 public sealed record TimelineMarker(long FirstEvent, long LastEvent, string Text, bool IsViolation)
 {
+    /// <summary>True if the fault is still active at the end of the log.</summary>
+    public bool IsOngoing { get; init; }
+
+    public bool HasEndedAt(long cursor) => !IsViolation && !IsOngoing && LastEvent <= cursor;
+
     /// <summary>Returns the markers for a run's faults, followed by those for its assertion violations.</summary>
     public static ImmutableArray<TimelineMarker> CreateAll(IReadOnlyRun session, IEnumerable<AssertionVerdict> verdicts) =>
     [
         .. session.FaultWindows.Select(window => new TimelineMarker(
-            window.Line, Math.Max(window.Line, session.EventAt(window.Until)), Describe(session, window), false)),
+            window.Line, Math.Max(window.Line, session.EventAt(window.Until)), Describe(session, window), false)
+        {
+            IsOngoing = window.IsOpen,
+        }),
         .. GetFailedVerdicts(verdicts).SelectMany(verdict =>
             verdict.Lines.Select(line => new TimelineMarker(line, line, TextTemplate.Format(LabText.Violation, verdict.Id, verdict.Sentence), true))),
     ];

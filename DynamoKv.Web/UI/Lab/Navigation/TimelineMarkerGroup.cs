@@ -2,7 +2,8 @@ namespace DynamoKv.Web.UI.Lab.Navigation;
 
 /// <summary>A group of timeline markers that are too close together to be separate touch targets.</summary>
 /// <param name="Markers">The markers, ordered by first event. Never empty.</param>
-public sealed record TimelineMarkerGroup(ImmutableArray<TimelineMarker> Markers)
+/// <param name="Cursor">The number of the event that the page shows.</param>
+public sealed record TimelineMarkerGroup(ImmutableArray<TimelineMarker> Markers, long Cursor)
 {
     /// <summary>The minimum gap between groups as a fraction of the timeline: 24 pixels on the narrowest one.</summary>
     public const double MinSpacing = 0.08;
@@ -13,11 +14,22 @@ public sealed record TimelineMarkerGroup(ImmutableArray<TimelineMarker> Markers)
 
     public bool HasViolation => Markers.Any(mark => mark.IsViolation);
 
-    public string ButtonText => TextTemplate.Format(
-        Markers.Length == 1 ? "{0}{1}" : "{0}{1} +{2}", HasViolation ? "! " : "", Markers[0].Text, Markers.Length - 1);
+    /// <summary>Names the latest marker in effect at the cursor, and counts the others that have not ended.</summary>
+    public string ButtonText
+    {
+        get
+        {
+            var open = Markers.RemoveAll(mark => mark.HasEndedAt(Cursor));
+            var text = open.IsEmpty
+                ? TextTemplate.Format(LabText.MarkerEnded, Markers[0].Text)
+                : (open.LastOrDefault(mark => mark.FirstEvent <= Cursor) ?? open[0]).Text;
+            var others = (open.IsEmpty ? Markers : open).Length - 1;
+            return TextTemplate.Format(others == 0 ? "{0}{1}" : "{0}{1} +{2}", HasViolation ? "! " : "", text, others);
+        }
+    }
 
     public string Description => Markers.Length == 1
-        ? TextTemplate.Format(LabText.MarkerLabel, Markers[0].Text, FirstEvent)
+        ? TextTemplate.Format(LabText.MarkerLabel, HasViolation ? Markers[0].Text : ButtonText, FirstEvent)
         : TextTemplate.Format(
             LabText.MarkerGroupLabel, Markers.Length, FirstEvent, Markers[^1].FirstEvent, MarkerSummary, ButtonText);
 
@@ -33,7 +45,8 @@ public sealed record TimelineMarkerGroup(ImmutableArray<TimelineMarker> Markers)
 
     /// <summary>Groups the markers from left to right.</summary>
     /// <param name="length">The number of events that the timeline spans.</param>
-    public static ImmutableArray<TimelineMarkerGroup> GroupMarkers(IEnumerable<TimelineMarker> markers, long length)
+    public static ImmutableArray<TimelineMarkerGroup> GroupMarkers(
+        IEnumerable<TimelineMarker> markers, long length, long cursor)
     {
         var minDistance = Math.Max(1, length) * MinSpacing;
         List<List<TimelineMarker>> groups = [];
@@ -49,6 +62,6 @@ public sealed record TimelineMarkerGroup(ImmutableArray<TimelineMarker> Markers)
             }
         }
 
-        return [.. groups.Select(stop => new TimelineMarkerGroup([.. stop]))];
+        return [.. groups.Select(stop => new TimelineMarkerGroup([.. stop], cursor))];
     }
 }
