@@ -3,13 +3,13 @@ namespace DynamoKv.Engine.Node;
 /// <summary>Delivers a response to the local client or to the node that forwarded the request.</summary>
 internal sealed class ResponseRouter(NodeScope scope)
 {
-    public void Complete(CoordinatedOperation operation, ClientResponse response)
+    public void Complete(CoordinatedOperation operation, ClientResponse response, Sibling? discarded = null)
     {
         scope.Admission?.RecordCompletedOperation(operation, response);
         RecordQuorumFailure(response);
         if (scope.Outbox.IsTracing)
         {
-            scope.Outbox.Trace(new TraceEvent.OperationSettled(response));
+            scope.Outbox.Trace(new TraceEvent.OperationSettled(response) { Discarded = discarded });
         }
 
         if (operation.Entry == scope.Self)

@@ -9,7 +9,11 @@ internal readonly record struct WriteIntent(WriteContent Content, VectorClock? C
 
 /// <summary>The result of applying a write on its coordinator.</summary>
 /// <param name="Versions">All the coordinator's versions after the write. Replicas always get the full set.</param>
-internal readonly record struct CreatedVersion(SiblingSet Versions, Dot Dot, ReplacedRow Replaces);
+internal readonly record struct CreatedVersion(SiblingSet Versions, Dot Dot, ReplacedRow Replaces)
+{
+    /// <summary>The new version if it lost to a stored version with a later timestamp; otherwise, null.</summary>
+    public Sibling? Discarded { get; init; }
+}
 
 /// <summary>Creates a write's version, superseding those in its context (Dynamo paper, section 4.4).</summary>
 internal sealed class VersionFactory(
@@ -67,7 +71,13 @@ internal sealed class VersionFactory(
             return null;
         }
 
-        return new CreatedVersion(versions, dot, shouldSendDigest ? GetReplacedRow(row, versions) : default);
+        var isDiscarded = local.Rules.Mode == VersionMode.LastWriteWins && versions.Span[0].Dot != dot;
+        return new CreatedVersion(versions, dot, shouldSendDigest ? GetReplacedRow(row, versions) : default)
+        {
+            Discarded = isDiscarded
+                ? Sibling.Create(dot, VectorClock.Empty, write.Content, write.IsTombstone, scope.WallTime)
+                : null,
+        };
     }
 
     // A replica may overwrite its row without reading it only if merging would give the same result. The results can

@@ -230,9 +230,10 @@ internal sealed class WriteCoordinator(
 
         write.IsCompleted = true;
         var replicas = Participation.Of(write.QuorumCounter);
-        responses.Complete(write.Operation, write.QuorumCounter.State == TallyState.Reached
+        var response = write.QuorumCounter.State == TallyState.Reached
             ? CreateSuccessResponse(write, replicas)
-            : CreateQuorumMissedResponse(write.Operation, replicas, mayBeVisible: true));
+            : CreateQuorumMissedResponse(write.Operation, replicas, mayBeVisible: true);
+        responses.Complete(write.Operation, response, write.Version.Discarded);
     }
 
     private ClientResponse CreateSuccessResponse(PendingWrite write, Participation replicas)

@@ -37,7 +37,11 @@ public abstract partial record TraceEvent
     public sealed record AnswerCounted(OperationId Operation, NodeId Replica, bool IsSuccess, int Reached, int Required) : TraceEvent;
 
     /// <summary>The coordinator completed an operation and sent the response to the client or the entry node.</summary>
-    public sealed record OperationSettled(ClientResponse Response) : TraceEvent;
+    public sealed record OperationSettled(ClientResponse Response) : TraceEvent
+    {
+        /// <summary>The new version if last-write-wins discarded it at once. It is not hashed or serialized.</summary>
+        internal Sibling? Discarded { get; init; }
+    }
 
     public sealed record ClientAnswered(ClientResponse Response) : TraceEvent;
 

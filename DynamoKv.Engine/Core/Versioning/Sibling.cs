@@ -68,6 +68,8 @@ public sealed class Sibling : IEquatable<Sibling>
     /// <summary>Returns true if the version is a tombstone or has expired at the given time.</summary>
     public bool IsDeletedAt(Instant now) => IsTombstone || (ExpiresAt is { } due && due <= now);
 
+    internal bool IsExpiredAt(Instant now) => !IsTombstone && IsDeletedAt(now);
+
     /// <summary>Decodes the value as UTF-8. Malformed bytes become replacement characters.</summary>
     public string ValueAsText() => Encoding.UTF8.GetString(Value.Span);
 

@@ -87,9 +87,9 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     {
         foreach (var sibling in DecodedSiblings)
         {
-            if (!sibling.IsTombstone && sibling.IsDeletedAt(now))
+            if (sibling.IsExpiredAt(now))
             {
-                return new([.. DecodedSiblings.Select(version => !version.IsTombstone && version.IsDeletedAt(now) ? version.ToTombstone() : version)]);
+                return new([.. DecodedSiblings.Select(version => version.IsExpiredAt(now) ? version.ToTombstone() : version)]);
             }
         }
 

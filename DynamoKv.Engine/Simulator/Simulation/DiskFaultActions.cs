@@ -10,8 +10,9 @@ public sealed record SlowDiskAction(string Fault, NodeId Node, Latency Delay) : 
     /// <inheritdoc/>
     public override string Description => $"a slow disk at {Node}: {Delay} more a commit";
 
-    internal override NodeEffect? Effect =>
-        Delay is ConstantLatency delay ? new NodeEffect.Slowdown(Node, delay.Value, IsDisk: true) : null;
+    internal override NodeEffect Effect =>
+        Delay is ConstantLatency delay ? new NodeEffect.Slowdown(Node, delay.Value, IsDisk: true)
+        : new NodeEffect.VariableSlowdown(Node, IsDisk: true);
 
     /// <inheritdoc/>
     protected override string Words => $"disk: {{ node: {ScenarioValueFormatter.FormatString(Node.Value)}, slow: {Delay} }}";

@@ -15,10 +15,10 @@ public sealed record SlowNodeAction(string Fault, NodeId Node, Latency By) : Fau
     /// <summary>The factor for request and background service times, or null. It does not multiply the delay.</summary>
     internal double? Times { get; init; }
 
-    internal override NodeEffect? Effect =>
+    internal override NodeEffect Effect =>
         Times is not null ? new NodeEffect.MultipliedServiceTime(Node, MultipliedTimeText)
         : By is ConstantLatency delay ? new NodeEffect.Slowdown(Node, delay.Value, IsDisk: false)
-        : null;
+        : new NodeEffect.VariableSlowdown(Node, IsDisk: false);
 
     /// <inheritdoc/>
     protected override string Words => $"slow: {{ node: {FormatString(Node.Value)}, {FormatAmounts(By, Times)} }}";

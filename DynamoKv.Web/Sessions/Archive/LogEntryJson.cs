@@ -35,9 +35,17 @@ internal static partial class LogEntryJson
         }
     }
 
-    /// <summary>Restores the values of a clock fault, which stored events have only in their description.</summary>
+    /// <summary>Restores a clock skew or a slowdown, which stored events have only in their description.</summary>
     public static LogEntry RestoreEffect(LogEntry entry)
     {
+        if (entry.What is WorldEvent.FaultInjected slow
+            && SlowFault().Match(slow.Description) is { Success: true, Groups: var words }
+            && NodeId.TryParse(words["node"].Value, out var slowNode))
+        {
+            var effect = new NodeEffect.VariableSlowdown(slowNode, words["disk"].Success);
+            return entry with { What = slow with { Effect = effect } };
+        }
+
         if (entry.What is not WorldEvent.FaultInjected fault
             || ClockFault().Match(fault.Description) is not { Success: true, Groups: var parts }
             || !NodeId.TryParse(parts["node"].Value, out var node))
@@ -53,6 +61,9 @@ internal static partial class LogEntryJson
 
     [GeneratedRegex(@"^a wrong clock at (?<node>\S+): ((?<s>-?\d{1,11})s|(?<ms>-?[\d.]{1,14})ms)( and (?<ppm>\S+) ppm)?$")]
     private static partial Regex ClockFault();
+
+    [GeneratedRegex(@"^a (slow node|slowdown of node|(?<disk>slow disk at)) (?<node>\S+): ")]
+    private static partial Regex SlowFault();
 
     private static void ConfigurePolymorphism(JsonTypeInfo info)
     {

@@ -13,4 +13,10 @@ public sealed record GraphVersion(
 {
     /// <summary>True if the cluster resolves conflicts by timestamp and ignores the version's clock.</summary>
     internal bool IsOrderedByTimestamp { get; init; }
+
+    /// <summary>True if the version is not superseded, but reads treat it as deleted because its TTL is over.</summary>
+    internal bool IsExpired { get; init; }
+
+    /// <summary>True if the cluster uses last-write-wins, and a write that had not seen this version won.</summary>
+    internal bool IsLost => IsOrderedByTimestamp && !IsCurrent && LostTo is not null;
 }

@@ -20,6 +20,9 @@ public sealed record VersionGraph(Key Key, ImmutableArray<GraphVersion> Versions
     /// <summary>The versions that last-write-wins would discard.</summary>
     public IEnumerable<GraphVersion> Lost => Versions.Where(version => version.LostTo is not null);
 
+    /// <summary>The latest write if it lost to an earlier write with a later timestamp; otherwise, null.</summary>
+    internal GraphVersion? LostLatestWrite => Versions is [.., { IsLost: true } latest] ? latest : null;
+
     public GraphVersion? Find(Dot dot) => Versions.FirstOrDefault(version => version.Written.Dot == dot);
 
     /// <summary>Builds the graph. The history and the snapshot must end at the same log entry.</summary>
@@ -33,6 +36,7 @@ public sealed record VersionGraph(Key Key, ImmutableArray<GraphVersion> Versions
             version, FindParents(version, visible), storedVersions.GetHolders(version.Dot), current.Contains(version.Dot), FindOverwritingWrite(version, visible, mode))
         {
             IsOrderedByTimestamp = mode == VersionMode.LastWriteWins,
+            IsExpired = current.Contains(version.Dot) && version.Version.IsExpiredAt(snapshot.Now),
         });
         return new VersionGraph(history.Key, [.. versions], history.Total, merged);
     }

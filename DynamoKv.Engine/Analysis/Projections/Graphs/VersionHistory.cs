@@ -41,6 +41,10 @@ public sealed record VersionHistory(Key Key)
             UpdatePendingWrite(delete.Operation, pending => pending with { Context = delete.Context?.Clock }),
         TraceEvent.VersionsStored stored when stored.Key == Key => RecordVersions(stored.Versions, stored.Operation, entry),
         TraceEvent.HintKept kept when kept.Key == Key => RecordVersions(kept.Versions, kept.Operation, entry),
+        TraceEvent.OperationSettled { Response: ClientResponse.Stored response } settled
+            when PendingWrites.ContainsKey(response.Operation)
+                && (settled.Discarded ?? response.NewVersion) is { } version =>
+            RecordVersions(SiblingSet.Single(version), response.Operation, entry), // It may never have been stored.
         TraceEvent.ClientAnswered { Response: ClientResponse.Stored response } => RecordAcknowledgement(response, entry.At),
         WorldEvent.KeyShown shown when shown.Key == Key => RecordVersions(shown.Versions, null, entry),
         WorldEvent.RowsShown shown => shown.Rows.Where(row => row.Key == Key)
@@ -89,6 +93,7 @@ public sealed record VersionHistory(Key Key)
             Operation = operation,
             Client = request?.Client,
             IsBlind = request?.IsBlind == true,
+            IsDiscarded = entry.What is TraceEvent.OperationSettled { Discarded: not null },
             // Last-write-wins versions carry no causal history.
             Seen = version.Past.IsEmpty ? request?.Context ?? version.Past : version.Past,
         };

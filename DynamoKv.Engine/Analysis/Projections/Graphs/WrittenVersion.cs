@@ -21,12 +21,15 @@ public sealed record WrittenVersion(int Ordinal, Sibling Version, long EventNumb
     /// <summary>True if the client sent no context, so the write overwrote the coordinator's versions.</summary>
     public bool IsBlind { get; init; }
 
+    /// <summary>True if the coordinator discarded the write at once, so that no client can have read it.</summary>
+    internal bool IsDiscarded { get; init; }
+
     public Dot Dot => Version.Dot;
 
     public NodeId Coordinator => Version.Dot.Actor.Node;
 
     /// <summary>Returns true if this write causally descends from the other write.</summary>
-    public bool HasSeen(WrittenVersion other) => Dot != other.Dot && Seen.Covers(other.Dot);
+    public bool HasSeen(WrittenVersion other) => Dot != other.Dot && !other.IsDiscarded && Seen.Covers(other.Dot);
 
     /// <summary>Returns true if this write has a later timestamp. Ties are broken by dot.</summary>
     public bool IsLaterThan(WrittenVersion other)

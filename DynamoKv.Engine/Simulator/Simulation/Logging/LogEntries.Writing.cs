@@ -65,7 +65,8 @@ internal sealed partial class LogEntries
     {
         TraceEvent.AnswerCounted counted => Write(header, counted),
         TraceEvent.VersionsStored stored => Write(header, stored),
-        TraceEvent.OperationSettled settled => WritePayloadEntry(EntryKind.OperationSettled, header, settled.Response),
+        TraceEvent.OperationSettled { Discarded: null } settled =>
+            WritePayloadEntry(EntryKind.OperationSettled, header, settled.Response),
         TraceEvent.ClientAnswered answered => WritePayloadEntry(EntryKind.ClientAnswered, header, answered.Response),
         TraceEvent.RequestEntered entered => WritePayloadEntry(EntryKind.RequestEntered, header, entered.Request),
         TraceEvent.Coordinating coordinating => Write(header, coordinating),
