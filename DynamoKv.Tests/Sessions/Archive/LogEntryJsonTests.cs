@@ -27,6 +27,22 @@ public sealed class LogEntryJsonTests
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_stored_slowdown_keeps_its_node(bool isDisk)
+    {
+        var (node, delay) = (new NodeId("B"), Latency.Constant(TimeSpan.FromMilliseconds(5)));
+        using var run = new SimulationRun(DemoScenario.Create(), new MemoryStoreFactory());
+        run.Apply(isDisk ? new SlowDiskAction("slow", node, delay) : new SlowNodeAction("slow", node, delay));
+        run.RunUntil(run.Now + TimeSpan.FromMilliseconds(100));
+
+        var line = LogEntryJson.Serialize(run.Log.Single(entry => entry.What is WorldEvent.FaultInjected));
+
+        var fault = Assert.IsType<WorldEvent.FaultInjected>(LogEntryJson.TryDeserialize(line)!.What);
+        Assert.Equal(new NodeEffect.VariableSlowdown(node, isDisk), fault.Effect);
+    }
+
+    [Theory]
     [InlineData("{\"Number\":1,\"At\":0,\"What\":{\"$kind\":\"SomethingOfTomorrow\"}}")]
     [InlineData("{\"Number\":1,\"At\":0,\"What\":{\"$ki")]
     public void Read_returns_null_for_an_unknown_event_kind_or_truncated_json(string line) => Assert.Null(LogEntryJson.TryDeserialize(line));

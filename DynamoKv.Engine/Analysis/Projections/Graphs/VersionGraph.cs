@@ -79,7 +79,7 @@ public sealed record VersionGraph(Key Key, ImmutableArray<GraphVersion> Versions
                 descendants.Add(other);
             }
 
-            var isWinner = other.IsLaterThan(version) && !descends;
+            var isWinner = other.IsLaterThan(version) && !descends && !other.IsDiscarded;
             winner = isWinner && (winner is null || winner.IsLaterThan(other)) ? other : winner;
         }
 

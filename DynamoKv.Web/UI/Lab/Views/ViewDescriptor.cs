@@ -10,4 +10,10 @@ public sealed record ViewDescriptor(ViewKind Kind, string Title, string Icon, Ty
     public int ShortcutDigit => (int)Kind;
 
     public string UrlName => Kind.ToString().ToLowerInvariant();
+
+    /// <summary>Returns the heading of the view in a run. Last-write-wins has no vector clocks to show.</summary>
+    public string GetHeading(IClusterSession session) =>
+        Kind == ViewKind.Versions && session.Options.VersionMode == VersionMode.LastWriteWins
+            ? ViewText.Timestamps
+            : Title;
 }

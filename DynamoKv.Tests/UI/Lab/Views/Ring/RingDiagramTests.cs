@@ -97,7 +97,7 @@ public sealed class RingDiagramTests : ComponentTestBase
     {
         Harness.Controls.Apply(new ClockAction("skew", new NodeId("B"), TimeSpan.FromSeconds(10)));
         AdvanceTicks(1);
-        var tag = Assert.Single(RenderDiagram().FindAll(".node-note.ink-bad"));
+        var tag = Assert.Single(RenderDiagram().FindAll(".node-faults"));
         Assert.Equal("clock +10 s", tag.TextContent);
     }
 

@@ -22,8 +22,22 @@ public sealed record NodeMark(NodeView View, NodeStyle Style, int TokenCount, do
     /// <summary>The nodes whose messages cannot reach this node because of a partition or a cut link.</summary>
     public ImmutableArray<NodeId> BlockedSenders { get; init; } = [];
 
-    /// <summary>Notes on the node's card, such as "clock -10s".</summary>
+    /// <summary>Notes on the node's card, such as "suspected by 1 of 4".</summary>
     public ImmutableArray<string> TagLines { get; init; } = [];
+
+    /// <summary>The faults that leave the node running, such as "slow" or "clock -10 s".</summary>
+    public ImmutableArray<string> Faults { get; init; } = [];
+
+    public string? Rack { get; init; }
+
+    /// <summary>The rack's name as a label, such as "rack east" or "rack-1". Null if the node has no rack.</summary>
+    public string? RackLabel => Rack is null || Rack.StartsWith("rack", StringComparison.OrdinalIgnoreCase)
+        ? Rack
+        : TextTemplate.Format(RingText.InRack, Rack);
+
+    /// <summary>The node's rack and faults, each after a comma.</summary>
+    public string RackAndFaultsSuffix =>
+        (Rack is null ? "" : ", " + RackLabel) + string.Concat(Faults.Select(fault => ", " + fault));
 
     public ReplicaFreshness Freshness { get; init; }
 
@@ -56,6 +70,7 @@ public sealed record NodeMark(NodeView View, NodeStyle Style, int TokenCount, do
         TextTemplate.Format(
             RunPageText.NodeLabel, View.Id, ConditionLabel, NodeConditionFormatter.FormatKeyCount(View)),
         StandingSuffix,
+        RackAndFaultsSuffix,
         Hints.IsEmpty ? "" : ", " + HintSummary,
         ValueLabels.IsEmpty ? "" : ". " + TextTemplate.Format(RingText.Holds, ValueSummary),
         TagLines.IsEmpty ? "" : ". " + TextTemplate.Format(RingText.TagsLabel, View.Id, string.Join(' ', TagLines)));

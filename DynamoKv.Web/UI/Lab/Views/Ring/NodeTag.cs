@@ -1,6 +1,6 @@
 namespace DynamoKv.Web.UI.Lab.Views.Ring;
 
-/// <summary>Builds the tag that shows how many peers mark a node as down and how far its clock is off.</summary>
+/// <summary>Builds the tags that show how many peers mark a node as down, and which faults affect it.</summary>
 internal static class NodeTag
 {
     /// <summary>With more nodes than this, too few nodes have a card that could show a tag.</summary>
@@ -14,20 +14,31 @@ internal static class NodeTag
             return [];
         }
 
-        var lines = new List<string>();
         var peers = snapshot.Nodes.Values.Where(peer => peer.Id != node && peer.Condition == NodeCondition.Up).ToList();
         var suspecting = peers.Count(peer => peer.AvoidedPeers.Contains(node));
-        if (suspecting > 0)
+        return suspecting == 0 ? [] : [TextTemplate.Format(RingText.TagSuspected, suspecting, peers.Count)];
+    }
+
+    /// <summary>Names a node's slowdowns and its total clock skew. The first word of each is its short form.</summary>
+    public static ImmutableArray<string> GetFaults(NodeId node, ClusterSnapshot snapshot)
+    {
+        var effects = snapshot.Faults.Values.Select(fault => fault.Effect).Where(one => one?.Node == node).ToArray();
+        List<string> faults = [];
+        if (effects.OfType<NodeEffect.Slow>().ToArray() is [_, ..] slowdowns)
         {
-            lines.Add(TextTemplate.Format(RingText.TagSuspected, suspecting, peers.Count));
+            faults.Add(slowdowns.All(slow => slow.IsDisk) ? RingText.TagSlowDisk : RingText.TagSlow);
         }
 
-        lines.AddRange(snapshot.Faults.Values.Select(fault => fault.Effect).OfType<NodeEffect.ClockSkew>()
-            .Where(skew => skew.Node == node)
-            .Select(skew => TextTemplate.Format(
+        var skews = effects.OfType<NodeEffect.ClockSkew>().ToArray();
+        var (offset, drift) = (new TimeSpan(skews.Sum(skew => skew.Offset.Ticks)), skews.Sum(skew => skew.DriftPpm));
+        if (offset != TimeSpan.Zero || drift != 0)
+        {
+            faults.Add(TextTemplate.Format(
                 RingText.TagClock,
-                (skew.Offset < TimeSpan.Zero ? "" : "+") + DurationText.Exact(skew.Offset)
-                    + (skew.DriftPpm == 0 ? "" : TextTemplate.Format(", {0} ppm", skew.DriftPpm)))));
-        return [.. lines];
+                (offset < TimeSpan.Zero ? "" : "+") + DurationText.Exact(offset)
+                    + (drift == 0 ? "" : TextTemplate.Format(", {0} ppm", drift))));
+        }
+
+        return [.. faults];
     }
 }

@@ -34,6 +34,8 @@ public sealed class RingDisplayData
     {
         OwnershipShares = ring.Shares().ToImmutableDictionary(share => share.Node, share => share.Share);
         TokenCounts = ring.Tokens.CountBy(token => token.Node).ToImmutableDictionary();
+        Racks = ring.Members.Where(member => member.Rack is not null)
+            .ToImmutableDictionary(member => member.Id, member => member.Rack!);
         Detail = ring.Tokens.Length > MaxArcs ? RingDetail.Parts
             : ring.Tokens.Length > MaxTokenMarkers ? RingDetail.Arcs
             : RingDetail.Tokens;
@@ -46,6 +48,8 @@ public sealed class RingDisplayData
     public ImmutableDictionary<NodeId, double> OwnershipShares { get; }
 
     public ImmutableDictionary<NodeId, int> TokenCounts { get; }
+
+    public ImmutableDictionary<NodeId, string> Racks { get; }
 
     public RingDetail Detail { get; }
 

@@ -219,6 +219,8 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
             Freshness = StoredValueLabels.GetFreshness(held, view.Id),
             HasDeparted = HasDeparted(view.Id),
             TagLines = HasDeparted(view.Id) ? [] : NodeTag.GetLines(view.Id, snapshot),
+            Faults = HasDeparted(view.Id) ? [] : NodeTag.GetFaults(view.Id, snapshot),
+            Rack = facts.Racks.GetValueOrDefault(view.Id) ?? next?.Racks.GetValueOrDefault(view.Id),
             BlockedSenders = hasBarriers ? [.. snapshot.Nodes.Keys.Where(other => snapshot.IsCut(other, view.Id))] : [],
         })];
     }

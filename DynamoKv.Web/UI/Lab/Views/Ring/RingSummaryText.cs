@@ -31,7 +31,8 @@ public static class RingSummaryText
             return null;
         }
 
-        var names = TextTemplate.FormatList(key.PreferenceList);
+        var names = TextTemplate.FormatList(key.PreferenceList.Select(id =>
+            scene.Nodes.FirstOrDefault(node => node.View.Id == id)?.Rack is { } rack ? $"{id} ({rack})" : id.Value));
         if (scene.WhatIfRing is not null)
         {
             return TextTemplate.Format(RingText.LeadPreview, key.Key, names);

@@ -16,7 +16,7 @@ public sealed partial class RingView : IAnimatedView
     private RingPicture? _picture;
     private RingLayout? _scene;
     private (object Nodes, object Faults, object Placement, object? Next, object? PreviewRing, Key? Key,
-        bool IsKeyHidden,
+        int ExpiredCopies, bool IsKeyHidden,
         RingRequests Requests, bool HasRing, StageSubject? Named) _sceneCacheKey;
     private bool _isBackgroundShown;
 
@@ -47,8 +47,9 @@ public sealed partial class RingView : IAnimatedView
             var (placement, preview) = ((object)Context.Session.PlacementAt(Context.Cursor), (object?)_tokenPreview.GetPreviewRing(Placement.Current));
             var requests = Context.Requests;
             var hasRing = Context.Stage?.ShowsTokens ?? true;
+            var expired = Context.Key is { } key ? StoredValueLabels.CountExpired(Context.Snapshot, key) : 0;
             var cacheKey = (Context.Snapshot.Nodes, Context.Snapshot.Faults, placement, (object?)Context.StagedRing,
-                preview, Context.Key,
+                preview, Context.Key, expired,
                 Context.Selection.IsKeyHiddenForPrediction, requests, hasRing, Context.Stage?.Subject);
             if (_scene is null || _sceneCacheKey != cacheKey)
             {

@@ -38,8 +38,10 @@ public sealed record StoredValueLabel(Dot Dot, string Text)
 
     public static StoredValueLabel FromVersion(Sibling version, Instant now)
     {
-        var isDeleted = version.IsDeletedAt(now);
-        return new StoredValueLabel(version.Dot, isDeleted ? RingText.ValueLabelDeleted : ClientResponseFormatter.FormatValue(version)) { IsDeleted = isDeleted };
+        var text = version.IsTombstone ? RingText.ValueLabelDeleted
+            : version.IsExpiredAt(now) ? RingText.ValueLabelExpired
+            : ClientResponseFormatter.FormatValue(version);
+        return new StoredValueLabel(version.Dot, text) { IsDeleted = version.IsDeletedAt(now) };
     }
 
     /// <summary>Truncates text to a maximum number of characters, ending with "…" if any are removed.</summary>

@@ -22,6 +22,11 @@ public static class StoredValueLabels
             })).OrderBy(value => value.IsOutdated).ThenBy(value => value.HintTarget is not null).ToImmutableArray());
     }
 
+    /// <summary>Counts a key's expired copies. Cached pictures need this, because expiration changes no row.</summary>
+    public static int CountExpired(ClusterSnapshot snapshot, Key key) => snapshot.Nodes.Values
+        .SelectMany(node => Collect(node, key))
+        .Sum(stored => stored.Versions.Siblings.Count(version => version.IsExpiredAt(snapshot.Now)));
+
     /// <summary>Returns what a node would return to a read: its own versions merged with its hints.</summary>
     public static SiblingSet GetVersions(NodeView node, Key key, VersionMode mode) =>
         Collect(node, key)

@@ -55,7 +55,7 @@ internal sealed class VersionCard
     {
         var box = new Bounds(corner.X, corner.Y, Width, Measure(version).Height);
         var (card, at) = (PaintFrame(drawing, version, box), box.At(Padding, 17));
-        var (tag, isLost) = (GetTag(version), IsLost(version));
+        var (tag, isLost) = (GetTag(version), GetLossTag(version) is not null);
         card.Text(at.Offset(Room - PictureFont.Small.Measure(tag), 0), tag, PictureFont.Small, isLost
             ? "version-lost ink-bad" : "ink-quiet");
         foreach (var line in GetValueLines(version))
@@ -81,6 +81,12 @@ internal sealed class VersionCard
     public void PaintRow(Drawing drawing, GraphVersion version, Bounds box)
     {
         var row = PaintFrame(drawing, version, box, isPlain: true);
+        if (version.IsOrderedByTimestamp || version.IsExpired)
+        {
+            PaintRowWithoutClock(row, version, box);
+            return;
+        }
+
         var ranked = _actors.OrderByDescending(actor => _graph.Current.Any(one => IsAhead(one, actor))).ToArray();
         var shown = ranked.Where((_, index) => index == 0 || MeasureEntries(ranked[..(index + 1)]) <= box.Width - 76)
             .Order().ToArray();
@@ -93,16 +99,28 @@ internal sealed class VersionCard
         row.Text(end, more, PictureFont.Small, "ink-quiet");
     }
 
-    private static bool IsLost(GraphVersion version) => version is { IsOrderedByTimestamp: true, LostTo: not null };
+    private static void PaintRowWithoutClock(Drawing row, GraphVersion version, Bounds box)
+    {
+        var time = version.IsOrderedByTimestamp ? TextTemplate.FormatTime(version.Written.Version.WrittenAt) : null;
+        var note = $"{GetLossTag(version)} {time}".Trim();
+        var room = box.Width - PictureFont.Small.Measure(note) - 2;
+        row.Value(
+            box.At(3, box.Height / 2), VersionLabels.FormatValue(version.Written), room - 8, GetValueClass(version));
+        row.Text(box.At(room, box.Height / 2), note, PictureFont.Small,
+            GetLossTag(version) is null ? "ink-quiet" : "version-lost ink-bad");
+    }
+
+    private static string? GetLossTag(GraphVersion version) =>
+        version.IsLost ? VersionsText.LostTag : version.IsExpired ? VersionsText.Expired : null;
 
     private static string GetValueClass(GraphVersion version) =>
-        version.Written.Version.IsTombstone ? "is-deleted" : version.IsCurrent ? "" : "is-old";
+        version.Written.Version.IsTombstone || version.IsExpired ? "is-deleted" : version.IsCurrent ? "" : "is-old";
 
     private Drawing PaintFrame(Drawing drawing, GraphVersion version, Bounds box, bool isPlain = false)
     {
         var (written, selection) = (version.Written, _context.Selection);
-        var cssClass =
-            $"version {(version.IsCurrent ? "is-current" : "is-superseded")} {(written.Version.IsTombstone ? "is-tombstone" : "")}";
+        var state = version.IsExpired ? "is-expired" : version.IsCurrent ? "is-current" : "is-superseded";
+        var cssClass = $"version {state} {(written.Version.IsTombstone ? "is-tombstone" : "")}";
         var isSelected = selection.Version is { } dot ? dot == written.Dot : written.Operation is { } id
             && id == selection.Operation;
         var card = drawing.Button(
@@ -110,7 +128,7 @@ internal sealed class VersionCard
         card.Rect(box.Grow(isPlain ? 0 : 3), "focus-frame", isPlain ? 6 : 12);
         if (!isPlain)
         {
-            card.Rect(box, version.IsCurrent ? "version-box hollow" : "version-box soft", 9);
+            card.Rect(box, version.IsCurrent && !version.IsExpired ? "version-box hollow" : "version-box soft", 9);
         }
 
         if (version.Holders.Any(holder => holder.Node == selection.Node))
@@ -163,8 +181,8 @@ internal sealed class VersionCard
         ? ClientDisplayName.Format(name)
         : null;
 
-    private string GetTag(GraphVersion version) => IsLost(version) ? VersionsText.LostTag
-        : PictureFont.Small.Fit((_isDetailed ? null : FindClient(version.Written))
+    private string GetTag(GraphVersion version) => GetLossTag(version)
+        ?? PictureFont.Small.Fit((_isDetailed ? null : FindClient(version.Written))
             ?? (version.Written.Ordinal > 0 ? VersionLabels.FormatName(version.Written) : ""), 54);
 
     private double GetValueRoom(GraphVersion version) => Room - PictureFont.Small.Measure(GetTag(version)) - 4;
@@ -183,7 +201,9 @@ internal sealed class VersionCard
         var written = version.Written;
         string?[] notes =
         [
-            version.IsOrderedByTimestamp ? VersionLabels.FormatTimestamp(written.Version) : null,
+            !version.IsOrderedByTimestamp ? null : PictureFont.Small.Choose(
+                Room, VersionLabels.FormatTimestamp(written.Version),
+                TextTemplate.FormatTime(written.Version.WrittenAt)),
             !_isDetailed ? null : VersionLabels.FormatWriter(written with { Client = FindClient(written) })
                 + (version.Holders.IsEmpty ? "" : " · " + VersionLabels.FormatHeldByText(version)),
         ];

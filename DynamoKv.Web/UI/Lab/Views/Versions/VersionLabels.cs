@@ -29,9 +29,9 @@ public static class VersionLabels
         return string.Join("; ", own.Length == 0 ? hints : hints.Prepend(TextTemplate.FormatList(own)));
     }
 
-    /// <summary>Formats a clock with the graph's numbers. A timestamped version has no past, and so no gap.</summary>
+    /// <summary>Formats a clock with the graph's numbers, or the timestamp that replaces the clock.</summary>
     public static string FormatClock(VersionGraph graph, GraphVersion version) => version.IsOrderedByTimestamp
-        ? graph.Numbering.Format(version.Written.Version.Clock)
+        ? TextTemplate.FormatTime(version.Written.Version.WrittenAt)
         : graph.Numbering.Format(version.Written.Version);
 
     /// <summary>
@@ -50,7 +50,10 @@ public static class VersionLabels
 
     public static string FormatState(GraphVersion version)
     {
-        var state = version.IsCurrent ? VersionsText.Current : VersionsText.Superseded;
+        var state = version.IsExpired ? VersionsText.Expired
+            : version.IsCurrent ? VersionsText.Current
+            : version.IsLost ? VersionsText.Lost
+            : VersionsText.Superseded;
         return version.Written.Version.IsTombstone ? state + ", " + VersionsText.Tombstone : state;
     }
 
@@ -74,9 +77,9 @@ public static class VersionLabels
         right);
 
     public static string FormatAccessibleLabel(VersionGraph graph, GraphVersion version) => TextTemplate.Format(
-        VersionsText.BoxLabel, FormatName(version.Written), FormatValue(version.Written), FormatClock(graph, version),
-        FormatWriter(version.Written), FormatHeldByText(version), FormatState(version))
-        + (version.IsOrderedByTimestamp ? ", " + FormatTimestamp(version.Written.Version) : null);
+        version.IsOrderedByTimestamp ? VersionsText.TimestampedBoxLabel : VersionsText.BoxLabel,
+        FormatName(version.Written), FormatValue(version.Written), FormatClock(graph, version),
+        FormatWriter(version.Written), FormatHeldByText(version), FormatState(version));
 
     public static string FormatTimestamp(Sibling version) =>
         TextTemplate.Format(VersionsText.Timestamp, TextTemplate.FormatTime(version.WrittenAt));

@@ -137,6 +137,11 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
     // The clocks in the paper have no gaps and start from the client's context, so the differences need a word.
     private List<string> Explain()
     {
+        if (ExplainLoss() is { } loss)
+        {
+            return [loss];
+        }
+
         var current = graph.Current.Where(one => !one.IsOrderedByTimestamp).Select(one => one.Written).ToList();
         List<string> notes = [.. current.Select(ExplainGap).OfType<string>().TakeLast(1)];
         if (current.Exists(version => version is { IsBlind: true, Version.Past.IsEmpty: false }))
@@ -145,6 +150,21 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
         }
 
         return current.Count == 1 && notes.Count > 0 ? notes : [ExplainOrder(), .. notes];
+    }
+
+    private static string Quote(WrittenVersion version) =>
+        PictureFont.Small.Fit(VersionLabels.FormatValue(version), MaxQuotedWidth);
+
+    private string? ExplainLoss()
+    {
+        if (graph.LostLatestWrite is { } lost)
+        {
+            return TextTemplate.Format(VersionsText.NoteLostLatest, Quote(lost.Written));
+        }
+
+        return graph.Current.FirstOrDefault(one => one.IsExpired)?.Written is { Version.ExpiresAt: { } due } expired
+            ? TextTemplate.Format(VersionsText.NoteExpired, Quote(expired), TextTemplate.FormatTime(due))
+            : null;
     }
 
     private string? ExplainGap(WrittenVersion version)
@@ -156,8 +176,7 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
 
         return graph.Numbering.IsRaw ? VersionsText.NoteSkips : TextTemplate.Format(
             own == seen + 2 ? VersionsText.NoteGap : VersionsText.NoteWideGap,
-            PictureFont.Small.Fit(VersionLabels.FormatValue(version), MaxQuotedWidth), own,
-            DrawingMarks.FitName(version.Coordinator.Value), seen + 1, own - 1);
+            Quote(version), own, DrawingMarks.FitName(version.Coordinator.Value), seen + 1, own - 1);
     }
 
     private string ExplainOrder() => graph.Current.Count() switch

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Projections.Graphs;
+using DynamoKv.Web.UI.Lab.Views.Ring;
 using DynamoKv.Web.UI.Shared.Board;
 
 namespace DynamoKv.Web.UI.Lab.Views.Versions;
@@ -32,6 +33,10 @@ public sealed partial class VersionsView
     /// <summary>A sentence that describes what a read would return, or null if the key has no versions.</summary>
     private string? Summary => _graph?.Current.ToArray() switch
     {
+        [_, ..] all when all.All(one => one.IsExpired) =>
+            Context.IsCompact ? VersionsText.BriefExpired : TextTemplate.Format(VersionsText.LeadExpired, _graph.Key),
+        { } all when Context.IsCompact && all.Count(one => one.IsExpired) is > 0 and var expired =>
+            TextTemplate.Format(VersionsText.BriefSomeExpired, all.Length, expired),
         [_] when Context.IsCompact => VersionsText.BriefOne,
         { Length: > 1 and var count } when Context.IsCompact => TextTemplate.Format(VersionsText.BriefSeveral, count),
         [{ Written.Version.IsTombstone: true } only] => TextTemplate.Format(
@@ -71,7 +76,8 @@ public sealed partial class VersionsView
         Context.Session.RequestKeyRows(key);
         var history = _historyProjection.GetStateAt(Context.Session, Context.Cursor);
         var numbering = WriteNumberIndex.Get(Context.Session, key);
-        return _graphs.Get((history, Context.Snapshot.Nodes, numbering), () =>
+        var expired = StoredValueLabels.CountExpired(Context.Snapshot, key);
+        return _graphs.Get((history, Context.Snapshot.Nodes, numbering, expired), () =>
         {
             var graph = VersionGraph.Of(history, Context.Snapshot, Context.Session.Options.VersionMode);
             return graph with

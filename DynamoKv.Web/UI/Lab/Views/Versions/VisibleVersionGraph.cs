@@ -10,18 +10,22 @@ public sealed record VisibleVersionGraph(VersionGraph Graph, int HiddenCount, Im
 
     /// <summary>
     /// Shows the current versions and, optionally, their parents and the versions that they overwrote under
-    /// last-write-wins.
+    /// last-write-wins. The latest write is shown even if it lost.
     /// </summary>
     public static VisibleVersionGraph ShowRecent(VersionGraph graph, bool hasParents)
     {
         var current = graph.Current.ToArray();
         var shown = current.Select(version => version.Written.Dot).ToHashSet();
         var lost = graph.Versions
-            .Where(version => version is { IsCurrent: false, IsOrderedByTimestamp: true } && version.LostTo is { } to
-                && shown.Contains(to))
+            .Where(version => version is { IsLost: true, LostTo: { } to } && shown.Contains(to))
             .Select(version => version.Written.Dot).ToArray();
         var replaced = current.SelectMany(version => version.Parents).Distinct().ToArray();
         shown.UnionWith(hasParents ? replaced.Concat(lost) : []);
+        if (graph.LostLatestWrite is { } latest)
+        {
+            shown.Add(latest.Written.Dot);
+        }
+
         var hiddenCount = graph.Versions.Length - shown.Count + graph.LeftOut;
         if (shown.Count == 0 || hiddenCount == 0)
         {

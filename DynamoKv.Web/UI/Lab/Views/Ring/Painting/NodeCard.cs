@@ -5,6 +5,7 @@ internal static class NodeCard
 {
     private const double Padding = 6;
     private const double RowHeight = 23;
+    private const double FaultTabHeight = 14;
 
     public static Extent Narrow { get; } = new(96, 54);
 
@@ -40,6 +41,7 @@ internal static class NodeCard
             box.Right - left - 3 - badgeWidth, GetRoles(node, scene, node.TagLines.Except(shown).FirstOrDefault()));
         var roleClass = node.IsAbsent ? "node-role ink-bad" : "node-role ink-quiet";
         card.Text(head with { X = left }, role, PictureFont.Small, roleClass);
+        PaintFaults(card, box, node);
 
         var (row, width) = (head.Offset(0, RowHeight + 2), box.Width - (2 * Padding));
         if (node.ValueLabels.IsEmpty)
@@ -63,6 +65,22 @@ internal static class NodeCard
         }
     }
 
+    /// <summary>Draws the faults on a tab across the top edge, where even the smallest card has room.</summary>
+    private static void PaintFaults(Drawing card, Bounds box, NodeMark node)
+    {
+        if (node.Faults.IsEmpty)
+        {
+            return;
+        }
+
+        var text = PictureFont.Small.Choose(
+            box.Width - 38, string.Join(", ", node.Faults),
+            string.Join(", ", node.Faults.Select(fault => fault.Split(' ')[0])));
+        var tab = new Bounds(box.X + 28, box.Y - 5, PictureFont.Small.Measure(text) + 8, FaultTabHeight);
+        card.Rect(tab, "hollow ink-bad is-thin", 4);
+        card.CenteredText(tab.Center, text, PictureFont.Small, "node-faults ink-bad");
+    }
+
     /// <summary>Returns the notes in order of importance, each with its wordings from longest to shortest.</summary>
     private static List<(string[] Wordings, string Ink)> GetNotes(NodeMark node, RingLayout scene)
     {
@@ -78,7 +96,7 @@ internal static class NodeCard
         }
 
         notes.AddRange(node.TagLines.Select(
-            line => (new[] { line, line.Split(',')[0], line.Split(' ')[0] }, "ink-bad")));
+            line => (new[] { line, line.Split(' ')[0] }, "ink-bad")));
         return notes;
     }
 
@@ -133,6 +151,11 @@ internal static class NodeCard
             : [];
         IEnumerable<string> Combine(string text) =>
             roles.Where(role => role.Length > 0).Select(role => $"{role}, {text}");
+        if (state is null && tag is null && node is { Rack: { } rack, RackLabel: { } label })
+        {
+            return roles is [] or [.., ""] ? [.. Combine(label), label, rack] : [.. Combine(label), .. Combine(rack)];
+        }
+
         return state is not null ? [.. Combine(state), state, state.Split(' ')[0]]
             : tag is null ? (roles.Length > 0 ? roles : [NodeConditionFormatter.FormatKeyCount(node.View), ""])
             : roles.Length > 0 ? [.. Combine(tag), .. Combine(tag.Split(' ')[0]), .. roles]

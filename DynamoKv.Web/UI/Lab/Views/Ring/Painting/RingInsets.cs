@@ -30,7 +30,7 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
         }
 
         var involved = scene.Nodes.Where(node => !hasCards && (node.IsInvolved || !node.TagLines.IsEmpty
-            || node.MemberStatus is RingMemberStatus.Joining or RingMemberStatus.Leaving));
+            || !node.Faults.IsEmpty || node.MemberStatus is RingMemberStatus.Joining or RingMemberStatus.Leaving));
         foreach (var node in involved.OrderBy(node => (!node.IsInvolved, node.PreferenceRank ?? int.MaxValue))
             .Take(MaxCards))
         {
