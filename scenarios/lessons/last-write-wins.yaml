@@ -150,35 +150,35 @@ steps:
   - kind: hook
     id: skew
     title: "Clocks disagree"
-    views: [ring]
+    views: [versions, ring]
     shows: { key: "cart:ann" }
     text: |
       Is the rule safe with a single writer? Only Ann uses `cart:ann`. She puts `milk` through A, which takes the timestamp from its own clock.
 
-      But each node has a separate clock, and E's is now ten seconds behind. This difference is called *clock skew*.
+      But each node has a separate clock, and E's now stalls until it is ten seconds behind. This difference is called *clock skew*.
     play:
       - { id: lag, clock: { node: E, offset: -10s } }
       - { put: { key: "cart:ann", value: milk, as: ann, via: A } }
       - { wait: 100ms }
-    picture: { shows: ["Coordinator A", "Node E: up, 2 keys. Holds milk"] }
+    picture: { shows: ["Coordinator A", "Node E: up, 2 keys, clock -10 s. Holds milk", "v1: milk, timestamp"] }
 
   - kind: bet
     id: clock
     title: "A write from the past"
     speed: 0.4
-    views: [ring]
+    views: [versions, ring]
     shows: { key: "cart:ann" }
     text: |
-      One second later, Ann puts `milk, jam` under `cart:ann`. This time E coordinates the write, with its clock ten seconds behind.
+      One second later, Ann puts `milk, jam` under `cart:ann`. This time E coordinates the write, and its clock has not moved since before she put `milk`.
     question: "What does Ann get when she reads her cart?"
     options:
       - text: "`milk, jam`, because she wrote it last"
-        says: "Replicas see only timestamps. E's slow clock makes the new cart look about nine seconds older than `milk`, so they discard it."
+        says: "Replicas see only timestamps. E's stalled clock makes the new cart look older than `milk`, so they discard it."
       - text: "An error, because the clocks disagree"
         says: "The nodes do not know that E's clock is wrong. The put succeeds, but its timestamp loses to that of `milk`."
       - text: "`milk`"
         right: true
-        says: "E's timestamp is about nine seconds earlier than that of `milk`. The replicas acknowledged the put and discarded it. A single writer has lost her own write."
+        says: "E's timestamp is earlier than that of `milk`. The replicas acknowledged the put and discarded it. A single writer has lost her own write."
     reveal:
       - { wait: 800ms }
       - { put: { key: "cart:ann", value: "milk, jam", as: ann, via: E } }
@@ -190,7 +190,7 @@ steps:
         - { see: answered, op: get, key: "cart:ann", value: milk }
         - { see: verdict, assertion: kept, is: fail, key: "cart:ann" }
     picture: { shows: ["Holds milk"], hides: ["jam"] }
-    picture_then: { shows: ["get cart:ann, sent to A. Response: milk."], hides: ["Holds milk, jam"] }
+    picture_then: { shows: ["get cart:ann, sent to A. Response: milk.", "v2: milk, jam, timestamp", "✗ LWW"], hides: ["Holds milk, jam"] }
 
   - kind: hook
     id: figure
@@ -205,7 +205,7 @@ steps:
   - kind: hook
     id: fast-clock
     title: "A write from the future"
-    views: [ring]
+    views: [versions, ring]
     shows: { key: "cart:ann" }
     text: |
       A fast clock is just as dangerous. B's clock jumps one hour ahead, and Ann puts `eggs` under `cart:ann` through B.
@@ -215,12 +215,12 @@ steps:
       - { id: ahead, clock: { node: B, offset: 1h } }
       - { put: { key: "cart:ann", value: eggs, as: ann, via: B } }
       - { wait: 100ms }
-    picture: { shows: ["Coordinator B, W = 2: 3 of 3 acknowledged", "Holds eggs"], hides: ["Holds milk"] }
+    picture: { shows: ["Coordinator B, W = 2: 3 of 3 acknowledged", "Holds eggs", "v3: eggs, timestamp"], hides: ["Holds milk"] }
 
   - kind: do
     id: stuck
     title: "Try to change it"
-    views: [ring]
+    views: [versions, ring]
     shows: { key: "cart:ann" }
     text: |
       Node A has the correct time. Set *Send to* to A, put `rice` under `cart:ann`, then get the cart to check the result.
@@ -244,7 +244,7 @@ steps:
       - { wait: 200ms }
       - { get: { key: "cart:ann", via: A } }
     picture: { shows: ["Holds eggs"] }
-    picture_then: { shows: ["get cart:ann, sent to A. Response: eggs."], hides: ["Holds rice"] }
+    picture_then: { shows: ["get cart:ann, sent to A. Response: eggs.", "v4: rice, timestamp", "“rice” arrived last", "via A, held by no node, superseded"], hides: ["Holds rice"] }
 
   - kind: point
     id: paper
@@ -263,7 +263,7 @@ steps:
     views: [ring]
     shows: { key: "cart:ann" }
     text: |
-      B's clock is still an hour ahead, and E's is ten seconds behind. Both are replicas of `cart:ann`.
+      B's clock is still an hour ahead, and E's is still behind. Both are replicas of `cart:ann`.
     ideas:
       - "Find a node through which you can change the cart."
       - "Delete the cart through A. Is it gone?"
