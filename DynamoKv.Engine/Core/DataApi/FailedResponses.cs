@@ -45,7 +45,7 @@ internal static class FailedResponses
         _ => false,
     };
 
-    public static string DescribeReplicaResponses(Participation replicas)
+    public static string DescribeReplicaResponses(Participation replicas, bool hasTimedOut = false)
     {
         if (replicas.Asked.Length < replicas.Required && !replicas.Asked.IsEmpty)
         {
@@ -61,7 +61,7 @@ internal static class FailedResponses
         }
 
         if (replicas is { Required: > 0, Succeeded: [], Failed: [], Silent: [_, ..] unreachable }
-            && unreachable.Length < replicas.Asked.Length)
+            && !hasTimedOut && unreachable.Length < replicas.Asked.Length)
         {
             return $"The request was not sent to any replica, because the quorum is {replicas.Required} and "
                 + $"{string.Join(", ", unreachable)} cannot be reached. Retry later, or use a smaller r or w.";
@@ -72,6 +72,12 @@ internal static class FailedResponses
             return "While the membership or N, R and W are changing, both the old and the new replicas must reach a "
                 + $"quorum. Responses received: {replicas.Succeeded.Length}. No response from "
                 + $"{string.Join(", ", needed)}.";
+        }
+
+        // The count is then the one coordinator that was needed, not R or W.
+        if (!hasTimedOut && replicas is { Required: 1, Succeeded: [], Failed: [], Silent: [_, ..] all })
+        {
+            return $"No replica can be reached. No response from {string.Join(", ", all)}.";
         }
 
         // Without a coordinator, the required number of responses is unknown.

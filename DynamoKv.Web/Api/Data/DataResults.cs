@@ -109,7 +109,7 @@ internal static class DataResults
                 + "writing again.";
         var problem = ProblemResults.CreateDetails(504,
             $"No quorum was reached within {timedOut.Waited.TotalMilliseconds:N0} ms. "
-            + $"{FailedResponses.DescribeReplicaResponses(timedOut.Replicas)} {advice}", call.Time);
+            + $"{FailedResponses.DescribeReplicaResponses(timedOut.Replicas, hasTimedOut: true)} {advice}", call.Time);
         problem = WithApplied(call, problem, timedOut);
         return ProblemResults.Create(WithParticipants(call, problem, timedOut.Kind, timedOut.Replicas));
     }
