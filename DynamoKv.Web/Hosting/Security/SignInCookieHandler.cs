@@ -12,7 +12,7 @@ internal sealed class SignInCookieHandler(IOptionsMonitor<AuthenticationSchemeOp
     : AccessSchemeHandler(options)
 {
     protected override ClaimsPrincipal? FindUser() =>
-        sessions.Find(Request.Cookies[SignInSessions.CookieName]) is { } signIn
+        sessions.Find(Request.Cookies[SignInSessions.GetCookieName(Request)]) is { } signIn
             ? SignedInVisitor.CreatePrincipal(signIn, Context.Connection.RemoteIpAddress)
             : null;
 

@@ -73,7 +73,8 @@ internal static class SignInPage
         }
 
         SecurityLogMessages.SignedIn(services.GetRequiredService<ILoggerFactory>().CreateLogger(SecurityLogMessages.Category), token!.Name, context.Connection.RemoteIpAddress);
-        context.Response.Cookies.Append(SignInSessions.CookieName, services.GetRequiredService<SignInSessions>().CreateSession(token), CreateCookieOptions(context));
+        var cookie = services.GetRequiredService<SignInSessions>().CreateSession(token);
+        context.Response.Cookies.Append(SignInSessions.GetCookieName(context.Request), cookie, CreateCookieOptions(context));
         await RedirectAsync(context, returnUrl);
     }
 
@@ -81,8 +82,9 @@ internal static class SignInPage
     {
         if (FindOriginProblem(context.Request) is null)
         {
-            context.RequestServices.GetRequiredService<SignInSessions>().SignOut(context.Request.Cookies[SignInSessions.CookieName]);
-            context.Response.Cookies.Delete(SignInSessions.CookieName, CreateCookieOptions(context));
+            var cookieName = SignInSessions.GetCookieName(context.Request);
+            context.RequestServices.GetRequiredService<SignInSessions>().SignOut(context.Request.Cookies[cookieName]);
+            context.Response.Cookies.Delete(cookieName, CreateCookieOptions(context));
         }
 
         return RedirectAsync(context, context.Request.ToPublicPath(Path));

@@ -15,7 +15,7 @@ internal sealed record SignIn(string Id, AccessToken Token, CancellationToken En
 /// </summary>
 internal sealed class SignInSessions(TimeProvider time)
 {
-    public const string CookieName = "dynamokv-session";
+    private const string CookieName = "dynamokv-session";
 
     public static readonly TimeSpan SessionLifetime = TimeSpan.FromHours(12);
 
@@ -25,6 +25,14 @@ internal sealed class SignInSessions(TimeProvider time)
     private const int CookieRandomBytes = 32;
     private readonly Lock _gate = new();
     private readonly OrderedDictionary<string, (SignIn SignIn, CancellationTokenSource End)> _sessions = [];
+
+    /// <summary>
+    /// Browsers share cookies among the ports of a host, so the name includes the port. It is the port that the browser
+    /// uses, because nodes in containers all listen on the same one.
+    /// </summary>
+    public static string GetCookieName(HttpRequest request) => request.Host.Port is { } port
+        ? string.Create(CultureInfo.InvariantCulture, $"{CookieName}-{port}")
+        : CookieName;
 
     /// <summary>Creates a session and returns its cookie value.</summary>
     public string CreateSession(AccessToken token)
