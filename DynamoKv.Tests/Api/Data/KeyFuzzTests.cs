@@ -102,9 +102,10 @@ public sealed class KeyFuzzTests(ListeningServer server) : IClassFixture<Listeni
     [Fact]
     [Limit("HTTP request line")]
     [Limit("Request headers")]
-    public async Task Rejects_a_request_line_over_4_KiB_and_headers_over_16_KiB()
+    public async Task Rejects_a_request_line_over_14000_bytes_and_headers_over_16_KiB()
     {
-        Assert.Equal(414, await _http.GetStatusAsync("GET", "/api/v1/data/" + new string('k', 4_100)));
+        Assert.Equal(200, await _http.GetStatusAsync("GET", "/help?q=" + new string('k', 13_900)));
+        Assert.Equal(414, await _http.GetStatusAsync("GET", "/api/v1/data/" + new string('k', 14_000)));
         Assert.Equal(431, await _http.GetStatusAsync("GET", "/api/v1/info", header: "X-Large: " + new string('h', 17_000)));
     }
 

@@ -1,9 +1,12 @@
 // Tests signing in to the web UI.
 using System.Net.WebSockets;
+using System.Text.RegularExpressions;
 using DynamoKv.Tests.Api;
+using DynamoKv.Tests.Architecture;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Links;
 
 namespace DynamoKv.Tests.Hosting.Security;
 
@@ -29,6 +32,46 @@ public sealed class SignInTests(AuthenticatedServer server) : IClassFixture<Auth
 
         Assert.Equal("/lab/main?e=12&k=caf%C3%A9", (await SignInWithReturnUrlAsync(AuthenticatedServer.FullAccessToken, "/lab/main?e=12&k=caf%C3%A9")).Headers["Location"]);
         Assert.Contains("value=\"/lab/main\"", (await SignInWithReturnUrlAsync("nobody", "/lab/main")).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Sign_in_returns_to_the_longest_shared_link()
+    {
+        var key = Uri.EscapeDataString(new string('\u00e9', 512));
+        var link = $"/lab/main?k={key}&file={new string('a', LinkLimits.MaxContentLength)}";
+
+        var signIn = (await server.GetAsync(link, AcceptHtml)).Headers["Location"];
+        var reply = await SignInWithReturnUrlAsync(AuthenticatedServer.FullAccessToken, link);
+
+        Assert.Equal($"/sign-in?return={Uri.EscapeDataString(link)}", signIn);
+        Assert.Equal(link, reply.Headers["Location"]);
+    }
+
+    [Fact]
+    public async Task Omits_a_return_URL_that_would_exceed_the_request_line() => Assert.Equal(
+        "/sign-in", (await server.GetAsync("/help?q=" + new string(',', 5_000), AcceptHtml)).Headers["Location"]);
+
+    [Fact]
+    public void The_nginx_example_accepts_the_longest_sign_in_URL()
+    {
+        var example = File.ReadAllText(Repository.GetPath("deploy/nginx.conf"));
+        var kibibytes = Regex.Match(example, @"large_client_header_buffers \d+ (\d+)k;").Groups[1].Value;
+
+        Assert.True(int.Parse(kibibytes, CultureInfo.InvariantCulture) * 1024 >= LinkLimits.MaxRequestLineLength);
+    }
+
+    [Fact]
+    public async Task Each_port_of_a_host_has_its_own_cookie()
+    {
+        var names = new HashSet<string>();
+        foreach (var host in new[] { ("Host", "localhost:8081"), ("Host", "localhost:8082") })
+        {
+            var reply = await server.PostSignInFormAsync(AuthenticatedServer.FullAccessToken, host);
+            var cookie = reply.Headers["Set-Cookie"].Split(';')[0];
+
+            Assert.True(names.Add(cookie.Split('=')[0]));
+            Assert.Equal(200, (await server.GetAsync("/", AcceptHtml, host, ("Cookie", cookie))).Status);
+        }
     }
 
     [Theory]

@@ -1,11 +1,12 @@
 using System.ComponentModel.DataAnnotations;
+using DynamoKv.Web.Sessions.Links;
 
 namespace DynamoKv.Web.Hosting.Configuration;
 
 /// <summary>The settings in the "DynamoKv:Limits" section. docs/reference/limits.md describes each limit.</summary>
 public sealed record ServerLimits
 {
-    public const int MaxRequestLineBytes = 4 * 1024;
+    public const int MaxRequestLineBytes = LinkLimits.MaxRequestLineLength;
     public const int MaxHeaderBytes = 16 * 1024;
     public static TimeSpan HeaderTimeout { get; } = TimeSpan.FromSeconds(10);
 

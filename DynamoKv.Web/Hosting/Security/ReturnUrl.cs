@@ -1,3 +1,4 @@
+using DynamoKv.Web.Sessions.Links;
 using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -9,18 +10,15 @@ internal static class ReturnUrl
     /// <summary>The name of the query parameter and of the sign-in form field.</summary>
     public const string ParameterName = "return";
 
-    /// <summary>The maximum return URL length, which keeps the sign-in URL within the request line limit.</summary>
-    private const int MaxLength = 1_000;
-
     public static string GetHomePage(HttpRequest request) => request.ToPublicPath("/");
 
     public static string BuildSignInUrl(HttpRequest request)
     {
         var signIn = request.ToPublicPath(SignInPage.Path);
         var returnUrl = Sanitize(request, request.GetEncodedPathAndQuery());
-        return returnUrl == GetHomePage(request)
-            ? signIn
-            : $"{signIn}?{ParameterName}={Uri.EscapeDataString(returnUrl)}";
+        var url = $"{signIn}?{ParameterName}={Uri.EscapeDataString(returnUrl)}";
+        var fitsRequestLine = $"GET {url} HTTP/1.1\r\n".Length <= LinkLimits.MaxRequestLineLength;
+        return fitsRequestLine && returnUrl != GetHomePage(request) ? url : signIn;
     }
 
     /// <summary>Returns the URL if it is a safe local URL under the base path, and the home page otherwise.</summary>
@@ -29,7 +27,7 @@ internal static class ReturnUrl
         bool IsUnder(string path) =>
             url?.StartsWith(request.ToPublicPath(path), StringComparison.OrdinalIgnoreCase) == true;
 
-        return url is { Length: <= MaxLength } && RedirectHttpResult.IsLocalUrl(url)
+        return url is { Length: <= LinkLimits.MaxUrlLength } && RedirectHttpResult.IsLocalUrl(url)
             && url.All(character => character is > ' ' and <= '~')
             && IsUnder("/") && !IsUnder(SignInPage.Path) && !IsUnder(SignInPage.SignOutPath)
                 ? url

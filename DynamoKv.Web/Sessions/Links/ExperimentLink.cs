@@ -7,7 +7,8 @@ internal static class ExperimentLink
 
     /// <summary>Returns a URL relative to the application's base path, or null if the text is too long.</summary>
     public static string? Create(string text) =>
-        text.Length < UrlTextCodec.MaxLength && UrlTextCodec.Encode(text) is { Length: <= RunRecipe.MaxLength } packed
+        text.Length < UrlTextCodec.MaxLength
+        && UrlTextCodec.Encode(text) is { Length: <= LinkLimits.MaxContentLength } packed
             ? $"{Path}?file={packed}"
             : null;
 

@@ -9,9 +9,6 @@ namespace DynamoKv.Web.Sessions.Links;
 /// </param>
 internal sealed record RunRecipe(string? Scenario, ulong? Seed, string? Acts, string? Text)
 {
-    /// <summary>A conservative URL length limit for web hosts.</summary>
-    public const int MaxLength = 6_000;
-
     public static string[] ParameterNames { get; } = ["s", "seed", "did", "file"];
 
     /// <summary>The parameters that reproduce the unmodified demo run.</summary>
@@ -27,6 +24,6 @@ internal sealed record RunRecipe(string? Scenario, ulong? Seed, string? Acts, st
     {
         string?[] values = [Scenario, Seed?.ToString(CultureInfo.InvariantCulture), Acts, Text];
         var all = string.Join('&', ParameterNames.Zip(values).Where(one => one.Second is not null).Select(one => $"{one.First}={Uri.EscapeDataString(one.Second!)}"));
-        return all.Length <= MaxLength ? all : "";
+        return all.Length <= LinkLimits.MaxContentLength ? all : "";
     }
 }

@@ -12,7 +12,8 @@ internal static class AssignmentLink
 
     /// <summary>Returns the link, or null if it would be too long.</summary>
     public static string? Create(string baseUri, string text) =>
-        UrlTextCodec.Encode(text) is { Length: <= RunRecipe.MaxLength } packed && UrlTextCodec.Decode(packed) == text
+        UrlTextCodec.Encode(text) is { Length: <= LinkLimits.MaxContentLength } packed
+        && UrlTextCodec.Decode(packed) == text
             ? $"{baseUri}{PagePath}{Marker}{ComputeChecksum(text)}.{packed}"
             : null;
 
@@ -22,7 +23,7 @@ internal static class AssignmentLink
     public static string? Read(string address)
     {
         if (address.Split(Marker) is not [_, var fragment]
-            || fragment.Split('.') is not [var checksum, { Length: <= RunRecipe.MaxLength } packed, ..])
+            || fragment.Split('.') is not [var checksum, { Length: <= LinkLimits.MaxContentLength } packed, ..])
         {
             return null;
         }

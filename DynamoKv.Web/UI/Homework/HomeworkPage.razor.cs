@@ -120,7 +120,7 @@ public sealed partial class HomeworkPage : IDisposable
         if (AssignmentLink.Create(Navigation.BaseUri, Session.AssignmentText) is not { } link)
         {
             Session.Notice =
-                HomeworkNotice.Error(TextTemplate.Format(HomeworkPageText.LinkTooLong, RunRecipe.MaxLength));
+                HomeworkNotice.Error(TextTemplate.Format(HomeworkPageText.LinkTooLong, LinkLimits.MaxContentLength));
         }
         else if (await Browser.CopyTextAsync(link, HomeworkPageText.CopyManually))
         {

@@ -20,7 +20,8 @@ internal static partial class OpenApiDocumentSetup
         + "within a simulated run (of siblings, events and nodes) are in simulated seconds since the run started. "
         + "Errors are returned as RFC 9457 problem "
         + "details, with a message in the \"error\" field. Limits: 1 MiB per value, 1,024 bytes per key, 4 MiB per "
-        + "request body, 16 levels of JSON nesting, 4 KiB per request line, 16 KiB of headers, 1,000 connections and "
+        + "request body, 16 levels of JSON nesting, 14,000 bytes per request line, 16 KiB of headers, "
+        + "1,000 connections and "
         + "100 WebSocket clients. The WebSocket at /ws streams the state and operations of the run 'main'. In "
         + "that run, time passes between requests, by default at most 60 s at a time. If the run has skipped any "
         + $"time, responses report the total in the {RunClock.SkippedHeader} header.";
