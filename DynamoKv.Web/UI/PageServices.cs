@@ -65,6 +65,7 @@ public static class PageServices
         services.AddScoped<BrowserSettings>();
         services.AddScoped<BrowserStorage>();
         services.AddScoped<ScenarioDraftCache>();
+        services.AddScoped<BrowserDrafts>();
         services.AddScoped<RunTitles>();
         services.AddScoped<LessonFileLauncher>();
         services.AddHomework();

@@ -25,6 +25,7 @@ public sealed partial class LessonEditPage
     private IReadOnlyList<string>? _trialProblems;
     private bool _isTrialRunning;
     private bool _hasDraft;
+    private bool _isDraftLoaded;
     private LessonEntry? _savedLesson;
     private string? _saveError;
 
@@ -85,13 +86,20 @@ public sealed partial class LessonEditPage
     /// <inheritdoc/>
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (firstRender && await Storage.ReadAsync(DraftStorageKey) is { Length: > 0 } draft && draft != TemplateText)
+        if (!firstRender)
+        {
+            return;
+        }
+
+        if (await Storage.ReadAsync(DraftStorageKey) is { Length: > 0 } draft && draft != TemplateText)
         {
             _hasDraft = true;
             _knownTexts.Add(draft); // The draft may be the version that was saved before a reload.
             ReplaceText(draft);
-            StateHasChanged();
         }
+
+        _isDraftLoaded = true; // The editor opens only now, because it may restore even newer text.
+        StateHasChanged();
     }
 
     private string TemplateText => ((From is null ? null : Library.Find(From)) ?? (Library.All is [var first, ..] ? first : null))?.Text ?? string.Empty;

@@ -20,6 +20,9 @@ public sealed class ScenarioDraft
     /// <summary>The last successfully parsed scenario, which the form displays. Null if there is none.</summary>
     public ScenarioFile? FormModel { get; private set; }
 
+    /// <summary>The text of <see cref="FormModel"/>.</summary>
+    public string LastValidText { get; private set; } = string.Empty;
+
     /// <summary>False if the text has errors that must be fixed in the text editor.</summary>
     public bool IsFormEnabled => ParseResult.File is not null;
 
@@ -33,7 +36,7 @@ public sealed class ScenarioDraft
     /// <summary>Replaces the draft with text from a file or the library and marks the draft as saved.</summary>
     public void Load(string text)
     {
-        FormModel = null;
+        (FormModel, LastValidText) = (null, string.Empty);
         Revision++;
         SetAndParseText(TextDecoding.WithLineFeeds(text));
         MarkSaved();
@@ -89,6 +92,7 @@ public sealed class ScenarioDraft
         Text = text;
         ParseResult = ScenarioReader.Read(text);
         FormModel = ParseResult.File ?? FormModel;
+        LastValidText = ParseResult.File is null ? LastValidText : text;
         _isTextStale = false;
     }
 }

@@ -38,6 +38,9 @@ public sealed partial class ScenarioEditorPage
     private ScenarioDraftCache Drafts { get; set; } = null!;
 
     [Inject]
+    private BrowserDrafts BrowserDrafts { get; set; } = null!;
+
+    [Inject]
     private AuthorizedRunRegistry Registry { get; set; } = null!;
 
     [Inject]
@@ -85,6 +88,19 @@ public sealed partial class ScenarioEditorPage
         _isDraftOnly = text is null; // Such as the minimal scenario of a hunt.
         _draft = text is null ? Drafts.Find(Id) : Drafts.GetOrCreate(Id, () => text);
     }
+
+    /// <inheritdoc/>
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        var id = Id;
+        if (_draft is null && await BrowserDrafts.ContainsAsync(GetDraftKey(id)) && id == Id)
+        {
+            _draft = Drafts.GetOrCreate(id, () => string.Empty); // The editor restores the text.
+            StateHasChanged();
+        }
+    }
+
+    private static string GetDraftKey(string id) => $"scenario:{id}";
 
     // Generates the text for the demo or a lesson scenario, which has no file. The scenario is identified by the run's
     // title.
@@ -140,7 +156,7 @@ public sealed partial class ScenarioEditorPage
         }
     }
 
-    private void Save(bool mayReplace)
+    private async Task SaveAsync(bool mayReplace)
     {
         _canReplaceExisting = false;
         if ((ChangeDeniedReason ?? FirstProblem) is { } reason)
@@ -156,7 +172,7 @@ public sealed partial class ScenarioEditorPage
             _errorMessage = null;
             Draft.MarkSaved();
             Snackbar.Add(TextTemplate.Format(EditorText.Saved, entry.Name), Severity.Success);
-            NavigateToSavedScenario(entry);
+            await NavigateToSavedScenarioAsync(entry);
         }
         catch (SaveRejectedException exception)
         {
@@ -169,7 +185,7 @@ public sealed partial class ScenarioEditorPage
         }
     }
 
-    private void NavigateToSavedScenario(ScenarioEntry entry)
+    private async Task NavigateToSavedScenarioAsync(ScenarioEntry entry)
     {
         if (entry.Id == Id)
         {
@@ -178,6 +194,7 @@ public sealed partial class ScenarioEditorPage
 
         Drafts.Remove(Id);
         Drafts.Remove(entry.Id);
+        await Task.WhenAll(BrowserDrafts.RemoveAsync(GetDraftKey(Id)), BrowserDrafts.RemoveAsync(GetDraftKey(entry.Id)));
         Navigation.NavigateTo(TextTemplate.Format("scenarios/{0}/edit", Uri.EscapeDataString(entry.Id)), replace: true);
     }
 

@@ -8,7 +8,7 @@ namespace DynamoKv.Web.UI.Scenarios;
 
 /// <summary>
 /// A plain-text scenario editor with line numbers. The text is kept in the browser, so a server render can never undo a
-/// keystroke.
+/// keystroke, and unsaved text survives a reload.
 /// </summary>
 public sealed partial class TextEditor : IAsyncDisposable
 {
@@ -18,10 +18,19 @@ public sealed partial class TextEditor : IAsyncDisposable
     private ElementReference _textArea;
     private ElementReference _gutter;
     private int _displayedRevision;
+    private (string Key, string Text) _saved;
     private IReadOnlyList<int> _markedLines = [];
 
     [Parameter, EditorRequired]
     public string Text { get; set; } = string.Empty;
+
+    /// <summary>The key under which the browser stores unsaved text. Changing it moves the draft.</summary>
+    [Parameter, EditorRequired]
+    public string DraftKey { get; set; } = string.Empty;
+
+    /// <summary>The text that the page itself supplies after a reload. Any other text is stored as a draft.</summary>
+    [Parameter, EditorRequired]
+    public string SavedText { get; set; } = string.Empty;
 
     /// <summary>Changing this number makes the editor reload <see cref="Text"/>.</summary>
     [Parameter]
@@ -70,13 +79,18 @@ public sealed partial class TextEditor : IAsyncDisposable
         if (firstRender)
         {
             await _editorScript.EnsureStartedAsync(Browser, () => [_textArea, _gutter, _editorScript.CreateCallbackTarget(this), SavedScenarioStore.MaxTextLength]);
-            _displayedRevision = Revision;
-            await _editorScript.InvokeVoidAsync("open", Text);
+            (_displayedRevision, _saved) = (Revision, (DraftKey, SavedText));
+            await _editorScript.InvokeVoidAsync("open", Text, DraftKey, SavedText);
         }
         else if (_displayedRevision != Revision)
         {
-            _displayedRevision = Revision;
-            await _editorScript.InvokeVoidAsync("show", Text);
+            (_displayedRevision, _saved) = (Revision, (DraftKey, SavedText));
+            await _editorScript.InvokeVoidAsync("show", Text, DraftKey, SavedText);
+        }
+        else if (_saved != (DraftKey, SavedText))
+        {
+            _saved = (DraftKey, SavedText);
+            await _editorScript.InvokeVoidAsync("setSaved", DraftKey, SavedText);
         }
 
         if (_editorScript.IsRunning && !_markedLines.SequenceEqual(ErrorLines))

@@ -76,6 +76,8 @@ public sealed partial class ExperimentPage : IDisposable
 
     private int FinishedSeeds => _results.IsOutdated ? 0 : _results.Outcome?.Results.Seeds ?? 0;
 
+    private bool IsUnlinked => _invalidDraftId is null && _loadedUrl == GetUrl(null, DraftName, null);
+
     private string? SaveDeniedReason => Visitor.Current.GetDenialReason(AccessScope.Admin)
         ?? (_draft?.Source.ParseResult.File is null ? ExperimentPageText.SaveInvalid : null);
 
@@ -185,6 +187,12 @@ public sealed partial class ExperimentPage : IDisposable
     {
         Drafts.Remove(DraftName);
         Drafts.GetOrCreate(DraftName, () => text);
+    }
+
+    private void RestoreUnlinkedText(string text)
+    {
+        KeepDraft(text);
+        Load();
     }
 
     private void OnTextTyped(string text)

@@ -1,13 +1,29 @@
 // A text editor with line numbers. Changes are sent after a pause in typing, so keystrokes never wait for the server.
 
+import * as drafts from './drafts.js';
+
 const debounceDelay = 250; // milliseconds
 const indent = '  ';
-const oversizedDrafts = new Map(); // texts too long to send, keyed by URL and restored when the user returns
+const reconnectEvent = 'components-reconnect-state-changed';
 
 export function start(textArea, gutter, receiver, maxLength) {
   let timer = 0;
   let tabMovesFocus = false; // after Escape, Tab moves the focus instead of indenting
   let markedLines = new Set();
+  let draftKey = null;
+  let savedText = '';
+
+  const storeDraft = () => {
+    if (textArea.value === savedText) drafts.remove(draftKey);
+    else drafts.write(draftKey, textArea.value);
+  };
+
+  const setSaved = (key, text) => {
+    if (draftKey !== null) drafts.remove(draftKey);
+    draftKey = key;
+    savedText = text.replace(/\r\n?/g, '\n'); // as a text area normalizes its value
+    storeDraft();
+  };
 
   const renderLineNumbers = () => {
     const count = textArea.value.split('\n').length;
@@ -24,10 +40,8 @@ export function start(textArea, gutter, receiver, maxLength) {
     timer = 0;
     const text = textArea.value;
     if (text.length <= maxLength) {
-      oversizedDrafts.delete(location.href);
       receiver.invokeMethodAsync('OnTextAsync', text);
     } else {
-      oversizedDrafts.set(location.href, text);
       receiver.invokeMethodAsync('OnTooLongAsync', text.length, text.slice(0, maxLength).split('\n').length);
     }
   };
@@ -40,6 +54,7 @@ export function start(textArea, gutter, receiver, maxLength) {
   };
 
   const onInput = () => {
+    storeDraft();
     renderLineNumbers();
     clearTimeout(timer);
     timer = setTimeout(sendText, debounceDelay);
@@ -47,10 +62,13 @@ export function start(textArea, gutter, receiver, maxLength) {
 
   const onBlur = () => { if (timer !== 0) sendText(); };
 
+  // The server has missed any text that was sent while the connection was down.
+  const onReconnect = event => { if (event.detail.state === 'hide' && drafts.contains(draftKey)) sendText(); };
+
   const onScroll = () => { gutter.scrollTop = textArea.scrollTop; };
 
   const onKey = event => {
-    if (event.key === 'Tab' && !event.shiftKey && !tabMovesFocus) {
+    if (event.key === 'Tab' && !event.shiftKey && !tabMovesFocus && !textArea.readOnly) {
       event.preventDefault();
       textArea.setRangeText(indent, textArea.selectionStart, textArea.selectionEnd, 'end');
       onInput();
@@ -62,16 +80,22 @@ export function start(textArea, gutter, receiver, maxLength) {
   textArea.addEventListener('blur', onBlur);
   textArea.addEventListener('scroll', onScroll);
   textArea.addEventListener('keydown', onKey);
+  document.addEventListener(reconnectEvent, onReconnect, true);
   return {
-    open: text => {
-      const draft = oversizedDrafts.get(location.href);
-      setText(draft ?? text);
-      if (draft !== undefined) sendText();
+    open: (text, key, saved) => {
+      // Unsaved text from the server, such as an imported file, replaces a draft that the server could have received.
+      const draft = drafts.read(key);
+      const restoresDraft = draft !== null && (text === saved || draft.length > maxLength);
+      setText(restoresDraft ? draft : text);
+      setSaved(key, saved);
+      textArea.readOnly = false;
+      if (restoresDraft) sendText();
     },
-    show: text => {
-      oversizedDrafts.delete(location.href);
+    show: (text, key, saved) => {
       setText(text);
+      setSaved(key, saved);
     },
+    setSaved,
     save: name => save(name, textArea.value),
     mark: lines => {
       markedLines = new Set(lines);
@@ -86,6 +110,7 @@ export function start(textArea, gutter, receiver, maxLength) {
     },
     stop: () => {
       clearTimeout(timer);
+      document.removeEventListener(reconnectEvent, onReconnect, true);
       textArea.removeEventListener('input', onInput);
       textArea.removeEventListener('blur', onBlur);
       textArea.removeEventListener('scroll', onScroll);

@@ -1,0 +1,66 @@
+// Tests that every editor keeps unsaved text when the page loses its server session.
+using System.Text.RegularExpressions;
+using DynamoKv.Web.UI.Scenarios;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace DynamoKv.Tests.Browser;
+
+[Collection(BrowserCollection.Name)]
+public sealed class EditorDraftBrowserTests(BrowserFixture fixture) : BrowserTest
+{
+    private const string Unfinished = "name: [unfinished";
+
+    [Theory]
+    [InlineData("/scenarios/new/edit")]
+    [InlineData("/lessons/edit")]
+    [InlineData("/experiments/figure-three")]
+    public async Task Text_that_never_reached_the_server_survives_a_reload_until_it_is_discarded(string path)
+    {
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, path);
+        var page = watched.Page;
+        var editor = await OpenEditorAsync(page);
+        var original = await editor.InputValueAsync();
+        await page.EvaluateAsync("() => { WebSocket.prototype.send = () => {}; }");
+
+        await editor.FillAsync(Unfinished);
+        await page.ReloadAsync();
+
+        await Expect(editor).ToHaveValueAsync(Unfinished);
+        var discard = path == "/lessons/edit" ? LessonText.EditReset : EditorText.Discard;
+        await HomePageDriver.GetButton(page.Locator("main"), discard).ClickAsync();
+        await Expect(editor).ToHaveValueAsync(original);
+        await page.ReloadAsync();
+        await Expect(await OpenEditorAsync(page)).ToHaveValueAsync(original);
+    }
+
+    [Fact]
+    public async Task An_experiment_that_is_too_long_for_a_link_survives_a_reload()
+    {
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/experiments/figure-three");
+        var page = watched.Page;
+        var editor = await OpenEditorAsync(page);
+        var random = new DeterministicRandom(1);
+        var notes = Enumerable.Range(0, 1_500).Select(_ => random.NextInt32(int.MaxValue));
+        var text = await editor.InputValueAsync() + $"# {string.Concat(notes)}\n";
+
+        await editor.FillAsync(text);
+        await Expect(page).ToHaveURLAsync(new Regex("/experiments/file$"));
+        await page.WaitForFunctionAsync("() => Object.keys(sessionStorage).some(key => key.includes('unlinked'))");
+        await page.ReloadAsync();
+
+        await Expect(await OpenEditorAsync(page)).ToHaveValueAsync(text);
+    }
+
+    private static async Task<ILocator> OpenEditorAsync(IPage page)
+    {
+        if (page.Url.Contains("/experiments/", StringComparison.Ordinal))
+        {
+            await HomePageDriver.GetButton(page.Locator("body"), ExperimentPageText.EditAsYaml).ClickAsync();
+        }
+
+        var editor = page.Locator($"#{TextEditor.FieldId}");
+        await Expect(editor).ToBeEditableAsync();
+        return editor;
+    }
+}

@@ -1,0 +1,33 @@
+// Keeps the editors' unsaved text in the tab's session storage, which outlasts a reload and a server restart.
+
+const prefix = 'dynamokv-draft:';
+const unstoredDrafts = new Map(); // if storage is full or blocked, drafts last until the next reload
+
+export function read(key, maxLength = Infinity) {
+  try {
+    const text = unstoredDrafts.get(key) ?? sessionStorage.getItem(prefix + key);
+    return text !== null && text.length <= maxLength ? text : null;
+  } catch {
+    return null;
+  }
+}
+
+export const contains = key => read(key) !== null;
+
+export function write(key, text) {
+  remove(key);
+  try {
+    sessionStorage.setItem(prefix + key, text);
+  } catch {
+    unstoredDrafts.set(key, text);
+  }
+}
+
+export function remove(key) {
+  unstoredDrafts.delete(key);
+  try {
+    sessionStorage.removeItem(prefix + key);
+  } catch {
+    // Storage is blocked, so it holds no draft.
+  }
+}
