@@ -8,7 +8,9 @@ namespace DynamoKv.Web.Sessions.Experiments;
 /// </summary>
 /// <param name="refusal">The reason why this host computes nothing, or null.</param>
 /// <param name="runner">Provides the runs, or null to simulate them on background threads.</param>
-internal sealed class ExperimentPreviews(PreviewLimits limits, string? refusal = null, IPreviewRunner? runner = null)
+/// <param name="time">Paces the updates that pages receive, or null for the system clock.</param>
+internal sealed class ExperimentPreviews(
+    PreviewLimits limits, string? refusal = null, IPreviewRunner? runner = null, TimeProvider? time = null)
     : IDisposable
 {
     private readonly Lock _gate = new();
@@ -56,7 +58,7 @@ internal sealed class ExperimentPreviews(PreviewLimits limits, string? refusal =
                 job = Join(text, created)!;
             }
 
-            _ = job == created ? job.PublishPeriodicallyAsync() : null;
+            _ = job == created ? job.PublishPeriodicallyAsync(time ?? TimeProvider.System) : null;
         }
 
         job.Changed += changed;

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 
@@ -85,18 +84,18 @@ internal sealed class PreviewJob
     /// Publishes now, and then until the job ends. It polls, so that the low-priority threads neither render pages nor
     /// start pool threads, which would inherit their priority.
     /// </summary>
-    public async Task PublishPeriodicallyAsync()
+    public async Task PublishPeriodicallyAsync(TimeProvider time)
     {
         while (!_isClosed && !IsComplete && Problem is null)
         {
-            var start = Stopwatch.GetTimestamp();
+            var start = time.GetTimestamp();
             if (Publish())
             {
                 Changed?.Invoke();
             }
 
             // Leave most of the time to the runs.
-            await Task.Delay(PublishInterval + (2 * Stopwatch.GetElapsedTime(start))).ConfigureAwait(false);
+            await Task.Delay(PublishInterval + (2 * time.GetElapsedTime(start)), time).ConfigureAwait(false);
         }
     }
 
