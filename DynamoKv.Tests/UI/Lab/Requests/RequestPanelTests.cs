@@ -12,6 +12,19 @@ public sealed class RequestPanelTests : ComponentTestBase
 {
     private readonly List<ClientRequest> _sentRequests = [];
 
+    [Theory]
+    [InlineData(OperationKind.Get)]
+    [InlineData(OperationKind.Put)]
+    [InlineData(OperationKind.Delete)]
+    public void An_empty_key_field_sends_the_key_that_it_shows(OperationKind kind)
+    {
+        var panel = RenderPanel();
+        panel.Render(with => with.Add(it => it.DefaultKey, Engine.Primitives.Key.Of("cart:home")));
+        panel.FindAll(".button-row button").Single(button => button.TextContent == kind.ToString()).Click();
+        var request = Assert.Single(_sentRequests);
+        Assert.Equal((kind, "cart:home"), (request.Kind, request.Key.Text));
+    }
+
     [Fact]
     public void A_put_uses_the_entered_key_and_the_selected_quorum()
     {

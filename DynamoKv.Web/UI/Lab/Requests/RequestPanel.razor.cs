@@ -71,7 +71,7 @@ public sealed partial class RequestPanel
     [Parameter]
     public Key? SelectedKey { get; set; }
 
-    /// <summary>The key to read when the key field is empty, or null to require a key.</summary>
+    /// <summary>The key to use when the key field is empty, or null to require a key.</summary>
     [Parameter]
     public Key? DefaultKey { get; set; }
 
@@ -120,7 +120,6 @@ public sealed partial class RequestPanel
     /// <summary>Sends the form's request through a node. Without a value, a put stores the node's name.</summary>
     internal async Task SendThroughAsync(NodeId node, bool isPut)
     {
-        AdoptDefaultKey();
         var value = _valueText.Length > 0 ? _valueText : TextTemplate.Format(RequestText.ValueThroughNode, node);
         var request = SendRequestAsync(key => isPut ? CreatePut(key, value) : CreateGet(key), node);
         StateHasChanged();
@@ -180,11 +179,7 @@ public sealed partial class RequestPanel
 
     private void CloseResponse() => (_response, _errorMessage) = (null, null);
 
-    private Task GetAsync()
-    {
-        AdoptDefaultKey();
-        return SendRequestAsync(CreateGet);
-    }
+    private Task GetAsync() => SendRequestAsync(CreateGet);
 
     private Task PutAsync() => PutDisabledReason is null ? WriteAsync() : Task.CompletedTask;
 
@@ -204,6 +199,7 @@ public sealed partial class RequestPanel
         }
 
         _response = null;
+        AdoptDefaultKey();
         if (!Key.TryCreate(_keyText, out var key, out _errorMessage))
         {
             return;
