@@ -62,6 +62,18 @@ public sealed class HomePageTests : ComponentTestBase
         Continue(page, "your read got “eggs” and “tea”.");
     }
 
+    [Slow]
+    [Fact]
+    public void The_last_step_reports_a_write_that_failed()
+    {
+        var page = BunitContext.Render<HomePage>();
+        Array.ForEach(["succeeded", "is down", "answered", "is back"], outcome => Continue(page, outcome));
+        page.Interact(it => it.Find(".tour-next").Click());
+        AdvanceUntil(page, () => page.Find(".tour-text").TextContent.Contains("“eggs”", StringComparison.Ordinal));
+        Harness.Controls.Apply(new LinkAction("loss", null, null, Latency.Constant(TimeSpan.Zero), 1, 0));
+        WaitForText(page, "“tea”. Such a write fails");
+    }
+
     [Fact]
     public void A_reopened_page_resumes_the_tour_and_can_start_it_over()
     {

@@ -127,7 +127,7 @@ internal sealed class Tour(RunWorkspace workspace, TourSlowMotion slowMotion, Ti
 
     private async Task SplitAsync()
     {
-        _state = _state.Open(TourStep.Split);
+        _state = _state.Open(TourStep.Split) with { FailedValues = [] };
         Announce(StartText.AskWriteBoth);
         await ApplyAsync(Head.CreateRestarts());
         var context = Run.Contexts.Get(TourCluster.Key) ?? (await GetAsync(1)).GetContext();
@@ -156,7 +156,12 @@ internal sealed class Tour(RunWorkspace workspace, TourSlowMotion slowMotion, Ti
         Announce(TextTemplate.Format(template, new TourNarrator(_state, Head).Partition, value, replica));
 
         // A side that the user drew can have fewer than W nodes.
-        await PutAsync(replica, value, context, Math.Clamp(Head.GetSide(replica).Length, 1, Head.Quorum.W));
+        var required = Math.Clamp(Head.GetSide(replica).Length, 1, Head.Quorum.W);
+        if (await PutAsync(replica, value, context, required) is not ClientResponse.Written)
+        {
+            _state = _state with { FailedValues = _state.FailedValues.Add(value) };
+        }
+
         await WaitAsync(ReadingTime);
     }
 

@@ -16,7 +16,7 @@ internal sealed class TourNarrator(TourState state, TourCluster cluster)
         TourStep.Crash => DescribeCrash(),
         TourStep.Read => DescribeRead(),
         TourStep.Restart => DescribeRestart(),
-        _ => DescribeSplit(),
+        _ => JoinSentences(DescribeFailedWrites(), DescribeSplit()),
     };
 
     public string ButtonLabel => state.Next switch
@@ -103,6 +103,9 @@ internal sealed class TourNarrator(TourState state, TourCluster cluster)
     private string DescribeRestart() => JoinSentences(
         DescribeNodes([.. state.Crashed], StartText.IsBack, StartText.AreBack),
         DescribeStored(StartText.StoredOn, cluster.Holders), StartText.AskSplit);
+
+    private string DescribeFailedWrites() => state.FailedValues.IsEmpty ? ""
+        : TextTemplate.Format(StartText.SplitWriteFailed, Quote([.. state.FailedValues]));
 
     private string DescribeSplit()
     {

@@ -14,6 +14,9 @@ internal sealed record TourState
     /// <summary>The replicas that are down or, in the restart step, those that came back.</summary>
     public ImmutableArray<NodeId> Crashed { get; private init; } = [];
 
+    /// <summary>The values whose writes failed in the split step.</summary>
+    public ImmutableArray<string> FailedValues { get; init; } = [];
+
     public bool IsStepComplete => Completed.Contains(Step);
 
     public bool HasStarted => !Completed.IsEmpty;
