@@ -22,6 +22,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
     private const int InitialValues = 3;
 
     private (ScenarioFile File, ScenarioTree Tree)? _parsed;
+    private bool _isDryRun;
 
     public ScenarioDraft Source => source;
 
@@ -48,6 +49,20 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
     };
 
     public bool IsCompared(ExperimentSetting setting) => File.Sweep.Any(axis => Overlaps(axis.Path, setting.Path));
+
+    /// <summary>Returns the reason that an edit of this draft would be refused, or null. Changes nothing.</summary>
+    public string? Check(Func<string?> edit)
+    {
+        _isDryRun = true;
+        try
+        {
+            return edit();
+        }
+        finally
+        {
+            _isDryRun = false;
+        }
+    }
 
     /// <summary>Sets a field, together with the fields that depend on it.</summary>
     public string? Set(ExperimentSetting setting, string value)
@@ -157,7 +172,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         }
 
         var (file, error) = new ScenarioTree(changed).Set(changes);
-        if (file is not null)
+        if (file is not null && !_isDryRun)
         {
             source.ApplyFormEdit(_ => file);
             onChanged();
