@@ -24,6 +24,23 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.Equal("ABCDE", string.Concat(Harness.Main.Ring.Members.Select(member => member.Id)));
     }
 
+    [Fact]
+    public async Task A_double_click_removes_one_node_without_a_warning()
+    {
+        Open();
+        var button = $"[aria-label='{LabControlText.RemoveNode}']";
+        Page.Interact(page =>
+        {
+            page.Find(button).Click();
+            page.Find(button).Click();
+        });
+        await AdvanceAsync(30);
+        Assert.Equal(4, Harness.Main.Ring.Members.Length);
+        Assert.DoesNotContain(
+            BunitContext.Services.GetRequiredService<MudBlazor.ISnackbar>().ShownSnackbars,
+            notice => notice.Severity == MudBlazor.Severity.Warning);
+    }
+
     [Theory]
     [InlineData("N, replicas", 1, "N 1 · R 1 · W 1")]
     [InlineData("N, replicas", 5, "N 5 · R 2 · W 2")]

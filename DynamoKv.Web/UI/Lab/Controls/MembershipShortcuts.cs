@@ -9,6 +9,8 @@ namespace DynamoKv.Web.UI.Lab.Controls;
 /// </summary>
 internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
 {
+    private Task _change = Task.CompletedTask;
+
     public void AddNode() => Change((planner, snapshot) =>
     {
         var members = planner.Membership.Members.Select(member => member.Record).ToArray();
@@ -31,8 +33,16 @@ internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
         (new NodeCommand.StageQuorum(default, quorum),
             TextTemplate.Format(LabControlText.QuorumChanging, quorum.N, quorum.R, quorum.W)));
 
-    private void Change(Func<NodeSnapshot, ClusterSnapshot, (NodeCommand Stage, string Notice)> plan) =>
-        tasks.Start(async () =>
+    private void Change(Func<NodeSnapshot, ClusterSnapshot, (NodeCommand Stage, string Notice)> plan)
+    {
+        // The second click of a double-click would find the plan that the first click has staged.
+        if (_change.IsCompleted)
+        {
+            tasks.Start(() => _change = ChangeAsync(plan));
+        }
+    }
+
+    private async Task ChangeAsync(Func<NodeSnapshot, ClusterSnapshot, (NodeCommand Stage, string Notice)> plan)
     {
         var session = await forks.PrepareActionAsync();
         var snapshot = session.Current.Head;
@@ -60,5 +70,5 @@ internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
         }
 
         tasks.ShowInfo(notice);
-    });
+    }
 }
