@@ -45,9 +45,7 @@ public sealed class RandomUserTests
 
     [Fact]
     public Task The_Lab_survives_random_use() => RunAsync(_ => new Visit(
-        "/lab/main",
-        ".where-run, .where-seed, .lab-settings .exports-text, .lab-views .pane-head h2, "
-        + ".pane:not([aria-labelledby=view-merkle]) .view-now"));
+        "/lab/main", ".where-run, .where-seed, .lab-settings .exports-text, .lab-views .pane-head h2, .view-now"));
 
     [Fact]
     public Task The_experiment_page_survives_random_use() => RunAsync(_ => new Visit(

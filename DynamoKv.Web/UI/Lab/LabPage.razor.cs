@@ -72,12 +72,12 @@ public sealed partial class LabPage : IAsyncDisposable
             : null;
 
     /// <summary>The selection that reproduces what the user sees, including the subject that the page chose.</summary>
-    private Selection ShownSelection =>
-        Selection with
-        {
-            Key = Selection.Key ?? DefaultKey,
-            Operation = Selection.Operation ?? (State.IsPlaying ? null : _subject.Operation),
-        };
+    private Selection ShownSelection => Selection with
+    {
+        Key = Selection.Key ?? DefaultKey,
+        Operation = Selection.Operation ?? (State.IsPlaying ? null : _subject.Operation),
+        Trees = Workspace.Run.GetTreesForLink?.Invoke(),
+    };
 
     /// <summary>A real cluster has no scenario to hunt in, and opening a failure would leave a class.</summary>
     private bool CanHunt =>

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Lessons.Steps;
+using DynamoKv.Web.UI.Lab.Views.Merkle;
 
 namespace DynamoKv.Web.UI.Lab.Views;
 
@@ -37,6 +38,9 @@ public sealed record Selection
 
     /// <summary>The plot that is displayed first.</summary>
     public PlotKind? Plot { get; init; }
+
+    /// <summary>The replicas that the Merkle view compares first, in place of its default.</summary>
+    internal ReplicaPair? Trees { get; init; }
 
     /// <summary>Keeps one subject: a new request selects its key, and a new key releases the old key's items.</summary>
     public Selection AlignedAfter(Selection previous, ClusterSnapshot snapshot) =>

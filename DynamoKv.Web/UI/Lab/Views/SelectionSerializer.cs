@@ -20,6 +20,7 @@ public static class SelectionSerializer
     private const string OwnersValue = "owners";
     private const string VersionField = "version";
     private const string FlowField = "flow";
+    private const string TreesField = "trees";
     private const string AllValue = "all";
 
     public static string Format(Selection selection) => string.Join(',', FormatFields(selection));
@@ -74,6 +75,11 @@ public static class SelectionSerializer
             yield return $"{VersionField}:{version}";
         }
 
+        if (selection.Trees is { } trees)
+        {
+            yield return $"{TreesField}:{trees.Left}:{trees.Right}";
+        }
+
         if (selection.ShowsAllMessages)
         {
             yield return $"{FlowField}:{AllValue}";
@@ -99,6 +105,9 @@ public static class SelectionSerializer
         EventField when ParseNumber(value) is { } number => selection with { Event = number },
         PlotField when PlotKinds.Of(value) is { } plot => selection with { Plot = plot },
         VersionField when Dot.TryParse(value, out var version) => selection with { Version = version },
+        TreesField when value.Split(':') is [var first, var second]
+            && NodeId.TryParse(first, out var left) && NodeId.TryParse(second, out var right) && left != right =>
+            selection with { Trees = new(left, right) },
         FlowField when value == AllValue => selection with { ShowsAllMessages = true },
         RingField when value == OwnersValue => selection with { ShowsOwnership = true },
         PredictionField when value == KeyValue => selection with { PredictionKey = selection.Key },

@@ -3,6 +3,7 @@ using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Lab.Player;
 using DynamoKv.Web.UI.Lab.Requests;
 using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Lab.Views.Merkle;
 using DynamoKv.Web.UI.Lab.Views.Ring.Clients;
 
 namespace DynamoKv.Web.UI.Lab.Workspace;
@@ -33,6 +34,9 @@ internal sealed class DisplayedRun(BrowserUrlSync urlSync, TimeProvider time) : 
     public bool IsShared => Session.Name == RunRegistry.MainName;
 
     public Selection Selection { get; set; } = Selection.None;
+
+    /// <summary>Returns the Merkle view's replicas, or null if a new page would choose the same ones.</summary>
+    public Func<ReplicaPair?>? GetTreesForLink { get; set; }
 
     /// <summary>Follows the requests for the shown key, for all views of the page.</summary>
     public KeyRequestTracker RequestTracker { get; } = new();

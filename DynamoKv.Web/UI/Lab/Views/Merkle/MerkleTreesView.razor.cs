@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Projections.Merkle;
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Web.UI.Lab.Workspace;
 using DynamoKv.Web.UI.Lessons;
 using DynamoKv.Web.UI.Shared.Interop;
 
@@ -33,6 +34,9 @@ public sealed partial class MerkleTreesView : IDisposable
     [CascadingParameter]
     public LessonActionGate? Gate { get; set; }
 
+    [CascadingParameter]
+    private RunWorkspace? Workspace { get; set; }
+
     private bool CanRepairOnStage => Gate is null ? Context.HasTools : Gate.GetDenialReason(ActKind.Repair) is null;
 
     private ImmutableArray<ViewOption> MemberOptions =>
@@ -58,9 +62,13 @@ public sealed partial class MerkleTreesView : IDisposable
     /// <inheritdoc/>
     public void Dispose()
     {
+        Workspace?.Run.GetTreesForLink -= GetTreesForLink;
         _lifetime.Cancel();
         _lifetime.Dispose();
     }
+
+    /// <inheritdoc/>
+    protected override void OnInitialized() => Workspace?.Run.GetTreesForLink += GetTreesForLink;
 
     /// <inheritdoc/>
     protected override async Task OnParametersSetAsync()
@@ -77,7 +85,7 @@ public sealed partial class MerkleTreesView : IDisposable
         _stepLimit = Context.IsOnStage ? null : _stepLimit;
         if (_pair is null || keyChanged || (nodesChanged && (finder.SelectedPair is not null || !Context.IsOnStage)))
         {
-            _pair = finder.SelectedPair ?? finder.FindDefault();
+            _pair = finder.SelectedPair ?? (_pair is null ? finder.LinkedPair : null) ?? finder.FindDefault();
             _stepLimit = null;
             _wasClusterEmpty = finder.FirstStoredKey is null;
             _isUserChoice = finder.SelectedPair is not null;
@@ -191,6 +199,8 @@ public sealed partial class MerkleTreesView : IDisposable
                 ? (exchange, _simulated.RangeIndex)
                 : null,
         };
+
+    private ReplicaPair? GetTreesForLink() => _pair == (Finder.SelectedPair ?? Finder.FindDefault()) ? null : _pair;
 
     private void ShowSteps(int? limit) => _stepLimit = limit;
 

@@ -19,6 +19,11 @@ internal sealed class ReplicaPairFinder(ViewContext context)
             ? new ReplicaPair(left, right)
             : null;
 
+    /// <summary>The pair that a link names, or null unless both nodes are replicas of the shown key.</summary>
+    public ReplicaPair? LinkedPair => context is { Selection.Trees: { } pair, Key: { } key }
+        && context.GetPreferenceList(key) is var replicas
+        && replicas.Contains(pair.Left) && replicas.Contains(pair.Right) ? pair : null;
+
     private Placement Placement => context.Session.PlacementAt(context.Cursor);
 
     /// <summary>
