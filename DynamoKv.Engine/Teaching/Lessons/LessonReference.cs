@@ -108,6 +108,8 @@ public static class LessonReference
         the nodes that it names, and faults. Clients' contexts appear only in a sandbox and in steps that use the \
         word "context". A client other than the latest one appears only if the step names it.
 
+        Once the background clients have started, the `staleness` plot omits the reads before `workload.start`.
+
         A request in `play` or `reveal` without `as` uses the student's context, but is labeled "Client". Only the \
         requests of a task or a sandbox are labeled "You".
 
@@ -132,7 +134,7 @@ public static class LessonReference
         a node and a second node to compare it with.
         - Show only what the step needs. `shows: { tokens: false }` hides the ring until you introduce it, and \
         `shows: { owners: false }` hides the list of shares again.
-        - A node's name gets the node's color and shape, except in `code` and *emphasis*. If a sentence starts with \
+        - A node's name gets a disc in the node's color, except in `code` and *emphasis*. If a sentence starts with \
         node A, write "Node A", so that the name is not mistaken for the article.
         - To see a key's preference list, enter the key in the *Key* field on any page of a run.
         - The `reveal` and `good` actions are not secret. Students can see them after a prediction or three failed \
