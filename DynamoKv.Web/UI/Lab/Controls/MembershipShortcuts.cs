@@ -9,6 +9,9 @@ namespace DynamoKv.Web.UI.Lab.Controls;
 /// </summary>
 internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
 {
+    // In a fork of the very first events, no node is running yet.
+    private static readonly Instant NodesStarted = Instant.After(TimeSpan.FromMilliseconds(50));
+
     private Task _change = Task.CompletedTask;
 
     public void AddNode() => Change((planner, snapshot) =>
@@ -45,6 +48,11 @@ internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
     private async Task ChangeAsync(Func<NodeSnapshot, ClusterSnapshot, (NodeCommand Stage, string Notice)> plan)
     {
         var session = await forks.PrepareActionAsync();
+        if (session.Now < NodesStarted)
+        {
+            session.Controls!.AdvanceTo(NodesStarted, tasks.PageClosedToken);
+        }
+
         var snapshot = session.Current.Head;
         var planner = snapshot.Nodes.Values.Where(node => node.Condition == NodeCondition.Up)
             .Select(node => session.GetNodeStatus(node.Id)).FirstOrDefault(status => status is { IsMember: true });
