@@ -33,14 +33,31 @@ public sealed class AccessTokenReaderTests
     }
 
     [Fact]
+    public void A_token_without_a_hash_is_revoked()
+    {
+        var tokens = ReadTokens(("0:Name", "ops"), ("0:Scopes", "admin"), ("1:Sha256", TokenHash), ("1:Scopes", "read"));
+
+        Assert.Equal(("token 1", AccessScope.Read), (tokens.Find("secret")!.Name, tokens.Find("secret")!.Scopes));
+        Assert.Null(tokens.Find(""));
+    }
+
+    [Fact]
+    public void Losing_the_only_hash_does_not_disable_authentication()
+    {
+        var error = Assert.Throws<SettingException>(() => ReadTokens(("3:Name", "ops"), ("3:Scopes", "admin")));
+
+        Assert.Contains("Tokens:3:Sha256", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Authentication_is_disabled_when_no_tokens_are_configured() => Assert.True(ReadTokens().IsAuthenticationDisabled);
 
     [Theory]
     [InlineData("0:Sha256", "secret", "64 hexadecimal digits")]
     [InlineData("0:Scopes", "", "read, write, admin, chaos and metrics")]
     [InlineData("0:Scopes", "root", "read, write, admin, chaos and metrics")]
-    [InlineData("1:Name", "lonely", "Tokens:1:Scopes")]
-    [InlineData("7:Name", "gap", "Tokens:7:Scopes")]
+    [InlineData("1:Sha256", "lonely", "Tokens:1:Scopes")]
+    [InlineData("7:Sha256", "gap", "Tokens:7:Scopes")]
     [InlineData("100:Name", "too far", "Unknown setting DynamoKv:Security:Tokens:100:Name")]
     public void Error_for_an_invalid_token_setting_does_not_reveal_the_token_or_its_hash(string name, string value, string expected)
     {

@@ -14,8 +14,7 @@ public static class OptionsReader
         var ((replicas, reads, writes), limits) = (settings.Quorum, settings.Limits);
         var quorum = new Quorum(replicas, reads ?? Math.Min(2, replicas), writes ?? Math.Min(2, replicas));
         var hosts = HostHeaderFilter.GetAllowedHosts(configuration, settings.Hosts);
-        var tokens = new AccessTokens(
-            [.. settings.Security.Tokens.Zip(SettingsBinder.GetTokenIndexes(configuration), AccessTokenReader.Read)]);
+        var tokens = AccessTokenReader.ReadAll(settings.Security.Tokens, SettingsBinder.GetTokenIndexes(configuration));
         var node = NodeSettingsFactory.Create(settings, configuration, quorum);
         return new ServerOptions(quorum, CreateSimulationOptions(settings, limits, quorum), limits)
         {

@@ -3,10 +3,24 @@ using DynamoKv.Web.Sessions.Access;
 
 namespace DynamoKv.Web.Hosting.Security;
 
-/// <summary>Parses an entry of Security:Tokens. Errors omit the value, which might be the token itself.</summary>
+/// <summary>Parses the entries of Security:Tokens. Errors omit the value, which might be the token itself.</summary>
 internal static class AccessTokenReader
 {
-    public static AccessToken Read(TokenSection entry, int index)
+    /// <summary>Treats an entry without a hash as revoked, because its name and scopes may be set elsewhere.</summary>
+    public static AccessTokens ReadAll(IEnumerable<TokenSection> entries, IEnumerable<int> indexes)
+    {
+        var configured = entries.Zip(indexes, (entry, index) => (Entry: entry, Index: index)).ToList();
+        var active = configured.FindAll(token => token.Entry.Sha256 is not null);
+
+        // A missing secret must not disable authentication.
+        return active is [] && configured is [var first, ..]
+            ? throw new SettingException(
+                $"The setting DynamoKv:Security:Tokens:{first.Index}:Sha256 is missing, and there is no other access "
+                + "token. Set it to the SHA-256 hash of the token, or add another token.")
+            : new AccessTokens([.. active.Select(token => Read(token.Entry, token.Index))]);
+    }
+
+    private static AccessToken Read(TokenSection entry, int index)
     {
         var scopes = (entry.Scopes ?? "")
             .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
