@@ -41,9 +41,13 @@ internal static class NodeResults
             throw ExchangeErrors.Describe(exchange, fields);
         }
 
-        return have >= need
-            ? new ListedKeys(keys, fields.NextCursor)
-            : throw ExchangeErrors.Create(exchange, DynamoKvError.Unavailable, DescribeIncompleteListing(have, need));
+        if (have >= need)
+        {
+            return new ListedKeys(keys, fields.NextCursor);
+        }
+
+        var names = fields.MissingNodes is [_, ..] missing ? $" Missing members: {string.Join(", ", missing)}." : "";
+        throw ExchangeErrors.Create(exchange, DynamoKvError.Unavailable, DescribeIncompleteListing(have, need) + names);
     }
 
     public static string DescribeIncompleteListing(int responded, int needed) =>

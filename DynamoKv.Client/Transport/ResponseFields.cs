@@ -33,6 +33,8 @@ internal sealed class ResponseFields
 
     public int? NeededNodes { get; private set; }
 
+    public string?[]? MissingNodes { get; private set; }
+
     /// <summary>Parses a JSON object, or returns null if it is malformed or a field has the wrong type.</summary>
     public static ResponseFields? Parse(ReadOnlySpan<byte> json, bool isBatchLine)
     {
@@ -143,6 +145,9 @@ internal sealed class ResponseFields
             var coverage = JsonElement.ParseValue(ref reader);
             AnsweredNodes = coverage.TryGetProperty("answered"u8, out var answered) ? answered.GetInt32() : null;
             NeededNodes = coverage.TryGetProperty("needed"u8, out var needed) ? needed.GetInt32() : null;
+            MissingNodes = coverage.TryGetProperty("missing"u8, out var missing)
+                ? [.. missing.EnumerateArray().Select(node => node.GetString())]
+                : null;
         }
         else
         {

@@ -7,7 +7,12 @@ namespace DynamoKv.Web.Api.Cluster;
 /// <summary>The result of a membership request, with the cluster state and the current plan.</summary>
 [Description(
     "The plan field contains the membership changes planned on the queried node, or is null if there are none.")]
-internal sealed record MembershipAnswer(string Message, ClusterAnswer Cluster, PlanInfo? Plan);
+internal sealed record MembershipAnswer(string Message, ClusterAnswer Cluster, PlanInfo? Plan)
+{
+    /// <summary>The members that a clear could not reach, which may still have a plan. Omitted if empty.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Unreachable { get; init; }
+}
 
 /// <summary>The response to POST /api/v1/cluster/plan.</summary>
 internal sealed record PlanAnswer(string Message, PlanInfo? Plan, double Timestamp);

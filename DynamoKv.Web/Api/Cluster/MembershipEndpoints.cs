@@ -40,7 +40,8 @@ internal static class MembershipEndpoints
                 + "and the response is 409 with the reason.", 400, 404, 409, 503, 504);
         routes.MapApi("POST", "/cluster/clear", ClearAsync, ApiQueryParameters.PlannerNode)
             .Describe<MembershipAnswer>(ApiTag.Membership, "clearPlan", "Clear the plan",
-                "Discards the planned changes without applying them. Without 'via', the plans on all members are cleared.",
+                "Discards the planned changes without applying them. Without 'via', the plans on all reachable "
+                + "members are cleared, and \"unreachable\" lists any other members.",
                 400, 404, 409, 503, 504);
     }
 
@@ -145,14 +146,32 @@ internal static class MembershipEndpoints
 
     private static async Task<IResult> ClearAsync(ApiRequestContext call)
     {
-        List<NodeId> planners = call.GetViaNode() is null && GetMembersWithPlan(call) is { Count: > 0 } all ? all : [SelectPlanner(call)];
+        var members = call.GetViaNode() is null ? await QueryMembersAsync(call) : [];
+        var planners = members.Where(member => member.Status?.Membership.Plan is not null)
+            .Select(member => member.Node).ToList();
+        if (planners is [])
+        {
+            planners.Add(SelectPlanner(call));
+        }
+
         var messages = new List<string>();
         foreach (var member in planners)
         {
             messages.Add(AdminCommandSender.FormatMessage(await AdminCommandSender.SendAsync(call, member, new NodeCommand.ClearPlan(default))));
         }
 
-        return JsonBodyResult.Create(BuildResponse(call, planners[0], string.Join(' ', messages)));
+        string[] unreachable = [.. members.Where(member => member.Status is null).Select(member => member.Node.Value)];
+        var response = BuildResponse(call, planners[0], string.Join(' ', messages));
+        return JsonBodyResult.Create(response with { Unreachable = unreachable is [] ? null : unreachable });
+    }
+
+    /// <summary>Bypasses the cached statuses, which can miss a new plan or a member that has just stopped.</summary>
+    private static Task<(NodeId Node, NodeSnapshot? Status)[]> QueryMembersAsync(ApiRequestContext call)
+    {
+        var members = call.Session.Ring.Members.Select(member => member.Id)
+            .Union(GetRunningMembers(call).Select(member => member.Self)).Order();
+        return Task.WhenAll(members.Select(
+            async node => (node, await call.Session.QueryNodeStatusAsync(node, call.CancellationToken))));
     }
 
     /// <summary>

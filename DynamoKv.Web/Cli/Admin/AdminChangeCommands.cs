@@ -59,9 +59,19 @@ internal static class AdminChangeCommands
         return await call.PrintResponseAsync(await call.Client.PostAsync("/api/v1/cluster/plan", null), AdminTables.WritePlan);
     }
 
-    /// <summary>Commits or clears the planned cluster changes. The action is "commit" or "clear".</summary>
-    public static async Task<int> CommitOrClearPlanAsync(AdminCommandContext call, string action) =>
-        await call.PrintResponseAsync(await call.Client.PostAsync($"/api/v1/cluster/{action}", null), AdminTables.WriteMessage);
+    public static async Task<int> CommitPlanAsync(AdminCommandContext call) => await call.PrintResponseAsync(
+        await call.Client.PostAsync("/api/v1/cluster/commit", null), AdminTables.WriteMessage);
+
+    public static async Task<int> ClearPlanAsync(AdminCommandContext call)
+    {
+        var response = await call.Client.PostAsync("/api/v1/cluster/clear", null);
+        await call.PrintResponseAsync(response, AdminTables.WriteMessage);
+        return response.TryGetProperty("unreachable", out var members)
+            ? throw new RequestRejectedException(
+                $"A plan may remain on {string.Join(", ", members.EnumerateArray())}, which did not respond. "
+                + "Run 'admin clear' again when every member is up.")
+            : ExitCodes.Success;
+    }
 
     public static async Task<int> RepairAsync(AdminCommandContext call)
     {
