@@ -20,7 +20,7 @@ internal sealed class LiveSession : IClusterSession, IDisposable
 {
     private readonly Lock _gate = new();
     private readonly INodeHost _host;
-    private readonly LocalMemberClient _localClient;
+    private readonly LocalDataClient _localClient;
     private readonly LiveOptions _options;
     private readonly TimeProvider _time;
     private readonly MemberDirectory _members;
@@ -34,7 +34,7 @@ internal sealed class LiveSession : IClusterSession, IDisposable
     public LiveSession(
         INodeHost host, LocalMemberClient local, IPeerQuestions peerQueries, LiveOptions options, TimeProvider time)
     {
-        (_host, _localClient, _options, _time) = (host, local, options, time);
+        (_host, _localClient, _options, _time) = (host, new LocalDataClient(this, local), options, time);
         _members = new MemberDirectory(_gate, local, node => new RemoteMemberClient(node, peerQueries, options, time));
         _eventPublisher = new LiveEventPublisher(_gate, host, options, time);
         _rowLoader = new MemberRowLoader(_gate, _members, _eventPublisher, options, time);
@@ -163,8 +163,15 @@ internal sealed class LiveSession : IClusterSession, IDisposable
         via is { } node && node != _host.Id ? new SingleNodeClient(this, node) : _localClient;
 
     public Task<ClientResponse> SubmitAsync(
-        NodeId? via, ClientRequest request, Action<OperationId>? watcher, CancellationToken cancellation) =>
-        _requestDispatcher.SubmitAsync(via ?? _host.Id, request, cancellation);
+        NodeId? via, ClientRequest request, Action<OperationId>? watcher, CancellationToken cancellation)
+    {
+        return request is ClientRequest.Delete delete
+            ? CorruptKeyDelete.SubmitAsync(this, delete, DispatchAsync, cancellation)
+            : DispatchAsync(request, cancellation);
+
+        Task<ClientResponse> DispatchAsync(ClientRequest next, CancellationToken token) =>
+            _requestDispatcher.SubmitAsync(via ?? _host.Id, next, token);
+    }
 
     public Task<CommandAnswer> SendCommandAsync(NodeId node, NodeCommand command, CancellationToken cancellation) =>
         _requestDispatcher.SendCommandAsync(node, command, cancellation);

@@ -31,6 +31,39 @@ public sealed class BatchEndpointTests(SharedServer server)
         Assert.True(lines[4].TryGetProperty("context", out _));
     }
 
+    [Theory]
+    [InlineData("", true, true)]
+    [InlineData("&w=3&sloppy=false", false, true)]
+    [InlineData("&pw=3&w=3", false, true)]
+    [InlineData("&r=3&sloppy=false", true, false)]
+    public async Task Quorum_parameters_apply_to_each_line(string query, bool canWrite, bool canRead)
+    {
+        var run = server.CreateIsolatedRun();
+        await server.PutAsync($"{run}/data/a?w=3", new { value = "0" });
+        var replicas = server.Runs.Main.Ring.PreferenceListOf(Key.Of("a"), 3);
+        await server.PostAsync($"{run}/faults", new { crash = new { node = replicas[2].Value } });
+
+        var lines = await SendBatchAsync(
+            run,
+            """
+            {"op":"get","key":"a"}
+            {"op":"put","key":"a","value":"1"}
+            {"op":"delete","key":"a"}
+            """,
+            $"?via={replicas[0]}{query}");
+
+        Assert.Equal([canRead, canWrite, canWrite], lines.Select(line => GetStatus(line) == 200));
+    }
+
+    [Fact]
+    public async Task The_timeout_parameter_applies_to_each_line()
+    {
+        var lines = await SendBatchAsync(
+            server.CreateIsolatedRun(), FormatPutLine("a", "1") + FormatPutLine("b", "2"), "?w=3&timeout_ms=1");
+
+        Assert.Equal([504, 504], lines.Select(GetStatus));
+    }
+
     [Fact]
     public async Task Supports_keys_that_cannot_appear_in_a_url_path()
     {
@@ -150,7 +183,8 @@ public sealed class BatchEndpointTests(SharedServer server)
     public async Task An_invalid_batch_request_returns_problem_details()
     {
         (await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch", ServerFixture.CreateTextContent("{}", "text/plain"))).AssertProblem(415, "application/x-ndjson");
-        (await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch?w=2", CreateNdjsonContent("{}"))).AssertProblem(400, "'w'", "parameters: via");
+        (await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch?raw=true", CreateNdjsonContent("{}"))).AssertProblem(400, "'raw'", "via");
+        (await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch?w=4", CreateNdjsonContent("{}"))).AssertProblem(400, "'w'");
         (await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch?via=Z", CreateNdjsonContent("{}"))).AssertProblem(400, "'Z'", "A, B, C, D, E");
         Assert.Empty((await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch", CreateNdjsonContent("\n\r\n"))).Body);
     }
@@ -173,9 +207,9 @@ public sealed class BatchEndpointTests(SharedServer server)
         Assert.Equal(409, GetStatus(paused[0]));
     }
 
-    private async Task<JsonElement[]> SendBatchAsync(string root, string lines)
+    private async Task<JsonElement[]> SendBatchAsync(string root, string lines, string query = "")
     {
-        var reply = await server.SendAsync(HttpMethod.Post, root + "/data:batch", CreateNdjsonContent(lines));
+        var reply = await server.SendAsync(HttpMethod.Post, root + "/data:batch" + query, CreateNdjsonContent(lines));
         Assert.Equal((200, "application/x-ndjson"), (reply.Status, reply.MediaType));
         return [.. reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(ParseJson)];
     }

@@ -1,4 +1,4 @@
-using DynamoKv.Web.Live.Members;
+using DynamoKv.Web.Live;
 
 namespace DynamoKv.Web.Api.Batch;
 
@@ -35,7 +35,7 @@ internal sealed class BatchAdmissionLimiter(int capacity)
     /// holding capacity.
     /// </summary>
     public static BatchAdmissionLimiter? ForRequest(ApiRequestContext call) =>
-        call.Client is LocalMemberClient ? call.Http.RequestServices.GetRequiredService<BatchAdmissionLimiter>() : null;
+        call.Client is LocalDataClient ? call.Http.RequestServices.GetRequiredService<BatchAdmissionLimiter>() : null;
 
     /// <summary>Returns the capacity an operation uses. A large operation counts as several small ones.</summary>
     public static int GetWeight(int bytes) => 1 + (bytes / BytesPerWeightUnit);

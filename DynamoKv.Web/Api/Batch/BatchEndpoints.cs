@@ -7,7 +7,10 @@ namespace DynamoKv.Web.Api.Batch;
 internal static class BatchEndpoints
 {
     public static void Map(IEndpointRouteBuilder routes) =>
-        routes.MapApi("POST", "/data:batch", call => new BatchStreamResult(call), ApiQueryParameters.ViaNode)
+        routes.MapApi(
+            "POST", "/data:batch", call => new BatchStreamResult(call), ApiQueryParameters.ViaNode,
+            ApiQueryParameters.ReadQuorum, ApiQueryParameters.PrimaryReadQuorum, ApiQueryParameters.WriteQuorum,
+            ApiQueryParameters.PrimaryWriteQuorum, ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout)
             .DescribeNdjson<BatchAnswer>(ApiTag.Data, "runBatch", "Run a batch of operations",
                 "Send one JSON object per line, with \"op\" (put, get or delete) and \"key\". Depending on the "
                 + "operation, a line can also contain \"value\", \"context\", \"encoding\", \"content_type\", "
@@ -17,7 +20,7 @@ internal static class BatchEndpoints
                 + "access token does not permit gets status 403. If several batches are sent to the same real node at "
                 + "once, the node alternates between them. Up to 1,024 operations are in flight at a time, and "
                 + "operations on the same key run in order. A line can be up to 4 MiB long, and a batch can have any "
-                + "number of lines.",
+                + "number of lines. The quorums and the timeout apply to each operation.",
                 400, 404, 415)
             .WithMetadata(SkipsSnapshotRefresh.Instance, RequestBodyMetadata.Ndjson(
                 ("op", ApiValueKind.Text), ("key", ApiValueKind.Text), ("value", ApiValueKind.Text),

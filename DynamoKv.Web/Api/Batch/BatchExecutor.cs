@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Api.Data;
+using DynamoKv.Web.Live;
 using DynamoKv.Web.Live.Members;
 
 namespace DynamoKv.Web.Api.Batch;
@@ -14,7 +15,7 @@ namespace DynamoKv.Web.Api.Batch;
 /// <param name="limiter">The limiter shared by all batches on the node, or null for no limit.</param>
 internal sealed class BatchExecutor(IDataClient client, int maxInFlight, BatchAdmissionLimiter? limiter)
 {
-    private readonly LocalMemberClient? _localClient = client as LocalMemberClient;
+    private readonly LocalDataClient? _localClient = client as LocalDataClient;
     private readonly List<DirectRequest> _pendingDirectRequests = [];
     private readonly RecentBatchLineIndex _recentLines = new(maxInFlight);
     private readonly Lock _gate = new();
@@ -129,7 +130,8 @@ internal sealed class BatchExecutor(IDataClient client, int maxInFlight, BatchAd
         }
     }
 
-    private bool CanSubmitDirectly(BatchLine line) => line.Conditions is null && _localClient is not null && !OperationTracing.IsEnabled;
+    private bool CanSubmitDirectly(BatchLine line) =>
+        !line.MayNeedSecondRequest && _localClient is not null && !OperationTracing.IsEnabled;
 
     // A started operation runs to completion even if the client disconnects, so no cancellation token is needed.
     private async Task SubmitAsync(PendingBatchOperation pending, BatchLine line)

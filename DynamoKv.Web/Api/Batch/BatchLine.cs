@@ -19,6 +19,11 @@ internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Cont
     /// <summary>The key to bind the response's context to, or null if the context must stay unbound.</summary>
     public Key? Binding { get; init; }
 
+    public RequestOptions Options { get; private init; } = RequestOptions.None;
+
+    /// <summary>True for a conditional write, and for a delete that may have to replace corrupt rows.</summary>
+    public bool MayNeedSecondRequest => Conditions is not null || (Kind == OperationKind.Delete && Context is null);
+
     public string OperationName => Kind switch
     {
         OperationKind.Put => "put",
@@ -40,7 +45,7 @@ internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Cont
         }
     }
 
-    public static BatchLine FromRequest(BatchLineRequest request, IClusterSession session)
+    public static BatchLine FromRequest(BatchLineRequest request, IClusterSession session, BatchRequestOptions options)
     {
         var kind = request.Op switch
         {
@@ -58,6 +63,7 @@ internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Cont
         var content = kind == OperationKind.Put ? ParseContent(request) : null;
         return new BatchLine(kind, key, content, DataEndpoints.ParseContext(key, request.Context))
         {
+            Options = kind == OperationKind.Get ? options.Reads : options.Writes,
             Binding = session.GetBinding(key),
             Conditions = Preconditions.Parse(request.IfMatch, request.IfNoneMatch),
         };
@@ -65,9 +71,9 @@ internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Cont
 
     public ClientRequest ToClientRequest(OperationId operation) => Kind switch
     {
-        OperationKind.Put => new ClientRequest.Put(operation, Key, RequestOptions.None, Content!, Context, OnlyIfAbsent: false),
-        OperationKind.Get => new ClientRequest.Get(operation, Key, RequestOptions.None),
-        _ => new ClientRequest.Delete(operation, Key, RequestOptions.None, Context),
+        OperationKind.Put => new ClientRequest.Put(operation, Key, Options, Content!, Context, OnlyIfAbsent: false),
+        OperationKind.Get => new ClientRequest.Get(operation, Key, Options),
+        _ => new ClientRequest.Delete(operation, Key, Options, Context),
     };
 
     private static void RejectInapplicableFields(OperationKind kind, BatchLineRequest request)

@@ -6,9 +6,11 @@ namespace DynamoKv.Web.Api.Batch;
 /// Parses and authorizes the lines of a batch request. An invalid or forbidden line produces an error response.
 /// </summary>
 /// <param name="session">The run or cluster that executes the batch.</param>
+/// <param name="options">The options that apply to every line.</param>
 /// <param name="scopes">The scopes granted to the client's access token.</param>
 /// <param name="onMissingScope">Called once for each required scope that the token lacks.</param>
-internal sealed class BatchLineReader(IClusterSession session, AccessScope scopes, Action<AccessScope> onMissingScope)
+internal sealed class BatchLineReader(
+    IClusterSession session, BatchRequestOptions options, AccessScope scopes, Action<AccessScope> onMissingScope)
 {
     private AccessScope _reportedMissingScopes;
 
@@ -21,7 +23,7 @@ internal sealed class BatchLineReader(IClusterSession session, AccessScope scope
         try
         {
             request = BatchLine.Parse((bytes ?? throw CreateLineTooLongError()).Span);
-            return Authorize(BatchLine.FromRequest(request, session), size);
+            return Authorize(BatchLine.FromRequest(request, session, options), size);
         }
         catch (Exception problem) when (ApiErrorMiddleware.IsExpected(problem))
         {

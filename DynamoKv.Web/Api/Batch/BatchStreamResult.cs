@@ -31,7 +31,7 @@ internal sealed class BatchStreamResult(ApiRequestContext call) : IResult
     private readonly ReadSizeEstimator _sizeEstimator = new();
     private readonly BatchExecutor _executor = new(call.Client, MaxOperations, BatchAdmissionLimiter.ForRequest(call));
     private readonly BatchLineReader _reader = new(
-        call.Session, RequiredScope.GetGrantedScopes(call.Http.User), missing =>
+        call.Session, BatchRequestOptions.Parse(call), RequiredScope.GetGrantedScopes(call.Http.User), missing =>
         call.Http.RequestServices.GetRequiredService<IMissingScopeLog>().LogMissingScope(call.Http, missing));
     private volatile bool _isFlushing;
 

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Hosting;
-using DynamoKv.Web.Live.Members;
+using DynamoKv.Web.Live;
 
 namespace DynamoKv.Web.Api.Data;
 
@@ -8,7 +8,7 @@ internal static class ContextBinding
 {
     /// <summary>Returns the key to bind a context to, or null if the context must stay unbound.</summary>
     public static Key? GetBinding(this IClusterSession session, Key key) => session.Mode != SessionMode.Live
-        || session.GetClient(null) is LocalMemberClient { Host: NodeHost { BindsContexts: true } }
+        || session.GetClient(null) is LocalDataClient { Host: NodeHost { BindsContexts: true } }
             ? key
             : null;
 

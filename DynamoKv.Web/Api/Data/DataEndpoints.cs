@@ -103,14 +103,8 @@ internal static class DataEndpoints
         return ReadResults.FromRead(call, response, isRaw);
     }
 
-    private static Task<IResult> GetAsync(ApiRequestContext call)
-    {
-        var options = new RequestOptions(
-            Read: ParseQuorumParameter(call, ApiQueryParameters.ReadQuorum, 1),
-            PrimariesRead: ParseQuorumParameter(call, ApiQueryParameters.PrimaryReadQuorum, 0),
-            Timeout: ParseTimeout(call), IsSloppy: ParseSloppy(call));
-        return ReadAsync(call, options, call.Query.GetFlag(ApiQueryParameters.RawValue.Name));
-    }
+    private static Task<IResult> GetAsync(ApiRequestContext call) =>
+        ReadAsync(call, ParseReadOptions(call), call.Query.GetFlag(ApiQueryParameters.RawValue.Name));
 
     private static async Task<IResult> DeleteAsync(ApiRequestContext call)
     {
@@ -120,34 +114,20 @@ internal static class DataEndpoints
         var conditions = Preconditions.Parse(call.Http.Request.Headers);
         var (response, failure) = conditions is { AppliesToWrites: true }
             ? await ConditionalWrite.SubmitAsync(call.Client, delete, conditions, call.CancellationToken)
-            : (await SubmitDeleteAsync(call, delete), null);
+            : (await call.Client.SubmitAsync(delete, call.CancellationToken), null);
         OperationDetails.AddIfRequested(call, response);
         return failure is null
             ? DataResults.FromDelete(call, response)
             : DataResults.PreconditionFailed(call, response.GetContext(), failure);
     }
 
-    // A delete without a context reads first, which can never succeed if every replica's row is corrupt. A tombstone
-    // with an empty context replaces the corrupt rows, but supersedes no version, so a concurrent write survives.
-    private static async Task<ClientResponse> SubmitDeleteAsync(ApiRequestContext call, ClientRequest.Delete delete)
-    {
-        var response = await call.Client.SubmitAsync(delete, call.CancellationToken);
-        if (delete.Context is not null || call.Session.Mode != SessionMode.Live
-            || response is not ClientResponse.QuorumMissed { MayBeSeen: false, Replicas.Failed: [_, ..] })
-        {
-            return response;
-        }
+    public static RequestOptions ParseReadOptions(ApiRequestContext call) => new(
+        Read: ParseQuorumParameter(call, ApiQueryParameters.ReadQuorum, 1),
+        PrimariesRead: ParseQuorumParameter(call, ApiQueryParameters.PrimaryReadQuorum, 0),
+        Timeout: ParseTimeout(call),
+        IsSloppy: ParseSloppy(call));
 
-        await call.Session.RefreshAsync(call.CancellationToken);
-        var states = await Task.WhenAll(call.Session.Ring.PreferenceListOf(call.Key, call.Session.Options.Quorum.N)
-            .Select(node => call.Session.Rows.GetKeyStateAsync(node, call.Key, call.CancellationToken).AsTask()));
-        return states.All(state => state is { IsCorrupt: true })
-            ? await call.Client.SubmitAsync(
-                delete with { Context = new CausalContext(VectorClock.Empty, null) }, call.CancellationToken)
-            : response;
-    }
-
-    private static RequestOptions ParseWriteOptions(ApiRequestContext call) => new(
+    public static RequestOptions ParseWriteOptions(ApiRequestContext call) => new(
         IsSloppy: ParseSloppy(call),
         Write: ParseQuorumParameter(call, ApiQueryParameters.WriteQuorum, 1),
         PrimariesWrite: ParseQuorumParameter(call, ApiQueryParameters.PrimaryWriteQuorum, 0),

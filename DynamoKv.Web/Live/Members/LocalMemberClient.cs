@@ -11,7 +11,7 @@ namespace DynamoKv.Web.Live.Members;
 /// <param name="faults">The fault injector, or null if fault injection is disabled.</param>
 internal sealed class LocalMemberClient(
     INodeHost host, LiveOptions options, TimeProvider time, INodeFaultInjector? faults = null,
-    IOperationObserver? watch = null, IPeerHealth? peers = null) : IMemberClient, IDataClient, IDisposable
+    IOperationObserver? watch = null, IPeerHealth? peers = null) : IMemberClient, IDisposable
 {
     /// <summary>
     /// The number of rows per scan. Longer scans block the event loop, but starting a scan costs as much as reading 100
