@@ -1,6 +1,7 @@
 using DynamoKv.Tests.Cli.Admin;
 using DynamoKv.Tests.Cli.Data;
 using DynamoKv.Tests.Hosting.Startup;
+using DynamoKv.Tests.Processes;
 
 namespace DynamoKv.Tests.Cli;
 
@@ -28,8 +29,8 @@ public sealed class UnreachableMemberCommandTests : IAsyncDisposable
     public async Task Clear_discards_the_reachable_plans_and_fails_while_a_member_is_down()
     {
         await _nodes.StartClusterAsync("a", [0, 1, 2]);
-        Assert.Equal(0, (await RunAdminAsync("clear")).Code);
-        Assert.Equal(0, (await RunAdminAsync("quorum", "3", "1", "3")).Code);
+        await WaitForSuccessAsync("clear");
+        await WaitForSuccessAsync("quorum", "3", "1", "3");
         await _nodes.StopAsync(2);
 
         var (code, _, errors) = await RunAdminAsync("clear");
@@ -38,6 +39,10 @@ public sealed class UnreachableMemberCommandTests : IAsyncDisposable
         Assert.Contains("node-3", errors, StringComparison.Ordinal);
         Assert.Null(await _nodes.InspectAsync(0, node => node.Snapshot().Membership.Plan));
     }
+
+    // A member that has just started can miss the deadline of a status request.
+    private Task WaitForSuccessAsync(params string[] arguments) => Eventually.AssertAsync(
+        async () => (await RunAdminAsync(arguments)).Code == 0, $"'admin {arguments[0]}' succeeds");
 
     private Task<(int Code, string Output, string Errors)> RunAdminAsync(params string[] arguments) =>
         AdminCommandFixture.RunAsync(null, ["admin", .. arguments, "--url", _nodes.Url(0)]);
