@@ -38,7 +38,7 @@ internal static class PictureGeometry
               const report = problem => problems.push(`"${text.element.textContent}" ${problem}`);
               const later = shapes.filter(shape => shape.ownerSVGElement === text.element.ownerSVGElement
                 && text.element.compareDocumentPosition(shape) & Node.DOCUMENT_POSITION_FOLLOWING);
-              const card = text.element.closest('.node, .node-details, .version, .client-card, .quorum-meter')?.querySelector(':scope > rect');
+              const card = text.element.closest('.fault-tab, .node, .node-details, .version, .client-card, .quorum-meter')?.querySelector(':scope > rect');
               const frames = [svg, card, isScrolled ? null : pane, text.element.closest('.slip, .badge, .clock-entry')?.querySelector('rect')];
               if (text.size < 11.95) report(`is ${text.size.toFixed(1)} px`);
               if (frames.some(frame => frame && !contains(frame.getBoundingClientRect(), text))) report('is clipped');

@@ -77,8 +77,9 @@ internal static class NodeCard
             box.Width - 38, string.Join(", ", node.Faults),
             string.Join(", ", node.Faults.Select(fault => fault.Split(' ')[0])));
         var tab = new Bounds(box.X + 28, box.Y - 5, PictureFont.Small.Measure(text) + 8, FaultTabHeight);
-        card.Rect(tab, "hollow ink-bad is-thin", 4);
-        card.CenteredText(tab.Center, text, PictureFont.Small, "node-faults ink-bad");
+        var group = card.Group("fault-tab");
+        group.Rect(tab, "hollow ink-bad is-thin", 4);
+        group.CenteredText(tab.Center, text, PictureFont.Small, "node-faults ink-bad");
     }
 
     /// <summary>Returns the notes in order of importance, each with its wordings from longest to shortest.</summary>
