@@ -24,7 +24,10 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
         ["cluster.anti_entropy"] = Switch("anti-entropy {0}"),
         ["cluster.versions.mode"] = Choice(
             "{0}", ("last_write_wins", "timestamps"), ("dotted", "dotted vectors"), ("vector_clock", "vector clocks")),
-        ["cluster.hedge_after"] = new("{0}", FormatHedge),
+        ["cluster.hedge_after"] = new("{0}", value => DescribeHedge(value).Name)
+        {
+            FormatInPhrase = value => DescribeHedge(value).Phrase,
+        },
         ["cluster.timeout"] = Amount("a timeout of {0}"),
         ["cluster.transfers.keys_per_second"] =
             new("{0}", value => value.Length == 0 ? "unlimited" : $"{ValueWords.FormatCount(value)} keys/s"),
@@ -53,6 +56,9 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
         ["faults.clock.offset"] = Amount("an offset of {0}"),
     };
 
+    /// <summary>Formats a value for a sentence, if its name is too terse for one.</summary>
+    private Func<string, string>? FormatInPhrase { get; init; }
+
     /// <summary>Returns the words for a field. An unknown field is named as it is written.</summary>
     /// <param name="label">The name of the path among the sweep's other paths.</param>
     public static SettingWords Find(string path, string? label = null) => Known.GetValueOrDefault(Generalize(path))
@@ -72,7 +78,7 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
     public string GetPhrase(params IReadOnlyList<string> values)
     {
         // A comma inside a value, as in "5 ms, variable", would read as part of the sentence.
-        string[] texts = [.. values.Select(Format)
+        string[] texts = [.. values.Select(FormatInPhrase ?? Format)
             .Select(text => text.Split(", ") is [var amount, var kind] && text[0] is not ('[' or '{') ? $"{amount} ({kind})" : text)];
         return Fill(Phrase, texts is [var only] ? only : $"{string.Join(", ", texts[..^1])} or {texts[^1]}");
     }
@@ -88,11 +94,11 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
         _ => template.Replace("{0}", text, StringComparison.Ordinal),
     };
 
-    private static string FormatHedge(string value) => value.ToLowerInvariant() switch
+    private static (string Name, string Phrase) DescribeHedge(string value) => value.ToLowerInvariant() switch
     {
-        "0" or "0ms" or "0s" => "all N asked",
-        "never" => "only R asked",
-        _ => $"{ValueWords.SpaceUnit(value)} hedging",
+        "0" or "0ms" or "0s" => ("all N", "all N asked"),
+        "never" => ("only R", "only R asked"),
+        _ => ($"hedge {ValueWords.SpaceUnit(value)}", $"hedging after {ValueWords.SpaceUnit(value)}"),
     };
 
     private static string FormatUnknown(string value) => value.StartsWith("{ dist:", StringComparison.Ordinal)
