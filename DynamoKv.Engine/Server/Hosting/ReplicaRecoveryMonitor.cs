@@ -44,7 +44,9 @@ internal sealed class ReplicaRecoveryMonitor(string? folder, HostClock clock, IR
                 var count = 1 + rest.Zip(rest.Skip(1))
                     .TakeWhile(pair => Utf8KeyOrder.Instance.Compare(pair.First.Key, pair.Second.Key) < 0).Count();
                 var path = paths.First(candidate => !Path.Exists(candidate));
-                AtomicFile.Write(path, isPrivate: true, file => Write(file, store, rest.Take(count), count));
+                AtomicFile.Write(
+                    path, isPrivate: true, file => Write(file, store, rest.Take(count), count),
+                    beforeRename: written => NodeBackup.Verify(File.ReadLines(written)));
                 exported += count;
                 observer?.Exported(path, count);
             }
@@ -52,7 +54,8 @@ internal sealed class ReplicaRecoveryMonitor(string? folder, HostClock clock, IR
             rows.Clear();
             File.Delete(Path.Combine(directory, "rollback-refused.txt")); // Outdated advice from release 0.2.0.
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException or StoreFullException)
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or StoreFullException
+            or BackupRefusedException)
         {
             observer?.ExportFailed(error);
         }

@@ -12,14 +12,20 @@ public static class AtomicFile
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
 
     /// <summary>Replaces a file with UTF-8 text, without a byte order mark.</summary>
-    /// <exception cref="IOException">The write failed. The existing file is unchanged.</exception>
+    /// <exception cref="IOException">The write or an fsync failed. The file is never partly written.</exception>
     public static void Write(string path, string text) => Write(path, stream => stream.Write(Utf8.GetBytes(text)));
 
     /// <summary>Replaces a file with the content that the callback writes to a stream.</summary>
-    /// <exception cref="IOException">The write failed. The existing file is unchanged.</exception>
+    /// <exception cref="IOException">The write or an fsync failed. The file is never partly written.</exception>
     public static void Write(string path, Action<Stream> write) => Write(path, isPrivate: false, write);
 
-    internal static void Write(string path, bool isPrivate, Action<Stream> write)
+    /// <summary>
+    /// Replaces a file. <paramref name="beforeRename"/> receives the path of the flushed, closed temporary file, and can
+    /// reject it by throwing.
+    /// </summary>
+    internal static void Write(
+        string path, bool isPrivate, Action<Stream> write, Action<string>? beforeRename = null,
+        string temporarySuffix = UnfinishedSuffix)
     {
         ArgumentNullException.ThrowIfNull(write);
         if (OperatingSystem.IsWindows() && WindowsFileNames.IsReserved(Path.GetFileName(path)))
@@ -27,7 +33,7 @@ public static class AtomicFile
             throw new IOException($"Cannot write '{path}' because Windows reserves that name. Choose another name.");
         }
 
-        var temporaryPath = path + UnfinishedSuffix;
+        var temporaryPath = path + temporarySuffix;
         try
         {
             using (var stream = isPrivate
@@ -35,9 +41,11 @@ public static class AtomicFile
                 : new FileStream(temporaryPath, FileMode.Create, FileAccess.Write, FileShare.None))
             {
                 write(stream);
-                stream.Flush(flushToDisk: true);
+                stream.Flush();
+                FileSync.Flush(stream.SafeFileHandle, path);
             }
 
+            beforeRename?.Invoke(temporaryPath);
             Rename(temporaryPath, path);
         }
         catch

@@ -10,6 +10,7 @@ namespace DynamoKv.Engine.Storage.Files;
 internal static class DirectorySync
 {
     private const int ReadOnlyFlag = 0; // O_RDONLY on all Unix systems.
+    private const int InputOutputError = 5; // EIO on all Unix systems.
 
     /// <summary>Creates a directory, and fsyncs all its ancestors, because any of them may be new.</summary>
     public static DirectoryInfo Create(string folder)
@@ -24,6 +25,7 @@ internal static class DirectorySync
     }
 
     /// <summary>Fsyncs a directory, or does nothing if the platform or file system does not support it.</summary>
+    /// <exception cref="IOException">The disk failed or is full.</exception>
     public static void Flush(string folder)
     {
         if (OperatingSystem.IsWindows() || OperatingSystem.IsBrowser())
@@ -40,9 +42,10 @@ internal static class DirectorySync
         using var handle = new SafeFileHandle(descriptor, ownsHandle: true);
         try
         {
-            RandomAccess.FlushToDisk(handle); // Unlike fsync, this also flushes the drive's cache on macOS.
+            FileSync.Flush(handle, folder);
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (Exception error) when (error is IOException { HResult: not InputOutputError } or UnauthorizedAccessException
+            && !DiskErrors.IsFull(error))
         {
             // Some network file systems cannot sync a directory.
         }
