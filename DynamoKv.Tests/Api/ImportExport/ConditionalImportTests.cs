@@ -101,6 +101,29 @@ public sealed class ConditionalImportTests(ServerFixture server) : IClassFixture
         Assert.Equal(["left", "right"], await ReadValuesAsync(target, "my/siblings"));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_newer_export_replaces_one_imported_sibling_and_keeps_the_other(bool isLegacy)
+    {
+        var (source, target) = (server.CreateIsolatedRun(), server.CreateIsolatedRun());
+        var path = source + "/data/my/key?w=3";
+        var context = (await server.PutAsync(path, new { value = "base" }))["context"].GetString();
+        var left = (await server.PutAsync(path, new { value = "left", context }))["context"].GetString();
+        await server.PutAsync(path, new { value = "right", context });
+        var older = (await server.GetAsync(source + "/export?prefix=my/")).Text;
+        await server.PutAsync(path, new { value = "new", context = left });
+        var newer = (await server.GetAsync(source + "/export?prefix=my/")).Text;
+
+        foreach (var (export, imported) in new[] { (older, 1), (newer, 1), (newer, 0), (older, 0) })
+        {
+            var summary = await ImportAsync(target, isLegacy ? ToLegacyExport(export) : export);
+            Assert.Equal(imported, GetCount(summary, "imported"));
+        }
+
+        Assert.Equal(["new", "right"], await ReadValuesAsync(target, "my/key"));
+    }
+
     [Fact]
     public async Task A_line_without_a_timestamp_is_imported_only_if_the_key_is_absent()
     {

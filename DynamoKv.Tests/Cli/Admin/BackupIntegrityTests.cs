@@ -38,11 +38,12 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
         await AssertExitAsync(1, "1 corrupt row", "backup", "--export", "--out", file);
         await AssertExitAsync(1, "--seeds", "admin", "repair");
         Assert.False(File.Exists(file));
+        await _nodes.SucceedAsync(0, "PUT", "data/shelf");
         await AssertExitAsync(0, "1 corrupt row", "backup", "--export", "--partial", "--out", file);
         await AssertExitAsync(0, "incomplete", "backup", "--partial", "--out", file);
         await AssertExitAsync(1, "incomplete", "backup", "--check", file);
         await _nodes.SucceedAsync(0, "PUT", "data/cart");
-        await AssertExitAsync(0, "1 row", "backup", "--out", file);
+        await AssertExitAsync(0, "2 rows", "backup", "--out", file);
     }
 
     [Fact]
@@ -62,6 +63,9 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
         await AssertExitAsync(0, "may have keys that the rebuilding node lacks", "backup", "--out", file);
         await AssertExitAsync(0, "the node was rebuilding", "backup", "--out", file);
         await AssertExitAsync(0, "the node was rebuilding", "backup", "--check", file);
+        var restored = await AdminCommandFixture.RunAsync(
+            null, "restore", "--file", file, "--id", "node-1", "--data", _nodes.Folder("restored"));
+        Assert.Contains("the node was rebuilding", restored.Errors, StringComparison.Ordinal);
         Assert.Equal(complete, await File.ReadAllTextAsync($"{file}.previous", TestContext.Current.CancellationToken));
     }
 
@@ -145,6 +149,49 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
 
         Assert.Equal(1, pipeline.ExitCode);
         Assert.Equal(404, (await _nodes.SendAsync(0, "GET", "data/cart")).Status);
+    }
+
+    [Fact]
+    public async Task A_failed_fsync_fails_the_backup_and_keeps_the_earlier_file()
+    {
+        Requires.Linux("LD_PRELOAD");
+        await _nodes.StartAsync(0, "a/node-1");
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        var folder = Directory.CreateDirectory(_nodes.Folder("out")).FullName;
+        var file = Path.Combine(folder, "node.backup");
+        await AssertExitAsync(0, "1 row", "backup", "--out", file);
+        await _nodes.SucceedAsync(0, "PUT", "data/shelf");
+        const string Script = """
+            echo 'int fsync(int file) { errno = EIO; return -1; }' |
+                "$3" -include errno.h -shared -fPIC -x c -o "$4" - || exit 9
+            LD_PRELOAD="$4" dotnet "$0" backup --url "$1" --out "$2"
+            """;
+        var (compiler, library) = (Requires.Program("cc"), _nodes.Folder("fail.so"));
+
+        using var backup = Process.Start(
+            "sh", ["-c", Script, RealNode.DefaultAssemblyPath, _nodes.Url(0), file, compiler, library]);
+        await backup.WaitForExitAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(1, backup.ExitCode);
+        Assert.Equal([file], Directory.GetFiles(folder));
+        await AssertExitAsync(0, "1 row", "backup", "--check", file);
+    }
+
+    [Fact]
+    public async Task An_interrupted_restore_deletes_its_copy_of_a_piped_export()
+    {
+        Requires.Signals();
+        var folder = Directory.CreateDirectory(_nodes.Folder("spool")).FullName;
+        string[] command = [RealNode.DefaultAssemblyPath, "restore", "--file=-", "--data", folder, "--url", _nodes.Url(0)];
+        using var restore = Process.Start(new ProcessStartInfo("dotnet", command) { RedirectStandardInput = true })!;
+
+        // This exceeds the pipe's capacity, so the write completes only after the command has started copying.
+        await restore.StandardInput.WriteAsync(new string('\n', 4 << 20));
+        Assert.Single(Directory.GetFiles(folder));
+        using var signal = Process.Start("sh", ["-c", $"kill {restore.Id}"]);
+        await restore.WaitForExitAsync(TestContext.Current.CancellationToken);
+
+        Assert.Empty(Directory.GetFiles(folder));
     }
 
     [Fact]

@@ -28,17 +28,17 @@ public sealed class BackupSafeguardTests(AdminCommandFixture fixture) : IClassFi
     }
 
     [Fact]
-    public async Task Repeated_exports_of_an_empty_cluster_keep_the_last_nonempty_export()
+    public async Task Exporting_an_empty_cluster_fails_and_keeps_the_earlier_export()
     {
         await using var node = await ChaosTestNode.StartAsync([]);
         await File.WriteAllTextAsync(_backupPath, ExportLine, TestContext.Current.CancellationToken);
         string[] arguments = ["backup", "--export", "--out", _backupPath, "--url", node.Address];
 
-        var first = await AdminCommandFixture.RunAsync(null, arguments);
-        await AdminCommandFixture.RunAsync(null, arguments);
+        var (code, _, errors) = await AdminCommandFixture.RunAsync(null, arguments);
 
-        Assert.Contains("the new file is empty", first.Errors, StringComparison.Ordinal);
-        Assert.Equal([ExportLine], File.ReadLines($"{_backupPath}.previous"));
+        Assert.Equal(1, code);
+        Assert.Contains("found no keys", errors, StringComparison.Ordinal);
+        Assert.Equal([ExportLine], File.ReadLines(_backupPath));
     }
 
     [Fact]

@@ -13,13 +13,13 @@ public sealed class BackupVerifierTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task Checking_an_export_reports_that_it_has_no_checksum()
+    public async Task Checking_a_handwritten_export_warns_that_truncation_is_undetectable()
     {
         var (code, output, errors) = await AdminCommandFixture.RunAsync(null, "backup", "--check", WriteFile("file", ExportLine + ExportLine));
 
         Assert.Equal(0, code);
         Assert.StartsWith("2 rows were read (1 file)", output, StringComparison.Ordinal);
-        Assert.StartsWith("An export has no checksum", errors, StringComparison.Ordinal);
+        Assert.Contains("truncation cannot be detected", errors, StringComparison.Ordinal);
     }
 
     [Theory]

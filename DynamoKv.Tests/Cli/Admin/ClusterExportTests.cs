@@ -59,7 +59,7 @@ public sealed class ClusterExportTests
 
     [Slow]
     [Fact]
-    public async Task Export_warns_about_a_row_too_large_to_restore()
+    public async Task Export_fails_on_a_row_too_large_to_restore()
     {
         using var server = new ServerFixture();
         server.UseKestrel(0);
@@ -76,12 +76,12 @@ public sealed class ClusterExportTests
             await server.SendAsync(HttpMethod.Put, "/api/v1/data/films?w=3", film, ("X-Dynamo-Context", context));
         }
 
-        var (first, second) = (await AdminCommandFixture.RunAsync(null, export), await AdminCommandFixture.RunAsync(null, export));
-        var restored = await AdminCommandFixture.RunAsync(null, "restore", "--file", file, "--url", url);
+        var (code, _, errors) = await AdminCommandFixture.RunAsync(null, export);
 
-        Assert.Equal((0, 0, 1), (first.Code, second.Code, restored.Code));
-        Assert.Matches("\"films\" .* 16 MiB.*'restore'", second.Errors);
-        Assert.Contains("\"value\":\"none\"", Assert.Single(File.ReadLines($"{file}.previous")), StringComparison.Ordinal);
+        Assert.Equal(1, code);
+        Assert.Matches("'restore' .*\"films\".* 16 MiB", errors);
+        Assert.Contains("\"value\":\"none\"", Assert.Single(File.ReadLines(file)), StringComparison.Ordinal);
+        Assert.Equal([file], Directory.GetFiles(folder.Path));
     }
 
     [Theory]

@@ -48,11 +48,32 @@ internal sealed class ExportStreamResult(IClusterStorage session, IReadOnlyList<
             session.Rows, [.. GetSourceNodes()], VersionRules.For(session.Options.VersionMode), session.Now, new RowQuery(null, prefix, PageRows), lost,
             httpContext.RequestAborted);
         using var lines = new NdjsonWriter(response.BodyWriter);
+        var count = 0L;
+        (Key Key, SiblingSet Versions)? pending = null; // Held back until it is known whether it is the last row.
         await foreach (var (key, versions) in rows.TakeWhile(_ => lost.Count == 0))
         {
             if (versions.HasLiveValue)
             {
-                lines.Write(ToExportedKey(key, versions), ApiJson.Default.ExportedKey);
+                await WritePendingAsync(isLast: false);
+                pending = (key, versions);
+            }
+        }
+
+        var problem = await FindProblemAsync(httpContext, lost);
+        await WritePendingAsync(isLast: problem is null);
+        if (problem is not null)
+        {
+            await AbortExportAsync(httpContext, lines, problem);
+        }
+
+        await lines.FlushAsync(httpContext.RequestAborted);
+
+        async ValueTask WritePendingAsync(bool isLast)
+        {
+            if (pending is { } row)
+            {
+                var position = new ExportPosition(++count, isLast);
+                lines.Write(ToExportedKey(row.Key, row.Versions, position), ApiJson.Default.ExportedKey);
             }
 
             if (lines.NeedsFlush)
@@ -60,13 +81,6 @@ internal sealed class ExportStreamResult(IClusterStorage session, IReadOnlyList<
                 await lines.FlushAsync(httpContext.RequestAborted);
             }
         }
-
-        if (await FindProblemAsync(httpContext, lost) is { } problem)
-        {
-            await AbortExportAsync(httpContext, lines, problem);
-        }
-
-        await lines.FlushAsync(httpContext.RequestAborted);
     }
 
     private async Task<string?> FindProblemAsync(HttpContext http, List<NodeId> lost)
@@ -104,13 +118,13 @@ internal sealed class ExportStreamResult(IClusterStorage session, IReadOnlyList<
     /// <summary>Returns all running nodes, including former members that may still hold untransferred data.</summary>
     private IEnumerable<NodeId> GetSourceNodes() => session.Current.Head.Nodes.Values.Where(node => node.Condition == NodeCondition.Up).Select(node => node.Id);
 
-    private ExportedKey ToExportedKey(Key key, SiblingSet versions)
+    private ExportedKey ToExportedKey(Key key, SiblingSet versions, ExportPosition position)
     {
         var clock = versions.Context;
         var mayBeText = versions.Siblings.Sum(sibling => (long)sibling.Value.Length) <= MaxTextBytes;
         return new ExportedKey(key.Text, [.. versions.Siblings.Where(sibling => !sibling.IsTombstone).Select(sibling => ToExportedValue(sibling, mayBeText))])
         {
-            Context = clock.Count <= CausalContext.MaxEntries ? new CausalContext(clock, null).Encode() : null,
+            Context = position.ToContext(clock.Count <= CausalContext.MaxEntries ? clock : VectorClock.Empty).Encode(),
             ExportedAt = ApiDtoMapper.ToSeconds(session.Now),
         };
     }
@@ -121,7 +135,7 @@ internal sealed class ExportStreamResult(IClusterStorage session, IReadOnlyList<
         return new ExportedValue(value, encoding, sibling.ContentType, ApiDtoMapper.ToSeconds(sibling.WrittenAt))
         {
             Dot = sibling.Dot.ToString(),
-            Metadata = sibling.Metadata.Length == 0 ? null : sibling.Metadata,
+            Metadata = ImportOrigin.RemoveFrom(sibling.Metadata) is { Length: > 0 } metadata ? metadata : null,
             ExpiresAt = sibling.ExpiresAt is { } due ? ApiDtoMapper.ToSeconds(due) : null,
         };
     }

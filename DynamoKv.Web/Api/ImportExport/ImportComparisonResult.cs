@@ -32,6 +32,12 @@ internal static class ImportComparison
 {
     public static ImportComparisonResult Compare(ImportLine line, ImportedVersion version, SiblingSet stored)
     {
+        // This applies to all versions of the line, so the import rewrites the siblings that both exports contain.
+        if (ReplacesEarlierImport(line, stored))
+        {
+            return ImportComparisonResult.Newer;
+        }
+
         if (stored.Siblings.Any(sibling => HasSameContent(sibling, version)))
         {
             return ImportComparisonResult.Same;
@@ -54,7 +60,7 @@ internal static class ImportComparison
             return ImportComparisonResult.Unknown;
         }
 
-        if (others.Siblings.Max(sibling => ApiDtoMapper.ToSeconds(sibling.WrittenAt)) >= writtenAt)
+        if (others.Siblings.Max(GetOriginalWriteTime) >= writtenAt)
         {
             return ClassifySuperseded(others);
         }
@@ -64,6 +70,46 @@ internal static class ImportComparison
         return others.Count == stored.Count && IsCoveredByExport(line, others) ? ImportComparisonResult.Newer : ImportComparisonResult.Unseen;
     }
 
+    // True if the key has only imported versions, and the line supersedes some of them and repeats the others.
+    private static bool ReplacesEarlierImport(ImportLine line, SiblingSet stored)
+    {
+        var supersedesAny = false;
+        foreach (var sibling in stored.Siblings)
+        {
+            if (ImportOrigin.Read(sibling) is not { } origin)
+            {
+                return false;
+            }
+
+            if (Supersedes(line, origin, stored.Context))
+            {
+                supersedesAny = true;
+            }
+            else if (!line.Versions.Any(version => version.Dot == origin.Dot && HasSameContent(sibling, version)))
+            {
+                return false;
+            }
+        }
+
+        return supersedesAny;
+    }
+
+    private static bool Supersedes(ImportLine line, ImportOrigin origin, VectorClock storedClock)
+    {
+        if (origin.Dot is { } imported && line.Context?.Clock.Covers(imported) == true)
+        {
+            return line.Versions.All(version => version.Dot != imported);
+        }
+
+        // Older exports have no causal history, and a key loses its history when its tombstone is reaped.
+        return line.Versions.Any(version => version.WrittenAt > origin.CurrentAt && !IsKnownToCluster(version));
+
+        bool IsKnownToCluster(ImportedVersion version) => version.Dot is { } dot && storedClock.Covers(dot);
+    }
+
+    private static double GetOriginalWriteTime(Sibling sibling) =>
+        ImportOrigin.Read(sibling)?.WrittenAt ?? ApiDtoMapper.ToSeconds(sibling.WrittenAt);
+
     private static bool IsCoveredByExport(ImportLine line, SiblingSet others) =>
         line.Context is not { } context || others.Siblings.All(sibling => sibling.IsTombstone || context.Clock.Covers(sibling.Dot));
 
@@ -71,6 +117,7 @@ internal static class ImportComparison
         stored.HasLiveValue ? ImportComparisonResult.Older : ImportComparisonResult.Deleted;
 
     private static bool HasSameContent(Sibling sibling, ImportedVersion version) =>
-        !sibling.IsTombstone && sibling.ContentType == version.Content.ContentType && sibling.Metadata == version.Content.Metadata
+        !sibling.IsTombstone && sibling.ContentType == version.Content.ContentType
+        && ImportOrigin.RemoveFrom(sibling.Metadata) == version.Content.Metadata
         && sibling.Value.Span.SequenceEqual(version.Content.Value.Span);
 }

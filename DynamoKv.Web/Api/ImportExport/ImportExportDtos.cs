@@ -13,7 +13,7 @@ namespace DynamoKv.Web.Api.ImportExport;
     + "exported_at and dot to detect writes and deletes made since the export.")]
 internal sealed record ExportedKey(string Key, IReadOnlyList<ExportedValue> Siblings)
 {
-    /// <summary>The causal context of the key's versions. Omitted if it exceeds the size limit for a context.</summary>
+    /// <summary>The key's vector clock, if it fits in a context, and the <see cref="ExportPosition"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Context { get; init; }
 

@@ -53,11 +53,16 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         return Create(key, ReadVersions(siblings), line);
     }
 
-    private static ImportLine Create(Key key, IReadOnlyList<ImportedVersion> versions, JsonElement line) => new(key, versions)
+    private static ImportLine Create(Key key, IReadOnlyList<ImportedVersion> versions, JsonElement line)
     {
-        Context = ReadContext(key, line),
-        ExportedAt = ReadSeconds(line, "exported_at"),
-    };
+        var (context, exportedAt) = (ReadContext(key, line), ReadSeconds(line, "exported_at"));
+        var currentAt = versions.Select(version => version.WrittenAt).Append(exportedAt).Max();
+        return new(key, [.. versions.Select(version => version with { CurrentAt = currentAt })])
+        {
+            Context = context,
+            ExportedAt = exportedAt,
+        };
+    }
 
     private static CausalContext? ReadContext(Key key, JsonElement line) =>
         line.GetOptionalString("context") is not { } text ? null
@@ -117,7 +122,8 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         RequestBody.ValidateValueSize(bytes.Length);
         return new WriteContent(bytes, DataEndpoints.ValidateContentType(sibling.GetOptionalString("content_type") ?? WriteContent.TextContentType))
         {
-            Metadata = ValidateMetadata(sibling.GetOptionalString("metadata") ?? ""),
+            // A released node exports the origin along with the other metadata.
+            Metadata = ImportOrigin.RemoveFrom(ValidateMetadata(sibling.GetOptionalString("metadata") ?? "")),
             TimeToLive = ReadSeconds(sibling, "ttl_seconds") is { } ttlSeconds ? DataEndpoints.ValidateTimeToLive(ttlSeconds is > 0 and < long.MaxValue ? (long)ttlSeconds : 0) : null,
         };
     }
@@ -149,15 +155,21 @@ internal readonly record struct ImportedVersion(WriteContent Content, double? Ex
     /// <summary>The dot of the write that created the version, or null if not specified.</summary>
     public Dot? Dot { get; init; }
 
-    /// <summary>Returns the content with its remaining time to live, or null if the version has expired.</summary>
+    /// <summary>The latest write or export time in the version's line, or null if the line has none.</summary>
+    public double? CurrentAt { get; init; }
+
+    /// <summary>Returns the content with its origin and remaining time to live, or null if it has expired.</summary>
     public WriteContent? GetContentAt(Instant now)
     {
+        var content = WrittenAt is { } writtenAt
+            ? new ImportOrigin(writtenAt, CurrentAt ?? writtenAt, Dot).AddTo(Content)
+            : Content;
         if (ExpiresAt is not { } due)
         {
-            return Content;
+            return content;
         }
 
         var remainingSeconds = due - ApiDtoMapper.ToSeconds(now);
-        return remainingSeconds <= 0 ? null : Content with { TimeToLive = TimeSpan.FromSeconds(Math.Min(remainingSeconds, WriteContent.MaxTimeToLive.TotalSeconds)) };
+        return remainingSeconds <= 0 ? null : content with { TimeToLive = TimeSpan.FromSeconds(Math.Min(remainingSeconds, WriteContent.MaxTimeToLive.TotalSeconds)) };
     }
 }

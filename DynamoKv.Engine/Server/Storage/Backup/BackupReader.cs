@@ -119,7 +119,8 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
 
         Incarnation = ReadNumberField(header, BackupLineFormatter.IncarnationField);
         IsSetAside = header.TryGetProperty(BackupLineFormatter.SetAsideField, out _);
-        WasRebuilding = header.TryGetProperty(BackupLineFormatter.RebuildingField, out _);
+        WasRebuilding = header.TryGetProperty(BackupLineFormatter.RebuildingField, out var rebuilding)
+            && rebuilding.ValueKind == JsonValueKind.True;
         if (header.TryGetProperty(BackupLineFormatter.KeysField, out _)
             && !header.TryGetProperty(BackupLineFormatter.CompleteField, out _))
         {

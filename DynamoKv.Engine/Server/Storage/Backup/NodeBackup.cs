@@ -105,6 +105,7 @@ public static class NodeBackup
             MissingRows = reader.MissingRows,
             CorruptRows = reader.CorruptRows,
             IsSetAside = reader.IsSetAside,
+            WasRebuilding = reader.WasRebuilding,
         };
     }
 

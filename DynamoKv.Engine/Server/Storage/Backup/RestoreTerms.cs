@@ -31,4 +31,6 @@ public sealed record RestoreReport(bool IsRestored, long Rows, long Returning, b
     internal long CorruptRows { get; init; }
 
     internal bool IsSetAside { get; init; }
+
+    internal bool WasRebuilding { get; init; }
 }

@@ -67,7 +67,7 @@ internal static class BackupCommands
         var reader = new BackupReader(expectedNode);
         var rows = await output.SaveAsync(call, client, response, lines => reader.ReadRows(lines).LongCount());
         await call.WarnAsync(RestoreMessages.FormatShortfall(rows, reader.MissingRows, reader.CorruptRows));
-        await call.WarnAsync(RestoreMessages.FormatRebuildWarning(reader, output.Name));
+        await call.WarnAsync(RestoreMessages.FormatRebuildWarning(reader.WasRebuilding, output.Name));
         return rows;
     }
 
@@ -156,6 +156,7 @@ internal static class BackupCommands
         var code = await PrintSummaryAsync(call, "merged", report.Rows, nodeFolder);
         await call.WarnAsync(RestoreMessages.FormatWarning(report, grace));
         await call.WarnAsync(RestoreMessages.FormatShortfall(report.Rows, report.MissingRows, report.CorruptRows));
+        await call.WarnAsync(RestoreMessages.FormatRebuildWarning(report.WasRebuilding, input.Name));
         return code;
     }
 

@@ -1,5 +1,5 @@
 // Identifies and inspects backup and export files for the backup and restore commands.
-using System.Text.RegularExpressions;
+using System.Text.Json;
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Api.ImportExport;
 
@@ -21,9 +21,13 @@ internal enum BackupKind
 }
 
 /// <summary>Reads backup and export files, which other programs may have modified.</summary>
-internal static partial class BackupFileReader
+internal static class BackupFileReader
 {
     public const string HeaderPrefix = "{\"dynamokv_backup\":";
+
+    /// <summary>Opens a file so that an interrupted command can still delete it on Windows.</summary>
+    public static FileStream Open(string file) =>
+        new(file, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete);
 
     public static IEnumerable<string> ReadNonBlankLines(string file) =>
         File.ReadLines(file).Where(line => !string.IsNullOrWhiteSpace(line));
@@ -57,24 +61,34 @@ internal static partial class BackupFileReader
         : !HasRows(newer) ? "contains rows, but the new file is empty"
         : DescribeOrigin(older) is var origin && origin != DescribeOrigin(newer) ? $"is {origin} and the new file is not"
         : WasRebuilding(newer) && !WasRebuilding(older) ? "may have keys that the rebuilding node lacks"
-        : HasOversizedLine(newer) && !HasOversizedLine(older) ? "can be restored, but the new file cannot"
         : null;
 
-    public static bool IsLineTooLong(string line) => Encoding.UTF8.GetByteCount(line) > ImportLine.MaxBytes;
+    /// <summary>Returns null if the line is not a JSON object with that field.</summary>
+    public static JsonElement? ReadField(string line, string name)
+    {
+        try
+        {
+            var json = JsonElement.Parse(line);
+            return json.ValueKind == JsonValueKind.Object && json.TryGetProperty(name, out var value) ? value : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
 
     private static bool WasRebuilding(string file) => DetectKind(file) == BackupKind.Node
-        && ReadNonBlankLines(file).First().Contains($"\"{BackupLineFormatter.RebuildingField}\":true", StringComparison.Ordinal);
-
-    private static bool HasOversizedLine(string file) => DetectKind(file) != BackupKind.Node && ReadNonBlankLines(file).Any(IsLineTooLong);
+        && ReadHeaderField(file, BackupLineFormatter.RebuildingField) is { ValueKind: JsonValueKind.True };
 
     // A node backup has a header line and a trailer line, which are not rows.
     private static bool HasRows(string file) => ReadNonBlankLines(file).Skip(DetectKind(file) == BackupKind.Node ? 2 : 0).Any();
 
-    private static string DescribeOrigin(string file) =>
-        DetectKind(file) == BackupKind.Node ? $"a backup of {NodeNamePattern().Match(ReadNonBlankLines(file).First()).Value}" : "an export";
+    private static string DescribeOrigin(string file) => DetectKind(file) == BackupKind.Node
+        ? $"a backup of {ReadHeaderField(file, BackupLineFormatter.NodeField)?.ToString() ?? "an unknown node"}"
+        : "an export";
 
-    [GeneratedRegex("""(?<="node":")[^"]*""")]
-    private static partial Regex NodeNamePattern();
+    private static JsonElement? ReadHeaderField(string file, string name) =>
+        ReadField(ReadNonBlankLines(file).First(), name);
 
     private static bool IsExportLine(string line)
     {

@@ -7,7 +7,7 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// A backup or export in a file, a pipe or standard input. A piped node backup is read once, as it arrives. A piped
 /// export is copied to a temporary file, because it is validated completely before it is imported.
 /// </summary>
-internal sealed class BackupInput(string name, string path, Stream? pipe) : IDisposable
+internal sealed class BackupInput(string name, string path, Stream? pipe, TemporaryFileGuard? copy = null) : IDisposable
 {
     /// <summary>The name to use in messages.</summary>
     public string Name => name;
@@ -42,16 +42,33 @@ internal sealed class BackupInput(string name, string path, Stream? pipe) : IDis
     public void Dispose()
     {
         pipe?.Dispose();
-        if (path != name)
-        {
-            File.Delete(path);
-        }
+        copy?.Dispose();
     }
 
     private static async Task<BackupInput> SpoolAsync(string name, Stream content, string dataFolder)
     {
         await using var source = content;
-        var target = CreateCopy(dataFolder);
+        var file = $"dynamokv-{Guid.NewGuid():N}.part";
+
+        // The data folder is preferred, because a container's temporary folder is often small.
+        var preferred = System.IO.Path.Combine(dataFolder, file);
+        var fallback = System.IO.Path.Combine(System.IO.Path.GetTempPath(), file);
+        var guard = new TemporaryFileGuard(preferred, fallback);
+        try
+        {
+            var target = CreateCopy(preferred, fallback);
+            await CopyAndCloseAsync(name, source, target);
+            return new BackupInput(name, target.Name, null, guard);
+        }
+        catch
+        {
+            guard.Dispose();
+            throw;
+        }
+    }
+
+    private static async Task CopyAndCloseAsync(string name, Stream source, FileStream target)
+    {
         try
         {
             await using (target)
@@ -61,27 +78,22 @@ internal sealed class BackupInput(string name, string path, Stream? pipe) : IDis
         }
         catch (IOException error)
         {
-            File.Delete(target.Name);
             throw new IOException(
                 $"Could not copy {name} to the folder '{System.IO.Path.GetDirectoryName(target.Name)}': "
                 + $"{error.Message.TrimEnd('.')}. Free up space there, or read from a file instead of a pipe.",
                 error);
         }
-
-        return new BackupInput(name, target.Name, null);
     }
 
-    // The data folder is preferred, because a container's temporary folder is often small.
-    private static FileStream CreateCopy(string dataFolder)
+    private static FileStream CreateCopy(string preferred, string fallback)
     {
-        var file = $"dynamokv-{Guid.NewGuid():N}.part";
         try
         {
-            return PrivateFile.Open(System.IO.Path.Combine(dataFolder, file), FileMode.CreateNew);
+            return PrivateFile.Open(preferred, FileMode.CreateNew);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            return PrivateFile.Open(System.IO.Path.Combine(System.IO.Path.GetTempPath(), file), FileMode.CreateNew);
+            return PrivateFile.Open(fallback, FileMode.CreateNew);
         }
     }
 }

@@ -52,8 +52,12 @@ internal sealed record BackupManifest(
         }
     }
 
-    public void Write(string folder) =>
-        AtomicFile.Write(Path.Combine(folder, FileName), JsonSerializer.Serialize(this, JsonOptions) + "\n");
+    public void Write(string folder)
+    {
+        var file = Path.Combine(folder, FileName);
+        using var guard = new TemporaryFileGuard(file + AtomicFile.UnfinishedSuffix);
+        AtomicFile.Write(file, JsonSerializer.Serialize(this, JsonOptions) + "\n");
+    }
 
     /// <summary>Returns a warning about members missing from the backup, or null if all are included.</summary>
     public string? GetMissingMembersWarning() => Missing.Count == 0 ? null

@@ -19,6 +19,9 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
 
     public bool IsStandardOutput => path == StandardOutputName;
 
+    /// <summary>A sentence for error messages that describes the output after a failure.</summary>
+    public string FailureConsequence => pipe is null ? "Nothing was written." : "The output is incomplete.";
+
     /// <exception cref="SettingException">The target is a folder or some other file, or is not writable.</exception>
     public static BackupOutput Open(AdminCommandContext call, string target)
     {
@@ -51,46 +54,16 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
         Func<IEnumerable<string>, long> verifyAndCountRows)
     {
         await using var source = await response.Content.ReadAsStreamAsync();
-        if (pipe is not null)
-        {
-            return await CopyAsync(pipe, "The output is incomplete.");
-        }
-
-        var temporary = $"{path}.{Environment.ProcessId.ToString(CultureInfo.InvariantCulture)}.part";
         try
         {
-            long rows;
-            await using (var file = PrivateFile.Open(temporary, FileMode.Create))
-            {
-                rows = await CopyAsync(file, "Nothing was written.");
-                file.Flush(flushToDisk: true);
-            }
-
-            if (File.Exists(path) && BackupFileReader.FindOverwriteProblem(path, temporary) is { } reason)
-            {
-                AtomicFile.Rename(path, $"{path}.previous");
-                await call.WarnAsync($"The existing file was kept as {path}.previous because it {reason}.");
-            }
-
-            AtomicFile.Rename(temporary, path);
-            return rows;
+            return await Task.Run(() => pipe is null
+                ? SaveFile(source, verifyAndCountRows, call.ErrorOutput)
+                : verifyAndCountRows(CopyLines(source, pipe)));
         }
-        finally
+        catch (Exception error) when (error is HttpRequestException or HttpIOException)
         {
-            File.Delete(temporary); // Does nothing if the file was renamed.
-        }
-
-        async Task<long> CopyAsync(Stream target, string consequence)
-        {
-            try
-            {
-                return await Task.Run(() => verifyAndCountRows(CopyLines(source, target, consequence)));
-            }
-            catch (Exception error) when (error is HttpRequestException or HttpIOException)
-            {
-                throw new ServerUnreachableException(
-                    $"The connection to {client.Url} was lost during the download. {consequence} {error.Message}");
-            }
+            throw new ServerUnreachableException(
+                $"The connection to {client.Url} was lost during the download. {FailureConsequence} {error.Message}");
         }
     }
 
@@ -110,14 +83,34 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
 
     public void Dispose() => pipe?.Dispose();
 
-    private static IEnumerable<string> CopyLines(Stream source, Stream target, string consequence)
+    private long SaveFile(Stream source, Func<IEnumerable<string>, long> verifyAndCountRows, TextWriter warnings)
+    {
+        var suffix = $".{Guid.NewGuid().ToString("N")[..8]}.part"; // Containers can share a folder and a process ID.
+        using var guard = new TemporaryFileGuard(path + suffix);
+        var rows = 0L;
+        AtomicFile.Write(path, isPrivate: true, file => _ = CopyLines(source, file).LongCount(), Accept, suffix);
+        return rows;
+
+        void Accept(string temporary)
+        {
+            using var written = BackupFileReader.Open(temporary);
+            rows = verifyAndCountRows(BackupFileReader.ReadNonBlankLines(written));
+            if (File.Exists(path) && BackupFileReader.FindOverwriteProblem(path, temporary) is { } reason)
+            {
+                AtomicFile.Rename(path, $"{path}.previous");
+                warnings.WriteLine($"The existing file was kept as {path}.previous because it {reason}.");
+            }
+        }
+    }
+
+    private IEnumerable<string> CopyLines(Stream source, Stream target)
     {
         using var writer = new StreamWriter(target, bufferSize: BufferSize, leaveOpen: true) { NewLine = "\n" };
         foreach (var line in BackupFileReader.ReadNonBlankLines(source))
         {
             if (ExportErrorLine.ParseOrNull(line) is { } end)
             {
-                throw new RequestRejectedException($"{end.Error} {consequence}")
+                throw new RequestRejectedException($"{end.Error} {FailureConsequence}")
                 {
                     Status = HttpStatusCode.ServiceUnavailable,
                 };

@@ -74,11 +74,20 @@ internal static class BackupVerifier
 
     private static async Task<int> VerifyExportAsync(AdminCommandContext call, BackupInput input)
     {
-        var rows = await ClusterImport.ValidateFileAsync(input, errorSuffix: "");
-        await call.WarnAsync(
-            "An export has no checksum or end marker, so truncation cannot be detected. "
-            + "Compare the row count with the count that was reported when the export was written.");
-        return await ClusterBackup.PrintSummaryAsync(call, "readable", [rows], input.Name);
+        var lines = await ClusterImport.ValidateFileAsync(input, errorSuffix: "");
+        if (lines.DescribeGap(input.Name) is { } gap)
+        {
+            throw new RequestRejectedException($"{gap} Export again, or use 'restore' to import the remaining lines.");
+        }
+
+        if (lines.HasUnnumberedLines)
+        {
+            await call.WarnAsync(
+                "This export has handwritten lines or is from an older version, so truncation cannot be detected. "
+                + "Compare the row count with the count that was reported when the export was written.");
+        }
+
+        return await ClusterBackup.PrintSummaryAsync(call, "readable", [lines.Count], input.Name);
     }
 
     private static long Verify(AdminCommandContext call, string file, string sha256) =>
@@ -99,7 +108,7 @@ internal static class BackupVerifier
                 call.ErrorOutput.WriteLine(isIncomplete ? throw new RequestRejectedException(message) : message);
             }
 
-            if (RestoreMessages.FormatRebuildWarning(reader, file) is { } warning)
+            if (RestoreMessages.FormatRebuildWarning(reader.WasRebuilding, file) is { } warning)
             {
                 call.ErrorOutput.WriteLine(warning);
             }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using DynamoKv.Web.Api.ImportExport;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
@@ -11,8 +10,8 @@ internal static class ClusterExport
     private const string PartialOption = "--partial";
 
     /// <summary>
-    /// Writes the export and returns its row count. Prints a warning if a member did not respond or has corrupt rows,
-    /// or if a line is too long to import.
+    /// Writes the export and returns its row count. Prints a warning if a member did not respond or has corrupt rows.
+    /// Fails if 'restore' would reject the export.
     /// </summary>
     public static async Task<long> WriteAsync(AdminCommandContext call, BackupOutput output)
     {
@@ -33,8 +32,7 @@ internal static class ClusterExport
         var prefix = call.GetOption("prefix");
         query = prefix is null ? query : query.Add(ApiQueryParameters.Prefix.Name, prefix);
         using var response = await call.Client.SendStreamingAsync(HttpMethod.Get, ExportPath + query.Value, null);
-        List<string> oversizedKeys = [];
-        var rows = await output.SaveAsync(call, call.Client, response, lines => CountRows(lines, prefix, oversizedKeys));
+        var rows = await output.SaveAsync(call, call.Client, response, lines => Verify(lines, prefix, output));
         var coverage = response.Headers.TryGetValues(ExportStreamResult.CoverageHeader, out var values) ? values.First().Split(" of ") : [];
         if (coverage is [var responded, var all] && responded != all)
         {
@@ -46,13 +44,6 @@ internal static class ClusterExport
         if (call.HasOption("partial"))
         {
             await WarnAboutCorruptRowsAsync(call);
-        }
-
-        foreach (var key in oversizedKeys)
-        {
-            await call.ErrorOutput.WriteLineAsync(
-                $"The exported line for the key {key} is longer than 16 MiB, so 'restore' "
-                + "will reject this file. Merge the key's siblings and export again.");
         }
 
         return rows;
@@ -78,25 +69,40 @@ internal static class ClusterExport
         }
     }
 
-    /// <summary>Counts the rows, and collects the JSON-encoded keys of rows that are too long to import.</summary>
-    private static long CountRows(IEnumerable<string> lines, string? prefix, List<string> oversizedKeys)
+    private static long Verify(IEnumerable<string> lines, string? prefix, BackupOutput output)
     {
-        var rows = 0L;
+        var counter = new ExportLineCounter();
         foreach (var line in lines)
         {
-            rows++;
-            if (BackupFileReader.IsLineTooLong(line))
-            {
-                using var exported = JsonDocument.Parse(line);
-                oversizedKeys.Add(exported.RootElement.GetProperty("key").GetRawText());
-            }
+            counter.Add(Parse(line, output));
         }
 
-        // A mistyped prefix must not cause a good export to be replaced with an empty file.
-        return prefix is null || rows > 0
-            ? rows
-            : throw new RequestRejectedException(
-                $"No key starts with '{prefix}', so nothing was written. "
+        if (counter.DescribeGap(output.Name) is { } gap)
+        {
+            throw new RequestRejectedException($"{gap} {output.FailureConsequence} Export again.");
+        }
+
+        return counter.Count > 0 ? counter.Count : throw new RequestRejectedException(prefix is null
+            ? "The export found no keys, so nothing was written. An empty export cannot be restored."
+            : $"No key starts with '{prefix}', so nothing was written. "
                 + "The prefix is matched literally and does not support wildcards.");
+    }
+
+    private static ImportLine Parse(string line, BackupOutput output)
+    {
+        try
+        {
+            var bytes = Encoding.UTF8.GetBytes(line);
+            return bytes.Length <= ImportLine.MaxBytes
+                ? ImportLine.Parse(bytes)
+                : throw ApiException.BadRequest("Its line is longer than 16 MiB.");
+        }
+        catch (ApiException error)
+        {
+            throw new RequestRejectedException(BackupFileReader.ReadField(line, "key") is { } key
+                ? $"The export failed because 'restore' would reject the key {key.GetRawText()}. {error.Message} "
+                    + $"{output.FailureConsequence} Merge the key's siblings or rewrite the key, and export again."
+                : $"The export has an invalid line. {error.Message} {output.FailureConsequence}");
+        }
     }
 }

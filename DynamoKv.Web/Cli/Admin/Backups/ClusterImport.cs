@@ -11,7 +11,12 @@ internal static class ClusterImport
     public static async Task<int> RunAsync(AdminCommandContext call, BackupInput input)
     {
         var lines = await ValidateFileAsync(input, errorSuffix: " Nothing was imported."); // Validate all lines before sending any.
-        await using var source = File.OpenRead(input.Path);
+        if (lines.DescribeGap(input.Name) is { } gap)
+        {
+            await call.WarnAsync($"{gap} Importing the remaining lines.");
+        }
+
+        await using var source = BackupFileReader.Open(input.Path);
         using var body = new StreamContent(source) { Headers = { ContentType = new MediaTypeHeaderValue(ImportExportEndpoints.NdjsonContentType) } };
         using var response = await UploadAsync(call, body);
         var responseLines = (await response.Content.ReadAsStringAsync()).TrimEnd('\n').Split('\n');
@@ -23,7 +28,7 @@ internal static class ClusterImport
 
         await ImportReport.PrintAsync(call, summary.RootElement);
         var (processed, failed) = (summary.RootElement.GetProperty("lines").GetInt64(), summary.RootElement.GetProperty("failed").GetInt64());
-        return processed == lines && failed == 0 ? ExitCodes.Success : ExitCodes.Failure;
+        return processed == lines.Count && failed == 0 ? ExitCodes.Success : ExitCodes.Failure;
     }
 
     private static async Task<HttpResponseMessage> UploadAsync(AdminCommandContext call, HttpContent body)
@@ -48,18 +53,17 @@ internal static class ClusterImport
         }
     }
 
-    /// <summary>Validates every line of an export file and returns the number of lines.</summary>
-    public static async Task<long> ValidateFileAsync(BackupInput input, string errorSuffix)
+    /// <summary>Validates and counts the lines of an export file.</summary>
+    public static async Task<ExportLineCounter> ValidateFileAsync(BackupInput input, string errorSuffix)
     {
-        var lines = 0L;
-        await using var source = File.OpenRead(input.Path);
+        var lines = new ExportLineCounter();
+        await using var source = BackupFileReader.Open(input.Path);
         var reader = new NdjsonLineReader(source, ImportLine.MaxBytes);
         await foreach (var line in reader.ReadAsync(CancellationToken.None))
         {
-            lines++;
             try
             {
-                ImportLine.Parse(line ?? throw ApiException.BadRequest(ImportLine.TooLongMessage));
+                lines.Add(ImportLine.Parse(line ?? throw ApiException.BadRequest(ImportLine.TooLongMessage)));
             }
             catch (ApiException error)
             {

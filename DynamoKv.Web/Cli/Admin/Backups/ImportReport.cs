@@ -5,12 +5,16 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// <summary>Prints how many rows an import wrote, replaced or skipped, and why.</summary>
 internal static class ImportReport
 {
+    private const string OverwriteAdvice = "Use --overwrite to replace the cluster's values.";
+
     private static readonly (string Reason, string Sentence)[] SkipReasons =
     [
         ("same", "skipped because the cluster already has the same data."),
-        ("newer", "skipped because the cluster has a newer value."),
+        ("newer", "skipped because the cluster has a newer value, or an imported value of unknown age. "
+            + OverwriteAdvice),
         ("deleted", "skipped because the key was deleted after the export."),
-        ("unknown", "skipped because the key already exists, and the export has no timestamp to show which value is newer."),
+        ("unknown", "skipped because the key already exists, and the export has no timestamp to show which value is "
+            + "newer. " + OverwriteAdvice),
     ];
 
     private static readonly (string Reason, string Sentence)[] ReplacementReasons =

@@ -44,9 +44,9 @@ internal static class RestoreMessages
             $"The backup has {rows:N0} rows, but the node had {rows + missing:N0} when the backup started. Unless "
             + $"those rows were reaped or moved meanwhile, the backup is incomplete. Prefer another backup.");
 
-    public static string? FormatRebuildWarning(BackupReader backup, string file) => backup.WasRebuilding
-        ? $"The backup in {Path.GetFileName(file)} may lack keys, because the node was rebuilding. Make another "
-            + "backup when 'admin status' no longer lists the rebuild."
+    public static string? FormatRebuildWarning(bool wasRebuilding, string file) => wasRebuilding
+        ? $"The backup in {Path.GetFileName(file)} may lack keys, because the node was rebuilding. Prefer a "
+            + "backup made when 'admin status' no longer lists the rebuild."
         : null;
 
     private static string FormatReason(RestoreReport report, TimeSpan grace) => report.HasForgotten

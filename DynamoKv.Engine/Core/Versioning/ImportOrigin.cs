@@ -1,0 +1,40 @@
+namespace DynamoKv.Engine.Versioning;
+
+/// <summary>
+/// Identifies the exported write that a stored version was imported from. It is the first line of the version's
+/// metadata, which a client's write does not inherit, so a version with an origin is unchanged since its import.
+/// </summary>
+/// <param name="WrittenAt">The time of the write, in seconds on the source cluster's clock.</param>
+/// <param name="CurrentAt">The latest time at which the source cluster is known to have had the version.</param>
+/// <param name="Dot">The write's dot in the source cluster, or null if the export has none.</param>
+internal sealed record ImportOrigin(double WrittenAt, double CurrentAt, Dot? Dot)
+{
+    private const string Prefix = "DynamoKv-Import: ";
+
+    /// <summary>Returns null if the version has no origin.</summary>
+    public static ImportOrigin? Read(Sibling version)
+    {
+        var length = MeasureLine(version.Metadata);
+        return length > 0
+            && version.Metadata[Prefix.Length..(length - 1)].Split(' ') is [var written, var current, var dotText]
+            && double.TryParse(written, CultureInfo.InvariantCulture, out var writtenAt)
+            && double.TryParse(current, CultureInfo.InvariantCulture, out var currentAt)
+            ? new ImportOrigin(writtenAt, currentAt, Versioning.Dot.TryParse(dotText, out var dot) ? dot : null)
+            : null;
+    }
+
+    /// <summary>Returns the metadata as the client wrote it.</summary>
+    public static string RemoveFrom(string metadata) => metadata[MeasureLine(metadata)..];
+
+    /// <summary>Adds the origin, unless the metadata would then exceed its size limit.</summary>
+    public WriteContent AddTo(WriteContent content)
+    {
+        var metadata = string.Create(
+            CultureInfo.InvariantCulture, $"{Prefix}{WrittenAt} {CurrentAt} {Dot}\n{content.Metadata}");
+        return WriteContent.IsMetadata(metadata) ? content with { Metadata = metadata } : content;
+    }
+
+    private static int MeasureLine(string metadata) => metadata.StartsWith(Prefix, StringComparison.Ordinal)
+        ? metadata.IndexOf('\n', StringComparison.Ordinal) + 1
+        : 0;
+}

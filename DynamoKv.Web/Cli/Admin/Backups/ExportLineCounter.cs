@@ -1,0 +1,59 @@
+using DynamoKv.Web.Api.ImportExport;
+
+namespace DynamoKv.Web.Cli.Admin.Backups;
+
+/// <summary>Counts an export's lines and detects missing ones, even in reordered or concatenated exports.</summary>
+internal sealed class ExportLineCounter
+{
+    // For each n, the number of lines n that need a successor, minus the number of lines n + 1. Zeros are removed, so
+    // a file in its original order needs only one entry.
+    private readonly Dictionary<long, long> _unmatched = [];
+
+    public long Count { get; private set; }
+
+    public bool HasUnnumberedLines { get; private set; }
+
+    public void Add(ImportLine line)
+    {
+        Count++;
+        if (ExportPosition.Read(line.Context) is not { } position)
+        {
+            HasUnnumberedLines = true;
+            return;
+        }
+
+        if (position.Number > 1)
+        {
+            Adjust(position.Number - 1, -1);
+        }
+
+        if (!position.IsLast)
+        {
+            Adjust(position.Number, 1);
+        }
+    }
+
+    /// <summary>Describes the first gap, or returns null if no line is known to be missing.</summary>
+    public string? DescribeGap(string name)
+    {
+        if (_unmatched.Count == 0)
+        {
+            return null;
+        }
+
+        var (number, balance) = _unmatched.MinBy(entry => entry.Key);
+        var (side, neighbor) = balance > 0 ? ("after", number) : ("before", number + 1);
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"The export {name} is incomplete: lines are missing {side} line {neighbor} of the original export.");
+    }
+
+    private void Adjust(long number, int change)
+    {
+        _unmatched.Remove(number, out var balance);
+        if (balance + change != 0)
+        {
+            _unmatched[number] = balance + change;
+        }
+    }
+}
