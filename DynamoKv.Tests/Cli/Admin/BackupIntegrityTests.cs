@@ -154,7 +154,7 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
     [Fact]
     public async Task A_failed_fsync_fails_the_backup_and_keeps_the_earlier_file()
     {
-        Requires.Linux("LD_PRELOAD");
+        Requires.Linux("strace");
         await _nodes.StartAsync(0, "a/node-1");
         await _nodes.SucceedAsync(0, "PUT", "data/cart");
         var folder = Directory.CreateDirectory(_nodes.Folder("out")).FullName;
@@ -162,16 +162,15 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
         await AssertExitAsync(0, "1 row", "backup", "--out", file);
         await _nodes.SucceedAsync(0, "PUT", "data/shelf");
         const string Script = """
-            echo 'int fsync(int file) { errno = EIO; return -1; }' |
-                "$3" -include errno.h -shared -fPIC -x c -o "$4" - || exit 9
-            LD_PRELOAD="$4" dotnet "$0" backup --url "$1" --out "$2"
+            "$3" -f -o "$4" -e trace=fsync -e inject=fsync:error=EIO dotnet "$0" backup --url "$1" --out "$2"
             """;
-        var (compiler, library) = (Requires.Program("cc"), _nodes.Folder("fail.so"));
+        var (strace, trace) = (Requires.Program("strace"), _nodes.Folder("trace"));
 
         using var backup = Process.Start(
-            "sh", ["-c", Script, RealNode.DefaultAssemblyPath, _nodes.Url(0), file, compiler, library]);
+            "sh", ["-c", Script, RealNode.DefaultAssemblyPath, _nodes.Url(0), file, strace, trace]);
         await backup.WaitForExitAsync(TestContext.Current.CancellationToken);
 
+        Assert.Contains(File.ReadLines(trace), line => line.Contains("INJECTED", StringComparison.Ordinal));
         Assert.Equal(1, backup.ExitCode);
         Assert.Equal([file], Directory.GetFiles(folder));
         await AssertExitAsync(0, "1 row", "backup", "--check", file);

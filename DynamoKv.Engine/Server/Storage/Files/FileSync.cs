@@ -19,10 +19,8 @@ internal static class FileSync
             FlushWithLibc((int)handle.DangerousGetHandle(), path);
         }
 
-        if (!OperatingSystem.IsLinux())
-        {
-            RandomAccess.FlushToDisk(handle); // Unlike fsync, this also flushes the drive's cache on macOS.
-        }
+        // Unlike the call above, this flushes the drive's cache on macOS, and LD_PRELOAD libraries can observe it.
+        RandomAccess.FlushToDisk(handle);
     }
 
     private static void FlushWithLibc(int descriptor, string path)
