@@ -21,7 +21,8 @@ internal static class CorruptKeyDelete
         }
 
         await session.RefreshAsync(cancellation);
-        var states = await Task.WhenAll(session.Ring.PreferenceListOf(delete.Key, session.Options.Quorum.N)
+        var replicaCount = delete.Options.Replicas ?? session.Options.Quorum.N;
+        var states = await Task.WhenAll(session.Ring.PreferenceListOf(delete.Key, replicaCount)
             .Select(node => session.Rows.GetKeyStateAsync(node, delete.Key, cancellation).AsTask()));
         return states.All(state => state is { IsCorrupt: true })
             ? await submit(delete with { Context = new CausalContext(VectorClock.Empty, null) }, cancellation)

@@ -85,6 +85,19 @@ public sealed class ExportRoundTripTests : IAsyncLifetime
         Assert.Equal(["tuesday"], await _target.Host.GetValuesAsync("day"));
     }
 
+    [Fact]
+    public async Task An_export_of_an_earlier_import_does_not_replace_a_newer_value_in_a_third_cluster()
+    {
+        var (monday, tuesday) = (await WriteAndExportAsync("monday"), await WriteAndExportAsync("tuesday"));
+        await using var other = new AdminCommandFixture();
+        await other.InitializeAsync();
+        Assert.Equal(0, (await other.RunAsAdminAsync("restore", "--file", monday)).Code);
+
+        await RestoreAsync(tuesday, await ExportAsync(other));
+
+        Assert.Equal(["tuesday"], await _target.Host.GetValuesAsync("day"));
+    }
+
     private static async Task<string> ExportAsync(AdminCommandFixture cluster)
     {
         var file = Path.Combine(cluster.Folder.Path, Path.GetRandomFileName());

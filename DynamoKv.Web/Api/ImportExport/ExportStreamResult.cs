@@ -132,7 +132,7 @@ internal sealed class ExportStreamResult(IClusterStorage session, IReadOnlyList<
     private static ExportedValue ToExportedValue(Sibling sibling, bool mayBeText)
     {
         var (value, encoding) = mayBeText ? ApiDtoMapper.EncodeValue(sibling.Value) : ApiDtoMapper.EncodeAsBase64(sibling.Value);
-        return new ExportedValue(value, encoding, sibling.ContentType, ApiDtoMapper.ToSeconds(sibling.WrittenAt))
+        return new ExportedValue(value, encoding, sibling.ContentType, ImportComparison.GetOriginalWriteTime(sibling))
         {
             Dot = sibling.Dot.ToString(),
             Metadata = ImportOrigin.RemoveFrom(sibling.Metadata) is { Length: > 0 } metadata ? metadata : null,

@@ -107,11 +107,13 @@ internal static class ImportComparison
         bool IsKnownToCluster(ImportedVersion version) => version.Dot is { } dot && storedClock.Covers(dot);
     }
 
-    private static double GetOriginalWriteTime(Sibling sibling) =>
+    /// <summary>Returns when a client wrote a version, which for an imported one precedes its import.</summary>
+    public static double GetOriginalWriteTime(Sibling sibling) =>
         ImportOrigin.Read(sibling)?.WrittenAt ?? ApiDtoMapper.ToSeconds(sibling.WrittenAt);
 
     private static bool IsCoveredByExport(ImportLine line, SiblingSet others) =>
-        line.Context is not { } context || others.Siblings.All(sibling => sibling.IsTombstone || context.Clock.Covers(sibling.Dot));
+        line.Context?.Clock is not { Count: > 0 } clock
+        || others.Siblings.All(sibling => sibling.IsTombstone || clock.Covers(sibling.Dot));
 
     private static ImportComparisonResult ClassifySuperseded(SiblingSet stored) =>
         stored.HasLiveValue ? ImportComparisonResult.Older : ImportComparisonResult.Deleted;

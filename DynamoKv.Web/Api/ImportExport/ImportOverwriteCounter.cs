@@ -26,7 +26,7 @@ internal sealed class ImportOverwriteCounter
             return; // The key was absent or contained only versions from the export.
         }
 
-        var isNewer = exported is not null && version.Past.Covers(exported);
+        var isNewer = exported is { Count: > 0 } && version.Past.Covers(exported);
         Interlocked.Increment(ref isNewer ? ref _newerCount : ref _unknownCount);
     }
 }
