@@ -1,6 +1,5 @@
 // Tests the coordinates of elements on the ring.
 using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Shared.Drawings;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;
 
