@@ -87,7 +87,12 @@ public sealed class ShutdownDrainTests : IAsyncDisposable
     {
         var options = WithFounders(Node1, Node2, Node3) with { StopWithin = FastOptions.RequestTimeout };
         var ring = HashRing.Build(options.Founders.Select(founder => founder.Member), new RingOptions());
-        var nodeOptions = FastOptions with { Quorum = new Quorum(2, 1, 2), Handoff = null };
+        var nodeOptions = FastOptions with
+        {
+            Quorum = new Quorum(2, 1, 2),
+            Handoff = null,
+            Coordinator = CoordinatorChoice.FirstReachable, // Forward gets too.
+        };
         _hosts.AddRange(ring.PreferenceListOf(Key.Of(CartKey), 3).Select(id => CreateHost(_stores, nodeOptions, options, id)));
         await WithTimeout(Task.WhenAll(_hosts.Select(host => host.StartAsync(network.Connect(host)))));
     }
