@@ -24,6 +24,12 @@ internal static class ProfileGenerator
 
     private static Scenario DrawHedgeDelay(Scenario scenario)
     {
+        // Without anti-entropy, a run must converge through read repair, which skips a replica that was not asked.
+        if (scenario.Node.AntiEntropy is null)
+        {
+            return scenario;
+        }
+
         var index = new DeterministicRandom(scenario.Seed).Stream("profile/hedge").NextInt32(HedgeDelays.Length);
         return scenario with { Node = scenario.Node with { HedgeAfter = HedgeDelays[index] } };
     }
