@@ -236,7 +236,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
     private static ILocator GetVoteOption(IPage page, string label) =>
         page.Locator(".bet-choice").Filter(new() { HasText = label });
 
-    // The browser handles the click, but the server never hears of it, as on a phone that is offline.
+    // The browser handles the click, but the server never receives it, as on a phone that is offline.
     private static async Task LoseVoteAsync(IPage page, string label)
     {
         await GetVoteOption(page, label).EvaluateAsync("""
