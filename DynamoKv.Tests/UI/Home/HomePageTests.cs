@@ -26,6 +26,16 @@ public sealed class HomePageTests : ComponentTestBase
             page.Find(".start-links span").TextContent, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void The_colors_are_explained_while_the_ring_is_shown()
+    {
+        var page = BunitContext.Render<HomePage>();
+        Assert.Contains(StartText.Colors, page.Find(".start-stage").TextContent, StringComparison.Ordinal);
+
+        page.Interact(it => it.Find(".start-corners button").Click());
+        Assert.DoesNotContain(StartText.Colors, page.Find(".start-stage").TextContent, StringComparison.Ordinal);
+    }
+
     [Slow]
     [Fact]
     public void Five_clicks_end_with_two_siblings_also_after_starting_over()
