@@ -1,6 +1,7 @@
 // Tests the simulator's home page and its guided tour.
 using Bunit;
 using Bunit.Extensions.WaitForHelpers;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Library;
@@ -115,6 +116,29 @@ public sealed class HomePageTests : ComponentTestBase
 
         Continue(page, "succeeded");
         Assert.DoesNotContain("<tea>", page.Find(".stage-box").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_ring_marks_a_value_as_expired_at_the_first_event_after_its_TTL()
+    {
+        var idle = DemoFile.Create(1, Quorum.Default) with { Background = null, ManualActions = [] };
+        var run = Harness.Runs.Create(idle, seed: null);
+        var content = WriteContent.Text("tea") with { TimeToLive = TimeSpan.FromSeconds(20) };
+        var id = new OperationId(Replicas[0], 1);
+        var put = new ClientRequest.Put(id, TourCluster.Key, RequestOptions.None, content, null, false);
+        run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(10)), TestContext.Current.CancellationToken);
+        run.Controls.Apply(new RequestAction(Replicas[0], put));
+        run.Controls.AdvanceTo(Instant.After(TimeSpan.FromSeconds(40)), TestContext.Current.CancellationToken);
+        var stored = run.Current.Head.Nodes[Replicas[0]].Rows[TourCluster.Key].Siblings[0];
+        var lastLiveEvent = run.EventAt(stored.ExpiresAt!.Value);
+        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo($"?run={run.Name}&e={lastLiveEvent}");
+        var page = BunitContext.Render<HomePage>();
+        Assert.Equal("tea", page.Find(".node .slip text").TextContent);
+
+        page.Interact(it => it.Instance.Workspace.Playback.Seek(lastLiveEvent + 1));
+        page.Render();
+
+        Assert.Equal("expired", page.Find(".node .slip text").TextContent);
     }
 
     [Fact]

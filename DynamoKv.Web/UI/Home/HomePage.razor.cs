@@ -50,7 +50,8 @@ public sealed partial class HomePage : IAsyncDisposable
         {
             var (snapshot, placement, key) = (State.Snapshot, Session.PlacementAt(State.Cursor), Run.Selection.Key);
             var requests = GetShownRequests();
-            return _layout.Get((snapshot.Nodes, snapshot.Faults, placement, key, requests), () =>
+            var expired = key is { } shown ? StoredValueLabels.CountExpired(snapshot, shown) : 0;
+            return _layout.Get((snapshot.Nodes, snapshot.Faults, placement, key, requests, expired), () =>
             {
                 var options = Session.Options;
                 var scene = RingLayout.Create(placement, snapshot, key, options.Quorum.N, options.VersionMode);
