@@ -51,7 +51,14 @@ internal sealed class PageControl(IElement element)
 
     private static string GetLabel(IElement target)
     {
-        var labeled = target.ParentElement is { LocalName: "label" } label ? label : target;
+        var labeled = target;
+        if (target.ParentElement is { LocalName: "label" } label)
+        {
+            // A slider's displayed value changes between its input and change events.
+            labeled = (IElement)label.Clone();
+            labeled.QuerySelector("output")?.Remove();
+        }
+
         var text = target.GetAttribute("aria-label") ?? SimulatedTab.GetText(labeled);
         return text[..Math.Min(text.Length, MaxLabelLength)];
     }

@@ -33,6 +33,9 @@ public sealed record Selection
 
     public bool ShowsOwnership { get; init; }
 
+    /// <summary>The number of tokens per node that the ring previews, or null for the actual ring.</summary>
+    public int? PreviewTokens { get; init; }
+
     /// <summary>True if the flow shows all messages instead of one request.</summary>
     public bool ShowsAllMessages { get; init; }
 

@@ -21,9 +21,11 @@ public static class SelectionSerializer
     private const string VersionField = "version";
     private const string FlowField = "flow";
     private const string TreesField = "trees";
+    private const string TokensField = "tokens";
     private const string AllValue = "all";
 
-    public static string Format(Selection selection) => string.Join(',', FormatFields(selection));
+    public static string Format(Selection selection) =>
+        string.Join(',', FormatItems(selection).Concat(FormatViewOptions(selection)));
 
     /// <summary>Parses the selection and key query parameters, either of which may be null.</summary>
     public static Selection Parse(string? text, string? keyText)
@@ -38,7 +40,7 @@ public static class SelectionSerializer
         return selection;
     }
 
-    private static IEnumerable<string> FormatFields(Selection selection)
+    private static IEnumerable<string> FormatItems(Selection selection)
     {
         if (selection.Node is { } node)
         {
@@ -74,6 +76,14 @@ public static class SelectionSerializer
         {
             yield return $"{VersionField}:{version}";
         }
+    }
+
+    private static IEnumerable<string> FormatViewOptions(Selection selection)
+    {
+        if (selection.PreviewTokens is { } tokens)
+        {
+            yield return string.Create(CultureInfo.InvariantCulture, $"{TokensField}:{tokens}");
+        }
 
         if (selection.Trees is { } trees)
         {
@@ -108,6 +118,8 @@ public static class SelectionSerializer
         TreesField when value.Split(':') is [var first, var second]
             && NodeId.TryParse(first, out var left) && NodeId.TryParse(second, out var right) && left != right =>
             selection with { Trees = new(left, right) },
+        TokensField when ParseNumber(value) is { } tokens and > 0 and <= int.MaxValue =>
+            selection with { PreviewTokens = (int)tokens },
         FlowField when value == AllValue => selection with { ShowsAllMessages = true },
         RingField when value == OwnersValue => selection with { ShowsOwnership = true },
         PredictionField when value == KeyValue => selection with { PredictionKey = selection.Key },

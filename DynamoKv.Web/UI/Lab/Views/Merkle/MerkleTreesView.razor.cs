@@ -200,7 +200,12 @@ public sealed partial class MerkleTreesView : IDisposable
                 : null,
         };
 
-    private ReplicaPair? GetTreesForLink() => _pair == (Finder.SelectedPair ?? Finder.FindDefault()) ? null : _pair;
+    private ReplicaPair? GetTreesForLink()
+    {
+        // The link opens at the page's cursor, which can be ahead of this view's last render.
+        var finder = new ReplicaPairFinder(Context with { State = Workspace!.Run.State });
+        return _pair == (finder.SelectedPair ?? finder.FindDefault()) ? null : _pair;
+    }
 
     private void ShowSteps(int? limit) => _stepLimit = limit;
 

@@ -14,6 +14,9 @@ public static class HypotheticalRing
     public static bool CanVaryTokenCount(HashRing ring) =>
         ring.Options.Strategy != PartitionStrategy.EqualPartitionsEqualTokens && ring.Members.Length <= RingLayout.MaxDiscNodes;
 
+    public static int GetMaxTokensPerNode(HashRing ring) =>
+        Math.Max(RingMember.DefaultTokens, GetTokensPerNode(ring) ?? 0);
+
     public static HashRing WithTokensPerNode(HashRing ring, int tokensPerNode) =>
         tokensPerNode == GetTokensPerNode(ring) ? ring : HashRing.Build(ring.Members.Select(member => member with { Tokens = tokensPerNode }), ring.Options);
 }

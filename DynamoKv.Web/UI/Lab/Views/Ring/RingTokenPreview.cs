@@ -23,7 +23,8 @@ public sealed class RingTokenPreview
 
         if (_previewRing is null || _sourceRing != actual)
         {
-            (_previewRing, _sourceRing) = (HypotheticalRing.WithTokensPerNode(actual, tokensPerNode), actual);
+            var count = Math.Min(tokensPerNode, HypotheticalRing.GetMaxTokensPerNode(actual)); // Links can be edited.
+            (_previewRing, _sourceRing) = (HypotheticalRing.WithTokensPerNode(actual, count), actual);
         }
 
         return _previewRing == actual ? null : _previewRing;

@@ -19,6 +19,7 @@ public sealed partial class RingView : IAnimatedView
         int ExpiredCopies, bool IsKeyHidden,
         RingRequests Requests, bool HasRing, StageSubject? Named) _sceneCacheKey;
     private bool _isBackgroundShown;
+    private int? _selectedTokens;
 
     [Parameter, EditorRequired]
     public ViewContext Context { get; set; } = null!;
@@ -79,6 +80,22 @@ public sealed partial class RingView : IAnimatedView
     /// <inheritdoc/>
     public ValueTask PushFrameAsync(IRunPlaybackView viewer) =>
         Context.IsTableView || _picture is null ? ValueTask.CompletedTask : _picture.PushFrameAsync(viewer);
+
+    /// <inheritdoc/>
+    protected override void OnParametersSet()
+    {
+        if (_selectedTokens != Context.Selection.PreviewTokens)
+        {
+            _selectedTokens = Context.Selection.PreviewTokens;
+            _tokenPreview.SetTokensPerNode(_selectedTokens);
+        }
+    }
+
+    private void SelectPreview(int? tokens)
+    {
+        _tokenPreview.SetTokensPerNode(tokens);
+        Context.Host.Select(Context.Selection with { PreviewTokens = tokens });
+    }
 
     private bool IsAllowed(ScenarioAction action) =>
         Context.HasTools && NodeToolbarActions.GetRestriction(action, Context) is null
