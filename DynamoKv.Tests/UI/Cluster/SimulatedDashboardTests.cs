@@ -108,10 +108,24 @@ public sealed class SimulatedDashboardTests : ComponentTestBase
         navigation.NavigateTo("keys");
         var keys = BunitContext.Render<KeysPage>();
         Assert.Equal("only-here", keys.WaitForElement("th.key").TextContent);
+        Assert.EndsWith($"/keys?run={cluster.Session.Name}", navigation.Uri, StringComparison.Ordinal);
 
         Harness.Runs.Close(cluster.Session.Name);
         await keys.Find("form").SubmitAsync();
         Assert.Equal(KeyText.OpenMain, keys.Find("a[href='keys?run=main']").TextContent.Trim());
+    }
+
+    [Fact]
+    public void The_dashboard_shows_the_run_of_a_reloaded_key_list()
+    {
+        var navigation = BunitContext.Services.GetRequiredService<NavigationManager>();
+        navigation.NavigateTo(KeyLinks.GetUrl(StartCluster(7).Session));
+        var keys = BunitContext.Render<KeysPage>();
+
+        keys.Interact(_ => navigation.NavigateTo("cluster"));
+
+        Assert.EndsWith("/cluster", navigation.Uri, StringComparison.Ordinal);
+        Assert.Equal(7, BunitContext.Render<ClusterPage>().FindAll("tr[data-node]").Count);
     }
 
     [Fact]

@@ -3,6 +3,7 @@ using DynamoKv.Web.Sessions.Queries;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Lab.Workspace;
 using DynamoKv.Web.UI.Shared.Interop;
+using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Web.UI.Keys;
 
@@ -21,6 +22,7 @@ public sealed partial class KeysPage : IDisposable
     private string? _errorMessage;
     private Key? _startAfterKey;
     private bool _isBusy;
+    private bool _needsRunInUrl;
 
     /// <summary>The name of the run, or null for the run that the dashboard shows.</summary>
     [SupplyParameterFromQuery(Name = "run")]
@@ -38,6 +40,9 @@ public sealed partial class KeysPage : IDisposable
     [Inject]
     private HomeRunSelector RunChoice { get; set; } = null!;
 
+    [Inject]
+    private BrowserUrlSync AddressBar { get; set; } = null!;
+
     private IClusterSession? Session => Runs.Find(_runName);
 
     /// <inheritdoc/>
@@ -51,10 +56,24 @@ public sealed partial class KeysPage : IDisposable
     protected override async Task OnParametersSetAsync()
     {
         _runName = Run ?? RunChoice.SelectLastShown().Name;
+        _needsRunInUrl = Run is null;
         if (Session is { } session && session != _displayedSession)
         {
             _displayedSession = session;
+            Runs.RememberShown(session);
             await LoadFirstPageAsync();
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override void OnAfterRender(bool firstRender)
+    {
+        // When the user leaves, the query changes before the route does.
+        var hasLeft = !NavItem.GetCurrentPath(Navigation).Trim('/').Equals("keys", StringComparison.OrdinalIgnoreCase);
+        if (_needsRunInUrl && !hasLeft && Session is { Mode: not SessionMode.Live } session)
+        {
+            _needsRunInUrl = false;
+            AddressBar.ReplaceUrl(KeyLinks.GetUrl(session)); // A reload then shows the same run.
         }
     }
 
@@ -100,7 +119,6 @@ public sealed partial class KeysPage : IDisposable
     private void SelectRun(string? name)
     {
         var session = Registry.Find(name ?? RunBar.MainName) ?? Registry.Main;
-        Runs.RememberShown(session);
         Navigation.NavigateTo(KeyLinks.GetUrl(session));
     }
 }
