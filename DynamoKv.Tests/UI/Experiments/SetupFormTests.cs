@@ -62,6 +62,21 @@ public sealed class SetupFormTests : ComponentTestBase
         Assert.Empty(lane.FindAll(".fault-popover"));
     }
 
+    [Fact]
+    public async Task A_refused_time_stays_in_its_field_until_it_is_corrected()
+    {
+        var lane = BunitContext.Render<FaultLane>(with => with.Add(one => one.Draft, Open(NewExperiment.Text)));
+        await ClickButtonsAsync(lane, "+ Add a fault", "Crash", "C crashes for 10 s");
+
+        await lane.Find(".fault-times input").ChangeAsync(new ChangeEventArgs { Value = "12x" });
+        Assert.Single(lane.FindAll(".fault-form .fault-error"));
+        Assert.Equal("12x", lane.Find(".fault-times input").GetAttribute("value"));
+
+        await lane.Find(".fault-times input").ChangeAsync(new ChangeEventArgs { Value = "12s" });
+        Assert.Empty(lane.FindAll(".fault-error"));
+        Assert.Equal("12s", lane.Find(".fault-times input").GetAttribute("value"));
+    }
+
     private static ExperimentDraft Open(string text) => new(new ScenarioDraft(text), () => { });
 
     // The page renders the form again after each edit.
