@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Architecture;
 
 namespace DynamoKv.Tests.Lessons;
@@ -18,8 +19,15 @@ public sealed class CourseQuestionTests
     }
 
     [Fact]
-    public void The_nodes_that_the_experiment_crashes_share_no_range_with_one_token() =>
-        Assert.DoesNotContain((new NodeId("A"), new NodeId("B")), FindPairs(BuildRing(10, 1)));
+    public void More_tokens_make_the_outages_of_the_linked_experiment_more_likely_but_smaller()
+    {
+        var (few, many) = (GetUnavailableShares(tokens: 1), GetUnavailableShares(tokens: 150));
+
+        Assert.Contains(0, few);
+        Assert.DoesNotContain(0, many);
+        Assert.True(few.Where(share => share > 0).Average() > 1.5 * many.Average());
+        Assert.InRange(many.Average() / few.Average(), 1 / 1.5, 1.5);
+    }
 
     [Fact]
     public void Every_pair_of_members_shares_a_range_in_the_lesson_on_virtual_nodes()
@@ -40,6 +48,22 @@ public sealed class CourseQuestionTests
         Assert.NotEmpty(linked);
         Assert.All(linked, name => Assert.Single(
             Directory.GetFiles(Repository.GetPath("scenarios"), $"{name}.yaml", SearchOption.AllDirectories)));
+    }
+
+    /// <summary>Returns the share of the ring that both crashed nodes replicate, for each seed.</summary>
+    private static double[] GetUnavailableShares(int tokens)
+    {
+        var path = Repository.GetPath("scenarios/experiments/two-failures-by-tokens.yaml");
+        var file = ScenarioReader.Require(File.ReadAllText(path));
+        var members = file.Cluster.Nodes.Select(node => new RingMember(node, tokens)).ToArray();
+        HashSet<NodeId> crashed = [new("A"), new("B")];
+        return
+        [
+            .. from index in Enumerable.Range(0, file.Repeat)
+               let ring = HashRing.Build(members, file.GetRingOptions(file.Seed + (ulong)index))
+               select ring.Partitions().Where(range => crashed.IsSubsetOf(ring.PreferenceList(range.End, 3)))
+                   .Sum(range => (double)range.Length / RingPosition.Count),
+        ];
     }
 
     private static HashRing BuildRing(int nodes, int tokens) => HashRing.Build(

@@ -243,9 +243,9 @@ steps:
     title: "What do many tokens cost?"
     experiment: two-failures-by-tokens
     text: |
-      Every member here shares some range with every other member. If any two fail, that range keeps only one of its three replicas, which is too few for a strict quorum of two.
+      Any two members here share a range. If both fail, that range keeps only one replica, too few for a strict quorum of two.
 
-      In a cluster of 20 nodes with one token each, 21% of the pairs share a range. With 150 tokens each, all pairs do.
+      Among 20 nodes with one token each, only 21% of the pairs share a range. With 150 tokens, all do. Outages become more likely but smaller, so the experiment shows similar average failure rates.
     lasts: 0s
     picture: { shows: ["with 64 tokens"] }
 
