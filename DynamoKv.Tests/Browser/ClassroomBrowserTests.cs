@@ -12,6 +12,52 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
     public void Dispose() => fixture.EndClasses();
 
     [Fact]
+    public async Task A_question_that_never_reached_the_server_survives_a_reload_until_it_is_asked()
+    {
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        var page = teacher.Page;
+        await StartClassAsync(page);
+        await StartTeachingAsync(page);
+        var question = page.GetByLabel(ClassroomText.Question, new PageGetByLabelOptions { Exact = true });
+        await page.GetByText(ClassroomText.AskAnother).ClickAsync();
+        await page.EvaluateAsync("() => { WebSocket.prototype.send = () => {}; }");
+
+        await question.FillAsync("Who answers first?");
+        await page.GetByLabel(ClassroomText.Options).FillAsync("A\n* B");
+        await page.ReloadAsync();
+
+        await Expect(question).ToHaveValueAsync("Who answers first?");
+        await GetButton(page, ClassroomText.OpenVoting).ClickAsync();
+        await Expect(page.Locator(".desk-options li")).ToHaveTextAsync(["(a) A", "(b) B"]);
+        await page.WaitForFunctionAsync("() => !Object.values(sessionStorage).includes('Who answers first?')");
+    }
+
+    [Fact]
+    public async Task A_delayed_vote_does_not_count_for_the_next_question()
+    {
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        await using var ann = await JoinAsync(await StartClassAsync(teacher.Page), "Ann");
+        await OpenPredictionAsync(teacher.Page, "Who answers first?", "A\n* B");
+        await GetVoteOption(ann.Page, "(b) B").EvaluateAsync("""
+            option => {
+              const [send, held] = [WebSocket.prototype.send, []];
+              WebSocket.prototype.send = function (data) { held.push(() => send.call(this, data)); };
+              window.resume = () => { WebSocket.prototype.send = send; held.forEach(deliver => deliver()); };
+              option.click();
+            }
+            """);
+        await GetButton(teacher.Page, ClassroomText.CloseVoting).ClickAsync();
+        await GetButton(teacher.Page, ClassroomText.RevealAnswer).ClickAsync();
+        await Expect(teacher.Page.Locator(".desk-other")).ToBeVisibleAsync();
+        await OpenPredictionAsync(teacher.Page, "Who answers last?", "* C\nD");
+
+        await ann.Page.EvaluateAsync("() => resume()");
+
+        await Expect(ann.Page.GetByText(ClassroomText.RefusedLateAnswer)).ToBeVisibleAsync();
+        await Expect(GetVoteOption(ann.Page, "(b) D")).ToHaveAttributeAsync("aria-pressed", "false");
+    }
+
+    [Fact]
     public async Task Students_can_take_part_in_a_class_from_start_to_finish()
     {
         await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");

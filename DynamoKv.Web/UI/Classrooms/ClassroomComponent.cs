@@ -117,9 +117,9 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
     }
 
     /// <summary>Records a student's answer to the open prediction. Returns the reason if it is refused.</summary>
-    private protected string? Vote(ClassMember student, int option)
+    private protected string? Vote(ClassMember student, int question, int option)
     {
-        var error = ApplyChange(classroom => classroom.RecordAnswer(student.Id, option, Time.GetUtcNow()));
+        var error = ApplyChange(classroom => classroom.RecordAnswerTo(question, student.Id, option, Time.GetUtcNow()));
         StateHasChanged();
         return ClassroomErrorText.Format(error, Classrooms.Limits);
     }

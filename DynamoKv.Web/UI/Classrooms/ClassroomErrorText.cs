@@ -28,6 +28,7 @@ public static class ClassroomErrorText
         ClassroomError.InvalidStudentId =>
             TextTemplate.Format(ClassroomText.RefusedStudentId, ClassLimits.MaxStudentIdLength),
         ClassroomError.NotSaved => ClassroomText.RefusedNotSaved,
+        ClassroomError.AnswerTooLate => ClassroomText.RefusedLateAnswer,
         _ => throw new ArgumentOutOfRangeException(nameof(error), error, "Unknown refusal reason."),
     };
 }

@@ -4,7 +4,7 @@ using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.UI.Scenarios;
 
-/// <summary>Gives a page access to the drafts that <see cref="TextEditor"/> keeps in the browser tab.</summary>
+/// <summary>Gives access to the drafts that <see cref="TextEditor"/> and forms keep in the browser tab.</summary>
 internal sealed class BrowserDrafts(IJSRuntime browser) : IAsyncDisposable
 {
     private Task<IJSObjectReference>? _module;

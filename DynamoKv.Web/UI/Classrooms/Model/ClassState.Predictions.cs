@@ -33,6 +33,12 @@ public sealed partial record ClassState
             AnswerTimes = prediction.AnswerTimes.SetItem(member, now),
         }));
 
+    /// <summary>Records an answer, unless a slow connection has delayed it until a later question.</summary>
+    public ClassTransition RecordAnswerTo(int question, string member, int option, DateTimeOffset now) =>
+        CurrentPrediction?.Number == question
+            ? RecordAnswer(member, option, now)
+            : Reject(ClassroomError.AnswerTooLate);
+
     public ClassTransition ClosePrediction() =>
         HasEnded ? Reject(ClassroomError.ClassEnded)
         : CurrentPrediction is not { State: PredictionState.Open } prediction ? Reject(ClassroomError.NoOpenPrediction)

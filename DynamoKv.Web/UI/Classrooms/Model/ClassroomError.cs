@@ -47,4 +47,6 @@ public enum ClassroomError
 
     /// <summary>The archive could not be written, so the change was not made.</summary>
     NotSaved,
+
+    AnswerTooLate,
 }

@@ -31,3 +31,8 @@ export function remove(key) {
     // Storage is blocked, so it holds no draft.
   }
 }
+
+// A plain field keeps a draft if it has a data-draft-key attribute. Its component restores and removes the draft.
+document.addEventListener('input', ({ target }) => {
+  if (target.dataset?.draftKey) write(target.dataset.draftKey, target.value);
+});
