@@ -1,5 +1,6 @@
 // Tests the responses, commits and limits of a single node host.
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Node.Background;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting;

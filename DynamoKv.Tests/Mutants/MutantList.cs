@@ -13,9 +13,9 @@ internal static class MutantList
     [
         new("A node sends responses before its commit finishes", "Simulator/Simulation/Runtime/Nodes/SimulatedNode.cs",
             "_isCommitting = true;", "_isCommitting = true; _batch.ReleaseOutputs(this); _batch.Clear();", 11),
-        new("A node reuses the same incarnation after every restart", "Core/Node/DotGenerator.cs",
+        new("A node reuses the same incarnation after every restart", "Core/Node/Writes/DotGenerator.cs",
             "Incarnation = store.BeginIncarnation(atLeast: (scope.Now.Microseconds / 1000) + 1);", "Incarnation = 1;", 1),
-        new("A node with a wiped disk restarts its incarnation numbers from 1", "Core/Node/DotGenerator.cs",
+        new("A node with a wiped disk restarts its incarnation numbers from 1", "Core/Node/Writes/DotGenerator.cs",
             "store.BeginIncarnation(atLeast: (scope.Now.Microseconds / 1000) + 1)", "store.BeginIncarnation(atLeast: 1)", 3),
     ];
 
@@ -25,7 +25,7 @@ internal static class MutantList
             "newer.Past.Covers(older.Dot) && !older.Past.Covers(newer.Dot)", "older.Past.Covers(newer.Dot) && !newer.Past.Covers(older.Dot)", 1),
         new("A merge ignores tombstones", "Core/Versioning/DottedVersionVectorRules.cs",
             "SiblingMerge.Merge(left, right, Supersedes)", "!left.HasLiveValue ? right : !right.HasLiveValue ? left : SiblingMerge.Merge(left, right, Supersedes)", 1),
-        new("A put ignores its context", "Core/Node/VersionFactory.cs",
+        new("A put ignores its context", "Core/Node/Writes/VersionFactory.cs",
             "local.Rules.Put(stored, write.Context,", "local.Rules.Put(stored, null,", 1),
         new("A put without a context supersedes nothing", "Core/Versioning/DottedVersionVectorRules.cs",
             "context is null ? current.Context :", "context is null ? VectorClock.Empty :", 1),
@@ -38,13 +38,13 @@ internal static class MutantList
         new("A duplicate acknowledgement is credited to a replica that has not responded", "Core/Quorums/Tally.cs",
             "var bit = NodeBitmask.GetMask(Asked, node) & ~(_succeededMask | _failedMask);",
             "var bit = NodeBitmask.GetMask(Asked, node); bit = (bit & _succeededMask) != 0 ? ~_succeededMask & (_succeededMask + 1) & AllNodesMask : bit & ~_failedMask;", 2),
-        new("A failed replica read counts toward R", "Core/Node/PendingRead.cs",
+        new("A failed replica read counts toward R", "Core/Node/Reads/PendingRead.cs",
             "null => QuorumCounter.Fail(replica)", "null => QuorumCounter.Succeed(replica)", 38),
-        new("A write that timed out is reported as successful", "Core/Node/WriteCoordinator.cs",
+        new("A write that timed out is reported as successful", "Core/Node/Writes/WriteCoordinator.cs",
             "responses.Complete(write.Operation, new ClientResponse.TimedOut(\n            timer.Operation, scope.Self, "
                 + "Participation.Of(write.QuorumCounter), write.Operation.Request.Kind, scope.Now - write.Operation.StartedAt));",
             "responses.Complete(write.Operation, CreateSuccessResponse(write, Participation.Of(write.QuorumCounter)));", 1),
-        new("A late acknowledgement is credited to a different write", "Core/Node/WriteCoordinator.cs",
+        new("A late acknowledgement is credited to a different write", "Core/Node/Writes/WriteCoordinator.cs",
             "Handle(Message.ReplicaPutAcknowledged message, NodeId sender) => RecordResponse(message.Operation,",
             "Handle(Message.ReplicaPutAcknowledged message, NodeId sender) => RecordResponse(_pendingWrites.ContainsKey(message.Operation) ? message.Operation : _pendingWrites.Keys.LastOrDefault(),",
             3),
@@ -53,9 +53,9 @@ internal static class MutantList
             "        BitOperations.PopCount(nodes & _currentGroupMask) >= Math.Max(1, _currentGroupQuorum - 1)\n", 1),
         new("Fallback nodes count toward a strict quorum", "Core/Node/RequestOptionsExtensions.cs",
             "options.Handoff is { } handoff && (request.IsSloppy ?? handoff.IsSloppy)", "options.Handoff is not null", 3),
-        new("A replica accepts a request from a coordinator with an outdated ring", "Core/Node/ReplicaRole.cs",
+        new("A replica accepts a request from a coordinator with an outdated ring", "Core/Node/Replicas/ReplicaRole.cs",
             "return epoch < scope.RingEpoch;", "return false;", 2),
-        new("A node reuses the same dot after its fifteenth write", "Core/Node/DotGenerator.cs",
+        new("A node reuses the same dot after its fifteenth write", "Core/Node/Writes/DotGenerator.cs",
             "++_lastCounter", "_lastCounter += _lastCounter % 16 == 15 ? 0 : 1", 2),
     ];
 
@@ -69,7 +69,7 @@ internal static class MutantList
             "is { } hint && hint.Versions.Digest == message.Digest)", "is { } hint)", 2),
         new("A node stores one more hint than the limit allows", "Core/Node/Handoff/HintManager.cs",
             "stored.Count > Options.MaxHints ||", "stored.Count > Options.MaxHints + 1 ||", 23),
-        new("A replica omits its stored hints from read responses", "Core/Node/ReplicaRole.cs",
+        new("A replica omits its stored hints from read responses", "Core/Node/Replicas/ReplicaRole.cs",
             "hints.MergeWithHints(stored, get.Key)", "stored", 2),
         new("A stored hint ignores newer versions of its key", "Core/Node/Handoff/HintManager.cs",
             "known is null ? versions : local.Rules.Merge(known.Versions, versions)", "known is null ? versions : known.Versions", 2),
@@ -77,11 +77,11 @@ internal static class MutantList
 
     private static Mutant[] RepairAndTransferMutants() =>
     [
-        new("Read repair sends the coordinator's versions instead of the merged versions", "Core/Node/ReadRepairer.cs",
+        new("Read repair sends the coordinator's versions instead of the merged versions", "Core/Node/Reads/ReadRepairer.cs",
             "new Message.ReadRepair(id, key, read.MergedVersions, intended)", "new Message.ReadRepair(id, key, local.Read(key) ?? read.MergedVersions, intended)", 86),
-        new("Merkle tree leaves ignore tombstones", "Core/Node/RowDigestIndex.cs",
+        new("Merkle tree leaves ignore tombstones", "Core/Node/Replicas/RowDigestIndex.cs",
             "Forest.Set(scope.GetRingPosition(key), key, versions.Digest)", "Forest.Set(scope.GetRingPosition(key), key, versions.HasLiveValue ? versions.Digest : 0)", 19),
-        new("A Merkle tree misses half of the updates to a key", "Core/Node/RowDigestIndex.cs",
+        new("A Merkle tree misses half of the updates to a key", "Core/Node/Replicas/RowDigestIndex.cs",
             "Forest.Set(scope.GetRingPosition(key), key, versions.Digest);",
             "if (versions.Digest % 2 == 0) Forest.Set(scope.GetRingPosition(key), key, versions.Digest);", 1),
         new("A transfer ends after its first batch", "Core/Node/Transfers/TransferReceiver.cs",
@@ -112,7 +112,7 @@ internal static class MutantList
             "!bulk.IsCompleted && bulk.QuorumCounter.State == TallyState.Reached", "!bulk.IsCompleted", 1),
         new("A bulk put includes keys that belong to different replicas", "Core/Node/Bulk/BulkWriteBatcher.cs",
             "NodeBitmask.GetMask(replicas, bulk.QuorumCounter.Asked) == NodeBitmask.GetFullMask(replicas)", "true", 50),
-        new("A replica assumes that its row matches the coordinator's digest", "Core/Node/LocalReplica.cs",
+        new("A replica assumes that its row matches the coordinator's digest", "Core/Node/Replicas/LocalReplica.cs",
             "Digests.Find(key) == digest", "Digests.Find(key) > 0", 1),
         new("A replica acknowledges a bulk put before committing it", "Core/Node/CommitFence.cs",
             "message is Message.BulkPut or", "message is Message.BulkPut or Message.BulkPutAnswered or", 1),

@@ -1,4 +1,6 @@
 using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Node.Background;
+using DynamoKv.Engine.Node.Coordination;
 using DynamoKv.Tests.Node.Transfers;
 
 namespace DynamoKv.Tests.Node;

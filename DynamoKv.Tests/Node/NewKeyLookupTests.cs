@@ -1,4 +1,5 @@
 // Tests that a node uses its Merkle trees to skip disk lookups for new keys.
+using DynamoKv.Engine.Node.Background;
 using DynamoKv.Tests.Node.Transfers;
 
 namespace DynamoKv.Tests.Node;

@@ -1,4 +1,5 @@
 // Tests that replicas skip disk reads when the coordinator sends a matching row digest.
+using DynamoKv.Engine.Node.Background;
 using DynamoKv.Tests.Node.Transfers;
 
 namespace DynamoKv.Tests.Node;

@@ -1,9 +1,14 @@
 using DynamoKv.Engine.Node.AntiEntropy;
+using DynamoKv.Engine.Node.Coordination;
+using DynamoKv.Engine.Node.FailureDetection;
 using DynamoKv.Engine.Node.Gossiping;
 using DynamoKv.Engine.Node.Handoff;
 using DynamoKv.Engine.Node.Reaping;
+using DynamoKv.Engine.Node.Replicas;
 using DynamoKv.Engine.Node.Rollback;
+using DynamoKv.Engine.Node.Routing;
 using DynamoKv.Engine.Node.Transfers;
+using DynamoKv.Engine.Node.WallClocks;
 
 namespace DynamoKv.Engine.Node;
 

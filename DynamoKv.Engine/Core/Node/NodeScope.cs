@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Node.Background;
-using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Engine.Node.FailureDetection;
 using DynamoKv.Engine.Node.Rollback;
+using DynamoKv.Engine.Node.WallClocks;
 
 namespace DynamoKv.Engine.Node;
 

@@ -6,6 +6,7 @@ using DynamoKv.Engine.Node.Handoff;
 using DynamoKv.Engine.Node.Reaping;
 using DynamoKv.Engine.Node.Rollback;
 using DynamoKv.Engine.Node.Transfers;
+using DynamoKv.Engine.Node.WallClocks;
 
 namespace DynamoKv.Engine.Node;
 

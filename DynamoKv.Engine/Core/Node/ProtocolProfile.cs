@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Background;
+
 namespace DynamoKv.Engine.Node;
 
 /// <summary>The protocol features that a host runs a node with.</summary>

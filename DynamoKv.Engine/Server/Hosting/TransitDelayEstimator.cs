@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.WallClocks;
+
 namespace DynamoKv.Engine.Hosting;
 
 /// <summary>

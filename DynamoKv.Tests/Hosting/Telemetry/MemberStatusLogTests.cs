@@ -1,5 +1,6 @@
 // Tests the log messages about the status of other members and about the node's own membership.
 using DynamoKv.Engine.Node.Reaping;
+using DynamoKv.Engine.Node.WallClocks;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Telemetry;
 using Microsoft.Extensions.Logging;

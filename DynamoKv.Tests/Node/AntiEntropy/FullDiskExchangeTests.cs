@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Background;
 using DynamoKv.Tests.Node.Transfers;
 using DynamoKv.Web.Api.Diagnostics;
 

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Transfers;
 
 namespace DynamoKv.Tests.Node.Transfers;

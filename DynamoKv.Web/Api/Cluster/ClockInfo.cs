@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using DynamoKv.Engine.Node.WallClocks;
 
 namespace DynamoKv.Web.Api.Cluster;
 

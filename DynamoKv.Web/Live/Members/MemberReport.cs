@@ -1,4 +1,5 @@
 // The status report that a member sends to other members, and a cache for rebuilding its ring.
+using DynamoKv.Engine.Node.WallClocks;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Monitoring;
 

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.WallClocks;
+
 namespace DynamoKv.Web.Sessions.Monitoring;
 
 /// <summary>Describes clock problems in the same words for status, health and the log.</summary>

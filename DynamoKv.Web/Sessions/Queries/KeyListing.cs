@@ -1,5 +1,7 @@
 // Paginated listing of a cluster's keys.
 
+using DynamoKv.Engine.Node.Reads;
+
 namespace DynamoKv.Web.Sessions.Queries;
 
 /// <summary>One page of keys, in UTF-8 byte order.</summary>

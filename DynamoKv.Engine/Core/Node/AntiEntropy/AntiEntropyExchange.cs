@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Replicas;
+
 namespace DynamoKv.Engine.Node.AntiEntropy;
 
 /// <summary>Drives one anti-entropy exchange from the initiator's side (Dynamo paper, section 4.7).</summary>

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Replicas;
+
 namespace DynamoKv.Engine.Node.AntiEntropy;
 
 /// <summary>Responds to a peer's anti-entropy requests.</summary>

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Exchanges;
+using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.AntiEntropy;
 

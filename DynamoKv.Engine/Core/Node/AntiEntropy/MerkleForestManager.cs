@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Replicas;
+
 namespace DynamoKv.Engine.Node.AntiEntropy;
 
 /// <summary>Builds a node's in-memory Merkle trees, keeps them current, and scrubs rows for damage.</summary>

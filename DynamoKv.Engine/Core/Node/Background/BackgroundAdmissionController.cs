@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Coordination;
+
 namespace DynamoKv.Engine.Node.Background;
 
 /// <summary>Throttles background work to keep p99 foreground latency below a threshold.</summary>

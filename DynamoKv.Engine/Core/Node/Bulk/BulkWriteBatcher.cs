@@ -1,4 +1,6 @@
 using System.Runtime.InteropServices;
+using DynamoKv.Engine.Node.Coordination;
+using DynamoKv.Engine.Node.Writes;
 
 namespace DynamoKv.Engine.Node.Bulk;
 

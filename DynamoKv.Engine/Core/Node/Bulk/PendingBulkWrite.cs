@@ -1,5 +1,7 @@
 // The state of a bulk write, whose puts share messages, acknowledgements and timers.
 using System.Numerics;
+using DynamoKv.Engine.Node.Coordination;
+using DynamoKv.Engine.Node.Writes;
 
 namespace DynamoKv.Engine.Node.Bulk;
 

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Replicas;
+
 namespace DynamoKv.Engine.Node.Gossiping;
 
 /// <summary>Stages joins, leaves and quorum changes until an administrator commits them atomically.</summary>

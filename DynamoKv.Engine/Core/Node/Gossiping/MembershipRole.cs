@@ -1,4 +1,6 @@
 using DynamoKv.Engine.Node.AntiEntropy;
+using DynamoKv.Engine.Node.FailureDetection;
+using DynamoKv.Engine.Node.Replicas;
 using DynamoKv.Engine.Node.Transfers;
 
 namespace DynamoKv.Engine.Node.Gossiping;

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Replicas;
+
 namespace DynamoKv.Engine.Node.Handoff;
 
 /// <summary>Stores hints for unavailable replicas, within size and age limits (Dynamo paper, section 4.6).</summary>

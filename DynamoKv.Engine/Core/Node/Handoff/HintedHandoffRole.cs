@@ -1,4 +1,6 @@
 using DynamoKv.Engine.Node.Background;
+using DynamoKv.Engine.Node.Reaping;
+using DynamoKv.Engine.Node.Replicas;
 using DynamoKv.Engine.Node.Rollback;
 
 namespace DynamoKv.Engine.Node.Handoff;

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Replicas;
 using DynamoKv.Engine.Node.Rollback;
 
 namespace DynamoKv.Engine.Node.Reaping;

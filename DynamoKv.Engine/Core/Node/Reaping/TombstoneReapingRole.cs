@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Node.Background;
+using DynamoKv.Engine.Node.Replicas;
 using DynamoKv.Engine.Node.Rollback;
 
 namespace DynamoKv.Engine.Node.Reaping;

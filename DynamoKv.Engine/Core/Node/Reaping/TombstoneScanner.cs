@@ -1,3 +1,6 @@
+using DynamoKv.Engine.Node.Background;
+using DynamoKv.Engine.Node.Replicas;
+
 namespace DynamoKv.Engine.Node.Reaping;
 
 /// <summary>Repeatedly scans the store for tombstones and expired values that are past their grace period.</summary>

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Replicas;
+
 namespace DynamoKv.Engine.Node.Rollback;
 
 /// <summary>Stores a node's <see cref="ReapHorizon"/>. The horizon advances on disk before the node votes.</summary>

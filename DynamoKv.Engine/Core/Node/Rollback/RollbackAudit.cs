@@ -1,4 +1,6 @@
+using DynamoKv.Engine.Node.Coordination;
 using DynamoKv.Engine.Node.Handoff;
+using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.Rollback;
 

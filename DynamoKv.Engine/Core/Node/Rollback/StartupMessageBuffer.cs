@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.Rollback;
 

@@ -1,3 +1,6 @@
+using DynamoKv.Engine.Node.Background;
+using DynamoKv.Engine.Node.Replicas;
+
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>The rows that matched a filter in one bounded scan, in key order.</summary>

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Replicas;
+
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Hands off orphaned rows, which this node stores but no longer replicates, and then removes them.</summary>

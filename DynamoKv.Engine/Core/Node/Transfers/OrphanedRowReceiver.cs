@@ -1,3 +1,6 @@
+using DynamoKv.Engine.Node.Reaping;
+using DynamoKv.Engine.Node.Replicas;
+
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Accepts orphaned rows from nodes that have the same membership epoch.</summary>

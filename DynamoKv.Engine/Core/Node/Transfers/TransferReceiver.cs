@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Replicas;
+
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Pulls the ranges that this node will own, with at most one request in flight per sender.</summary>

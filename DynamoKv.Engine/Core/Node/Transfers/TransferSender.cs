@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Node.AntiEntropy;
+using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.Transfers;
 

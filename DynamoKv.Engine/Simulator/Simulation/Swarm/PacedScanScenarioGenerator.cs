@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Background;
+
 namespace DynamoKv.Engine.Simulation.Swarm;
 
 /// <summary>

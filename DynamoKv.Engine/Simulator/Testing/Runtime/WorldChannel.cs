@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Reads;
 using DynamoKv.Engine.Simulation.Runtime;
 using DynamoKv.Engine.Simulation.Runtime.Workloads;
 using DynamoKv.Engine.Testing.Transport;

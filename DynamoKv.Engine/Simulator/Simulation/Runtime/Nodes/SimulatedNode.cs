@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Node.AntiEntropy;
+using DynamoKv.Engine.Node.WallClocks;
 using DynamoKv.Engine.Simulation.Events;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Nodes;

@@ -1,0 +1,28 @@
+using DynamoKv.Engine.Node.Replicas;
+
+namespace DynamoKv.Engine.Node.Reaping;
+
+/// <summary>Prevents a former member's stale rows from resurrecting deleted keys.</summary>
+/// <remarks>
+/// A value older than the grace period may have been deleted and its tombstone removed. Such a row is accepted only if
+/// the local replica already has it or a newer version. Otherwise the sender keeps the row.
+/// </remarks>
+internal sealed class ResurrectionGuard(NodeScope scope, LocalReplica local)
+{
+    /// <summary>Merges a row if that is safe. Returns false if the row is rejected or the disk is full.</summary>
+    public bool TryAccept(Key key, SiblingSet versions, StoreReason reason)
+    {
+        if (!HasValuePastGracePeriod(versions))
+        {
+            return local.Merge(null, key, versions, reason);
+        }
+
+        var stored = local.Read(key) ?? SiblingSet.Empty;
+        return local.Rules.Merge(stored, versions).Equals(stored);
+    }
+
+    private bool HasValuePastGracePeriod(SiblingSet versions) =>
+        scope.Options.Reaping is { } reaping
+        && versions.Siblings.Any(
+            sibling => !sibling.IsTombstone && scope.WallTime - sibling.WrittenAt >= reaping.Grace);
+}

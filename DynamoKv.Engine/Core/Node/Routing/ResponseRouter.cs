@@ -1,0 +1,54 @@
+using DynamoKv.Engine.Node.Coordination;
+
+namespace DynamoKv.Engine.Node.Routing;
+
+/// <summary>Delivers a response to the local client or to the node that forwarded the request.</summary>
+internal sealed class ResponseRouter(NodeScope scope)
+{
+    public void Complete(CoordinatedOperation operation, ClientResponse response, Sibling? discarded = null)
+    {
+        scope.Admission?.RecordCompletedOperation(operation, response);
+        RecordQuorumFailure(response);
+        if (scope.Outbox.IsTracing)
+        {
+            scope.Outbox.Trace(new TraceEvent.OperationSettled(response) { Discarded = discarded });
+        }
+
+        if (operation.Entry == scope.Self)
+        {
+            RespondToClient(response);
+        }
+        else
+        {
+            scope.Outbox.Send(operation.Entry, new Message.ForwardedResponse(response.Operation, response));
+        }
+    }
+
+    public void RespondToClient(ClientResponse response)
+    {
+        if (scope.Outbox.IsTracing)
+        {
+            scope.Outbox.Trace(new TraceEvent.ClientAnswered(response));
+        }
+
+        scope.Outbox.Reply(response);
+    }
+
+    private void RecordQuorumFailure(ClientResponse response)
+    {
+        var missed = response switch
+        {
+            ClientResponse.QuorumMissed miss => miss.Kind,
+            ClientResponse.TimedOut timedOut => timedOut.Kind,
+            _ => (OperationKind?)null,
+        };
+        if (missed == OperationKind.Get)
+        {
+            scope.Counters.ReadQuorumsMissed++;
+        }
+        else if (missed is not null)
+        {
+            scope.Counters.WriteQuorumsMissed++;
+        }
+    }
+}

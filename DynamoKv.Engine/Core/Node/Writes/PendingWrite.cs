@@ -1,0 +1,22 @@
+using DynamoKv.Engine.Node.Coordination;
+
+namespace DynamoKv.Engine.Node.Writes;
+
+/// <summary>Tracks a write in progress and the replicas that have acknowledged it.</summary>
+internal sealed class PendingWrite(CoordinatedOperation operation, Tally tally, CreatedVersion version)
+{
+    public CoordinatedOperation Operation { get; } = operation;
+
+    public CreatedVersion Version { get; } = version;
+
+    public Tally QuorumCounter { get; } = tally;
+
+    /// <summary>True once the client has a response.</summary>
+    public bool IsCompleted { get; set; }
+
+    /// <summary>
+    /// True if the write was resent after completing. The replicas then have less time to respond, so a timeout does
+    /// not indicate a failure.
+    /// </summary>
+    public bool IsResent { get; init; }
+}
