@@ -28,7 +28,7 @@ internal sealed record DiskRegistry(ulong ClusterId, Instant ReapedUntil, Immuta
 
     public bool IsFromOtherCluster(ulong clusterId) => ClusterId != 0 && clusterId != 0 && ClusterId != clusterId;
 
-    /// <summary>Merges two histories of one cluster. Commutative, associative and idempotent.</summary>
+    /// <summary>Merges two registries of one cluster. Commutative, associative and idempotent.</summary>
     public DiskRegistry Merge(DiskRegistry other)
     {
         CoreInvariant.Assert(
@@ -64,12 +64,12 @@ internal sealed record DiskRegistry(ulong ClusterId, Instant ReapedUntil, Immuta
 
     public override int GetHashCode() => ClusterId.GetHashCode();
 
-    /// <summary>Encodes the history as lines of a name, a hexadecimal ID and a number.</summary>
+    /// <summary>Encodes the registry as lines of a name, a hexadecimal ID and a number.</summary>
     public byte[] Encode() => Encoding.UTF8.GetBytes(string.Join('\n', Disks
         .Select(disk => FormatLine(disk.Node.Value, disk.FirstDisk, disk.Revision))
         .Prepend(FormatLine(Header, ClusterId, ReapedUntil.Microseconds))));
 
-    /// <exception cref="FormatException">The bytes are not an encoded history.</exception>
+    /// <exception cref="FormatException">The bytes are not an encoded registry.</exception>
     public static DiskRegistry Decode(ReadOnlySpan<byte> bytes)
     {
         var lines = Encoding.UTF8.GetString(bytes).Split('\n').Select(ParseLine).ToList();
@@ -89,5 +89,5 @@ internal sealed record DiskRegistry(ulong ClusterId, Instant ReapedUntil, Immuta
             ? (name, id, number)
             : throw CreateFormatError();
 
-    private static FormatException CreateFormatError() => new($"The cluster history is not in the {Header} format.");
+    private static FormatException CreateFormatError() => new($"The disk registry is not in the {Header} format.");
 }

@@ -66,10 +66,10 @@ public sealed class DynamoNode : INodeRoles
         _router = new RequestRouter(_scope, _coordinator, _peerProber, responses);
         _antiEntropy = new AntiEntropyRole(_scope, _localReplica, trees, rebuild);
         _transfers = new TransferRole(_scope, _localReplica, rebuild);
-        _tombstoneReaping = new TombstoneReapingRole(_scope, _localReplica, History.Horizon);
+        _tombstoneReaping = new TombstoneReapingRole(_scope, _localReplica, DiskRegistry.Horizon);
         PeerGossip = new PeerGossipTracker(_scope);
         _startupBuffer = new StartupMessageBuffer(_scope, PeerGossip);
-        _rollbackAudit = new RollbackAudit(_scope, _localReplica, hints, History.Horizon, _coordinator);
+        _rollbackAudit = new RollbackAudit(_scope, _localReplica, hints, DiskRegistry.Horizon, _coordinator);
     }
 
     /// <summary>Processes one input to completion. This is the node's only entry point for inputs.</summary>
@@ -140,7 +140,7 @@ public sealed class DynamoNode : INodeRoles
     /// <summary>The state shared by the node's components. Exposed for tests.</summary>
     internal NodeScope Scope => _scope;
 
-    internal DiskRegistryTracker History => _membership.History;
+    internal DiskRegistryTracker DiskRegistry => _membership.DiskRegistry;
 
     internal PeerGossipTracker PeerGossip { get; }
 
@@ -210,13 +210,13 @@ public sealed class DynamoNode : INodeRoles
         _localReplica.DotGenerator.StartIncarnation();
         outbox.Trace(new TraceEvent.Started(_localReplica.DotGenerator.Incarnation, _localReplica.Statistics.Keys));
         _membership.OnStarted(previousIncarnation); // The other components need the key placement.
-        _startupBuffer.IsEnabled = History.Current is not null && previousIncarnation > 0;
+        _startupBuffer.IsEnabled = DiskRegistry.Current is not null && previousIncarnation > 0;
         _rollbackAudit.OnStarted();
         _handoff.OnStarted();
         _transfers.OnStarted();
         _antiEntropy.OnStarted();
         _tombstoneReaping.OnStarted();
-        _replicaRole.OnStarted(History.Horizon.Current); // The audit and the rebuild have read their markers.
+        _replicaRole.OnStarted(DiskRegistry.Horizon.Current); // The audit and the rebuild have read their markers.
     }
 
     private void Handle(Message message, NodeId sender)

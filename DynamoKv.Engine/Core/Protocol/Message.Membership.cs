@@ -13,7 +13,7 @@ public abstract partial record Message
         internal Instant SenderWallTime { get; init; }
 
         /// <summary>Null if the sender does not rebuild replicas or runs an older release.</summary>
-        internal DiskRegistry? History { get; init; }
+        internal DiskRegistry? DiskRegistry { get; init; }
 
         /// <summary>Null if the sender does not detect rollbacks or runs an older release.</summary>
         internal ReapHorizon? Horizon { get; init; }

@@ -8,7 +8,7 @@ internal sealed class MembershipPublisher(NodeId id, NodeOptions options)
     private volatile NodeOptions _options = options;
     private volatile HashRing _ring = HashRing.Build([new RingMember(id)], new RingOptions());
     private volatile bool _bindsContexts;
-    private DiskRegistry? _history;
+    private DiskRegistry? _diskRegistry;
 
     public ClusterGuard? Guard { get; set; }
 
@@ -24,11 +24,11 @@ internal sealed class MembershipPublisher(NodeId id, NodeOptions options)
     /// <summary>Publishes the current membership. The event loop calls this method after each commit.</summary>
     public void Publish(HostedIncarnation incarnation)
     {
-        var history = incarnation.Node.History.Current ?? DiskRegistry.Empty;
-        if (!ReferenceEquals(history, _history))
+        var registry = incarnation.Node.DiskRegistry.Current ?? DiskRegistry.Empty;
+        if (!ReferenceEquals(registry, _diskRegistry))
         {
-            _history = history;
-            Guard?.Update(history);
+            _diskRegistry = registry;
+            Guard?.Update(registry);
         }
 
         _bindsContexts = incarnation.Node.PeerGossip.AllAcceptBoundContexts;

@@ -92,7 +92,7 @@ public sealed class NodeHost : INodeHost, IDisposable
         init => _traceRecorder.EventTime = value;
     }
 
-    /// <summary>Receives the cluster's history after each commit that changes it.</summary>
+    /// <summary>Receives the disk registry after each commit that changes it.</summary>
     internal ClusterGuard? Guard
     {
         get => _membershipPublisher.Guard;

@@ -31,7 +31,7 @@ public sealed class ClusterSettingsTests : IAsyncDisposable
         await _nodes.StartAsync(1, "empty/node-2", founders, "--strict-quorum");
 
         await _nodes.SucceedAsync(0, "GET", "data/cart?sloppy=true", "milk");
-        await _nodes.WaitAsync(1, node => node.History.HasHeardFrom(new NodeId("node-1")));
+        await _nodes.WaitAsync(1, node => node.DiskRegistry.HasHeardFrom(new NodeId("node-1")));
         Assert.InRange((await _nodes.SendAsync(0, "GET", "data/cart")).Status, 503, 504);
         Assert.InRange((await _nodes.SendAsync(1, "GET", "data/cart")).Status, 503, 504);
         await _nodes.StartAsync(2, "a/node-3", founders, "--strict-quorum");
@@ -44,7 +44,7 @@ public sealed class ClusterSettingsTests : IAsyncDisposable
         var (founders, first) = (_nodes.Founders(0, 1, 2), new NodeId("node-1"));
         await _nodes.StartAsync(0, "a/node-1", founders);
         await _nodes.StartAsync(2, "a/node-3", founders);
-        await _nodes.WaitAsync(2, node => node.History.HasHeardFrom(first));
+        await _nodes.WaitAsync(2, node => node.DiskRegistry.HasHeardFrom(first));
         await _nodes.StopAsync(2);
         await _nodes.StartAsync(1, "a/node-2", founders);
         await _nodes.SucceedAsync(0, "PUT", "data/cart?sloppy=false");
@@ -52,7 +52,7 @@ public sealed class ClusterSettingsTests : IAsyncDisposable
 
         await _nodes.StartAsync(1, "empty/node-2", founders);
         await _nodes.StartAsync(2, "a/node-3", founders);
-        await _nodes.WaitAsync(1, node => node.History.HasRecordOf(first) && node.Scope.IsPresumedLost(first));
+        await _nodes.WaitAsync(1, node => node.DiskRegistry.HasRecordOf(first) && node.Scope.IsPresumedLost(first));
         await _nodes.WaitAsync(2, node => node.Scope.IsPresumedLost(first));
 
         Assert.InRange((await _nodes.SendAsync(1, "GET", "data/cart?sloppy=false")).Status, 503, 504);

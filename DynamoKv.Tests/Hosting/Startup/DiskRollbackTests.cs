@@ -72,7 +72,7 @@ public sealed class DiskRollbackTests : IAsyncDisposable
         await ReapAfterSnapshotAsync([0, 1, 2]);
         await _nodes.StartAsync(1, "snapshot/node-2");
         await _nodes.StartAsync(2, "snapshot/node-3");
-        await _nodes.WaitAsync(1, node => node.History.HasHeardFrom(new NodeId("node-3")));
+        await _nodes.WaitAsync(1, node => node.DiskRegistry.HasHeardFrom(new NodeId("node-3")));
         await _nodes.StopAsync(1, 2);
 
         await _nodes.StartAsync(0, "a/node-1");
@@ -116,8 +116,8 @@ public sealed class DiskRollbackTests : IAsyncDisposable
         await _nodes.StartAsync(0, "a/node-1");
         var later = await _nodes.InspectAsync(0, node => new Message.Gossip(MembershipView.Empty)
         {
-            History = node.History.Current,
-            Horizon = node.History.Horizon.Current,
+            DiskRegistry = node.DiskRegistry.Current,
+            Horizon = node.DiskRegistry.Horizon.Current,
         });
         await _nodes.StopAsync(0);
         await _nodes.StartAsync(1, "snapshot/node-2");
@@ -204,7 +204,7 @@ public sealed class DiskRollbackTests : IAsyncDisposable
 
         await _nodes.StartAsync(0, "a/node-2");
 
-        Assert.Equal(hasRun, await _nodes.InspectAsync(0, node => node.History.Horizon.Current!.MayHaveReaped(dot)));
+        Assert.Equal(hasRun, await _nodes.InspectAsync(0, node => node.DiskRegistry.Horizon.Current!.MayHaveReaped(dot)));
     }
 
     private string[] GetExports(string disk) =>
@@ -237,8 +237,8 @@ public sealed class DiskRollbackTests : IAsyncDisposable
     private async Task WaitUntilRememberedAsync(int slot)
     {
         await _nodes.WaitAsync(slot, node => node.Scope.Placement!.Current.Members.All(
-            member => member.Id == node.Scope.Self || node.History.HasHeardFrom(member.Id)));
-        var own = await _nodes.InspectAsync(slot, node => node.History.Current!.Find(node.Scope.Self));
-        await _nodes.WaitAsync(0, node => node.History.Current!.Find(own.Node).Revision >= own.Revision);
+            member => member.Id == node.Scope.Self || node.DiskRegistry.HasHeardFrom(member.Id)));
+        var own = await _nodes.InspectAsync(slot, node => node.DiskRegistry.Current!.Find(node.Scope.Self));
+        await _nodes.WaitAsync(0, node => node.DiskRegistry.Current!.Find(own.Node).Revision >= own.Revision);
     }
 }

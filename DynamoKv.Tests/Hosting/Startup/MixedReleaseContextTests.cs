@@ -21,7 +21,7 @@ public sealed class MixedReleaseContextTests : IAsyncDisposable
 
         static bool Receive(DynamoNode node, ReapHorizon? horizon)
         {
-            var gossip = new Message.Gossip(MembershipView.Empty) { History = node.History.Current, Horizon = horizon };
+            var gossip = new Message.Gossip(MembershipView.Empty) { DiskRegistry = node.DiskRegistry.Current, Horizon = horizon };
             node.PeerGossip.Record(gossip, new NodeId("node-2"));
             return node.PeerGossip.AllAcceptBoundContexts;
         }

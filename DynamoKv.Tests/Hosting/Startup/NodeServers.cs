@@ -63,7 +63,7 @@ internal sealed class NodeServers : IAsyncDisposable
 
         foreach (var slot in slots)
         {
-            await WaitAsync(slot, node => node.History.Current!.ClusterId != 0 && !node.Snapshot().IsRebuilding);
+            await WaitAsync(slot, node => node.DiskRegistry.Current!.ClusterId != 0 && !node.Snapshot().IsRebuilding);
         }
     }
 

@@ -137,7 +137,7 @@ internal sealed class AntiEntropyRole
     private void HandleExchangeDue(NodeTimer.ExchangeDue due)
     {
         _rebuild.FinishIfComplete();
-        _rebuild.RequestHistory();
+        _rebuild.RequestDiskRegistry();
         if (_extraTimerCount > 0 && !_rebuild.IsUrgent)
         {
             _extraTimerCount--;

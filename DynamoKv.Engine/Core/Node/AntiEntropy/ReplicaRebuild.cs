@@ -33,7 +33,7 @@ internal sealed class ReplicaRebuild(
     /// <summary>True if the rebuild still needs data, so anti-entropy should run as soon as possible.</summary>
     public bool IsUrgent => IsActive && (scope.Placement is null || IsRestoring || RemainingSources.Any());
 
-    private DiskRegistryTracker History => membership.History;
+    private DiskRegistryTracker DiskRegistry => membership.DiskRegistry;
 
     private bool IsRestoring => scope.HasRestoredRows || RestoringPeers.Any();
 
@@ -43,13 +43,13 @@ internal sealed class ReplicaRebuild(
           let peer = member.Record.Id
           where peer != scope.Self && member.Record.IsInCurrentRing && !IsLostAndLeaving(placement, peer)
               && (member.Pulse.HasRestoredRows
-                  || (member.Pulse.Life == 0 && !(History.MayBeFirstDisk && IsMissingFounder(peer))))
+                  || (member.Pulse.Life == 0 && !(DiskRegistry.MayBeFirstDisk && IsMissingFounder(peer))))
           select peer
         : [];
 
     // Only peers can tell a new cluster from a lost disk. Wait for at least one, and for all that may have run.
-    private bool IsFirstDisk => History.MayBeFirstDisk && trees.Peers.Any(History.HasHeardFrom)
-        && trees.Peers.All(peer => History.HasHeardFrom(peer) || IsMissingFounder(peer));
+    private bool IsFirstDisk => DiskRegistry.MayBeFirstDisk && trees.Peers.Any(DiskRegistry.HasHeardFrom)
+        && trees.Peers.All(peer => DiskRegistry.HasHeardFrom(peer) || IsMissingFounder(peer));
 
     /// <summary>Marks a store that may lack data, before its node starts.</summary>
     public static void Mark(IReplicaStore store) => store.WriteNote(MarkerName, new byte[] { 1 });
@@ -57,7 +57,7 @@ internal sealed class ReplicaRebuild(
     public void OnStarted()
     {
         IsActive = scope.RebuildsReplicas && store.ReadNote(MarkerName) is not null;
-        RequestHistory();
+        RequestDiskRegistry();
     }
 
     /// <summary>Returns true if this node may have lost acknowledged writes of a key.</summary>
@@ -65,11 +65,11 @@ internal sealed class ReplicaRebuild(
     public bool MayHaveLostWrites(Key key, long epoch) => IsActive && !IsFirstDisk && !IsRebuilt(key, epoch);
 
     /// <summary>Asks the peers whether they remember another disk, without waiting for a gossip round.</summary>
-    public void RequestHistory()
+    public void RequestDiskRegistry()
     {
-        foreach (var peer in History.MayBeFirstDisk ? AwaitedPeers : [])
+        foreach (var peer in DiskRegistry.MayBeFirstDisk ? AwaitedPeers : [])
         {
-            if (!History.HasHeardFrom(peer))
+            if (!DiskRegistry.HasHeardFrom(peer))
             {
                 scope.Roles.RequestMembership(peer);
             }
@@ -104,7 +104,7 @@ internal sealed class ReplicaRebuild(
             return;
         }
 
-        if (!History.MayBeFirstDisk && !scope.Placement.Current.HasMember(scope.Self))
+        if (!DiskRegistry.MayBeFirstDisk && !scope.Placement.Current.HasMember(scope.Self))
         {
             return; // The peers may complete this node's join because of transfers to its earlier disk.
         }
@@ -130,7 +130,7 @@ internal sealed class ReplicaRebuild(
 
     // A silent peer that has run before may be the only one that remembers this node's earlier disk.
     private bool IsMissingFounder(NodeId peer) =>
-        !History.HasRecordOf(peer) && (scope.IsPeerDisconnecting(peer) || scope.IsPresumedLost(peer));
+        !DiskRegistry.HasRecordOf(peer) && (scope.IsPeerDisconnecting(peer) || scope.IsPresumedLost(peer));
 
     // A node with an outdated ring does not know which peers hold the key.
     private bool IsRebuilt(Key key, long epoch) => scope.Placement is not null && epoch <= scope.RingEpoch

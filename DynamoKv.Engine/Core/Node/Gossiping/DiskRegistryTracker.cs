@@ -5,7 +5,7 @@ using DynamoKv.Engine.Node.Rollback;
 namespace DynamoKv.Engine.Node.Gossiping;
 
 /// <summary>Maintains a node's <see cref="DiskRegistry"/> and creates the cluster's identity.</summary>
-/// <remarks>The history changes only after it is stored, so peers never remember more than the disk holds.</remarks>
+/// <remarks>The registry changes only after it is stored, so peers never remember more than the disk holds.</remarks>
 internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
 {
     public const string StorageKey = "history";
@@ -34,7 +34,7 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
 
     private long ChangeCount => local.ChangeCount + Horizon.VoteCount;
 
-    /// <summary>Returns true if a peer's history has been merged and stored since this node started.</summary>
+    /// <summary>Returns true if a peer's registry has been merged and stored since this node started.</summary>
     public bool HasHeardFrom(NodeId peer) => _reportedDigests.ContainsKey(peer);
 
     public bool HasRecordOf(NodeId peer) => Current?.Disks.Any(disk => disk.Node == peer) == true;
@@ -49,7 +49,7 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
 
         var stored = local.Store.ReadNote(StorageKey);
         Current = stored is null ? DiskRegistry.Empty : DiskRegistry.Decode(stored);
-        var initial = stored is null ? CreateHistory(view, previousIncarnation) : Current;
+        var initial = stored is null ? CreateDiskRegistry(view, previousIncarnation) : Current;
 
         // A backup shows that this member has had another disk.
         initial = scope.HasRestoredRows ? initial.Merge([DiskRegistry.Empty.Find(scope.Self)]) : initial;
@@ -60,7 +60,7 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
         Horizon.OnStarted(previousIncarnation);
     }
 
-    /// <summary>Merges a peer's history. Returns false if the node must ignore the message.</summary>
+    /// <summary>Merges a peer's registry. Returns false if the node must ignore the message.</summary>
     public bool TryMerge(Message.OfMembership gossip, NodeId sender)
     {
         if (Current is null)
@@ -68,8 +68,8 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
             return true;
         }
 
-        // An older release sends no history, so the sender's disk is unknown.
-        var peer = gossip.History ?? DiskRegistry.Empty with { Disks = [DiskRegistry.Empty.Find(sender)] };
+        // An older release sends no registry, so the sender's disk is unknown.
+        var peer = gossip.DiskRegistry ?? DiskRegistry.Empty with { Disks = [DiskRegistry.Empty.Find(sender)] };
         if (peer.IsFromOtherCluster(Current.ClusterId))
         {
             return false;
@@ -87,7 +87,7 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
         }
 
         (_reportedChangeCount, _isConfirmed) = (ChangeCount, isConfirmed);
-        if (gossip.History is not null)
+        if (gossip.DiskRegistry is not null)
         {
             _reportedDigests[sender] = gossip.View.Digest;
         }
@@ -115,12 +115,12 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
                 && (_roundCount == RoundsBeforeStandaloneIdentity || (_hadValuesAtStart && MayBeFirstDisk));
         if (isAgreed && members[0] == scope.Self && TrySave(Current with { ClusterId = CreateId("cluster") }))
         {
-            members[1..].ForEach(peer => scope.Outbox.Send(peer, new Message.Gossip(view) { History = Current, Horizon = Horizon.Current }));
+            members[1..].ForEach(peer => scope.Outbox.Send(peer, new Message.Gossip(view) { DiskRegistry = Current, Horizon = Horizon.Current }));
         }
     }
 
     // Only an empty disk can be a first disk. Any other disk shows that the cluster and its members existed before.
-    private DiskRegistry CreateHistory(MembershipView view, long previousIncarnation)
+    private DiskRegistry CreateDiskRegistry(MembershipView view, long previousIncarnation)
     {
         var isNew = local.Store.ReadNote(ReplicaRebuild.MarkerName) is not null;
         var isEmpty = isNew && previousIncarnation == 0;
@@ -129,22 +129,22 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
         return DiskRegistry.Empty.Merge(others.Append(own));
     }
 
-    private DiskRegistry AddOwnChange(DiskRegistry history, bool isBehind, bool isConfirmed)
+    private DiskRegistry AddOwnChange(DiskRegistry registry, bool isBehind, bool isConfirmed)
     {
-        var own = history.Find(scope.Self);
+        var own = registry.Find(scope.Self);
         var changed = new DiskRecord(
             scope.Self, isBehind ? DiskRecord.MaybeReplaced : own.FirstDisk,
             own.Revision + (isBehind ? RecoveryStep : isConfirmed ? ConfirmedStep : 1));
-        return history.Merge(new DiskRegistry(0, ReapWatermark.Read(local.Store) ?? Instant.Zero, [changed]));
+        return registry.Merge(new DiskRegistry(0, ReapWatermark.Read(local.Store) ?? Instant.Zero, [changed]));
     }
 
     private ulong CreateId(string purpose) => scope.Random.Stream(purpose).NextUInt64() | 1;
 
-    private bool TrySave(DiskRegistry history, bool isRolledBack = false)
+    private bool TrySave(DiskRegistry registry, bool isRolledBack = false)
     {
         CoreInvariant.Assert(
-            Current!.Disks.IsEmpty || history.Find(scope.Self).Revision >= Current.Find(scope.Self).Revision,
-            "a disk's history must never move backward", history.Find(scope.Self));
+            Current!.Disks.IsEmpty || registry.Find(scope.Self).Revision >= Current.Find(scope.Self).Revision,
+            "a disk's revision must never move backward", registry.Find(scope.Self));
         try
         {
             if (isRolledBack)
@@ -152,10 +152,10 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
                 scope.Roles.OnRolledBack();
             }
 
-            if (history != Current)
+            if (registry != Current)
             {
-                local.Store.WriteNote(StorageKey, history.Encode());
-                Current = history;
+                local.Store.WriteNote(StorageKey, registry.Encode());
+                Current = registry;
             }
 
             return true;

@@ -31,13 +31,13 @@ internal sealed class MembershipRole
         (_scope, _localReplica) = (scope, local);
         _options = scope.Options.Gossip ?? new GossipOptions();
         _peerSelector = new GossipPeerSelector(scope, _options);
-        History = new DiskRegistryTracker(scope, local);
+        DiskRegistry = new DiskRegistryTracker(scope, local);
         _planner = new MembershipPlanner(scope, local, () => View, MergeView);
     }
 
     public MembershipView View { get; private set; } = MembershipView.Empty;
 
-    public DiskRegistryTracker History { get; }
+    public DiskRegistryTracker DiskRegistry { get; }
 
     private FailureDetector FailureDetector => _scope.FailureDetector;
 
@@ -52,9 +52,9 @@ internal sealed class MembershipRole
         View = WithDefaultQuorum(LoadStoredView(), QuorumRecord.Founded(_scope.Options.Quorum));
         _scope.HasRestoredRows = _localReplica.Store.ReadNote(TransferStateStore.RestoredMetadataKey) is not null;
         _planner.OnStarted();
-        History.OnStarted(View, previousIncarnation);
+        DiskRegistry.OnStarted(View, previousIncarnation);
         UpdatePlacement(View);
-        History.CreateIdentityIfAgreed(View);
+        DiskRegistry.CreateIdentityIfAgreed(View);
         AdvanceHeartbeat();
         _scope.Outbox.Schedule(_peerSelector.GetInitialDelay(), new NodeTimer.GossipDue());
     }
@@ -75,8 +75,8 @@ internal sealed class MembershipRole
     /// <summary>Returns false if the message is ignored, because gossip is disabled or it is from another cluster.</summary>
     public bool TryHandle(Message.OfMembership message, NodeId sender)
     {
-        var hadIdentity = History.Current is { ClusterId: not 0 };
-        if (_scope.Options.Gossip is null || !History.TryMerge(message, sender))
+        var hadIdentity = DiskRegistry.Current is { ClusterId: not 0 };
+        if (_scope.Options.Gossip is null || !DiskRegistry.TryMerge(message, sender))
         {
             return false;
         }
@@ -85,17 +85,17 @@ internal sealed class MembershipRole
         SupersedeEarlierIncarnation(message.View);
 
         // The founders are fixed once a cluster has an identity. Any other list is only a node's configuration.
-        SetView((hadIdentity, message.History is { ClusterId: not 0 }) switch
+        SetView((hadIdentity, message.DiskRegistry is { ClusterId: not 0 }) switch
         {
             (true, false) => View.Merge(message.View.WithFoundersOf(View)),
-            (false, true) when History.Current is not null => View.WithFoundersOf(message.View).Merge(message.View),
+            (false, true) when DiskRegistry.Current is not null => View.WithFoundersOf(message.View).Merge(message.View),
             _ => View.Merge(message.View),
         });
-        History.CreateIdentityIfAgreed(View);
+        DiskRegistry.CreateIdentityIfAgreed(View);
         FailureDetector.RecordDirectContact(sender);
         if (message is Message.Gossip)
         {
-            _scope.Outbox.Send(sender, new Message.GossipReply(View) { History = History.Current, Horizon = History.Horizon.Current });
+            _scope.Outbox.Send(sender, new Message.GossipReply(View) { DiskRegistry = DiskRegistry.Current, Horizon = DiskRegistry.Horizon.Current });
         }
         else
         {
@@ -122,8 +122,8 @@ internal sealed class MembershipRole
         AdvanceHeartbeat();
         FailureDetector.UpdateAllStatuses();
         CompleteChangeIfReady();
-        History.CountGossipRound();
-        History.CreateIdentityIfAgreed(View);
+        DiskRegistry.CountGossipRound();
+        DiskRegistry.CreateIdentityIfAgreed(View);
         UpdateMemberRecords();
         _scope.Counters.GossipRounds++;
         foreach (var partner in _peerSelector.SelectPeers(View))
@@ -176,7 +176,7 @@ internal sealed class MembershipRole
     {
         if (_scope.Environment.AdvertisedAddress is { } address
             && MemberRecordUpdates.Find(View, _scope.Self, address).ToList() is [_, ..] records
-            && (History.Current is { ClusterId: not 0 }
+            && (DiskRegistry.Current is { ClusterId: not 0 }
                 || _localReplica.Store.ReadNote(ReplicaRebuild.MarkerName) is null))
         {
             MergeView(View.With(records));
@@ -197,7 +197,7 @@ internal sealed class MembershipRole
     private void SendGossip(NodeId peer)
     {
         _roundTripTracker.RecordRequest(peer, _scope.Now);
-        _scope.Outbox.Send(peer, new Message.Gossip(View) { History = History.Current, Horizon = History.Horizon.Current });
+        _scope.Outbox.Send(peer, new Message.Gossip(View) { DiskRegistry = DiskRegistry.Current, Horizon = DiskRegistry.Horizon.Current });
     }
 
     private void MergeView(MembershipView other) => SetView(View.Merge(other));

@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Node.Rollback;
 
 /// <summary>
 /// After a restart, holds the messages to a peer and the reads from it until that peer has gossiped, because its
-/// history would reveal a rollback (docs/adr/0068).
+/// disk registry would reveal a rollback (docs/adr/0068).
 /// </summary>
 internal sealed class StartupMessageBuffer(NodeScope scope, PeerGossipTracker peers)
 {
@@ -46,7 +46,7 @@ internal sealed class StartupMessageBuffer(NodeScope scope, PeerGossipTracker pe
         return isClosed;
     }
 
-    /// <summary>Releases the messages to and from a peer whose history has been merged.</summary>
+    /// <summary>Releases the messages to and from a peer whose disk registry has been merged.</summary>
     public void Release(NodeId peer, ReplicaRole replica)
     {
         if (_waiting.Remove(peer, out var queue))

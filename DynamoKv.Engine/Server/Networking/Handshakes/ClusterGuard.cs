@@ -11,7 +11,7 @@ internal sealed class ClusterGuard(NodeId self)
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<NodeId, ImmutableArray<SharedSetting>> _peerSettings = [];
-    private DiskRegistry? _history;
+    private DiskRegistry? _diskRegistry;
     private (NodeId Node, string Address)? _rejectedCaller;
 
     public ImmutableArray<SharedSetting> Settings { get; init; } = [];
@@ -22,19 +22,24 @@ internal sealed class ClusterGuard(NodeId self)
     public bool HasContacts { get; init; }
 
     /// <summary>The cluster's identity, or 0 if it is not known yet.</summary>
-    public ulong ClusterId => Volatile.Read(ref _history)?.ClusterId ?? 0;
+    public ulong ClusterId => Volatile.Read(ref _diskRegistry)?.ClusterId ?? 0;
 
     /// <summary>Receives the node's state after a commit has changed it.</summary>
-    public void Update(DiskRegistry history)
+    public void Update(DiskRegistry registry)
     {
         lock (_gate)
         {
-            _history = history.ClusterId == 0 ? history with { ClusterId = ClusterId } : history;
+            _diskRegistry = registry.ClusterId == 0 ? registry with { ClusterId = ClusterId } : registry;
         }
     }
 
     public HandshakeCredentials AddTo(HandshakeCredentials credentials) =>
-        credentials with { History = Volatile.Read(ref _history), Settings = Settings, ClientAddress = ClientAddress };
+        credentials with
+        {
+            DiskRegistry = Volatile.Read(ref _diskRegistry),
+            Settings = Settings,
+            ClientAddress = ClientAddress,
+        };
 
     /// <summary>Returns and forgets the latest caller that was rejected because this node has no identity.</summary>
     public (NodeId Node, string Address)? TakeRejectedCaller()
@@ -58,12 +63,12 @@ internal sealed class ClusterGuard(NodeId self)
     /// <exception cref="RpcException">The nodes must not exchange data.</exception>
     public void Admit(NodeId peer, HandshakeCredentials credentials, bool isInbound)
     {
-        var theirs = credentials.History ?? DiskRegistry.Empty;
+        var theirs = credentials.DiskRegistry ?? DiskRegistry.Empty;
         lock (_gate)
         {
-            if (_history is null || (isInbound && HasContacts && ClusterId == 0 && theirs.ClusterId != 0))
+            if (_diskRegistry is null || (isInbound && HasContacts && ClusterId == 0 && theirs.ClusterId != 0))
             {
-                _rejectedCaller = _history is null ? null : (peer, credentials.ClientAddress);
+                _rejectedCaller = _diskRegistry is null ? null : (peer, credentials.ClientAddress);
                 throw HandshakeResponder.CreateRejection(StatusCode.Unavailable, $"{self} is still starting.");
             }
 
@@ -77,7 +82,7 @@ internal sealed class ClusterGuard(NodeId self)
             }
 
             // Gossip stores the identity later. Adopting it now keeps this node from connecting two clusters.
-            _history = _history with { ClusterId = Math.Max(ClusterId, theirs.ClusterId) };
+            _diskRegistry = _diskRegistry with { ClusterId = Math.Max(ClusterId, theirs.ClusterId) };
             if (_peerSettings.Count < AddressBook.MaxEntries || _peerSettings.ContainsKey(peer))
             {
                 _peerSettings[peer] = credentials.Settings;

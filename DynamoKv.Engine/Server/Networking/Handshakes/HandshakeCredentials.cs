@@ -13,7 +13,7 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
     private const int MaxProofs = 2;
 
     /// <summary>Null if the sender runs an older release.</summary>
-    public DiskRegistry? History { get; init; }
+    public DiskRegistry? DiskRegistry { get; init; }
 
     public ImmutableArray<SharedSetting> Settings { get; init; } = [];
 
@@ -37,7 +37,7 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
             writer.EndMessage(mark);
         }
 
-        MembershipMessageCodec.WriteHistory(writer, 3, History);
+        MembershipMessageCodec.WriteDiskRegistry(writer, 3, DiskRegistry);
         foreach (var (name, value) in Settings)
         {
             var mark = writer.BeginMessage(4);
@@ -62,7 +62,7 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
         var addresses = reader.ReadRepeated(2, (ref WireReader entry) => new KnownAddress(entry.ReadNodeId(1), entry.ReadString(2), entry.ReadInt64(3)));
         var credentials = new HandshakeCredentials(proofs.DrainToImmutable(), addresses)
         {
-            History = MembershipMessageCodec.ReadHistory(ref reader, 3),
+            DiskRegistry = MembershipMessageCodec.ReadDiskRegistry(ref reader, 3),
             Settings = reader.ReadRepeated(
                 4, (ref WireReader entry) => new SharedSetting(entry.ReadString(1), entry.ReadString(2))),
             ClientAddress = reader.ReadString(5),

@@ -21,7 +21,7 @@ internal static class MembershipMessageCodec
         writer.EndMessage(view);
         writer.WriteInstant(2, message.SentAt);
         writer.WriteInstant(3, message.SenderWallTime);
-        WriteHistory(writer, 4, message.History);
+        WriteDiskRegistry(writer, 4, message.DiskRegistry);
         WriteHorizon(writer, 5, message.Horizon);
         writer.EndMessage(mark);
     }
@@ -32,28 +32,28 @@ internal static class MembershipMessageCodec
         {
             SentAt = reader.ReadInstant(2),
             SenderWallTime = reader.ReadInstant(3),
-            History = ReadHistory(ref reader, 4),
+            DiskRegistry = ReadDiskRegistry(ref reader, 4),
             Horizon = ReadHorizon(ref reader, 5),
         },
         EnvelopeField.GossipReply => new Message.GossipReply(ReadView(reader.ReadMessage(1)))
         {
             SentAt = reader.ReadInstant(2),
             SenderWallTime = reader.ReadInstant(3),
-            History = ReadHistory(ref reader, 4),
+            DiskRegistry = ReadDiskRegistry(ref reader, 4),
             Horizon = ReadHorizon(ref reader, 5),
         },
         _ => null,
     };
 
-    public static void WriteHistory(WireWriter writer, int field, DiskRegistry? history)
+    public static void WriteDiskRegistry(WireWriter writer, int field, DiskRegistry? registry)
     {
-        if (history is not null)
+        if (registry is not null)
         {
-            writer.WriteBytes(field, history.Encode());
+            writer.WriteBytes(field, registry.Encode());
         }
     }
 
-    public static DiskRegistry? ReadHistory(ref WireReader reader, int field) =>
+    public static DiskRegistry? ReadDiskRegistry(ref WireReader reader, int field) =>
         reader.TrySeekField(field) ? DiskRegistry.Decode(reader.ReadBytes(field)) : null;
 
     public static void WriteHorizon(WireWriter writer, int field, ReapHorizon? horizon)

@@ -11,20 +11,20 @@ internal sealed record BackupOrigin(string? Cluster, string? Ring)
     public bool IsRebuilding { get; private init; }
 
     public static BackupOrigin FromStore(IReplicaStore store) => Create(
-        store.ReadNote(DiskRegistryTracker.StorageKey) is { } history ? DiskRegistry.Decode(history) : null,
+        store.ReadNote(DiskRegistryTracker.StorageKey) is { } registry ? DiskRegistry.Decode(registry) : null,
         store.ReadNote(MembershipRole.MembershipStorageKey) is { } members ? MembershipFormat.Decode(members) : []);
 
     public static BackupOrigin FromNode(DynamoNode node) =>
-        Create(node.History.Current, node.MembershipSnapshot().Members.Select(member => member.Record)) with
+        Create(node.DiskRegistry.Current, node.MembershipSnapshot().Members.Select(member => member.Record)) with
         {
             IsRebuilding = node.Snapshot().IsRebuilding,
         };
 
-    private static BackupOrigin Create(DiskRegistry? history, IEnumerable<MemberRecord> members)
+    private static BackupOrigin Create(DiskRegistry? registry, IEnumerable<MemberRecord> members)
     {
         var ring = string.Join(',', members.Where(member => member.IsInCurrentRing).Select(FormatMember));
         return new(
-            history is { ClusterId: not 0 } ? history.ClusterId.ToString("x16", CultureInfo.InvariantCulture) : null,
+            registry is { ClusterId: not 0 } ? registry.ClusterId.ToString("x16", CultureInfo.InvariantCulture) : null,
             ring.Length > 0 ? ring : null);
     }
 
