@@ -43,7 +43,8 @@ public sealed class DynamoNode : INodeRoles
     /// <param name="rings">The cluster's ring catalog, which nodes in the same host may share.</param>
     /// <param name="store">The node's store. The host commits and closes it.</param>
     /// <param name="random">A random number generator used only by this node instance.</param>
-    public DynamoNode(NodeId self, NodeOptions options, RingCatalogue rings, IReplicaStore store, DeterministicRandom random)
+    public DynamoNode(
+        NodeId self, NodeOptions options, RingCatalogue rings, IReplicaStore store, DeterministicRandom random)
         : this(self, options, rings, store, random, NodeEnvironment.Plain)
     {
     }
@@ -57,15 +58,15 @@ public sealed class DynamoNode : INodeRoles
         _peerProber = new PeerProber(_scope);
         _membership = new MembershipRole(_scope, _localReplica);
         var trees = new MerkleForestManager(_scope, _localReplica, options.AntiEntropy ?? new AntiEntropyOptions());
-        var rebuild = _rebuild = new ReplicaRebuild(_scope, store, trees, _membership);
+        _rebuild = new ReplicaRebuild(_scope, store, trees, _membership);
         var hints = new HintManager(_scope, _localReplica);
         var responses = new ResponseRouter(_scope);
         _handoff = new HintedHandoffRole(_scope, _localReplica, hints);
-        _replicaRole = new ReplicaRole(_scope, _localReplica, hints, _handoff, rebuild);
-        _coordinator = new Coordinator(_scope, _localReplica, hints, _peerProber, responses, rebuild);
+        _replicaRole = new ReplicaRole(_scope, _localReplica, hints, _handoff, _rebuild);
+        _coordinator = new Coordinator(_scope, _localReplica, hints, _peerProber, responses, _rebuild);
         _router = new RequestRouter(_scope, _coordinator, _peerProber, responses);
-        _antiEntropy = new AntiEntropyRole(_scope, _localReplica, trees, rebuild);
-        _transfers = new TransferRole(_scope, _localReplica, rebuild);
+        _antiEntropy = new AntiEntropyRole(_scope, _localReplica, trees, _rebuild);
+        _transfers = new TransferRole(_scope, _localReplica, _rebuild);
         _tombstoneReaping = new TombstoneReapingRole(_scope, _localReplica, DiskRegistry.Horizon);
         PeerGossip = new PeerGossipTracker(_scope);
         _startupBuffer = new StartupMessageBuffer(_scope, PeerGossip);
@@ -83,6 +84,9 @@ public sealed class DynamoNode : INodeRoles
         var firstMessage = outbox.MessageSpan.Length;
         switch (input.What)
         {
+            case ClientRequest request:
+                _router.Handle(request);
+                break;
             case Message message:
                 _peerProber.RecordMessageFrom(input.Sender);
                 Handle(message, input.Sender);
@@ -90,28 +94,165 @@ public sealed class DynamoNode : INodeRoles
             case NodeTimer timer:
                 Handle(timer);
                 break;
-            case ClientRequest request:
-                _router.Handle(request);
-                break;
             case RequestBatch batch:
                 _router.Handle(batch);
                 break;
             case NodeCommand command:
                 Handle(command);
                 break;
-            case null:
+            case null: // NodeInput.Started has no content.
                 Start(now, outbox);
                 break;
             default:
-                throw new InvalidOperationException($"Node {_scope.Self} cannot handle the input type {input.What.GetType().Name}.");
+                throw _scope.CreateUnsupportedInputException(input.What);
         }
 
+        WithholdUnverifiedData(outbox, firstMessage);
+    }
+
+    // The section numbers refer to the Dynamo paper.
+    private void Handle(Message message, NodeId sender)
+    {
+        switch (message)
+        {
+            // A request reaches its coordinator (4.5).
+            case Message.ForwardedRequest forwarded: _router.Handle(forwarded, sender); break;
+            case Message.ForwardedResponse forwarded: _router.Forwarder.Handle(forwarded); break;
+
+            // The coordinator writes to the replicas (4.5), or to fallback nodes (4.6).
+            case Message.ReplicaPut put: _replicaRole.Handle(put, sender); break;
+            case Message.ReplicaPutAcknowledged acknowledged: _coordinator.Writes.Handle(acknowledged, sender); break;
+            case Message.ReplicaPutRefused refused: _coordinator.Writes.Handle(refused, sender); break;
+
+            // The coordinator reads from the replicas (4.5), and repairs the stale ones (5).
+            case Message.ReplicaGet get: ServeRead(get, sender); break;
+            case Message.ReplicaGetAnswered or Message.ReplicaGetMatched or Message.ReplicaGetRefused:
+                HandleReadResponse((Message.OfOperation)message, sender);
+                break;
+            case Message.ReadRepair repair: _replicaRole.Handle(repair, sender); break;
+            case Message.ReadRepairAcknowledged acknowledged: _coordinator.Reads.Handle(acknowledged, sender); break;
+
+            // Hinted handoff (4.6) and anti-entropy (4.7) repair replicas in the background.
+            case Message.OfHandoff handoff: _handoff.Handle(handoff, sender); break;
+            case Message.OfAntiEntropy antiEntropy: _antiEntropy.Handle(antiEntropy, sender); break;
+
+            // Nodes share the membership, detect failures (4.8), and move keys after a join or leave (4.9).
+            case Message.OfMembership gossip: HandleGossip(gossip, sender); break;
+            case Message.Ping ping: _peerProber.Handle(ping, sender); break;
+            case Message.Pong: break; // The sender was already marked reachable, so a pong needs no further handling.
+            case Message.OfTransfer transfer: _transfers.Handle(transfer, sender); break;
+
+            // Bulk puts and tombstone reaping are not in the paper.
+            case Message.BulkPut bulk: _replicaRole.Handle(bulk, sender); break;
+            case Message.BulkPutAnswered answered: _coordinator.BulkWrites.Handle(answered, sender); break;
+            case Message.OfReaping reaping: _tombstoneReaping.Handle(reaping, sender); break;
+            default: throw _scope.CreateUnsupportedInputException(message);
+        }
+    }
+
+    private void Handle(NodeTimer timer)
+    {
+        switch (timer)
+        {
+            // Timers of client requests.
+            case NodeTimer.OperationTimeout timeout: _coordinator.Handle(timeout); break;
+            case NodeTimer.ForwardTimeout timeout: _router.Forwarder.Handle(timeout); break;
+            case NodeTimer.FallbackDue due: _coordinator.BulkWrites.Handle(due); break; // Also for single writes.
+            case NodeTimer.StragglersDue due: _coordinator.Reads.Handle(due); break;
+
+            // Timers of the paper's background work.
+            case NodeTimer.OfHandoff handoff: _handoff.Handle(handoff); break;
+            case NodeTimer.OfAntiEntropy antiEntropy: _antiEntropy.Handle(antiEntropy); break;
+            case NodeTimer.OfMembership membership:
+                _membership.Handle(membership);
+                _startupBuffer.Retry();
+                break;
+            case NodeTimer.ProbeSuspects probe: _peerProber.Handle(probe); break;
+            case NodeTimer.OfTransfer transfer: _transfers.Handle(transfer); break;
+            case NodeTimer.FlushDue due: _localReplica.Buffer.Handle(due); break;
+
+            // Hedged reads, tombstone reaping and recovery from a disk rollback are not in the paper.
+            case NodeTimer.HedgeDue due: _coordinator.Reads.Handle(due); break;
+            case NodeTimer.OfReaping reaping: _tombstoneReaping.Handle(reaping); break;
+            case NodeTimer.AbsenceWaitEnded ended: _coordinator.Reads.Handle(ended); break;
+            case NodeTimer.AuditDue due: _rollbackAudit.Handle(due); break;
+            default: throw _scope.CreateUnsupportedInputException(timer);
+        }
+    }
+
+    private void Handle(NodeCommand command)
+    {
+        switch (command)
+        {
+            case NodeCommand.OfHandoff handoff: _handoff.Handle(handoff); break;
+            case NodeCommand.OfAntiEntropy antiEntropy: _antiEntropy.Handle(antiEntropy); break;
+            case NodeCommand.OfMembership membership: _membership.Handle(membership); break;
+            case NodeCommand.OfTransfer transfer: _transfers.Handle(transfer); break;
+            case NodeCommand.OfReaping reaping: _tombstoneReaping.Handle(reaping); break;
+            default: throw _scope.CreateUnsupportedInputException(command);
+        }
+    }
+
+    // After a restart, a peer's reads wait for its gossip, which would reveal that this disk is an old copy.
+    private void ServeRead(Message.ReplicaGet get, NodeId sender)
+    {
+        var isHeld = _startupBuffer.TryHoldRead(get, sender);
+        if (!isHeld)
+        {
+            _replicaRole.Handle(get, sender);
+        }
+    }
+
+    // The rollback audit reads from the replicas with the same messages as a coordinator.
+    private void HandleReadResponse(Message.OfOperation response, NodeId sender)
+    {
+        var isClientRead = !AuditPage.IsAuditOperation(response.Operation);
+        var reads = _coordinator.Reads;
+        switch (response)
+        {
+            case Message.ReplicaGetAnswered answered when isClientRead: reads.Handle(answered, sender); break;
+            case Message.ReplicaGetMatched matched when isClientRead: reads.Handle(matched, sender); break;
+            case Message.ReplicaGetRefused refused when isClientRead: reads.Handle(refused, sender); break;
+            default: _rollbackAudit.Handle(response, sender); break;
+        }
+    }
+
+    private void HandleGossip(Message.OfMembership gossip, NodeId sender)
+    {
+        var isAccepted = _membership.TryHandle(gossip, sender);
+        if (isAccepted)
+        {
+            PeerGossip.Record(gossip, sender);
+            _startupBuffer.Release(sender, _replicaRole);
+        }
+    }
+
+    // Data from an old copy of the disk must not reach other nodes (docs/adr/0068).
+    private void WithholdUnverifiedData(Outbox outbox, int firstMessage)
+    {
         WithheldRowFilter.Apply(_scope.Recovery, outbox, firstMessage);
         _startupBuffer.HoldOutgoing(firstMessage);
     }
 
+    private void Start(Instant now, Outbox outbox)
+    {
+        _scope.StartedAt = now;
+        var previousIncarnation = _localReplica.Store.Incarnation;
+        _localReplica.DotGenerator.StartIncarnation();
+        outbox.Trace(new TraceEvent.Started(_localReplica.DotGenerator.Incarnation, _localReplica.Statistics.Keys));
+        _membership.OnStarted(previousIncarnation); // The other components need the key placement.
+        _startupBuffer.IsEnabled = DiskRegistry.Current is not null && previousIncarnation > 0;
+        _rollbackAudit.OnStarted();
+        _handoff.OnStarted();
+        _transfers.OnStarted();
+        _antiEntropy.OnStarted();
+        _tombstoneReaping.OnStarted();
+        _replicaRole.OnStarted(DiskRegistry.Horizon.Current); // The audit and the rebuild have read their markers.
+    }
+
     public NodeSnapshot Snapshot() => new(
-        _scope.Self, _localReplica.DotGenerator.Incarnation, _coordinator.PendingCount + _router.Forwarder.PendingCount, [.. _scope.PeerReachability.Suspects], _localReplica.Statistics)
+        _scope.Self, _localReplica.DotGenerator.Incarnation, _coordinator.PendingCount + _router.Forwarder.PendingCount,
+        [.. _scope.PeerReachability.Suspects], _localReplica.Statistics)
     {
         Placement = _scope.Placement,
         AntiEntropy = _antiEntropy.Snapshot(),
@@ -164,7 +305,8 @@ public sealed class DynamoNode : INodeRoles
     /// node has no tree for the position or is still building its trees.
     /// </summary>
     /// <param name="levels">The number of levels to include below the root, or 0 for the root only.</param>
-    public MerkleNode? MerkleTree(RingPosition position, int levels) => _antiEntropy.GetTreeSnapshot(position, levels);
+    public MerkleNode? MerkleTree(RingPosition position, int levels) =>
+        _antiEntropy.GetTreeSnapshot(position, levels);
 
     /// <summary>A cheaper alternative to <see cref="Snapshot"/>, which updates every Merkle tree.</summary>
     internal MembershipSnapshot MembershipSnapshot() => _membership.Snapshot();
@@ -201,93 +343,5 @@ public sealed class DynamoNode : INodeRoles
         var peers = _membership.View.Members.Select(member => member.Record)
             .Where(record => record.Id != _scope.Self && record.Phase != MemberPhase.Removed);
         return new ClockStatus(_scope.Clocks.MeasureAll(peers.Select(record => record.Id)), _scope.IsReapingSuspended);
-    }
-
-    private void Start(Instant now, Outbox outbox)
-    {
-        _scope.StartedAt = now;
-        var previousIncarnation = _localReplica.Store.Incarnation;
-        _localReplica.DotGenerator.StartIncarnation();
-        outbox.Trace(new TraceEvent.Started(_localReplica.DotGenerator.Incarnation, _localReplica.Statistics.Keys));
-        _membership.OnStarted(previousIncarnation); // The other components need the key placement.
-        _startupBuffer.IsEnabled = DiskRegistry.Current is not null && previousIncarnation > 0;
-        _rollbackAudit.OnStarted();
-        _handoff.OnStarted();
-        _transfers.OnStarted();
-        _antiEntropy.OnStarted();
-        _tombstoneReaping.OnStarted();
-        _replicaRole.OnStarted(DiskRegistry.Horizon.Current); // The audit and the rebuild have read their markers.
-    }
-
-    private void Handle(Message message, NodeId sender)
-    {
-        switch (message)
-        {
-            case Message.OfOperation response when RollbackAudit.IsAuditResponse(response): _rollbackAudit.Handle(response, sender); break;
-            case Message.ReplicaPut put: _replicaRole.Handle(put, sender); break;
-            case Message.ReplicaPutAcknowledged acknowledged: _coordinator.Writes.Handle(acknowledged, sender); break;
-            case Message.ReplicaPutRefused refused: _coordinator.Writes.Handle(refused, sender); break;
-            case Message.BulkPut bulk: _replicaRole.Handle(bulk, sender); break;
-            case Message.BulkPutAnswered answered: _coordinator.BulkWrites.Handle(answered, sender); break;
-            case Message.ReplicaGet get when _startupBuffer.TryHoldRead(get, sender): break;
-            case Message.ReplicaGet get: _replicaRole.Handle(get, sender); break;
-            case Message.ReplicaGetAnswered answered: _coordinator.Reads.Handle(answered, sender); break;
-            case Message.ReplicaGetMatched matched: _coordinator.Reads.Handle(matched, sender); break;
-            case Message.ReplicaGetRefused refused: _coordinator.Reads.Handle(refused, sender); break;
-            case Message.ReadRepair repair: _replicaRole.Handle(repair, sender); break;
-            case Message.ReadRepairAcknowledged acknowledged: _coordinator.Reads.Handle(acknowledged, sender); break;
-            case Message.ForwardedRequest forwarded: _router.Handle(forwarded, sender); break;
-            case Message.ForwardedResponse forwarded: _router.Forwarder.Handle(forwarded); break;
-            case Message.Ping ping: _peerProber.Handle(ping, sender); break;
-            case Message.Pong: break; // The sender was already marked reachable, so a pong needs no further handling.
-            case Message.OfHandoff handoff: _handoff.Handle(handoff, sender); break;
-            case Message.OfAntiEntropy antiEntropy: _antiEntropy.Handle(antiEntropy, sender); break;
-            case Message.OfMembership gossip when _membership.TryHandle(gossip, sender):
-                PeerGossip.Record(gossip, sender);
-                _startupBuffer.Release(sender, _replicaRole);
-                break;
-            case Message.OfMembership: break;
-            case Message.OfTransfer transfer: _transfers.Handle(transfer, sender); break;
-            case Message.OfReaping reaping: _tombstoneReaping.Handle(reaping, sender); break;
-            default: throw new InvalidOperationException($"Node {_scope.Self} cannot handle the message type {message.GetType().Name} from {sender}.");
-        }
-    }
-
-    private void Handle(NodeTimer timer)
-    {
-        switch (timer)
-        {
-            case NodeTimer.OperationTimeout timeout: _coordinator.Handle(timeout); break;
-            case NodeTimer.FallbackDue due: _coordinator.BulkWrites.Handle(due); break;
-            case NodeTimer.ForwardTimeout timeout: _router.Forwarder.Handle(timeout); break;
-            case NodeTimer.StragglersDue due: _coordinator.Reads.Handle(due); break;
-            case NodeTimer.HedgeDue due: _coordinator.Reads.Handle(due); break;
-            case NodeTimer.AbsenceWaitEnded ended: _coordinator.Reads.Handle(ended); break;
-            case NodeTimer.ProbeSuspects probe: _peerProber.Handle(probe); break;
-            case NodeTimer.FlushDue due: _localReplica.Buffer.Handle(due); break;
-            case NodeTimer.OfHandoff handoff: _handoff.Handle(handoff); break;
-            case NodeTimer.OfAntiEntropy antiEntropy: _antiEntropy.Handle(antiEntropy); break;
-            case NodeTimer.AuditDue due: _rollbackAudit.Handle(due); break;
-            case NodeTimer.OfMembership membership:
-                _membership.Handle(membership);
-                _startupBuffer.Retry();
-                break;
-            case NodeTimer.OfTransfer transfer: _transfers.Handle(transfer); break;
-            case NodeTimer.OfReaping reaping: _tombstoneReaping.Handle(reaping); break;
-            default: throw new InvalidOperationException($"Node {_scope.Self} cannot handle the timer type {timer.GetType().Name}.");
-        }
-    }
-
-    private void Handle(NodeCommand command)
-    {
-        switch (command)
-        {
-            case NodeCommand.OfHandoff handoff: _handoff.Handle(handoff); break;
-            case NodeCommand.OfAntiEntropy antiEntropy: _antiEntropy.Handle(antiEntropy); break;
-            case NodeCommand.OfMembership membership: _membership.Handle(membership); break;
-            case NodeCommand.OfTransfer transfer: _transfers.Handle(transfer); break;
-            case NodeCommand.OfReaping reaping: _tombstoneReaping.Handle(reaping); break;
-            default: throw new InvalidOperationException($"Node {_scope.Self} cannot handle the command type {command.GetType().Name}.");
-        }
     }
 }

@@ -136,6 +136,9 @@ internal sealed class NodeScope(
         return count;
     }
 
+    public InvalidOperationException CreateUnsupportedInputException(object input) =>
+        new($"Node {Self} cannot handle input of type {input.GetType().Name}.");
+
     private bool IsSendingHeartbeats(NodeId peer) =>
         FailureDetector.HasReceivedHeartbeat(peer) && !FailureDetector.IsDown(peer);
 }

@@ -33,9 +33,6 @@ internal sealed class RollbackAudit(
 
     public SetAsideRows SetAside => _remover.SetAside;
 
-    public static bool IsAuditResponse(Message.OfOperation message) =>
-        AuditPage.IsAuditOperation(message.Operation) && message is not Message.ReplicaGet;
-
     public AuditStatus? GetStatus()
     {
         if (!scope.Recovery.IsAuditing)
