@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using DynamoKv.Engine.Node.Coordination;
 using DynamoKv.Engine.Node.FailureDetection;
 
@@ -14,8 +15,124 @@ internal sealed class RequestRouter(
 {
     private readonly DeterministicRandom _random = scope.Random.Stream("coordinator");
 
+    /// <summary>The rules for choosing a coordinator. The first three are the paper's.</summary>
+    private enum Route
+    {
+        /// <summary>One of the first N nodes in the key's preference list coordinates (section 4.5).</summary>
+        PreferenceList,
+
+        /// <summary>The replica that responded first to the client's read coordinates its write (section 5).</summary>
+        FastestReplica,
+
+        /// <summary>The node that received the request coordinates, replica or not (section 6.4).</summary>
+        EntryNode,
+
+        /// <summary>All conditional writes to a key go to the same replica, which can then order them.</summary>
+        ConditionalWrite,
+
+        /// <summary>Another replica coordinates while this node audits the key after a disk rollback.</summary>
+        AroundWithheldKey,
+    }
+
     public RequestForwarder Forwarder { get; } = new(scope, peers, responses);
 
+    /// <summary>Routes a client request.</summary>
+    /// <param name="supportsBulk">
+    /// Reports whether a peer supports bulk writes. Null if the request is not part of a <see cref="RequestBatch"/>.
+    /// </param>
+    public void Handle(ClientRequest request, Func<NodeId, bool>? supportsBulk = null)
+    {
+        RecordArrival(request);
+        var primaries = GetRequestedPrimaries(request);
+        if (Validate(request) is { } problem)
+        {
+            responses.RespondToClient(CreateRefusal(request.Operation, primaries, problem));
+            return;
+        }
+
+        var selected = SelectCoordinator(request, primaries);
+        if (selected == scope.Self)
+        {
+            Coordinate(request, scope.Self, primaries, supportsBulk);
+        }
+        else if (selected is { } peer)
+        {
+            Forwarder.Forward(request, primaries, peer, isInBatch: supportsBulk is not null);
+        }
+        else
+        {
+            responses.RespondToClient(CreateNoCoordinatorResponse(request, primaries));
+        }
+    }
+
+    private NodeId? SelectCoordinator(ClientRequest request, ImmutableArray<NodeId> primaries) =>
+        GetRoute(request, primaries) switch
+        {
+            Route.PreferenceList => SelectFromPreferenceList(request, primaries),
+            Route.FastestReplica => GetFastestReplica(request),
+            Route.EntryNode => scope.Self,
+            Route.ConditionalWrite => FindFirstReachable(primaries),
+            Route.AroundWithheldKey => FindFirstReachable(primaries.Remove(scope.Self)),
+            _ => throw new UnreachableException(),
+        };
+
+    // A replica of the key coordinates the request itself. Any other node passes the request to a replica.
+    private NodeId? SelectFromPreferenceList(ClientRequest request, ImmutableArray<NodeId> primaries)
+    {
+        if (primaries.Contains(scope.Self))
+        {
+            return scope.Self;
+        }
+
+        return SelectAvailablePrimary(primaries) ?? SelectFallbackCoordinator(request);
+    }
+
+    private NodeId? SelectAvailablePrimary(ImmutableArray<NodeId> primaries)
+    {
+        var first = scope.Options.Coordinator == CoordinatorChoice.AnyReplica ? _random.NextInt32(primaries.Length) : 0;
+        for (var tried = 0; tried < primaries.Length; tried++)
+        {
+            var primary = primaries[(first + tried) % primaries.Length];
+            if (IsAvailable(primary))
+            {
+                return primary;
+            }
+        }
+
+        return FindFirstReachable(primaries);
+    }
+
+    // If no replica is reachable, a sloppy quorum lets this node act as a fallback node (Dynamo paper, section 4.6).
+    private NodeId? SelectFallbackCoordinator(ClientRequest request) =>
+        scope.Options.IsSloppy(request.Options) ? scope.Self : null;
+
+    /// <summary>Coordinates a request that another node forwarded.</summary>
+    public void Handle(Message.ForwardedRequest message, NodeId sender, Func<NodeId, bool>? supportsBulk = null)
+    {
+        if (IsExpired(message))
+        {
+            return; // No response is needed, because the forwarding node has its own timeout.
+        }
+
+        var primaries = scope.GetPrimaryReplicas(message.Request.Key);
+        var isWithheld = IsWithheld(message.Request);
+        if (!isWithheld && CanCoordinate(message.Request))
+        {
+            Coordinate(message.Request, sender, primaries, supportsBulk);
+        }
+        else if (isWithheld)
+        {
+            Relay(message, primaries, sender);
+        }
+        else
+        {
+            var reason = RejectionText.EncodeRingMismatch(sender, scope.Self);
+            var refusal = CreateRefusal(message.Operation, primaries, reason);
+            scope.Outbox.Send(sender, new Message.ForwardedResponse(message.Operation, refusal));
+        }
+    }
+
+    /// <summary>Routes requests that arrived together, so that puts can share messages (docs/adr/0045).</summary>
     public void Handle(RequestBatch batch)
     {
         foreach (var message in batch.Forwarded)
@@ -33,151 +150,52 @@ internal sealed class RequestRouter(
         Forwarder.EndBatch();
     }
 
-    /// <summary>Routes a client request.</summary>
-    /// <param name="supportsBulk">
-    /// Reports whether a peer supports bulk writes. Null if the request is not part of a <see cref="RequestBatch"/>.
-    /// </param>
-    public void Handle(ClientRequest request, Func<NodeId, bool>? supportsBulk = null)
-    {
-        scope.StartedRequestCount++;
-        if (scope.Outbox.IsTracing || (scope.Outbox.IsNotingChanges && request.Kind != OperationKind.Get))
-        {
-            scope.Outbox.Trace(new TraceEvent.RequestEntered(request));
-        }
-
-        var primaries = GetRequestedPrimaries(request);
-        if ((scope.Options.ValidateRequest(scope.Quorum, request.Options) ?? NotInClusterError) is { } problem)
-        {
-            responses.RespondToClient(new ClientResponse.Refused(request.Operation, scope.Self, Participation.NotAsked(primaries, 0), problem));
-        }
-        else if (SelectCoordinator(request, primaries) is not { } coordinating)
-        {
-            responses.RespondToClient(CreateNoCoordinatorResponse(request, primaries));
-        }
-        else if (coordinating != scope.Self)
-        {
-            Forwarder.Forward(request, primaries, coordinating, isInBatch: supportsBulk is not null);
-        }
-        else
-        {
-            Coordinate(request, scope.Self, primaries, supportsBulk);
-        }
-    }
-
-    public void Handle(Message.ForwardedRequest message, NodeId sender, Func<NodeId, bool>? supportsBulk = null)
-    {
-        if (IsExpired(message))
-        {
-            return; // No response is needed, because the forwarding node has its own timeout.
-        }
-
-        var primaries = scope.GetPrimaryReplicas(message.Request.Key);
-        if (!scope.Recovery.CanCoordinate(message.Request))
-        {
-            Relay(message, primaries, sender);
-            return;
-        }
-
-        if (CanCoordinate(message.Request))
-        {
-            Coordinate(message.Request, sender, primaries, supportsBulk);
-            return;
-        }
-
-        var reason = RejectionText.EncodeRingMismatch(sender, scope.Self);
-        var refused = new ClientResponse.Refused(message.Operation, scope.Self, Participation.NotAsked(primaries, 0), reason);
-        scope.Outbox.Send(sender, new Message.ForwardedResponse(message.Operation, refused));
-    }
-
-    // Only later primary replicas are candidates, so that a request cannot circle among nodes that withhold the key.
-    // The entry node is a candidate too, because all conditional writes to a key must reach the same coordinator.
-    private void Relay(Message.ForwardedRequest message, ImmutableArray<NodeId> primaries, NodeId sender)
-    {
-        if (!coordinator.TryClaim(message.Request))
-        {
-            return;
-        }
-
-        if (FindFirstReachable(primaries[(primaries.IndexOf(scope.Self) + 1)..]) is { } next)
-        {
-            scope.Outbox.Send(next, message);
-            return;
-        }
-
-        var missed = CreateNoCoordinatorResponse(message.Request, primaries);
-        scope.Outbox.Send(sender, new Message.ForwardedResponse(message.Operation, missed));
-    }
-
-    private ClientResponse.QuorumMissed CreateNoCoordinatorResponse(
-        ClientRequest request, ImmutableArray<NodeId> primaries)
-    {
-        var isWithheld = !scope.Recovery.CanCoordinate(request);
-        var replicas = isWithheld
-            ? new Participation(
-                [.. primaries.Union([scope.Self])], [], [scope.Self], primaries.RemoveAll(scope.IsReachable), 1)
-            : new Participation(primaries, [], [], primaries, 1);
-        return new(request.Operation, scope.Self, replicas, request.Kind, MayBeSeen: false)
-        {
-            IsKeyWithheld = isWithheld,
-        };
-    }
-
     private void Coordinate(
         ClientRequest request, NodeId entry, ImmutableArray<NodeId> primaries, Func<NodeId, bool>? supportsBulk)
     {
-        if (supportsBulk is null || !coordinator.TryAddToBulkWrite(request, entry, primaries, supportsBulk))
+        if (supportsBulk is null)
+        {
+            coordinator.Start(request, entry);
+            return;
+        }
+
+        var isInBulkWrite = coordinator.TryAddToBulkWrite(request, entry, primaries, supportsBulk);
+        if (!isInBulkWrite)
         {
             coordinator.Start(request, entry);
         }
     }
 
-    // A duplicate request may arrive after the operation has timed out or the node has restarted. Executing it again
-    // could overwrite a later write.
-    private bool IsExpired(Message.ForwardedRequest message) =>
-        scope.Now >= message.EnteredAt + scope.Options.GetTimeout(message.Request.Options) || message.EnteredAt < scope.StartedAt;
-
-    private ImmutableArray<NodeId> GetRequestedPrimaries(ClientRequest request) =>
-        scope.GetPrimaryReplicas(request.Key) is var all && request.Options.Replicas is { } count && count > 0 && count < all.Length ? all[..count] : all;
-
-    private string? NotInClusterError => scope.Placement is null ? RejectionText.EncodeNotInCluster(scope.Self) : null;
-
-    // With hinted handoff, any node can coordinate. A node that is not a replica stores its copy as a hint, which does
-    // not count toward a strict quorum.
-    private bool CanCoordinate(ClientRequest request)
+    // The special cases are listed in order of precedence.
+    private Route GetRoute(ClientRequest request, ImmutableArray<NodeId> primaries) => GetPolicy(request) switch
     {
-        var group = scope.GetReplicaGroup(request.Key);
-        return group.Contains(scope.Self) || (scope.Options.Handoff is not null && !group.Primaries.IsEmpty);
-    }
-
-    private NodeId? SelectCoordinator(ClientRequest request, ImmutableArray<NodeId> primaries)
-    {
-        if (!scope.Recovery.CanCoordinate(request))
-        {
-            return FindFirstReachable(primaries.Remove(scope.Self));
-        }
-
-        if (request is { Kind: not OperationKind.Get, Options.OnlyIfUnchanged: true } && scope.Options.Coordinator != CoordinatorChoice.EntryNode && FindFirstReachable(primaries) is { } firstPrimary)
-        {
-            return firstPrimary;
-        }
-
-        if (scope.Options.Coordinator == CoordinatorChoice.FastestOfLastRead
-            && GetContext(request)?.FastestReplica is { } fastest && primaries.Contains(fastest) && scope.IsReachable(fastest) && !scope.IsPeerDisconnecting(fastest))
-        {
-            return fastest;
-        }
-
-        if (GetPolicy(request) == CoordinatorChoice.EntryNode)
-        {
-            return scope.Self;
-        }
-
-        return primaries.Contains(scope.Self) ? scope.Self : SelectAvailablePrimary(primaries) ?? SelectFallbackCoordinator(request);
-    }
+        _ when IsWithheld(request) => Route.AroundWithheldKey,
+        CoordinatorChoice.EntryNode => Route.EntryNode,
+        _ when IsConditionalWrite(request) && scope.CountReachable(primaries) > 0 => Route.ConditionalWrite,
+        CoordinatorChoice.FastestOfLastRead when CanUseFastestReplica(request, primaries) => Route.FastestReplica,
+        _ => Route.PreferenceList,
+    };
 
     private CoordinatorChoice GetPolicy(ClientRequest request) => request.Kind == OperationKind.Get
         ? scope.Options.GetReadCoordinator(scope.Environment.Profile)
         : scope.Options.Coordinator;
+
+    private bool IsWithheld(ClientRequest request) => !scope.Recovery.CanCoordinate(request);
+
+    private static bool IsConditionalWrite(ClientRequest request) =>
+        request is { Kind: not OperationKind.Get, Options.OnlyIfUnchanged: true };
+
+    private bool CanUseFastestReplica(ClientRequest request, ImmutableArray<NodeId> primaries) =>
+        GetFastestReplica(request) is { } fastest && primaries.Contains(fastest) && IsAvailable(fastest);
+
+    private static NodeId? GetFastestReplica(ClientRequest request) => request switch
+    {
+        ClientRequest.Put put => put.Context?.FastestReplica,
+        ClientRequest.Delete delete => delete.Context?.FastestReplica,
+        _ => null,
+    };
+
+    private bool IsAvailable(NodeId node) => scope.IsReachable(node) && !scope.IsPeerDisconnecting(node);
 
     private NodeId? FindFirstReachable(ImmutableArray<NodeId> primaries)
     {
@@ -192,28 +210,81 @@ internal sealed class RequestRouter(
         return null;
     }
 
-    private NodeId? SelectAvailablePrimary(ImmutableArray<NodeId> primaries)
+    // With hinted handoff, any node can coordinate. A node that is not a replica stores its copy as a hint, which does
+    // not count toward a strict quorum.
+    private bool CanCoordinate(ClientRequest request)
     {
-        var first = scope.Options.Coordinator == CoordinatorChoice.AnyReplica ? _random.NextInt32(primaries.Length) : 0;
-        for (var tried = 0; tried < primaries.Length; tried++)
-        {
-            var primary = primaries[(first + tried) % primaries.Length];
-            if (scope.IsReachable(primary) && !scope.IsPeerDisconnecting(primary))
-            {
-                return primary;
-            }
-        }
-
-        return FindFirstReachable(primaries);
+        var group = scope.GetReplicaGroup(request.Key);
+        var canStoreHint = scope.Options.Handoff is not null && !group.Primaries.IsEmpty;
+        return group.Contains(scope.Self) || canStoreHint;
     }
 
-    // If no replica is reachable, a sloppy quorum lets this node act as a fallback node (Dynamo paper, section 4.6).
-    private NodeId? SelectFallbackCoordinator(ClientRequest request) => scope.Options.IsSloppy(request.Options) ? scope.Self : null;
-
-    private static CausalContext? GetContext(ClientRequest request) => request switch
+    // Only later primary replicas are candidates, so that a request cannot circle among nodes that withhold the key.
+    // The entry node is a candidate too, because all conditional writes to a key must reach the same coordinator.
+    private void Relay(Message.ForwardedRequest message, ImmutableArray<NodeId> primaries, NodeId sender)
     {
-        ClientRequest.Put put => put.Context,
-        ClientRequest.Delete delete => delete.Context,
-        _ => null,
-    };
+        var isDuplicate = !coordinator.TryClaim(message.Request);
+        if (isDuplicate)
+        {
+            return;
+        }
+
+        if (FindFirstReachable(primaries[(primaries.IndexOf(scope.Self) + 1)..]) is { } next)
+        {
+            scope.Outbox.Send(next, message);
+            return;
+        }
+
+        var missed = CreateNoCoordinatorResponse(message.Request, primaries);
+        scope.Outbox.Send(sender, new Message.ForwardedResponse(message.Operation, missed));
+    }
+
+    // A duplicate request may arrive after the operation has timed out or the node has restarted. Executing it again
+    // could overwrite a later write.
+    private bool IsExpired(Message.ForwardedRequest message)
+    {
+        var hasTimedOut = scope.Now >= message.EnteredAt + scope.Options.GetTimeout(message.Request.Options);
+        var predatesRestart = message.EnteredAt < scope.StartedAt;
+        return hasTimedOut || predatesRestart;
+    }
+
+    // A request may use fewer than N replicas.
+    private ImmutableArray<NodeId> GetRequestedPrimaries(ClientRequest request)
+    {
+        var all = scope.GetPrimaryReplicas(request.Key);
+        var count = request.Options.Replicas ?? all.Length;
+        return count > 0 && count < all.Length ? all[..count] : all;
+    }
+
+    private void RecordArrival(ClientRequest request)
+    {
+        scope.StartedRequestCount++;
+        var isLoggedWrite = scope.Outbox.IsNotingChanges && request.Kind != OperationKind.Get;
+        if (scope.Outbox.IsTracing || isLoggedWrite)
+        {
+            scope.Outbox.Trace(new TraceEvent.RequestEntered(request));
+        }
+    }
+
+    private string? Validate(ClientRequest request) =>
+        scope.Options.ValidateRequest(scope.Quorum, request.Options) ?? NotInClusterError;
+
+    private string? NotInClusterError => scope.Placement is null ? RejectionText.EncodeNotInCluster(scope.Self) : null;
+
+    private ClientResponse.Refused CreateRefusal(OperationId id, ImmutableArray<NodeId> primaries, string reason) =>
+        new(id, scope.Self, Participation.NotAsked(primaries, 0), reason);
+
+    private ClientResponse.QuorumMissed CreateNoCoordinatorResponse(
+        ClientRequest request, ImmutableArray<NodeId> primaries)
+    {
+        var isWithheld = IsWithheld(request);
+        var replicas = isWithheld
+            ? new Participation(
+                [.. primaries.Union([scope.Self])], [], [scope.Self], primaries.RemoveAll(scope.IsReachable), 1)
+            : new Participation(primaries, [], [], primaries, 1);
+        return new(request.Operation, scope.Self, replicas, request.Kind, MayBeSeen: false)
+        {
+            IsKeyWithheld = isWithheld,
+        };
+    }
 }
