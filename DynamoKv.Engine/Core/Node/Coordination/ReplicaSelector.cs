@@ -5,7 +5,8 @@ namespace DynamoKv.Engine.Node.Coordination;
 /// <summary>Selects the nodes that an operation contacts (Dynamo paper, section 4.6).</summary>
 /// <remarks>
 /// A strict quorum uses the primary replicas. A sloppy quorum replaces each unreachable primary replica with the next
-/// healthy node in the preference list.
+/// healthy node in the preference list. A <see cref="StandIn"/> pairs such a fallback node with the replica that it
+/// replaces. The fallback node stores writes as hints, which <see cref="Handoff.HintedHandoffRole"/> delivers later.
 /// </remarks>
 internal sealed class ReplicaSelector(NodeScope scope)
 {
@@ -16,62 +17,53 @@ internal sealed class ReplicaSelector(NodeScope scope)
     public CoordinatedOperation CreateOperation(ClientRequest request, NodeId entry, Instant startedAt)
     {
         var isSloppy = scope.Options.IsSloppy(request.Options);
-        var replicas = SelectReplicas(request.Key, isSloppy, request.Options.Replicas);
-        var quorum = scope.Quorum.GetEffectiveQuorum(request.Options, scope.Placement!.Current.Members.Length);
-        var next = scope.Placement.Next is { } ring ? scope.Placement.NextQuorum.GetEffectiveQuorum(request.Options, ring.Members.Length) : quorum;
+        var primaries = SelectPrimaries(request);
+        var replicas = isSloppy ? WithFallbacks(primaries, request.Key) : primaries;
+        var (quorum, next) = GetQuorums(request.Options, scope.Placement!);
         return new CoordinatedOperation(request, entry, replicas, quorum, next, isSloppy, startedAt, scope.RingEpoch);
     }
 
-    /// <summary>Returns true if the membership has changed since the operation's replicas were selected.</summary>
-    /// <remarks>The epoch decreases when a node replaces its list of founders with the cluster's.</remarks>
-    public bool IsOutdated(CoordinatedOperation operation) => operation.RingEpoch != scope.RingEpoch;
-
-    public CoordinatedOperation ReselectReplicas(CoordinatedOperation operation) =>
-        CreateOperation(operation.Request, operation.Entry, operation.StartedAt);
-
-    // A request may use fewer than N replicas.
-    private AskedReplicas SelectReplicas(Key key, bool isSloppy, int? maxReplicas)
+    // An unreachable replica is tried anyway if no fallback node is available.
+    private AskedReplicas WithFallbacks(AskedReplicas primaries, Key key)
     {
-        var group = TruncateGroup(scope.GetReplicaGroup(key), maxReplicas ?? int.MaxValue);
-        if (!group.IsMoving && (!isSloppy || scope.CountReachable(group.Primaries) == group.Primaries.Length))
+        var selected = primaries;
+        foreach (var replica in primaries.Nodes)
         {
-            return GetCachedReplicaSet(group.Primaries);
+            if (!scope.IsReachable(replica) && FindNextFallback(selected, key) is { } fallback)
+            {
+                selected = selected.With(new StandIn(Holder: fallback, Intended: replica));
+                selected = selected with { Nodes = selected.Nodes.Remove(replica) };
+            }
         }
 
-        var owners = GetCurrentAndNextReplicas(group);
-        var selected = new AskedReplicas(owners, group.Primaries, group.Next, []);
-        return isSloppy ? WithFallbacks(selected, key) : selected;
-    }
-
-    // A healthy cluster reuses the same few replica lists, so they are cached.
-    private AskedReplicas GetCachedReplicaSet(ImmutableArray<NodeId> primaries)
-    {
-        ref var slot = ref _replicaSetCache[NodeListComparer.Instance.GetHashCode(ImmutableCollectionsMarshal.AsArray(primaries)!) & (CacheSize - 1)];
-        if (slot is null || !slot.Primaries.AsSpan().SequenceEqual(primaries.AsSpan()))
-        {
-            slot = new AskedReplicas(primaries, primaries, primaries, []);
-        }
-
-        return slot;
+        return selected;
     }
 
     /// <summary>Returns the first healthy, unused node in the preference list, or null if there is none.</summary>
     public NodeId? FindNextFallback(AskedReplicas selected, Key key)
     {
-        if (selected.Nodes.Length >= Tally.MaxAsked || scope.Placement is not { } placement)
+        if (selected.Nodes.Length >= Tally.MaxAsked || scope.Placement?.Current is not { } ring)
         {
             return null;
         }
 
-        foreach (var node in placement.Current.PreferenceList(scope.GetRingPosition(key), placement.Current.Members.Length))
+        foreach (var node in ring.PreferenceList(scope.GetRingPosition(key), ring.Members.Length))
         {
-            if (!selected.Nodes.Contains(node) && !selected.IsOwner(node) && scope.IsReachable(node))
+            var isUsed = selected.Nodes.Contains(node) || selected.IsOwner(node);
+            if (!isUsed && scope.IsReachable(node))
             {
                 return node;
             }
         }
 
         return null;
+    }
+
+    // The primary replicas are the first N nodes in the key's preference list. A request may use fewer.
+    private AskedReplicas SelectPrimaries(ClientRequest request)
+    {
+        var group = TruncateGroup(scope.GetReplicaGroup(request.Key), request.Options.Replicas ?? int.MaxValue);
+        return group.IsMoving ? SelectCurrentAndNextReplicas(group) : GetCachedReplicaSet(group.Primaries);
     }
 
     /// <summary>Returns true if a replica must write to disk before it acknowledges.</summary>
@@ -90,7 +82,8 @@ internal sealed class ReplicaSelector(NodeScope scope)
         for (var i = replicas.Nodes.Length - 1; i >= 0; i--)
         {
             var candidate = replicas.Nodes[i];
-            if (candidate != scope.Self && replicas.IntendedOf(candidate) is null && scope.IsReachable(candidate))
+            var isOtherPrimary = candidate != scope.Self && replicas.IntendedOf(candidate) is null;
+            if (isOtherPrimary && scope.IsReachable(candidate))
             {
                 return candidate == replica;
             }
@@ -99,20 +92,36 @@ internal sealed class ReplicaSelector(NodeScope scope)
         return replica == scope.Self;
     }
 
-    private AskedReplicas WithFallbacks(AskedReplicas selected, Key key)
-    {
-        foreach (var owner in selected.Nodes)
-        {
-            if (scope.IsReachable(owner) || FindNextFallback(selected, key) is not { } fallback)
-            {
-                continue; // No fallback node is available, so try the unreachable replica anyway.
-            }
+    // During a membership change, an operation needs a quorum of both the old and the new replicas (docs/adr/0011).
+    private static AskedReplicas SelectCurrentAndNextReplicas(ReplicaGroup group) =>
+        new([.. group.Primaries.Union(group.Next)], group.Primaries, group.Next, []);
 
-            selected = selected.With(new StandIn(fallback, owner));
-            selected = selected with { Nodes = selected.Nodes.Remove(owner) };
+    private static (Quorum Current, Quorum Next) GetQuorums(RequestOptions request, Placement placement)
+    {
+        var current = placement.Quorum.GetEffectiveQuorum(request, placement.Current.Members.Length);
+        return placement.Next is { } ring
+            ? (current, placement.NextQuorum.GetEffectiveQuorum(request, ring.Members.Length))
+            : (current, current);
+    }
+
+    /// <summary>Returns true if the membership has changed since the operation's replicas were selected.</summary>
+    /// <remarks>The epoch decreases when a node replaces its list of founders with the cluster's.</remarks>
+    public bool IsOutdated(CoordinatedOperation operation) => operation.RingEpoch != scope.RingEpoch;
+
+    public CoordinatedOperation ReselectReplicas(CoordinatedOperation operation) =>
+        CreateOperation(operation.Request, operation.Entry, operation.StartedAt);
+
+    // A healthy cluster reuses the same few replica lists, so they are cached.
+    private AskedReplicas GetCachedReplicaSet(ImmutableArray<NodeId> primaries)
+    {
+        var hash = NodeListComparer.Instance.GetHashCode(ImmutableCollectionsMarshal.AsArray(primaries)!);
+        ref var slot = ref _replicaSetCache[hash & (CacheSize - 1)];
+        if (slot is null || !slot.Primaries.AsSpan().SequenceEqual(primaries.AsSpan()))
+        {
+            slot = new AskedReplicas(primaries, primaries, primaries, []);
         }
 
-        return selected;
+        return slot;
     }
 
     private static ReplicaGroup TruncateGroup(ReplicaGroup group, int count)
@@ -124,16 +133,5 @@ internal sealed class ReplicaSelector(NodeScope scope)
 
         var primaries = group.Primaries[..count];
         return new ReplicaGroup(primaries, group.IsMoving ? [.. group.Next.Take(count)] : primaries);
-    }
-
-    private static ImmutableArray<NodeId> GetCurrentAndNextReplicas(ReplicaGroup group)
-    {
-        var owners = group.Primaries;
-        foreach (var node in group.IsMoving ? group.Next : [])
-        {
-            owners = owners.Contains(node) ? owners : owners.Add(node);
-        }
-
-        return owners;
     }
 }

@@ -1,4 +1,3 @@
-// Coordinates reads: queries the replicas and merges their responses.
 using DynamoKv.Engine.Node.AntiEntropy;
 using DynamoKv.Engine.Node.Coordination;
 using DynamoKv.Engine.Node.FailureDetection;
@@ -8,18 +7,16 @@ using DynamoKv.Engine.Node.Routing;
 
 namespace DynamoKv.Engine.Node.Reads;
 
-/// <summary>The result of a read that reached its quorum.</summary>
-internal readonly record struct ReadOutcome(
-    CoordinatedOperation Operation, Participation Replicas, SiblingSet Merged, CausalContext Context, ImmutableArray<NodeId> Repaired);
-
 /// <summary>Sends a read to N replicas and completes it after R responses (Dynamo paper, section 4.5).</summary>
+/// <remarks>
+/// The coordinator merges the responses and returns the versions that no other version supersedes. It then sends those
+/// versions to the replicas that lacked them, which is called read repair (section 5).
+/// </remarks>
 /// <param name="onQuorumReached">Responds to the client or starts the write that follows the read.</param>
 internal sealed class ReadCoordinator(
-    NodeScope scope, LocalReplica local, HintManager hints, ReplicaSelector selector, PeerProber peers, ResponseRouter responses,
-    ReplicaRebuild rebuild, Action<ReadOutcome> onQuorumReached)
+    NodeScope scope, LocalReplica local, HintManager hints, ReplicaSelector selector, PeerProber peers,
+    ResponseRouter responses, ReplicaRebuild rebuild, Action<ReadOutcome> onQuorumReached)
 {
-    private static readonly TimeSpan MaxAbsenceWait = TimeSpan.FromMilliseconds(250);
-
     private readonly Dictionary<OperationId, PendingRead> _pendingReads = [];
     private readonly StaleRingRetryQueue<PendingRead> _staleRingRetries = new(scope);
     private readonly StragglerTracker<PendingRead> _stragglerTracker = new(scope);
@@ -31,6 +28,9 @@ internal sealed class ReadCoordinator(
 
     public int InFlightCount => _pendingReads.Count - _stragglerTracker.Count;
 
+    private AbsenceConfirmation Absence => field ??= new(scope, FanOut, rebuild);
+
+    /// <summary>Requests the key's versions from the other replicas, and counts this node's own copy.</summary>
     public void Start(CoordinatedOperation operation) => Start(new PendingRead(operation));
 
     private void Start(PendingRead read)
@@ -38,28 +38,22 @@ internal sealed class ReadCoordinator(
         var operation = read.Operation;
         if (!read.QuorumCounter.CanBeReachedWith(scope.GetReachableMask(operation.Replicas.Nodes)))
         {
-            responses.Complete(operation, CreateQuorumMissedResponse(operation, scope.CreateUnreachableParticipation(read.QuorumCounter)));
+            var unreachable = scope.CreateUnreachableParticipation(read.QuorumCounter);
+            responses.Complete(operation, CreateQuorumMissedResponse(operation, unreachable));
             return;
         }
 
         _pendingReads.Add(operation.Id, read);
         var isReplica = operation.Replicas.Nodes.Contains(scope.Self);
-        var isStrict = scope.RebuildsReplicas && !operation.IsSloppy;
-        var isRebuilding = scope.Recovery.IsWithheld(operation.Key) || (isStrict && rebuild.MayHaveLostWrites(operation.Key, scope.RingEpoch));
-        var localRow = isReplica && !isRebuilding ? local.Read(operation.Key) : null;
-        read.RowSentAsDigest = scope.SendsDigests ? localRow : null;
-        var message = new Message.ReplicaGet(operation.Id, operation.Key, scope.RingEpoch)
-        {
-            Digest = read.RowSentAsDigest?.Digest ?? 0,
-            IsStrict = isStrict,
-        };
-        FanOut.Start(read, message);
+        var isTrusted = CanTrustLocalRow(operation);
+        var localRow = isReplica && isTrusted ? local.Read(operation.Key) : null;
+        AskOtherReplicas(read, localRow);
         if (isReplica)
         {
             var versions = localRow is null ? null : hints.MergeWithHints(localRow, operation.Key);
             ProcessResponse(operation.Id, scope.Self, versions, scope.Recovery.IsWithheld(operation.Key));
             CoreInvariant.Assert(
-                !isRebuilding || read.QuorumCounter.SucceededCount == 0,
+                isTrusted || read.QuorumCounter.SucceededCount == 0,
                 "a rebuilding replica must not count toward a strict read", read.QuorumCounter.SucceededCount);
         }
     }
@@ -67,10 +61,266 @@ internal sealed class ReadCoordinator(
     public void Handle(Message.ReplicaGetAnswered message, NodeId sender) =>
         ProcessResponse(message.Operation, sender, message.Versions);
 
+    // Null versions mean that the replica failed.
+    private void ProcessResponse(OperationId id, NodeId replica, SiblingSet? versions, bool isWithheld = false)
+    {
+        var read = MatchResponse(id, replica);
+        if (read is null)
+        {
+            return;
+        }
+
+        var isCounted = TryMergeAndCount(read, replica, UsesOverruledRing(read) ? null : versions, isWithheld);
+        if (isCounted)
+        {
+            FanOut.ReplaceFailedReplicas(read);
+            CompleteIfDecided(read);
+            RepairIfAllResponded(read);
+        }
+    }
+
+    // Merging drops the versions that others supersede, and keeps concurrent versions as siblings (section 4.4).
+    private bool TryMergeAndCount(PendingRead read, NodeId replica, SiblingSet? versions, bool isWithheld)
+    {
+        var awaitsSynchronousRepair = read.TryDeferResponse(replica, versions);
+        if (awaitsSynchronousRepair)
+        {
+            return false;
+        }
+
+        var isDuplicate = !read.TryRecordResponse(replica, versions, local.Rules);
+        if (isDuplicate)
+        {
+            return false;
+        }
+
+        if (isWithheld)
+        {
+            read.RecordWithheld(replica);
+        }
+
+        if (scope.Outbox.IsTracing)
+        {
+            var quorum = read.QuorumCounter;
+            scope.Outbox.Trace(new TraceEvent.AnswerCounted(
+                read.Operation.Id, replica, versions is not null, quorum.SucceededCount, quorum.Needed));
+        }
+
+        return true;
+    }
+
+    private void CompleteIfDecided(PendingRead read)
+    {
+        if (!IsUndecided(read))
+        {
+            return;
+        }
+
+        if (read.QuorumCounter.State == TallyState.Reached)
+        {
+            CompleteWithQuorum(read);
+        }
+        else if (read.IsNotFound(scope.WallTime))
+        {
+            Succeed(read, repaired: []); // The request specified that empty responses do not count toward R.
+        }
+        else if (read.QuorumCounter.State == TallyState.Missed)
+        {
+            Fail(read);
+        }
+    }
+
+    private void CompleteWithQuorum(PendingRead read)
+    {
+        var isConfirmingAbsence = Absence.TryWait(read);
+        if (isConfirmingAbsence)
+        {
+            return;
+        }
+
+        var canRespondNow = !read.IsInconclusive && GetRepairMode(read) != ReadRepairMode.Sync;
+        if (canRespondNow)
+        {
+            read.QuorumCounter.AssertQuorum();
+            Succeed(read, repaired: []);
+        }
+        else if (read.IsInconclusive)
+        {
+            Fail(read);
+        }
+        else
+        {
+            RepairBeforeResponse(read);
+        }
+    }
+
+    // The client gets the merged versions, and a context that lets its next write supersede them.
+    private void Succeed(PendingRead read, ImmutableArray<NodeId> repaired)
+    {
+        CoreInvariant.Assert(!read.IsCompleted, "a read must complete only once", read.IsCompleted);
+        read.IsCompleted = true;
+        var versions = read.MergedVersions.AsOf(scope.WallTime);
+        var context = new CausalContext(read.MergedVersions.Context, read.FastestReplica);
+        var replicas = Participation.Of(read.QuorumCounter, read.Unasked);
+        onQuorumReached(new ReadOutcome(read.Operation, replicas, versions, context, repaired));
+        AwaitSlowReplicas(read);
+    }
+
+    private void Fail(PendingRead read)
+    {
+        read.IsCompleted = true;
+        var missed = CreateQuorumMissedResponse(read.Operation, Participation.Of(read.QuorumCounter, read.Unasked));
+        responses.Complete(read.Operation, missed with { IsKeyWithheld = read.IsKeyWithheld });
+        AwaitSlowReplicas(read); // Repair even after a failed read, or a damaged row could block all reads of the key.
+    }
+
+    public void Handle(NodeTimer.OperationTimeout timer)
+    {
+        if (!_pendingReads.TryGetValue(timer.Operation, out var read) || read.IsCompleted)
+        {
+            return; // The read has finished or is only waiting for slow replicas.
+        }
+
+        _pendingReads.Remove(timer.Operation);
+        foreach (var silent in read.Silent)
+        {
+            peers.RecordTimeout(silent);
+        }
+
+        var replicas = Participation.Of(read.RepairQuorumCounter ?? read.QuorumCounter, read.Unasked);
+        responses.Complete(read.Operation, new ClientResponse.TimedOut(
+            timer.Operation, scope.Self, replicas, read.Operation.Request.Kind, scope.Now - read.Operation.StartedAt));
+    }
+
+    // After it responds, the coordinator waits briefly for the other replicas, so that it can repair them (section 5).
+    private void AwaitSlowReplicas(PendingRead read)
+    {
+        if (GetRepairMode(read) == ReadRepairMode.Off)
+        {
+            _pendingReads.Remove(read.Operation.Id);
+        }
+        else if (!read.HaveAllResponded)
+        {
+            scope.Outbox.Schedule(scope.Options.StragglerWait, new NodeTimer.StragglersDue(read.Operation.Id));
+            read.IsAwaitingSlowReplicas = true;
+            var evicted = _stragglerTracker.Add(read.Operation.Id, read.MergedVersions, _pendingReads);
+            foreach (var oldest in evicted)
+            {
+                RepairAfterResponse(oldest);
+            }
+        }
+    }
+
+    private void RepairIfAllResponded(PendingRead read)
+    {
+        if (!read.IsCompleted || !read.HaveAllResponded)
+        {
+            return;
+        }
+
+        var wasPending = _pendingReads.Remove(read.Operation.Id);
+        if (!wasPending)
+        {
+            return;
+        }
+
+        if (read.IsAwaitingSlowReplicas)
+        {
+            _stragglerTracker.DecrementCount();
+        }
+
+        RepairAfterResponse(read);
+    }
+
+    public void Handle(NodeTimer.StragglersDue timer)
+    {
+        _pendingReads.Remove(timer.Operation, out var read);
+        if (read is not null)
+        {
+            _stragglerTracker.DecrementCount();
+            RepairAfterResponse(read);
+        }
+    }
+
+    private void RepairAfterResponse(PendingRead read)
+    {
+        if (GetRepairMode(read) == ReadRepairMode.Off || IsTooOldToRepair(read))
+        {
+            return;
+        }
+
+        // If the quorum was not reached, repair is safe only after every replica has responded.
+        if (read.QuorumCounter.State == TallyState.Reached || read.HaveAllResponded)
+        {
+            _repairer.RepairReplicas(read.GetStaleReplicas(), read);
+        }
+    }
+
+    // A read that precedes a write needs no repair.
+    private ReadRepairMode GetRepairMode(PendingRead read) =>
+        read.Operation.Request.Kind == OperationKind.Get ? scope.Options.ReadRepair : ReadRepairMode.Off;
+
+    // A paused node may resume with a very old read. Repairing from that read could resurrect values whose tombstones
+    // have since been removed (docs/adr/0014).
+    private bool IsTooOldToRepair(PendingRead read)
+    {
+        var maxAge = scope.Options.GetTimeout(read.Operation.Request.Options) + scope.Options.StragglerWait;
+        return scope.Now - read.Operation.StartedAt > maxAge;
+    }
+
+    // Synchronous read repair, which is not in the paper, responds only after W replicas hold the result.
+    private void RepairBeforeResponse(PendingRead read)
+    {
+        FanOut.PrepareSynchronousRepair(read);
+        read.RepairQuorumCounter = _repairer.StartSynchronousRepair(read);
+        CompleteIfRepaired(read, read.RepairQuorumCounter);
+    }
+
+    public void Handle(Message.ReadRepairAcknowledged message, NodeId sender)
+    {
+        if (_pendingReads.GetValueOrDefault(message.Operation) is not { RepairQuorumCounter: { } repair } read)
+        {
+            return;
+        }
+
+        var isCounted = repair.Succeed(sender);
+        if (isCounted)
+        {
+            CompleteIfRepaired(read, repair);
+        }
+    }
+
+    private void CompleteIfRepaired(PendingRead read, Tally repair)
+    {
+        if (repair.State == TallyState.Reached && !read.IsCompleted)
+        {
+            repair.AssertQuorum();
+            Succeed(read, read.GetStaleReplicas());
+            foreach (var (replica, versions) in read.DeferredResponses)
+            {
+                ProcessResponse(read.Operation.Id, replica, versions);
+            }
+
+            RepairIfAllResponded(read);
+        }
+    }
+
+    // A replica whose row has the digest of the local row responds without sending the row (docs/adr/0051).
+    private void AskOtherReplicas(PendingRead read, SiblingSet? localRow)
+    {
+        read.RowSentAsDigest = scope.SendsDigests ? localRow : null;
+        FanOut.Start(read, new Message.ReplicaGet(read.Operation.Id, read.Operation.Key, scope.RingEpoch)
+        {
+            Digest = read.RowSentAsDigest?.Digest ?? 0,
+            IsStrict = NeedsCompleteReplicas(read.Operation),
+        });
+    }
+
     // After a retry, the response may refer to an earlier row, so compare the digests.
     public void Handle(Message.ReplicaGetMatched message, NodeId sender)
     {
-        if (_pendingReads.TryGetValue(message.Operation, out var read) && !read.TryDiscardObsoleteResponse(sender) && read.RowSentAsDigest is { } row && row.Digest == message.Digest)
+        var read = MatchResponse(message.Operation, sender);
+        if (read?.RowSentAsDigest is { } row && row.Digest == message.Digest)
         {
             ProcessResponse(message.Operation, sender, row);
         }
@@ -81,28 +331,42 @@ internal sealed class ReadCoordinator(
         if (message.Reason != RefusalReason.StaleRing)
         {
             ProcessResponse(message.Operation, sender, versions: null, message.IsWithheld);
+            return;
         }
-        else if (_pendingReads.TryGetValue(message.Operation, out var read) && !read.TryDiscardObsoleteResponse(sender) && !read.IsCompleted)
+
+        var read = MatchResponse(message.Operation, sender);
+        if (read is { IsCompleted: false })
         {
             HandleStaleRingRejection(read, sender);
         }
     }
 
+    private void HandleStaleRingRejection(PendingRead read, NodeId replica)
+    {
+        read.RecordStaleRingRejection(replica);
+        if (read.RepairQuorumCounter is null && selector.IsOutdated(read.Operation))
+        {
+            RetryOnNewRing(read); // The newer ring arrived before the rejection did.
+            return;
+        }
+
+        _staleRingRetries.Add(read.Operation.Id, read, replica);
+        FanOut.ReplaceFailedReplicas(read);
+    }
+
     /// <summary>Retries the reads that were rejected because this node's ring was out of date.</summary>
     public void OnPlacementChanged()
     {
-        foreach (var read in _staleRingRetries.Drain(_pendingReads).Where(read => read is { IsCompleted: false, RepairQuorumCounter: null }))
+        foreach (var read in _staleRingRetries.Drain(_pendingReads).Where(IsUndecided))
         {
             RetryOnNewRing(read);
         }
     }
 
-    public void Handle(Message.ReadRepairAcknowledged message, NodeId sender)
+    private void RetryOnNewRing(PendingRead read)
     {
-        if (_pendingReads.TryGetValue(message.Operation, out var read) && read.RepairQuorumCounter is { } repair && repair.Succeed(sender))
-        {
-            CompleteIfRepaired(read, repair);
-        }
+        _pendingReads.Remove(read.Operation.Id);
+        Start(read.CreateRetry(selector.ReselectReplicas(read.Operation)));
     }
 
     public void Handle(NodeTimer.HedgeDue timer)
@@ -122,228 +386,37 @@ internal sealed class ReadCoordinator(
         }
     }
 
-    public void Handle(NodeTimer.StragglersDue timer)
+    // Returns null if the read has ended, or if the response belongs to an attempt before a retry and is discarded.
+    private PendingRead? MatchResponse(OperationId id, NodeId replica)
     {
-        if (_pendingReads.Remove(timer.Operation, out var read))
+        if (!_pendingReads.TryGetValue(id, out var read))
         {
-            _stragglerTracker.DecrementCount();
-            RepairAfterResponse(read);
+            return null;
         }
+
+        var isObsolete = read.TryDiscardObsoleteResponse(replica);
+        return isObsolete ? null : read;
     }
 
-    public void Handle(NodeTimer.OperationTimeout timer)
+    private static bool IsUndecided(PendingRead read) => read is { IsCompleted: false, RepairQuorumCounter: null };
+
+    // The node's epoch decreases if the cluster overrules the list of founders from which the replicas were chosen.
+    private bool UsesOverruledRing(PendingRead read) => read.Operation.RingEpoch > scope.RingEpoch;
+
+    // A disk that was rolled back or replaced may lack writes that this node acknowledged (docs/adr/0052).
+    private bool CanTrustLocalRow(CoordinatedOperation operation)
     {
-        if (!_pendingReads.TryGetValue(timer.Operation, out var read) || read.IsCompleted)
-        {
-            return; // The read has finished or is only waiting for slow replicas.
-        }
-
-        _pendingReads.Remove(timer.Operation);
-        foreach (var silent in read.Silent)
-        {
-            peers.RecordTimeout(silent);
-        }
-
-        responses.Complete(read.Operation, new ClientResponse.TimedOut(
-            timer.Operation, scope.Self, Participation.Of(read.RepairQuorumCounter ?? read.QuorumCounter, read.Unasked), read.Operation.Request.Kind,
-            scope.Now - read.Operation.StartedAt));
-    }
-
-    private void HandleStaleRingRejection(PendingRead read, NodeId replica)
-    {
-        read.RecordStaleRingRejection(replica);
-        if (read.RepairQuorumCounter is null && selector.IsOutdated(read.Operation))
-        {
-            RetryOnNewRing(read); // The newer ring arrived before the rejection did.
-            return;
-        }
-
-        _staleRingRetries.Add(read.Operation.Id, read, replica);
-        FanOut.ReplaceFailedReplicas(read);
-    }
-
-    private void RetryOnNewRing(PendingRead read)
-    {
-        _pendingReads.Remove(read.Operation.Id);
-        Start(read.CreateRetry(selector.ReselectReplicas(read.Operation)));
-    }
-
-    private void ProcessResponse(OperationId id, NodeId replica, SiblingSet? versions, bool isWithheld = false)
-    {
-        // A lower epoch means that the read's replicas came from a founders list that the cluster has overruled.
-        if (_pendingReads.TryGetValue(id, out var read) && read.Operation.RingEpoch > scope.RingEpoch)
-        {
-            versions = null;
-        }
-
-        if (read is null || read.TryDiscardObsoleteResponse(replica)
-            || read.TryDeferResponse(replica, versions) || !read.TryRecordResponse(replica, versions, local.Rules))
-        {
-            return; // The response is late, deferred or a duplicate.
-        }
-
-        if (isWithheld)
-        {
-            read.RecordWithheld(replica);
-        }
-
-        if (scope.Outbox.IsTracing)
-        {
-            scope.Outbox.Trace(new TraceEvent.AnswerCounted(id, replica, versions is not null, read.QuorumCounter.SucceededCount, read.QuorumCounter.Needed));
-        }
-
-        FanOut.ReplaceFailedReplicas(read);
-        CompleteIfDecided(read);
-        RepairIfAllResponded(read);
-    }
-
-    private void RepairIfAllResponded(PendingRead read)
-    {
-        if (read.IsCompleted && read.HaveAllResponded && _pendingReads.Remove(read.Operation.Id))
-        {
-            if (read.IsAwaitingSlowReplicas)
-            {
-                _stragglerTracker.DecrementCount();
-            }
-
-            RepairAfterResponse(read);
-        }
-    }
-
-    private void CompleteIfDecided(PendingRead read)
-    {
-        if (read.IsCompleted || read.RepairQuorumCounter is not null || read.QuorumCounter.State == TallyState.Pending)
-        {
-            return;
-        }
-
-        if (read.QuorumCounter.State == TallyState.Reached && TryAwaitConfirmation(read))
-        {
-            return;
-        }
-
-        if (read.IsNotFound(scope.WallTime))
-        {
-            CompleteRead(read, repaired: []);
-            AwaitSlowReplicas(read);
-        }
-        else if (read.QuorumCounter.State == TallyState.Missed || read.IsInconclusive)
-        {
-            read.IsCompleted = true;
-            var missed = CreateQuorumMissedResponse(read.Operation, Participation.Of(read.QuorumCounter, read.Unasked));
-            responses.Complete(read.Operation, missed with { IsKeyWithheld = read.IsKeyWithheld });
-            // Repair even after a failed read, or a damaged row could block all reads of the key.
-            AwaitSlowReplicas(read);
-        }
-        else if (UsesRepairMode(ReadRepairMode.Sync, read))
-        {
-            FanOut.PrepareSynchronousRepair(read);
-            read.RepairQuorumCounter = _repairer.StartSynchronousRepair(read);
-            CompleteIfRepaired(read, read.RepairQuorumCounter);
-        }
-        else
-        {
-            read.QuorumCounter.AssertQuorum();
-            CompleteRead(read, repaired: []);
-            AwaitSlowReplicas(read);
-        }
-    }
-
-    // A replica that has not responded yet may hold the key, or withhold it after a rollback.
-    private bool TryAwaitConfirmation(PendingRead read)
-    {
-        if (read.IsInconclusive)
-        {
-            FanOut.AskRemaining(read);
-            return read.Silent.Any(scope.IsReachable);
-        }
-
-        if (read.HasAbsenceWaitEnded || !read.MayMissUndecidedKey || !SuspectsRollback(read))
+        if (scope.Recovery.IsWithheld(operation.Key))
         {
             return false;
         }
 
-        FanOut.AskRemaining(read);
-        var isWaiting = read.Silent.Where(read.IsPrimary).Any(scope.IsReachable);
-        if (isWaiting && !read.HasAbsenceWaitStarted)
-        {
-            read.HasAbsenceWaitStarted = true;
-            var share = scope.Options.GetTimeout(read.Operation.Request.Options) / 4;
-            var wait = share < MaxAbsenceWait ? share : MaxAbsenceWait;
-            scope.Outbox.Schedule(wait, new NodeTimer.AbsenceWaitEnded(read.Operation.Id));
-        }
-
-        return isWaiting;
+        return !NeedsCompleteReplicas(operation) || !rebuild.MayHaveLostWrites(operation.Key, scope.RingEpoch);
     }
 
-    // A complete primary replica need not wait, because an audit accepts its word that the key is absent.
-    private bool SuspectsRollback(PendingRead read) => scope.RebuildsReplicas
-        && (rebuild.MayHaveLostWrites(read.Operation.Key, scope.RingEpoch)
-            || !read.Operation.Replicas.Primaries.Contains(scope.Self));
+    private bool NeedsCompleteReplicas(CoordinatedOperation operation) => scope.RebuildsReplicas && !operation.IsSloppy;
 
-    private void CompleteIfRepaired(PendingRead read, Tally repair)
-    {
-        if (repair.State == TallyState.Reached && !read.IsCompleted)
-        {
-            repair.AssertQuorum();
-            CompleteRead(read, read.GetStaleReplicas());
-            AwaitSlowReplicas(read);
-            foreach (var (replica, versions) in read.DeferredResponses)
-            {
-                ProcessResponse(read.Operation.Id, replica, versions);
-            }
-
-            RepairIfAllResponded(read);
-        }
-    }
-
-    private void CompleteRead(PendingRead read, ImmutableArray<NodeId> repaired)
-    {
-        CoreInvariant.Assert(!read.IsCompleted, "a read must complete only once", read.IsCompleted);
-        read.IsCompleted = true;
-        var context = new CausalContext(read.MergedVersions.Context, read.FastestReplica);
-        onQuorumReached(new ReadOutcome(read.Operation, Participation.Of(read.QuorumCounter, read.Unasked), read.MergedVersions.AsOf(scope.WallTime), context, repaired));
-    }
-
-    private void AwaitSlowReplicas(PendingRead read)
-    {
-        if (!ShouldRepairAfterResponse(read))
-        {
-            _pendingReads.Remove(read.Operation.Id);
-        }
-        else if (!read.HaveAllResponded)
-        {
-            scope.Outbox.Schedule(scope.Options.StragglerWait, new NodeTimer.StragglersDue(read.Operation.Id));
-            read.IsAwaitingSlowReplicas = true;
-            foreach (var oldest in _stragglerTracker.Add(read.Operation.Id, read.MergedVersions, _pendingReads))
-            {
-                RepairAfterResponse(oldest);
-            }
-        }
-    }
-
-    private void RepairAfterResponse(PendingRead read)
-    {
-        // If the quorum was not reached, repair is safe only after every replica has responded.
-        if (ShouldRepairAfterResponse(read) && !IsTooOldToRepair(read) && (read.QuorumCounter.State == TallyState.Reached || read.HaveAllResponded))
-        {
-            _repairer.RepairReplicas(read.GetStaleReplicas(), read);
-        }
-    }
-
-    private bool ShouldRepairAfterResponse(PendingRead read) => read.QuorumCounter.State == TallyState.Missed
-        ? scope.Options.ReadRepair != ReadRepairMode.Off && read.Operation.Request.Kind == OperationKind.Get
-        : UsesRepairMode(ReadRepairMode.Async, read) || UsesRepairMode(ReadRepairMode.Sync, read);
-
-    // A paused node may resume with a very old read. Repairing from that read could resurrect values whose tombstones
-    // have since been removed (docs/adr/0014).
-    private bool IsTooOldToRepair(PendingRead read) =>
-        scope.Now - read.Operation.StartedAt > scope.Options.GetTimeout(read.Operation.Request.Options) + scope.Options.StragglerWait;
-
-    /// <summary>Only gets trigger read repair. A read that precedes a write needs no repair.</summary>
-    private bool UsesRepairMode(ReadRepairMode mode, PendingRead read) =>
-        scope.Options.ReadRepair == mode && read.Operation.Request.Kind == OperationKind.Get;
-
-    private ClientResponse.QuorumMissed CreateQuorumMissedResponse(CoordinatedOperation operation, Participation replicas) =>
+    private ClientResponse.QuorumMissed CreateQuorumMissedResponse(
+        CoordinatedOperation operation, Participation replicas) =>
         new(operation.Id, scope.Self, replicas, operation.Request.Kind, MayBeSeen: false);
 }

@@ -4,6 +4,10 @@ using DynamoKv.Engine.Node.Replicas;
 namespace DynamoKv.Engine.Node.Reads;
 
 /// <summary>Writes the merged versions of a read back to stale replicas (Dynamo paper, section 5).</summary>
+/// <remarks>
+/// A replica is stale if its response differs from the merge of all responses. The replica merges the repair with its
+/// own row, so a repair never overwrites a newer write. <see cref="ReadCoordinator"/> decides when to repair.
+/// </remarks>
 internal sealed class ReadRepairer(NodeScope scope, LocalReplica local, HintManager hints)
 {
     public void RepairReplicas(ImmutableArray<NodeId> replicas, PendingRead read)
@@ -12,24 +16,6 @@ internal sealed class ReadRepairer(NodeScope scope, LocalReplica local, HintMana
         {
             RepairReplica(replica, read);
         }
-    }
-
-    /// <summary>
-    /// Starts a synchronous repair that needs W acknowledgements. Up-to-date replicas count immediately, and all other
-    /// replicas that were asked are sent the merged versions.
-    /// </summary>
-    public Tally StartSynchronousRepair(PendingRead read)
-    {
-        var repair = read.Operation.CreateRepairQuorumCounter();
-        foreach (var replica in read.Operation.Replicas.Nodes.Except(read.Unasked))
-        {
-            if (read.IsUpToDate(replica) || RepairReplica(replica, read))
-            {
-                repair.Succeed(replica);
-            }
-        }
-
-        return repair;
     }
 
     /// <summary>
@@ -46,14 +32,38 @@ internal sealed class ReadRepairer(NodeScope scope, LocalReplica local, HintMana
         }
 
         var intended = read.Operation.Replicas.IntendedOf(replica);
-        if (replica == scope.Self)
+        if (replica != scope.Self)
         {
-            return intended is { } target
-                ? hints.TryStore(id, target, key, read.MergedVersions)
-                : local.Merge(id, key, read.MergedVersions, StoreReason.Repaired);
+            scope.Outbox.Send(replica, new Message.ReadRepair(id, key, read.MergedVersions, intended));
+            return false;
         }
 
-        scope.Outbox.Send(replica, new Message.ReadRepair(id, key, read.MergedVersions, intended));
-        return false;
+        return intended is { } target
+            ? hints.TryStore(id, target, key, read.MergedVersions)
+            : local.Merge(id, key, read.MergedVersions, StoreReason.Repaired);
+    }
+
+    /// <summary>
+    /// Starts a synchronous repair that needs W acknowledgements. Up-to-date replicas count immediately, and all other
+    /// replicas that were asked are sent the merged versions.
+    /// </summary>
+    public Tally StartSynchronousRepair(PendingRead read)
+    {
+        var repair = read.Operation.CreateRepairQuorumCounter();
+        foreach (var replica in read.Operation.Replicas.Nodes.Except(read.Unasked))
+        {
+            var isUpToDate = read.IsUpToDate(replica);
+            if (!isUpToDate)
+            {
+                isUpToDate = RepairReplica(replica, read);
+            }
+
+            if (isUpToDate)
+            {
+                repair.Succeed(replica);
+            }
+        }
+
+        return repair;
     }
 }
