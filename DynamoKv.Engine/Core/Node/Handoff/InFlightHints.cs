@@ -1,0 +1,63 @@
+namespace DynamoKv.Engine.Node.Handoff;
+
+/// <summary>Tracks the unacknowledged hints for each target, and decides when they count as lost.</summary>
+/// <remarks>A lost hint leaves its target's window but stays on the disk, so it is sent again.</remarks>
+internal sealed class InFlightHints(NodeScope scope)
+{
+    private static readonly TimeSpan MaxTransitTime = TimeSpan.FromSeconds(1);
+
+    private readonly SortedDictionary<NodeId, HandoffWindow> _windowsByTarget = [];
+
+    public HandoffWindow? FindWindow(NodeId target) => _windowsByTarget.GetValueOrDefault(target);
+
+    public HandoffWindow GetOrAddWindow(NodeId target)
+    {
+        if (!_windowsByTarget.TryGetValue(target, out var window))
+        {
+            window = new HandoffWindow(scope.Options.Handoff!.Window, scope.ScanThrottle.PageBytes);
+            _windowsByTarget.Add(target, window);
+        }
+
+        return window;
+    }
+
+    // If the host does not report the target's queue, every unacknowledged hint counts as lost.
+    public void ForgetLost(NodeId target, bool allowsTransit = false)
+    {
+        if (scope.QueuedRows is null)
+        {
+            _windowsByTarget.Remove(target);
+            return;
+        }
+
+        if (!_windowsByTarget.TryGetValue(target, out var window))
+        {
+            return;
+        }
+
+        // A hint that is missing from the queue may be in transit, or its acknowledgement may be. The node checks again
+        // at the next interval, or sooner if the interval is long.
+        var interval = scope.Options.Handoff!.DeliverEvery;
+        var transitTime = interval < MaxTransitTime ? interval : MaxTransitTime;
+        var grace = allowsTransit ? transitTime : TimeSpan.Zero;
+        var isWaiting = window.RemoveLost((key, digest) => IsQueued(target, key, digest), scope.Now, grace);
+        var needsEarlyCheck = isWaiting && grace < interval;
+        if (needsEarlyCheck && !window.IsRetryScheduled)
+        {
+            scope.Outbox.Schedule(grace, new NodeTimer.HintsMayFlow(target));
+        }
+    }
+
+    public void ResumeWindow(NodeId target)
+    {
+        var window = FindWindow(target);
+        window?.IsRetryScheduled = false;
+        if (scope.QueuedRows is not null)
+        {
+            window?.RemoveLost((key, digest) => IsQueued(target, key, digest), scope.Now, MaxTransitTime);
+        }
+    }
+
+    public bool IsQueued(NodeId target, Key key, ulong digest) =>
+        scope.QueuedRows?.HasHint(scope.Self, target, key, digest) == true;
+}
