@@ -4,12 +4,17 @@ namespace DynamoKv.Engine.AntiEntropy;
 
 /// <summary>A binary hash tree over the keys of one ring range (Dynamo paper, section 4.7).</summary>
 /// <remarks>
-/// The range is divided into equal buckets by ring position. A leaf's hash is the sum of its keys' hashes, and an inner
-/// node's hash combines the hashes of its children. Nodes are numbered in heap order: the root is 1, and the children
-/// of n are 2n and 2n + 1. A write updates one leaf and marks its ancestors stale. Inner hashes are recomputed on
-/// demand, so writes between comparisons stay cheap. The stale flags are in a separate, compact array that stays in the
-/// CPU cache. A non-empty tree uses about 41 bytes per leaf, and 10 bytes per key plus the UTF-8 key, allocated in
-/// 128-byte chunks.
+/// <para>
+/// The range is divided into equal buckets by ring position, and each bucket is a leaf. A leaf's hash is the sum of the
+/// hashes of its keys and their versions, and an inner node's hash combines the hashes of its children. If two replicas
+/// have the same hash for a tree node, they can skip all the keys below it.
+/// </para>
+/// <para>
+/// Nodes are numbered in heap order: the root is 1, and the children of n are 2n and 2n + 1. A write updates one leaf
+/// and marks its ancestors stale. Inner hashes are recomputed on demand, so writes between comparisons stay cheap. The
+/// stale flags are in a separate, compact array that stays in the CPU cache. A non-empty tree uses about 41 bytes per
+/// leaf, and 10 bytes per key plus the UTF-8 key, allocated in 128-byte chunks.
+/// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MerkleTree
@@ -73,7 +78,8 @@ public sealed class MerkleTree
         var bucket = GetBucketIndex(position);
         CoreInvariant.Assert(
             (uint)bucket < (uint)LeafCount, "a key must map to one of the tree's leaves", (bucket, LeafCount));
-        if (!_leaves[bucket].Set(_chainPool, key, digest))
+        var hasChanged = _leaves[bucket].Set(_chainPool, key, digest);
+        if (!hasChanged)
         {
             return false;
         }

@@ -4,19 +4,28 @@ namespace DynamoKv.Engine.Node.AntiEntropy;
 
 /// <summary>Drives one anti-entropy exchange from the initiator's side (Dynamo paper, section 4.7).</summary>
 /// <remarks>
-/// The initiator sends one request at a time. It compares hashes, lists the keys in differing leaves, and then swaps
-/// the versions of differing keys.
+/// <para>The initiator sends one request at a time, and the peer's <see cref="AntiEntropyResponder"/> responds.</para>
+/// <list type="number">
+/// <item>Compare hashes from the root down (<see cref="MerkleDescent"/>). Equal roots end the exchange.</item>
+/// <item>List the keys in the leaves that differ, and find the keys whose versions differ.</item>
+/// <item>Swap the versions of those keys, and merge them on both nodes.</item>
+/// </list>
+/// <para>
+/// Hashes do not show which node is ahead. The merge decides that: it drops superseded versions, and keeps concurrent
+/// versions as siblings (section 4.4). A tombstone is a version too, so deletes spread in the same way.
+/// </para>
 /// </remarks>
 internal sealed class AntiEntropyExchange(
-    NodeScope scope, LocalReplica local, AntiEntropyResponder responder, AntiEntropyOptions options, MerkleView view, ExchangeParameters goal, ExchangeId id)
+    NodeScope scope, LocalReplica local, AntiEntropyResponder responder, AntiEntropyOptions options, MerkleView view,
+    ExchangeParameters goal, ExchangeId id)
 {
     private readonly ExchangeStatistics _statistics = new();
     private readonly MerkleDescent _descent = new(view);
     private readonly Queue<DifferingKey> _keysToSynchronize = new();
     private readonly ExchangeTerms _terms = new(scope.RingEpoch, view.Shape, IsByHand: goal.CommandNumber is not null);
     private Message.OfExchange? _pendingRequest; // Null if no request is outstanding.
-    private ImmutableArray<Key> _remainingRequestedKeys = []; // The requested keys that did not fit in the last response.
-    private int _stepNumber;
+    private ImmutableArray<Key> _remainingRequestedKeys = []; // The keys that did not fit in the last response.
+    private int _requestNumber;
     private int _retryCount;
     private int _nextLeafIndex;
     private Key? _keyCursor;
@@ -36,14 +45,27 @@ internal sealed class AntiEntropyExchange(
 
     public void Start()
     {
-        scope.Outbox.Trace(new TraceEvent.ExchangeStarted(id, goal.Peer, view.RangeCount, view.KeyCount, _terms.IsByHand, goal.IsDryRun));
+        scope.Outbox.Trace(new TraceEvent.ExchangeStarted(
+            id, goal.Peer, view.RangeCount, view.KeyCount, _terms.IsByHand, goal.IsDryRun));
         SendNextRequest();
+    }
+
+    // Steps 2 and 3 alternate, so that only one batch of differing keys is in memory. Returns null at the end.
+    private Message.OfExchange? CreateNextRequest()
+    {
+        if (!_descent.IsOver)
+        {
+            return new Message.CompareHashes(id, _requestNumber, _terms, _descent.Next(options.BatchKeys));
+        }
+
+        var hasKeysToSwap = _keysToSynchronize.Count > 0 || !_remainingRequestedKeys.IsEmpty;
+        return hasKeysToSwap ? CreateSwapRequest() : CreateListRequest();
     }
 
     /// <summary>Handles a response from the peer. Late and duplicate responses are ignored.</summary>
     public void Handle(Message.OfAntiEntropy response)
     {
-        if (_pendingRequest is null || response.Step != _stepNumber)
+        if (_pendingRequest is null || response.Step != _requestNumber)
         {
             return;
         }
@@ -52,14 +74,13 @@ internal sealed class AntiEntropyExchange(
         switch (response)
         {
             case Message.HashesCompared compared:
-                _descent.Take(compared.Differing);
-                _statistics.Counts = _statistics.Counts with { Hashes = _descent.HashesCompared, Buckets = _descent.Leaves.Count };
+                Descend(compared);
                 break;
             case Message.KeysListed listed when _pendingRequest is Message.ListKeys request:
-                ProcessResponse(listed, request);
+                FindDifferingKeys(listed, request);
                 break;
             case Message.VersionsSwapped swapped when _pendingRequest is Message.SwapVersions request:
-                ProcessResponse(swapped, request);
+                MergePeerVersions(swapped, request);
                 break;
             default:
                 return;
@@ -68,129 +89,22 @@ internal sealed class AntiEntropyExchange(
         Advance();
     }
 
-    public void Handle(NodeTimer.ExchangeRested timer)
+    // Step 1: continue only below the tree nodes whose hashes differ, and collect the leaves that differ.
+    private void Descend(Message.HashesCompared compared)
     {
-        if (_pendingRequest is null && timer.Step == _stepNumber)
-        {
-            SendNextRequest();
-        }
+        _descent.Take(compared.Differing);
+        _statistics.Counts = Counts with { Hashes = _descent.HashesCompared, Buckets = _descent.Leaves.Count };
     }
 
-    /// <summary>Resends the outstanding request. Returns false if the retries are exhausted.</summary>
-    public bool Handle(NodeTimer.ExchangeTimeout timer)
+    // Step 2: request the peer's keys in those leaves, each with a digest (a hash) of its versions.
+    private Message.ListKeys? CreateListRequest()
     {
-        if (_pendingRequest is null || timer.Step != _stepNumber)
-        {
-            return true;
-        }
-
-        if (IsStepQueued())
-        {
-            scope.Outbox.Schedule(options.AnswerWithin, timer);
-            return true;
-        }
-
-        if (_retryCount == options.Retries)
-        {
-            return false;
-        }
-
-        _retryCount++;
-        SendPendingRequest();
-        return true;
+        ImmutableArray<MerkleAddress> leaves = [.. _descent.Leaves.Skip(_nextLeafIndex).Take(options.BatchKeys)];
+        return leaves.IsEmpty ? null : new Message.ListKeys(id, _requestNumber, _terms, leaves, _keyCursor);
     }
 
-    public Comparison BuildResult()
-    {
-        var counts = _statistics.Counts;
-        var keys = view.KeyCount + (goal.IsDryRun || goal.Mode == SyncMode.Push ? counts.Missing : 0);
-        var stored = local.Statistics;
-        var bytes = stored.Keys == 0 ? 0 : keys * stored.Bytes / stored.Keys;
-        var listed = _statistics.DifferingKeys;
-        return new Comparison(
-            scope.Self, goal.Peer, goal.IsDryRun, goal.Mode, view.RangeCount, counts, listed, listed.Length < counts.Differing, keys, bytes)
-        {
-            RejectedPulls = _rejectedPulls,
-            RejectedPushes = _rejectedPushes,
-        };
-    }
-
-    // Rows that wait in either node's queue are not lost. An unreachable peer may never process its queue.
-    private bool IsStepQueued() => scope.QueuedRows is { } queued
-        && (queued.HasBatch(goal.Peer, scope.Self, IsOfCurrentStep)
-            || (scope.IsReachable(goal.Peer) && queued.HasBatch(scope.Self, goal.Peer, IsOfCurrentStep)));
-
-    private bool IsOfCurrentStep(Message message) =>
-        message is Message.OfAntiEntropy sent && sent.Exchange == id && sent.Step == _stepNumber;
-
-    private void Advance()
-    {
-        _pendingRequest = null;
-        if (_descent.IsOver && !_hasTracedDifferingBuckets && _descent.Leaves.Count > 0)
-        {
-            _hasTracedDifferingBuckets = true;
-            scope.Outbox.Trace(new TraceEvent.BucketsDiffer(id, goal.Peer, _descent.Leaves.Count, _descent.HashesCompared));
-        }
-
-        if (_stepNumber % options.BatchesPerStep == 0)
-        {
-            scope.Outbox.Schedule(options.StepEvery, new NodeTimer.ExchangeRested(id, _stepNumber));
-        }
-        else
-        {
-            SendNextRequest();
-        }
-    }
-
-    private void SendNextRequest()
-    {
-        _stepNumber++;
-        _retryCount = 0;
-        _pendingRequest = !_descent.IsOver ? new Message.CompareHashes(id, _stepNumber, _terms, _descent.Next(options.BatchKeys))
-            : !_remainingRequestedKeys.IsEmpty ? new Message.SwapVersions(id, _stepNumber, _terms, [], _remainingRequestedKeys)
-            : _keysToSynchronize.Count > 0 ? BuildSwapRequest()
-            : _nextLeafIndex < _descent.Leaves.Count ? new Message.ListKeys(id, _stepNumber, _terms, GetNextLeafBatch(), _keyCursor)
-            : null;
-        IsComplete = _pendingRequest is null;
-        if (!IsComplete)
-        {
-            SendPendingRequest();
-        }
-    }
-
-    private void SendPendingRequest()
-    {
-        RecordMessageSize(_pendingRequest!);
-        scope.Outbox.Send(goal.Peer, _pendingRequest!);
-        scope.Outbox.Schedule(options.AnswerWithin, new NodeTimer.ExchangeTimeout(id, _stepNumber));
-    }
-
-    private ImmutableArray<MerkleAddress> GetNextLeafBatch() => [.. _descent.Leaves.Skip(_nextLeafIndex).Take(options.BatchKeys)];
-
-    private Message.SwapVersions BuildSwapRequest()
-    {
-        var offered = ImmutableArray.CreateBuilder<KeyVersions>();
-        var wanted = ImmutableArray.CreateBuilder<Key>();
-        var remainingBytes = scope.ScanThrottle.PageBytes;
-        for (var taken = 0; taken < options.BatchKeys && remainingBytes > 0 && _keysToSynchronize.TryDequeue(out var differing); taken++)
-        {
-            var (key, difference) = differing;
-            if (goal.ShouldPull(difference))
-            {
-                wanted.Add(key);
-            }
-
-            if (goal.ShouldPush(difference) && local.Read(key) is { IsEmpty: false } held)
-            {
-                offered.Add(new KeyVersions(key, held));
-                remainingBytes -= RowWeight.FromVersions(key, held).Bytes;
-            }
-        }
-
-        return new Message.SwapVersions(id, _stepNumber, _terms, offered.ToImmutable(), wanted.ToImmutable());
-    }
-
-    private void ProcessResponse(Message.KeysListed listed, Message.ListKeys request)
+    // The peer's list may end within a leaf, so this node lists its own keys up to the same point.
+    private void FindDifferingKeys(Message.KeysListed listed, Message.ListKeys request)
     {
         var localDigests = new List<KeyDigest>();
         var complete = Math.Min(listed.CompleteLeaves, request.Leaves.Length);
@@ -210,16 +124,18 @@ internal sealed class AntiEntropyExchange(
         CompareDigests(localDigests, listed.Keys);
     }
 
+    // A key is missing if only the peer has it, and extra if only this node has it.
     private void CompareDigests(List<KeyDigest> localDigests, ImmutableArray<KeyDigest> peerDigests)
     {
         var unmatched = localDigests.ToDictionary(entry => entry.Key, entry => entry.Digest);
         foreach (var (key, digest) in peerDigests)
         {
-            if (!unmatched.Remove(key, out var held))
+            var isStoredLocally = unmatched.Remove(key, out var localDigest);
+            if (!isStoredLocally)
             {
                 RecordDifference(new DifferingKey(key, KeyDifference.Missing));
             }
-            else if (held != digest)
+            else if (localDigest != digest)
             {
                 RecordDifference(new DifferingKey(key, KeyDifference.Mismatched));
             }
@@ -236,7 +152,8 @@ internal sealed class AntiEntropyExchange(
 
     private void RecordDifference(DifferingKey differing)
     {
-        if (_statistics.RecordDifference(differing) && scope.Outbox.IsNotingChanges)
+        var isReported = _statistics.RecordDifference(differing);
+        if (isReported && scope.Outbox.IsNotingChanges)
         {
             scope.Outbox.Trace(new TraceEvent.KeyDiffers(id, goal.Peer, differing.Key, differing.Difference));
         }
@@ -247,17 +164,163 @@ internal sealed class AntiEntropyExchange(
         }
     }
 
-    private void ProcessResponse(Message.VersionsSwapped swapped, Message.SwapVersions request)
+    // Step 3: send this node's versions of the differing keys, and request the peer's.
+    private Message.SwapVersions CreateSwapRequest()
     {
-        var isFull = swapped.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes) >= scope.ScanThrottle.PageBytes;
-        _remainingRequestedKeys = isFull ? request.Wanted[(request.Wanted.IndexOf(swapped.Rows[^1].Key) + 1)..] : [];
-        var refused = responder.RejectedRowCount;
-        var pulled = swapped.Rows.Count(row => responder.MergeFromPeer(row.Key, row.Versions));
-        _rejectedPulls += responder.RejectedRowCount - refused;
+        if (!_remainingRequestedKeys.IsEmpty)
+        {
+            return new Message.SwapVersions(id, _requestNumber, _terms, Offered: [], _remainingRequestedKeys);
+        }
+
+        var offered = ImmutableArray.CreateBuilder<KeyVersions>();
+        var wanted = ImmutableArray.CreateBuilder<Key>();
+        var remainingBytes = scope.ScanThrottle.PageBytes;
+        var batchSize = Math.Min(options.BatchKeys, _keysToSynchronize.Count);
+        for (var taken = 0; taken < batchSize && remainingBytes > 0; taken++)
+        {
+            var (key, difference) = _keysToSynchronize.Dequeue();
+            if (goal.ShouldPull(difference))
+            {
+                wanted.Add(key);
+            }
+
+            if (goal.ShouldPush(difference) && local.Read(key) is { IsEmpty: false } held)
+            {
+                offered.Add(new KeyVersions(key, held));
+                remainingBytes -= RowWeight.FromVersions(key, held).Bytes;
+            }
+        }
+
+        return new Message.SwapVersions(id, _requestNumber, _terms, offered.ToImmutable(), wanted.ToImmutable());
+    }
+
+    private void MergePeerVersions(Message.VersionsSwapped swapped, Message.SwapVersions request)
+    {
+        var (pulled, rejectedBefore) = (0, responder.RejectedRowCount);
+        foreach (var (key, versions) in swapped.Rows)
+        {
+            var hasChanged = responder.MergeFromPeer(key, versions);
+            pulled += hasChanged ? 1 : 0;
+        }
+
+        _remainingRequestedKeys = GetKeysThatDidNotFit(swapped, request);
+        _rejectedPulls += responder.RejectedRowCount - rejectedBefore;
         _rejectedPushes += swapped.Rejected;
-        _statistics.Counts = _statistics.Counts with { Pulled = _statistics.Counts.Pulled + pulled, Pushed = _statistics.Counts.Pushed + swapped.Merged };
+        _statistics.Counts = Counts with { Pulled = Counts.Pulled + pulled, Pushed = Counts.Pushed + swapped.Merged };
+    }
+
+    private ImmutableArray<Key> GetKeysThatDidNotFit(Message.VersionsSwapped swapped, Message.SwapVersions request)
+    {
+        var bytes = swapped.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes);
+        var isFull = bytes >= scope.ScanThrottle.PageBytes;
+        return isFull ? request.Wanted[(request.Wanted.IndexOf(swapped.Rows[^1].Key) + 1)..] : [];
+    }
+
+    private void Advance()
+    {
+        _pendingRequest = null;
+        var hasFoundDifferingLeaves = _descent.IsOver && _descent.Leaves.Count > 0;
+        if (hasFoundDifferingLeaves && !_hasTracedDifferingBuckets)
+        {
+            _hasTracedDifferingBuckets = true;
+            scope.Outbox.Trace(
+                new TraceEvent.BucketsDiffer(id, goal.Peer, _descent.Leaves.Count, _descent.HashesCompared));
+        }
+
+        var isPauseDue = _requestNumber % options.BatchesPerStep == 0;
+        if (isPauseDue)
+        {
+            scope.Outbox.Schedule(options.StepEvery, new NodeTimer.ExchangeRested(id, _requestNumber));
+        }
+        else
+        {
+            SendNextRequest();
+        }
+    }
+
+    public void Handle(NodeTimer.ExchangeRested timer)
+    {
+        if (_pendingRequest is null && timer.Step == _requestNumber)
+        {
+            SendNextRequest();
+        }
+    }
+
+    private void SendNextRequest()
+    {
+        _requestNumber++;
+        _retryCount = 0;
+        _pendingRequest = CreateNextRequest();
+        IsComplete = _pendingRequest is null;
+        if (!IsComplete)
+        {
+            SendPendingRequest();
+        }
+    }
+
+    private void SendPendingRequest()
+    {
+        RecordMessageSize(_pendingRequest!);
+        scope.Outbox.Send(goal.Peer, _pendingRequest!);
+        scope.Outbox.Schedule(options.AnswerWithin, new NodeTimer.ExchangeTimeout(id, _requestNumber));
+    }
+
+    /// <summary>Resends the outstanding request. Returns false if the retries are exhausted.</summary>
+    public bool Handle(NodeTimer.ExchangeTimeout timer)
+    {
+        if (_pendingRequest is null || timer.Step != _requestNumber)
+        {
+            return true;
+        }
+
+        if (AreRowsQueued())
+        {
+            scope.Outbox.Schedule(options.AnswerWithin, timer);
+            return true;
+        }
+
+        if (_retryCount == options.Retries)
+        {
+            return false;
+        }
+
+        _retryCount++;
+        SendPendingRequest();
+        return true;
+    }
+
+    // Rows that wait in either node's queue are not lost. An unreachable peer may never process its queue.
+    private bool AreRowsQueued()
+    {
+        if (scope.QueuedRows is not { } queued)
+        {
+            return false;
+        }
+
+        var isResponseQueued = queued.HasBatch(goal.Peer, scope.Self, IsCurrent);
+        var isRequestQueued = scope.IsReachable(goal.Peer) && queued.HasBatch(scope.Self, goal.Peer, IsCurrent);
+        return isResponseQueued || isRequestQueued;
+    }
+
+    private bool IsCurrent(Message message) =>
+        message is Message.OfAntiEntropy sent && sent.Exchange == id && sent.Step == _requestNumber;
+
+    public Comparison BuildResult()
+    {
+        var counts = _statistics.Counts;
+        var keys = view.KeyCount + (goal.IsDryRun || goal.Mode == SyncMode.Push ? counts.Missing : 0);
+        var stored = local.Statistics;
+        var bytes = stored.Keys == 0 ? 0 : keys * stored.Bytes / stored.Keys;
+        var listed = _statistics.DifferingKeys;
+        return new Comparison(
+            scope.Self, goal.Peer, goal.IsDryRun, goal.Mode, view.RangeCount, counts, listed,
+            listed.Length < counts.Differing, keys, bytes)
+        {
+            RejectedPulls = _rejectedPulls,
+            RejectedPushes = _rejectedPushes,
+        };
     }
 
     private void RecordMessageSize(Message.OfAntiEntropy message) =>
-        _statistics.Counts = _statistics.Counts with { Bytes = _statistics.Counts.Bytes + ExchangeMessageSize.GetByteCount(message) };
+        _statistics.Counts = Counts with { Bytes = Counts.Bytes + ExchangeMessageSize.GetByteCount(message) };
 }
