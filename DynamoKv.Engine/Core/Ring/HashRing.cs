@@ -6,6 +6,11 @@ namespace DynamoKv.Engine.Ring;
 /// The consistent hashing ring for one membership (Dynamo paper, sections 4.2, 4.3 and 6.2). The ring is immutable and
 /// thread-safe. A join or leave creates a new ring, but an outage does not (section 4.8.1).
 /// </summary>
+/// <remarks>
+/// Keys and tokens are hashed to positions on a circle. Each node owns several tokens (virtual nodes), and a key
+/// belongs to the owner of the next token clockwise. A partition is a range of positions whose keys have the same
+/// replicas. It ends at a token in strategy 1 of section 6.2, and has a fixed size in strategies 2 and 3.
+/// </remarks>
 public sealed class HashRing
 {
     /// <summary>Lists up to this length are cached, because every request needs one and N can change.</summary>
@@ -17,9 +22,11 @@ public sealed class HashRing
     private readonly int[]? _firstTokenByPartition; // If null, the preference list for partition i starts at token i.
     private readonly NodeId[]? _partitionOwners; // The owner of each partition. Used only by strategy 3.
     // Indexed by list length, then by partition.
-    private readonly ImmutableArray<NodeId>[]?[] _preferenceListCache = new ImmutableArray<NodeId>[]?[MaxCachedListLength + 1];
+    private readonly ImmutableArray<NodeId>[]?[] _preferenceListCache =
+        new ImmutableArray<NodeId>[]?[MaxCachedListLength + 1];
 
-    private HashRing(ImmutableArray<RingMember> members, RingOptions options, NodeId[]? assignment, TokenTable? table = null)
+    private HashRing(
+        ImmutableArray<RingMember> members, RingOptions options, NodeId[]? assignment, TokenTable? table = null)
     {
         Members = members;
         Options = options;
@@ -34,7 +41,8 @@ public sealed class HashRing
         {
             _partitionEnds = TokenTable.GetEqualPartitionEnds(options.Partitions);
             var tokens = new PositionIndex(_tokenTable.Positions);
-            _firstTokenByPartition = Array.ConvertAll(_partitionEnds, end => tokens.FirstAtOrAfter(new RingPosition(end)));
+            _firstTokenByPartition =
+                Array.ConvertAll(_partitionEnds, end => tokens.FirstAtOrAfter(new RingPosition(end)));
         }
     }
 
@@ -45,6 +53,38 @@ public sealed class HashRing
 
     /// <summary>The tokens, sorted by position and then by node ID. Strategy 3 has one per partition.</summary>
     public ImmutableArray<Token> Tokens => _tokenTable.Tokens;
+
+    /// <summary>
+    /// Returns up to <paramref name="count"/> nodes of a key's preference list: the primary replicas, then the fallback
+    /// nodes (Dynamo paper, section 4.3).
+    /// </summary>
+    public ImmutableArray<NodeId> PreferenceListOf(Key key, int count) =>
+        PreferenceList(RingPosition.OfKey(key), count);
+
+    public ImmutableArray<NodeId> PreferenceList(RingPosition position, int count)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(count);
+        var partition = PartitionEndIndex.FirstAtOrAfter(position);
+        if (count > MaxCachedListLength)
+        {
+            return BuildPreferenceList(partition, count);
+        }
+
+        // Concurrent threads can fill the cache safely, because each stores an equal immutable list atomically.
+        var lists = _preferenceListCache[count] ??= new ImmutableArray<NodeId>[_partitionEnds.Length];
+        ref var list = ref lists[partition];
+        if (list.IsDefault)
+        {
+            list = BuildPreferenceList(partition, count);
+        }
+
+        return list;
+    }
+
+    private ImmutableArray<NodeId> BuildPreferenceList(int partition, int count) =>
+        ImmutableCollectionsMarshal.AsImmutableArray(_walk.BuildList(GetFirstToken(partition), count));
+
+    private int GetFirstToken(int partition) => _firstTokenByPartition?[partition] ?? partition;
 
     /// <summary>
     /// Creates a ring. Strategy 3 assigns the partitions evenly; use <see cref="Join"/> and <see cref="Leave"/> for
@@ -94,7 +134,8 @@ public sealed class HashRing
     public HashRing Join(RingMember member)
     {
         var members = RingValidator.SortAndValidate(Members.Add(member), Options);
-        var assignment = _partitionOwners is null ? null : TokenAssignment.AddMember(_partitionOwners, Members, member.Id);
+        var assignment =
+            _partitionOwners is null ? null : TokenAssignment.AddMember(_partitionOwners, Members, member.Id);
         return new HashRing(members, Options, assignment);
     }
 
@@ -112,45 +153,15 @@ public sealed class HashRing
         }
 
         var members = RingValidator.SortAndValidate(remaining, Options);
-        var assignment = _partitionOwners is null ? null : TokenAssignment.RemoveMember(_partitionOwners, members, node);
+        var assignment =
+            _partitionOwners is null ? null : TokenAssignment.RemoveMember(_partitionOwners, members, node);
         return new HashRing(members, Options, assignment);
-    }
-
-    /// <summary>
-    /// Returns up to <paramref name="count"/> nodes of a key's preference list: the primary replicas, then the fallback
-    /// nodes (Dynamo paper, section 4.3).
-    /// </summary>
-    public ImmutableArray<NodeId> PreferenceListOf(Key key, int count) => PreferenceList(RingPosition.OfKey(key), count);
-
-    public ImmutableArray<NodeId> PreferenceList(RingPosition position, int count)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegative(count);
-        var partition = PartitionEndIndex.FirstAtOrAfter(position);
-        if (count > MaxCachedListLength)
-        {
-            return BuildPreferenceList(partition, count);
-        }
-
-        // Concurrent threads can fill the cache safely, because each stores an equal immutable list atomically.
-        var lists = _preferenceListCache[count] ??= new ImmutableArray<NodeId>[_partitionEnds.Length];
-        ref var list = ref lists[partition];
-        if (list.IsDefault)
-        {
-            list = BuildPreferenceList(partition, count);
-        }
-
-        return list;
     }
 
     private PositionIndex PartitionEndIndex => field ??= new PositionIndex(_partitionEnds);
 
-    private ImmutableArray<NodeId> BuildPreferenceList(int partition, int count)
-    {
-        var token = _firstTokenByPartition is null ? partition : _firstTokenByPartition[partition];
-        return ImmutableCollectionsMarshal.AsImmutableArray(_walk.BuildList(token, count));
-    }
-
-    public RingRange PartitionOf(RingPosition position) => GetPartitionRange(PartitionEndIndex.FirstAtOrAfter(position));
+    public RingRange PartitionOf(RingPosition position) =>
+        GetPartitionRange(PartitionEndIndex.FirstAtOrAfter(position));
 
     /// <summary>Returns the non-empty partitions, ordered by end position. Together they cover the ring.</summary>
     public ImmutableArray<RingRange> Partitions()
@@ -175,16 +186,20 @@ public sealed class HashRing
         {
             if (IsNonEmptyPartition(i))
             {
-                positions[_tokenTable.Owners[_firstTokenByPartition is null ? i : _firstTokenByPartition[i]]] += GetPartitionRange(i).Length;
+                positions[_tokenTable.Owners[GetFirstToken(i)]] += GetPartitionRange(i).Length;
             }
         }
 
         return [.. Members.Select((member, i) => (member.Id, (double)positions[i] / RingPosition.Count))];
     }
 
-    private RingRange GetPartitionRange(int partition) =>
-        new(new RingPosition(_partitionEnds[partition == 0 ? ^1 : partition - 1]), new RingPosition(_partitionEnds[partition]));
+    private RingRange GetPartitionRange(int partition)
+    {
+        var previousEnd = _partitionEnds[partition == 0 ? ^1 : partition - 1];
+        return new(new RingPosition(previousEnd), new RingPosition(_partitionEnds[partition]));
+    }
 
     // If several tokens share a position, the first token owns the range and the others own nothing.
-    private bool IsNonEmptyPartition(int partition) => partition == 0 || _partitionEnds[partition] != _partitionEnds[partition - 1];
+    private bool IsNonEmptyPartition(int partition) =>
+        partition == 0 || _partitionEnds[partition] != _partitionEnds[partition - 1];
 }

@@ -52,18 +52,6 @@ internal sealed class PreferenceListWalk
         return _nodes.Length <= MaxNodesForInterning ? Intern(chosen) : chosen;
     }
 
-    // Equal lists share one array to improve CPU cache locality. A race between threads may lose an entry, which is
-    // harmless.
-    private NodeId[] Intern(NodeId[] list)
-    {
-        if (!_internedLists.TryGetValue(list, out var interned) && _internedLists.Count < MaxInternedLists)
-        {
-            _internedLists = _internedLists.Add(list);
-        }
-
-        return interned;
-    }
-
     private void Walk(int token, NodeId[] chosen)
     {
         var wordCount = GetWordCount(_nodes.Length);
@@ -71,7 +59,8 @@ internal sealed class PreferenceListWalk
         for (var taken = 0; taken < chosen.Length; token = NextToken(token))
         {
             var node = _tokenOwners[token];
-            if (TryMarkSeen(seen, node))
+            var isNewNode = TryMarkSeen(seen, node);
+            if (isNewNode)
             {
                 chosen[taken++] = _nodes[node];
             }
@@ -86,15 +75,18 @@ internal sealed class PreferenceListWalk
         Span<int> skipped = chosen.Length <= MaxSkippedOnStack ? stackalloc int[chosen.Length] : new int[chosen.Length];
         var taken = 0;
         var skippedCount = 0;
-        for (; taken < Math.Min(chosen.Length, _rackCount) || taken + skippedCount < chosen.Length; token = NextToken(token))
+        var racksNeeded = Math.Min(chosen.Length, _rackCount);
+        for (; taken < racksNeeded || taken + skippedCount < chosen.Length; token = NextToken(token))
         {
             var node = _tokenOwners[token];
-            if (!TryMarkSeen(seen, node))
+            var isNewNode = TryMarkSeen(seen, node);
+            if (!isNewNode)
             {
                 continue;
             }
 
-            if (TryMarkSeen(seenRacks, racks[node]))
+            var isNewRack = TryMarkSeen(seenRacks, racks[node]);
+            if (isNewRack)
             {
                 chosen[taken++] = _nodes[node];
             }
@@ -108,6 +100,18 @@ internal sealed class PreferenceListWalk
         {
             chosen[taken++] = _nodes[skipped[i]];
         }
+    }
+
+    // Equal lists share one array to improve CPU cache locality. A race between threads may lose an entry, which is
+    // harmless.
+    private NodeId[] Intern(NodeId[] list)
+    {
+        if (!_internedLists.TryGetValue(list, out var interned) && _internedLists.Count < MaxInternedLists)
+        {
+            _internedLists = _internedLists.Add(list);
+        }
+
+        return interned;
     }
 
     private int NextToken(int token) => token + 1 == _tokenOwners.Length ? 0 : token + 1;

@@ -15,10 +15,13 @@ internal sealed class PlainVectorClockRules(int truncateAt) : VersionRules
     private readonly int _truncateAt = truncateAt >= 2
         ? truncateAt
         : throw new ArgumentOutOfRangeException(
-            nameof(truncateAt), truncateAt, "The vector clock truncation threshold must be at least 2, so that the writer's own entry is kept.");
+            nameof(truncateAt), truncateAt,
+            "The vector clock truncation threshold must be at least 2, so that the writer's own entry is kept.");
 
     public override VersionMode Mode => VersionMode.VectorClock;
 
+    // The new clock is the client's context with the coordinator's counter advanced to this write (its dot). The
+    // stored versions that the context does not dominate are concurrent, and remain as siblings.
     public override SiblingSet Put(
         SiblingSet current, VectorClock? context, WriteContent content, bool isTombstone, Dot dot, Instant now)
     {
@@ -77,7 +80,8 @@ internal sealed class PlainVectorClockRules(int truncateAt) : VersionRules
         {
             var isCandidate = clock.Entries[i].Actor != protectedActor;
             // On a timestamp tie, remove the first entry in actor order.
-            if (isCandidate && (oldest < 0 || clock.Entries[i].UpdatedAt < clock.Entries[oldest].UpdatedAt))
+            var isOlder = oldest < 0 || clock.Entries[i].UpdatedAt < clock.Entries[oldest].UpdatedAt;
+            if (isCandidate && isOlder)
             {
                 oldest = i;
             }

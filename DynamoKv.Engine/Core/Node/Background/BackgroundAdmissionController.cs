@@ -36,16 +36,20 @@ internal sealed class BackgroundAdmissionController(NodeScope scope, AdmissionOp
         return isAdmitted;
     }
 
-    public AdmissionSnapshot Snapshot() => new(_foregroundLatencies.GetP99(scope.Now), _rateLimiter.SlicesPerSecond, _grantedCount, _deniedCount);
+    public AdmissionSnapshot Snapshot() =>
+        new(_foregroundLatencies.GetP99(scope.Now), _rateLimiter.SlicesPerSecond, _grantedCount, _deniedCount);
 
     private void AdjustRate()
     {
         _nextAdjustmentAt = scope.Now + options.AdjustEvery;
         var p99 = _foregroundLatencies.GetP99(scope.Now);
         var isSlow = p99 > options.P99Threshold;
-        if ((isSlow ? _rateLimiter.TryDecreaseRate() : _rateLimiter.TryIncreaseRate()) && (isSlow || _isThrottled))
+        var hasChanged = isSlow ? _rateLimiter.TryDecreaseRate() : _rateLimiter.TryIncreaseRate();
+        var isOrWasSlow = isSlow || _isThrottled;
+        if (hasChanged && isOrWasSlow)
         {
-            scope.Outbox.Trace(new TraceEvent.BackgroundPaced(p99, options.P99Threshold, _rateLimiter.SlicesPerSecond));
+            scope.Outbox.Trace(
+                new TraceEvent.BackgroundPaced(p99, options.P99Threshold, _rateLimiter.SlicesPerSecond));
         }
 
         _isThrottled = isSlow;

@@ -4,10 +4,13 @@ namespace DynamoKv.Engine.Node.Buffering;
 
 /// <summary>Buffers rows in memory until they are flushed to disk (Dynamo paper, section 6.1).</summary>
 /// <remarks>
+/// <para>A replica acknowledges a buffered write without waiting for its disk. Reads check the buffer first.</para>
+/// <para>
 /// A crash loses the buffered rows but preserves causality. Each start takes a new durable incarnation, so dots are
 /// never reused. Later writes cover only what they read, so a lost row that survives on another replica is never
 /// wrongly superseded. Rows are flushed whole with their own context, so data on disk cannot appear to cover a lost row
 /// either.
+/// </para>
 /// </remarks>
 internal sealed class WriteBuffer(NodeScope scope, IReplicaStore store)
 {
@@ -18,15 +21,21 @@ internal sealed class WriteBuffer(NodeScope scope, IReplicaStore store)
 
     public int Count => _rows.Count;
 
-    public bool TryRead(Key key, [NotNullWhen(true)] out SiblingSet? versions) => _rows.TryGetValue(key, out versions);
+    public bool TryRead(Key key, [NotNullWhen(true)] out SiblingSet? versions) =>
+        _rows.TryGetValue(key, out versions);
 
     /// <summary>Buffers a row. Returns false if both the buffer and the disk are full.</summary>
     public bool TryAdd(Key key, SiblingSet versions)
     {
         var options = scope.Options.BufferedWrites!;
-        if (_rows.Count >= options.MaxRows && !_rows.ContainsKey(key) && !Flush(FlushReason.Full))
+        var needsSpace = _rows.Count >= options.MaxRows && !_rows.ContainsKey(key);
+        if (needsSpace)
         {
-            return false;
+            var isFlushed = Flush(FlushReason.Full);
+            if (!isFlushed)
+            {
+                return false;
+            }
         }
 
         _rows[key] = versions;
@@ -58,7 +67,8 @@ internal sealed class WriteBuffer(NodeScope scope, IReplicaStore store)
         var written = ImmutableArray.CreateBuilder<Key>();
         foreach (var (key, versions) in _rows)
         {
-            if (!TryWrite(key, versions))
+            var isWritten = TryWrite(key, versions);
+            if (!isWritten)
             {
                 break;
             }
@@ -76,7 +86,8 @@ internal sealed class WriteBuffer(NodeScope scope, IReplicaStore store)
     }
 
     /// <summary>Merges the buffered rows into a page of rows read from disk.</summary>
-    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> MergeIntoPage(IReadOnlyList<KeyValuePair<Key, SiblingSet>> page, Key? after, int limit)
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> MergeIntoPage(
+        IReadOnlyList<KeyValuePair<Key, SiblingSet>> page, Key? after, int limit)
     {
         Key? last = page.Count == limit ? page[^1].Key : null;
         var rows = new SortedDictionary<Key, SiblingSet>(Utf8KeyOrder.Instance);
@@ -87,8 +98,9 @@ internal sealed class WriteBuffer(NodeScope scope, IReplicaStore store)
 
         foreach (var (key, versions) in _rows)
         {
-            var isAfter = after is not { } start || Utf8KeyOrder.Instance.Compare(key, start) > 0;
-            if (isAfter && (last is not { } end || Utf8KeyOrder.Instance.Compare(key, end) <= 0))
+            var isAfterStart = after is not { } start || Utf8KeyOrder.Instance.Compare(key, start) > 0;
+            var isPastEnd = last is { } end && Utf8KeyOrder.Instance.Compare(key, end) > 0;
+            if (isAfterStart && !isPastEnd)
             {
                 rows[key] = versions;
             }

@@ -1,18 +1,14 @@
 namespace DynamoKv.Engine.Node.FailureDetection;
 
 /// <summary>Suspects unresponsive peers and pings them until they reply (Dynamo paper, section 4.8.3).</summary>
+/// <remarks>
+/// A peer that lets a request time out becomes a suspect, and later requests bypass it. Any message from the peer ends
+/// the suspicion. Each node decides this alone. In addition, <see cref="FailureDetector"/> notices missing heartbeats,
+/// so a failure is also detected without client requests (docs/adr/0013).
+/// </remarks>
 internal sealed class PeerProber(NodeScope scope)
 {
     private bool _isProbeScheduled;
-
-    public void RecordMessageFrom(NodeId peer)
-    {
-        if (scope.PeerReachability.Heard(peer, scope.Now))
-        {
-            scope.Outbox.Trace(new TraceEvent.PeerHeardAgain(peer));
-            scope.Roles.OnPeerRecovered(peer);
-        }
-    }
 
     public void RecordTimeout(NodeId peer)
     {
@@ -21,7 +17,8 @@ internal sealed class PeerProber(NodeScope scope)
             return;
         }
 
-        if (scope.PeerReachability.Missed(peer, scope.Now))
+        var isNewSuspect = scope.PeerReachability.Missed(peer, scope.Now);
+        if (isNewSuspect)
         {
             scope.Outbox.Trace(new TraceEvent.PeerSuspected(peer));
         }
@@ -29,7 +26,14 @@ internal sealed class PeerProber(NodeScope scope)
         ScheduleProbe();
     }
 
-    public void Handle(Message.Ping message, NodeId sender) => scope.Outbox.Send(sender, new Message.Pong());
+    private void ScheduleProbe()
+    {
+        if (!_isProbeScheduled)
+        {
+            _isProbeScheduled = true;
+            scope.Outbox.Schedule(scope.Options.SuspicionPeriod / 2, new NodeTimer.ProbeSuspects());
+        }
+    }
 
     public void Handle(NodeTimer.ProbeSuspects timer)
     {
@@ -42,12 +46,15 @@ internal sealed class PeerProber(NodeScope scope)
         }
     }
 
-    private void ScheduleProbe()
+    public void Handle(Message.Ping message, NodeId sender) => scope.Outbox.Send(sender, new Message.Pong());
+
+    public void RecordMessageFrom(NodeId peer)
     {
-        if (!_isProbeScheduled)
+        var wasSuspect = scope.PeerReachability.Heard(peer, scope.Now);
+        if (wasSuspect)
         {
-            _isProbeScheduled = true;
-            scope.Outbox.Schedule(scope.Options.SuspicionPeriod / 2, new NodeTimer.ProbeSuspects());
+            scope.Outbox.Trace(new TraceEvent.PeerHeardAgain(peer));
+            scope.Roles.OnPeerRecovered(peer);
         }
     }
 }

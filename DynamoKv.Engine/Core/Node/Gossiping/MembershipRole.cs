@@ -5,8 +5,13 @@ using DynamoKv.Engine.Node.Transfers;
 
 namespace DynamoKv.Engine.Node.Gossiping;
 
-/// <summary>Maintains the membership through gossip and runs failure detection (Dynamo paper, section 4.8).</summary>
-/// <remarks>A node outage never changes the membership.</remarks>
+/// <summary>Spreads the cluster's membership through gossip (Dynamo paper, section 4.8).</summary>
+/// <remarks>
+/// In each round, a node sends its view of the membership to a random peer. The peer merges that view with its own and
+/// returns the result. Each node stores its view on disk, and computes the ring from it. Only an operator adds or
+/// removes a member, so an outage never changes the ring. A view also carries each member's latest heartbeat (its
+/// <see cref="Pulse"/>) for the failure detector.
+/// </remarks>
 internal sealed class MembershipRole
 {
     public const string MembershipStorageKey = "membership";
@@ -41,163 +46,70 @@ internal sealed class MembershipRole
 
     private FailureDetector FailureDetector => _scope.FailureDetector;
 
-    /// <summary>Loads the stored membership, or the founding members if none is stored, and starts gossip.</summary>
-    public void OnStarted(long previousIncarnation)
+    private bool HasClusterIdentity => DiskRegistry.Current is { ClusterId: not 0 };
+
+    /// <summary>Runs one gossip round.</summary>
+    public void Handle(NodeTimer.OfMembership timer)
     {
-        if (_scope.Options.Gossip is null)
+        RefreshOwnView();
+        _scope.Counters.GossipRounds++;
+        foreach (var peer in _peerSelector.SelectPeers(View))
         {
-            return;
+            SendGossip(peer);
         }
 
-        View = WithDefaultQuorum(LoadStoredView(), QuorumRecord.Founded(_scope.Options.Quorum));
-        _scope.HasRestoredRows = _localReplica.Store.ReadNote(TransferStateStore.RestoredMetadataKey) is not null;
-        _planner.OnStarted();
-        DiskRegistry.OnStarted(View, previousIncarnation);
-        UpdatePlacement(View);
-        DiskRegistry.CreateIdentityIfAgreed(View);
-        AdvanceHeartbeat();
-        _scope.Outbox.Schedule(_peerSelector.GetInitialDelay(), new NodeTimer.GossipDue());
+        _scope.Outbox.Schedule(_options.Every, timer);
     }
 
-    private MembershipView LoadStoredView()
+    private void SendGossip(NodeId peer)
     {
-        var (stored, quorum) = (_localReplica.Store.ReadNote(MembershipStorageKey), _localReplica.Store.ReadNote(QuorumStorageKey));
-        var view = stored is not null ? MembershipView.Of(MembershipFormat.Decode(stored))
-            : _scope.RingCatalog.Founders is { } founders ? MembershipView.Of(founders.Members.Select(MemberRecord.Founder))
-            : MembershipView.Empty;
-        return quorum is null ? view : view.With(QuorumFormat.Decode(quorum));
+        _roundTripTracker.RecordRequest(peer, _scope.Now);
+        _scope.Outbox.Send(peer, WithDiskRegistry(new Message.Gossip(View)));
     }
 
-    // A cluster always has quorum settings, even if the gossiping peers did not include them.
-    private static MembershipView WithDefaultQuorum(MembershipView view, QuorumRecord defaultQuorum) =>
-        view.Members.IsEmpty || view.Numbers is not null ? view : view.With(defaultQuorum);
-
-    /// <summary>Returns false if the message is ignored, because gossip is disabled or it is from another cluster.</summary>
+    /// <summary>Merges a peer's view. If the peer started the round, it gets the merged view in return.</summary>
+    /// <returns>False if the message is ignored, because gossip is disabled or it is from another cluster.</returns>
     public bool TryHandle(Message.OfMembership message, NodeId sender)
     {
-        var hadIdentity = DiskRegistry.Current is { ClusterId: not 0 };
-        if (_scope.Options.Gossip is null || !DiskRegistry.TryMerge(message, sender))
+        if (_scope.Options.Gossip is null)
         {
             return false;
         }
 
-        _scope.Clocks.RecordPeerTime(sender, message.SenderWallTime);
-        SupersedeEarlierIncarnation(message.View);
-
-        // The founders are fixed once a cluster has an identity. Any other list is only a node's configuration.
-        SetView((hadIdentity, message.DiskRegistry is { ClusterId: not 0 }) switch
+        var isMerged = TryMerge(message, sender);
+        if (!isMerged)
         {
-            (true, false) => View.Merge(message.View.WithFoundersOf(View)),
-            (false, true) when DiskRegistry.Current is not null => View.WithFoundersOf(message.View).Merge(message.View),
-            _ => View.Merge(message.View),
-        });
-        DiskRegistry.CreateIdentityIfAgreed(View);
+            return false;
+        }
+
         FailureDetector.RecordDirectContact(sender);
         if (message is Message.Gossip)
         {
-            _scope.Outbox.Send(sender, new Message.GossipReply(View) { DiskRegistry = DiskRegistry.Current, Horizon = DiskRegistry.Horizon.Current });
+            _scope.Outbox.Send(sender, WithDiskRegistry(new Message.GossipReply(View)));
         }
         else
         {
             _roundTripTracker.RecordResponse(sender, _scope.Now);
         }
 
-        // Other disks may be as old as this one. They must learn that before they respond to this node's audit.
-        if (_scope.Recovery.IsAuditing && !_hasSharedRollback)
-        {
-            View.Members.Select(member => member.Record.Id).Where(peer => peer != _scope.Self).ToList().ForEach(SendGossip);
-        }
-
-        _hasSharedRollback = _scope.Recovery.IsAuditing;
+        AnnounceRollbackOnce();
         return true;
     }
 
-    public void Handle(NodeTimer.OfMembership timer)
+    private bool TryMerge(Message.OfMembership message, NodeId sender)
     {
-        if (_hasUnsavedView)
+        var hadIdentity = HasClusterIdentity;
+        var isSameCluster = DiskRegistry.TryMerge(message, sender);
+        if (isSameCluster)
         {
-            Save();
+            _scope.Clocks.RecordPeerTime(sender, message.SenderWallTime);
+            SupersedeEarlierIncarnation(message.View);
+            var (own, theirs) = AgreeOnFounders(message, hadIdentity);
+            SetView(own.Merge(theirs));
+            DiskRegistry.CreateIdentityIfAgreed(View);
         }
 
-        AdvanceHeartbeat();
-        FailureDetector.UpdateAllStatuses();
-        CompleteChangeIfReady();
-        DiskRegistry.CountGossipRound();
-        DiskRegistry.CreateIdentityIfAgreed(View);
-        UpdateMemberRecords();
-        _scope.Counters.GossipRounds++;
-        foreach (var partner in _peerSelector.SelectPeers(View))
-        {
-            SendGossip(partner);
-        }
-
-        _scope.Outbox.Schedule(_options.Every, timer);
-    }
-
-    public void Handle(NodeCommand.OfMembership command)
-    {
-        if (_scope.Options.Gossip is null)
-        {
-            _scope.Outbox.Answer(new CommandAnswer.Refused(
-                command.Number, "The membership cannot change because gossip is disabled in this cluster. Enable gossip first."));
-            return;
-        }
-
-        _planner.Handle(command);
-    }
-
-    public MembershipSnapshot Snapshot() => new(
-        [.. View.Members.Select(member => new MemberView(
-            member.Record, member.Record.Id == _scope.Self ? PeerStatus.Up : FailureDetector.GetStatus(member.Record.Id),
-            FailureDetector.GetPhi(member.Record.Id), FailureDetector.GetLastHeartbeatTime(member.Record.Id),
-            member.Pulse.Life, member.Pulse.Heartbeat) { AnswerTime = _roundTripTracker.GetLatest(member.Record.Id) })],
-        View.Epoch,
-        View.Digest,
-        View.IsChanging ? View.NotReady() : [],
-        _planner.BuildPlan())
-    {
-        Numbers = View.Numbers,
-    };
-
-    // A node without its disk derives its incarnation from the clock, which may have been ahead at an earlier start.
-    // Peers remember that start. Unless this node moves past it, they ignore its heartbeats and it may reuse dots.
-    private void SupersedeEarlierIncarnation(MembershipView other)
-    {
-        var own = new Pulse(_localReplica.DotGenerator.Incarnation, _heartbeatCounter, 0);
-        if (_scope.UsesSystemClock && other.Find(_scope.Self) is { } remembered && remembered.Pulse.IsNewerThan(own))
-        {
-            _localReplica.DotGenerator.StartIncarnationAfter(remembered.Pulse.Life);
-            AdvanceHeartbeat();
-        }
-    }
-
-    // A disk that has no cluster identity and is still marked may hold the founders' list instead of the real ring.
-    private void UpdateMemberRecords()
-    {
-        if (_scope.Environment.AdvertisedAddress is { } address
-            && MemberRecordUpdates.Find(View, _scope.Self, address).ToList() is [_, ..] records
-            && (DiskRegistry.Current is { ClusterId: not 0 }
-                || _localReplica.Store.ReadNote(ReplicaRebuild.MarkerName) is null))
-        {
-            MergeView(View.With(records));
-        }
-    }
-
-    /// <summary>Gossips immediately with a peer, subject to a rate limit.</summary>
-    public void GossipOnDemand(NodeId peer)
-    {
-        if (_scope.Options.Gossip is not null
-            && (!_lastOnDemandGossipAt.TryGetValue(peer, out var last) || _scope.Now - last >= MinOnDemandGossipInterval))
-        {
-            _lastOnDemandGossipAt[peer] = _scope.Now;
-            SendGossip(peer);
-        }
-    }
-
-    private void SendGossip(NodeId peer)
-    {
-        _roundTripTracker.RecordRequest(peer, _scope.Now);
-        _scope.Outbox.Send(peer, new Message.Gossip(View) { DiskRegistry = DiskRegistry.Current, Horizon = DiskRegistry.Horizon.Current });
+        return isSameCluster;
     }
 
     private void MergeView(MembershipView other) => SetView(View.Merge(other));
@@ -232,7 +144,7 @@ internal sealed class MembershipRole
             }
 
             var isKnown = oldIndex < before.Members.Length && before.Members[oldIndex].Record.Id == record.Id;
-            var known = isKnown ? before.Members[oldIndex++].Pulse : default;
+            var known = isKnown ? before.Members[oldIndex].Pulse : default;
             if (pulse.IsNewerThan(known) && record.Id != _scope.Self)
             {
                 FailureDetector.RecordHeartbeat(record.Id);
@@ -289,7 +201,8 @@ internal sealed class MembershipRole
             return;
         }
 
-        if (_scope.Placement is { } before && before.Epoch != 0 && before.Epoch != placement.Epoch)
+        var isFirstPlacement = _scope.RingEpoch == 0;
+        if (!isFirstPlacement && placement.Epoch != _scope.RingEpoch)
         {
             _scope.Outbox.Trace(new TraceEvent.PlacementChanged(
                 placement.Epoch,
@@ -300,15 +213,46 @@ internal sealed class MembershipRole
         _scope.UpdatePlacement(placement);
     }
 
+    private void RefreshOwnView()
+    {
+        if (_hasUnsavedView)
+        {
+            Save();
+        }
+
+        AdvanceHeartbeat();
+        FailureDetector.UpdateAllStatuses();
+        CompleteChangeIfReady();
+        DiskRegistry.CountGossipRound();
+        DiskRegistry.CreateIdentityIfAgreed(View);
+        UpdateMemberRecords();
+    }
+
     private void AdvanceHeartbeat()
     {
         // Do not report readiness until the membership has been saved to disk.
         var isReady = !_hasUnsavedView && _scope.Roles.HasReceivedAllRanges;
-        View = View.With(_scope.Self, new Pulse(_localReplica.DotGenerator.Incarnation, ++_heartbeatCounter, isReady ? View.Digest : 0)
+        var readyFor = isReady ? View.Digest : 0;
+        _heartbeatCounter++;
+        View = View.With(_scope.Self, new Pulse(_localReplica.DotGenerator.Incarnation, _heartbeatCounter, readyFor)
         {
             KnowsNumbers = true,
             HasRestoredRows = _scope.HasRestoredRows,
         });
+    }
+
+    /// <summary>Handles an operator's command, such as a join or a leave (section 4.8.1).</summary>
+    public void Handle(NodeCommand.OfMembership command)
+    {
+        if (_scope.Options.Gossip is null)
+        {
+            _scope.Outbox.Answer(new CommandAnswer.Refused(
+                command.Number,
+                "The membership cannot change because gossip is disabled in this cluster. Enable gossip first."));
+            return;
+        }
+
+        _planner.Handle(command);
     }
 
     // The first node to see that all remaining members are ready completes the change. Every other node reaches the
@@ -332,5 +276,136 @@ internal sealed class MembershipRole
             ApplyViewChange(before);
             _scope.Outbox.Trace(new TraceEvent.ChangeCompleted(View.Epoch));
         }
+    }
+
+    /// <summary>Loads the stored membership, or the founding members if none is stored, and starts gossip.</summary>
+    public void OnStarted(long previousIncarnation)
+    {
+        if (_scope.Options.Gossip is null)
+        {
+            return;
+        }
+
+        View = WithDefaultQuorum(LoadStoredView(), QuorumRecord.Founded(_scope.Options.Quorum));
+        _scope.HasRestoredRows = _localReplica.Store.ReadNote(TransferStateStore.RestoredMetadataKey) is not null;
+        _planner.OnStarted();
+        DiskRegistry.OnStarted(View, previousIncarnation);
+        UpdatePlacement(View);
+        DiskRegistry.CreateIdentityIfAgreed(View);
+        AdvanceHeartbeat();
+        _scope.Outbox.Schedule(_peerSelector.GetInitialDelay(), new NodeTimer.GossipDue());
+    }
+
+    private MembershipView LoadStoredView()
+    {
+        var members = _localReplica.Store.ReadNote(MembershipStorageKey);
+        var quorum = _localReplica.Store.ReadNote(QuorumStorageKey);
+        var view = members is null ? CreateFoundersView() : MembershipView.Of(MembershipFormat.Decode(members));
+        return quorum is null ? view : view.With(QuorumFormat.Decode(quorum));
+    }
+
+    private MembershipView CreateFoundersView() => _scope.RingCatalog.Founders is { } founders
+        ? MembershipView.Of(founders.Members.Select(MemberRecord.Founder))
+        : MembershipView.Empty;
+
+    // A cluster always has quorum settings, even if the gossiping peers did not include them.
+    private static MembershipView WithDefaultQuorum(MembershipView view, QuorumRecord defaultQuorum) =>
+        view.Members.IsEmpty || view.Numbers is not null ? view : view.With(defaultQuorum);
+
+    /// <summary>Gossips immediately with a peer, subject to a rate limit.</summary>
+    public void GossipOnDemand(NodeId peer)
+    {
+        var isTooSoon =
+            _lastOnDemandGossipAt.TryGetValue(peer, out var last) && _scope.Now - last < MinOnDemandGossipInterval;
+        if (_scope.Options.Gossip is not null && !isTooSoon)
+        {
+            _lastOnDemandGossipAt[peer] = _scope.Now;
+            SendGossip(peer);
+        }
+    }
+
+    // The registry lets the receiver recognize another cluster, or an old copy of its own disk (docs/adr/0068).
+    private Message.OfMembership WithDiskRegistry(Message.OfMembership message) =>
+        message with { DiskRegistry = DiskRegistry.Current, Horizon = DiskRegistry.Horizon.Current };
+
+    // The founders are fixed once a cluster has an identity. Any other list is only a node's configuration.
+    private (MembershipView Own, MembershipView Theirs) AgreeOnFounders(Message.OfMembership message, bool hadIdentity)
+    {
+        var peerHasIdentity = message.DiskRegistry is { ClusterId: not 0 };
+        return (hadIdentity, peerHasIdentity) switch
+        {
+            (true, false) => (View, message.View.WithFoundersOf(View)),
+            (false, true) when DiskRegistry.Current is not null => (View.WithFoundersOf(message.View), message.View),
+            _ => (View, message.View),
+        };
+    }
+
+    // Other disks may be as old as this one. They must learn that before they respond to this node's audit.
+    private void AnnounceRollbackOnce()
+    {
+        if (_scope.Recovery.IsAuditing && !_hasSharedRollback)
+        {
+            foreach (var peer in View.Members.Select(member => member.Record.Id).Where(id => id != _scope.Self))
+            {
+                SendGossip(peer);
+            }
+        }
+
+        _hasSharedRollback = _scope.Recovery.IsAuditing;
+    }
+
+    // A node without its disk derives its incarnation from the clock, which may have been ahead at an earlier start.
+    // Peers remember that start. Unless this node moves past it, they ignore its heartbeats and it may reuse dots.
+    private void SupersedeEarlierIncarnation(MembershipView other)
+    {
+        if (!_scope.UsesSystemClock)
+        {
+            return;
+        }
+
+        var own = new Pulse(_localReplica.DotGenerator.Incarnation, _heartbeatCounter, 0);
+        if (other.Find(_scope.Self) is { } remembered && remembered.Pulse.IsNewerThan(own))
+        {
+            _localReplica.DotGenerator.StartIncarnationAfter(remembered.Pulse.Life);
+            AdvanceHeartbeat();
+        }
+    }
+
+    private void UpdateMemberRecords()
+    {
+        if (_scope.Environment.AdvertisedAddress is not { } address)
+        {
+            return;
+        }
+
+        var records = MemberRecordUpdates.Find(View, _scope.Self, address).ToList();
+        if (records.Count > 0 && KnowsActualRing())
+        {
+            MergeView(View.With(records));
+        }
+    }
+
+    // A new disk that has no cluster identity may hold only the configured list of founders.
+    private bool KnowsActualRing() =>
+        HasClusterIdentity || _localReplica.Store.ReadNote(ReplicaRebuild.MarkerName) is null;
+
+    public MembershipSnapshot Snapshot() => new(
+        [.. View.Members.Select(member => DescribeMember(member.Record, member.Pulse))],
+        View.Epoch,
+        View.Digest,
+        View.IsChanging ? View.NotReady() : [],
+        _planner.BuildPlan())
+    {
+        Numbers = View.Numbers,
+    };
+
+    private MemberView DescribeMember(MemberRecord record, Pulse pulse)
+    {
+        var status = record.Id == _scope.Self ? PeerStatus.Up : FailureDetector.GetStatus(record.Id);
+        var lastHeartbeat = FailureDetector.GetLastHeartbeatTime(record.Id);
+        return new(record, status, FailureDetector.GetPhi(record.Id), lastHeartbeat, pulse.Life, pulse.Heartbeat)
+        {
+            AnswerTime = _roundTripTracker.GetLatest(record.Id),
+        };
     }
 }

@@ -32,31 +32,45 @@ internal sealed class TransferRole
     }
 
     /// <summary>False until the transfer plan has been updated for the current placement.</summary>
-    public bool HasReceivedAllRanges =>
-        _scope.Placement?.Next is null || (ReferenceEquals(_plannedPlacement, _scope.Placement) && _receiver.HasReceivedAllRanges);
-
-    public void OnStarted()
+    public bool HasReceivedAllRanges
     {
-        if (_scope.Options.Gossip is not null && !ReferenceEquals(_plannedPlacement, _scope.Placement))
+        get
         {
-            UpdatePlan();
+            var isChanging = _scope.Placement?.Next is not null;
+            return !isChanging || (IsPlanCurrent && _receiver.HasReceivedAllRanges);
         }
+    }
+
+    private bool IsPlanCurrent => ReferenceEquals(_plannedPlacement, _scope.Placement);
+
+    /// <summary>Compares the current ring with the next to find the ranges that this node sends and receives.</summary>
+    public void UpdatePlan()
+    {
+        _plannedPlacement = _scope.Placement;
+        _plan = TransferPlan.FromPlacement(_scope.Self, _scope.Placement);
+        _sender.ApplyPlan(_plan);
+        _receiver.ApplyPlan(_plan);
+        _orphanCleanup.OnPlacementChanged();
+        ScheduleRetry();
     }
 
     public void Handle(Message.OfTransfer message, NodeId sender)
     {
         switch (message)
         {
+            // The source offers a range, and the new replica requests it in batches.
             case Message.TransferOffer offer: _receiver.Handle(offer, sender); break;
             case Message.TransferRequest request: _sender.Handle(request, sender); break;
             case Message.TransferBatch batch: _receiver.Handle(batch, sender); break;
             case Message.TransferPaused paused: _receiver.Handle(paused, sender); break;
             case Message.TransferFinished finished: _sender.Handle(finished, sender); break;
+
+            // A node deletes a row that it no longer owns only after the row's replicas have it.
             case Message.StrayCheck check: _orphanReceiver.Handle(check, sender); break;
             case Message.StrayChecked @checked: _orphanCleanup.Handle(@checked, sender); break;
             case Message.StrayRows rows: _orphanReceiver.Handle(rows, sender); break;
             case Message.StrayRowsMerged merged: _orphanCleanup.Handle(merged, sender); break;
-            default: throw CreateUnsupportedInputException(message);
+            default: throw _scope.CreateUnsupportedInputException(message);
         }
     }
 
@@ -67,7 +81,35 @@ internal sealed class TransferRole
             case NodeTimer.RetryTransfers: Retry(); break;
             case NodeTimer.ServeTransfers due: _sender.Handle(due); break;
             case NodeTimer.HandStraysOver due: _orphanCleanup.Handle(due); break;
-            default: throw CreateUnsupportedInputException(timer);
+            default: throw _scope.CreateUnsupportedInputException(timer);
+        }
+    }
+
+    private void Retry()
+    {
+        _isRetryScheduled = false;
+        _sender.ResendOffers();
+        _receiver.RetryTimedOutRequests();
+        ScheduleRetry();
+    }
+
+    private void ScheduleRetry()
+    {
+        var isFinished = _sender.IsDone && _receiver.HasReceivedAllRanges;
+        if (_isRetryScheduled || isFinished)
+        {
+            return;
+        }
+
+        _isRetryScheduled = true;
+        _scope.Outbox.Schedule(_scope.Options.Transfers.RetryAfter / 2, new NodeTimer.RetryTransfers());
+    }
+
+    public void OnStarted()
+    {
+        if (_scope.Options.Gossip is not null && !IsPlanCurrent)
+        {
+            UpdatePlan();
         }
     }
 
@@ -77,21 +119,15 @@ internal sealed class TransferRole
         {
             NodeCommand.PauseTransfers => true,
             NodeCommand.ResumeTransfers => false,
-            _ => throw CreateUnsupportedInputException(command),
+            _ => throw _scope.CreateUnsupportedInputException(command),
         };
-        _scope.Outbox.Answer(TrySetPaused(isPaused)
-            ? new CommandAnswer.Done(command.Number, $"Transfers {(isPaused ? "are paused" : "have resumed")} on node {_scope.Self}.")
-            : new CommandAnswer.Refused(command.Number, $"The disk on node {_scope.Self} is full. Free up disk space and try again."));
+        var isApplied = TrySetPaused(isPaused);
+        var state = isPaused ? "are paused" : "have resumed";
+        _scope.Outbox.Answer(isApplied
+            ? new CommandAnswer.Done(command.Number, $"Transfers {state} on node {_scope.Self}.")
+            : new CommandAnswer.Refused(
+                command.Number, $"The disk on node {_scope.Self} is full. Free up disk space and try again."));
     }
-
-    /// <summary>Discards the orphaned rows that the cleanup holds in memory, and scans again.</summary>
-    public void RestartCleanup() => _orphanCleanup.OnPlacementChanged();
-
-    public TransferSnapshot Snapshot() =>
-        new(_throttle.IsPaused, [.. _sender.GetViews(_plan), .. _receiver.GetViews(_plan)], _orphanCleanup.RemainingCount)
-        {
-            HasRestoredRows = _scope.HasRestoredRows,
-        };
 
     private bool TrySetPaused(bool isPaused)
     {
@@ -100,7 +136,8 @@ internal sealed class TransferRole
             return true;
         }
 
-        if (!_throttle.TrySetPaused(isPaused))
+        var isStored = _throttle.TrySetPaused(isPaused);
+        if (!isStored)
         {
             return false;
         }
@@ -114,35 +151,12 @@ internal sealed class TransferRole
         return true;
     }
 
-    public void UpdatePlan()
+    /// <summary>Discards the orphaned rows that the cleanup holds in memory, and scans again.</summary>
+    public void RestartCleanup() => _orphanCleanup.OnPlacementChanged();
+
+    public TransferSnapshot Snapshot() => new(
+        _throttle.IsPaused, [.. _sender.GetViews(_plan), .. _receiver.GetViews(_plan)], _orphanCleanup.RemainingCount)
     {
-        _plannedPlacement = _scope.Placement;
-        _plan = TransferPlan.FromPlacement(_scope.Self, _scope.Placement);
-        _sender.ApplyPlan(_plan);
-        _receiver.ApplyPlan(_plan);
-        _orphanCleanup.OnPlacementChanged();
-        ScheduleRetry();
-    }
-
-    private void Retry()
-    {
-        _isRetryScheduled = false;
-        _sender.ResendOffers();
-        _receiver.RetryTimedOutRequests();
-        ScheduleRetry();
-    }
-
-    private void ScheduleRetry()
-    {
-        if (_isRetryScheduled || (_sender.IsDone && _receiver.HasReceivedAllRanges))
-        {
-            return;
-        }
-
-        _isRetryScheduled = true;
-        _scope.Outbox.Schedule(_scope.Options.Transfers.RetryAfter / 2, new NodeTimer.RetryTransfers());
-    }
-
-    private InvalidOperationException CreateUnsupportedInputException(object input) =>
-        new($"Node {_scope.Self} cannot handle input of type {input.GetType().Name}.");
+        HasRestoredRows = _scope.HasRestoredRows,
+    };
 }
