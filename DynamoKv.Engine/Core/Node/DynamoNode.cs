@@ -157,7 +157,7 @@ public sealed class DynamoNode : INodeRoles
             // Timers of client requests.
             case NodeTimer.OperationTimeout timeout: _coordinator.Handle(timeout); break;
             case NodeTimer.ForwardTimeout timeout: _router.Forwarder.Handle(timeout); break;
-            case NodeTimer.FallbackDue due: _coordinator.BulkWrites.Handle(due); break; // Also for single writes.
+            case NodeTimer.FallbackDue due: _coordinator.Handle(due); break;
             case NodeTimer.StragglersDue due: _coordinator.Reads.Handle(due); break;
 
             // Timers of the paper's background work.

@@ -7,9 +7,9 @@ namespace DynamoKv.Engine.Ring;
 /// thread-safe. A join or leave creates a new ring, but an outage does not (section 4.8.1).
 /// </summary>
 /// <remarks>
-/// Keys and tokens are hashed to positions on a circle. Each node owns several tokens (virtual nodes), and a key
-/// belongs to the owner of the next token clockwise. A partition is a range of positions whose keys have the same
-/// replicas. It ends at a token in strategy 1 of section 6.2, and has a fixed size in strategies 2 and 3.
+/// Keys are hashed to positions on a circle, on which each node owns several tokens (virtual nodes). A key's replicas
+/// are the owners of the next tokens clockwise. The keys between two tokens form a partition. Strategies 2 and 3 of
+/// section 6.2 instead use partitions of equal size, and start the walk at the end of the key's partition.
 /// </remarks>
 public sealed class HashRing
 {

@@ -15,14 +15,16 @@ namespace DynamoKv.Engine.Node.AntiEntropy;
 /// versions as siblings (section 4.4). A tombstone is a version too, so deletes spread in the same way.
 /// </para>
 /// </remarks>
+/// <param name="view">The trees of all ranges that the two nodes share, joined under one root.</param>
 internal sealed class AntiEntropyExchange(
     NodeScope scope, LocalReplica local, AntiEntropyResponder responder, AntiEntropyOptions options, MerkleView view,
-    ExchangeParameters goal, ExchangeId id)
+    ExchangeParameters parameters, ExchangeId id)
 {
     private readonly ExchangeStatistics _statistics = new();
     private readonly MerkleDescent _descent = new(view);
     private readonly Queue<DifferingKey> _keysToSynchronize = new();
-    private readonly ExchangeTerms _terms = new(scope.RingEpoch, view.Shape, IsByHand: goal.CommandNumber is not null);
+    private readonly ExchangeTerms _terms =
+        new(scope.RingEpoch, view.Shape, IsByHand: parameters.CommandNumber is not null);
     private Message.OfExchange? _pendingRequest; // Null if no request is outstanding.
     private ImmutableArray<Key> _remainingRequestedKeys = []; // The keys that did not fit in the last response.
     private int _requestNumber;
@@ -34,19 +36,19 @@ internal sealed class AntiEntropyExchange(
 
     public ExchangeId Id => id;
 
-    public ExchangeParameters Parameters => goal;
+    public ExchangeParameters Parameters => parameters;
 
     public ComparisonCounts Counts => _statistics.Counts;
 
     public bool IsComplete { get; private set; }
 
     /// <summary>True if this node will hold all the data found on the peer once the exchange completes.</summary>
-    public bool HasPulledAllPeerData => goal.ShouldPull(KeyDifference.Missing) && _rejectedPulls == 0;
+    public bool PullsAllPeerData => parameters.ShouldPull(KeyDifference.Missing) && _rejectedPulls == 0;
 
     public void Start()
     {
         scope.Outbox.Trace(new TraceEvent.ExchangeStarted(
-            id, goal.Peer, view.RangeCount, view.KeyCount, _terms.IsByHand, goal.IsDryRun));
+            id, parameters.Peer, view.RangeCount, view.KeyCount, _terms.IsByHand, parameters.IsDryRun));
         SendNextRequest();
     }
 
@@ -103,7 +105,8 @@ internal sealed class AntiEntropyExchange(
         return leaves.IsEmpty ? null : new Message.ListKeys(id, _requestNumber, _terms, leaves, _keyCursor);
     }
 
-    // The peer's list may end within a leaf, so this node lists its own keys up to the same point.
+    // A full response ends within a leaf, at the key Reached, and the next request resumes After that key. This node
+    // lists its own keys between the same two points.
     private void FindDifferingKeys(Message.KeysListed listed, Message.ListKeys request)
     {
         var localDigests = new List<KeyDigest>();
@@ -155,10 +158,10 @@ internal sealed class AntiEntropyExchange(
         var isReported = _statistics.RecordDifference(differing);
         if (isReported && scope.Outbox.IsNotingChanges)
         {
-            scope.Outbox.Trace(new TraceEvent.KeyDiffers(id, goal.Peer, differing.Key, differing.Difference));
+            scope.Outbox.Trace(new TraceEvent.KeyDiffers(id, parameters.Peer, differing.Key, differing.Difference));
         }
 
-        if (goal.ShouldPull(differing.Difference) || goal.ShouldPush(differing.Difference))
+        if (parameters.ShouldPull(differing.Difference) || parameters.ShouldPush(differing.Difference))
         {
             _keysToSynchronize.Enqueue(differing);
         }
@@ -179,12 +182,13 @@ internal sealed class AntiEntropyExchange(
         for (var taken = 0; taken < batchSize && remainingBytes > 0; taken++)
         {
             var (key, difference) = _keysToSynchronize.Dequeue();
-            if (goal.ShouldPull(difference))
+            if (parameters.ShouldPull(difference))
             {
                 wanted.Add(key);
             }
 
-            if (goal.ShouldPush(difference) && local.Read(key) is { IsEmpty: false } held)
+            var held = parameters.ShouldPush(difference) ? local.Read(key) : null;
+            if (held is { IsEmpty: false })
             {
                 offered.Add(new KeyVersions(key, held));
                 remainingBytes -= RowWeight.FromVersions(key, held).Bytes;
@@ -194,6 +198,7 @@ internal sealed class AntiEntropyExchange(
         return new Message.SwapVersions(id, _requestNumber, _terms, offered.ToImmutable(), wanted.ToImmutable());
     }
 
+    // The initiator merges in the same way as the peer, so it reuses the method of its own responder.
     private void MergePeerVersions(Message.VersionsSwapped swapped, Message.SwapVersions request)
     {
         var (pulled, rejectedBefore) = (0, responder.RejectedRowCount);
@@ -224,7 +229,7 @@ internal sealed class AntiEntropyExchange(
         {
             _hasTracedDifferingBuckets = true;
             scope.Outbox.Trace(
-                new TraceEvent.BucketsDiffer(id, goal.Peer, _descent.Leaves.Count, _descent.HashesCompared));
+                new TraceEvent.BucketsDiffer(id, parameters.Peer, _descent.Leaves.Count, _descent.HashesCompared));
         }
 
         var isPauseDue = _requestNumber % options.BatchesPerStep == 0;
@@ -261,7 +266,7 @@ internal sealed class AntiEntropyExchange(
     private void SendPendingRequest()
     {
         RecordMessageSize(_pendingRequest!);
-        scope.Outbox.Send(goal.Peer, _pendingRequest!);
+        scope.Outbox.Send(parameters.Peer, _pendingRequest!);
         scope.Outbox.Schedule(options.AnswerWithin, new NodeTimer.ExchangeTimeout(id, _requestNumber));
     }
 
@@ -289,6 +294,7 @@ internal sealed class AntiEntropyExchange(
         return true;
     }
 
+    // Only the simulator can report the nodes' queues. A real node always resends after a timeout.
     // Rows that wait in either node's queue are not lost. An unreachable peer may never process its queue.
     private bool AreRowsQueued()
     {
@@ -297,8 +303,9 @@ internal sealed class AntiEntropyExchange(
             return false;
         }
 
-        var isResponseQueued = queued.HasBatch(goal.Peer, scope.Self, IsCurrent);
-        var isRequestQueued = scope.IsReachable(goal.Peer) && queued.HasBatch(scope.Self, goal.Peer, IsCurrent);
+        var isResponseQueued = queued.HasBatch(parameters.Peer, scope.Self, IsCurrent);
+        var isRequestQueued =
+            scope.IsReachable(parameters.Peer) && queued.HasBatch(scope.Self, parameters.Peer, IsCurrent);
         return isResponseQueued || isRequestQueued;
     }
 
@@ -308,12 +315,12 @@ internal sealed class AntiEntropyExchange(
     public Comparison BuildResult()
     {
         var counts = _statistics.Counts;
-        var keys = view.KeyCount + (goal.IsDryRun || goal.Mode == SyncMode.Push ? counts.Missing : 0);
+        var keys = view.KeyCount + (parameters.IsDryRun || parameters.Mode == SyncMode.Push ? counts.Missing : 0);
         var stored = local.Statistics;
         var bytes = stored.Keys == 0 ? 0 : keys * stored.Bytes / stored.Keys;
         var listed = _statistics.DifferingKeys;
         return new Comparison(
-            scope.Self, goal.Peer, goal.IsDryRun, goal.Mode, view.RangeCount, counts, listed,
+            scope.Self, parameters.Peer, parameters.IsDryRun, parameters.Mode, view.RangeCount, counts, listed,
             listed.Length < counts.Differing, keys, bytes)
         {
             RejectedPulls = _rejectedPulls,

@@ -24,7 +24,7 @@ internal sealed class AntiEntropyRole
     private readonly MerkleForestManager _trees;
     private readonly ExchangeSchedule _schedule;
     private readonly AntiEntropyResponder _responder;
-    private readonly ReplicaRebuild _rebuild;
+    private readonly ReplicaRebuild _diskRebuild;
     private readonly StartupCatchUp _catchUp;
     private readonly ExchangeHistory _history = new();
     private AntiEntropyExchange? _currentExchange;
@@ -34,7 +34,7 @@ internal sealed class AntiEntropyRole
 
     public AntiEntropyRole(NodeScope scope, LocalReplica local, MerkleForestManager trees, ReplicaRebuild rebuild)
     {
-        (_scope, _localReplica, _trees, _rebuild) = (scope, local, trees, rebuild);
+        (_scope, _localReplica, _trees, _diskRebuild) = (scope, local, trees, rebuild);
         _options = scope.Options.AntiEntropy ?? new AntiEntropyOptions();
         _schedule = new ExchangeSchedule(scope, trees, rebuild, _options.Every);
         _responder = new AntiEntropyResponder(scope, local, trees, _options);
@@ -57,7 +57,7 @@ internal sealed class AntiEntropyRole
 
         _hasStarted = true;
         _trees.OnStarted();
-        _rebuild.OnStarted();
+        _diskRebuild.OnStarted();
         _schedule.Start();
         _catchUp.OnStarted();
         ContinueCatchUp();
@@ -67,11 +67,11 @@ internal sealed class AntiEntropyRole
     {
         switch (timer)
         {
-            case NodeTimer.ExchangeDue due: ExchangeWithNextPeer(due); break;
+            case NodeTimer.ExchangeDue due: OnExchangeDue(due); break;
             case NodeTimer.ExchangeTimeout timeout: RetryOrAbandon(timeout); break;
             case NodeTimer.ExchangeRested rested: ResumeExchange(rested); break;
             case NodeTimer.BuildTrees build: _trees.Handle(build); break;
-            case NodeTimer.ScrubRows scrub: _trees.Handle(scrub); break;
+            case NodeTimer.ScrubRows scrub: _trees.Handle(scrub); break; // A periodic scan for corrupt rows.
             case NodeTimer.CatchUpDue:
                 _catchUp.OnCheckDue();
                 ContinueCatchUp();
@@ -80,11 +80,19 @@ internal sealed class AntiEntropyRole
         }
     }
 
-    private void ExchangeWithNextPeer(NodeTimer.ExchangeDue timer)
+    private void OnExchangeDue(NodeTimer.ExchangeDue timer)
     {
-        var isDue = _schedule.TryRenew(timer);
-        var next = isDue && CanStartExchange ? _schedule.FindNextPeer() : null;
-        if (next is not { } peer)
+        CheckDiskRebuild();
+        var isTimerActive = _schedule.TryRenew(timer);
+        if (isTimerActive && CanStartExchange)
+        {
+            ExchangeWithNextPeer();
+        }
+    }
+
+    private void ExchangeWithNextPeer()
+    {
+        if (_schedule.FindNextPeer() is not { } peer)
         {
             return;
         }
@@ -147,9 +155,9 @@ internal sealed class AntiEntropyRole
         _currentExchange = null;
         var result = exchange.BuildResult();
         _history.Add(result, _scope.WallTime);
-        if (exchange.HasPulledAllPeerData)
+        if (exchange.PullsAllPeerData)
         {
-            _rebuild.MarkSynchronized(result.Target);
+            _diskRebuild.MarkSynchronized(result.Target);
             _catchUp.MarkSynchronized(result.Target);
         }
 
@@ -211,7 +219,7 @@ internal sealed class AntiEntropyRole
     // Timers and responses can arrive after their exchange has ended.
     private AntiEntropyExchange? FindExchange(ExchangeId id) => _currentExchange?.Id == id ? _currentExchange : null;
 
-    /// <summary>Replaces the trees after a join or leave, which changes this node's ranges.</summary>
+    /// <summary>Replaces the trees if a join or leave has changed this node's ranges.</summary>
     public void OnPlacementChanged()
     {
         if (!_hasStarted)
@@ -221,7 +229,7 @@ internal sealed class AntiEntropyRole
 
         AbandonExchange(ExchangeRefusal.Interrupted); // Abandon the exchange before its trees are replaced.
         _trees.OnPlacementChanged();
-        _rebuild.OnPlacementChanged();
+        _diskRebuild.OnPlacementChanged();
         _catchUp.RestartIfUnfinished();
     }
 
@@ -240,6 +248,13 @@ internal sealed class AntiEntropyRole
         }
     }
 
+    // A node that lost its disk rebuilds it by completing an exchange with every peer (docs/adr/0052).
+    private void CheckDiskRebuild()
+    {
+        _diskRebuild.FinishIfComplete();
+        _diskRebuild.RequestDiskRegistry();
+    }
+
     /// <summary>Copies from every peer again, because this node's disk has turned out to be an old copy.</summary>
     public void RestartRebuild()
     {
@@ -249,7 +264,7 @@ internal sealed class AntiEntropyRole
         }
 
         AbandonExchange(ExchangeRefusal.Interrupted);
-        _rebuild.Restart();
+        _diskRebuild.Restart();
         _catchUp.RestartIfUnfinished();
         _schedule.AddRebuildTimer();
     }
@@ -337,7 +352,7 @@ internal sealed class AntiEntropyRole
             _currentExchange?.Parameters.Peer, _history.CompletedCount, _history.AbandonedCount, _history.Totals,
             _history.FullCopyBytes, _history.GetLatestResults(_trees.Peers), [.. summaries])
         {
-            FilledFrom = [.. _rebuild.AwaitedPeers],
+            FilledFrom = [.. _diskRebuild.AwaitedPeers],
             CatchingUpWith = _catchUp.RemainingPeers,
         };
     }

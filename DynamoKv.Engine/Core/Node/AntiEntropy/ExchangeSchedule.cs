@@ -25,8 +25,6 @@ internal sealed class ExchangeSchedule(
     /// <summary>Schedules a timer again. Returns false for an extra timer that is no longer needed.</summary>
     public bool TryRenew(NodeTimer.ExchangeDue timer)
     {
-        rebuild.FinishIfComplete();
-        rebuild.RequestDiskRegistry();
         if (_extraTimerCount > 0 && !rebuild.IsUrgent)
         {
             _extraTimerCount--;

@@ -134,6 +134,9 @@ internal sealed class Coordinator
         _bulkWriteCoordinator.Handle(timer);
     }
 
+    // The bulk coordinator passes the timer on to the write coordinator, once for each write that shares the timer.
+    public void Handle(NodeTimer.FallbackDue timer) => _bulkWriteCoordinator.Handle(timer);
+
     private void Execute(CoordinatedOperation operation)
     {
         switch (operation.Request)

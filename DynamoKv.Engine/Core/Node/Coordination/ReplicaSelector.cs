@@ -93,8 +93,16 @@ internal sealed class ReplicaSelector(NodeScope scope)
     }
 
     // During a membership change, an operation needs a quorum of both the old and the new replicas (docs/adr/0011).
-    private static AskedReplicas SelectCurrentAndNextReplicas(ReplicaGroup group) =>
-        new([.. group.Primaries.Union(group.Next)], group.Primaries, group.Next, []);
+    private static AskedReplicas SelectCurrentAndNextReplicas(ReplicaGroup group)
+    {
+        var nodes = group.Primaries;
+        foreach (var node in group.Next)
+        {
+            nodes = nodes.Contains(node) ? nodes : nodes.Add(node);
+        }
+
+        return new AskedReplicas(nodes, group.Primaries, group.Next, []);
+    }
 
     private static (Quorum Current, Quorum Next) GetQuorums(RequestOptions request, Placement placement)
     {
@@ -105,7 +113,7 @@ internal sealed class ReplicaSelector(NodeScope scope)
     }
 
     /// <summary>Returns true if the membership has changed since the operation's replicas were selected.</summary>
-    /// <remarks>The epoch decreases when a node replaces its list of founders with the cluster's.</remarks>
+    /// <remarks>The epoch decreases if a new node was configured with the wrong initial members.</remarks>
     public bool IsOutdated(CoordinatedOperation operation) => operation.RingEpoch != scope.RingEpoch;
 
     public CoordinatedOperation ReselectReplicas(CoordinatedOperation operation) =>

@@ -7,10 +7,15 @@ namespace DynamoKv.Engine.Node.Gossiping;
 
 /// <summary>Spreads the cluster's membership through gossip (Dynamo paper, section 4.8).</summary>
 /// <remarks>
+/// <para>
 /// In each round, a node sends its view of the membership to a random peer. The peer merges that view with its own and
-/// returns the result. Each node stores its view on disk, and computes the ring from it. Only an operator adds or
-/// removes a member, so an outage never changes the ring. A view also carries each member's latest heartbeat (its
-/// <see cref="Pulse"/>) for the failure detector.
+/// returns the result. In some rounds, <see cref="GossipPeerSelector"/> picks a seed node, which all nodes know, so
+/// that separate rings find each other. Each node stores its view on disk, and computes the ring from it.
+/// </para>
+/// <para>
+/// A view also carries each member's latest heartbeat (its <see cref="Pulse"/>), and each round runs the failure
+/// detector. Only an operator adds or removes a member, so an outage never changes the ring.
+/// </para>
 /// </remarks>
 internal sealed class MembershipRole
 {

@@ -8,8 +8,8 @@ namespace DynamoKv.Engine.Node.Handoff;
 /// <summary>Keeps writes for an unreachable replica, and delivers them later (Dynamo paper, section 4.6).</summary>
 /// <remarks>
 /// <para>
-/// When a replica is unreachable, <see cref="Writes.WriteCoordinator"/> sends its copy of a write to a fallback node,
-/// and names the replica as the target. Handoff then takes four steps:
+/// With a sloppy quorum, <see cref="Writes.WriteCoordinator"/> sends an unreachable replica's copy of a write to a
+/// fallback node, and names the replica as the target. Handoff then takes four steps:
 /// </para>
 /// <list type="number">
 /// <item>The fallback node stores the write on disk as a hint, apart from its own rows, and acknowledges it.</item>
@@ -30,6 +30,10 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     private bool _isDeliveryScheduled;
 
     /// <summary>Step 1, on the fallback node. Returns false if the disk is full.</summary>
+    /// <remarks>
+    /// <see cref="ReplicaRole"/> calls this for a put that names a target, and then acknowledges the put. The hint
+    /// manager merges the versions into any earlier hint for that target and key, and calls <see cref="OnHintStored"/>.
+    /// </remarks>
     public bool TryStoreHint(Message.ReplicaPut put, NodeId target) =>
         hints.TryStore(put.Operation, target, put.Key, put.Versions);
 
@@ -60,13 +64,14 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         foreach (var summary in local.Store.HintTargets)
         {
             hints.DropExpired(summary.Target);
-            _inFlight.ForgetLost(summary.Target, allowsTransit: true); // Resend the hints that were not acknowledged.
+            _inFlight.ForgetLost(summary.Target, allowsTransit: true); // Unacknowledged hints can be sent again.
             Deliver(summary.Target);
         }
 
         ScheduleDelivery();
     }
 
+    /// <summary>Called when a peer that was suspected or down sends a message or a heartbeat.</summary>
     public void OnPeerRecovered(NodeId peer)
     {
         _inFlight.ForgetLost(peer); // Assume that the hints in flight to the peer were lost.
@@ -119,8 +124,9 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     // Step 3, on the target. Merging is idempotent, so a hint that arrives twice or late does no harm.
     private void ReceiveHint(Message.HintDelivery delivery, NodeId sender)
     {
-        var isStored = !IsFormerMember(sender)
-            ? local.Merge(null, delivery.Key, delivery.Versions, StoreReason.HandedOff)
+        var isFromMember = !IsFormerMember(sender);
+        var isStored = isFromMember
+            ? local.Merge(operation: null, delivery.Key, delivery.Versions, StoreReason.HandedOff)
             : _resurrectionGuard.TryAccept(delivery.Key, delivery.Versions, StoreReason.HandedOff);
         scope.Outbox.Send(sender, isStored
             ? new Message.HintAcknowledged(delivery.Key, delivery.Versions.Digest)
@@ -147,7 +153,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         {
             case Message.HintDelivery delivery: ReceiveHint(delivery, sender); break;
             case Message.HintAcknowledged acknowledged: HandleAcknowledgement(acknowledged, sender); break;
-            case Message.HintRefused: _inFlight.ForgetLost(sender); break;
+            case Message.HintRefused: _inFlight.ForgetLost(sender); break; // The next interval tries again.
             default: throw scope.CreateUnsupportedInputException(message);
         }
     }
@@ -159,7 +165,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             case NodeTimer.HandoffDue:
                 DeliverToAllTargets();
                 break;
-            case NodeTimer.HintsMayFlow resume:
+            case NodeTimer.HintsMayFlow resume: // A delivery that was postponed continues.
                 _inFlight.ResumeWindow(resume.Target);
                 Deliver(resume.Target);
                 break;
@@ -217,7 +223,8 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         var hint = hints.ReadOrDropDamaged(target, key);
         if (hint is not null && _inFlight.IsQueued(target, key, hint.Versions.Digest))
         {
-            window.Add(hint); // The window lost track of the hint, for example because this node restarted.
+            // The simulator reports that the hint is in the target's queue, for example since before a restart.
+            window.Add(hint);
             return null;
         }
 
@@ -234,6 +241,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         }
     }
 
+    // The target has left the cluster, so its hints go to each key's current replicas.
     private void RedirectHintsOfFormerMember(NodeId target, bool canSend)
     {
         if (canSend || scope.IsPresumedLost(target))
@@ -246,7 +254,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     private bool IsFormerMember(NodeId node) => scope.Placement?.Former.Contains(node) == true;
 
     // After a disk rollback, a node withholds the keys that it has not audited yet (docs/adr/0068).
-    // Skipping the withheld hints can be expensive, so an auditing node refills only an empty window.
+    // Skipping the withheld hints can be expensive, so a node that waits for its audit refills only an empty window.
     private IReadOnlyList<Key> GetDeliverableKeys(NodeId target, HandoffWindow window, int count) =>
         scope.Recovery.Phase switch
         {

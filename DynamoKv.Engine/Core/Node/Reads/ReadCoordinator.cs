@@ -58,13 +58,24 @@ internal sealed class ReadCoordinator(
         }
     }
 
+    // A replica whose row has the digest of the local row responds without sending the row (docs/adr/0051).
+    private void AskOtherReplicas(PendingRead read, SiblingSet? localRow)
+    {
+        read.RowSentAsDigest = scope.SendsDigests ? localRow : null;
+        FanOut.Start(read, new Message.ReplicaGet(read.Operation.Id, read.Operation.Key, scope.RingEpoch)
+        {
+            Digest = read.RowSentAsDigest?.Digest ?? 0,
+            IsStrict = NeedsCompleteReplicas(read.Operation),
+        });
+    }
+
     public void Handle(Message.ReplicaGetAnswered message, NodeId sender) =>
         ProcessResponse(message.Operation, sender, message.Versions);
 
     // Null versions mean that the replica failed.
     private void ProcessResponse(OperationId id, NodeId replica, SiblingSet? versions, bool isWithheld = false)
     {
-        var read = MatchResponse(id, replica);
+        var read = AcceptOrDiscardResponse(id, replica);
         if (read is null)
         {
             return;
@@ -88,10 +99,10 @@ internal sealed class ReadCoordinator(
             return false;
         }
 
-        var isDuplicate = !read.TryRecordResponse(replica, versions, local.Rules);
-        if (isDuplicate)
+        var isRecorded = read.TryRecordResponse(replica, versions, local.Rules);
+        if (!isRecorded)
         {
-            return false;
+            return false; // The replica has already responded, or was not asked.
         }
 
         if (isWithheld)
@@ -111,7 +122,7 @@ internal sealed class ReadCoordinator(
 
     private void CompleteIfDecided(PendingRead read)
     {
-        if (!IsUndecided(read))
+        if (!IsCollectingResponses(read))
         {
             return;
         }
@@ -278,7 +289,8 @@ internal sealed class ReadCoordinator(
 
     public void Handle(Message.ReadRepairAcknowledged message, NodeId sender)
     {
-        if (_pendingReads.GetValueOrDefault(message.Operation) is not { RepairQuorumCounter: { } repair } read)
+        var read = _pendingReads.GetValueOrDefault(message.Operation);
+        if (read?.RepairQuorumCounter is not { } repair)
         {
             return;
         }
@@ -305,21 +317,10 @@ internal sealed class ReadCoordinator(
         }
     }
 
-    // A replica whose row has the digest of the local row responds without sending the row (docs/adr/0051).
-    private void AskOtherReplicas(PendingRead read, SiblingSet? localRow)
-    {
-        read.RowSentAsDigest = scope.SendsDigests ? localRow : null;
-        FanOut.Start(read, new Message.ReplicaGet(read.Operation.Id, read.Operation.Key, scope.RingEpoch)
-        {
-            Digest = read.RowSentAsDigest?.Digest ?? 0,
-            IsStrict = NeedsCompleteReplicas(read.Operation),
-        });
-    }
-
     // After a retry, the response may refer to an earlier row, so compare the digests.
     public void Handle(Message.ReplicaGetMatched message, NodeId sender)
     {
-        var read = MatchResponse(message.Operation, sender);
+        var read = AcceptOrDiscardResponse(message.Operation, sender);
         if (read?.RowSentAsDigest is { } row && row.Digest == message.Digest)
         {
             ProcessResponse(message.Operation, sender, row);
@@ -334,7 +335,7 @@ internal sealed class ReadCoordinator(
             return;
         }
 
-        var read = MatchResponse(message.Operation, sender);
+        var read = AcceptOrDiscardResponse(message.Operation, sender);
         if (read is { IsCompleted: false })
         {
             HandleStaleRingRejection(read, sender);
@@ -357,7 +358,7 @@ internal sealed class ReadCoordinator(
     /// <summary>Retries the reads that were rejected because this node's ring was out of date.</summary>
     public void OnPlacementChanged()
     {
-        foreach (var read in _staleRingRetries.Drain(_pendingReads).Where(IsUndecided))
+        foreach (var read in _staleRingRetries.Drain(_pendingReads).Where(IsCollectingResponses))
         {
             RetryOnNewRing(read);
         }
@@ -387,7 +388,7 @@ internal sealed class ReadCoordinator(
     }
 
     // Returns null if the read has ended, or if the response belongs to an attempt before a retry and is discarded.
-    private PendingRead? MatchResponse(OperationId id, NodeId replica)
+    private PendingRead? AcceptOrDiscardResponse(OperationId id, NodeId replica)
     {
         if (!_pendingReads.TryGetValue(id, out var read))
         {
@@ -398,7 +399,8 @@ internal sealed class ReadCoordinator(
         return isObsolete ? null : read;
     }
 
-    private static bool IsUndecided(PendingRead read) => read is { IsCompleted: false, RepairQuorumCounter: null };
+    private static bool IsCollectingResponses(PendingRead read) =>
+        read is { IsCompleted: false, RepairQuorumCounter: null };
 
     // The node's epoch decreases if the cluster overrules the list of founders from which the replicas were chosen.
     private bool UsesOverruledRing(PendingRead read) => read.Operation.RingEpoch > scope.RingEpoch;

@@ -65,7 +65,7 @@ internal sealed class TransferRole
             case Message.TransferPaused paused: _receiver.Handle(paused, sender); break;
             case Message.TransferFinished finished: _sender.Handle(finished, sender); break;
 
-            // A node deletes a row that it no longer owns only after the row's replicas have it.
+            // Before a node deletes a row that it no longer owns, it offers the row to the current replicas.
             case Message.StrayCheck check: _orphanReceiver.Handle(check, sender); break;
             case Message.StrayChecked @checked: _orphanCleanup.Handle(@checked, sender); break;
             case Message.StrayRows rows: _orphanReceiver.Handle(rows, sender); break;

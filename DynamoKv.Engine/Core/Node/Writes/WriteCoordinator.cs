@@ -87,7 +87,7 @@ internal sealed class WriteCoordinator(
         var isCounted = isSuccess ? quorum.Succeed(replica) : quorum.Fail(replica);
         if (!isCounted)
         {
-            return; // The response is a duplicate.
+            return; // The replica has already responded, or was not asked.
         }
 
         if (scope.Outbox.IsTracing)
@@ -173,7 +173,7 @@ internal sealed class WriteCoordinator(
 
         if (selector.FindNextFallback(replicas, operation.Key) is { } fallback && fallback != scope.Self)
         {
-            write.QuorumCounter.Ask(new StandIn(fallback, intended));
+            write.QuorumCounter.Ask(new StandIn(fallback, intended)); // Its acknowledgement now counts toward W.
             scope.Outbox.Trace(new TraceEvent.FallbackAsked(operation.Id, operation.Key, fallback, intended));
             scope.Outbox.Send(fallback, new Message.ReplicaPut(
                 operation.Id, operation.Key, write.Version.Versions, scope.RingEpoch, IntendedFor: intended));
@@ -208,7 +208,7 @@ internal sealed class WriteCoordinator(
         responses.Complete(write.Operation, CreateTimeoutResponse(write));
     }
 
-    // A completed write stays pending until all nodes have responded, because a slow one may need a fallback node.
+    // The write stays pending after the client's response, so that a slow replica can still be replaced or suspected.
     private void TrackRemainingReplicas(PendingWrite write, bool wasCompleted)
     {
         var haveAllResponded = write.QuorumCounter.IsComplete;
