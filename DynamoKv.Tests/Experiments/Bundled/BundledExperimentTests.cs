@@ -52,6 +52,13 @@ public sealed class BundledExperimentTests
         select $"{experiment.Scenario.Title}: {conclusion}");
 
     [Fact]
+    public void The_manual_shows_the_current_impact_table_of_its_example() => Assert.Equal(
+        Find("a-node-crashes").Results.Conclude().Table.Rows.Select(row =>
+            $"| {row.Cell.Label.ToUpperInvariant()} | {string.Join(" | ", row.Values.Select(value => value.Text))} |"),
+        File.ReadLines(Repository.GetPath("docs/experiment/ask-a-question.md"))
+            .Where(line => line.StartsWith("| W = ", StringComparison.Ordinal)));
+
+    [Fact]
     public void Every_question_settles_until_the_replicas_are_in_sync() => ProblemAssert.None(
         from question in Questions
         from row in question.Results.Conclude().Table.Rows
