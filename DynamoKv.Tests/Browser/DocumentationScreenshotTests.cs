@@ -64,10 +64,10 @@ public sealed class DocumentationScreenshotTests(BrowserFixture fixture) : Brows
         {
             var run = fixture.Runs.Create(null);
             await using var watched = await MonitoredBrowserPage.OpenAsync(
-                fixture, $"/lab/{run.Name}?e={run.LastEvent}", new() { ColorScheme = scheme });
+                fixture, $"/lab/{run.Name}?e={run.LastEvent}", new() { ColorScheme = scheme, DeviceScaleFactor = 1.5f });
             await Assertions.Expect(watched.Page.Locator("[data-size]")).ToHaveCountAsync(4);
             await watched.Page.EvaluateAsync(WaitForStablePageScript);
-            await watched.Page.ScreenshotAsync(new PageScreenshotOptions { Path = path });
+            await AnnotatedLabPicture.SaveAsync(watched.Page, path);
         }
 
         Assert.True(new FileInfo(path) is { Exists: true, Length: > 10_000 }, $"{path} is missing: take it with {RetakeVariableName}=1.");

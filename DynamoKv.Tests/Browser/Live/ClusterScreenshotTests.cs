@@ -66,6 +66,7 @@ public sealed class ClusterScreenshotTests(BrowserFixture fixture) : BrowserTest
             await using var watched = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[0], "/cluster", options);
             await Expect(watched.Page.Locator(".chart-picture .series").First).ToBeAttachedAsync();
             await watched.Page.WaitForFunctionAsync(ChartsHaveTheirSize);
+            await PictureGeometry.WaitUntilSettledAsync(watched.Page);
             await watched.Page.ScreenshotAsync(new PageScreenshotOptions { Path = file });
         }
     }
