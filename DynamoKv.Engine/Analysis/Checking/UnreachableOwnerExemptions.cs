@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Checking;
 
 /// <summary>
 /// Recognizes the two cases in which a strict quorum may miss a write because a membership change proceeded without an
-/// unreachable owner of the key. Both are known limitations in docs/reference/guarantees.md.
+/// unreachable owner of the key. Both are listed as exceptions in docs/reference/guarantees.md.
 /// </summary>
 internal sealed class UnreachableOwnerExemptions(CausalLedger ledger)
 {
