@@ -20,7 +20,7 @@
 
   var isUnsupported = typeof WebAssembly !== 'object' || typeof BigInt64Array === 'undefined' || !('replaceAll' in String.prototype) || !('fetch' in window);
   if (isUnsupported) {
-    showError('This browser is too old to run the simulation.', 'Use Chrome 95, Edge 95, Firefox 100, Safari 16.4 or later.');
+    showError('This browser is too old to run the simulation.', 'Use Chrome 111, Edge 111, Firefox 121, Safari 16.4 or later.');
     return;
   }
 
