@@ -43,6 +43,20 @@ public sealed class LogViewTests : ViewTestBase
     }
 
     [Fact]
+    public void The_log_shows_a_keys_latest_request_even_if_the_page_has_no_captions_for_it()
+    {
+        var key = Snapshot.Operations.Last(operation => operation.Response is not null).Key;
+        var context = GetLatestContext(new Selection { Key = key });
+        Engine.Projections.Caption unrelated =
+            new(context.Cursor, context.Now, Engine.Projections.CaptionTone.Fault, "A marks B as down.", null);
+
+        var afterJump = Render(context with { State = context.State with { Captions = [unrelated] } });
+
+        Assert.DoesNotContain(LogText.ActivityEmpty, afterJump.Markup, StringComparison.Ordinal);
+        Assert.Equal(Render(context).Find(".view-now").TextContent, afterJump.Find(".view-now").TextContent);
+    }
+
+    [Fact]
     public void The_log_groups_events_by_request_by_default()
     {
         var context = GetLatestContext();

@@ -1,4 +1,6 @@
 using DynamoKv.Engine.Projections.Entries;
+using DynamoKv.Web.UI.Lab.Navigation;
+using DynamoKv.Web.UI.Lab.Player;
 using Microsoft.AspNetCore.Components.Web.Virtualization;
 
 namespace DynamoKv.Web.UI.Lab.Views.Log;
@@ -15,6 +17,7 @@ public sealed partial class LogView
 
     private readonly LogSearch _search = new();
     private readonly Dictionary<long, string?> _captionCache = []; // Null for an entry that has no caption.
+    private readonly LastResult<ImmutableArray<LogCaptionGroup>> _earlierGroups = new();
     private EntryFilter _filter = EntryFilter.All;
     private long? _causeFilterEvent;
     private bool _showsAllEntries; // Includes entries that have no caption.
@@ -82,9 +85,7 @@ public sealed partial class LogView
         }
 
         _lastQuery = query;
-        _captionGroups = IsNarrativeShown
-            ? LogCaptionGroup.Create(Context.State.Captions, Context.Snapshot, NarrativeKey, includesKeyless: Context.IsOnStage)
-            : [];
+        _captionGroups = IsNarrativeShown ? GroupCaptions() : [];
         _searchResult = _causeFilterEvent is { } number ? FindCauses(number)
             : IsNarrativeShown || EffectiveFilter == EntryFilter.All ? null
             : _search.Search(Context.Session, EffectiveFilter, Math.Min(LastEvent ?? Context.Cursor, Context.Cursor), _scanLimit);
@@ -92,6 +93,24 @@ public sealed partial class LogView
         {
             await rows.RefreshDataAsync();
         }
+    }
+
+    private ImmutableArray<LogCaptionGroup> GroupCaptions()
+    {
+        var (session, snapshot, key) = (Context.Session, Context.Snapshot, NarrativeKey);
+        var groups = LogCaptionGroup.Create(Context.State.Captions, snapshot, key, includesKeyless: Context.IsOnStage);
+        if (!groups.IsEmpty || snapshot.Operations.FindLast(one => one.Key == key) is not { } latest)
+        {
+            return groups;
+        }
+
+        // After a jump, the page has captions only for the last few events, which may not include the key's request.
+        return _earlierGroups.Get((session, latest), () =>
+        {
+            var earlier = new LogCursor(session);
+            earlier.MoveTo(OperationEventFinder.FindPrevious(session, Context.Cursor + 1, latest.Id) ?? Context.Cursor);
+            return LogCaptionGroup.Create(earlier.Captions, snapshot, key);
+        });
     }
 
     private Task SetShowAllAsync(bool showsAll)
