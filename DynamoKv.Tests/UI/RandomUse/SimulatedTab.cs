@@ -5,6 +5,7 @@ using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Lab;
@@ -48,7 +49,8 @@ internal sealed class SimulatedTab : IDisposable
 
     public string Address => Navigation.Uri;
 
-    public bool HasLeftPage => Section != _section;
+    public bool HasLeftPage =>
+        Section != _section || RunLink.Parse(Navigation.ToBaseRelativePath(Address)).Picture is not null;
 
     /// <summary>What the page has written to the browser's storage, oldest first.</summary>
     public IEnumerable<(string Name, string Text)> StorageWrites => _context.JSInterop.Invocations["keepAs"]
