@@ -72,7 +72,8 @@ public sealed class ClusterExportTests
         await AdminCommandFixture.RunAsync(null, export);
         foreach (var number in Enumerable.Range(1, 13))
         {
-            using var film = new ByteArrayContent([(byte)number, .. new byte[(1 << 20) - 1]]);
+            // Use letters, because the run's saved scenario escapes each control character.
+            using var film = new ByteArrayContent([.. Enumerable.Repeat((byte)('a' + number), 1 << 20)]);
             await server.SendAsync(HttpMethod.Put, "/api/v1/data/films?w=3", film, ("X-Dynamo-Context", context));
         }
 
