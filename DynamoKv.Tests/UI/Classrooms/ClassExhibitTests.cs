@@ -155,6 +155,19 @@ public sealed class ClassExhibitTests : ClassroomPageTestBase
 
     [Slow]
     [Fact]
+    public void The_teacher_has_the_tools_of_the_views_while_the_drawer_is_open()
+    {
+        var lab = PresentLesson("the-ring");
+
+        lab.Interact(page => page.Find(".drawer-button").Click());
+        AdvanceUntil(lab, () => lab.FindAll("#lab-drawer .view-details").Count > 0);
+        lab.Interact(page => page.Find(".drawer-button").Click());
+
+        lab.WaitForAssertion(() => Assert.True(lab.FindComponent<ViewPane>().Instance.Context.IsOnStage));
+    }
+
+    [Slow]
+    [Fact]
     public void The_teacher_can_play_every_demo_for_the_class_and_then_return()
     {
         var lab = PresentLesson(LessonId);

@@ -228,7 +228,7 @@ public sealed partial class LabPage : IAsyncDisposable
     {
         DefaultKey = DefaultKey,
         DefaultOperation = _subject.Operation,
-        Stage = _presenter.Stage,
+        Stage = _drawerTab == DrawerTab.Views ? null : _presenter.Stage, // A stage has none of that tab's tools.
     };
 
     private async Task FocusFaultAsync(string fieldId)
