@@ -35,6 +35,30 @@ public sealed class EditorDraftBrowserTests(BrowserFixture fixture) : BrowserTes
     }
 
     [Fact]
+    public async Task An_undo_without_a_connection_reaches_the_server_after_it_reconnects()
+    {
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/scenarios/new/edit");
+        var page = watched.Page;
+        var editor = await OpenEditorAsync(page);
+        var (original, errorMarks) = (await editor.InputValueAsync(), page.GetByText(new Regex(@"^! \d")));
+        await editor.FillAsync(Unfinished);
+        await Expect(errorMarks.First).ToBeVisibleAsync();
+
+        await page.EvaluateAsync("() => { [window.send, WebSocket.prototype.send] = [WebSocket.prototype.send, () => {}]; }");
+        await editor.FillAsync(original);
+        await editor.BlurAsync();
+        await page.EvaluateAsync("""
+            () => {
+                WebSocket.prototype.send = window.send;
+                const detail = { state: 'hide' };
+                document.dispatchEvent(new CustomEvent('components-reconnect-state-changed', { detail }));
+            }
+            """);
+
+        await Expect(errorMarks).ToHaveCountAsync(0);
+    }
+
+    [Fact]
     public async Task An_experiment_that_is_too_long_for_a_link_survives_a_reload()
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/experiments/figure-three");

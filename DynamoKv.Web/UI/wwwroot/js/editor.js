@@ -12,6 +12,7 @@ export function start(textArea, gutter, receiver, maxLength) {
   let markedLines = new Set();
   let draftKey = null;
   let savedText = '';
+  let wasEdited = false; // unlike a draft, this outlasts an undo to the saved text
 
   const storeDraft = () => {
     if (textArea.value === savedText) drafts.remove(draftKey);
@@ -50,10 +51,12 @@ export function start(textArea, gutter, receiver, maxLength) {
     clearTimeout(timer);
     timer = 0;
     textArea.value = text;
+    wasEdited = false;
     renderLineNumbers();
   };
 
   const onInput = () => {
+    wasEdited = true;
     storeDraft();
     renderLineNumbers();
     clearTimeout(timer);
@@ -63,7 +66,9 @@ export function start(textArea, gutter, receiver, maxLength) {
   const onBlur = () => { if (timer !== 0) sendText(); };
 
   // The server has missed any text that was sent while the connection was down.
-  const onReconnect = event => { if (event.detail.state === 'hide' && drafts.contains(draftKey)) sendText(); };
+  const onReconnect = event => {
+    if (event.detail.state === 'hide' && (wasEdited || drafts.contains(draftKey))) sendText();
+  };
 
   const onScroll = () => { gutter.scrollTop = textArea.scrollTop; };
 
