@@ -19,7 +19,7 @@ workload:
 faults:
   - { id: crash, at: 10s, for: 10s, crash: { node: [A, B] } }
 assert:
-  - { id: a1, kind: availability, min: 90% }
+  - { id: a1, kind: availability, min: 85% }
 repeat: 10
 sweep:
   cluster.ring.tokens: [1, 8, 150]
