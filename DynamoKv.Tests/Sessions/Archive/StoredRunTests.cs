@@ -49,6 +49,26 @@ public sealed class StoredRunTests
     }
 
     [Fact]
+    public async Task Log_with_large_values_is_stored_in_chunks_of_bounded_size()
+    {
+        using var database = ArchiveDatabase.InMemory();
+        var archive = new RunArchive(database);
+        using var harness = new SessionTestHarness(archive: archive);
+        var put = harness.SubmitAsync(SessionTestHarness.CreatePut("film", new string('x', 1 << 20)));
+        RunForTwoSeconds(harness, harness.Main);
+        await SessionTestHarness.WithTimeout(put);
+
+        harness.Runs.SaveAll();
+
+        var id = harness.Main.ArchiveStatus.ArchiveId!.Value;
+        var chunks = archive.LinesOf(id).ToList();
+        var charsBeforeLastLine = chunks.Select(chunk => chunk.Unpack().SkipLast(1).Sum(line => line.Length));
+        Assert.True(chunks.Count > 1);
+        Assert.InRange(charsBeforeLastLine.Max(), 0, RunArchiveService.ChunkThresholdChars);
+        Assert.Equal(ReadLogLines(harness.Main), harness.Runs.StoredRuns!.ReadLog(id).Select(LogLine.Format));
+    }
+
+    [Fact]
     public void Run_names_are_never_reused()
     {
         using var database = ArchiveDatabase.InMemory();

@@ -6,6 +6,12 @@ namespace DynamoKv.Web.Sessions.Archive;
 /// <summary>Saves open runs to the server's archive and reads archived runs. Thread-safe.</summary>
 public sealed partial class RunArchiveService(RunArchive archive, RunRetention retention, TimeProvider time, ILogger<RunArchiveService> log)
 {
+    /// <summary>
+    /// The number of characters after which a log chunk ends. Events include stored values, and a chunk is compressed
+    /// and decompressed as one string, so a limit on lines alone would allow chunks of several gigabytes.
+    /// </summary>
+    internal const int ChunkThresholdChars = 2 * 1024 * 1024;
+
     private const string NamePrefix = "stored-";
 
     private readonly Lock _gate = new();
@@ -124,10 +130,19 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
 
     private static IEnumerable<RunLines> SplitIntoChunks(IReadOnlyList<LogEntry> entries)
     {
-        for (var start = 0; start < entries.Count; start += RunLines.MaxPiece)
+        for (var next = 0; next < entries.Count;)
         {
-            var chunk = entries.Skip(start).Take(RunLines.MaxPiece).ToArray();
-            yield return RunLines.Of(chunk[0].Number, [.. chunk.Select(LogEntryJson.Serialize)]);
+            var firstNumber = entries[next].Number;
+            var lines = new List<string>();
+            var chars = 0;
+            while (next < entries.Count && lines.Count < RunLines.MaxPiece && chars < ChunkThresholdChars)
+            {
+                var line = LogEntryJson.Serialize(entries[next++]);
+                lines.Add(line);
+                chars += line.Length;
+            }
+
+            yield return RunLines.Of(firstNumber, lines);
         }
     }
 
