@@ -82,7 +82,7 @@ public sealed class DocumentationScreenshotTests(BrowserFixture fixture) : Brows
             var imageMagick = Requires.Program("convert");
             using var frames = new TemporaryFolder();
             await using var watched = await MonitoredBrowserPage.OpenAsync(
-                fixture, $"/lab/{fixture.Runs.Create(null).Name}", new() { ViewportSize = new() { Width = 1100, Height = 620 } });
+                fixture, $"/lab/{fixture.Runs.Create(null).Name}", new() { ViewportSize = new() { Width = 1280, Height = 720 } });
             await Assertions.Expect(watched.Page.Locator("[data-size]")).ToHaveCountAsync(4);
             await watched.Page.GetByText(LabDemoText.Menu, new() { Exact = true }).ClickAsync();
             await watched.Page.Locator("#lab-demos .link-button").First.ClickAsync();
@@ -102,7 +102,7 @@ public sealed class DocumentationScreenshotTests(BrowserFixture fixture) : Brows
                 }
             }
 
-            using var encoder = Process.Start(imageMagick, [.. arguments, "+dither", "-layers", "OptimizeFrame", path]);
+            using var encoder = Process.Start(imageMagick, [.. arguments, "+dither", "-layers", "Optimize", path]);
             await encoder.WaitForExitAsync(TestContext.Current.CancellationToken);
         }
 
