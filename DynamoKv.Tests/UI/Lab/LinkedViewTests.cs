@@ -1,5 +1,4 @@
 using Bunit;
-using DynamoKv.Web.UI.Lab.Views.Ring;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
