@@ -223,7 +223,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         var hint = hints.ReadOrDropDamaged(target, key);
         if (hint is not null && _inFlight.IsQueued(target, key, hint.Versions.Digest))
         {
-            // The simulator reports that the hint is in the target's queue, for example since before a restart.
+            // The hint may have been sent before this node restarted. Only the simulator can see the target's queue.
             window.Add(hint);
             return null;
         }
