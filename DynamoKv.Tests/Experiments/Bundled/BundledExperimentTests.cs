@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Architecture;
 using static DynamoKv.Engine.Experiments.Timelines.RunPeriod;
@@ -52,11 +53,17 @@ public sealed class BundledExperimentTests
         select $"{experiment.Scenario.Title}: {conclusion}");
 
     [Fact]
-    public void The_manual_shows_the_current_impact_table_of_its_example() => Assert.Equal(
-        Find("a-node-crashes").Results.Conclude().Table.Rows.Select(row =>
-            $"| {row.Cell.Label.ToUpperInvariant()} | {string.Join(" | ", row.Values.Select(value => value.Text))} |"),
-        File.ReadLines(Repository.GetPath("docs/experiment/ask-a-question.md"))
-            .Where(line => line.StartsWith("| W = ", StringComparison.Ordinal)));
+    public void The_manual_shows_the_current_impact_table_of_its_example()
+    {
+        // The manual's table has all of the file's seeds, but the shared results have only the first few.
+        var results = SweepResults.Run(Find("a-node-crashes").Scenario, TestContext.Current.CancellationToken);
+        var expected = results.Conclude().Table.Rows.Select(row =>
+            $"| {row.Cell.Label.ToUpperInvariant()} | {string.Join(" | ", row.Values.Select(value => value.Text))} |");
+
+        var page = File.ReadLines(Repository.GetPath("docs/experiment/ask-a-question.md"));
+
+        Assert.Equal(expected, page.Where(line => line.StartsWith("| W = ", StringComparison.Ordinal)));
+    }
 
     [Fact]
     public void Every_question_settles_until_the_replicas_are_in_sync() => ProblemAssert.None(
