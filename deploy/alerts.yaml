@@ -49,7 +49,15 @@ groups:
           severity: warning
         annotations:
           summary: "Hints for {{ $labels.target }} have been pending for more than 40 minutes"
-          description: By default, hints expire after one hour, and anti-entropy must then repair the missed writes. Start the node, or remove it with 'dynamokv admin forget' if it has failed permanently.
+          description: By default, a hint expires after one hour if enough other replicas have the write, and anti-entropy must then repair the node. Start the node, or remove it with 'dynamokv admin forget' if it has failed permanently.
+      - alert: DynamoKvHintsOverdue
+        expr: sum by (instance) (dynamokv_hints_overdue) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} holds {{ $value }} overdue hints that may be the only copies of acknowledged writes"
+          description: Keep this node's data folder. Run 'dynamokv admin status', and start the members that are down or free their disks. Remove a member that has failed permanently with 'dynamokv admin forget'.
       - alert: DynamoKvClockSkew
         expr: max(abs(dynamokv_peer_clock_offset_seconds)) > 30
         for: 2m

@@ -70,6 +70,26 @@ public abstract class HintStoreContractTests : IDisposable
     }
 
     [Fact]
+    public void A_scan_by_age_resumes_after_a_hint_even_if_that_hint_was_removed()
+    {
+        using var store = Factory.Open(NodeA);
+        store.WriteHint(CreateHint(B, "b", "milk", 5));
+        store.WriteHint(CreateHint(B, "z", "milk", 3));
+        store.WriteHint(CreateHint(B, "a", "milk", 5));
+        store.WriteHint(CreateHint(B, "ab", "milk", 5));
+        store.WriteHint(CreateHint(C, "c", "milk", 4));
+
+        var first = store.HintPositionsAfter(B, null, 2);
+        var second = store.HintPositionsAfter(B, first[^1], 9);
+        store.RemoveHint(B, ToKey("a"));
+
+        Assert.Equal(["z", "a", "ab", "b"], first.Concat(second).Select(position => position.Key.Text));
+        Assert.Equal(second, store.HintPositionsAfter(B, first[^1], 9));
+        Assert.Empty(store.HintPositionsAfter(B, second[^1], 9));
+        Assert.Empty(store.HintPositionsAfter(new NodeId("D"), null, 9));
+    }
+
+    [Fact]
     public void The_keys_of_all_hints_can_be_scanned_in_order()
     {
         using var store = Factory.Open(NodeA);

@@ -74,7 +74,7 @@ internal abstract class ServerCommand : CliCommand
             "When a read repairs stale replicas: 'async' (after responding), 'sync' (before) or 'off'. Default: async.")
         .WithCompletions(() => ["async", "sync", "off"]),
         new("--hint-lifetime", SectionPrefix + "Replication:HintLifetime",
-            "How long a fallback node keeps an undelivered hint. Default: 1h."),
+            "How long a fallback node keeps an undelivered hint that W replicas have. Default: 1h."),
         new("--anti-entropy-interval", SectionPrefix + "Replication:AntiEntropyInterval",
             "Time between two anti-entropy exchanges. Default: 10s."),
         new("--transfer-rate", SectionPrefix + "Replication:TransferKeysPerSecond",

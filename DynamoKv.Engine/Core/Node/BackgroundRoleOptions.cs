@@ -17,13 +17,15 @@ public sealed record HandoffOptions
     /// <summary>The maximum number of hints in flight to one target node.</summary>
     public int Window { get; init; } = 32;
 
-    /// <summary>The maximum number of hints per target node. At the limit, the oldest hint is dropped.</summary>
+    /// <summary>The maximum number of hints per target node.</summary>
+    /// <remarks>At the limit, the plain protocol drops the oldest hint, and a real node refuses new ones.</remarks>
     public int MaxHints { get; init; } = 100_000;
 
     /// <summary>The maximum total size of the hints for one target node, in bytes of keys and values.</summary>
     public long MaxBytes { get; init; } = 1L << 30;
 
     /// <summary>The age at which a hint is dropped. Anti-entropy must then repair the replica.</summary>
+    /// <remarks>A real node keeps an older hint until W replicas have confirmed its versions.</remarks>
     public TimeSpan MaxAge { get; init; } = TimeSpan.FromHours(1);
 }
 

@@ -27,6 +27,9 @@ public sealed class NodeCounters
     /// <summary>The number of hints dropped because of a size limit, expiration or tombstone reaping.</summary>
     public long HintsDropped { get; internal set; }
 
+    /// <summary>The new hints that the node refused, at a limit or while it was leaving.</summary>
+    public long HintsRefused { get; internal set; }
+
     /// <summary>The number of exchanges this node initiated and completed (Dynamo paper, section 4.7).</summary>
     public long ExchangesEnded { get; internal set; }
 

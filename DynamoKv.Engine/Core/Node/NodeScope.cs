@@ -38,6 +38,12 @@ internal sealed class NodeScope(
 
     public bool RebuildsReplicas { get; } = environment.Profile.Has(ProtocolFeatures.ReplicaRebuild);
 
+    /// <summary>True if an undelivered hint is kept until W replicas have confirmed it (docs/adr/0070).</summary>
+    public bool UsesSafeHints { get; } = environment.Profile.Has(ProtocolFeatures.SafeHints);
+
+    /// <summary>True if the pending membership change removes this node.</summary>
+    public bool IsLeaving => Placement is { Next: { } next } && Placement.HasMember(Self) && !next.HasMember(Self);
+
     public RecoveryState Recovery { get; } = new();
 
     /// <summary>True from the restore of a backup until all rows that belong elsewhere have been handed off.</summary>

@@ -41,4 +41,7 @@ internal enum ProtocolFeatures
 
     /// <summary>A node runs anti-entropy as soon as it starts, and is catching up until that has finished.</summary>
     StartupAntiEntropy = 2048,
+
+    /// <summary>A node drops an undelivered hint only after W replicas have confirmed it (docs/adr/0070).</summary>
+    SafeHints = 4096,
 }

@@ -20,7 +20,8 @@ internal sealed record ProtocolProfile(ProtocolFeatures Features)
         ProtocolFeatures.RequestBatching | ProtocolFeatures.BulkPuts | ProtocolFeatures.RowDigests
         | ProtocolFeatures.EncodedRows | ProtocolFeatures.SendBeforeCommit | ProtocolFeatures.ScanThrottling
         | ProtocolFeatures.ClockChecks | ProtocolFeatures.DisconnectDetection | ProtocolFeatures.SingleRequestBypass
-        | ProtocolFeatures.ReplicaRebuild | ProtocolFeatures.EntryNodeReads | ProtocolFeatures.StartupAntiEntropy);
+        | ProtocolFeatures.ReplicaRebuild | ProtocolFeatures.EntryNodeReads | ProtocolFeatures.StartupAntiEntropy
+        | ProtocolFeatures.SafeHints);
 
     /// <summary>The limits that apply if <see cref="ProtocolFeatures.ScanThrottling"/> is enabled.</summary>
     public ScanThrottle ScanThrottle { get; init; } = ScanThrottle.Production;

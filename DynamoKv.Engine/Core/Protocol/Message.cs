@@ -99,6 +99,7 @@ public abstract partial record Message
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum RefusalReason
 {
+    /// <summary>The disk is full, or a fallback node accepts no more hints.</summary>
     DiskFull,
 
     RowDamaged,

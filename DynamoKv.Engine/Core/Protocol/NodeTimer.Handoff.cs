@@ -12,4 +12,7 @@ public abstract partial record NodeTimer
     public sealed record HintsMayFlow(NodeId Target) : OfHandoff;
 
     internal sealed record DropExpiredHints(NodeId Target) : OfHandoff;
+
+    /// <summary>Ends a page of hints that were offered to the other replicas. Only the latest number applies.</summary>
+    internal sealed record HintOffersDue(NodeId Target, long Number) : OfHandoff;
 }

@@ -20,3 +20,11 @@ public sealed record Hint(NodeId Target, Key Key, SiblingSet Versions, Instant K
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct HintTarget(NodeId Target, long Count, long Bytes, Instant Oldest);
+
+/// <summary>A hint's position among the hints for its target, which are sorted by age and then by key.</summary>
+internal readonly record struct HintPosition(Instant KeptSince, Key Key)
+{
+    public bool IsAfter(HintPosition other) => KeptSince == other.KeptSince
+        ? Utf8KeyOrder.Instance.Compare(Key, other.Key) > 0
+        : KeptSince > other.KeptSince;
+}

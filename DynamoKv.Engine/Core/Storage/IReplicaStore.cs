@@ -119,6 +119,13 @@ public interface IReplicaStore : IDisposable
     /// <summary>Returns the keys of a target's hints without reading values, so damaged hints are included.</summary>
     IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => [.. HintsFor(target, limit).Select(hint => hint.Key)];
 
+    /// <summary>Returns the next positions of a target's hints, oldest first, without reading values.</summary>
+    internal IReadOnlyList<HintPosition> HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
+    [
+        .. HintsFor(target, int.MaxValue).Select(hint => new HintPosition(hint.KeptSince, hint.Key))
+            .Where(position => after is not { } start || position.IsAfter(start)).Take(limit),
+    ];
+
     /// <summary>Returns the distinct keys of all hints after a key, in <see cref="Utf8KeyOrder"/>.</summary>
     IReadOnlyList<Key> HintKeysAfter(Key? after, int limit) =>
     [

@@ -21,6 +21,19 @@ internal sealed class MemoryHintQueue(NodeId target)
 
     public IEnumerable<Hint> GetOldest(int limit) => _byAge.Take(limit);
 
+    /// <summary>Returns the positions after the given one, or all of them. The queue must not be empty.</summary>
+    public IEnumerable<HintPosition> GetPositionsAfter(HintPosition? after)
+    {
+        var hints = _byAge;
+        if (after is { } start)
+        {
+            var first = new Hint(target, start.Key, SiblingSet.Empty, start.KeptSince);
+            hints = OldestFirst.Compare(first, _byAge.Max!) < 0 ? _byAge.GetViewBetween(first, _byAge.Max) : [];
+        }
+
+        return hints.Select(hint => new HintPosition(hint.KeptSince, hint.Key)).Where(position => position != after);
+    }
+
     /// <summary>Replaces the hint for a key. A null hint removes the entry.</summary>
     public void Put(Key key, Hint? hint)
     {

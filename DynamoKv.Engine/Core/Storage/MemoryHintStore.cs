@@ -17,6 +17,9 @@ internal sealed class MemoryHintStore
     public IReadOnlyList<Hint> GetHintsForTarget(NodeId target, int limit) =>
         _byTarget.TryGetValue(target, out var hints) ? [.. hints.GetOldest(limit)] : [];
 
+    public IReadOnlyList<HintPosition> GetPositionsAfter(NodeId target, HintPosition? after, int limit) =>
+        _byTarget.TryGetValue(target, out var hints) ? [.. hints.GetPositionsAfter(after).Take(limit)] : [];
+
     public void Write(NodeId target, Key key, Hint? hint)
     {
         var before = Read(target, key);

@@ -114,6 +114,9 @@ internal sealed class MemoryReplicaStore : IReplicaStore
 
     public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) => _disk.Hints.GetHintsForTarget(target, limit);
 
+    IReadOnlyList<HintPosition> IReplicaStore.HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
+        _disk.Hints.GetPositionsAfter(target, after, limit);
+
     public void WriteHint(Hint hint) => _disk.Hints.Write(hint.Target, hint.Key, hint);
 
     public void RemoveHint(NodeId target, Key key) => _disk.Hints.Write(target, key, null);

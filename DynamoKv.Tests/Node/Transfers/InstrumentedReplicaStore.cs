@@ -75,6 +75,9 @@ internal sealed class InstrumentedReplicaStore(IReplicaStore inner, Func<bool> i
 
     public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => inner.HintKeysFor(target, limit);
 
+    IReadOnlyList<HintPosition> IReplicaStore.HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
+        inner.HintPositionsAfter(target, after, limit);
+
     public void WriteHint(Hint hint) => GetWritableStore().WriteHint(hint);
 
     public void RemoveHint(NodeId target, Key key) => inner.RemoveHint(target, key);

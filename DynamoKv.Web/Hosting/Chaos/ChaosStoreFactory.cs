@@ -54,6 +54,9 @@ internal sealed class ChaosStore(IReplicaStore inner, ICommitInterceptor disk) :
 
     public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => inner.HintKeysFor(target, limit);
 
+    IReadOnlyList<HintPosition> IReplicaStore.HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
+        inner.HintPositionsAfter(target, after, limit);
+
     public IReadOnlyList<Key> HintKeysAfter(Key? after, int limit) => inner.HintKeysAfter(after, limit);
 
     public void WriteHint(Hint hint) => inner.WriteHint(hint);

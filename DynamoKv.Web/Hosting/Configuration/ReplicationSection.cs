@@ -17,7 +17,7 @@ internal sealed record ReplicationSection
     /// </summary>
     [AllowedValues("async", "sync", "off")] public string ReadRepair { get; init; } = "async";
 
-    /// <summary>How long a fallback node keeps an undelivered hint. All members must agree.</summary>
+    /// <summary>How long a fallback node keeps an undelivered hint that W replicas have. All members must agree.</summary>
     public TimeSpan? HintLifetime { get; init; }
 
     /// <summary>Time between two anti-entropy exchanges.</summary>

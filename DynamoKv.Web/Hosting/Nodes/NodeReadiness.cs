@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Node.Handoff;
 using DynamoKv.Web.Hosting.Telemetry;
 using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Sessions.Hosting;
@@ -47,7 +48,7 @@ internal sealed class NodeReadiness(
     [
         DefaultQuorumCheck.DescribeShortfall(sample), NodeHealthSummary.FormatRebuildWarning(sample),
         ClockWarnings.DescribeSkew(sample), CorruptRowText.Describe(sample.Self, sample.CorruptRows),
-        NodeHealthSummary.FormatRecoveryWarning(sample), .. peers.GetWarnings(),
+        NodeHealthSummary.FormatRecoveryWarning(sample), OverdueHintText.Describe(sample), .. peers.GetWarnings(),
     ];
 
     // A peer that has not been tried yet may still reject this node.

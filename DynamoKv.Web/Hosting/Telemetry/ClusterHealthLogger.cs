@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Handoff;
 using DynamoKv.Web.Live;
 using DynamoKv.Web.Sessions.Monitoring;
 
@@ -11,7 +12,7 @@ internal sealed partial class ClusterHealthLogger(ILogger<ClusterHealthLogger> l
 
     private readonly SortedDictionary<string, string> _loggedWaits = new(StringComparer.Ordinal);
     private readonly SortedSet<NodeId> _downPeers = [];
-    private bool _wasRebuilding, _hadCorruptRows;
+    private bool _wasRebuilding, _hadCorruptRows, _hadOverdueHints;
     private string? _loggedClockProblem;
 
     /// <summary>Returns the display name for a <see cref="PendingClusterTask.What"/> value.</summary>
@@ -30,6 +31,7 @@ internal sealed partial class ClusterHealthLogger(ILogger<ClusterHealthLogger> l
         LogPeerChanges(snapshot);
         LogReplicaRebuild(snapshot);
         LogClockProblem(snapshot);
+        LogOverdueHints(snapshot);
         if (!_hadCorruptRows && CorruptRowText.Describe(snapshot.Self, snapshot.CorruptRows) is { } damage)
         {
             CorruptRows(log, damage);
@@ -86,6 +88,21 @@ internal sealed partial class ClusterHealthLogger(ILogger<ClusterHealthLogger> l
         _wasRebuilding = rebuildMessage is not null;
     }
 
+    private void LogOverdueHints(NodeSnapshot snapshot)
+    {
+        var warning = OverdueHintText.Describe(snapshot);
+        if (warning is not null && !_hadOverdueHints)
+        {
+            OverdueHints(log, warning);
+        }
+        else if (warning is null && _hadOverdueHints)
+        {
+            OverdueHintsEnded(log, snapshot.Self.Value);
+        }
+
+        _hadOverdueHints = warning is not null;
+    }
+
     // The measured offsets vary slightly, so a warning is repeated only when the set of skewed peers changes.
     private void LogClockProblem(NodeSnapshot snapshot)
     {
@@ -137,4 +154,10 @@ internal sealed partial class ClusterHealthLogger(ILogger<ClusterHealthLogger> l
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
     private static partial void CorruptRows(ILogger log, string warning);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
+    private static partial void OverdueHints(ILogger log, string warning);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Node {Node} no longer holds overdue hints")]
+    private static partial void OverdueHintsEnded(ILogger log, string node);
 }

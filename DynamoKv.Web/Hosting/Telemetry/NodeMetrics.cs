@@ -34,6 +34,8 @@ internal sealed class NodeMetrics
         AddCounter("hints.kept", () => counters.HintsKept, "{hint}", "Number of hints that this node has stored for other nodes.");
         AddCounter("hints.delivered", () => counters.HintsDelivered, "{hint}",
             "Hints delivered to and acknowledged by their target nodes.");
+        AddCounter("hints.refused", () => counters.HintsRefused, "{hint}",
+            "New hints that the node refused, at a limit or while it was leaving the cluster.");
         AddCounter("hints.dropped", () => counters.HintsDropped, "{hint}",
             "Number of hints dropped because the hint limit was reached, or because they expired, were corrupt, or were reaped.");
         AddCounter("merkle.exchanges", () => counters.ExchangesEnded, "{exchange}",

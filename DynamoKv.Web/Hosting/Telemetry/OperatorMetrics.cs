@@ -18,6 +18,8 @@ internal sealed class OperatorMetrics
         (_snapshotCache, _time, _meter) = (snapshots, time, meters.Create(MetricConventions.MeterName));
         AddSnapshotGauge("hints.age", snapshot => snapshot.Handoff.Targets.Select(hints => MeasureAge(hints.Oldest, "target", hints.Target)), MetricConventions.SecondsUnit,
             "Age of the oldest undelivered hint, by target node.");
+        AddSnapshotGauge("hints.overdue", CountOverdueHints, "{hint}",
+            "Hints kept past their lifetime because too few replicas have confirmed them, by target node.");
         AddSnapshotGauge("change.wait", snapshot => MeasureBlockedTime(snapshot, PendingClusterTask.MembershipChange), MetricConventions.SecondsUnit,
             "How long the current membership change has been blocked waiting for a member.");
         AddSnapshotGauge("reaping.wait", snapshot => MeasureBlockedTime(snapshot, PendingClusterTask.TombstoneReaping), MetricConventions.SecondsUnit,
@@ -36,6 +38,10 @@ internal sealed class OperatorMetrics
             "dynamokv.certificate.remaining", () => MeasureTimeRemaining(settings.Security.Certificates?.ExpiresAt), MetricConventions.SecondsUnit,
             "Time until the node-to-node TLS certificate expires. Absent if the node has no certificate.");
     }
+
+    private static IEnumerable<Measurement<long>> CountOverdueHints(NodeSnapshot snapshot) =>
+        from hints in snapshot.Handoff.Targets
+        select MetricConventions.CreateMeasurement(hints.Overdue, "target", hints.Target.Value);
 
     private static long EstimateUnderReplicatedKeys(NodeSnapshot snapshot)
     {

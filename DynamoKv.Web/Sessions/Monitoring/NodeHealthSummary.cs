@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Engine.Node.Handoff;
 
 namespace DynamoKv.Web.Sessions.Monitoring;
 
@@ -86,6 +87,11 @@ public static class NodeHealthSummary
         var uptime = node.StartedAt is { } start ? $"uptime {DurationText.Coarse(now - start)}, " : "";
         var state = uptime + FormatCount(GetLiveKeyCount(node, reported), "key");
         var warnings = GetRecoveryWarnings(reported).Union(reported?.Warnings ?? []);
+        if (reported is not null && OverdueHintText.Describe(reported) is { } overdue)
+        {
+            warnings = warnings.Union([overdue]);
+        }
+
         string[] sentences = [.. problems.Select(problem => $"It {problem}."), .. warnings];
         return sentences.Length == 0
             ? $"{node.Id} is healthy ({state})."

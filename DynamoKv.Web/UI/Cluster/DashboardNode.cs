@@ -49,7 +49,8 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
                 Keys = statuses[node.Id] is { } status ? NodeHealthSummary.GetLiveKeyCount(node, status)
                     : session.Mode == SessionMode.Live ? null
                     : node.KeyCount - node.TombstoneCount,
-                HasWarnings = statuses[node.Id] is { Warnings.Count: > 0 } or { CorruptRows: > 0 },
+                HasWarnings = statuses[node.Id] is { Warnings.Count: > 0 } or { CorruptRows: > 0 }
+                    || statuses[node.Id]?.Handoff.Targets.Any(stored => stored.Overdue > 0) == true,
                 HintsForIt = hints[node.Id].Sum(kept => kept.Count),
                 RingShare = shares.GetValueOrDefault(node.Id),
             };

@@ -4,13 +4,14 @@ namespace DynamoKv.Engine.Node.Gossiping;
 
 /// <summary>Stages joins, leaves and quorum changes until an administrator commits them atomically.</summary>
 /// <remarks>The plan is stored on this node's disk and is not gossiped.</remarks>
-internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Func<MembershipView> view, Action<MembershipView> commit)
+internal sealed class MembershipPlanner(
+    NodeScope scope, LocalReplica local, DepartureGate departures, Func<MembershipView> view, Action<MembershipView> commit)
 {
     private const string PlanStorageKey = "plan";
     private const string QuorumPlanStorageKey = "plan.quorum";
 
     private readonly SortedDictionary<NodeId, MemberRecord> _stagedRecords = [];
-    private readonly PendingChangeRules _pendingChangeRules = new(scope, view);
+    private readonly PendingChangeRules _pendingChangeRules = new(scope, departures, view);
     private Quorum? _stagedQuorum;
 
     private bool IsEmpty => _stagedRecords.Count == 0 && _stagedQuorum is null;
@@ -140,6 +141,9 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
             return new CommandAnswer.Refused(lost.Number, problem);
         }
 
+        var known = view().Find(lost.Node)!.Value.Record;
+        var isLeaving = scope.UsesSafeHints && known.Phase == MemberPhase.Leaving;
+        departures.GiveUp(isLeaving ? [known] : []);
         MemberRecord?[] records = [CreateLeaveRecord(lost.Node), replacement is null ? null : CreateJoinRecord(replacement)];
         foreach (var record in records.OfType<MemberRecord>())
         {
@@ -148,7 +152,9 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
 
         if (IsEmpty)
         {
-            return new CommandAnswer.Done(lost.Number, $"Node {lost.Node} is no longer a member, and no membership change is waiting for it.");
+            return new CommandAnswer.Done(lost.Number, isLeaving
+                ? $"Node {lost.Node} was already leaving, and the change will now finish without it."
+                : $"Node {lost.Node} is no longer a member, and no membership change is waiting for it.");
         }
 
         var answer = Commit(lost.Number, isLost: true);
@@ -172,10 +178,15 @@ internal sealed class MembershipPlanner(NodeScope scope, LocalReplica local, Fun
         var planned = ApplyStagedQuorum(
             view().With(isAmending ? _pendingChangeRules.GetAmendedRecords(records) : records),
             new Instant(Math.Max(scope.WallTime.Microseconds, (view().Numbers?.ChangedAt.Microseconds ?? 0) + 1)));
+        departures.GiveUp([.. _stagedRecords.Values.Where(IsRemovedAsLost)]);
         ResetPlan(isCommitted: true);
         commit(planned);
         return new CommandAnswer.Done(number, $"{summary} Gossip will spread the change to all members, and key transfers will begin.");
     }
+
+    // A node that never finished joining was not a fallback node, so it has no hints that counted toward W.
+    private bool IsRemovedAsLost(MemberRecord staged) => staged.Phase == MemberPhase.Leaving
+        && (scope.IsPresumedLost(staged.Id) || view().Find(staged.Id)?.Record.Phase == MemberPhase.Joining);
 
     private void ResetPlan(bool isCommitted)
     {

@@ -32,6 +32,7 @@ internal sealed class MembershipRole
     private readonly Dictionary<NodeId, Instant> _lastOnDemandGossipAt = [];
     private readonly RoundTripTimeTracker _roundTripTracker = new();
     private readonly MembershipPlanner _planner;
+    private readonly DepartureGate _departures;
     private long _heartbeatCounter;
     private bool _hasUnsavedView;
     private bool _hasSharedRollback;
@@ -42,7 +43,8 @@ internal sealed class MembershipRole
         _options = scope.Options.Gossip ?? new GossipOptions();
         _peerSelector = new GossipPeerSelector(scope, _options);
         DiskRegistry = new DiskRegistryTracker(scope, local);
-        _planner = new MembershipPlanner(scope, local, () => View, MergeView);
+        _departures = new DepartureGate(scope, local.Store);
+        _planner = new MembershipPlanner(scope, local, _departures, () => View, MergeView);
     }
 
     public MembershipView View { get; private set; } = MembershipView.Empty;
@@ -235,9 +237,7 @@ internal sealed class MembershipRole
 
     private void AdvanceHeartbeat()
     {
-        // Do not report readiness until the membership has been saved to disk.
-        var isReady = !_hasUnsavedView && _scope.Roles.HasReceivedAllRanges;
-        var readyFor = isReady ? View.Digest : 0;
+        var readyFor = IsReadyForChange() ? View.Digest : 0;
         _heartbeatCounter++;
         View = View.With(_scope.Self, new Pulse(_localReplica.DotGenerator.Incarnation, _heartbeatCounter, readyFor)
         {
@@ -245,6 +245,11 @@ internal sealed class MembershipRole
             HasRestoredRows = _scope.HasRestoredRows,
         });
     }
+
+    // A member that stays does not report readiness until it has saved the membership to disk.
+    private bool IsReadyForChange() => _scope.UsesSafeHints && _scope.IsLeaving
+        ? _departures.HasHandedOffHints()
+        : !_hasUnsavedView && _scope.Roles.HasReceivedAllRanges;
 
     /// <summary>Handles an operator's command, such as a join or a leave (section 4.8.1).</summary>
     public void Handle(NodeCommand.OfMembership command)
@@ -274,7 +279,7 @@ internal sealed class MembershipRole
             AdvanceHeartbeat();
         }
 
-        if (View.NotReady().IsEmpty)
+        if (_departures.GetAwaitedMembers(View).IsEmpty)
         {
             var before = View;
             View = View.Completed();
@@ -398,7 +403,7 @@ internal sealed class MembershipRole
         [.. View.Members.Select(member => DescribeMember(member.Record, member.Pulse))],
         View.Epoch,
         View.Digest,
-        View.IsChanging ? View.NotReady() : [],
+        View.IsChanging ? _departures.GetAwaitedMembers(View) : [],
         _planner.BuildPlan())
     {
         Numbers = View.Numbers,

@@ -2,11 +2,11 @@ namespace DynamoKv.Engine.Node.Gossiping;
 
 /// <summary>Decides when a membership change that is in progress may be canceled or amended.</summary>
 /// <remarks>This keeps a lost member from blocking the change forever (docs/adr/0011).</remarks>
-internal sealed class PendingChangeRules(NodeScope scope, Func<MembershipView> view)
+internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departures, Func<MembershipView> view)
 {
     public string FormatBlockedMessage(string retryVerb)
     {
-        var waiting = view().NotReady();
+        var waiting = departures.GetAwaitedMembers(view());
         return $"Another cluster change is in progress and is waiting for {string.Join(", ", waiting)}. "
             + $"{retryVerb} again when it has finished.{FormatUnresponsiveAdvice(waiting)}";
     }

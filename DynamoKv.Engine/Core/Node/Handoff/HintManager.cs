@@ -4,13 +4,16 @@ namespace DynamoKv.Engine.Node.Handoff;
 
 /// <summary>Stores hints for unavailable replicas, within size and age limits (Dynamo paper, section 4.6).</summary>
 /// <remarks>
-/// At the limit, the oldest hint is dropped and the drop is logged. The client's write does not fail, and anti-entropy
-/// repairs the replica.
+/// The plain protocol drops the oldest hint at a limit, even if it is the last copy of a write. With
+/// <see cref="ProtocolFeatures.SafeHints"/>, new hints are refused instead, and <see cref="HintRetirement"/> drops the
+/// old ones.
 /// </remarks>
 internal sealed class HintManager(NodeScope scope, LocalReplica local)
 {
     /// <summary>The time that a real node needs after a start to compare its clock with its peers' clocks.</summary>
     private static readonly TimeSpan ClockCheckTime = TimeSpan.FromSeconds(30);
+
+    private readonly HashSet<NodeId> _fullTargets = []; // Never enumerated.
 
     public long OverflowCount { get; private set; }
 
@@ -27,32 +30,30 @@ internal sealed class HintManager(NodeScope scope, LocalReplica local)
         return row;
     }
 
-    /// <summary>Merges versions into the hint for a target. Returns false if the disk is full.</summary>
-    public bool TryStore(OperationId? operation, NodeId target, Key key, SiblingSet versions)
+    /// <summary>
+    /// Stores a hint from a client's write or a read repair. Returns false if the disk is full or the hint is refused.
+    /// </summary>
+    public bool TryAccept(OperationId operation, NodeId target, Key key, SiblingSet versions)
     {
         var known = local.Store.ReadHint(target, key);
-        var hint = new Hint(
-            target, key, known is null ? versions : local.Rules.Merge(known.Versions, versions), known?.KeptSince ?? scope.WallTime);
-        try
+        var hint = Merge(known, target, key, versions);
+        if (scope.UsesSafeHints && FindRefusalReason(known, hint) is { } reason)
         {
-            local.Store.WriteHint(hint);
-        }
-        catch (StoreFullException full)
-        {
-            scope.Outbox.Trace(new TraceEvent.WriteRefused(operation, key, full.Message));
+            scope.Counters.HintsRefused++;
+            scope.Outbox.Trace(new TraceEvent.WriteRefused(operation, key, reason));
             return false;
         }
 
-        scope.Counters.HintsKept++;
-        if (scope.Outbox.IsNotingChanges)
-        {
-            scope.Outbox.Trace(new TraceEvent.HintKept(operation, target, key, hint.Versions));
-        }
-
-        EnforceLimits(target);
-        scope.Roles.OnHintStored(hint);
-        return true;
+        return TryWrite(operation, hint);
     }
+
+    /// <summary>Stores a hint for a redirect or an audit. Returns false if the disk is full.</summary>
+    /// <remarks>
+    /// The limits do not refuse such a hint, because its caller would stall. It adds no key to those that this node has
+    /// hints for, so the total stays bounded.
+    /// </remarks>
+    public bool TryStore(OperationId? operation, NodeId target, Key key, SiblingSet versions) =>
+        TryWrite(operation, Merge(local.Store.ReadHint(target, key), target, key, versions));
 
     /// <summary>Reads a stored hint. If the hint is damaged, drops it and returns null.</summary>
     public Hint? ReadOrDropDamaged(NodeId target, Key key)
@@ -73,16 +74,39 @@ internal sealed class HintManager(NodeScope scope, LocalReplica local)
         local.DotGenerator.RecordDroppedVersions(hint.Versions);
     }
 
-    /// <summary>Drops the expired hints for a target node. A large backlog is processed in batches.</summary>
-    public void DropExpired(NodeId target)
+    public void Drop(Hint hint, HintLoss loss)
     {
-        if (!CanTrustHintAges())
+        ExpiredCount += loss == HintLoss.Expired ? 1 : 0;
+        OverflowCount += loss == HintLoss.Overflow ? 1 : 0;
+        Remove(hint);
+        RecordDrop(hint.Target, hint.Key, loss);
+    }
+
+    public bool IsExpired(Instant keptSince) => scope.WallTime - keptSince >= Options.MaxAge && CanTrustHintAges();
+
+    /// <summary>Returns true from a refusal at a target's limit until its hints use half of the limit.</summary>
+    public bool NeedsSpace(NodeId target)
+    {
+        if (!_fullTargets.Contains(target))
         {
-            return;
+            return false;
         }
 
+        var stored = GetTotals(target);
+        var isOverHalf = stored.Count > Options.MaxHints / 2 || stored.Bytes > Options.MaxBytes / 2;
+        if (!isOverHalf)
+        {
+            _fullTargets.Remove(target);
+        }
+
+        return isOverHalf;
+    }
+
+    /// <summary>Drops a target's expired hints in batches, without confirmation, as the plain protocol does.</summary>
+    public void DropExpired(NodeId target)
+    {
         var (rows, bytes) = scope.ScanThrottle.RoutineLimits;
-        while (local.Store.HintsFor(target, 1) is [var oldest] && scope.WallTime - oldest.KeptSince >= Options.MaxAge)
+        while (local.Store.HintsFor(target, 1) is [var oldest] && IsExpired(oldest.KeptSince))
         {
             if (rows <= 0 || bytes <= 0)
             {
@@ -92,7 +116,6 @@ internal sealed class HintManager(NodeScope scope, LocalReplica local)
             }
 
             (rows, bytes) = (rows - 1, bytes - oldest.Bytes);
-            ExpiredCount++;
             Drop(oldest, HintLoss.Expired);
         }
     }
@@ -107,32 +130,84 @@ internal sealed class HintManager(NodeScope scope, LocalReplica local)
         return !isStarting && scope.Clocks.IsReliableFor(Options.MaxAge);
     }
 
+    private Hint Merge(Hint? known, NodeId target, Key key, SiblingSet versions)
+    {
+        var merged = known is null ? versions : local.Rules.Merge(known.Versions, versions);
+        return new Hint(target, key, merged, known?.KeptSince ?? scope.WallTime);
+    }
+
+    private string? FindRefusalReason(Hint? known, Hint hint)
+    {
+        if (scope.IsLeaving)
+        {
+            return $"Node {scope.Self} is leaving the cluster, so it stores no new hints.";
+        }
+
+        var stored = GetTotals(hint.Target);
+        var addedBytes = hint.Bytes - (known?.Bytes ?? 0);
+        var hasTooManyHints = known is null && stored.Count >= Options.MaxHints;
+        var hasTooManyBytes = addedBytes > 0 && stored.Bytes + addedBytes > Options.MaxBytes;
+        if (!hasTooManyHints && !hasTooManyBytes)
+        {
+            return null;
+        }
+
+        _fullTargets.Add(hint.Target);
+        return $"Node {scope.Self} has reached its limit of hints for {hint.Target}.";
+    }
+
+    private bool TryWrite(OperationId? operation, Hint hint)
+    {
+        try
+        {
+            local.Store.WriteHint(hint);
+        }
+        catch (StoreFullException full)
+        {
+            scope.Outbox.Trace(new TraceEvent.WriteRefused(operation, hint.Key, full.Message));
+            return false;
+        }
+
+        scope.Counters.HintsKept++;
+        if (scope.Outbox.IsNotingChanges)
+        {
+            scope.Outbox.Trace(new TraceEvent.HintKept(operation, hint.Target, hint.Key, hint.Versions));
+        }
+
+        if (!scope.UsesSafeHints)
+        {
+            EnforceLimits(hint.Target);
+        }
+
+        scope.Roles.OnHintStored(hint);
+        return true;
+    }
+
     private void EnforceLimits(NodeId target)
     {
         while (IsOverLimit(target) && local.Store.HintsFor(target, 1) is [var oldest])
         {
-            OverflowCount++;
             Drop(oldest, HintLoss.Overflow);
         }
     }
 
     private bool IsOverLimit(NodeId target)
     {
+        var stored = GetTotals(target);
+        return stored.Count > Options.MaxHints || stored.Bytes > Options.MaxBytes;
+    }
+
+    private HintTarget GetTotals(NodeId target)
+    {
         foreach (var stored in local.Store.HintTargets)
         {
             if (stored.Target == target)
             {
-                return stored.Count > Options.MaxHints || stored.Bytes > Options.MaxBytes;
+                return stored;
             }
         }
 
-        return false;
-    }
-
-    private void Drop(Hint hint, HintLoss loss)
-    {
-        Remove(hint);
-        RecordDrop(hint.Target, hint.Key, loss);
+        return default;
     }
 
     private void RecordDrop(NodeId target, Key key, HintLoss loss)

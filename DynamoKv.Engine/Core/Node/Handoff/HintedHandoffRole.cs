@@ -18,24 +18,26 @@ namespace DynamoKv.Engine.Node.Handoff;
 /// <item>Only then does the fallback node delete the hint.</item>
 /// </list>
 /// <para>
-/// A hint is lost if the fallback node loses its disk, or if <see cref="HintManager"/> drops it at an age or size
-/// limit. <see cref="AntiEntropy.AntiEntropyRole"/> then repairs the target from any replica that has the write.
+/// A hint is lost if the fallback node loses its disk, or drops it at an age or size limit.
+/// <see cref="AntiEntropy.AntiEntropyRole"/> then repairs the target from any replica that has the write. The plain
+/// protocol drops a hint even if no replica has it, but a real node follows <see cref="HintRetirement"/>.
 /// </para>
 /// </remarks>
 internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, HintManager hints)
 {
     private readonly InFlightHints _inFlight = new(scope);
     private readonly HintRedirector _redirector = new(scope, local, hints);
+    private readonly HintRetirement _retirement = new(scope, local, hints);
     private readonly ResurrectionGuard _resurrectionGuard = new(scope, local);
     private bool _isDeliveryScheduled;
 
-    /// <summary>Step 1, on the fallback node. Returns false if the disk is full.</summary>
+    /// <summary>Step 1, on the fallback node. Returns false if the node cannot store the hint.</summary>
     /// <remarks>
     /// <see cref="ReplicaRole"/> calls this for a put that names a target, and then acknowledges the put. The hint
     /// manager merges the versions into any earlier hint for that target and key, and calls <see cref="OnHintStored"/>.
     /// </remarks>
     public bool TryStoreHint(Message.ReplicaPut put, NodeId target) =>
-        hints.TryStore(put.Operation, target, put.Key, put.Versions);
+        hints.TryAccept(put.Operation, target, put.Key, put.Versions);
 
     public void OnHintStored(Hint hint)
     {
@@ -63,7 +65,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         _isDeliveryScheduled = false;
         foreach (var summary in local.Store.HintTargets)
         {
-            hints.DropExpired(summary.Target);
+            DropOldHints(summary.Target);
             _inFlight.ForgetLost(summary.Target, allowsTransit: true); // Unacknowledged hints can be sent again.
             Deliver(summary.Target);
         }
@@ -137,6 +139,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     private void HandleAcknowledgement(Message.HintAcknowledged message, NodeId target)
     {
         _inFlight.FindWindow(target)?.Remove(message.Key);
+        _retirement.RecordResponse(target, message.Key, message.Digest);
         if (local.Store.ReadHint(target, message.Key) is { } hint && hint.Versions.Digest == message.Digest)
         {
             hints.Remove(hint);
@@ -153,7 +156,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         {
             case Message.HintDelivery delivery: ReceiveHint(delivery, sender); break;
             case Message.HintAcknowledged acknowledged: HandleAcknowledgement(acknowledged, sender); break;
-            case Message.HintRefused: _inFlight.ForgetLost(sender); break; // The next interval tries again.
+            case Message.HintRefused refused: HandleRefusal(refused, sender); break;
             default: throw scope.CreateUnsupportedInputException(message);
         }
     }
@@ -171,6 +174,9 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
                 break;
             case NodeTimer.DropExpiredHints expiry:
                 hints.DropExpired(expiry.Target);
+                break;
+            case NodeTimer.HintOffersDue due:
+                _retirement.Handle(due);
                 break;
             default:
                 throw scope.CreateUnsupportedInputException(timer);
@@ -208,8 +214,30 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     {
         var targets = local.Store.HintTargets.Select(summary => new HintTargetView(
             summary.Target, summary.Count, summary.Bytes, summary.Oldest, scope.IsReachable(summary.Target),
-            _inFlight.FindWindow(summary.Target)?.Count ?? 0));
+            _inFlight.FindWindow(summary.Target)?.Count ?? 0)
+        {
+            Overdue = _retirement.CountOverdue(summary),
+        });
         return new([.. targets], hints.OverflowCount, hints.ExpiredCount);
+    }
+
+    // The next interval tries again.
+    private void HandleRefusal(Message.HintRefused message, NodeId sender)
+    {
+        _inFlight.ForgetLost(sender);
+        _retirement.RecordResponse(sender, message.Key, storedDigest: null);
+    }
+
+    private void DropOldHints(NodeId target)
+    {
+        if (scope.UsesSafeHints)
+        {
+            _retirement.StartPass(target);
+        }
+        else
+        {
+            hints.DropExpired(target);
+        }
     }
 
     // Returns null if the window is full, or if the hint is damaged or already on its way.

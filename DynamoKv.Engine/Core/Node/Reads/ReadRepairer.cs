@@ -39,7 +39,7 @@ internal sealed class ReadRepairer(NodeScope scope, LocalReplica local, HintMana
         }
 
         return intended is { } target
-            ? hints.TryStore(id, target, key, read.MergedVersions)
+            ? hints.TryAccept(id, target, key, read.MergedVersions)
             : local.Merge(id, key, read.MergedVersions, StoreReason.Repaired);
     }
 

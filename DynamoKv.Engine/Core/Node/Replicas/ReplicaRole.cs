@@ -120,10 +120,10 @@ internal sealed class ReplicaRole(
 
     public void Handle(Message.ReadRepair message, NodeId sender)
     {
-        // Send no response if the disk is full. Read repair is best effort, and a synchronous repair without a quorum
-        // times out.
+        // Send no response if the versions cannot be stored. Read repair is best effort, and a synchronous repair
+        // without a quorum times out.
         var isStored = message.IntendedFor is { } target
-            ? hints.TryStore(message.Operation, target, message.Key, message.Versions)
+            ? hints.TryAccept(message.Operation, target, message.Key, message.Versions)
             : local.Merge(message.Operation, message.Key, message.Versions, StoreReason.Repaired);
         if (isStored)
         {

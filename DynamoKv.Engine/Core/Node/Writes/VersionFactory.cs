@@ -16,6 +16,9 @@ internal readonly record struct CreatedVersion(SiblingSet Versions, Dot Dot, Rep
 {
     /// <summary>The new version if it lost to a stored version with a later timestamp; otherwise, null.</summary>
     public Sibling? Discarded { get; init; }
+
+    /// <summary>True if the coordinator is a fallback node that could not store its own hint.</summary>
+    public bool IsHintRefused { get; init; }
 }
 
 /// <summary>Creates a write's version, superseding those in its context (Dynamo paper, section 4.4).</summary>
@@ -29,22 +32,31 @@ internal sealed class VersionFactory(
     public CreatedVersion? CreateAndStore(ClientRequest request, CoordinatedOperation operation, WriteIntent write)
     {
         var created = ReadAndCreateVersion(request, operation, write);
-        if (created is var (versions, dot, _) && !StoreLocally(request, operation, versions, dot))
+        if (created is not { } version || StoreLocally(request, operation, version.Versions, version.Dot))
         {
-            // Never replicate a version that the coordinator failed to store, because later contexts would appear to
-            // include it.
-            var self = new Participation(operation.Replicas.Nodes, [], [scope.Self], [], operation.RequiredResponses);
-            responses.Complete(operation, new ClientResponse.QuorumMissed(
-                request.Operation, scope.Self, self, request.Kind, MayBeSeen: false));
-            return null;
+            return created;
         }
 
-        return created;
+        // An entry node needs no copy of its own, so a hint limit must not fail a write that the replicas can store.
+        var isEntryNodeFallback =
+            scope.Options.Coordinator == CoordinatorChoice.EntryNode && !operation.Replicas.IsOwner(scope.Self);
+        if (scope.UsesSafeHints && isEntryNodeFallback)
+        {
+            local.DotGenerator.RecordUnstoredWrite(request.Key, version.Dot);
+            return version with { IsHintRefused = true };
+        }
+
+        // Never replicate a version that the coordinator failed to store, because later contexts would appear to
+        // include it.
+        var self = new Participation(operation.Replicas.Nodes, [], [scope.Self], [], operation.RequiredResponses);
+        responses.Complete(operation, new ClientResponse.QuorumMissed(
+            request.Operation, scope.Self, self, request.Kind, MayBeSeen: false));
+        return null;
     }
 
     /// <summary>
     /// Stores a retried write locally if the newer ring requires a copy that this node does not have yet. Returns false
-    /// if the disk is full.
+    /// if it cannot store that copy.
     /// </summary>
     public bool StoreForRetry(PendingWrite previousAttempt, AskedReplicas replicas)
     {
@@ -52,7 +64,7 @@ internal sealed class VersionFactory(
         var isStored = previousAttempt.QuorumCounter.Succeeded.Contains(scope.Self);
         return replicas.IsOwner(scope.Self)
             ? (isStored && operation.Replicas.IsOwner(scope.Self)) || local.Merge(operation.Id, operation.Key, versions, StoreReason.Replicated)
-            : isStored || replicas.IntendedOf(scope.Self) is not { } intended || hints.TryStore(operation.Id, intended, operation.Key, versions);
+            : isStored || replicas.IntendedOf(scope.Self) is not { } intended || hints.TryAccept(operation.Id, intended, operation.Key, versions);
     }
 
     private CreatedVersion? ReadAndCreateVersion(ClientRequest request, CoordinatedOperation operation, WriteIntent write)
@@ -105,7 +117,7 @@ internal sealed class VersionFactory(
         }
 
         var intended = replicas.IntendedOf(scope.Self) ?? replicas.Primaries[0];
-        return hints.TryStore(request.Operation, intended, request.Key, versions);
+        return hints.TryAccept(request.Operation, intended, request.Key, versions);
     }
 
     private bool ExceedsSiblingLimit(SiblingSet stored, SiblingSet next) =>

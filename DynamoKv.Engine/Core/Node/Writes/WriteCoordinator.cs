@@ -41,7 +41,7 @@ internal sealed class WriteCoordinator(
         var stored = versionFactory.CreateAndStore(operation.Request, operation, write);
         if (stored is { } version)
         {
-            Replicate(new PendingWrite(operation, quorum, version));
+            Replicate(new PendingWrite(operation, quorum, version), isStoredLocally: !version.IsHintRefused);
         }
     }
 

@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 internal sealed class SqliteHintTable : IDisposable
 {
     private readonly SqliteStatement _read, _selectSize, _selectByKey, _selectByTarget, _selectKeys, _selectOldest, _replace, _remove, _countByTarget;
-    private readonly SqliteStatement _scanKeys;
+    private readonly SqliteStatement _scanKeys, _scanPositions;
     private readonly SortedDictionary<NodeId, (long Count, long Bytes)> _counts = [];
 
     public SqliteHintTable(SqliteConnection connection)
@@ -20,6 +20,10 @@ internal sealed class SqliteHintTable : IDisposable
         _selectByTarget = new SqliteStatement(connection, $"{SelectHints} WHERE target = ?1 ORDER BY kept_since, key");
         _selectKeys = new SqliteStatement(connection, "SELECT key FROM hints WHERE target = ?1 ORDER BY kept_since, key");
         _scanKeys = new SqliteStatement(connection, "SELECT DISTINCT key FROM hints WHERE key >= ?1 ORDER BY key");
+        _scanPositions = new SqliteStatement(connection, """
+            SELECT key, kept_since FROM hints WHERE target = ?1 AND (kept_since, key) >= (?2, ?3)
+            ORDER BY kept_since, key
+            """);
         _selectOldest = new SqliteStatement(connection, "SELECT min(kept_since) FROM hints WHERE target = ?1");
         _countByTarget = new SqliteStatement(connection, "SELECT target, count(*), sum(bytes) FROM hints GROUP BY target");
         _remove = new SqliteStatement(connection, "DELETE FROM hints WHERE target = ?1 AND key = ?2");
@@ -51,10 +55,16 @@ internal sealed class SqliteHintTable : IDisposable
     public IReadOnlyList<Key> GetKeysByTarget(NodeId target, int limit) =>
         _counts.ContainsKey(target) ? ReadPage<Key>(_selectKeys.Bind(1, ToUtf8(target)), limit, TryReadKey) : [];
 
-    // Appending a zero byte gives the smallest value that sorts after the key.
     public IReadOnlyList<Key> GetKeysAfter(Key? after, int limit) => IsEmpty
         ? []
-        : ReadPage<Key>(_scanKeys.Bind(1, Encoding.UTF8.GetBytes(after?.Text + "\0")), limit, TryReadKey);
+        : ReadPage<Key>(_scanKeys.Bind(1, GetSuccessor(after)), limit, TryReadKey);
+
+    public IReadOnlyList<HintPosition> GetPositionsAfter(NodeId target, HintPosition? after, int limit)
+    {
+        var keptSince = after?.KeptSince.Microseconds ?? long.MinValue;
+        var query = _scanPositions.Bind(1, ToUtf8(target)).Bind(2, keptSince).Bind(3, GetSuccessor(after?.Key));
+        return ReadPage<HintPosition>(query, limit, TryReadPosition);
+    }
 
     public void Write(Hint hint)
     {
@@ -89,7 +99,7 @@ internal sealed class SqliteHintTable : IDisposable
 
     public void Dispose()
     {
-        SqliteStatement[] statements = [_read, _selectSize, _selectByKey, _selectByTarget, _selectKeys, _selectOldest, _replace, _remove, _countByTarget, _scanKeys];
+        SqliteStatement[] statements = [_read, _selectSize, _selectByKey, _selectByTarget, _selectKeys, _selectOldest, _replace, _remove, _countByTarget, _scanKeys, _scanPositions];
         foreach (var statement in statements)
         {
             statement.Dispose();
@@ -123,6 +133,16 @@ internal sealed class SqliteHintTable : IDisposable
     }
 
     private static bool TryReadKey(SqliteStatement row, out Key key) => Key.TryRead(row.GetBlob(0), out key);
+
+    private static bool TryReadPosition(SqliteStatement row, out HintPosition position)
+    {
+        var isReadable = TryReadKey(row, out var key);
+        position = new HintPosition(new Instant(row.GetInt64(1)), key);
+        return isReadable;
+    }
+
+    // Appending a zero byte gives the smallest value that sorts after the key.
+    private static byte[] GetSuccessor(Key? key) => Encoding.UTF8.GetBytes(key?.Text + "\0");
 
     private static bool TryReadHint(SqliteStatement row, [MaybeNullWhen(false)] out Hint hint)
     {

@@ -22,6 +22,9 @@ internal sealed partial class SqliteReplicaStore
     public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) =>
         ExecuteRead(() => _hints.GetKeysByTarget(target, limit), "read its hints");
 
+    IReadOnlyList<HintPosition> IReplicaStore.HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
+        ExecuteRead(() => _hints.GetPositionsAfter(target, after, limit), "read its hints");
+
     public IReadOnlyList<Key> HintKeysAfter(Key? after, int limit) =>
         ExecuteRead(() => _hints.GetKeysAfter(after, limit), "read its hints");
 

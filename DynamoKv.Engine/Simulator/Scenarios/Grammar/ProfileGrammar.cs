@@ -43,7 +43,9 @@ internal static class ProfileGrammar
             "Whether the node that receives a get coordinates it, even if it is not a replica. "
             + "Setting `coordinator` overrides this."),
         Define("startup_anti_entropy", ProtocolFeatures.StartupAntiEntropy,
-            "Whether a node compares its ranges with the other replicas as soon as it starts."));
+            "Whether a node compares its ranges with the other replicas as soon as it starts."),
+        Define("safe_hints", ProtocolFeatures.SafeHints,
+            "Whether a node keeps an undelivered hint until W replicas confirm it, and refuses new hints at a limit."));
 
     private static MappingField<FeatureOverrides> Define(string name, ProtocolFeatures feature, string summary) =>
         Fields.DefineOptional(

@@ -14,7 +14,7 @@ public sealed record EventKind(string Name, string Summary, Type Event)
         Create<TraceEvent.OperationSettled>("operation.settled", "the coordinator determined the outcome of an operation"),
         Create<TraceEvent.ClientAnswered>("operation.answered", "a client received a response"),
         Create<TraceEvent.VersionsStored>("versions.stored", "a node stored versions of a key"),
-        Create<TraceEvent.WriteRefused>("write.refused", "a node rejected a write because its disk was full"),
+        Create<TraceEvent.WriteRefused>("write.refused", "a node rejected a write because its disk was full, or refused a hint"),
         Create<TraceEvent.RowDamaged>("row.damaged", "a node detected a corrupt row"),
         Create<TraceEvent.RowRemoved>("row.removed", "a node removed a row"),
         Create<TraceEvent.RowsFlushed>("rows.flushed", "a node flushed buffered rows to disk"),

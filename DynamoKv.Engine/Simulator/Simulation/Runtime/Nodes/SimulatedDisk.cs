@@ -127,6 +127,9 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults, bool
     /// <inheritdoc/>
     public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => inner.HintKeysFor(target, limit);
 
+    IReadOnlyList<HintPosition> IReplicaStore.HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
+        inner.HintPositionsAfter(target, after, limit);
+
     /// <inheritdoc/>
     public void WriteHint(Hint hint)
     {
