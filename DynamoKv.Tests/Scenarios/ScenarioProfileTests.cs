@@ -20,7 +20,7 @@ public sealed class ScenarioProfileTests
     [InlineData("profile: production")]
     [InlineData("""
         features: { request_batching: true, bulk_puts: true, single_request_bypass: true, row_digests: true,
-          replica_rebuild: true, entry_node_reads: true, startup_anti_entropy: true,
+          replica_rebuild: true, entry_node_reads: true, startup_anti_entropy: true, rejoin_audit: true,
           encoded_rows: true, send_before_commit: true, scan_throttling: true, clock_checks: true,
           disconnect_detection: true, safe_hints: true }
         """)]

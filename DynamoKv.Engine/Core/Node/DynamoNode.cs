@@ -36,6 +36,8 @@ public sealed class DynamoNode : INodeRoles
     private readonly TombstoneReapingRole _tombstoneReaping;
     private readonly StartupMessageBuffer _startupBuffer;
     private readonly RollbackAudit _rollbackAudit;
+    private readonly RejoinTracker _rejoins;
+    private readonly FormerMemberFilter _formerMemberFilter;
     private readonly ReplicaRebuild _rebuild;
 
     /// <summary>Creates a node that has not started yet.</summary>
@@ -69,7 +71,9 @@ public sealed class DynamoNode : INodeRoles
         _transfers = new TransferRole(_scope, _localReplica, _rebuild);
         _tombstoneReaping = new TombstoneReapingRole(_scope, _localReplica, DiskRegistry.Horizon);
         PeerGossip = new PeerGossipTracker(_scope);
-        _startupBuffer = new StartupMessageBuffer(_scope, PeerGossip);
+        _rejoins = new RejoinTracker(_scope, _membership);
+        _formerMemberFilter = new FormerMemberFilter(_scope, _localReplica, hints, DiskRegistry.Horizon);
+        _startupBuffer = new StartupMessageBuffer(_scope, PeerGossip, _rejoins);
         _rollbackAudit = new RollbackAudit(_scope, _localReplica, hints, DiskRegistry.Horizon, _coordinator);
     }
 
@@ -133,7 +137,7 @@ public sealed class DynamoNode : INodeRoles
             case Message.ReadRepairAcknowledged acknowledged: _coordinator.Reads.Handle(acknowledged, sender); break;
 
             // Hinted handoff (4.6) and anti-entropy (4.7) repair replicas in the background.
-            case Message.OfHandoff handoff: _handoff.Handle(handoff, sender); break;
+            case Message.OfHandoff handoff: HandleHandoff(handoff, sender); break;
             case Message.OfAntiEntropy antiEntropy: _antiEntropy.Handle(antiEntropy, sender); break;
 
             // Nodes share the membership, detect failures (4.8), and move keys after a join or leave (4.9).
@@ -217,12 +221,26 @@ public sealed class DynamoNode : INodeRoles
         }
     }
 
+    // The sender repeats a hint that is not acknowledged.
+    private void HandleHandoff(Message.OfHandoff message, NodeId sender)
+    {
+        if (_rejoins.MayHoldUnauditedHint(message, sender))
+        {
+            _membership.GossipOnDemand(sender);
+        }
+        else
+        {
+            _handoff.Handle(message, sender);
+        }
+    }
+
     private void HandleGossip(Message.OfMembership gossip, NodeId sender)
     {
         var isAccepted = _membership.TryHandle(gossip, sender);
         if (isAccepted)
         {
             PeerGossip.Record(gossip, sender);
+            _rejoins.Record(gossip, sender);
             _startupBuffer.Release(sender, _replicaRole);
         }
     }
@@ -231,6 +249,7 @@ public sealed class DynamoNode : INodeRoles
     private void WithholdUnverifiedData(Outbox outbox, int firstMessage)
     {
         WithheldRowFilter.Apply(_scope.Recovery, outbox, firstMessage);
+        _formerMemberFilter.Apply(firstMessage);
         _startupBuffer.HoldOutgoing(firstMessage);
     }
 
@@ -322,10 +341,10 @@ public sealed class DynamoNode : INodeRoles
     void INodeRoles.OnRolledBack()
     {
         _scope.Counters.Rollbacks += _scope.Recovery.IsAuditing ? 0 : 1;
-        _startupBuffer.DropWaiting();
-        _rollbackAudit.OnRolledBack();
-        _antiEntropy.RestartRebuild();
+        AuditOldData();
     }
+
+    void INodeRoles.OnRejoined() => AuditOldData();
 
     void INodeRoles.OnRollbackAudited() => _transfers.RestartCleanup();
 
@@ -336,6 +355,13 @@ public sealed class DynamoNode : INodeRoles
         _transfers.UpdatePlan();
         _antiEntropy.OnPlacementChanged();
         _rollbackAudit.OnPlacementChanged();
+    }
+
+    private void AuditOldData()
+    {
+        _startupBuffer.DropWaiting();
+        _rollbackAudit.Restart();
+        _antiEntropy.RestartRebuild();
     }
 
     private ClockStatus GetClockStatus()

@@ -44,6 +44,10 @@ internal sealed class NodeScope(
     /// <summary>True if the pending membership change removes this node.</summary>
     public bool IsLeaving => Placement is { Next: { } next } && Placement.HasMember(Self) && !next.HasMember(Self);
 
+    /// <summary>The audit needs the reap horizon, which only a node that rebuilds its replicas maintains.</summary>
+    public bool AuditsRejoins { get; } =
+        environment.Profile.Has(ProtocolFeatures.ReplicaRebuild | ProtocolFeatures.RejoinAudit);
+
     public RecoveryState Recovery { get; } = new();
 
     /// <summary>True from the restore of a backup until all rows that belong elsewhere have been handed off.</summary>

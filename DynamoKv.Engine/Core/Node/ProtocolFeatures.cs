@@ -44,4 +44,7 @@ internal enum ProtocolFeatures
 
     /// <summary>A node drops an undelivered hint only after W replicas have confirmed it (docs/adr/0070).</summary>
     SafeHints = 4096,
+
+    /// <summary>A removed member that rejoins audits its old rows and hints (docs/adr/0068).</summary>
+    RejoinAudit = 8192,
 }

@@ -61,7 +61,8 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
     }
 
     /// <summary>Merges a peer's registry. Returns false if the node must ignore the message.</summary>
-    public bool TryMerge(Message.OfMembership gossip, NodeId sender)
+    /// <param name="view">This node's view before the message.</param>
+    public bool TryMerge(Message.OfMembership gossip, NodeId sender, MembershipView view)
     {
         if (Current is null)
         {
@@ -76,6 +77,11 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
         }
 
         Horizon.Merge(gossip.Horizon);
+        if (HasRejoinedWithOldData(view, gossip.View) && !TryStartRejoinAudit())
+        {
+            return false; // A stored view would hide the rejoin after a restart. The next gossip message repeats it.
+        }
+
         var isBehind = peer.Find(scope.Self).Revision > Current.Find(scope.Self).Revision;
         var isConfirmed = _isConfirmed || scope.Placement?.Current.Members.All(
             member => member.Id == scope.Self || member.Id == sender || HasHeardFrom(member.Id)) == true;
@@ -116,6 +122,33 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
         if (isAgreed && members[0] == scope.Self && TrySave(Current with { ClusterId = CreateId("cluster") }))
         {
             members[1..].ForEach(peer => scope.Outbox.Send(peer, new Message.Gossip(view) { DiskRegistry = Current, Horizon = Horizon.Current }));
+        }
+    }
+
+    // A disk without a revision has never been in contact with the cluster, so it is empty or holds a restored backup.
+    private bool HasRejoinedWithOldData(MembershipView known, MembershipView reported) =>
+        scope.AuditsRejoins
+        && reported.Find(scope.Self)?.Record is { Phase: not MemberPhase.Removed } record
+        && record.Generation > known.Find(scope.Self)?.Record.Generation
+        && Current!.Find(scope.Self).Revision > 0
+        && (local.Statistics.Keys > 0 || local.Buffer.Count > 0 || local.Store.HintTargets.Count > 0);
+
+    // The message that reports the rejoin also carries a horizon that covers everything reaped without this node.
+    private bool TryStartRejoinAudit()
+    {
+        if (!Horizon.IsSaved)
+        {
+            return false;
+        }
+
+        try
+        {
+            scope.Roles.OnRejoined();
+            return true;
+        }
+        catch (StoreFullException)
+        {
+            return false;
         }
     }
 

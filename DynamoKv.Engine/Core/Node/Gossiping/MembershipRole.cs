@@ -75,7 +75,7 @@ internal sealed class MembershipRole
     }
 
     /// <summary>Merges a peer's view. If the peer started the round, it gets the merged view in return.</summary>
-    /// <returns>False if the message is ignored, because gossip is disabled or it is from another cluster.</returns>
+    /// <returns>False if the message is ignored, for example because it is from another cluster.</returns>
     public bool TryHandle(Message.OfMembership message, NodeId sender)
     {
         if (_scope.Options.Gossip is null)
@@ -106,8 +106,8 @@ internal sealed class MembershipRole
     private bool TryMerge(Message.OfMembership message, NodeId sender)
     {
         var hadIdentity = HasClusterIdentity;
-        var isSameCluster = DiskRegistry.TryMerge(message, sender);
-        if (isSameCluster)
+        var isAccepted = DiskRegistry.TryMerge(message, sender, View);
+        if (isAccepted)
         {
             _scope.Clocks.RecordPeerTime(sender, message.SenderWallTime);
             SupersedeEarlierIncarnation(message.View);
@@ -116,7 +116,7 @@ internal sealed class MembershipRole
             DiskRegistry.CreateIdentityIfAgreed(View);
         }
 
-        return isSameCluster;
+        return isAccepted;
     }
 
     private void MergeView(MembershipView other) => SetView(View.Merge(other));

@@ -12,6 +12,9 @@ internal sealed class ReapHorizonTracker(NodeScope scope, LocalReplica local)
     /// <summary>Null if the node does not detect rollbacks.</summary>
     public ReapHorizon? Current { get; private set; }
 
+    /// <summary>False if the disk was too full to store <see cref="Current"/>.</summary>
+    public bool IsSaved => _saved?.Horizon == Current;
+
     /// <summary>The number of votes since the node started.</summary>
     public long VoteCount { get; private set; }
 

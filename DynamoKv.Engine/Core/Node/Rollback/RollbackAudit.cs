@@ -5,7 +5,8 @@ using DynamoKv.Engine.Node.Replicas;
 namespace DynamoKv.Engine.Node.Rollback;
 
 /// <summary>
-/// Finds the values on an old copy of a disk that the cluster has since reaped, and sets them aside (docs/adr/0068).
+/// Sets aside the values that the cluster has since reaped, on an old copy of a disk or on the disk of a member that
+/// rejoins (docs/adr/0068).
 /// </summary>
 /// <remarks>
 /// The audit visits the rows and hints in key order, and sends a strict read to the other replicas of each key that may
@@ -55,7 +56,7 @@ internal sealed class RollbackAudit(
 
     /// <summary>Starts the audit, or starts it again with the current horizon.</summary>
     /// <exception cref="StoreFullException">The marker cannot be stored. The audit starts nevertheless.</exception>
-    public void OnRolledBack()
+    public void Restart()
     {
         Begin();
         local.Store.WriteNote(MarkerName, new byte[] { 1 });

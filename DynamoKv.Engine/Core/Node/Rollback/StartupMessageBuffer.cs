@@ -5,9 +5,10 @@ namespace DynamoKv.Engine.Node.Rollback;
 
 /// <summary>
 /// After a restart, holds the messages to a peer and the reads from it until that peer has gossiped, because its
-/// disk registry would reveal a rollback (docs/adr/0068).
+/// disk registry would reveal a rollback (docs/adr/0068). Also holds the messages to a peer that must first learn that
+/// it has rejoined.
 /// </summary>
-internal sealed class StartupMessageBuffer(NodeScope scope, PeerGossipTracker peers)
+internal sealed class StartupMessageBuffer(NodeScope scope, PeerGossipTracker peers, RejoinTracker rejoins)
 {
     private readonly SortedDictionary<NodeId, Queue<HeldMessage>> _waiting = [];
 
@@ -17,7 +18,7 @@ internal sealed class StartupMessageBuffer(NodeScope scope, PeerGossipTracker pe
     /// <summary>Holds back the messages from an index of the outbox onward.</summary>
     public void HoldOutgoing(int start)
     {
-        if (!IsEnabled)
+        if (!IsEnabled && !rejoins.IsActive)
         {
             return;
         }
@@ -26,7 +27,7 @@ internal sealed class StartupMessageBuffer(NodeScope scope, PeerGossipTracker pe
         for (var index = start; index < scope.Outbox.MessageSpan.Length; index++)
         {
             var (peer, message) = scope.Outbox.MessageSpan[index];
-            if (!peers.HasGossiped(peer) && !IsProbe(message))
+            if (MustWaitForGossip(peer) && !IsProbe(message))
             {
                 scope.Outbox.RemoveMessageAt(index--);
                 Hold(peer, message, isIncoming: false);
@@ -49,7 +50,7 @@ internal sealed class StartupMessageBuffer(NodeScope scope, PeerGossipTracker pe
     /// <summary>Releases the messages to and from a peer whose disk registry has been merged.</summary>
     public void Release(NodeId peer, ReplicaRole replica)
     {
-        if (_waiting.Remove(peer, out var queue))
+        if (!MustWaitForGossip(peer) && _waiting.Remove(peer, out var queue))
         {
             DropExpired(queue);
             foreach (var (_, message, isIncoming) in queue)
@@ -81,6 +82,9 @@ internal sealed class StartupMessageBuffer(NodeScope scope, PeerGossipTracker pe
             }
         }
     }
+
+    private bool MustWaitForGossip(NodeId peer) =>
+        (IsEnabled && !peers.HasGossiped(peer)) || rejoins.MayBeUnaware(peer);
 
     private static bool IsProbe(Message message) => message is Message.OfMembership or Message.Ping or Message.Pong;
 

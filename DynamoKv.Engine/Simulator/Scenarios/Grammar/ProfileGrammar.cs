@@ -39,6 +39,9 @@ internal static class ProfileGrammar
             "Whether a node stops forwarding requests to a crashed peer without waiting for a timeout."),
         Define("replica_rebuild", ProtocolFeatures.ReplicaRebuild,
             "Whether a node that lost its disk runs anti-entropy at once, and refuses strict reads until it is rebuilt."),
+        Define("rejoin_audit", ProtocolFeatures.RejoinAudit,
+            "Whether a removed member that rejoins checks its old data for deleted values. "
+            + "Has no effect without `replica_rebuild`."),
         Define("entry_node_reads", ProtocolFeatures.EntryNodeReads,
             "Whether the node that receives a get coordinates it, even if it is not a replica. "
             + "Setting `coordinator` overrides this."),
