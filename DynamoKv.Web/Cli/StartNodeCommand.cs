@@ -76,7 +76,7 @@ internal sealed class StartNodeCommand : ServerCommand
             "Name of the rack (failure domain) that this node is in. Default: none."),
         .. CreateReplicationOptions(),
         new SettingOption(RestoreMessages.OverrideOption, SectionPrefix + "Node:DeletedKeysMayReturn",
-            "After a disk rollback, skip the check for deleted values, which may then return.", "true"),
+            "After a disk rollback or a rejoin, skip the check for deleted values, which may then return.", "true"),
         CreateChaosOption(),
         new SettingOption("--insecure", SectionPrefix + "Security:Insecure",
             "Allow the node to use non-loopback addresses without authentication (no cluster secret or access tokens).",

@@ -18,7 +18,7 @@ internal static class FailedResponses
             $"Node {overloaded.Coordinator} is overloaded, with {overloaded.Limit:N0} operations in progress. "
             + "Retry in a moment."),
         ClientResponse.QuorumMissed { IsKeyWithheld: true } missed => (503,
-            "A node withholds this key while it checks its data after a disk rollback. "
+            "A node withholds this key while it checks its data after a disk rollback or a rejoin. "
             + $"The request failed on {string.Join(", ", missed.Replicas.Failed)}. "
             + "Run 'admin status', start any members that the check waits for, and retry."),
         ClientResponse.QuorumMissed missed => (503,

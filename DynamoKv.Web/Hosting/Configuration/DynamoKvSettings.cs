@@ -117,7 +117,7 @@ internal sealed class NodeSection
     /// <summary>Allow fault injection by clients that have the 'chaos' scope.</summary>
     public bool EnableChaos { get; init; }
 
-    /// <summary>After a disk rollback, skip the check for deleted values, which may then return.</summary>
+    /// <summary>After a disk rollback or a rejoin, skip the check for deleted values, which may then return.</summary>
     public bool DeletedKeysMayReturn { get; init; }
 }
 

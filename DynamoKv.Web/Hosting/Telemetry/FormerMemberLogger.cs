@@ -27,7 +27,8 @@ internal sealed partial class FormerMemberLogger(ILogger log, NodeId node)
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} is no longer a member because it left the cluster "
         + "or was removed. It owns no keys and will not contact its seeds. To rejoin, restart it with an empty data "
-        + "folder and --seeds, or run 'admin plan join' on a member.")]
+        + "folder and --seeds. To rejoin with its old data, which it first checks for deleted values, run "
+        + "'admin plan join' and 'admin commit' on a member.")]
     private static partial void Former(ILogger log, string node);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Node {Node} is a member of the cluster again")]

@@ -50,7 +50,7 @@ internal sealed class NodeMetrics
         AddCounter("transfer.keys.received", () => counters.KeysTransferred, "{key}", "Rows received in range transfers.");
         AddCounter("storage.damaged.rows", () => counters.DamagedRows, "{row}", "Corrupt rows found on disk.");
         AddCounter("rollbacks", () => counters.Rollbacks, "{rollback}", "Disk rollbacks that this node has detected.");
-        AddCounter("rollback.keys", () => counters.RowsSetAside, "{key}", "Keys set aside after a rollback.");
+        AddCounter("rollback.keys", () => counters.RowsSetAside, "{key}", "Keys that an audit has set aside.");
     }
 
     private void AddEventLoopMetrics()
@@ -83,7 +83,7 @@ internal sealed class NodeMetrics
         AddSnapshotGaugeSeries("key.copies.wanted", snapshot => MeasureReplicaCount(snapshot, placement => placement.Quorum.N), "{copy}",
             "Configured replication factor (N).");
         AddSnapshotGauge("rollback.checking", snapshot => snapshot.Audit is not null ? 1 : 0, "{node}",
-            "1 while the node checks its data after a disk rollback, otherwise 0.");
+            "1 while the node checks its data after a disk rollback or a rejoin, otherwise 0.");
         AddSnapshotGauge("merkle.ready", snapshot => snapshot.AntiEntropy?.IsReady == true ? 1 : 0, "{node}",
             "1 if the Merkle trees are fully built, otherwise 0.");
     }

@@ -3,14 +3,15 @@ using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Hosting.Telemetry;
 
-/// <summary>Logs every disk rollback and replica rebuild, however short. The messages contain no keys.</summary>
+/// <summary>Logs every audit and replica rebuild, however short. The messages contain no keys.</summary>
 internal sealed partial class ReplicaRecoveryLogger(ILogger log, NodeSettings settings) : IReplicaRecoveryObserver
 {
     public void AuditChanged(bool isActive) => RolledBack(log, settings.Id.Value, isActive
-        ? "was started from an old copy of its disk. It withholds its data until it has checked for deleted values"
+        ? "was started from an old copy of its disk, or has rejoined with its old data. It withholds its data until it "
+            + "has checked for deleted values"
         : settings.HostOptions.DeletedKeysMayReturn
-            ? "skipped the check after its disk rollback because of --deleted-keys-may-return. Deleted keys may return"
-            : "has finished checking its data after a disk rollback");
+            ? "skipped the check of its old data because of --deleted-keys-may-return. Deleted keys may return"
+            : "has finished checking its old data");
 
     public void RebuildChanged(bool isActive) => Filled(log, settings.Id.Value, isActive
         ? "has started"
@@ -32,7 +33,7 @@ internal sealed partial class ReplicaRecoveryLogger(ILogger log, NodeSettings se
         + "file, the node's --id and --data {Folder}. Otherwise, delete the file.")]
     private static partial void SetAside(ILogger log, string node, int keys, string path, string? folder);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Node {Node} could not export the values that it set aside after "
-        + "a disk rollback. They remain in its database. Fix the cause and restart the node. Cause: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "Node {Node} could not export the values that it set aside. "
+        + "They remain in its database. Fix the cause and restart the node. Cause: {Reason}")]
     private static partial void NotExported(ILogger log, string node, string reason);
 }

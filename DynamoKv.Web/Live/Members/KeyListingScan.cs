@@ -14,12 +14,12 @@ internal static class KeyListingScan
     }
 
     /// <summary>Returns the next keys in order. Only an empty result ends the scan.</summary>
-    /// <exception cref="NodeBusyException">The rows may include deleted keys, because of a disk rollback.</exception>
+    /// <exception cref="NodeBusyException">The rows may include deleted keys, because an audit is running.</exception>
     public static IReadOnlyList<KeyValuePair<Key, SiblingSet>> Scan(DynamoNode node, Key? after, int limit, long bytes)
     {
         if (!node.Scope.Recovery.CanShareRanges)
         {
-            throw new NodeBusyException($"{node.Scope.Self} is checking its data after a disk rollback.");
+            throw new NodeBusyException($"{node.Scope.Self} is checking its data after a disk rollback or a rejoin.");
         }
 
         var order = Utf8KeyOrder.Instance;

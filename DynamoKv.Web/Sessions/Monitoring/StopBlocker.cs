@@ -34,7 +34,7 @@ internal sealed record StopBlocker(NodeId Node, StopBlockerKind Kind, ImmutableA
             ? ""
             : $" The audit is waiting for {string.Join(", ", audit.WaitingFor)}. Start any stopped members.";
         return new(member.Self, StopBlockerKind.Auditing, audit.WaitingFor,
-            $"{member.Self} is checking its data after a disk rollback.{wait}");
+            $"{member.Self} is checking its data after a disk rollback or a rejoin.{wait}");
     }
 
     /// <summary>Returns a member's unfinished catch-up, or null if there is none or a rebuild includes it.</summary>

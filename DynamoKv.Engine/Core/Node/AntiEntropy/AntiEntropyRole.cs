@@ -305,7 +305,8 @@ internal sealed class AntiEntropyRole
     }
 
     private string? ValidatePeer(NodeId peer) => !_scope.Recovery.CanShareRanges
-        ? $"Node {_scope.Self} is still checking its data after a disk rollback. Try again when the check has finished."
+        ? $"Node {_scope.Self} is still checking its data after a disk rollback or a rejoin. "
+            + "Try again when the check has finished."
         : ExchangeErrorMessages.ValidatePeer(_scope, peer, _trees, _currentExchange?.Parameters);
 
     private void Pause(long number)
