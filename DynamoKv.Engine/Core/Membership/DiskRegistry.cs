@@ -28,6 +28,13 @@ internal sealed record DiskRegistry(ulong ClusterId, Instant ReapedUntil, Immuta
 
     public bool IsFromOtherCluster(ulong clusterId) => ClusterId != 0 && clusterId != 0 && ClusterId != clusterId;
 
+    /// <summary>
+    /// Returns true if this cluster remembers a node that has since formed a cluster of its own, and has had no peers.
+    /// </summary>
+    /// <param name="own">The node's own registry.</param>
+    public bool RemembersEarlierDisk(NodeId node, DiskRegistry own) => IsFromOtherCluster(own.ClusterId)
+        && Disks.Any(disk => disk.Node == node) && own.Disks.All(disk => disk.Node == node);
+
     /// <summary>Merges two registries of one cluster. Commutative, associative and idempotent.</summary>
     public DiskRegistry Merge(DiskRegistry other)
     {

@@ -38,6 +38,7 @@ internal sealed class HostedIncarnation : IDisposable
         var store = stores.Open(id);
         try
         {
+            options.ClaimFence?.Resolve(store);
             VerifyFreeSpace(store);
             MembershipBootstrapper.InitializeStore(store, options, nodeOptions.Quorum);
             var random = new DeterministicRandom(BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));

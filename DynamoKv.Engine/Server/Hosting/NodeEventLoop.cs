@@ -76,6 +76,7 @@ internal sealed class NodeEventLoop
                 }
             }
 
+            _context.Options.ClaimFence?.ThrowIfClaimed();
             if (!TryProcessBatch(incarnation))
             {
                 MaintainStoreIfIdle(incarnation.Store);

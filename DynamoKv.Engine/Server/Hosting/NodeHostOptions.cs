@@ -69,6 +69,8 @@ public sealed record NodeHostOptions
 
     internal IReplicaRecoveryObserver? Recovery { get; init; }
 
+    internal MemberClaimFence? ClaimFence { get; init; }
+
     /// <summary>The seeds and founders that the operator specified.</summary>
     internal ContactList Contacts { get; init; } = new([]);
 

@@ -85,7 +85,12 @@ internal static partial class NodeServices
         var membership = new MembershipLogger(provider.GetRequiredService<ILogger<MembershipLogger>>());
         var layout = new RingLayoutLogger(log, settings);
         var recovery = new ReplicaRecoveryLogger(provider.GetRequiredService<ILogger<ClusterHealthLogger>>(), settings);
-        var options = settings.HostOptions with { SetAsideFolder = settings.NodeFolder, Recovery = recovery };
+        var options = settings.HostOptions with
+        {
+            SetAsideFolder = settings.NodeFolder,
+            Recovery = recovery,
+            ClaimFence = new MemberClaimFence(provider.GetRequiredService<ClusterGuard>(), settings.NodeFolder),
+        };
         NodeHost host = null!;
         return host = new NodeHost(settings.Id, settings.NodeOptions, options, provider.GetRequiredService<IStoreFactory>(), time)
         {

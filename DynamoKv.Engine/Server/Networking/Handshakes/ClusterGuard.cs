@@ -13,6 +13,8 @@ internal sealed class ClusterGuard(NodeId self)
     private readonly Dictionary<NodeId, ImmutableArray<SharedSetting>> _peerSettings = [];
     private DiskRegistry? _diskRegistry;
     private (NodeId Node, string Address)? _rejectedCaller;
+    private (MemberClaim Claim, DiskRegistry Registry)? _latestMessageSender;
+    private volatile MemberClaim? _claim;
 
     public ImmutableArray<SharedSetting> Settings { get; init; } = [];
 
@@ -24,12 +26,27 @@ internal sealed class ClusterGuard(NodeId self)
     /// <summary>The cluster's identity, or 0 if it is not known yet.</summary>
     public ulong ClusterId => Volatile.Read(ref _diskRegistry)?.ClusterId ?? 0;
 
+    /// <summary>The evidence that this node belongs to another cluster. Once set, it remains.</summary>
+    public MemberClaim? Claim => _claim;
+
     /// <summary>Receives the node's state after a commit has changed it.</summary>
     public void Update(DiskRegistry registry)
     {
         lock (_gate)
         {
             _diskRegistry = registry.ClusterId == 0 ? registry with { ClusterId = ClusterId } : registry;
+            DetectClaim(); // The node may have created an identity between a peer's handshake and its first gossip.
+        }
+    }
+
+    /// <summary>Records an authenticated caller that sends messages, and so expects a member at this address.</summary>
+    public void RecordMessageSender(NodeId peer, HandshakeCredentials credentials)
+    {
+        lock (_gate)
+        {
+            var claim = new MemberClaim(self, peer, credentials.ClientAddress);
+            _latestMessageSender = (claim, credentials.DiskRegistry ?? DiskRegistry.Empty);
+            DetectClaim();
         }
     }
 
@@ -66,6 +83,14 @@ internal sealed class ClusterGuard(NodeId self)
         var theirs = credentials.DiskRegistry ?? DiskRegistry.Empty;
         lock (_gate)
         {
+            // The caller must see an outage, because a node that all its peers reject reports that it is not ready.
+            if (_claim is not null)
+            {
+                throw HandshakeResponder.CreateRejection(
+                    StatusCode.Unavailable,
+                    $"{self} has stopped serving because it has probably lost its disk. Its log says how to recover.");
+            }
+
             if (_diskRegistry is null || (isInbound && HasContacts && ClusterId == 0 && theirs.ClusterId != 0))
             {
                 _rejectedCaller = _diskRegistry is null ? null : (peer, credentials.ClientAddress);
@@ -87,6 +112,15 @@ internal sealed class ClusterGuard(NodeId self)
             {
                 _peerSettings[peer] = credentials.Settings;
             }
+        }
+    }
+
+    private void DetectClaim()
+    {
+        if (_latestMessageSender is var (claim, theirs) && _diskRegistry is { } own
+            && theirs.RemembersEarlierDisk(self, own))
+        {
+            _claim ??= claim;
         }
     }
 }

@@ -18,9 +18,21 @@ internal sealed class HandshakeResponder(LocalNodeIdentity self)
         await responses.WriteAsync(WireFrame.Create(FrameField.Challenge, challenge), cancellation).ConfigureAwait(false);
         var proof = await ReadFrameFieldAsync(requests, FrameField.Proof, cancellation).ConfigureAwait(false);
         var credentials = DecodeProof(proof);
-        return self.Secrets.VerifyProofs(credentials.Proofs, HandshakeRole.Caller, hello, challenge)
-            ? new AuthenticatedPeer(caller, credentials, self.Secrets.CreateProofs(HandshakeRole.Callee, hello, challenge))
-            : throw CreateRejection(StatusCode.Unauthenticated, $"{self.Self} could not authenticate {caller.Sender}. Check that both nodes use the same cluster secret.");
+        if (!self.Secrets.VerifyProofs(credentials.Proofs, HandshakeRole.Caller, hello, challenge))
+        {
+            throw CreateRejection(
+                StatusCode.Unauthenticated,
+                $"{self.Self} could not authenticate {caller.Sender}. "
+                + "Check that both nodes use the same cluster secret.");
+        }
+
+        if (caller.ConnectionPurpose == ConnectionPurpose.Messages)
+        {
+            self.Guard?.RecordMessageSender(caller.Sender, credentials);
+        }
+
+        var proofs = self.Secrets.CreateProofs(HandshakeRole.Callee, hello, challenge);
+        return new AuthenticatedPeer(caller, credentials, proofs);
     }
 
     public Task SendWelcomeAsync(
