@@ -114,6 +114,23 @@ public sealed class JoinTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Join_request_does_not_commit_a_change_staged_during_its_callback()
+    {
+        var seed = await StartAsync(Node1, WithFounders(Node1));
+        async Task<NodeId> StageDuringCallAsync(NodeId node, string address, CancellationToken cancellation)
+        {
+            await seed.SendCommandAsync(new NodeCommand.StageQuorum(default, new Quorum(1, 1, 1)), cancellation);
+            return node;
+        }
+
+        using var desk = new JoinDesk(seed) { CallBack = StageDuringCallAsync };
+        _joinHandlers["http://node-1"] = desk;
+
+        Assert.Equal(JoinOutcome.Wait, (await SendJoinRequestAsync(Node2, CreateJoinRequest(Node2))).Outcome);
+        Assert.Equal(["node-1 Joined"], await GetMembersAsync(seed));
+    }
+
+    [Fact]
     public async Task Rejects_invalid_join_requests()
     {
         await StartAsync(Node1, WithFounders(Node1, Node2));

@@ -29,7 +29,8 @@ internal sealed class LiveRequestDispatcher(
             (NodeCommand.ForgetMember lost, [{ Join: { } join }]) => lost with { By = join },
             _ => command,
         };
-        var response = await CallAsync(node, client => SendWithTimeoutAsync(client, resolved, cancellation));
+        var response = await CheckPlanIdAsync(node, command, cancellation)
+            ?? await CallAsync(node, client => SendWithTimeoutAsync(client, resolved, cancellation));
         await poller.RefreshMemberAsync(node);
         var remarks = string.Concat(
             checks.Select(check => check.RejectionReason ?? check.Warning).OfType<string>().Select(remark => " " + remark));
@@ -39,6 +40,20 @@ internal sealed class LiveRequestDispatcher(
             CommandAnswer.Done done => done with { Message = done.Message + remarks },
             _ => response,
         };
+    }
+
+    // A member checks the ID when it commits, but release 0.4.0 and earlier ignore it, so the sender checks it too.
+    private async Task<CommandAnswer?> CheckPlanIdAsync(
+        NodeId node, NodeCommand command, CancellationToken cancellation)
+    {
+        if (command is not NodeCommand.CommitPlan { PlanId: not null } commit)
+        {
+            return null;
+        }
+
+        var show = new NodeCommand.ShowPlan(command.Number);
+        var response = await CallAsync(node, client => SendWithTimeoutAsync(client, show, cancellation));
+        return response is CommandAnswer.PlanShown shown ? commit.RefuseOtherPlan(node, shown.Plan) : response;
     }
 
     private async Task<CommandAnswer> SendWithTimeoutAsync(

@@ -20,6 +20,11 @@ public sealed record MembershipPlan(
 
     public ImmutableArray<NodeId> Leaving => GetNodesInPhase(MemberPhase.Leaving);
 
+    /// <inheritdoc cref="MembershipPlanId"/>
+    internal string Id => MembershipPlanId.Compute(this);
+
+    internal int ChangeCount => Staged.Length + (Quorum is null ? 0 : 1);
+
     private ImmutableArray<NodeId> GetNodesInPhase(MemberPhase phase) => [.. Staged.Where(record => record.Phase == phase).Select(record => record.Id)];
 }
 

@@ -1,4 +1,5 @@
 // Administrative commands for membership changes (Dynamo paper, section 4.8).
+using System.Text.Json.Serialization;
 
 namespace DynamoKv.Engine.Protocol;
 
@@ -27,7 +28,26 @@ public abstract partial record NodeCommand
     /// <summary>Returns the staged membership changes and their effect.</summary>
     public sealed record ShowPlan(long Number) : OfMembership(Number);
 
-    public sealed record CommitPlan(long Number) : OfMembership(Number);
+    public sealed record CommitPlan(long Number) : OfMembership(Number)
+    {
+        /// <summary>The ID of the only plan that may be committed, or null to commit whatever is staged.</summary>
+        [JsonInclude]
+        internal string? PlanId { get; init; }
+
+        /// <summary>Returns a refusal if the command names a plan other than the one that a node stores.</summary>
+        internal CommandAnswer.Refused? RefuseOtherPlan(NodeId holder, MembershipPlan? stored)
+        {
+            if (PlanId is null || PlanId == stored?.Id)
+            {
+                return null;
+            }
+
+            var reason = stored is null
+                ? $"Node {holder} no longer stores a plan. Plan {PlanId} may have been committed or cleared."
+                : $"The plan on node {holder} has changed and is no longer plan {PlanId}. Review it again.";
+            return new CommandAnswer.Refused(Number, $"Nothing was committed. {reason}");
+        }
+    }
 
     /// <summary>Removes a permanently lost member immediately, even while another change is waiting for it.</summary>
     /// <param name="Node">The lost member.</param>

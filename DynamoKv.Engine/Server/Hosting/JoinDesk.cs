@@ -91,7 +91,15 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
             return new JoinAnswer(JoinOutcome.Refused, refused.Reason);
         }
 
-        var committed = await host.SendCommandAsync(new NodeCommand.CommitPlan(default), CancellationToken.None).ConfigureAwait(false);
+        // An administrator may have staged a change while this node was calling back.
+        var plan = (staged as CommandAnswer.PlanShown)?.Plan;
+        if (plan is { ChangeCount: > 1 })
+        {
+            return WaitForAdministrator();
+        }
+
+        var commit = new NodeCommand.CommitPlan(default) { PlanId = plan?.Id };
+        var committed = await host.SendCommandAsync(commit, CancellationToken.None).ConfigureAwait(false);
         if (committed is not CommandAnswer.Refused commitRejection)
         {
             return new JoinAnswer(JoinOutcome.Accepted, $"{host.Id} added {node} to the cluster. Keys are being transferred to {node}.");
@@ -156,7 +164,11 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
 
         return membership.Members.IsEmpty ? new JoinAnswer(JoinOutcome.Wait, $"{host.Id} is not a member of a cluster yet.")
             : !membership.WaitingFor.IsEmpty ? new JoinAnswer(JoinOutcome.Wait, $"Another cluster change is in progress and is waiting for {string.Join(", ", membership.WaitingFor)}.")
-            : membership.Plan is not null ? new JoinAnswer(JoinOutcome.Wait, $"{host.Id} has an uncommitted cluster plan. An administrator must commit or clear the plan.")
+            : membership.Plan is not null ? WaitForAdministrator()
             : null;
     }
+
+    private JoinAnswer WaitForAdministrator() => new(
+        JoinOutcome.Wait,
+        $"{host.Id} has an uncommitted cluster plan. An administrator must commit or clear the plan.");
 }

@@ -17,7 +17,7 @@ public sealed class MembershipEndpointTests(SharedServer server)
         Assert.Equal(["cluster", "current_node", "pending", "transfers"], join["cluster"].GetPropertyNames());
         Assert.Empty(join["cluster"].GetProperty("pending").GetProperty("joining").EnumerateArray());
         var plan = (await server.PostAsync(run + "/cluster/plan", null))["plan"];
-        Assert.Equal(["at", "joining", "leaving", "shares", "moves", "keys_to_move", "quorum"], plan.GetPropertyNames());
+        Assert.Equal(["at", "joining", "leaving", "shares", "moves", "keys_to_move", "quorum", "id"], plan.GetPropertyNames());
         var share = plan.GetProperty("shares").EnumerateArray().Single(one => one.GetProperty("node_id").GetString() == "F");
         Assert.Equal(0, share.GetProperty("before").GetDouble());
         Assert.InRange(share.GetProperty("after").GetDouble(), 0.05, 0.35);
@@ -58,6 +58,24 @@ public sealed class MembershipEndpointTests(SharedServer server)
         Assert.Equal(["A", "B"], plan.GetProperty("leaving").GetStrings());
         await server.PostAsync(run + "/cluster/clear", null);
         (await server.PostAsync(run + "/cluster/commit", null)).AssertProblem(409, "No changes are staged");
+    }
+
+    [Fact]
+    public async Task A_commit_by_id_applies_only_that_plan()
+    {
+        var run = await StartRunAsync();
+        var reviewed = await server.PostAsync(run + "/cluster/leave", new { node_id = "A" });
+        var changed = await server.PostAsync(run + "/cluster/leave", new { node_id = "B" });
+        Task<BufferedResponse> CommitAsync(BufferedResponse staged) =>
+            server.PostAsync($"{run}/cluster/commit?plan={staged["plan"].GetProperty("id")}", null);
+
+        (await CommitAsync(reviewed)).AssertProblem(409, "has changed");
+        (await server.PostAsync(run + "/cluster/commit?plan=", null)).AssertProblem(400, "not a plan ID");
+        Assert.DoesNotContain(
+            server.GetSession(run).Controls!.ScenarioLines, line => line.Contains("commit", StringComparison.Ordinal));
+
+        Assert.Equal(200, (await CommitAsync(changed)).Status);
+        (await CommitAsync(changed)).AssertProblem(409, "committed or cleared");
     }
 
     [Fact]

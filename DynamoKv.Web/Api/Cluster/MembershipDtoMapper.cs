@@ -38,7 +38,8 @@ internal static class MembershipDtoMapper
         return new PlanInfo(
             planner.Value, ApiDtoMapper.ToNodeNames(plan.Joining), ApiDtoMapper.ToNodeNames(plan.Leaving),
             [.. plan.Shares.Select(share => new ShareInfo(share.Node.Value, share.Before, share.After))], moves,
-            (long)Math.Round(plan.Moves.Sum(move => move.RingShare) * keys), plan.Quorum is { } quorum ? QuorumEndpoints.ToDto(quorum) : null);
+            (long)Math.Round(plan.Moves.Sum(move => move.RingShare) * keys), plan.Quorum is { } quorum ? QuorumEndpoints.ToDto(quorum) : null,
+            plan.Id);
     }
 
     public static PeerInfo BuildPeerInfo(IClusterMembers session, MemberView member)

@@ -11,6 +11,10 @@ internal static class MembershipEndpoints
         " The change takes effect only after POST cluster/commit. If you omit 'via', the request goes to the member "
         + "that already stores planned changes or, if there is none, to the first member that is up.";
 
+    private static readonly QueryParameter PlanId = new("plan", ApiValueKind.Text,
+        "The ID of the plan that you reviewed. If the plan has changed since then, nothing is committed. By default, "
+        + "all planned changes are committed, including those of other operators.");
+
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("POST", "/cluster/join", JoinAsync, ApiQueryParameters.PlannerNode)
@@ -34,7 +38,7 @@ internal static class MembershipEndpoints
             .Describe<PlanAnswer>(ApiTag.Membership, "getPlan", "Show the plan",
                 "Returns each node's share of the ring before and after the planned change, and the data that would move.",
                 400, 404, 409, 503, 504);
-        routes.MapApi("POST", "/cluster/commit", call => SendToPlannerAsync(call, new NodeCommand.CommitPlan(default)), ApiQueryParameters.PlannerNode)
+        routes.MapApi("POST", "/cluster/commit", CommitAsync, ApiQueryParameters.PlannerNode, PlanId)
             .Describe<MembershipAnswer>(ApiTag.Membership, "commitPlan", "Commit the plan",
                 "Applies all planned membership and quorum changes. If the plan cannot be applied, nothing changes, "
                 + "and the response is 409 with the reason.", 400, 404, 409, 503, 504);
@@ -138,10 +142,20 @@ internal static class MembershipEndpoints
             MembershipDtoMapper.BuildPlanInfo(planner, plan, call.Session.KeyCount), call.UnixTimeNow));
     }
 
-    private static async Task<IResult> SendToPlannerAsync(ApiRequestContext call, NodeCommand command)
+    private static async Task<IResult> CommitAsync(ApiRequestContext call)
     {
+        var planId = call.Query.GetText(PlanId.Name);
+        if (planId is not null && !MembershipPlanId.IsWellFormed(planId))
+        {
+            throw ApiException.BadRequest(
+                $"'{InputExcerpt.Truncate(planId)}' is not a plan ID. Use the {MembershipPlanId.Length} characters "
+                + "in the 'id' field of the plan.");
+        }
+
         var planner = SelectPlanner(call);
-        return JsonBodyResult.Create(BuildResponse(call, planner, AdminCommandSender.FormatMessage(await AdminCommandSender.SendAsync(call, planner, command))));
+        var commit = new NodeCommand.CommitPlan(default) { PlanId = planId };
+        var response = await AdminCommandSender.SendAsync(call, planner, commit);
+        return JsonBodyResult.Create(BuildResponse(call, planner, AdminCommandSender.FormatMessage(response)));
     }
 
     private static async Task<IResult> ClearAsync(ApiRequestContext call)

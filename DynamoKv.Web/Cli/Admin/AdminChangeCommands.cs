@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using DynamoKv.Web.Hosting.Configuration;
 
@@ -59,8 +60,28 @@ internal static class AdminChangeCommands
         return await call.PrintResponseAsync(await call.Client.PostAsync("/api/v1/cluster/plan", null), AdminTables.WritePlan);
     }
 
-    public static async Task<int> CommitPlanAsync(AdminCommandContext call) => await call.PrintResponseAsync(
-        await call.Client.PostAsync("/api/v1/cluster/commit", null), AdminTables.WriteMessage);
+    public static async Task<int> CommitPlanAsync(AdminCommandContext call)
+    {
+        var planId = call.GetOption("plan");
+        if (planId is not null && !MembershipPlanId.IsWellFormed(planId))
+        {
+            throw new SettingException($"Invalid value '{planId}' for --plan. Use the ID that 'admin plan' prints.");
+        }
+
+        try
+        {
+            var query = planId is null ? "" : $"?plan={planId}";
+            var response = await call.Client.PostAsync($"/api/v1/cluster/commit{query}", null);
+            return await call.PrintResponseAsync(response, AdminTables.WriteMessage);
+        }
+        catch (RequestRejectedException error) when (planId is not null && error.Status == HttpStatusCode.BadRequest)
+        {
+            // The ID is well formed, so the most likely cause is that the server does not know the parameter.
+            throw new RequestRejectedException(
+                $"{error.Message} Nothing was committed. If {call.Client.Url} runs release 0.4.0 or earlier, "
+                + "set --url to an upgraded member.");
+        }
+    }
 
     public static async Task<int> ClearPlanAsync(AdminCommandContext call)
     {

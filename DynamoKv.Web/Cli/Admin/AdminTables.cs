@@ -163,6 +163,10 @@ internal static class AdminTables
         }
 
         table.Write(output);
+
+        // An older release reports no ID.
+        var option = GetText(plan, "id") is { Length: > 0 } id ? $" --plan {id}" : "";
+        output.WriteLine($"To apply this plan, run: dynamokv admin commit{option}");
     }
 
     public static void WriteRepairs(IReadOnlyList<JsonElement> responses, TextWriter output)

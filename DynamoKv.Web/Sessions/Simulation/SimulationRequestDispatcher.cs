@@ -15,6 +15,7 @@ internal sealed class SimulationRequestDispatcher(SimulationState state, RunArch
 
     private readonly PendingRequests _requests = new(observer);
     private readonly PendingCommands _commands = new();
+    private Task _latestPlanChange = Task.CompletedTask;
     private int _nextNodeIndex;
 
     /// <summary>Raised under the run's lock after a request or command was submitted or canceled.</summary>
@@ -59,9 +60,25 @@ internal sealed class SimulationRequestDispatcher(SimulationState state, RunArch
         lock (state.Gate)
         {
             ThrowIfNotAccepting();
+            RequireAvailable(node);
+            if (command is NodeCommand.CommitPlan { PlanId: not null } commit)
+            {
+                if (CheckPlanId(node, commit) is { } refusal)
+                {
+                    return refusal;
+                }
+
+                command = commit with { PlanId = null };
+            }
+
             number = state.Run.NextCommand;
-            state.Run.Apply(new CommandAction(RequireAvailable(node), command with { Number = number }));
+            state.Run.Apply(new CommandAction(node, command with { Number = number }));
             response = _commands.Add(node, number, state.Run.Now);
+            if (command is NodeCommand.OfMembership and not NodeCommand.ShowPlan)
+            {
+                _latestPlanChange = response;
+            }
+
             Changed?.Invoke();
         }
 
@@ -89,6 +106,18 @@ internal sealed class SimulationRequestDispatcher(SimulationState state, RunArch
     {
         _requests.FailAll(reason);
         _commands.FailAll(reason);
+    }
+
+    // A scenario file has no plan IDs, so a refused commit must not be recorded, or a replay would apply it.
+    private CommandAnswer.Refused? CheckPlanId(NodeId node, NodeCommand.CommitPlan commit)
+    {
+        var isSettled = _latestPlanChange.IsCompleted && state.GetNodeCondition(node) == NodeCondition.Up;
+        return isSettled
+            ? commit.RefuseOtherPlan(node, state.Run.Inspect(node)?.Membership.Plan)
+            : new CommandAnswer.Refused(
+                commit.Number,
+                $"Nothing was committed. Node {node} is paused, or another command is changing the plan. "
+                + "Review the plan and try again.");
     }
 
     private void Cancel(Action removePending)

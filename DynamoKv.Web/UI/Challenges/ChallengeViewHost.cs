@@ -28,7 +28,11 @@ internal sealed class ChallengeViewHost(IViewHost page, BreakItSession? session)
     /// <summary>Sends a membership command, and then starts the node that it adds, if any.</summary>
     public void Execute(PanelCommandRequest request)
     {
-        if (TryApply(new CommandAction(request.Target, request.Command)) && request.NodeToStart is { } added)
+        // A submission records a commit without its plan ID, and must replay exactly. Only the player stages changes.
+        var command = request.Command is NodeCommand.CommitPlan commit
+            ? commit with { PlanId = null }
+            : request.Command;
+        if (TryApply(new CommandAction(request.Target, command)) && request.NodeToStart is { } added)
         {
             TryApply(new StartNodeAction(added));
         }

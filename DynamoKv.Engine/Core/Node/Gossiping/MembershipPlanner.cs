@@ -72,7 +72,8 @@ internal sealed class MembershipPlanner(
         NodeCommand.ShowPlan show => new CommandAnswer.PlanShown(
             show.Number, IsEmpty ? $"No changes are staged on node {scope.Self}." : FormatSummary(), BuildPlan()),
         NodeCommand.ClearPlan clear => Clear(clear),
-        NodeCommand.CommitPlan commitCommand => Commit(commitCommand.Number, isLost: false),
+        NodeCommand.CommitPlan commitCommand =>
+            commitCommand.RefuseOtherPlan(scope.Self, BuildPlan()) ?? Commit(commitCommand.Number, isLost: false),
         NodeCommand.ForgetMember lost => RemoveLostMember(lost),
         _ => throw new InvalidOperationException($"Node {scope.Self} cannot handle the command type {command.GetType().Name}."),
     };

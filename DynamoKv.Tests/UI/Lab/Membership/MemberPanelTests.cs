@@ -88,7 +88,8 @@ public sealed class MemberPanelTests : ComponentTestBase
         panel.FindAll(".plan button")[0].Click();
         panel.FindAll(".plan button")[1].Click();
 
-        Assert.IsType<NodeCommand.CommitPlan>(_commandRequests[0].Command);
+        var commit = Assert.IsType<NodeCommand.CommitPlan>(_commandRequests[0].Command);
+        Assert.Equal(NodeSnapshots[0].Membership.Plan!.Id, commit.PlanId);
         Assert.IsType<NodeCommand.ClearPlan>(_commandRequests[1].Command);
     }
 

@@ -62,10 +62,22 @@ internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
             return;
         }
 
-        async Task<CommandAnswer.Refused?> SendAsync(NodeCommand command) =>
-            await session.SendCommandAsync(planner.Self, command, tasks.PageClosedToken) as CommandAnswer.Refused;
+        Task<CommandAnswer> SendAsync(NodeCommand command) =>
+            session.SendCommandAsync(planner.Self, command, tasks.PageClosedToken);
         var (stage, notice) = plan(planner, snapshot);
-        if ((await SendAsync(stage) ?? await SendAsync(new NodeCommand.CommitPlan(default))) is { } refused)
+        var response = await SendAsync(stage);
+        if (response is CommandAnswer.PlanShown { Plan.ChangeCount: > 1 })
+        {
+            tasks.ShowWarning(LabControlText.PlanExists);
+            return;
+        }
+
+        if (response is CommandAnswer.PlanShown staged)
+        {
+            response = await SendAsync(new NodeCommand.CommitPlan(default) { PlanId = staged.Plan?.Id });
+        }
+
+        if (response is CommandAnswer.Refused refused)
         {
             await SendAsync(new NodeCommand.ClearPlan(default));
             tasks.ShowWarning(TextTemplate.Format(MembershipText.CommandRefused, planner.Self, refused.DisplayReason));
