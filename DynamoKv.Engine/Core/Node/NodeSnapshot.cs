@@ -68,6 +68,12 @@ public sealed record NodeSnapshot(
     /// <summary>A real node's warnings about its links and settings.</summary>
     internal IReadOnlyList<string> Warnings { get; init; } = [];
 
+    /// <summary>A real node's warnings about members that two processes claim to be.</summary>
+    internal IReadOnlyList<string> DuplicateWarnings { get; init; } = [];
+
+    /// <summary>A real node's warning that it would not find its cluster after losing its disk, or null.</summary>
+    internal string? SeedWarning { get; init; }
+
     // Former names, which existing programs may use.
     [EditorBrowsable(EditorBrowsableState.Never), JsonIgnore]
     public Instant LifeBegan { get => StartedAt; init => StartedAt = value; }

@@ -45,7 +45,7 @@ public sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, 
         _context = new TransportContext(options, time, identity, new LinkFaults(time, seed + 1, options.Noticed));
         _peers = new PeerDirectory(_context);
 
-        var dialer = new PeerConnector(identity, _peers.Addresses, options, time);
+        var dialer = new PeerConnector(_context, _peers.Addresses);
         var delays = new DelayedMessageScheduler(_context);
         _links = new OutboundLinks(_context, _peers, dialer, delays, receiver, new DeterministicRandom(seed));
         _rpcClient = new PeerRpcClient(_context, _peers, dialer);
@@ -165,6 +165,9 @@ public sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, 
         _peers.Sessions.CancelAll();
         await _context.Tasks.WhenAll().ConfigureAwait(false);
     }
+
+    /// <inheritdoc cref="DuplicateProcessTracker.GetWarnings"/>
+    internal IReadOnlyList<string> GetDuplicateWarnings() => _context.Duplicates.GetWarnings();
 
     /// <summary>Returns the state of a link. A problem counts only once it has outlasted the connect timeout.</summary>
     internal LinkStatus GetLinkStatus(NodeId peer)

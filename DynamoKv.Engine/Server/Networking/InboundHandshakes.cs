@@ -34,7 +34,7 @@ internal sealed class InboundHandshakes(
             var responder = new HandshakeResponder(context.Identity);
             var peer = await responder.AuthenticateAsync(input, output, timeout.Token).ConfigureAwait(false);
             context.Identity.Guard?.Admit(peer.Hello.Sender, peer.Credentials, isInbound: true);
-            await CheckIdentityAsync(peer.Hello, timeout.Token).ConfigureAwait(false);
+            await CheckIdentityAsync(peer, timeout.Token).ConfigureAwait(false);
             RecordAddresses(peer);
             await responder.SendWelcomeAsync(peer, output, addresses.All, timeout.Token).ConfigureAwait(false);
             return peer.Hello;
@@ -52,14 +52,21 @@ internal sealed class InboundHandshakes(
         }
     }
 
-    private static RpcException CreateDuplicateIdError(NodeId node, string address) => HandshakeResponder.CreateRejection(
-        StatusCode.AlreadyExists,
-        $"Another process with the node ID {node} is already running{(address.Length > 0 ? $" at {address}" : "")}. "
-        + "Stop that process, or give this node a different ID.");
+    private RpcException RejectDuplicate(AuthenticatedPeer caller, string runningAt)
+    {
+        var node = caller.Hello.Sender;
+        var callerAt = DuplicateProcessTracker.FormatAddress(caller.Credentials.ClientAddress, caller.Hello.Process);
+        context.Duplicates.RecordPair(node, runningAt, callerAt);
+        return HandshakeResponder.CreateRejection(
+            StatusCode.AlreadyExists,
+            $"Another process with the node ID {node} is already running at {runningAt}. "
+            + "Stop that process, or give this node a different ID.");
+    }
 
     // The peer has proven that it knows the secret, but another process may be using the same node ID.
-    private async Task CheckIdentityAsync(Hello peer, CancellationToken cancellation)
+    private async Task CheckIdentityAsync(AuthenticatedPeer caller, CancellationToken cancellation)
     {
+        var peer = caller.Hello;
         if (context.Faults.IsBlocked(peer.Sender, LinkDirections.Incoming))
         {
             throw HandshakeResponder.CreateRejection(
@@ -69,7 +76,7 @@ internal sealed class InboundHandshakes(
         var isSelf = peer.Sender == context.Self;
         if (isSelf && !peer.Process.IsSameInstance(context.Identity.Process))
         {
-            throw CreateDuplicateIdError(peer.Sender, context.Identity.Process.Address);
+            throw RejectDuplicate(caller, context.OwnAddresses);
         }
 
         if (isSelf && peer.ConnectionPurpose == ConnectionPurpose.Messages)
@@ -79,23 +86,27 @@ internal sealed class InboundHandshakes(
 
         if (!isSelf && peer.ConnectionPurpose != ConnectionPurpose.Probe && addresses.Find(peer.Sender) is { } previous
             && previous != peer.Process.Address
-            && await IsOtherProcessRunningAsync(peer, previous, cancellation).ConfigureAwait(false))
+            && await FindOtherProcessAsync(peer, previous, cancellation).ConfigureAwait(false) is { } runningAt)
         {
-            throw CreateDuplicateIdError(peer.Sender, previous);
+            throw RejectDuplicate(caller, runningAt);
         }
     }
 
-    private async Task<bool> IsOtherProcessRunningAsync(Hello peer, string address, CancellationToken cancellation)
+    /// <summary>Returns the addresses of another process that responds with the peer's ID, or null.</summary>
+    private async Task<string?> FindOtherProcessAsync(Hello peer, string address, CancellationToken cancellation)
     {
         try
         {
             using var call = await dialer.ConnectAsync(address, ConnectionPurpose.Probe, peer.Sender, cancellation)
                 .WaitAsync(context.Options.ConnectWithin / 3, context.Time, cancellation).ConfigureAwait(false);
-            return !call.Stream.ServerChallenge.Process.IsSameInstance(peer.Process);
+            var running = call.Stream.ServerChallenge.Process with { Address = address };
+            return running.IsSameInstance(peer.Process)
+                ? null
+                : DuplicateProcessTracker.FormatAddress(call.Stream.Welcome.ClientAddress, running);
         }
         catch (Exception error) when (TransportErrors.IsNetworkFailure(error) && !cancellation.IsCancellationRequested)
         {
-            return false;
+            return null;
         }
     }
 

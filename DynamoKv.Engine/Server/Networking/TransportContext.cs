@@ -11,5 +11,11 @@ internal sealed record TransportContext(
 
     public TransportMonitor Monitor { get; } = new(Options.Noticed);
 
+    public DuplicateProcessTracker Duplicates { get; } = new(Time);
+
+    /// <summary>This process's addresses, formatted for an operator.</summary>
+    public string OwnAddresses =>
+        DuplicateProcessTracker.FormatAddress(Identity.Guard?.ClientAddress ?? "", Identity.Process);
+
     public TransportTaskGroup Tasks { get; } = new();
 }

@@ -21,6 +21,7 @@ public sealed class AdminWaitTests : IAsyncDisposable
         await _nodes.StartAsync(2, "a/node-3", "--anti-entropy-interval=1h");
 
         Assert.Equal(0, (await wait).Code);
+        Assert.DoesNotContain("Warning", (await wait).Errors, StringComparison.Ordinal);
         Assert.Equal(1, await _nodes.InspectAsync(2, node => node.Disk.Statistics.Keys));
     }
 
@@ -41,6 +42,18 @@ public sealed class AdminWaitTests : IAsyncDisposable
         var wait = await WaitAsync(0, seconds: 6);
         Assert.Equal(1, wait.Code);
         Assert.Matches($"Timed out.*node-2 is not responding.*{Warning}", wait.Errors);
+    }
+
+    [Fact]
+    public async Task Wait_succeeds_with_a_warning_if_the_quorums_tolerate_no_stop()
+    {
+        await _nodes.StartAsync(0, "a/node-1");
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+
+        var wait = await WaitAsync(0, seconds: 60);
+
+        Assert.Equal(0, wait.Code);
+        Assert.Contains("Warning: Stopping a node would make keys unavailable", wait.Errors, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -20,7 +20,8 @@ public sealed class SimulatedDashboardTests : ComponentTestBase
         var cluster = StartCluster(nodes);
         cluster.Advance(1);
 
-        Assert.Empty(StopSafety.FindBlockers(cluster.Session, cluster.Session.Current.Head));
+        var statuses = StopSafety.GetStatuses(cluster.Session, cluster.Session.Current.Head);
+        Assert.Empty(StopSafety.FindBlockers(statuses, cluster.Session.Now, cluster.Session.Mode));
         Assert.StartsWith(
             $"All {nodes} nodes are up. Every key can be read and written. {advice}", Observe(cluster).Health.Text,
             StringComparison.Ordinal);

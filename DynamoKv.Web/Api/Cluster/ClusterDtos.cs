@@ -78,13 +78,17 @@ internal sealed record ReplStatus(
     "version and commit identify the build of the responding server. commit is null if the server was built outside "
     + "a Git checkout. The 'waiting' field lists the tasks that are waiting for other nodes. The clock field is "
     + "absent in a simulation, and if the node did not respond or runs an older release. stop_blockers is empty if it "
-    + "is safe to stop the next member in a rolling restart.")]
+    + "is safe to stop the next member in a rolling restart. stop_warning is present if the quorums tolerate no "
+    + "stopped member.")]
 internal sealed record StatusAnswer(
     NodeInfo Node, StorageStats Storage, ReplStatus Replication, string Mode, string Version, double Timestamp, string Message, string? Commit, IReadOnlyList<WaitInfo> Waiting,
     IReadOnlyList<StopBlockerInfo> StopBlockers)
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ClockInfo? Clock { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? StopWarning { get; init; }
 }
 
 /// <summary>A task, such as hint delivery or a membership change, that is waiting for other nodes.</summary>

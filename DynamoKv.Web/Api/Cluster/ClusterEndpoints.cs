@@ -45,8 +45,9 @@ internal static class ClusterEndpoints
 
     private static async Task<IResult> GetStatusAsync(ApiRequestContext call)
     {
-        var blockers = await FindStopBlockersAsync(call);
+        var statuses = await GetMemberStatusesAsync(call);
         var (session, tick, viewer) = (call.Session, call.Session.Current, call.GetReportingNode());
+        var blockers = StopSafety.FindBlockers(statuses, session.Now, session.Mode);
         return JsonBodyResult.Create(new StatusAnswer(
             ClusterDtoMapper.BuildNodeInfo(session, tick, viewer), await ClusterDtoMapper.GetStorageStatsAsync(session, tick, viewer, call.CancellationToken),
             ClusterDtoMapper.BuildReplicationStatus(session, tick, viewer), FormatMode(session),
@@ -56,20 +57,21 @@ internal static class ClusterEndpoints
             [.. blockers.Select(StopBlockerInfo.From)])
         {
             Clock = ClockInfo.From(session.GetNodeStatus(viewer)?.Clocks),
+            StopWarning = StopSafety.FindQuorumWarning(statuses, session.Options),
         });
     }
 
-    private static async Task<IReadOnlyList<StopBlocker>> FindStopBlockersAsync(ApiRequestContext call)
+    private static async Task<Dictionary<NodeId, NodeSnapshot?>> GetMemberStatusesAsync(ApiRequestContext call)
     {
         var (session, cluster) = (call.Session, call.Session.Current.Head);
         if (!call.Query.GetFlag(Fresh.Name))
         {
-            return StopSafety.FindBlockers(session, cluster);
+            return StopSafety.GetStatuses(session, cluster);
         }
 
         var responses = await Task.WhenAll(cluster.Nodes.Keys.Select(
             async node => (node, await session.QueryNodeStatusAsync(node, call.CancellationToken))));
-        return StopSafety.FindBlockers(responses.ToDictionary(), session.Now, session.Mode);
+        return responses.ToDictionary();
     }
 
     // Include every member's recovery, so that an operator can query any one member.
@@ -109,6 +111,7 @@ internal static class ClusterEndpoints
                 .SelectMany(NodeHealthSummary.GetRecoveryWarnings),
             .. NodeHealthSummary.GetRebuildWarnings(session, tick.Head),
             ClockWarnings.Describe(session.GetNodeStatus(viewer)),
+            .. tick.Head.Nodes.Keys.Select(node => session.GetNodeStatus(node)?.SeedWarning),
         ];
         return string.Join(' ', sentences.OfType<string>());
     }

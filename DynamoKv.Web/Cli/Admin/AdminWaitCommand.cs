@@ -29,6 +29,11 @@ internal static class AdminWaitCommand
                 var outcome = await PollAsync(call).WaitAsync(deadline.Token);
                 if (outcome.ExitCode == ExitCodes.Success)
                 {
+                    if (outcome.Status.TryGetProperty("stop_warning", out var warning))
+                    {
+                        await call.WarnAsync($"Warning: {warning.GetString()}");
+                    }
+
                     return await call.PrintResponseAsync(outcome.Status, (_, text) => text.WriteLine(outcome.Message));
                 }
 

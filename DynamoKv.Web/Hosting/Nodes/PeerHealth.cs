@@ -13,6 +13,33 @@ internal sealed class PeerHealth(
         .Where(member => member.Id != settings.Id && member.Phase != MemberPhase.Removed)
         .Select(member => transport.Value.GetLinkStatus(member.Id));
 
+    public IReadOnlyList<string> DuplicateWarnings => transport.Value.GetDuplicateWarnings();
+
+    // A node that is its own only founder creates a cluster whenever its data folder is empty.
+    public string? SeedWarning
+    {
+        get
+        {
+            if (settings.HostOptions.Founders is not [_])
+            {
+                return null;
+            }
+
+            const string Risk = "so it would create a separate cluster if it lost its disk.";
+            var hasPeers = Links.Any();
+            if (settings.HostOptions.Contacts.Entries.IsEmpty)
+            {
+                var advice = hasPeers ? "Restart it with --seeds." : "If you add members, restart it with --seeds.";
+                return $"{settings.Id} runs with neither seeds nor founders, {Risk} {advice}";
+            }
+
+            return hasPeers
+                ? $"{settings.Id} is its own only seed or founder, {Risk} "
+                    + "Restart it without --founders, and with other members in --seeds."
+                : null;
+        }
+    }
+
     /// <summary>Returns each setting on which a peer disagrees, with both values.</summary>
     public IEnumerable<(string Name, string Own, string Peer)> FindConflicts(NodeId peer) =>
         from own in guard.Settings
@@ -22,6 +49,11 @@ internal sealed class PeerHealth(
 
     public IEnumerable<string> GetWarnings()
     {
+        foreach (var warning in DuplicateWarnings)
+        {
+            yield return warning;
+        }
+
         var (self, links) = (settings.Id, Links.ToList());
         if (links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer).ToList() is [_, ..] blocked)
         {

@@ -56,6 +56,8 @@ internal sealed class LocalMemberClient(
                 .. (peers?.GetWarnings() ?? []).Append(CorruptRowText.Describe(Node, snapshot.CorruptRows))
                     .Append(NodeHealthSummary.FormatRecoveryWarning(snapshot)).OfType<string>(),
             ],
+            DuplicateWarnings = peers?.DuplicateWarnings,
+            SeedWarning = peers?.SeedWarning,
             BlockedPeers = [.. peers?.Links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer) ?? []],
             Faults = [.. faults?.ActiveFaults ?? []],
         };

@@ -42,6 +42,12 @@ internal sealed record MemberReport(
     /// <summary>The member's warnings about its links and settings.</summary>
     public IReadOnlyList<string>? Warnings { get; init; }
 
+    /// <summary>The warnings about processes that share a node ID, which every member's status repeats.</summary>
+    public IReadOnlyList<string>? DuplicateWarnings { get; init; }
+
+    /// <inheritdoc cref="IPeerHealth.SeedWarning"/>
+    public string? SeedWarning { get; init; }
+
     /// <summary>The peers that the member can poll, but whose replica traffic does not reach it.</summary>
     public IReadOnlyList<NodeId>? BlockedPeers { get; init; }
 
@@ -59,6 +65,8 @@ internal sealed record MemberReport(
         Placement = rings.GetPlacement(this),
         Clocks = Clocks,
         Warnings = Warnings ?? [],
+        DuplicateWarnings = DuplicateWarnings ?? [],
+        SeedWarning = SeedWarning,
         HostError = Trouble,
     };
 }

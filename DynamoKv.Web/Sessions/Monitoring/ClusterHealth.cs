@@ -13,6 +13,14 @@ internal static class ClusterHealth
                 ring.PreferenceList(range.End, replicas).Count(replica => !unavailable.Contains(replica)));
     }
 
+    /// <summary>Returns which keys can be read and written after any one member of a healthy cluster stops.</summary>
+    public static (KeyCoverage Reads, KeyCoverage Writes) GetCoverageAfterStop(Placement placement, NodeOptions options)
+    {
+        var members = placement.Current.Members.Length;
+        var quorum = placement.Quorum.LimitTo(members);
+        return GetCoverage(quorum, options.Handoff is { IsSloppy: true }, members - 1, quorum.N - 1);
+    }
+
     /// <summary>Returns which keys can be read and written.</summary>
     /// <param name="members">The number of available members.</param>
     /// <param name="replicas">The number of available primary replicas of the worst-affected key.</param>

@@ -14,8 +14,11 @@ public static class NodeHealthSummary
     public static string Describe(IClusterMembers session, ClusterSnapshot cluster, NodeId node, NodeSnapshot? reported, Instant now)
     {
         var others = cluster.Nodes.Values.Where(other => other.Id != node).ToLookup(other => other.Condition == NodeCondition.Up);
+        var merged = reported is null
+            ? null
+            : reported with { Warnings = [.. reported.Warnings.Union(GetDuplicateWarnings(session, cluster))] };
         return Describe(
-            cluster.Nodes[node], reported, now, session.Self != node ? [] : others[false].Select(other => other.Id),
+            cluster.Nodes[node], merged, now, session.Self != node ? [] : others[false].Select(other => other.Id),
             others[true].Where(other => other.Suspects.Contains(node)).Select(other => other.Id));
     }
 
@@ -58,6 +61,12 @@ public static class NodeHealthSummary
         session.Mode == SessionMode.Live
         && cluster.Nodes.Keys.Where(node => session.GetNodeStatus(node)?.IsRebuilding == true).ToArray() is [_, ..] members
             ? [FormatRebuildWarning(members)]
+            : [];
+
+    /// <summary>Collects all members' warnings about duplicate processes, which not every member observes.</summary>
+    internal static IEnumerable<string> GetDuplicateWarnings(IClusterMembers session, ClusterSnapshot cluster) =>
+        session.Mode == SessionMode.Live
+            ? cluster.Nodes.Keys.SelectMany(node => session.GetNodeStatus(node)?.DuplicateWarnings ?? []).Distinct()
             : [];
 
     internal static string FormatRebuildWarning(NodeId[] members) => members is [var only]

@@ -7,10 +7,6 @@ internal static class StopSafety
     // A busy cluster always has a few new hints, which must not block a procedure forever.
     private static readonly TimeSpan MaxHintAge = TimeSpan.FromSeconds(2);
 
-    /// <summary>Applies the rule to a session's cached status.</summary>
-    public static IReadOnlyList<StopBlocker> FindBlockers(IClusterMembers session, ClusterSnapshot cluster) =>
-        FindBlockers(GetStatuses(session, cluster), session.Now, session.Mode);
-
     /// <summary>Returns each node's cached status, or null for a node that is not responding.</summary>
     public static Dictionary<NodeId, NodeSnapshot?> GetStatuses(IClusterMembers session, ClusterSnapshot cluster) =>
         cluster.Nodes.Values.ToDictionary(
@@ -21,7 +17,7 @@ internal static class StopSafety
     public static IReadOnlyList<StopBlocker> FindBlockers(
         IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, Instant now, SessionMode mode)
     {
-        var newest = nodes.Values.Select(node => node?.Placement).OfType<Placement>().MaxBy(known => known.Epoch);
+        var newest = FindNewestPlacement(nodes);
         var members = newest?.Current.Members.Concat(newest.Next?.Members ?? []).Select(member => member.Id);
         SortedSet<NodeId> ids = [.. members ?? nodes.Keys];
         var responding = ids.Where(id => nodes.GetValueOrDefault(id) is not null).ToHashSet();
@@ -34,6 +30,32 @@ internal static class StopSafety
                 ?? (mode == SessionMode.Live ? FindUncomparedPeers(member) : null)
             : new(id, StopBlockerKind.NotResponding, [], $"{id} is not responding.");
     }
+
+    /// <summary>Returns a warning if the quorums tolerate no stopped member, which waiting cannot change.</summary>
+    public static string? FindQuorumWarning(IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, NodeOptions options)
+    {
+        if (FindNewestPlacement(nodes) is not { } placement)
+        {
+            return null;
+        }
+
+        var failing = ClusterHealth.GetCoverageAfterStop(placement, options) switch
+        {
+            (KeyCoverage.All, KeyCoverage.All) => null,
+            (KeyCoverage.All, _) => "writes",
+            (_, KeyCoverage.All) => "reads",
+            _ => "reads and writes",
+        };
+        var quorum = placement.Quorum;
+        var members = CountedNoun.Format(placement.Current.Members.Length, "member");
+        return failing is null
+            ? null
+            : $"Stopping a node would make keys unavailable for {failing}, because the cluster has {members} and "
+                + $"uses N = {quorum.N}, R = {quorum.R} and W = {quorum.W}.";
+    }
+
+    private static Placement? FindNewestPlacement(IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes) =>
+        nodes.Values.Select(node => node?.Placement).OfType<Placement>().MaxBy(known => known.Epoch);
 
     private static StopBlocker? FindError(NodeSnapshot member) =>
         (member.HostError ?? (member.Placement is null ? "It has not joined a cluster." : null)) is { } error

@@ -24,24 +24,27 @@ internal sealed class HealthSentence
         var quorum = placement.Quorum.LimitTo(memberCount);
         var isSloppy = session.Options.Handoff is { IsSloppy: true };
         var isCut = cluster.Faults.Values.Any(fault => !fault.Barriers.IsEmpty);
+        string[] duplicates = [.. NodeHealthSummary.GetDuplicateWarnings(session, cluster)];
         var isSettled = !isCut && nodes.All(node => node.Blocker is null);
         var limits = DescribeLimits(FindUnavailableMembers(cluster, placement, nodes).ToLookup(
             entry => ClusterHealth.GetCoverage(
                 quorum, isSloppy, memberCount - entry.Unavailable.Count,
                 CountReplicas(placement, quorum, entry.Unavailable)),
             entry => entry.Node));
-        var toleratesStop = ClusterHealth.GetCoverage(quorum, isSloppy, memberCount - 1, quorum.N - 1)
+        var toleratesStop = ClusterHealth.GetCoverageAfterStop(placement, session.Options)
             is (KeyCoverage.All, KeyCoverage.All);
         var advice = isSettled ? (toleratesStop ? DashboardText.CanStop : DashboardText.StopBreaksQuorum)
             : nodes.Any(node => node.Health.Level == HealthLevel.Failure) ? DashboardText.DoNotStopAnother
             : DashboardText.DoNotStop;
         string?[] sentences =
         [
-            DescribeNodes(nodes, memberCount), isCut ? DashboardText.LinksCut : null,
+            .. duplicates, DescribeNodes(nodes, memberCount), isCut ? DashboardText.LinksCut : null,
             limits ?? DashboardText.AllKeysAvailable, advice, placement.Quorum.GetShortageWarning(memberCount),
             .. NodeHealthSummary.GetRebuildWarnings(session, cluster),
         ];
-        var level = limits is not null ? HealthLevel.Failure : isSettled ? HealthLevel.Good : HealthLevel.Warning;
+        var level = limits is not null ? HealthLevel.Failure
+            : isSettled && duplicates is [] ? HealthLevel.Good
+            : HealthLevel.Warning;
         return (level, string.Join(' ', sentences.OfType<string>()));
     }
 

@@ -7,7 +7,7 @@ using Grpc.Net.Client;
 namespace DynamoKv.Engine.Networking.Links;
 
 /// <summary>Opens authenticated connections to peers and records the addresses that they report.</summary>
-internal sealed class PeerConnector(LocalNodeIdentity self, AddressBook addressBook, TransportOptions options, TimeProvider time)
+internal sealed class PeerConnector(TransportContext context, AddressBook addressBook)
 {
     /// <summary>Connects to a node address and performs the handshake.</summary>
     /// <param name="receiver">The expected peer, or null to accept any peer.</param>
@@ -23,6 +23,7 @@ internal sealed class PeerConnector(LocalNodeIdentity self, AddressBook addressB
                 $"Cannot connect to {address}. Without a cluster secret, a node can connect only to nodes on the same machine.");
         }
 
+        var (self, options, time) = (context.Identity, context.Options, context.Time);
         using var timeout = new CancellationTokenSource(options.ConnectWithin, time);
         // Disposing the timeout source stops its timer.
         var lifetime = CancellationTokenSource.CreateLinkedTokenSource(cancellation, timeout.Token);
@@ -45,6 +46,11 @@ internal sealed class PeerConnector(LocalNodeIdentity self, AddressBook addressB
         {
             channel.Dispose();
             lifetime.Dispose();
+            if (error is RpcException { StatusCode: StatusCode.AlreadyExists } duplicate)
+            {
+                context.Duplicates.RecordRejection(context.Self, context.OwnAddresses, duplicate.Status.Detail);
+            }
+
             if (timeout.IsCancellationRequested && !cancellation.IsCancellationRequested)
             {
                 throw new TimeoutException($"The connection to {normalized} timed out after {options.ConnectWithin.TotalSeconds:0.#} s.", error);
@@ -68,6 +74,7 @@ internal sealed class PeerConnector(LocalNodeIdentity self, AddressBook addressB
     public async Task<OutgoingPeerConnection> ConnectWithRetryAsync(
         string address, ConnectionPurpose purpose, NodeId? receiver, CancellationToken cancellation)
     {
+        var (options, time) = (context.Options, context.Time);
         var startedAt = time.GetTimestamp();
         var backoff = new ReconnectBackoff(options.FirstRest, options.LongestRest, new DeterministicRandom((ulong)startedAt));
         while (true)
@@ -92,13 +99,13 @@ internal sealed class PeerConnector(LocalNodeIdentity self, AddressBook addressB
     private void RecordAddresses(AuthenticatedPeerStream stream, string dialedAddress)
     {
         var (callee, process) = (stream.ServerChallenge.Receiver, stream.ServerChallenge.Process);
-        if (callee == self.Self)
+        if (callee == context.Self)
         {
             return;
         }
 
         addressBook.RecordSelfReported(callee, process.Address.Length > 0 ? process.Address : dialedAddress, process.StartedAt);
-        addressBook.MergeReported(stream.Welcome.KnownAddresses, self.Self);
+        addressBook.MergeReported(stream.Welcome.KnownAddresses, context.Self);
     }
 }
 
