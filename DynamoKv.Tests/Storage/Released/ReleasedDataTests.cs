@@ -117,6 +117,21 @@ public sealed class ReleasedDataTests : IDisposable
         Assert.DoesNotContain(rows, row => row.Key == Key.Of("gone"));
     }
 
+    [Fact]
+    public async Task Detects_truncation_from_the_line_positions_written_by_a_released_version()
+    {
+        var file = ReleasedFiles.Unpack("334a494a", "export", _folder.Path);
+        var truncatedFile = Path.Combine(_folder.Path, "truncated");
+        await File.WriteAllLinesAsync(
+            truncatedFile, File.ReadLines(file).SkipLast(1), TestContext.Current.CancellationToken);
+
+        var whole = await AdminCommandFixture.RunAsync(null, "backup", "--check", file);
+        var truncated = await AdminCommandFixture.RunAsync(null, "backup", "--check", truncatedFile);
+
+        Assert.Equal((0, "", 1), (whole.Code, whole.Errors, truncated.Code));
+        Assert.Contains("after line 11", truncated.Errors, StringComparison.Ordinal);
+    }
+
     private static IEnumerable<string?> GetSortedValues(SiblingSet versions) =>
         versions.Siblings.Select(sibling => sibling.ValueAsText()).Order(StringComparer.Ordinal);
 
