@@ -45,6 +45,21 @@ public sealed class ExportRoundTripTests : IAsyncLifetime
         Assert.StartsWith($"{keptLines.Distinct().Count()} rows were imported", restore.Output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Importing_chosen_lines_with_overwrite_reports_their_number_without_a_warning()
+    {
+        await _source.Host.PutAsync("day1", "right");
+        var file = await WriteAndExportAsync("right");
+        await File.WriteAllTextAsync(file, File.ReadLines(file).First(), TestContext.Current.CancellationToken);
+        await _source.Host.PutAsync("day", "mistake");
+
+        var restore = await _source.RunAsAdminAsync("restore", "--file", file, "--overwrite");
+
+        Assert.Equal((0, ""), (restore.Code, restore.Errors));
+        Assert.StartsWith("1 row was imported", restore.Output, StringComparison.Ordinal);
+        Assert.Equal(["right"], await _source.Host.GetValuesAsync("day"));
+    }
+
     [Theory]
     [InlineData("12", "b")]
     [InlineData("21", "b")]

@@ -11,7 +11,9 @@ internal static class ClusterImport
     public static async Task<int> RunAsync(AdminCommandContext call, BackupInput input)
     {
         var lines = await ValidateFileAsync(input, errorSuffix: " Nothing was imported."); // Validate all lines before sending any.
-        if (lines.DescribeGap(input.Name) is { } gap)
+
+        // Undoing a mistake imports chosen lines with --overwrite, and those look the same as a truncated export.
+        if (!call.HasOption("overwrite") && lines.DescribeGap(input.Name) is { } gap)
         {
             await call.WarnAsync($"{gap} Importing the remaining lines.");
         }
