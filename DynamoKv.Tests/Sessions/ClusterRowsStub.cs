@@ -9,5 +9,6 @@ internal sealed class ClusterRowsStub(Func<NodeId, RowQuery, CancellationToken, 
 
     public ValueTask<IReadOnlyList<TargetHintSummary>?> GetHintsAsync(NodeId node, CancellationToken cancellation) => throw new NotSupportedException();
 
-    public ValueTask<NodeStorageInfo?> GetStorageInfoAsync(NodeId node, CancellationToken cancellation) => throw new NotSupportedException();
+    public ValueTask<NodeStorageInfo?> GetStorageInfoAsync(NodeId node, CancellationToken cancellation) =>
+        new(new NodeStorageInfo(0, 0, 0, 0, null));
 }

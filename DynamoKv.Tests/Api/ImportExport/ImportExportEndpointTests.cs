@@ -111,14 +111,35 @@ public sealed class ImportExportEndpointTests(SharedServer server)
     }
 
     [Fact]
-    public async Task Export_returns_503_when_a_node_is_down_unless_partial_is_true()
+    public async Task Export_returns_503_once_a_write_quorum_is_down_unless_partial_is_true()
     {
         var run = server.CreateIsolatedRun();
+        var session = server.GetSession(run);
+        var replicas = session.Ring.PreferenceListOf(Key.Of("e"), 3);
         await server.PutAsync(run + "/data/e?w=3", new { value = "v" });
-        server.GetSession(run).Controls!.Apply(new CrashAction(new NodeId("A"), CrashLoss.Memory));
 
-        (await server.GetAsync(run + "/export")).AssertProblem(503, "A is not responding", "partial=true");
+        session.Controls!.Apply(new CrashAction(replicas[0], CrashLoss.Memory));
+        Assert.Contains("\"key\":\"e\"", (await server.GetAsync(run + "/export")).Text, StringComparison.Ordinal);
+
+        session.Controls.Apply(new CrashAction(replicas[1], CrashLoss.Memory));
+        (await server.GetAsync(run + "/export")).AssertProblem(503, "are not responding", "partial=true");
         Assert.Equal(200, (await server.GetAsync(run + "/export?partial=true")).Status);
+    }
+
+    [Fact]
+    public async Task Export_includes_a_write_that_the_running_members_have_only_as_a_hint()
+    {
+        var run = server.CreateIsolatedRun();
+        var session = server.GetSession(run);
+        var replicas = session.Ring.PreferenceListOf(Key.Of("hinted"), 3);
+        session.Controls!.Apply(new CrashAction(replicas[1], CrashLoss.Memory));
+        session.Controls.Apply(new CrashAction(replicas[2], CrashLoss.Memory));
+        Assert.Equal(200, (await server.PutAsync($"{run}/data/hinted?via={replicas[0]}", new { value = "v" })).Status);
+        session.Controls.Apply(new CrashAction(replicas[0], CrashLoss.Memory));
+
+        var export = await server.GetAsync(run + "/export?prefix=hinted&partial=true");
+
+        Assert.Equal("hinted", Assert.Single(ParseLines(export)).GetProperty("key").GetString());
     }
 
     [Fact]

@@ -16,13 +16,17 @@ public sealed class ClusterExportCollection
 public sealed class ClusterExportTests
 {
     [Fact]
-    public async Task Export_fails_while_a_member_is_down_unless_partial_is_set()
+    public async Task Export_fails_while_too_many_members_are_down_unless_partial_is_set()
     {
         using var server = new ServerFixture();
         server.UseKestrel(0);
         server.StartServer();
         await server.PutAsync("/api/v1/data/cart?w=3", new { value = "milk" });
-        server.Runs.Main.Controls!.Apply(new CrashAction(new NodeId("A"), CrashLoss.Memory));
+        foreach (var node in server.Runs.Main.Ring.PreferenceListOf(Key.Of("cart"), 2))
+        {
+            server.Runs.Main.Controls!.Apply(new CrashAction(node, CrashLoss.Memory));
+        }
+
         using var folder = new TemporaryFolder();
         var file = Path.Combine(folder.Path, "all.ndjson");
         var url = server.ClientOptions.BaseAddress.GetLeftPart(UriPartial.Authority);
@@ -32,8 +36,8 @@ public sealed class ClusterExportTests
         var partial = await AdminCommandFixture.RunAsync(null, [.. arguments, "--partial"]);
 
         Assert.Equal((1, 0), (refused.Code, partial.Code));
-        Assert.Matches("^A is not responding.* --partial ", refused.Errors);
-        Assert.Contains("4 of 5 members", partial.Errors, StringComparison.Ordinal);
+        Assert.Matches("^., . are not responding.* --partial ", refused.Errors);
+        Assert.Contains("Only 3 of 5 members", partial.Errors, StringComparison.Ordinal);
         Assert.Contains("\"key\":\"cart\"", await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken), StringComparison.Ordinal);
     }
 
@@ -59,7 +63,7 @@ public sealed class ClusterExportTests
 
     [Slow]
     [Fact]
-    public async Task Export_fails_on_a_row_too_large_to_restore()
+    public async Task Export_fails_on_a_row_too_large_to_restore_unless_partial_is_set()
     {
         using var server = new ServerFixture();
         server.UseKestrel(0);
@@ -83,16 +87,22 @@ public sealed class ClusterExportTests
         Assert.Matches("'restore' .*\"films\".* 16 MiB", errors);
         Assert.Contains("\"value\":\"none\"", Assert.Single(File.ReadLines(file)), StringComparison.Ordinal);
         Assert.Equal([file], Directory.GetFiles(folder.Path));
+
+        await server.PutAsync("/api/v1/data/films-seen", new { value = "two" });
+        var partial = await AdminCommandFixture.RunAsync(null, [.. export, "--partial"]);
+
+        Assert.Equal(0, partial.Code);
+        Assert.Matches("^Skipped the key \"films\".* 16 MiB", partial.Errors);
+        Assert.Contains("\"films-seen\"", Assert.Single(File.ReadLines(file)), StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("--partial", "--partial cannot be used with --all")]
-    [InlineData("--prefix=cart", "--prefix requires --export")]
-    public async Task Partial_and_prefix_options_do_not_apply_to_all(string option, string error)
+    [Fact]
+    public async Task The_prefix_option_does_not_apply_to_all()
     {
-        var refused = await Assert.ThrowsAsync<SettingException>(() => AdminCommandFixture.RunAsync(null, "backup", "--all", "--out", "x", option));
+        var refused = await Assert.ThrowsAsync<SettingException>(
+            () => AdminCommandFixture.RunAsync(null, "backup", "--all", "--out", "x", "--prefix=cart"));
 
-        Assert.StartsWith(error, refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith("--prefix requires --export", refused.Message, StringComparison.Ordinal);
     }
 
     [Theory]

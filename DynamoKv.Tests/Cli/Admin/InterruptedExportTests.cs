@@ -1,4 +1,4 @@
-// Tests an export during which a member stops responding.
+// Tests an export during which members stop responding.
 using System.Text.Json;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Hosting.Telemetry;
@@ -14,7 +14,7 @@ namespace DynamoKv.Tests.Cli.Admin;
 
 public sealed class InterruptedExportTests : IDisposable
 {
-    private const string ExpectedCause = "B stopped responding";
+    private const string ExpectedCause = "B, C, D stopped responding";
 
     private readonly SessionTestHarness _harness = new();
     private readonly TemporaryFolder _folder = new();
@@ -38,9 +38,21 @@ public sealed class InterruptedExportTests : IDisposable
         var result = await AdminCommandFixture.RunAsync(null, "backup", "--export", "--out", FilePath, "--url", server.Url);
 
         Assert.Equal(1, result.Code);
-        Assert.Matches($"^{ExpectedCause} .* --partial ", result.Errors);
+        Assert.Matches($"^{ExpectedCause}, .* --partial ", result.Errors);
         Assert.Equal(hasStarted, result.Errors.Contains("Nothing was written", StringComparison.Ordinal));
         Assert.Empty(Directory.GetFiles(_folder.Path));
+    }
+
+    [Fact]
+    public async Task Export_continues_if_the_remaining_members_are_enough()
+    {
+        await using var server = StartScriptedServer(valueBytes: 10, lostNodes: "B");
+
+        var result = await AdminCommandFixture.RunAsync(
+            null, "backup", "--export", "--out", FilePath, "--url", server.Url);
+
+        Assert.Equal((0, 2), (result.Code, File.ReadLines(FilePath).Count()));
+        Assert.StartsWith("4 of 5 members responded, which is enough", result.Errors, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -57,19 +69,19 @@ public sealed class InterruptedExportTests : IDisposable
 
         var error = Assert.Single(JsonElement.Parse(File.ReadLines(FilePath).Last()).EnumerateObject());
         Assert.Equal("error", error.Name);
-        Assert.Matches($@"^{ExpectedCause} .* \?partial=true ", error.Value.GetString());
+        Assert.Matches($@"^{ExpectedCause}, .* \?partial=true ", error.Value.GetString());
         Assert.Equal(1, result.Code);
         Assert.StartsWith("Line 2 of all.ndjson: The export was interrupted", result.Errors, StringComparison.Ordinal);
         // The log entry must not contain a stack trace.
         Assert.DoesNotContain('\n', Assert.Single(server.Log.Messages, text => text.Contains(ExpectedCause, StringComparison.Ordinal)));
     }
 
-    private ScriptedServer StartScriptedServer(int valueBytes)
+    private ScriptedServer StartScriptedServer(int valueBytes, string lostNodes = "BCD")
     {
         var value = TestRows.CreateValue(new string('v', valueBytes));
         var rows = new ClusterRowsStub((node, query, _) => Task.FromResult(
             query.After is null ? new RowPage([new(TestRows.ToKey("a"), value), new(TestRows.ToKey("b"), value)], IsLast: false)
-            : node == new NodeId("B") ? null
+            : lostNodes.Contains(node.Value, StringComparison.Ordinal) ? null
             : new RowPage([], IsLast: true)));
         var server = new ScriptedServer(new ScriptedSession(_harness.Main, _ => throw new NotSupportedException()) { Rows = rows });
         server.UseKestrel(0);

@@ -1,17 +1,19 @@
-using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.ImportExport;
 
 /// <summary>
-/// Streams an export with one line per live key. The export is a point-in-time snapshot only in a simulation. If a
-/// member stops responding, the export fails instead of silently omitting keys.
+/// Streams an export with one line per live key. The export is a point-in-time snapshot only in a simulation. If too
+/// few members respond, the export fails instead of silently omitting keys.
 /// </summary>
-internal sealed class ExportStreamResult(IClusterStorage session, IReadOnlyList<NodeId> members, IReadOnlyList<NodeId> unresponsive) : IResult
+internal sealed class ExportStreamResult(IClusterStorage session, ExportCoverage coverage) : IResult
 {
     /// <summary>The header that reports how many members responded, such as "2 of 3".</summary>
     public const string CoverageHeader = "X-Dynamo-Coverage";
+
+    /// <summary>The header that reports whether the responding members include one of every write quorum.</summary>
+    public const string CompleteHeader = "X-Dynamo-Complete";
 
     public const string AllowPartialQuery = "partial=true";
 
@@ -23,15 +25,21 @@ internal sealed class ExportStreamResult(IClusterStorage session, IReadOnlyList<
 
     public static IResult Create(ApiRequestContext call)
     {
-        var members = call.Session.Ring.Members.Select(member => member.Id).ToList();
-        var unresponsive = members.Where(member => call.LatestSnapshot.Nodes.GetValueOrDefault(member)?.Condition != NodeCondition.Up).ToList();
-        return unresponsive.Count == 0 || call.Query.GetFlag(ApiQueryParameters.AllowPartial.Name)
-            ? new ExportStreamResult(call.Session, members, unresponsive)
-            : throw new ApiException(
+        var coverage = new ExportCoverage(call.Session, call.LatestSnapshot);
+        if (coverage.IsComplete || call.Query.GetFlag(ApiQueryParameters.AllowPartial.Name))
+        {
+            return coverage.Sources.Count > 0 ? new ExportStreamResult(call.Session, coverage) : throw new ApiException(
                 StatusCodes.Status503ServiceUnavailable,
-                $"{string.Join(", ", unresponsive)} {(unresponsive.Count == 1 ? "is" : "are")} not responding, so the export could "
-                + $"be missing keys. Retry when all members are up, or use ?{AllowPartialQuery} to export the available "
-                + "data.");
+                "Nothing can be exported, because every member is down or checking its data after a disk rollback. "
+                + "Start the stopped members, and try again.");
+        }
+
+        var missing = coverage.Missing;
+        throw new ApiException(
+            StatusCodes.Status503ServiceUnavailable,
+            $"{string.Join(", ", missing)} {(missing.Count == 1 ? "is" : "are")} not responding or checking data after "
+            + "a disk rollback, and the other members may lack keys. Retry when all members are healthy, or use "
+            + $"?{AllowPartialQuery} to export the available data.");
     }
 
     public async Task ExecuteAsync(HttpContext httpContext)
@@ -40,17 +48,20 @@ internal sealed class ExportStreamResult(IClusterStorage session, IReadOnlyList<
         response.ContentType = ImportExportEndpoints.NdjsonContentType;
         response.Headers.CacheControl = "no-store";
         response.Headers.ContentDisposition = "attachment; filename=\"dynamokv.ndjson\"";
-        response.Headers[CoverageHeader] = $"{members.Count - unresponsive.Count} of {members.Count}";
+        SetCoverageHeaders(response);
         response.Headers["X-Dynamo-Hints"] = session.Current.Head.Nodes.Values.Sum(node => node.HintCount).ToString(CultureInfo.InvariantCulture);
         var prefix = httpContext.Request.Query.GetText(ApiQueryParameters.Prefix.Name) ?? "";
         var lost = new List<NodeId>();
+
+        // A hint may be the only copy of a write that the responding members have.
+        var query = new RowQuery(null, prefix, PageRows) { IsKeyListing = true };
+        var rules = VersionRules.For(session.Options.VersionMode);
         var rows = RowScanner.ScanMergedAsync(
-            session.Rows, [.. GetSourceNodes()], VersionRules.For(session.Options.VersionMode), session.Now, new RowQuery(null, prefix, PageRows), lost,
-            httpContext.RequestAborted);
+            session.Rows, [.. coverage.Sources], rules, session.Now, query, lost, httpContext.RequestAborted);
         using var lines = new NdjsonWriter(response.BodyWriter);
         var count = 0L;
         (Key Key, SiblingSet Versions)? pending = null; // Held back until it is known whether it is the last row.
-        await foreach (var (key, versions) in rows.TakeWhile(_ => lost.Count == 0))
+        await foreach (var (key, versions) in rows.TakeWhile(_ => TryContinueWithout(lost, response)))
         {
             if (versions.HasLiveValue)
             {
@@ -83,15 +94,44 @@ internal sealed class ExportStreamResult(IClusterStorage session, IReadOnlyList<
         }
     }
 
-    private async Task<string?> FindProblemAsync(HttpContext http, List<NodeId> lost)
+    // Clears the list of lost nodes if the remaining nodes are enough for a complete export.
+    private bool TryContinueWithout(List<NodeId> lost, HttpResponse response)
     {
-        if (lost.Count > 0)
+        if (lost.Count == 0)
         {
-            return $"{string.Join(", ", lost)} stopped responding during the export, so keys could be missing. Run the "
-                + $"export again, and use ?{AllowPartialQuery} if a member is still down.";
+            return true;
         }
 
-        foreach (var node in http.Request.Query.GetFlag(ApiQueryParameters.AllowPartial.Name) ? [] : GetSourceNodes())
+        coverage.Remove(lost);
+        if (!coverage.IsComplete)
+        {
+            return false;
+        }
+
+        lost.Clear();
+        if (!response.HasStarted)
+        {
+            SetCoverageHeaders(response);
+        }
+
+        return true;
+    }
+
+    private void SetCoverageHeaders(HttpResponse response)
+    {
+        response.Headers[CoverageHeader] = $"{coverage.MemberCount - coverage.Missing.Count} of {coverage.MemberCount}";
+        response.Headers[CompleteHeader] = coverage.IsComplete ? "true" : "false";
+    }
+
+    private async Task<string?> FindProblemAsync(HttpContext http, List<NodeId> lost)
+    {
+        if (!TryContinueWithout(lost, http.Response))
+        {
+            return $"{string.Join(", ", coverage.Missing.Union(lost))} stopped responding, so keys could be missing. "
+                + $"Run the export again, and use ?{AllowPartialQuery} if a member is still down.";
+        }
+
+        foreach (var node in http.Request.Query.GetFlag(ApiQueryParameters.AllowPartial.Name) ? [] : coverage.Sources)
         {
             if (await session.Rows.GetStorageInfoAsync(node, http.RequestAborted) is { CorruptRows: > 0 } storage)
             {
@@ -114,9 +154,6 @@ internal sealed class ExportStreamResult(IClusterStorage session, IReadOnlyList<
         await lines.FlushAsync(http.RequestAborted);
         throw new ResponseAbortedException(message);
     }
-
-    /// <summary>Returns all running nodes, including former members that may still hold untransferred data.</summary>
-    private IEnumerable<NodeId> GetSourceNodes() => session.Current.Head.Nodes.Values.Where(node => node.Condition == NodeCondition.Up).Select(node => node.Id);
 
     private ExportedKey ToExportedKey(Key key, SiblingSet versions, ExportPosition position)
     {

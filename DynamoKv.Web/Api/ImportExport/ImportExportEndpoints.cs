@@ -27,10 +27,11 @@ internal static class ImportExportEndpoints
     {
         routes.MapApi("GET", "/export", ExportStreamResult.Create, ApiQueryParameters.Prefix, ApiQueryParameters.AllowPartial)
             .DescribeNdjson<ExportedKey>(ApiTag.Backup, "exportData", "Export all live data",
-                "Streams one JSON object per key, in key order, merged from all members. If a member is not "
-                + "responding, keys could be missing, so the request fails with 503 unless you specify partial=true. "
-                + "The X-Dynamo-Coverage header reports how many members responded. The X-Dynamo-Hints header reports "
-                + "the number of undelivered hints, which are not included in the export.", 400, 404, 503, 504)
+                "Streams one JSON object per key, in key order, merged from the members' rows and hints. If too few "
+                + "members respond for a complete key listing, the request fails with 503 unless you specify "
+                + "partial=true. The X-Dynamo-Coverage header reports how many members responded, and "
+                + "X-Dynamo-Complete reports whether they are enough. The X-Dynamo-Hints header reports the number of "
+                + "undelivered hints.", 400, 404, 503, 504)
             .WithMetadata(new AlternativeResponseSchemas(typeof(ExportErrorLine)));
         routes.MapApi("POST", "/import", call => new ImportStreamResult(call), ApiQueryParameters.Overwrite)
             .DescribeNdjson<ImportSummary>(ApiTag.Backup, "importData", "Import data",

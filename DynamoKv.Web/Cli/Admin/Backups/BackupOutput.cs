@@ -49,16 +49,19 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
     }
 
     /// <summary>Downloads and verifies a response, and returns the number of rows.</summary>
+    /// <param name="filter">Selects the lines to save. Default: all lines.</param>
     public async Task<long> SaveAsync(
         AdminCommandContext call, AdminClient client, HttpResponseMessage response,
-        Func<IEnumerable<string>, long> verifyAndCountRows)
+        Func<IEnumerable<string>, long> verifyAndCountRows,
+        Func<IEnumerable<string>, IEnumerable<string>>? filter = null)
     {
         await using var source = await response.Content.ReadAsStreamAsync();
+        var lines = filter is null ? ReadLines(source) : filter(ReadLines(source));
         try
         {
             return await Task.Run(() => pipe is null
-                ? SaveFile(source, verifyAndCountRows, call.ErrorOutput)
-                : verifyAndCountRows(CopyLines(source, pipe)));
+                ? SaveFile(lines, verifyAndCountRows, call.ErrorOutput)
+                : verifyAndCountRows(CopyLines(lines, pipe)));
         }
         catch (Exception error) when (error is HttpRequestException or HttpIOException)
         {
@@ -83,12 +86,13 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
 
     public void Dispose() => pipe?.Dispose();
 
-    private long SaveFile(Stream source, Func<IEnumerable<string>, long> verifyAndCountRows, TextWriter warnings)
+    private long SaveFile(
+        IEnumerable<string> lines, Func<IEnumerable<string>, long> verifyAndCountRows, TextWriter warnings)
     {
         var suffix = $".{Guid.NewGuid().ToString("N")[..8]}.part"; // Containers can share a folder and a process ID.
         using var guard = new TemporaryFileGuard(path + suffix);
         var rows = 0L;
-        AtomicFile.Write(path, isPrivate: true, file => _ = CopyLines(source, file).LongCount(), Accept, suffix);
+        AtomicFile.Write(path, isPrivate: true, file => _ = CopyLines(lines, file).LongCount(), Accept, suffix);
         return rows;
 
         void Accept(string temporary)
@@ -103,9 +107,8 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
         }
     }
 
-    private IEnumerable<string> CopyLines(Stream source, Stream target)
+    private IEnumerable<string> ReadLines(Stream source)
     {
-        using var writer = new StreamWriter(target, bufferSize: BufferSize, leaveOpen: true) { NewLine = "\n" };
         foreach (var line in BackupFileReader.ReadNonBlankLines(source))
         {
             if (ExportErrorLine.ParseOrNull(line) is { } end)
@@ -116,6 +119,15 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
                 };
             }
 
+            yield return line;
+        }
+    }
+
+    private static IEnumerable<string> CopyLines(IEnumerable<string> lines, Stream target)
+    {
+        using var writer = new StreamWriter(target, bufferSize: BufferSize, leaveOpen: true) { NewLine = "\n" };
+        foreach (var line in lines)
+        {
             writer.WriteLine(line);
             yield return line;
         }

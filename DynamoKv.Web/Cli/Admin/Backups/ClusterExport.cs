@@ -11,7 +11,7 @@ internal static class ClusterExport
 
     /// <summary>
     /// Writes the export and returns its row count. Prints a warning if a member did not respond or has corrupt rows.
-    /// Fails if 'restore' would reject the export.
+    /// Fails if 'restore' would reject a key, unless --partial is given, which skips that key.
     /// </summary>
     public static async Task<long> WriteAsync(AdminCommandContext call, BackupOutput output)
     {
@@ -28,25 +28,36 @@ internal static class ClusterExport
 
     private static async Task<long> DownloadAsync(AdminCommandContext call, BackupOutput output)
     {
-        var query = new QueryString(call.HasOption("partial") ? PartialQueryString : null);
+        var isPartial = call.HasOption("partial");
+        var query = new QueryString(isPartial ? PartialQueryString : null);
         var prefix = call.GetOption("prefix");
         query = prefix is null ? query : query.Add(ApiQueryParameters.Prefix.Name, prefix);
         using var response = await call.Client.SendStreamingAsync(HttpMethod.Get, ExportPath + query.Value, null);
-        var rows = await output.SaveAsync(call, call.Client, response, lines => Verify(lines, prefix, output));
-        var coverage = response.Headers.TryGetValues(ExportStreamResult.CoverageHeader, out var values) ? values.First().Split(" of ") : [];
-        if (coverage is [var responded, var all] && responded != all)
-        {
-            await call.ErrorOutput.WriteLineAsync(
-                $"Only {responded} of {all} members responded. "
-                + "Data stored only on the other members is missing from the export.");
-        }
-
-        if (call.HasOption("partial"))
+        var rows = await output.SaveAsync(
+            call, call.Client, response, lines => Verify(lines, prefix, output),
+            isPartial ? lines => RestorableLineFilter.Apply(lines, call.ErrorOutput) : null);
+        await call.WarnAsync(DescribeCoverage(response));
+        if (isPartial)
         {
             await WarnAboutCorruptRowsAsync(call);
         }
 
         return rows;
+    }
+
+    private static string? DescribeCoverage(HttpResponseMessage response)
+    {
+        var coverage = ReadHeader(ExportStreamResult.CoverageHeader);
+        if (coverage?.Split(" of ") is not [var responded, var all] || responded == all)
+        {
+            return null;
+        }
+
+        return ReadHeader(ExportStreamResult.CompleteHeader) == "true"
+            ? $"{coverage} members responded, which is enough for a complete export."
+            : $"Only {coverage} members responded. Data stored only on the other members is missing from the export.";
+
+        string? ReadHeader(string name) => response.Headers.TryGetValues(name, out var values) ? values.First() : null;
     }
 
     // The export itself can discover corrupt rows, so they are known only after the response headers were sent.
@@ -92,16 +103,14 @@ internal static class ClusterExport
     {
         try
         {
-            var bytes = Encoding.UTF8.GetBytes(line);
-            return bytes.Length <= ImportLine.MaxBytes
-                ? ImportLine.Parse(bytes)
-                : throw ApiException.BadRequest("Its line is longer than 16 MiB.");
+            return RestorableLineFilter.Parse(line);
         }
         catch (ApiException error)
         {
             throw new RequestRejectedException(BackupFileReader.ReadField(line, "key") is { } key
                 ? $"The export failed because 'restore' would reject the key {key.GetRawText()}. {error.Message} "
-                    + $"{output.FailureConsequence} Merge the key's siblings or rewrite the key, and export again."
+                    + $"{output.FailureConsequence} Merge the key's siblings or rewrite the key, and export again. "
+                    + $"To skip the key, add {PartialOption}."
                 : $"The export has an invalid line. {error.Message} {output.FailureConsequence}");
         }
     }

@@ -1,0 +1,45 @@
+using System.Text.Json;
+using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Cli.Admin;
+using DynamoKv.Web.Cli.Admin.Backups;
+
+namespace DynamoKv.Tests.Cli.Admin;
+
+/// <summary>Tests skipping keys. In a pattern, 'x' has too many siblings, and '-' is a lost line.</summary>
+public sealed class RestorableLineFilterTests
+{
+    [Theory]
+    [InlineData("abc", false)]
+    [InlineData("xab", false)]
+    [InlineData("axbxc", false)]
+    [InlineData("abxx", false)]
+    [InlineData("ax-b", true)]
+    [InlineData("a-x", true)]
+    [InlineData("axb-", true)]
+    public void Skipped_keys_are_named_and_only_lost_lines_leave_a_gap(string pattern, bool hasGap)
+    {
+        using var warnings = new StringWriter();
+        var counter = new ExportLineCounter();
+
+        var kept = RestorableLineFilter.Apply(CreateLines(pattern), warnings)
+            .Select(RestorableLineFilter.Parse).ToList();
+        kept.ForEach(counter.Add);
+
+        Assert.Equal(pattern.Where(name => name is not ('x' or '-')), kept.Select(line => line.Key.Text[0]));
+        Assert.Equal(pattern.Count(name => name == 'x'), warnings.ToString().AsSpan().Count("Skipped the key \"x\""));
+        Assert.Equal(hasGap, counter.DescribeGap("file") is not null);
+    }
+
+    [Fact]
+    public void Skipping_every_key_is_an_error() => Assert.Throws<RequestRejectedException>(
+        () => RestorableLineFilter.Apply(CreateLines("xx"), TextWriter.Null).ToList());
+
+    private static IEnumerable<string> CreateLines(string pattern) =>
+        pattern.Index().Where(line => line.Item != '-').Select(line => JsonSerializer.Serialize(new
+        {
+            key = line.Item,
+            siblings = Enumerable.Repeat(new { value = "v" }, line.Item == 'x' ? ImportLine.MaxSiblings + 1 : 1),
+            context = new ExportPosition(line.Index + 1, line.Index == pattern.Length - 1)
+                .ToContext(VectorClock.Empty).Encode(),
+        }));
+}

@@ -1,0 +1,42 @@
+using DynamoKv.Engine.Node.Reads;
+using DynamoKv.Engine.Projections;
+
+namespace DynamoKv.Web.Api.ImportExport;
+
+/// <summary>Tracks the nodes that an export reads, and applies the key listing's rule for completeness.</summary>
+internal sealed class ExportCoverage
+{
+    private readonly HashRing _ring;
+    private readonly Quorum _quorum;
+
+    // These are from the start of the export, because a rebuild that ends later does not help the earlier keys.
+    private readonly Dictionary<NodeId, NodeSnapshot?> _statusBySource;
+
+    public ExportCoverage(IReadOnlyCluster session, ClusterSnapshot head)
+    {
+        (_ring, _quorum) = (session.Ring, session.Options.Quorum);
+        _statusBySource = head.Nodes.Values.Where(node => node.Condition == NodeCondition.Up)
+            .Select(node => (node.Id, Status: session.GetNodeStatus(node.Id)))
+            .Where(node => node.Status?.Audit is null)
+            .ToDictionary();
+    }
+
+    /// <summary>The nodes that are still being read, including former members with untransferred data.</summary>
+    public IReadOnlyCollection<NodeId> Sources => _statusBySource.Keys;
+
+    public int MemberCount => _ring.Members.Length;
+
+    /// <summary>The members that do not respond, or that withhold their rows.</summary>
+    public IReadOnlyList<NodeId> Missing => [.. _ring.Members.Select(member => member.Id).Except(Sources)];
+
+    public bool IsComplete => Missing.Count == 0 || KeyListingCoverage.OverlapsWriteQuorums(
+        _ring, _quorum, [.. _statusBySource.Values.OfType<NodeSnapshot>()]);
+
+    public void Remove(IEnumerable<NodeId> nodes)
+    {
+        foreach (var node in nodes)
+        {
+            _statusBySource.Remove(node);
+        }
+    }
+}
