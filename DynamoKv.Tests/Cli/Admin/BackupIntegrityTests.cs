@@ -42,6 +42,10 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
         await AssertExitAsync(0, "1 corrupt row", "backup", "--export", "--partial", "--out", file);
         await AssertExitAsync(0, "incomplete", "backup", "--partial", "--out", file);
         await AssertExitAsync(1, "incomplete", "backup", "--check", file);
+        await AssertExitAsync(0, "incomplete", "backup", "--check", file, "--partial");
+        await AssertExitAsync(1, "no member", "backup", "--all", "--out", _nodes.Folder("all"));
+        await AssertExitAsync(0, "only part of", "backup", "--all", "--partial", "--out", _nodes.Folder("all"));
+        await AssertExitAsync(1, "1 corrupt row", "backup", "--check", _nodes.Folder("all"));
         await _nodes.SucceedAsync(0, "PUT", "data/cart");
         await AssertExitAsync(0, "2 rows", "backup", "--out", file);
     }

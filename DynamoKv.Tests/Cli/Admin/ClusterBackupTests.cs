@@ -1,8 +1,10 @@
-// Tests backing up a three-node cluster in which two members are unavailable.
+// Tests backing up a three-node cluster in which some members are unavailable.
 using System.Text.Json.Nodes;
+using DynamoKv.Tests.Hosting.Startup;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting;
+using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.RealRuns.Processes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -21,29 +23,59 @@ public sealed class ClusterBackupTests : IDisposable
 
     [Slow]
     [Theory]
-    [InlineData(3, "every write .* 3 of its replicas")]
-    [InlineData(2, "write quorum is 2, .* may be missing")]
-    public async Task Incomplete_backup_reports_whether_acknowledged_writes_may_be_missing(int w, string warning)
+    [InlineData(3, 3)] // Only two members are missing, but node-1 cannot finish its rebuild.
+    [InlineData(3, 2)]
+    [InlineData(2, 2)]
+    public async Task A_backup_that_may_lack_writes_is_kept_but_fails_unless_partial_is_set(int n, int w)
     {
-        var backup = await BackUpAsync(n: 3, w);
+        var backup = await BackUpAsync(n, w);
         var check = await AdminCommandFixture.RunAsync(null, "backup", "--check", BackupFolder);
+        var accepted = await AdminCommandFixture.RunAsync(null, "backup", "--check", BackupFolder, "--partial");
 
-        Assert.Equal((0, 0), (backup.Code, check.Code));
-        Assert.Matches($"node-2, node-3.*{warning}", check.Errors);
-        var checkLines = check.Errors.Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
-        Assert.Subset(backup.Errors.Split(Environment.NewLine).ToHashSet(), checkLines.ToHashSet());
-        Assert.EndsWith(checkLines[^1] + Environment.NewLine, backup.Errors, StringComparison.Ordinal);
+        Assert.Equal((1, 1, 0), (backup.Code, check.Code, accepted.Code));
+        Assert.Equal(("", ""), (backup.Output, check.Output));
+        Assert.All(
+            [backup.Errors, check.Errors, accepted.Errors],
+            errors => Assert.Matches($"node-2, node-3.*write quorum is {w}, .* may be missing", errors));
     }
 
     [Slow]
     [Fact]
-    public async Task Backup_fails_if_N_members_are_unavailable()
+    public async Task Only_the_folder_of_a_failed_backup_can_be_reused()
     {
-        var backup = await BackUpAsync(n: 2, w: 2);
-        var check = await AdminCommandFixture.RunAsync(null, "backup", "--check", BackupFolder);
+        await using var nodes = new NodeServers();
+        string[] backUp = ["backup", "--all", "--out", BackupFolder, "--url", nodes.Url(0)];
+        await nodes.StartAsync(0, "a/node-1", nodes.Founders(0, 1, 2));
 
-        Assert.Equal((1, 1), (backup.Code, check.Code));
-        Assert.Contains("backup failed because node-2, node-3", backup.Errors, StringComparison.Ordinal);
+        var failed = await AdminCommandFixture.RunAsync(null, backUp);
+        var accepted = await AdminCommandFixture.RunAsync(null, [.. backUp, "--partial"]);
+
+        Assert.Equal((1, 0), (failed.Code, accepted.Code));
+        await Assert.ThrowsAsync<SettingException>(() => AdminCommandFixture.RunAsync(null, backUp));
+    }
+
+    [Slow]
+    [Fact]
+    public async Task Two_of_three_members_are_enough_for_a_backup_and_an_export_but_one_is_not()
+    {
+        await using var nodes = new NodeServers();
+        await nodes.StartClusterAsync("a", [0, 1, 2]);
+        await nodes.SucceedAsync(0, "PUT", "data/cart?w=3");
+
+        await nodes.StopAsync(2);
+        await nodes.SucceedAsync(0, "GET", "export", "cart"); // On a busy machine, the first poll can miss a member.
+        Assert.Equal((0, 0, 0), await SaveAsync("two"));
+
+        await nodes.StopAsync(1);
+        Assert.Equal((1, 1, 1), await SaveAsync("one"));
+
+        async Task<(int Backup, int Check, int Export)> SaveAsync(string name) => (
+            await RunAsync("--all", "--out", nodes.Folder(name)),
+            await RunAsync("--check", nodes.Folder(name)),
+            await RunAsync("--export", "--out", nodes.Folder($"{name}.ndjson")));
+
+        async Task<int> RunAsync(params string[] options) =>
+            (await AdminCommandFixture.RunAsync(null, ["backup", .. options, "--url", nodes.Url(0)])).Code;
     }
 
     [Slow]
@@ -57,7 +89,7 @@ public sealed class ClusterBackupTests : IDisposable
         member.Run(Results.Json(new { error = "It says no." }, statusCode: status).ExecuteAsync);
         await member.StartAsync(TestContext.Current.CancellationToken);
 
-        var backup = await BackUpAsync(n: 3, w: 3);
+        var backup = await BackUpAsync(n: 3, w: 3, "--partial");
 
         Assert.Equal(code, backup.Code);
         Assert.Contains(line, backup.Errors.Split(Environment.NewLine));
@@ -85,7 +117,7 @@ public sealed class ClusterBackupTests : IDisposable
         Assert.Matches(@"SHA-256 .*changed\.backup .*\s+.*missing\.backup .* is missing\.\s+Intact files: 1 of 3", errors);
     }
 
-    private async Task<(int Code, string Output, string Errors)> BackUpAsync(int n, int w)
+    private async Task<(int Code, string Output, string Errors)> BackUpAsync(int n, int w, params string[] options)
     {
         var founders = _ports.Select((port, index) => $"node-{index + 1}=http://127.0.0.1:{port}");
         await using var app = DynamoKvServer.Build([.. CommandLine.ParseArguments(
@@ -94,7 +126,8 @@ public sealed class ClusterBackupTests : IDisposable
             $"--DynamoKv:Quorum:N={n}", $"--DynamoKv:Quorum:W={w}",
         ]).Arguments]);
         await WithTimeout(app.StartAsync(TestContext.Current.CancellationToken));
-        var backup = await AdminCommandFixture.RunAsync(null, "backup", "--all", "--out", BackupFolder, "--url", app.Urls.First());
+        var backup = await AdminCommandFixture.RunAsync(
+            null, ["backup", "--all", "--out", BackupFolder, "--url", app.Urls.First(), .. options]);
         await WithTimeout(app.StopAsync(TestContext.Current.CancellationToken));
         return backup;
     }

@@ -40,7 +40,8 @@ internal sealed class AdminCommandGroup : Command
             "Export the whole cluster's data instead of backing up one node. Deleted keys are not included."),
         CreateTextOption("--prefix", "With --export, include only keys that start with this prefix. Default: all keys."),
         CliOptions.CreateFlag("--partial",
-            "Save the readable data even if rows are corrupt or, with --export, members are unreachable."));
+            "Accept incomplete data: skip corrupt rows, unavailable members and keys that are too large to export. "
+            + "With --check, accept a backup that is intact but incomplete."));
 
     public static AdminCommand CreateRestoreCommand() => new("restore",
         "Merge a backup into a stopped node (--id, --data), or import an export into a running cluster (--url).",

@@ -22,12 +22,6 @@ internal static class BackupCommands
         }
 
         var isExport = call.HasOption("export");
-        if (call.HasOption("partial") && call.HasOption("all"))
-        {
-            throw new SettingException(
-                "--partial cannot be used with --all, which always skips unreachable members.");
-        }
-
         if (call.HasOption("prefix") && !isExport)
         {
             throw new SettingException("--prefix requires --export. A node backup always contains all of the node's keys.");
@@ -47,7 +41,9 @@ internal static class BackupCommands
         long rows;
         try
         {
-            rows = await (isExport ? ClusterExport.WriteAsync(call, output) : DownloadNodeBackupAsync(call, call.Client, output));
+            rows = isExport
+                ? await ClusterExport.WriteAsync(call, output)
+                : (await DownloadNodeBackupAsync(call, call.Client, output, call.HasOption("partial"))).Rows;
         }
         catch (Exception error)
         {
@@ -58,17 +54,18 @@ internal static class BackupCommands
         return await PrintSummaryAsync(call, "written", rows, output.Name, output.IsStandardOutput ? call.ErrorOutput : null);
     }
 
-    /// <summary>Downloads a node's backup and returns the number of rows.</summary>
-    public static async Task<long> DownloadNodeBackupAsync(
-        AdminCommandContext call, AdminClient client, BackupOutput output, NodeId? expectedNode = null)
+    /// <summary>Downloads a node's backup, and verifies it.</summary>
+    /// <param name="isPartial">True to skip corrupt rows instead of failing.</param>
+    public static async Task<BackupContents> DownloadNodeBackupAsync(
+        AdminCommandContext call, AdminClient client, BackupOutput output, bool isPartial, NodeId? expectedNode = null)
     {
-        var query = call.HasOption("partial") ? $"?{ExportStreamResult.AllowPartialQuery}" : "";
+        var query = isPartial ? $"?{ExportStreamResult.AllowPartialQuery}" : "";
         using var response = await client.SendStreamingAsync(HttpMethod.Get, "/api/v1/backup" + query, null);
         var reader = new BackupReader(expectedNode);
         var rows = await output.SaveAsync(call, client, response, lines => reader.ReadRows(lines).LongCount());
         await call.WarnAsync(RestoreMessages.FormatShortfall(rows, reader.MissingRows, reader.CorruptRows));
         await call.WarnAsync(RestoreMessages.FormatRebuildWarning(reader.WasRebuilding, output.Name));
-        return rows;
+        return BackupContents.From(reader, rows);
     }
 
     /// <summary>

@@ -1,6 +1,7 @@
 // The manifest that describes the files in a cluster backup folder.
 using System.Security.Cryptography;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using DynamoKv.Engine.Storage.Files;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
@@ -30,6 +31,23 @@ internal sealed record BackupManifest(
     private static readonly JsonSerializerOptions JsonOptions =
         new() { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower, WriteIndented = true, NewLine = "\n" };
 
+    /// <summary>True if the command failed for lack of members. A retry may then reuse the folder.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Failed { get; init; }
+
+    /// <summary>Returns true if the folder has a manifest, unless that manifest records a failure.</summary>
+    public static bool IsFinishedBackup(string folder)
+    {
+        try
+        {
+            return File.Exists(Path.Combine(folder, FileName)) && !Read(folder).Failed;
+        }
+        catch (RequestRejectedException)
+        {
+            return true; // The files of a backup with an unreadable manifest can still be restored.
+        }
+    }
+
     public static BackupManifest Read(string folder)
     {
         const string Advice = "You can still check each backup file in the folder individually.";
@@ -58,11 +76,4 @@ internal sealed record BackupManifest(
         using var guard = new TemporaryFileGuard(file + AtomicFile.UnfinishedSuffix);
         AtomicFile.Write(file, JsonSerializer.Serialize(this, JsonOptions) + "\n");
     }
-
-    /// <summary>Returns a warning about members missing from the backup, or null if all are included.</summary>
-    public string? GetMissingMembersWarning() => Missing.Count == 0 ? null
-        : $"The backup does not include {string.Join(", ", Missing)}. " + (Missing.Count < W
-            ? $"The other members' files contain every write that was acknowledged by {W} of its replicas."
-            : $"Because the write quorum is {W}, some acknowledged writes may be missing "
-                + "from the backup. Make another backup when more members are available.");
 }

@@ -6,9 +6,6 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// <summary>Verifies a backup file, an export, or every file in a backup folder, without modifying them.</summary>
 internal static class BackupVerifier
 {
-    // Reaping and handoff can remove some rows while a backup runs.
-    private const double MaxMissingShare = 0.01;
-
     public static async Task<int> RunAsync(AdminCommandContext call, string path)
     {
         if (call.HasOption("prefix"))
@@ -34,7 +31,7 @@ internal static class BackupVerifier
         return await (input.Kind switch
         {
             BackupKind.Node => ClusterBackup.PrintSummaryAsync(
-                call, "whole", [Verify(call, input.Name, input.ReadLines())], input.Name),
+                call, "whole", [Verify(call, input.Name, input.ReadLines()).Rows], input.Name),
             BackupKind.Export => VerifyExportAsync(call, input),
 
             // The first line of an edited export may be the invalid one.
@@ -50,12 +47,17 @@ internal static class BackupVerifier
     private static async Task<int> VerifyFolderAsync(AdminCommandContext call, string folder)
     {
         var manifest = BackupManifest.Read(folder);
-        var (rows, problems) = (new List<long>(), new List<string>());
+        var (rows, problems, incomplete) = (new List<long>(), new List<string>(), new List<string>());
         foreach (var part in manifest.Members)
         {
             try
             {
-                rows.Add(Verify(call, Path.Combine(folder, Path.GetFileName(part.File)), part.Sha256));
+                var contents = Verify(call, Path.Combine(folder, Path.GetFileName(part.File)), part.Sha256);
+                rows.Add(contents.Rows);
+                if (contents.MayLackWrites)
+                {
+                    incomplete.Add(part.Node);
+                }
             }
             catch (Exception problem) when (problem is RequestRejectedException or IOException or UnauthorizedAccessException)
             {
@@ -63,7 +65,15 @@ internal static class BackupVerifier
             }
         }
 
-        await call.WarnAsync(manifest.GetMissingMembersWarning());
+        var coverage = new BackupCoverage(manifest, incomplete);
+        if (problems.Count == 0 && coverage.NeedsMissingMembers && !call.HasOption("partial"))
+        {
+            throw new RequestRejectedException(
+                $"{coverage.Describe()} The saved files are intact. Make a new backup, or add --partial to accept an "
+                + "incomplete backup.");
+        }
+
+        await call.WarnAsync(coverage.Describe());
         return problems.Count == 0
             ? await ClusterBackup.PrintSummaryAsync(call, "whole", [.. rows], folder)
             : throw new RequestRejectedException(string.Join(
@@ -90,12 +100,12 @@ internal static class BackupVerifier
         return await ClusterBackup.PrintSummaryAsync(call, "readable", [lines.Count], input.Name);
     }
 
-    private static long Verify(AdminCommandContext call, string file, string sha256) =>
+    private static BackupContents Verify(AdminCommandContext call, string file, string sha256) =>
         !File.Exists(file) ? throw new RequestRejectedException($"The file {file} is listed in the manifest but is missing.")
         : BackupManifestEntry.ComputeSha256(file) == sha256 ? Verify(call, file, BackupFileReader.ReadNonBlankLines(file))
         : throw new RequestRejectedException($"The SHA-256 checksum of {file} does not match the manifest.");
 
-    private static long Verify(AdminCommandContext call, string file, IEnumerable<string> lines)
+    private static BackupContents Verify(AdminCommandContext call, string file, IEnumerable<string> lines)
     {
         try
         {
@@ -104,8 +114,8 @@ internal static class BackupVerifier
             if (RestoreMessages.FormatShortfall(rows, reader.MissingRows, reader.CorruptRows) is { } shortfall)
             {
                 var message = $"{Path.GetFileName(file)}: {shortfall}";
-                var isIncomplete = reader.CorruptRows > 0 || reader.MissingRows > rows * MaxMissingShare;
-                call.ErrorOutput.WriteLine(isIncomplete ? throw new RequestRejectedException(message) : message);
+                var isRejected = BackupContents.HasSkippedRows(reader, rows) && !call.HasOption("partial");
+                call.ErrorOutput.WriteLine(isRejected ? throw new RequestRejectedException(message) : message);
             }
 
             if (RestoreMessages.FormatRebuildWarning(reader.WasRebuilding, file) is { } warning)
@@ -113,7 +123,7 @@ internal static class BackupVerifier
                 call.ErrorOutput.WriteLine(warning);
             }
 
-            return rows;
+            return BackupContents.From(reader, rows);
         }
         catch (BackupRefusedException error)
         {

@@ -8,12 +8,12 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 internal static class ClusterBackup
 {
     /// <summary>
-    /// Backs up the members one at a time. Up to N-1 members may be unreachable or corrupt, because every range then
-    /// still has a replica in the backup.
+    /// Backs up the members one at a time. If the missing members may hold every copy of a write, the command keeps
+    /// the saved files, but fails unless --partial is given.
     /// </summary>
     public static async Task<int> WriteAsync(AdminCommandContext call, string folder)
     {
-        if (File.Exists(Path.Combine(folder, BackupManifest.FileName)))
+        if (BackupManifest.IsFinishedBackup(folder))
         {
             throw new SettingException($"The folder {folder} already contains a backup. Specify a different folder.");
         }
@@ -21,39 +21,28 @@ internal static class ClusterBackup
         WritableFolder.Prepare(folder, "--out");
         // Every server version has this endpoint.
         var quorum = (await call.Client.GetAsync("/api/v1/status")).GetProperty("replication");
-        var replicationFactor = quorum.GetProperty("replication_factor").GetInt32();
-        var membership = await call.Client.GetAsync("/gossip/members");
-        var members = membership.GetProperty("cluster_members").EnumerateObject().Select(member => member.Value).ToList();
-        var (parts, missing) = (new List<BackupManifestEntry>(), new List<string>());
-        foreach (var member in members.Where(member => member.GetProperty("phase").GetString() is not "removed"))
-        {
-            var (node, address) = (member.GetProperty("node_id").GetString()!, member.GetProperty("address").GetString()!);
-            try
-            {
-                // Use the user's URL for the node that the user specified, because that node's advertised address may
-                // be reachable only from other nodes.
-                using var client = call.Client.WithUrl(node == membership.GetProperty("current_node").GetString() ? call.Client.Url : address);
-                parts.Add(await WriteAsync(call, client, node, folder));
-            }
-            catch (Exception error) when (error is ServerUnreachableException
-                or RequestRejectedException { Status: HttpStatusCode.ServiceUnavailable })
-            {
-                await call.ErrorOutput.WriteLineAsync($"Skipped {node}: {error.Message}");
-                missing.Add(node);
-            }
-        }
-
-        if (missing.Count >= Math.Min(replicationFactor, parts.Count + missing.Count))
+        var (parts, missing, incomplete) = await SaveMembersAsync(call, folder);
+        if (parts.Count == 0)
         {
             throw new RequestRejectedException(
-                $"The backup failed because {string.Join(", ", missing)} could not be backed up. "
-                + $"With a replication factor of {replicationFactor}, some keys may be missing from the files.");
+                "The backup failed because no member could be backed up. Fix the errors above, and try again.");
         }
 
         var manifest = new BackupManifest(
-            BackupManifest.FormatVersion, DateTimeOffset.UtcNow, replicationFactor, quorum.GetProperty("read_quorum").GetInt32(), quorum.GetProperty("write_quorum").GetInt32(), parts, missing);
+            BackupManifest.FormatVersion, DateTimeOffset.UtcNow, quorum.GetProperty("replication_factor").GetInt32(),
+            quorum.GetProperty("read_quorum").GetInt32(), quorum.GetProperty("write_quorum").GetInt32(),
+            parts, missing);
+        var coverage = new BackupCoverage(manifest, incomplete);
+        manifest = manifest with { Failed = coverage.NeedsMissingMembers && !call.HasOption("partial") };
         manifest.Write(folder);
-        await call.WarnAsync(manifest.GetMissingMembersWarning());
+        if (manifest.Failed)
+        {
+            throw new RequestRejectedException(
+                $"{coverage.Describe()} The saved files were kept in {folder}. Run the command again when those "
+                + "members are healthy, or add --partial to accept an incomplete backup.");
+        }
+
+        await call.WarnAsync(coverage.Describe());
         return await PrintSummaryAsync(call, "written", [.. parts.Select(part => part.Rows)], folder);
     }
 
@@ -69,12 +58,57 @@ internal static class ClusterBackup
         return ExitCodes.Success;
     }
 
-    private static async Task<BackupManifestEntry> WriteAsync(AdminCommandContext call, AdminClient client, string node, string folder)
+    private static async Task<SavedMembers> SaveMembersAsync(AdminCommandContext call, string folder)
     {
-        var file = $"{node}.backup";
-        using var output = new BackupOutput(Path.Combine(folder, file));
-        var rows = await BackupCommands.DownloadNodeBackupAsync(call, client, output, new NodeId(node));
-        await call.ErrorOutput.WriteLineAsync($"{node}: {RowCountFormatter.FormatWithVerb(rows)} written");
-        return new BackupManifestEntry(node, client.Url, file, rows, BackupManifestEntry.ComputeSha256(Path.Combine(folder, file)));
+        var membership = await call.Client.GetAsync("/gossip/members");
+        var self = membership.GetProperty("current_node").GetString();
+        var members = membership.GetProperty("cluster_members").EnumerateObject().Select(member => member.Value);
+        var saved = new SavedMembers([], [], []);
+        foreach (var member in members.Where(member => member.GetProperty("phase").GetString() is not "removed"))
+        {
+            var node = member.GetProperty("node_id").GetString()!;
+            var file = Path.Combine(folder, $"{node}.backup");
+            try
+            {
+                // Use the user's URL for the node that the user specified, because that node's advertised address may
+                // be reachable only from other nodes.
+                var url = node == self ? call.Client.Url : member.GetProperty("address").GetString()!;
+                using var client = call.Client.WithUrl(url);
+                var (rows, mayLackWrites) = await DownloadAsync(call, client, new NodeId(node), file);
+                await call.ErrorOutput.WriteLineAsync($"{node}: {RowCountFormatter.FormatWithVerb(rows)} written");
+                var sha256 = BackupManifestEntry.ComputeSha256(file);
+                saved.Parts.Add(new BackupManifestEntry(node, client.Url, Path.GetFileName(file), rows, sha256));
+                if (mayLackWrites)
+                {
+                    saved.Incomplete.Add(node);
+                }
+            }
+            catch (Exception error) when (error is ServerUnreachableException
+                or RequestRejectedException { Status: HttpStatusCode.ServiceUnavailable })
+            {
+                await call.ErrorOutput.WriteLineAsync($"Skipped {node}: {error.Message}");
+                saved.Missing.Add(node);
+            }
+        }
+
+        return saved;
     }
+
+    // A complete backup is requested first even with --partial, because only that resets the member's backup age.
+    private static async Task<BackupContents> DownloadAsync(
+        AdminCommandContext call, AdminClient client, NodeId node, string file)
+    {
+        using var output = new BackupOutput(file);
+        try
+        {
+            return await BackupCommands.DownloadNodeBackupAsync(call, client, output, isPartial: false, node);
+        }
+        catch (RequestRejectedException error)
+            when (error.Status == HttpStatusCode.ServiceUnavailable && call.HasOption("partial"))
+        {
+            return await BackupCommands.DownloadNodeBackupAsync(call, client, output, isPartial: true, node);
+        }
+    }
+
+    private sealed record SavedMembers(List<BackupManifestEntry> Parts, List<string> Missing, List<string> Incomplete);
 }

@@ -1,0 +1,18 @@
+using DynamoKv.Engine.Storage.Backup;
+
+namespace DynamoKv.Web.Cli.Admin.Backups;
+
+/// <summary>What reading a node's backup to its end has shown.</summary>
+/// <param name="MayLackWrites">True if the file may lack writes that the node acknowledged.</param>
+internal readonly record struct BackupContents(long Rows, bool MayLackWrites)
+{
+    // Reaping and handoff can remove some rows while a backup runs.
+    private const double MaxMissingShare = 0.01;
+
+    public static BackupContents From(BackupReader reader, long rows) =>
+        new(rows, reader.WasRebuilding || HasSkippedRows(reader, rows));
+
+    /// <summary>Returns true if the file lacks rows that the node had.</summary>
+    public static bool HasSkippedRows(BackupReader reader, long rows) =>
+        reader.CorruptRows > 0 || reader.MissingRows > rows * MaxMissingShare;
+}
