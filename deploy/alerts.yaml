@@ -81,7 +81,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} was started from an old copy of its disk"
+          summary: "{{ $labels.instance }} was started from an old copy of its disk, or is rejoining with its old data"
           description: Start any stopped members, so that the node can check its data. Its log names the file with any values that it set aside.
       - alert: DynamoKvBackupOld
         expr: max by (instance) (dynamokv_backup_age_seconds) > 2 * 86400 or max by (instance) (dynamokv_node_working unless dynamokv_backup_age_seconds) == 1

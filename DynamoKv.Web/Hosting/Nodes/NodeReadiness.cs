@@ -63,8 +63,8 @@ internal sealed class NodeReadiness(
         not (null or MemberPhase.Removed) when members.HasRing => null,
         _ when decision.IsJoinPending => joiner.State,
         MemberPhase.Removed => $"Node {host.Id} {FormerMemberPhrase} because it left the cluster or was removed. "
-            + "To rejoin, restart it with an empty data folder and --seeds. To rejoin with its old data, which it first "
-            + "checks for deleted values, run 'admin plan join' and 'admin commit' on a member.",
+            + "To rejoin, restart it with an empty data folder and --seeds. To rejoin with its old data, which it "
+            + "first checks for deleted values, run 'admin plan join' and 'admin commit' on a member.",
         _ => $"Node {host.Id} is not a member of a cluster yet. An administrator must add "
             + "it by running 'admin plan join' and 'admin commit' on an existing member.",
     };

@@ -80,7 +80,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
         {
             scope.Outbox.Answer(new CommandAnswer.Refused(
                 command.Number,
-                $"Node {scope.Self} cannot reap while it checks its data after a disk rollback. "
+                $"Node {scope.Self} cannot reap while it checks its data after a disk rollback or a rejoin. "
                     + "Run 'admin status' for details."));
             return;
         }
