@@ -117,12 +117,13 @@ public interface IReplicaStore : IDisposable
     IReadOnlyList<Hint> HintsFor(NodeId target, int limit);
 
     /// <summary>Returns the keys of a target's hints without reading values, so damaged hints are included.</summary>
-    IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => [.. HintsFor(target, limit).Select(hint => hint.Key)];
+    IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) =>
+        [.. HintPositionsAfter(target, null, limit).Select(position => position.Key)];
 
     /// <summary>Returns the next positions of a target's hints, oldest first, without reading values.</summary>
     internal IReadOnlyList<HintPosition> HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
     [
-        .. HintsFor(target, int.MaxValue).Select(hint => new HintPosition(hint.KeptSince, hint.Key))
+        .. HintsFor(target, after is null ? limit : int.MaxValue).Select(hint => new HintPosition(hint.KeptSince, hint.Key))
             .Where(position => after is not { } start || position.IsAfter(start)).Take(limit),
     ];
 

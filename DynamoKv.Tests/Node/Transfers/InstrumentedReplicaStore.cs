@@ -73,8 +73,6 @@ internal sealed class InstrumentedReplicaStore(IReplicaStore inner, Func<bool> i
 
     public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) => ReportHintReads(inner.HintsFor(target, limit));
 
-    public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => inner.HintKeysFor(target, limit);
-
     IReadOnlyList<HintPosition> IReplicaStore.HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
         inner.HintPositionsAfter(target, after, limit);
 

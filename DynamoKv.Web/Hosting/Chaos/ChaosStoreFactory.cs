@@ -52,8 +52,6 @@ internal sealed class ChaosStore(IReplicaStore inner, ICommitInterceptor disk) :
 
     public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) => inner.HintsFor(target, limit);
 
-    public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => inner.HintKeysFor(target, limit);
-
     IReadOnlyList<HintPosition> IReplicaStore.HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
         inner.HintPositionsAfter(target, after, limit);
 

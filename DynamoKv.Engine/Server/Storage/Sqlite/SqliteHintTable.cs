@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// <summary>Reads and writes hints, and caches the hint count for each target node.</summary>
 internal sealed class SqliteHintTable : IDisposable
 {
-    private readonly SqliteStatement _read, _selectSize, _selectByKey, _selectByTarget, _selectKeys, _selectOldest, _replace, _remove, _countByTarget;
+    private readonly SqliteStatement _read, _selectSize, _selectByKey, _selectByTarget, _selectOldest, _replace, _remove, _countByTarget;
     private readonly SqliteStatement _scanKeys, _scanPositions;
     private readonly SortedDictionary<NodeId, (long Count, long Bytes)> _counts = [];
 
@@ -18,7 +18,6 @@ internal sealed class SqliteHintTable : IDisposable
         _selectSize = new SqliteStatement(connection, "SELECT bytes FROM hints WHERE target = ?1 AND key = ?2");
         _selectByKey = new SqliteStatement(connection, $"{SelectHints} WHERE key = ?1 ORDER BY target");
         _selectByTarget = new SqliteStatement(connection, $"{SelectHints} WHERE target = ?1 ORDER BY kept_since, key");
-        _selectKeys = new SqliteStatement(connection, "SELECT key FROM hints WHERE target = ?1 ORDER BY kept_since, key");
         _scanKeys = new SqliteStatement(connection, "SELECT DISTINCT key FROM hints WHERE key >= ?1 ORDER BY key");
         _scanPositions = new SqliteStatement(connection, """
             SELECT key, kept_since FROM hints WHERE target = ?1 AND (kept_since, key) >= (?2, ?3)
@@ -52,15 +51,17 @@ internal sealed class SqliteHintTable : IDisposable
     public IReadOnlyList<Hint> GetByTarget(NodeId target, int limit) =>
         _counts.ContainsKey(target) ? ReadPage(_selectByTarget.Bind(1, ToUtf8(target)), limit) : [];
 
-    public IReadOnlyList<Key> GetKeysByTarget(NodeId target, int limit) =>
-        _counts.ContainsKey(target) ? ReadPage<Key>(_selectKeys.Bind(1, ToUtf8(target)), limit, TryReadKey) : [];
-
     public IReadOnlyList<Key> GetKeysAfter(Key? after, int limit) => IsEmpty
         ? []
         : ReadPage<Key>(_scanKeys.Bind(1, GetSuccessor(after)), limit, TryReadKey);
 
     public IReadOnlyList<HintPosition> GetPositionsAfter(NodeId target, HintPosition? after, int limit)
     {
+        if (!_counts.ContainsKey(target))
+        {
+            return [];
+        }
+
         var keptSince = after?.KeptSince.Microseconds ?? long.MinValue;
         var query = _scanPositions.Bind(1, ToUtf8(target)).Bind(2, keptSince).Bind(3, GetSuccessor(after?.Key));
         return ReadPage<HintPosition>(query, limit, TryReadPosition);
@@ -99,7 +100,7 @@ internal sealed class SqliteHintTable : IDisposable
 
     public void Dispose()
     {
-        SqliteStatement[] statements = [_read, _selectSize, _selectByKey, _selectByTarget, _selectKeys, _selectOldest, _replace, _remove, _countByTarget, _scanKeys, _scanPositions];
+        SqliteStatement[] statements = [_read, _selectSize, _selectByKey, _selectByTarget, _selectOldest, _replace, _remove, _countByTarget, _scanKeys, _scanPositions];
         foreach (var statement in statements)
         {
             statement.Dispose();

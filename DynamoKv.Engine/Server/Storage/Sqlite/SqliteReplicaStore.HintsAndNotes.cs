@@ -19,9 +19,6 @@ internal sealed partial class SqliteReplicaStore
     public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) =>
         ExecuteRead(() => _hints.GetByTarget(target, limit), "read its hints");
 
-    public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) =>
-        ExecuteRead(() => _hints.GetKeysByTarget(target, limit), "read its hints");
-
     IReadOnlyList<HintPosition> IReplicaStore.HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
         ExecuteRead(() => _hints.GetPositionsAfter(target, after, limit), "read its hints");
 

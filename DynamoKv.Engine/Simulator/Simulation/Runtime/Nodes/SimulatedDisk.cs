@@ -125,8 +125,6 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults, bool
     public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) => inner.HintsFor(target, limit);
 
     /// <inheritdoc/>
-    public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => inner.HintKeysFor(target, limit);
-
     IReadOnlyList<HintPosition> IReplicaStore.HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
         inner.HintPositionsAfter(target, after, limit);
 
