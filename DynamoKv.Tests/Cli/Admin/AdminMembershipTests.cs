@@ -1,4 +1,5 @@
 using DynamoKv.Tests.Hosting.Startup;
+using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Tests.Cli.Admin;
 
@@ -48,6 +49,26 @@ public sealed class AdminMembershipTests : IAsyncDisposable
         await AssertAdminAsync(0, "will join", "replace", "node-2", "node-3", _nodes.Url(2), "--confirm", "node-2");
 
         await AssertLayoutAsync("node-3");
+    }
+
+    [Fact]
+    public async Task The_command_that_a_plan_prints_commits_only_that_plan()
+    {
+        await _nodes.StartAsync(0, "a/node-1");
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        var reviewed = await PlanQuorumAsync("3", "3", "2");
+        var changed = await PlanQuorumAsync("3", "3", "1");
+
+        await AssertAdminAsync(1, "has changed", reviewed);
+        await Assert.ThrowsAsync<SettingException>(() => AssertAdminAsync(2, "", "commit", "--plan", ""));
+        await AssertAdminAsync(0, "W = 1", changed);
+    }
+
+    /// <summary>Returns the admin command that the plan suggests.</summary>
+    private async Task<string[]> PlanQuorumAsync(params string[] quorum)
+    {
+        var plan = await AdminCommandFixture.RunAsync(null, ["admin", "quorum", .. quorum, "--url", _nodes.Url(0)]);
+        return plan.Output.Split("dynamokv admin ")[^1].Trim().Split(' ');
     }
 
     private Task StartOutsiderAsync(int slot, string name) =>

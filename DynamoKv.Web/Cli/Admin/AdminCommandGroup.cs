@@ -122,7 +122,9 @@ internal sealed class AdminCommandGroup : Command
                 CreateOptionalArgument("n", "Replication factor."), CreateOptionalArgument("r", "Read quorum."), CreateOptionalArgument("w", "Write quorum."),
             },
         },
-        new("commit", "Apply the planned cluster changes.", AdminChangeCommands.CommitPlanAsync),
+        new("commit", "Apply the planned cluster changes.", AdminChangeCommands.CommitPlanAsync,
+            CreateTextOption("--plan", "ID that 'admin plan' printed. If the plan has changed since then, nothing is "
+                + "applied. Default: apply all planned changes, including those of other operators.")),
         new("clear", "Discard the planned cluster changes.", AdminChangeCommands.ClearPlanAsync),
         new("repair", "Run anti-entropy between the node and every other member.", AdminChangeCommands.RepairAsync,
             CliOptions.CreateFlag("--dry-run", "Report differences without repairing them."),
