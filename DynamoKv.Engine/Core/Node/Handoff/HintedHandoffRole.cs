@@ -126,6 +126,12 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     // Step 3, on the target. Merging is idempotent, so a hint that arrives twice or late does no harm.
     private void ReceiveHint(Message.HintDelivery delivery, NodeId sender)
     {
+        if (IsDeparting)
+        {
+            scope.Outbox.Send(sender, new Message.HintRefused(delivery.Key));
+            return;
+        }
+
         var isFromMember = !IsFormerMember(sender);
         var isStored = isFromMember
             ? local.Merge(operation: null, delivery.Key, delivery.Versions, StoreReason.HandedOff)
@@ -277,6 +283,9 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             _redirector.Redirect(target);
         }
     }
+
+    // This node may have transferred its rows already, so a hint would be stranded here. The sender redirects it later.
+    private bool IsDeparting => scope.UsesSafeHints && (scope.IsLeaving || IsFormerMember(scope.Self));
 
     // The cluster may have removed tombstones since a member left, so its hints could resurrect deleted keys.
     private bool IsFormerMember(NodeId node) => scope.Placement?.Former.Contains(node) == true;
