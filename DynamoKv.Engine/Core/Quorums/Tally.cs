@@ -63,6 +63,9 @@ public sealed class Tally
     /// <summary>The number of failures after which the operation fails early, or null for no limit.</summary>
     public int? FailuresThatEnd { get; init; }
 
+    /// <summary>True if a replica and its fallback nodes count as one, because their copies end on one disk.</summary>
+    internal bool CountsEachReplicaOnce { get; init; }
+
     /// <summary>The quorum state, which becomes Missed as soon as the quorum can no longer be reached.</summary>
     public TallyState State =>
         SatisfiesQuorum(_succeededMask) ? TallyState.Reached
@@ -149,7 +152,11 @@ public sealed class Tally
     }
 
     private bool SatisfiesQuorum(ulong nodes) =>
-        BitOperations.PopCount(nodes & _currentGroupMask) >= _currentGroupQuorum
-        && BitOperations.PopCount(nodes & _nextGroupMask) >= _nextGroupQuorum
+        CountCopies(nodes & _currentGroupMask) >= _currentGroupQuorum
+        && CountCopies(nodes & _nextGroupMask) >= _nextGroupQuorum
         && BitOperations.PopCount(nodes & _primariesMask) >= _primariesNeeded;
+
+    private int CountCopies(ulong nodes) => CountsEachReplicaOnce && !_replicas.StandIns.IsEmpty
+        ? NodeBitmask.ToNodes(Asked, nodes).Select(node => _replicas.IntendedOf(node) ?? node).Distinct().Count()
+        : BitOperations.PopCount(nodes);
 }

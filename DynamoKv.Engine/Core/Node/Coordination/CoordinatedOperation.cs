@@ -14,7 +14,11 @@ internal sealed record CoordinatedOperation(
 
     public int RequiredResponses => Request.Kind == OperationKind.Get ? Math.Max(Quorum.R, NextQuorum.R) : Math.Max(Quorum.W, NextQuorum.W);
 
-    public Tally CreateWriteQuorumCounter() => new(Replicas, Quorum.W, NextQuorum.W, Quorum.PrimariesWrite);
+    /// <inheritdoc cref="Tally.CountsEachReplicaOnce"/>
+    public bool CountsEachReplicaOnce { get; init; }
+
+    public Tally CreateWriteQuorumCounter() =>
+        new(Replicas, Quorum.W, NextQuorum.W, Quorum.PrimariesWrite) { CountsEachReplicaOnce = CountsEachReplicaOnce };
 
     /// <summary>Creates the quorum counter for a synchronous read repair, which needs W acknowledgements.</summary>
     public Tally CreateRepairQuorumCounter() => new(Replicas, Quorum.W, NextQuorum.W, primariesNeeded: 0);

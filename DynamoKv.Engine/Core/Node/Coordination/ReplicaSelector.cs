@@ -20,7 +20,10 @@ internal sealed class ReplicaSelector(NodeScope scope)
         var primaries = SelectPrimaries(request);
         var replicas = isSloppy ? WithFallbacks(primaries, request.Key) : primaries;
         var (quorum, next) = GetQuorums(request.Options, scope.Placement!);
-        return new CoordinatedOperation(request, entry, replicas, quorum, next, isSloppy, startedAt, scope.RingEpoch);
+        return new CoordinatedOperation(request, entry, replicas, quorum, next, isSloppy, startedAt, scope.RingEpoch)
+        {
+            CountsEachReplicaOnce = scope.UsesSafeHints,
+        };
     }
 
     // An unreachable replica is tried anyway if no fallback node is available.
