@@ -14,6 +14,7 @@ internal sealed class SwarmCommand(SwarmKind kind, SwarmProfile profile, bool sh
 {
     private readonly Lock _lock = new();
     private readonly Coverage _coverage = new();
+    private readonly List<Exemption> _exemptions = [];
     private int _failureCount;
     private long _stepCount;
     private long _acknowledgedWriteCount;
@@ -43,7 +44,9 @@ internal sealed class SwarmCommand(SwarmKind kind, SwarmProfile profile, bool sh
                         + "Optionally add one of: --mode vector_clock (use a different versioning mode), "
                         + "--grows true (add nodes), --loses true (lose nodes permanently), "
                         + "--bulk true (queue requests behind slow disks), --paced true (use small page sizes), "
-                        + "--operators true (restore snapshots and start nodes with other founders).\n"
+                        + "--operators true (restore snapshots and start nodes with other founders), "
+                        + "--outages true (outlast the hint lifetime and fill the hint stores), "
+                        + "--procedures true (remove, replace, rejoin and restore a member, and change N).\n"
                         + "--profile selects the protocol features: mixed (default), production or plain.");
             }
         }
@@ -70,6 +73,8 @@ internal sealed class SwarmCommand(SwarmKind kind, SwarmProfile profile, bool sh
         "--loses" => SelectKindIfEnabled(value, SwarmKind.NodeLoss),
         "--bulk" => SelectKindIfEnabled(value, SwarmKind.BulkWrites),
         "--operators" => SelectKindIfEnabled(value, SwarmKind.Operators),
+        "--outages" => SelectKindIfEnabled(value, SwarmKind.Outages),
+        "--procedures" => SelectKindIfEnabled(value, SwarmKind.Procedures),
         "--paced" => SelectKindIfEnabled(value, SwarmKind.PacedScans),
         _ => null,
     };
@@ -87,6 +92,13 @@ internal sealed class SwarmCommand(SwarmKind kind, SwarmProfile profile, bool sh
         var watch = Stopwatch.StartNew();
         Parallel.For(0, count, index => CheckSeed(first + (ulong)index));
         Console.Write(_coverage.ToTable());
+        Console.WriteLine("Runs that needed an exception of docs/reference/guarantees.md:");
+        foreach (var exemption in Exemption.All)
+        {
+            var runs = _exemptions.Count(exemption.Equals);
+            Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{runs,10:N0}  {exemption.Title}"));
+        }
+
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"{count} seeds, {_failureCount} failed; {_stepCount:N0} events, {_acknowledgedWriteCount:N0} acknowledged writes, {_falseSiblingCount:N0} false siblings; "
@@ -96,9 +108,9 @@ internal sealed class SwarmCommand(SwarmKind kind, SwarmProfile profile, bool sh
 
     private void CheckSeed(ulong seed)
     {
-        // Real nodes must also survive what operators do, so every fourth production seed tests that.
-        var seedKind = kind == SwarmKind.Default && profile == SwarmProfile.Production && seed % 4 == 0
-            ? SwarmKind.Operators
+        // Real nodes must also survive long outages and what operators do.
+        var seedKind = kind == SwarmKind.Default && profile == SwarmProfile.Production
+            ? SwarmKind.ForProductionSeed(seed)
             : kind;
         try
         {
@@ -125,6 +137,7 @@ internal sealed class SwarmCommand(SwarmKind kind, SwarmProfile profile, bool sh
             }
 
             _coverage.Add(outcome.Coverage);
+            _exemptions.AddRange(outcome.Verdict.Exemptions);
             _stepCount += outcome.Steps;
             _acknowledgedWriteCount += outcome.Verdict.AcknowledgedWrites;
             _falseSiblingCount += outcome.Verdict.FalseSiblings;

@@ -35,7 +35,9 @@ internal sealed partial class CausalLedger
         var before = replicaState.Hints.GetValueOrDefault(kept.Target, SiblingSet.Empty);
         RegisterNewWrites(history, kept.Operation, kept.Versions, before, (node, eventNumber, IsWrite: false));
         replicaState.Hints[kept.Target] = kept.Versions;
-        replicaState.WritesEverStored.UnionWith(history.GetCausalClosure(kept.Versions));
+        var held = history.GetCausalClosure(kept.Versions);
+        replicaState.WritesEverStored.UnionWith(held);
+        history.GetReplicaState(kept.Target).WritesEverHinted.UnionWith(held);
     }
 
     private void HandleHintDelivered(KeyHistory history, NodeId node, NodeId target)
@@ -43,27 +45,20 @@ internal sealed partial class CausalLedger
         if (history.GetReplicaState(node).Hints.Remove(target, out var versions))
         {
             LastDeliveredHint = (history, target, history.GetCausalClosure(versions));
-
-            // An acknowledgement can be in flight during a rollback. Its writes were lost with the target's later disk.
-            var (delivered, stored) = (history.GetCausalClosure(versions), history.GetWritesOnNode(target));
-            foreach (var write in RollbackCount > 0 ? history.Writes : [])
-            {
-                write.WasInDroppedHint |= delivered.Contains(write.Index) && !stored.Contains(write.Index);
-            }
         }
     }
 
-    private static void HandleHintDropped(KeyHistory history, NodeId node, NodeId target)
+    private void HandleHintDropped(KeyHistory history, NodeId node, NodeId target)
     {
-        if (!history.GetReplicaState(node).Hints.Remove(target, out var versions))
+        if (!history.GetReplicaState(node).Hints.Remove(target, out var versions) || expectations.KeepsUnsafeHints)
         {
             return;
         }
 
         var lost = history.GetCausalClosure(versions);
-        foreach (var write in history.Writes)
+        foreach (var write in history.Writes.Where(write => lost.Contains(write.Index)))
         {
-            write.WasInDroppedHint |= lost.Contains(write.Index);
+            write.Exemption ??= Exemption.UnsafeHints;
         }
     }
 

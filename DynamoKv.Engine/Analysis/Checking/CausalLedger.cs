@@ -25,8 +25,7 @@ internal sealed partial class CausalLedger(Expectations expectations)
     /// <summary>The number of snapshots that have been restored.</summary>
     public int RollbackCount { get; private set; }
 
-    /// <summary>False if no replica with the later state may be left to reveal that a value was reaped.</summary>
-    public bool PreventsResurrection => RollbackCount == 0 || (RollbackCount == 1 && expectations.Quorum.N > 1);
+    public LostCopyTracker LostCopies => field ??= new LostCopyTracker(this);
 
     /// <summary>The key histories, in order of first appearance.</summary>
     public IReadOnlyList<KeyHistory> KeyHistories => _keyHistories;
@@ -74,7 +73,9 @@ internal sealed partial class CausalLedger(Expectations expectations)
         RegisterWritesSentBeforeCrash(entry);
         if (entry.Node is { } node)
         {
+            LostCopies.BeforeEvent(entry.What, node);
             ProcessEvent(entry, node);
+            LostCopies.AfterEvent(entry.What, node);
         }
         else
         {

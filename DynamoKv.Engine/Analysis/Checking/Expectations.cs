@@ -21,6 +21,11 @@ internal sealed record Expectations
     /// <summary>True if a node that lost its disk refuses strict reads until it is rebuilt.</summary>
     public bool RebuildsReplicas { get; init; }
 
+    /// <summary>True if a hint stays until it is delivered or W primary replicas have its versions.</summary>
+    public bool KeepsUnsafeHints { get; init; }
+
+    public bool HasWrongClocks { get; init; }
+
     /// <summary>The members of a run without joins and leaves, whose ring must not change. Otherwise empty.</summary>
     public ImmutableArray<NodeId> FixedMembers { get; init; } = [];
 
@@ -33,15 +38,15 @@ internal sealed record Expectations
     /// </summary>
     public bool HasVariableQuorum { get; init; }
 
+    /// <summary>The most copies that a write can rely on. A change of the quorum settings can reduce them.</summary>
+    public int MaxGuaranteedCopies => HasVariableQuorum ? Quorum.Default.W : int.MaxValue;
+
+    /// <summary>True if causality is not checked (<see cref="Exemption.SimulatorSettings"/>).</summary>
     public bool LosesConcurrentWrites => Mode == VersionMode.LastWriteWins;
 
     /// <summary>Returns true if the write and read quorums are both strict and guaranteed to overlap.</summary>
     public bool MustOverlap(QuorumRequirement write, QuorumRequirement read) =>
         write.IsStrict && read.IsStrict && (HasVariableQuorum ? Quorum.Overlaps : write.Count + read.Count > Quorum.N);
-
-    /// <summary>Returns true if the event can destroy data that a node had reported as stored.</summary>
-    public bool CanLoseStoredData(TraceEvent traceEvent) =>
-        traceEvent is WorldEvent.BitFlipped or WorldEvent.NodeCrashed { Loss: CrashLoss.Disk } || (MayLoseBufferedRows && traceEvent is WorldEvent.NodeCrashed);
 
     /// <summary>The minimum number of replicas of each key once the cluster is quiescent.</summary>
     public int MinReplicaCount => HasVariableQuorum ? 1 : Quorum.N;

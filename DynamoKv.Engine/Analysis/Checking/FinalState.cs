@@ -32,8 +32,8 @@ internal sealed record FinalState(
     ImmutableArray<DiskState> Nodes, Func<Key, ImmutableArray<NodeId>> GetPrimaryReplicas, ImmutableArray<TreeRoot> MerkleRoots, bool IsConverging)
 {
     /// <summary>
-    /// Returns true if a node must eventually deliver its hints. A former member does not deliver very old hints,
-    /// because they could resurrect deleted keys.
+    /// Returns true if a node must eventually deliver its hints. The cluster refuses a former member's old hints,
+    /// because they could resurrect deleted keys. Their writes must still be served, or be exempt.
     /// </summary>
     public Func<NodeId, bool> MustDeliverHints { get; init; } = _ => true;
 }

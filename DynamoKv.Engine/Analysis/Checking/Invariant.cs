@@ -21,4 +21,17 @@ internal abstract class Invariant(CausalLedger ledger, RunVerdict verdict)
 
     protected void ReportViolation(string message, params ReadOnlySpan<long> eventNumbers) =>
         verdict.Add(new Violation(GetType().Name, message, [.. eventNumbers]));
+
+    /// <summary>Reports a violation, or records the exemption that allows the harm.</summary>
+    protected void ReportUnlessExempt(Exemption? exemption, string message, params ReadOnlySpan<long> eventNumbers)
+    {
+        if (exemption is null)
+        {
+            ReportViolation(message, eventNumbers);
+        }
+        else
+        {
+            verdict.Exemptions.Add(exemption);
+        }
+    }
 }

@@ -29,8 +29,14 @@ internal sealed class LedgerWrite(int index, Sibling version, OperationId? opera
     /// <summary>True if the write is a tombstone that has been reaped.</summary>
     public bool IsReaped { get; set; }
 
-    /// <summary>True if this write or a descendant was in a dropped hint, so durability is not guaranteed.</summary>
-    public bool WasInDroppedHint { get; set; }
+    /// <summary>The reason for which the run's settings allowed this write to be lost, if they did.</summary>
+    public Exemption? Exemption { get; set; }
+
+    /// <summary>The nodes that held this write or a descendant when they lost data.</summary>
+    public Dictionary<NodeId, CopyLoss> LostCopies { get; } = [];
+
+    /// <summary>True if, after a lost copy, no disk held this write or a descendant.</summary>
+    public bool IsDestroyed { get; set; }
 
     public override string ToString() => $"{(version.IsTombstone ? "delete" : "put")} {Dot}{(operation is { } id ? $" ({id})" : "")}";
 }

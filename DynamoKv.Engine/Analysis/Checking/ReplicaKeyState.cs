@@ -16,6 +16,9 @@ internal sealed class ReplicaKeyState
     /// <summary>All writes that the row or a hint has ever contained, including their ancestors.</summary>
     public WriteSet WritesEverStored { get; } = new();
 
+    /// <summary>All writes that other nodes have ever stored in hints for this node, with their ancestors.</summary>
+    public WriteSet WritesEverHinted { get; } = new();
+
     public void Erase()
     {
         Row = SiblingSet.Empty;

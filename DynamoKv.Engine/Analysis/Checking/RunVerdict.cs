@@ -22,6 +22,9 @@ public sealed class RunVerdict
     /// </summary>
     public int FalseSiblings { get; internal set; }
 
+    /// <summary>The exemptions without which the run would have failed.</summary>
+    internal HashSet<Exemption> Exemptions { get; } = [];
+
     internal void Add(Violation violation)
     {
         if (_violations.Count < MaxViolations)

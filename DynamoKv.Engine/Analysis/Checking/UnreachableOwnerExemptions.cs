@@ -2,7 +2,8 @@ namespace DynamoKv.Engine.Checking;
 
 /// <summary>
 /// Recognizes the two cases in which a strict quorum may miss a write because a membership change proceeded without an
-/// unreachable owner of the key. Both are listed as exceptions in docs/reference/guarantees.md.
+/// unreachable owner of the key. They are <see cref="Exemption.RemovedMemberServes"/> and
+/// <see cref="Exemption.KeyMovedWithoutWrite"/>.
 /// </summary>
 internal sealed class UnreachableOwnerExemptions(CausalLedger ledger)
 {

@@ -8,7 +8,7 @@ public sealed class SwarmProfileTests
     private static readonly SwarmKind[] Kinds =
     [
         SwarmKind.Default, SwarmKind.VectorClocks, SwarmKind.LastWriteWins, SwarmKind.Growth, SwarmKind.NodeLoss,
-        SwarmKind.BulkWrites, SwarmKind.PacedScans,
+        SwarmKind.BulkWrites, SwarmKind.PacedScans, SwarmKind.Outages, SwarmKind.Procedures,
     ];
 
     [Theory]
@@ -42,7 +42,8 @@ public sealed class SwarmProfileTests
 
         Assert.NotEqual(plan, mixed);
         var unhedged = mixed.Scenario with { Node = mixed.Scenario.Node with { HedgeAfter = TimeSpan.Zero } };
-        Assert.Equal(plan, mixed with { Scenario = unhedged with { Profile = ProtocolProfile.Plain } });
+        var expectations = mixed.Expectations with { RebuildsReplicas = false, KeepsUnsafeHints = false };
+        Assert.Equal(plan, new SwarmPlan(unhedged with { Profile = ProtocolProfile.Plain }, expectations));
         Assert.Equal(plan, ProfileGenerator.Apply(plan, SwarmProfile.Plain));
     }
 

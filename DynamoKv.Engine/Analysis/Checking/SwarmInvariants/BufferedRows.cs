@@ -33,7 +33,10 @@ internal static class BufferedRows
         var remaining = history.GetWritesOnAnyNode();
         foreach (var write in history.Writes)
         {
-            write.WasInDroppedHint |= reported.WritesEverInRow.Contains(write.Index) && !remaining.Contains(write.Index);
+            if (reported.WritesEverInRow.Contains(write.Index) && !remaining.Contains(write.Index))
+            {
+                write.Exemption ??= Exemption.SimulatorSettings;
+            }
         }
     }
 }

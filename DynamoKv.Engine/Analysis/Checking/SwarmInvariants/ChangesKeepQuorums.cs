@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Checking.SwarmInvariants;
 internal sealed class ChangesKeepQuorums(CausalLedger ledger, RunVerdict verdict) : Invariant(ledger, verdict)
 {
     private readonly HashSet<NodeId> _replacedSources = [];
-    private bool _hasLostData;
+    private bool _hasLostBuffers;
 
     public override void CheckEvent(LogEntry entry)
     {
@@ -17,22 +17,25 @@ internal sealed class ChangesKeepQuorums(CausalLedger ledger, RunVerdict verdict
             _replacedSources.Add(replaced.Source);
         }
 
-        _hasLostData |= Expectations.CanLoseStoredData(entry.What) || entry.What is TraceEvent.RowRemoved { Reason: RemoveReason.Reaped };
+        _hasLostBuffers |= Expectations.MayLoseBufferedRows && entry.What is WorldEvent.NodeCrashed;
     }
 
     public void CheckCompletedChange(Func<Key, ImmutableArray<NodeId>> getPrimaryReplicas, int readQuorum, long eventNumber)
     {
-        foreach (var history in _hasLostData || Expectations.LosesConcurrentWrites ? [] : Ledger.KeyHistories)
+        foreach (var history in Expectations.LosesConcurrentWrites ? [] : Ledger.KeyHistories)
         {
             var primaries = getPrimaryReplicas(history.Key);
             ImmutableArray<WriteSet> held = [.. primaries.Select(primary => history.GetCausalClosure(history.GetReplicaState(primary).Row))];
-            foreach (var write in history.Writes)
+            foreach (var write in history.Writes.Where(write => !history.ReapedWrites.Contains(write.Index)))
             {
+                // A lost copy is restored by a rebuild, which the change need not wait for.
                 var holders = held.Count(row => row.Contains(write.Index));
                 var needed = Expectations.HasVariableQuorum ? primaries.Length - readQuorum + 1 : write.AcknowledgingQuorum.Count;
-                if (write is { AcknowledgedAtEvent: > 0, AcknowledgingQuorum.IsStrict: true } && write.AcknowledgingQuorum.Count > _replacedSources.Count && holders < needed)
+                if (write is { AcknowledgedAtEvent: > 0, AcknowledgingQuorum.IsStrict: true }
+                    && holders + write.LostCopies.Count < needed)
                 {
-                    ReportViolation(
+                    ReportUnlessExempt(
+                        FindExemption(write),
                         $"After the membership change, {write} on '{history.Key}' is stored on only {holders} of the primary replicas ({string.Join(", ", primaries)}), "
                         + $"although it was acknowledged with a quorum of {write.AcknowledgingQuorum.Count}.",
                         write.StoredAtEvent, write.AcknowledgedAtEvent, eventNumber);
@@ -40,4 +43,10 @@ internal sealed class ChangesKeepQuorums(CausalLedger ledger, RunVerdict verdict
             }
         }
     }
+
+    private Exemption? FindExemption(LedgerWrite write) =>
+        _hasLostBuffers ? Exemption.SimulatorSettings
+        : write.AcknowledgingQuorum.Count <= _replacedSources.Count ? Exemption.KeyMovedWithoutWrite
+        : Ledger.LostCopies.HasLostQuorum(write) ? Exemption.LostDisks
+        : null;
 }

@@ -4,6 +4,7 @@ namespace DynamoKv.Engine.Checking.SwarmInvariants;
 internal sealed class IncarnationsAreUnique(CausalLedger ledger, RunVerdict verdict) : Invariant(ledger, verdict)
 {
     private readonly Dictionary<NodeId, (long Incarnation, long Line)> _latestIncarnations = [];
+    private readonly HashSet<NodeId> _rolledBack = [];
 
     public override void CheckEvent(LogEntry entry)
     {
@@ -17,15 +18,20 @@ internal sealed class IncarnationsAreUnique(CausalLedger ledger, RunVerdict verd
         }
         else if (entry.What is WorldEvent.NodeCrashed { IsRollback: true } crashed)
         {
-            _latestIncarnations.Remove(crashed.Node); // With a wrong clock, only gossip reveals a later incarnation.
+            _rolledBack.Add(crashed.Node);
         }
     }
 
     private void CheckNodeStart(NodeId node, long incarnation, long eventNumber)
     {
-        if (_latestIncarnations.TryGetValue(node, out var last) && incarnation <= last.Incarnation)
+        var isRolledBack = _rolledBack.Remove(node);
+        if (_latestIncarnations.Remove(node, out var last) && incarnation <= last.Incarnation)
         {
-            ReportViolation($"{node} started as incarnation {incarnation}, although it had already reached incarnation {last.Incarnation}.", last.Line, eventNumber);
+            ReportUnlessExempt(
+                isRolledBack && Expectations.HasWrongClocks ? Exemption.WrongClock : null,
+                $"{node} started as incarnation {incarnation}, "
+                + $"although it had already reached incarnation {last.Incarnation}.",
+                last.Line, eventNumber);
         }
 
         RecordIncarnation(node, incarnation, eventNumber);

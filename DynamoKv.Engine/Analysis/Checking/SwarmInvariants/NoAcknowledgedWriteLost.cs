@@ -1,11 +1,18 @@
 namespace DynamoKv.Engine.Checking.SwarmInvariants;
 
 /// <summary>
-/// Checks that every acknowledged write, or a descendant of it, is stored or set aside at the end of a run. Writes in
-/// dropped hints are exempt (Dynamo paper, section 4.6).
+/// Checks that a primary replica stores every acknowledged write, or a descendant of it, at the end of a run. A copy
+/// that no read can reach, such as one on a former member, does not count.
 /// </summary>
 internal sealed class NoAcknowledgedWriteLost(CausalLedger ledger, RunVerdict verdict) : Invariant(ledger, verdict)
 {
+    /// <summary>Describes a write that has yet to reach a primary replica, or returns null if there is none.</summary>
+    public static string? FindStrandedWrite(CausalLedger ledger, FinalState state) =>
+        FindMissingWrites(ledger, state)
+            .Where(missing => missing.IsStranded && missing.Exemption is null)
+            .Select(missing => $"No primary replica has the acknowledged {missing.Write} on '{missing.Key}'.")
+            .FirstOrDefault();
+
     public override void CheckEvent(LogEntry entry)
     {
         if (Ledger.LastAcknowledgedWrite is not null)
@@ -16,42 +23,22 @@ internal sealed class NoAcknowledgedWriteLost(CausalLedger ledger, RunVerdict ve
 
     public override void CheckFinalState(FinalState state)
     {
-        foreach (var history in Expectations.LosesConcurrentWrites ? [] : Ledger.KeyHistories)
+        foreach (var (key, write, _, exemption) in FindMissingWrites(Ledger, state))
         {
-            var present = GetSurvivingWrites(history, state);
-            present.UnionWith(history.ReapedWrites);
-            foreach (var write in history.Writes)
-            {
-                if (write is { AcknowledgedAtEvent: > 0, WasInDroppedHint: false } && !present.Contains(write.Index))
-                {
-                    ReportViolation(
-                        $"The acknowledged {write} on '{history.Key}' is lost. No node holds that write or a version that supersedes it.",
-                        write.StoredAtEvent, write.AcknowledgedAtEvent);
-                }
-            }
+            ReportUnlessExempt(
+                exemption,
+                $"The acknowledged {write} on '{key}' is lost. "
+                + "No primary replica holds that write or a version that supersedes it.",
+                write.StoredAtEvent, write.AcknowledgedAtEvent);
         }
     }
 
-    private static WriteSet GetSurvivingWrites(KeyHistory history, FinalState state)
-    {
-        var present = new WriteSet();
-        foreach (var node in state.Nodes)
-        {
-            present.UnionWith(history.GetCausalClosure(node.GetRow(history.Key)));
-            foreach (var row in node.SetAside.Where(row => row.Key == history.Key))
-            {
-                present.UnionWith(history.GetCausalClosure(row.Versions));
-            }
+    private static IEnumerable<MissingWrite> FindMissingWrites(CausalLedger ledger, FinalState state) =>
+        from history in ledger.Expectations.LosesConcurrentWrites ? [] : ledger.KeyHistories
+        let locations = new WriteLocations(ledger, history, state)
+        from write in history.Writes
+        where write.AcknowledgedAtEvent > 0 && !locations.IsServed(write)
+        select new MissingWrite(history.Key, write, locations.IsStranded(write), locations.FindExemption(write));
 
-            foreach (var hint in node.Hints)
-            {
-                if (hint.Key == history.Key)
-                {
-                    present.UnionWith(history.GetCausalClosure(hint.Versions));
-                }
-            }
-        }
-
-        return present;
-    }
+    private sealed record MissingWrite(Key Key, LedgerWrite Write, bool IsStranded, Exemption? Exemption);
 }

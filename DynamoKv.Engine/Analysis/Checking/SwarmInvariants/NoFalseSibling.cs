@@ -40,11 +40,10 @@ internal sealed class NoFalseSibling(CausalLedger ledger, RunVerdict verdict) : 
     private void RecordFalseSibling(KeyHistory history, LedgerWrite older, LedgerWrite newer, LogEntry entry)
     {
         Verdict.FalseSiblings++;
-        if (Expectations.PreservesCausality)
-        {
-            ReportViolation(
-                $"On node {entry.Node}, {older} and {newer} are siblings of '{history.Key}', although the second supersedes the first.",
-                older.StoredAtEvent, newer.StoredAtEvent, entry.Number);
-        }
+        ReportUnlessExempt(
+            Expectations.PreservesCausality ? null : Exemption.SimulatorSettings,
+            $"On node {entry.Node}, {older} and {newer} are siblings of '{history.Key}', "
+            + "although the second supersedes the first.",
+            older.StoredAtEvent, newer.StoredAtEvent, entry.Number);
     }
 }

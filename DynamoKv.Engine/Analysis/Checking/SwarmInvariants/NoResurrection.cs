@@ -8,8 +8,7 @@ internal sealed class NoResurrection(CausalLedger ledger, RunVerdict verdict) : 
 {
     public override void CheckFinalState(FinalState state)
     {
-        foreach (var history in Expectations.LosesConcurrentWrites || !Ledger.PreventsResurrection
-            ? [] : Ledger.KeyHistories)
+        foreach (var history in Expectations.LosesConcurrentWrites ? [] : Ledger.KeyHistories)
         {
             var stored = GetStoredVersions(history, state);
             var superseded = new WriteSet();
@@ -22,29 +21,37 @@ internal sealed class NoResurrection(CausalLedger ledger, RunVerdict verdict) : 
             {
                 if (!sibling.IsTombstone && history.FindWrite(sibling.Dot) is { } live && !superseded.Contains(live.Index))
                 {
-                    CheckNotDeleted(history, node, live);
+                    CheckNotDeleted(history, node, live, state);
                 }
             }
         }
     }
 
-    private void CheckNotDeleted(KeyHistory history, NodeId node, LedgerWrite live)
+    // After several rollbacks, or with N = 1, no replica may be left to reveal that a value was reaped.
+    private Exemption? SnapshotExemption =>
+        Ledger.RollbackCount > 1 || (Ledger.RollbackCount == 1 && Expectations.Quorum.N == 1)
+            ? Exemption.OldSnapshots
+            : null;
+
+    private void CheckNotDeleted(KeyHistory history, NodeId node, LedgerWrite live, FinalState state)
     {
         // A reaped version had expired, so its return is harmless. The versions that it superseded must stay away.
-        if (Ledger.RollbackCount > 0 && !live.IsReaped && history.ReapedWrites.Contains(live.Index))
+        if (!live.IsReaped && history.ReapedWrites.Contains(live.Index))
         {
-            ReportViolation($"{node} holds the reaped {live} on '{history.Key}' again.", live.StoredAtEvent);
+            ReportUnlessExempt(
+                SnapshotExemption, $"{node} holds the reaped {live} on '{history.Key}' again.", live.StoredAtEvent);
             return;
         }
 
         foreach (var delete in history.Writes)
         {
-            if (delete is { AcknowledgedAtEvent: > 0, WasInDroppedHint: false } && delete.Version.IsTombstone && delete.CausalPast.Contains(live.Index))
+            if (delete is { AcknowledgedAtEvent: > 0, Version.IsTombstone: true }
+                && delete.CausalPast.Contains(live.Index))
             {
-                ReportViolation(
+                ReportUnlessExempt(
+                    SnapshotExemption ?? new WriteLocations(Ledger, history, state).FindExemption(delete),
                     $"{node} still holds {live} on '{history.Key}', although the acknowledged {delete} superseded it.",
                     live.StoredAtEvent, delete.StoredAtEvent, delete.AcknowledgedAtEvent);
-                return;
             }
         }
     }
@@ -60,9 +67,9 @@ internal sealed class NoResurrection(CausalLedger ledger, RunVerdict verdict) : 
                 stored.Add((node.Node, sibling));
             }
 
-            foreach (var hint in node.Hints)
+            foreach (var hint in state.MustDeliverHints(node.Node) ? node.GetHints(history.Key) : [])
             {
-                foreach (var sibling in hint.Key == history.Key ? hint.Versions.Siblings : [])
+                foreach (var sibling in hint.Versions.Siblings)
                 {
                     stored.Add((node.Node, sibling));
                 }

@@ -11,11 +11,7 @@ internal sealed class NothingIsForgottenUnseen(CausalLedger ledger, RunVerdict v
         }
 
         var retained = change.History.GetCausalClosure(change.After);
-        if (Ledger.RollbackCount > 0)
-        {
-            retained.UnionWith(change.History.ReapedWrites); // A snapshot can bring back what was already reaped.
-        }
-
+        retained.UnionWith(change.History.ReapedWrites); // An old disk can still hold what the cluster has reaped.
         foreach (var sibling in change.Before.Siblings)
         {
             if (change.History.FindWrite(sibling.Dot) is { } removed && !retained.Contains(removed.Index))

@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Checking.SwarmInvariants;
 
 /// <summary>
 /// Checks that a write that all its replicas hold after a restore stays in their rows, unless it is superseded or
-/// reaped. Also exempts the writes that the restore itself removed from every disk from the other invariants.
+/// reaped.
 /// </summary>
 internal sealed class RestoredDataIsServed(CausalLedger ledger, RunVerdict verdict) : Invariant(ledger, verdict)
 {
@@ -20,12 +20,9 @@ internal sealed class RestoredDataIsServed(CausalLedger ledger, RunVerdict verdi
         _replicatedWrites.Clear();
         foreach (var history in Ledger.KeyHistories)
         {
-            var remaining = history.GetWritesOnAnyNode();
-            remaining.UnionWith(history.ReapedWrites);
             var rows = history.ReplicaStates.Values.Select(state => history.GetCausalClosure(state.Row)).ToList();
             foreach (var write in history.Writes)
             {
-                write.WasInDroppedHint |= !remaining.Contains(write.Index);
                 if (rows.Count(row => row.Contains(write.Index)) >= Expectations.Quorum.N)
                 {
                     _replicatedWrites.Add((history, write));

@@ -26,7 +26,19 @@ internal sealed class WritesHaveTheirQuorum(CausalLedger ledger, RunVerdict verd
                 $"The {write} on '{history.Key}' was acknowledged before enough nodes had stored it ({holders} of {terms.Count} required).",
                 write.StoredAtEvent, entry.Number);
         }
+        else if (CountDestinations(history, write) is var disks && disks < terms.Count)
+        {
+            ReportUnlessExempt(
+                Expectations.KeepsUnsafeHints ? null : Exemption.UnsafeHints,
+                $"The {write} on '{history.Key}' will be on {disks} of the {terms.Count} required disks after handoff.",
+                write.StoredAtEvent, entry.Number);
+        }
     }
+
+    // A replica and the hints for it end on one disk.
+    private static int CountDestinations(KeyHistory history, LedgerWrite write) =>
+        history.ReplicaStates.Values.Count(replica =>
+            replica.WritesEverInRow.Contains(write.Index) || replica.WritesEverHinted.Contains(write.Index));
 
     private static int CountStoringNodes(KeyHistory history, LedgerWrite write, bool isStrict)
     {

@@ -2,8 +2,9 @@ namespace DynamoKv.Engine.Simulation.Swarm;
 
 /// <summary>Generates random faults and heals all of them by the end of the fault phase.</summary>
 /// <remarks>
-/// A run loses or corrupts at most one disk, and only if every acknowledged write is on two disks: W is at least 2, no
-/// hints are evicted, and writes are not buffered. Acknowledged writes must survive all generated faults.
+/// A run loses or corrupts at most one disk, and only if every acknowledged write is on two disks: W is at least 2
+/// (<see cref="Checking.Exemption.LostDisks"/>), writes are not buffered, and no hints are evicted. The plan is the
+/// same for every profile, so <see cref="LongRunGenerator"/> combines a lost disk with full hint stores.
 /// </remarks>
 internal sealed class FaultTimelineGenerator(SwarmRandom random, SwarmCluster cluster, NodeOptions options, ImmutableArray<Key> keys)
 {

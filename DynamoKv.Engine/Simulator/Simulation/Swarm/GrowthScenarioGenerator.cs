@@ -9,7 +9,7 @@ internal sealed class GrowthScenarioGenerator(SwarmRandom random, ImmutableArray
     private const int RequestCount = 40;
 
     // W is at least 2 when N > 1, because a write's only replica could be unreachable during a transfer
-    // (docs/adr/0011).
+    // (Exemption.KeyMovedWithoutWrite).
     private static readonly ImmutableArray<Quorum> OverlappingQuorums =
         [new(3, 2, 2), new(3, 2, 2), new(3, 1, 3), new(2, 1, 2), new(1, 1, 1), new(4, 3, 2), new(5, 3, 3)];
 

@@ -34,7 +34,12 @@ internal sealed class OperatorScenarioGenerator(SwarmRandom random, ImmutableArr
         }
 
         scenario = scenario with { Node = node, Timeline = [.. standard, .. generator.WriteKeys(), .. operations] };
-        return new SwarmPlan(scenario, SwarmPlan.GetExpectations(node) with { FixedMembers = nodes })
+        var expectations = SwarmPlan.GetExpectations(node) with
+        {
+            FixedMembers = nodes,
+            HasWrongClocks = scenario.Timeline.Any(one => one.Action is ClockAction),
+        };
+        return new SwarmPlan(scenario, expectations)
         {
             RequiredFeatures = ProtocolFeatures.ReplicaRebuild | ProtocolFeatures.ClockChecks,
         };

@@ -13,7 +13,7 @@ internal sealed class OptionalFeatureGenerator(SwarmRandom random)
 
     /// <summary>
     /// Skews some clocks and later corrects them. Does nothing if a disk is lost, because a wiped node derives its new
-    /// incarnation number from its clock.
+    /// incarnation number from its clock (<see cref="Checking.Exemption.WrongClock"/>).
     /// </summary>
     public IEnumerable<TimedAction> GenerateClockSkews(SwarmCluster cluster, bool isDiskLost)
     {

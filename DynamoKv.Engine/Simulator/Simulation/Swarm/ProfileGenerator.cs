@@ -17,9 +17,15 @@ internal static class ProfileGenerator
             _ => ProtocolProfile.Production.Features,
         };
         var rebuilds = features.HasFlag(ProtocolFeatures.ReplicaRebuild) && scenario.Node.AntiEntropy is not null;
-        return new SwarmPlan(
-            scenario with { Profile = scenario.Profile with { Features = features } },
-            plan.Expectations with { RebuildsReplicas = rebuilds });
+        return plan with
+        {
+            Scenario = scenario with { Profile = scenario.Profile with { Features = features } },
+            Expectations = plan.Expectations with
+            {
+                RebuildsReplicas = rebuilds,
+                KeepsUnsafeHints = features.HasFlag(ProtocolFeatures.SafeHints),
+            },
+        };
     }
 
     private static Scenario DrawHedgeDelay(Scenario scenario)

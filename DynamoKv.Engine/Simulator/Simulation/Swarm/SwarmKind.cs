@@ -20,6 +20,19 @@ internal sealed record SwarmKind(string CommandLineOptions, Func<ulong, SwarmPla
 
     public static SwarmKind Operators { get; } = new("--operators true", OperatorScenarioGenerator.Generate);
 
+    public static SwarmKind Outages { get; } = new("--outages true", LongRunGenerator.GenerateOutages);
+
+    public static SwarmKind Procedures { get; } = new("--procedures true", LongRunGenerator.GenerateProcedures);
+
+    /// <summary>Returns the kind of a production seed if none is requested.</summary>
+    public static SwarmKind ForProductionSeed(ulong seed) => (seed % 8) switch
+    {
+        0 or 4 => Operators,
+        2 => Outages,
+        3 or 6 => Procedures,
+        _ => Default,
+    };
+
     public string FormatReproCommand(ulong seed, SwarmProfile profile)
     {
         var command = $"{SwarmJudge.LineFor(seed)} {CommandLineOptions}".TrimEnd();

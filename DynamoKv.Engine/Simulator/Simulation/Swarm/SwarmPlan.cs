@@ -8,6 +8,12 @@ internal sealed record SwarmPlan(Scenario Scenario, Expectations Expectations)
     /// <summary>The features that the run needs in every <see cref="SwarmProfile"/>.</summary>
     public ProtocolFeatures RequiredFeatures { get; init; }
 
+    /// <summary>The time at which clients stop and all faults are healed.</summary>
+    public Instant Calm { get; init; } = SwarmScenario.Calm;
+
+    /// <summary>What an operator does during the run, in order. The last procedure can end after the faults.</summary>
+    public ImmutableArray<Procedure> Procedures { get; init; } = [];
+
     public bool IsReadRepairEnabled => Scenario.Node.ReadRepair != ReadRepairMode.Off;
 
     /// <summary>True if read repair or anti-entropy is enabled, so the replicas must converge.</summary>
@@ -51,7 +57,7 @@ internal sealed record SwarmPlan(Scenario Scenario, Expectations Expectations)
         MayLoseBufferedRows = node.BufferedWrites is not null,
     };
 
-    private static NetworkOptions GenerateNetworkOptions(SwarmRandom random) => new()
+    public static NetworkOptions GenerateNetworkOptions(SwarmRandom random) => new()
     {
         Latency = random.NextLatency(),
         Loss = random.NextBelow(3) * 0.01,
@@ -59,7 +65,7 @@ internal sealed record SwarmPlan(Scenario Scenario, Expectations Expectations)
         IsFifo = random.NextBool(0.3),
     };
 
-    private static DiskOptions GenerateDiskOptions(SwarmRandom random) => new()
+    public static DiskOptions GenerateDiskOptions(SwarmRandom random) => new()
     {
         CommitLatency = random.NextBool(0.4) ? Latency.Constant(TimeSpan.Zero) : random.NextLatency(),
         MaxBatch = 1 << random.NextBelow(9),

@@ -14,28 +14,53 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
     private const int RequiredStableRounds = 2;
     private const int RoundsWithoutPause = 25;
     private static readonly TimeSpan RoundDuration = TimeSpan.FromMilliseconds(400);
+    private static readonly TimeSpan OperatorStep = TimeSpan.FromMilliseconds(100);
 
     private readonly SimulationRun _run =
         new(plan.Scenario, new MemoryStoreFactory { ValidatesCallerAssumptions = true }, new RunOptions { MaxLogEntries = 300_000 });
     private readonly RunChecker _checker = new(plan.Expectations);
     private readonly Coverage _coverage = new();
     private int _processedEventCount;
+    private Instant _calm = plan.Calm;
 
     private CatchUpCheck CatchUp => field ??= new CatchUpCheck(_run, _checker.Verdict);
 
     public SwarmOutcome RunAndCheck(string reproCommand)
     {
-        StepUntil(SwarmScenario.Calm);
+        RunProcedures();
+        StepUntil(_calm);
         WaitForConvergence();
         if (_checker.Verdict.Holds)
         {
             CheckFinalState();
         }
 
-        return new SwarmOutcome(plan.Scenario.Seed, reproCommand, _checker.Verdict, _coverage, _run.Log, _run.Steps, _run.Now - SwarmScenario.Calm);
+        return new SwarmOutcome(
+            plan.Scenario.Seed, reproCommand, _checker.Verdict, _coverage, _run.Log, _run.Steps, _run.Now - _calm);
     }
 
     public void Dispose() => _run.Dispose();
+
+    private void RunProcedures()
+    {
+        foreach (var awaited in plan.Procedures.IsEmpty ? [] : new SimulatedOperator(_run, plan.Procedures).Work())
+        {
+            ProcessNewEvents();
+            StepUntil(_run.Now + OperatorStep);
+            if (_run.StopReason is not null || _run.Now - plan.Calm > ConvergenceTimeout)
+            {
+                var problem = $"The operator is still waiting for {awaited}.";
+                _checker.Verdict.Add(new Violation("ProceduresFinish", problem, []));
+            }
+
+            if (!_checker.Verdict.Holds)
+            {
+                break;
+            }
+        }
+
+        _calm = _run.Now > _calm ? _run.Now : _calm;
+    }
 
     private void StepUntil(Instant until)
     {
@@ -79,7 +104,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
             StepUntil(_run.Now + RoundDuration);
             var pendingWork = _run.StopReason ?? FindPendingWork();
             stableRounds = pendingWork is null ? stableRounds + 1 : 0;
-            if (pendingWork is not null && (_run.StopReason is not null || _run.Now - SwarmScenario.Calm > ConvergenceTimeout))
+            if (pendingWork is not null && (_run.StopReason is not null || _run.Now - _calm > ConvergenceTimeout))
             {
                 _checker.Verdict.Add(new Violation("SettlesInTime", $"{ConvergenceTimeout.TotalSeconds:0} s after the last fault was healed: {pendingWork}", []));
             }
@@ -107,8 +132,10 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
         FindPendingMembershipChange()
         ?? CatchUp.FindPendingWork()
         ?? FindUnflushedRows()
-        ?? _run.Nodes.Where(_run.IsAuditing).Select(node => $"Node {node} is auditing.").FirstOrDefault()
+        ?? _run.Nodes.Where(_run.IsAuditing).Where(_run.Ring.HasMember)
+            .Select(node => $"Node {node} is auditing.").FirstOrDefault()
         ?? HintsAreDrained.FindViolation(CaptureFinalState())
+        ?? NoAcknowledgedWriteLost.FindStrandedWrite(_checker.Ledger, CaptureFinalState())
         ?? (plan.ExpectsConvergence ? ReplicasAreEqual.FindViolation(_checker.Ledger, CaptureFinalState()) ?? FindMerkleTreeMismatch() : null);
 
     private string? FindUnflushedRows() =>
