@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Checking;
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
@@ -13,6 +14,7 @@ public sealed class HarmGuaranteeTests
     [InlineData("r: 2, w: 2", "nodes: 5", "crash: { node: all }", true, true)]
     [InlineData("r: 1, w: 1", "nodes: 5", "crash: { node: C }", true, false)]
     [InlineData("r: 2, w: 2", "nodes: 5", "crash: { node: C, lose: disk }", true, false)]
+    [InlineData("r: 2, w: 2", "profile: production", "crash: { node: C, lose: disk }", true, true)]
     [InlineData("r: 2, w: 2", "nodes: 5", "crash: { node: [C, D], lose: disk }", false, false)]
     [InlineData("r: 2, w: 2", "nodes: 5", "leave: { node: C }", false, false)]
     [InlineData("r: 2, w: 2", "buffered_writes: on", "crash: { node: C }", false, false)]
@@ -24,6 +26,30 @@ public sealed class HarmGuaranteeTests
 
         Assert.Equal(noLoss, HarmGuarantee.ForLostWrites(file).IsRuledOut);
         Assert.Equal(noStaleRead, HarmGuarantee.ForStaleReads(file).IsRuledOut);
+    }
+
+    [Theory]
+    [InlineData("61m", 100, "crash: { node: C }")]
+    [InlineData("59m", 100, "clock: { node: C, offset: 1m }")]
+    [InlineData("3s", 100_001, "crash: { node: C }")]
+    [InlineData("3s", 100, "crash: { node: C, lose: disk }")]
+    public void Hints_can_lose_a_write_only_in_the_plain_profile(string until, int keys, string fault)
+    {
+        HarmGuarantee Find(string profile) => HarmGuarantee.ForLostWrites(Read(
+            $"until: {until}", $"cluster: {{ profile: {profile} }}", Workload(keys),
+            $"faults: [ {{ id: f, at: 1s, {fault} }} ]"));
+
+        Assert.Equal((false, Exemption.UnsafeHints), (Find("plain").IsRuledOut, Find("plain").Exemption));
+        Assert.True(Find("production").IsRuledOut);
+    }
+
+    [Fact]
+    public void Plain_profile_names_the_hint_lifetime_when_it_rules_loss_out()
+    {
+        var guarantee = HarmGuarantee.ForLostWrites(Read("until: 56m", "cluster: { profile: plain }", Crash));
+
+        Assert.True(guarantee.IsRuledOut);
+        Assert.Contains("before a hint expires, after 60 minutes", guarantee.Reason, StringComparison.Ordinal);
     }
 
     // In this run, A crashes while it commits a put, and a later read returns that put's value.
@@ -81,6 +107,8 @@ public sealed class HarmGuaranteeTests
             $"clock: {{ node: {Node()}, offset: {Pick("-30s", "30s")} }}");
 
         string[] hedgeDelays = ["0ms", "0ms", "5ms", "never"];
+        string[] hintLimits = ["", "", ", ttl: 200ms", ", max: 2"];
+        var hintLimit = hintLimits[random.Stream("hints").NextInt32(hintLimits.Length)];
         var n = 1 + random.NextInt32(4);
         var quorum = $"n: {n}, r: {1 + random.NextInt32(n)}, w: {1 + random.NextInt32(n)}";
         var faults = Enumerable.Range(0, 1 + random.NextInt32(4)).Select(index =>
@@ -95,7 +123,7 @@ public sealed class HarmGuaranteeTests
               profile: {{Pick("plain", "production")}}
               quorum: { {{quorum}}, sloppy: {{Pick("false", "false", "true")}} }
               ring: { tokens: 4 }
-              hints: { replay_every: 300ms, fallback_after: 50ms }
+              hints: { replay_every: 300ms, fallback_after: 50ms{{hintLimit}} }
               read_repair: {{Pick("async", "sync", "off")}}
               hedge_after: {{hedgeDelays[random.Stream("hedge").NextInt32(hedgeDelays.Length)]}}
               {{Pick("", "coordinator: any_replica", "coordinator: fastest_of_last_read")}}

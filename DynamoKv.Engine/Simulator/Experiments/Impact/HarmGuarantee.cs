@@ -1,4 +1,7 @@
+using DynamoKv.Engine.Checking;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Experiments.Impact;
@@ -9,63 +12,119 @@ namespace DynamoKv.Engine.Experiments.Impact;
 /// </summary>
 internal sealed record HarmGuarantee(bool IsRuledOut, string Reason)
 {
+    private const int MaxGeneratedTextBytes = 32;
+
+    /// <summary>The exception of the manual that allows the harm. Null if it is ruled out or not covered.</summary>
+    public Exemption? Exemption { get; private init; }
+
     public static HarmGuarantee ForLostWrites(ScenarioFile file)
     {
         var (w, disks) = (file.Cluster.Node.Quorum.W, CountLostDisks(file));
         var rule = $"A write is acknowledged once it is on W = {CountedNoun.Format(w, "disk")}";
         var destroyed = disks == 0 ? "none" : CountedNoun.Format(disks, "disk");
-        var risk = FindUncoveredSetting(file) ?? FindUncoveredFault(file) ?? (disks >= w
-            ? $"{rule}, and this experiment destroys {destroyed}."
-            : FindDurabilityRisk(file, disks));
-        return new(risk is null, risk ?? $"{rule}, and this experiment destroys {(disks > 0 ? "only " : "")}{destroyed}.");
+        var only = disks > 0 ? "only " : "";
+        return FindUncoveredSetting(file)
+            ?? FindUncoveredFault(file)
+            ?? (disks >= w ? Allow(Exemption.LostDisks, $"{rule}, and this experiment destroys {destroyed}.") : null)
+            ?? FindClockRisk(file)
+            ?? FindHintRisk(file)
+            ?? RuleOut($"{rule}, and this experiment destroys {only}{destroyed}.{DescribeHintLimits(file)}");
     }
 
-    public static HarmGuarantee ForStaleReads(ScenarioFile file)
-    {
-        var risk = FindOverlapRisk(file) ?? FindUncoveredSetting(file) ?? FindUncoveredFault(file);
-        return new(risk is null, risk
-            ?? "Quorums are strict and R + W > N, so every read reaches a replica of every acknowledged write.");
-    }
+    public static HarmGuarantee ForStaleReads(ScenarioFile file) =>
+        FindOverlapRisk(file)
+        ?? FindUncoveredSetting(file)
+        ?? FindUncoveredFault(file)
+        ?? FindClockRisk(file)
+        ?? RuleOut("Quorums are strict and R + W > N, so every read reaches a replica of every acknowledged write.");
 
     private static int CountLostDisks(ScenarioFile file) => file.Faults.Sum(fault =>
         fault.What is PlannedAction.Crash { Loss: CrashLoss.Disk } crash ? file.Cluster.CountSelected(crash.Node) : 0);
 
-    private static string? FindOverlapRisk(ScenarioFile file) => file.Cluster.Node switch
+    private static bool Has(ScenarioFile file, ProtocolFeatures feature) =>
+        file.Cluster.Features.ApplyTo(file.Cluster.Profile).Has(feature);
+
+    private static HarmGuarantee? FindOverlapRisk(ScenarioFile file)
     {
-        { Quorum.Overlaps: false } => "R + W is not greater than N, so a read can miss the replicas that have a write.",
-        { Handoff.IsSloppy: true } => "With sloppy quorums, a read and a write can use different nodes.",
-        _ when CountLostDisks(file) > 0 => "A replica that lost its disk no longer has the writes that it acknowledged.",
+        const string LostDisk = "A replica that lost its disk no longer has the writes that it acknowledged.";
+
+        var (node, disks) = (file.Cluster.Node, CountLostDisks(file));
+        var rebuilds = node.AntiEntropy is not null && Has(file, ProtocolFeatures.ReplicaRebuild);
+        return node switch
+        {
+            { Quorum.Overlaps: false } => Allow(
+                Exemption.WeakQuorums,
+                "R + W is not greater than N, so a read can miss the replicas that have a write."),
+            { Handoff.IsSloppy: true } =>
+                Allow(Exemption.WeakQuorums, "With sloppy quorums, a read and a write can use different nodes."),
+            _ when disks >= node.Quorum.W => Allow(Exemption.LostDisks, LostDisk),
+            _ when disks > 0 && !rebuilds => Allow(Exemption.UndetectedLoss, LostDisk),
+            _ => null,
+        };
+    }
+
+    private static HarmGuarantee? FindClockRisk(ScenarioFile file) =>
+        CountLostDisks(file) > 0 && file.Faults.Any(fault => fault.What is PlannedAction.Clock)
+            ? Allow(
+                Exemption.WrongClock,
+                "A node that loses its disk while its clock is wrong can reuse version identifiers.")
+            : null;
+
+    private static HandoffOptions? FindUnsafeHints(ScenarioFile file) =>
+        file.Cluster.Node.Handoff is { IsSloppy: true } hints && !Has(file, ProtocolFeatures.SafeHints) ? hints : null;
+
+    private static HarmGuarantee? FindHintRisk(ScenarioFile file) => FindUnsafeHints(file) switch
+    {
+        null => null,
+        var hints when CanExpire(file, hints) => Allow(
+            Exemption.UnsafeHints,
+            $"A sloppy quorum counts hints, and this profile drops a hint after {FormatLifetime(hints)}."),
+        var hints when CanOverflow(file, hints) => Allow(
+            Exemption.UnsafeHints,
+            "A sloppy quorum counts hints, and this profile drops hints that exceed a node's size limits."),
+        _ when CountLostDisks(file) > 0 => Allow(
+            Exemption.UnsafeHints,
+            "This profile counts both a slow replica and its hint toward W, so a write can end on fewer than W disks."),
         _ => null,
     };
 
-    private static string? FindDurabilityRisk(ScenarioFile file, int lostDisks)
+    private static string DescribeHintLimits(ScenarioFile file) => FindUnsafeHints(file) is { } hints
+        ? $" It also ends before a hint expires, after {FormatLifetime(hints)}. A longer outage can lose writes."
+        : "";
+
+    private static string FormatLifetime(HandoffOptions hints) => hints.MaxAge.Ticks % TimeSpan.TicksPerMinute == 0
+        ? CountedNoun.Format((long)hints.MaxAge.TotalMinutes, "minute")
+        : ScenarioValueFormatter.FormatDuration(hints.MaxAge);
+
+    // A hint seems older if it is stored while the clock is behind, or checked while the clock is ahead.
+    private static bool CanExpire(ScenarioFile file, HandoffOptions hints)
     {
-        if (lostDisks > 0 && file.Faults.Any(fault => fault.What is PlannedAction.Clock))
-        {
-            return "A node that loses its disk while its clock is wrong can reuse version identifiers.";
-        }
-
-        if (file.Cluster.Node.Handoff is not { IsSloppy: true } hints)
-        {
-            return null;
-        }
-
-        var defaults = new HandoffOptions();
-        var hasLowLimits = hints.MaxHints < defaults.MaxHints || hints.MaxBytes < defaults.MaxBytes;
-        var canExpire = hints.MaxAge <= file.Until + file.Settle;
-        return hasLowLimits || canExpire || file.Workload is { ValueBytes: > 0 }
-            ? "A sloppy quorum counts hints, and a node drops hints that exceed its age or size limits."
-            : lostDisks > 0 ? "A sloppy quorum counts hints, and delivering one can leave a write on fewer than W disks."
-            : null;
+        var offsets = file.Faults.Select(fault => fault.What).OfType<PlannedAction.Clock>();
+        var clockError = TimeSpan.FromTicks(offsets.Sum(clock => clock.Offset.Duration().Ticks));
+        return hints.MaxAge <= file.Until + file.Settle + clockError;
     }
 
-    private static string? FindUncoveredSetting(ScenarioFile file) => file switch
+    // A node has at most one hint for each target and key. The values of a set have no size limit.
+    private static bool CanOverflow(ScenarioFile file, HandoffOptions hints)
     {
-        { Cluster.Node.VersionMode: VersionMode.LastWriteWins } =>
-            "Last-write-wins discards a write if another one has a later timestamp.",
-        { Cluster.Node.VersionMode: not VersionMode.Dotted } =>
-            "Plain vector clocks can supersede a write that the client never read.",
-        { Cluster.Node.BufferedWrites: not null } => "Buffered writes are acknowledged before they reach a disk.",
+        var workload = file.Workload!;
+        var keys = workload.Keys.Names.IsEmpty ? workload.Keys.Count : workload.Keys.Names.Length;
+        var valueBytes = Math.Max(workload.ValueBytes, GetLongestBytes(workload.Values));
+        var hintBytes = GetLongestBytes(workload.Keys.Names) + ((double)file.Cluster.Node.MaxSiblings * valueBytes);
+        return keys > hints.MaxHints || keys * hintBytes > hints.MaxBytes || workload.Puts == PutMode.AddToSet;
+    }
+
+    private static int GetLongestBytes(ImmutableArray<string> texts) =>
+        texts.IsEmpty ? MaxGeneratedTextBytes : texts.Max(Encoding.UTF8.GetByteCount);
+
+    private static HarmGuarantee? FindUncoveredSetting(ScenarioFile file) => file switch
+    {
+        { Cluster.Node.VersionMode: VersionMode.LastWriteWins } => Allow(
+            Exemption.SimulatorSettings, "Last-write-wins discards a write if another one has a later timestamp."),
+        { Cluster.Node.VersionMode: not VersionMode.Dotted } => Allow(
+            Exemption.SimulatorSettings, "Plain vector clocks can supersede a write that the client never read."),
+        { Cluster.Node.BufferedWrites: not null } =>
+            Allow(Exemption.SimulatorSettings, "Buffered writes are acknowledged before they reach a disk."),
         { Cluster.Node.Coordinator: CoordinatorChoice.EntryNode } => NotCovered("'coordinator: entry_node'"),
         { ManualActions.IsEmpty: false } => NotCovered("manual actions"),
         { Workload: null or { Script.IsEmpty: false } } => NotCovered("scripts or background clients"),
@@ -73,7 +132,7 @@ internal sealed record HarmGuarantee(bool IsRuledOut, string Reason)
         _ => null,
     };
 
-    private static string? FindUncoveredFault(ScenarioFile file) =>
+    private static HarmGuarantee? FindUncoveredFault(ScenarioFile file) =>
         file.Faults.FirstOrDefault(fault => !IsCovered(fault)) is { } uncovered
             ? NotCovered($"the fault '{uncovered.Id}'")
             : null;
@@ -84,11 +143,15 @@ internal sealed record HarmGuarantee(bool IsRuledOut, string Reason)
             fault.Start is not FaultStart.Every && crash.Node is { IsLiteral: true } or NodeSelector.Rack,
         PlannedAction.Crash or PlannedAction.Pause or PlannedAction.SlowNode or PlannedAction.SlowDisk => true,
         PlannedAction.Partition or PlannedAction.ShapedPartition or PlannedAction.Cut or PlannedAction.Link => true,
-
-        // A larger error could make hints expire.
         PlannedAction.Clock clock => clock.DriftPpm == 0 && clock.Offset.Duration() <= TimeSpan.FromMinutes(1),
         _ => false,
     };
 
-    private static string NotCovered(string what) => $"The table's guarantees do not cover {what}.";
+    private static HarmGuarantee RuleOut(string reason) => new(IsRuledOut: true, reason);
+
+    private static HarmGuarantee Allow(Exemption exemption, string reason) =>
+        new(IsRuledOut: false, reason) { Exemption = exemption };
+
+    private static HarmGuarantee NotCovered(string what) =>
+        new(IsRuledOut: false, $"The table's guarantees do not cover {what}.");
 }
