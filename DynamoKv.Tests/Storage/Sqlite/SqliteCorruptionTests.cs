@@ -219,7 +219,7 @@ public sealed class SqliteCorruptionTests : SqliteStoreTestBase
         using var store = OpenStore();
         store.WriteHint(new Hint(target, ToKey("cart"), CreateValue("milk"), Instant.Zero));
         store.Connection.Execute("UPDATE hints SET checksum = checksum + 1");
-        Assert.Equal([ToKey("cart")], store.HintKeysFor(target, 9));
+        Assert.Equal([ToKey("cart")], ((IReplicaStore)store).HintKeysFor(target, 9));
         Assert.Null(store.ReadHint(target, ToKey("cart")));
         store.RemoveHint(target, ToKey("cart"));
         Assert.Empty(store.HintTargets);
