@@ -32,7 +32,7 @@ internal sealed class ChangesKeepQuorums(CausalLedger ledger, RunVerdict verdict
                 var holders = held.Count(row => row.Contains(write.Index));
                 var needed = Expectations.HasVariableQuorum ? primaries.Length - readQuorum + 1 : write.AcknowledgingQuorum.Count;
                 if (write is { AcknowledgedAtEvent: > 0, AcknowledgingQuorum.IsStrict: true }
-                    && holders + write.LostCopies.Count < needed)
+                    && holders + CountErasedCopies(write) < needed)
                 {
                     ReportUnlessExempt(
                         FindExemption(write),
@@ -44,9 +44,13 @@ internal sealed class ChangesKeepQuorums(CausalLedger ledger, RunVerdict verdict
         }
     }
 
+    // A forgotten member does not count, because the change itself must replace its copy.
+    private static int CountErasedCopies(LedgerWrite write) =>
+        write.LostCopies.Values.Count(loss => loss != CopyLoss.Forgotten);
+
     private Exemption? FindExemption(LedgerWrite write) =>
         _hasLostBuffers ? Exemption.SimulatorSettings
         : write.AcknowledgingQuorum.Count <= _replacedSources.Count ? Exemption.KeyMovedWithoutWrite
-        : Ledger.LostCopies.HasLostQuorum(write) ? Exemption.LostDisks
+        : CountErasedCopies(write) >= write.AcknowledgingQuorum.Count ? Exemption.LostDisks
         : null;
 }
