@@ -84,7 +84,7 @@ internal static class MutantList
             "Forest.Set(scope.GetRingPosition(key), key, versions.Digest);",
             "if (versions.Digest % 2 == 0) Forest.Set(scope.GetRingPosition(key), key, versions.Digest);", 1),
         new("A transfer ends after its first batch", "Core/Node/Transfers/TransferReceiver.cs",
-            "var progress = stream.Progress.After(batch);", "var progress = stream.Progress.After(batch with { IsLast = true });", 100),
+            "var progress = stream.Progress.After(batch);", "var progress = stream.Progress.After(batch with { IsLast = true });", 22),
         new("Transferred rows overwrite local versions instead of being merged", "Core/Node/Transfers/TransferReceiver.cs",
             "local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)", "local.Replace(null, row.Key, row.Versions, StoreReason.Transferred)", 29),
     ];
