@@ -43,6 +43,8 @@ class Cart:
         return self._write(context, self.seen, self.adds)
 
     def _without(self, item):
+        if not isinstance(item, str):  # JSON would turn it into a string, which is a different item.
+            raise TypeError(f"An item must be a string, not {type(item).__name__}. Use str(item).")
         return {add for add in self.adds if add[0] != item}
 
     def _read(self):

@@ -109,6 +109,20 @@ public sealed class PythonCartTests(ExampleServer server) : IClassFixture<Exampl
                 print(cart.add("eggs"), other.items())
             """));
 
+    [Theory]
+    [InlineData("add(42)")]
+    [InlineData("remove(42)")]
+    [InlineData("add(None)")]
+    public async Task Item_that_is_not_a_string_is_refused(string call) => Assert.Equal(
+        "['42']",
+        await RunAsync(call, $"""
+            assert cart.add("42")
+            try:
+                cart.{call}
+            except TypeError:
+                print(other.items())
+            """));
+
     [Fact]
     public async Task Another_kind_of_value_is_not_overwritten()
     {
