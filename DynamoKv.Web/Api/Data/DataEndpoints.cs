@@ -164,12 +164,27 @@ internal static class DataEndpoints
             return (new WriteContent(bytes, GetContentType(http.Request)) { TimeToLive = ApplyExpiration(call, ttl) }, GetHeader(http.Request, ContextHeader));
         }
 
-        var body = await RequestBody.ReadObjectAsync(http, PutBodyFields);
-        var value = body.GetOptionalString("value") ?? throw ApiException.BadRequest(
-            "The required field 'value' is missing. Send {\"value\": \"...\"}.");
+        var body = await RequestBody.ReadJsonAsync(http);
+        var value = ReadEnvelopeValue(body);
         RequestBody.ValidateValueSize(Encoding.UTF8.GetByteCount(value));
         ttl = ApplyExpiration(call, ResolveTimeToLive(ParseTimeToLive(body), ttl));
         return (WriteContent.Text(value) with { TimeToLive = ttl }, GetContextText(http.Request, body));
+    }
+
+    // A body of another shape is most likely a document that the caller meant to store.
+    private static string ReadEnvelopeValue(JsonElement body)
+    {
+        try
+        {
+            return RequestBody.ValidateFields(body, PutBodyFields).GetOptionalString("value")
+                ?? throw ApiException.BadRequest("The required field 'value' is missing. Send {\"value\": \"...\"}.");
+        }
+        catch (ApiException error)
+        {
+            throw ApiException.BadRequest(
+                $"{error.Message} To store a JSON document, send it with the content type "
+                + "application/vnd.dynamokv.value+json, or serialize it to a string in the field 'value'.");
+        }
     }
 
     private static TimeSpan? ApplyExpiration(ApiRequestContext call, TimeSpan? ttl)

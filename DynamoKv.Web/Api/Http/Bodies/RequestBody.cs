@@ -30,10 +30,10 @@ internal static class RequestBody
 
     public static Task<ReadOnlyMemory<byte>> ReadEncodedValueAsync(HttpContext http) => ReadValueAsync(http, RequestBodyDecoder.OpenRaw(http.Request));
 
-    public static async Task<JsonElement> ReadObjectAsync(HttpContext http, params string[] allowed)
-    {
-        return ValidateFields(Parse(await ReadBytesAsync(http)), allowed);
-    }
+    public static async Task<JsonElement> ReadJsonAsync(HttpContext http) => Parse(await ReadBytesAsync(http));
+
+    public static async Task<JsonElement> ReadObjectAsync(HttpContext http, params string[] allowed) =>
+        ValidateFields(await ReadJsonAsync(http), allowed);
 
     public static JsonElement ValidateFields(JsonElement element, params string[] allowed)
     {
