@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text.Json;
 using DynamoKv.Client.Mergeable.Caching;
 using DynamoKv.Client.Retries;
 using DynamoKv.Client.Transport;
@@ -35,6 +36,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         _transport = new HttpNodeTransport(_ownedHttpClient, settings);
         _runner = new RetryRunner(settings, SystemRandom);
         Cache = new MergeableCache(options.MaxCacheBytes, options.TimeProvider);
+        SerializerOptions = options.SerializerOptions;
     }
 
     /// <summary>Creates a client that sends its requests through an existing <see cref="HttpClient"/>.</summary>
@@ -53,6 +55,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         _transport = new HttpNodeTransport(httpClient, settings);
         _runner = new RetryRunner(settings, SystemRandom);
         Cache = new MergeableCache(options.MaxCacheBytes, options.TimeProvider);
+        SerializerOptions = options.SerializerOptions;
     }
 
     internal DynamoKvClient(DynamoKvClientOptions options, INodeTransport transport, Random random)
@@ -60,7 +63,11 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         _transport = transport;
         _runner = new RetryRunner(ClientSettingsValidator.ValidateAndCopy(options), random);
         Cache = new MergeableCache(options.MaxCacheBytes, options.TimeProvider);
+        SerializerOptions = options.SerializerOptions;
     }
+
+    /// <inheritdoc/>
+    public JsonSerializerOptions? SerializerOptions { get; }
 
     internal MergeableCache Cache { get; }
 
@@ -165,9 +172,13 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
 
     private async Task<GetResult> AddLastDeleteAsync(string key, Task<GetResult> get)
     {
-        var read = await get.ConfigureAwait(ISimulationContext.IsActive);
+        var read = AddSerializerOptions(await get.ConfigureAwait(ISimulationContext.IsActive));
         return Cache.FindDelete(key) is { } delete ? read with { LastDelete = delete } : read;
     }
+
+    private GetResult AddSerializerOptions(GetResult read) => SerializerOptions is { } options
+        ? read with { Siblings = [.. read.Siblings.Select(sibling => sibling with { SerializerOptions = options })] }
+        : read;
 
     private async Task<WriteResponse> RecordDeleteAsync(long number, KeyContext context, Task<WriteResponse> delete)
     {
@@ -190,7 +201,9 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
             }
         }
 
-        return results;
+        return SerializerOptions is null
+            ? results
+            : [.. results.Select(one => one.Read is { } read ? one with { Read = AddSerializerOptions(read) } : one)];
     }
 
     private async IAsyncEnumerable<string> ListPagesAsync(

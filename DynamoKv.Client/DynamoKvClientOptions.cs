@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using System.Text.Json;
 using DynamoKv.Client.Mergeable.Caching;
 
 namespace DynamoKv.Client;
@@ -28,6 +29,12 @@ public sealed class DynamoKvClientOptions
     /// The approximate memory for the states of mergeable types. If pending changes fill it, new changes are refused.
     /// </summary>
     public long MaxCacheBytes { get; set; } = MergeableCache.DefaultMaxBytes;
+
+    /// <summary>
+    /// The options for JSON values, which are used as given. The default, null, selects the web defaults with the
+    /// additions and checks that keep all of an object's public data.
+    /// </summary>
+    public JsonSerializerOptions? SerializerOptions { get; set; }
 
     /// <summary>The clock for timeouts and backoff.</summary>
     public TimeProvider TimeProvider { get; set; } = TimeProvider.System;

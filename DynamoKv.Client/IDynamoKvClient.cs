@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace DynamoKv.Client;
 
 /// <summary>Reads and writes the keys of a DynamoKv cluster. Implementations are safe for concurrent use.</summary>
@@ -7,6 +9,9 @@ namespace DynamoKv.Client;
 /// </remarks>
 public interface IDynamoKvClient
 {
+    /// <summary>The options for JSON values, or null for the default options. A decorator must forward them.</summary>
+    JsonSerializerOptions? SerializerOptions => null;
+
     /// <summary>Reads all siblings of a key, and the context for the next write. A missing key is not an error.</summary>
     /// <exception cref="DynamoKvException">The read failed.</exception>
     Task<GetResult> GetAsync(string key, GetOptions? options = null, CancellationToken cancellationToken = default);

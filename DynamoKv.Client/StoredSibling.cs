@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace DynamoKv.Client;
 
 /// <summary>One live version of a key.</summary>
@@ -9,4 +11,7 @@ public sealed record StoredSibling(BinaryData Value)
 
     /// <summary>The time at which the value expires, or null if it has no TTL or a batch did not report it.</summary>
     public DateTimeOffset? ExpiresAt { get; init; }
+
+    /// <summary>The JSON options of the client that read this version, or null for the default options.</summary>
+    internal JsonSerializerOptions? SerializerOptions { get; init; }
 }

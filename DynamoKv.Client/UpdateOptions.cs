@@ -21,6 +21,12 @@ public sealed record UpdateOptions
     /// </summary>
     public bool KeepTimeToLive { get; init; }
 
+    /// <summary>
+    /// Makes a JSON update drop the stored properties that its type lacks, instead of keeping them, or throwing if it
+    /// cannot. Default: false.
+    /// </summary>
+    public bool DiscardUnknownProperties { get; init; }
+
     /// <summary>Receives each read before the change function runs.</summary>
     internal Action<GetResult>? OnRead { get; init; }
 }

@@ -1,10 +1,11 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
+using System.Text.Json.Serialization;
 
 namespace ClientCheck;
 
 /// <summary>Uses the manual's cart service over HTTP, with concurrent requests and a killed node.</summary>
-internal static class CartServiceCheck
+internal static partial class CartServiceCheck
 {
     private const string ListeningPrefix = "Now listening on: ";
 
@@ -46,7 +47,7 @@ internal static class CartServiceCheck
             {
                 using var response = await http.GetAsync("/carts/ann", cancellationToken);
                 var actual = response.IsSuccessStatusCode
-                    ? await response.Content.ReadFromJsonAsync<string[]>(cancellationToken)
+                    ? await response.Content.ReadFromJsonAsync(Contracts.Default.StringArray, cancellationToken)
                     : null;
                 return actual is not null && expected.SequenceEqual(actual)
                     ? null
@@ -71,4 +72,7 @@ internal static class CartServiceCheck
 
         throw new CheckFailedException("The cart service exited before it was ready.");
     }
+
+    [JsonSerializable(typeof(string[]))]
+    private sealed partial class Contracts : JsonSerializerContext;
 }

@@ -17,6 +17,7 @@ using var cluster = new LocalCluster(tool);
 try
 {
     await cluster.StartAsync(interrupted.Token);
+    await GeneratedJsonCheck.RunAsync(cluster.Nodes[0].Address, interrupted.Token);
 
     // A round kills each node once. Each round uses new keys, so that a long run stays within the value size limit.
     foreach (var (index, victims) in Enumerable.Range(0, kills).Chunk(cluster.Nodes.Count).Index())

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
+using DynamoKv.Client.Json;
 
 namespace DynamoKv.Client.Mergeable;
 
@@ -8,9 +9,9 @@ namespace DynamoKv.Client.Mergeable;
 /// <typeparam name="T">The type of the value, which is stored as JSON.</typeparam>
 public sealed class LastWriteWinsRegister<T> : IMergeableState<LastWriteWinsRegister<T>>
 {
-    private const string TypeTag = "lww-register/1";
+    private const string TypeTag = MergeableJson.RegisterTag;
 
-    private readonly JsonSerializerOptions _serializerOptions;
+    private readonly JsonSerializerOptions? _serializerOptions;
     private readonly long _timestamp;
     private readonly string? _actor;
 
@@ -18,20 +19,21 @@ public sealed class LastWriteWinsRegister<T> : IMergeableState<LastWriteWinsRegi
     private readonly string _valueJson;
 
     /// <summary>Creates a register that has never been set.</summary>
-    /// <param name="serializerOptions">The options for the value's JSON. Default: the web defaults.</param>
+    /// <param name="serializerOptions">The options for the value's JSON. Default: the client's default options.</param>
     public LastWriteWinsRegister(JsonSerializerOptions? serializerOptions = null)
-        : this(serializerOptions ?? JsonSerializerOptions.Web, 0, null, "null")
+        : this(serializerOptions, 0, null, "null")
     {
     }
 
-    private LastWriteWinsRegister(JsonSerializerOptions options, long timestamp, string? actor, string valueJson) =>
+    private LastWriteWinsRegister(JsonSerializerOptions? options, long timestamp, string? actor, string valueJson) =>
         (_serializerOptions, _timestamp, _actor, _valueJson) = (options, timestamp, actor, valueJson);
 
     /// <summary>True if the register has been set, even to null.</summary>
     public bool HasValue => _actor is not null;
 
     /// <summary>A copy of the value, or the default value of its type if the register has never been set.</summary>
-    public T? Value => HasValue ? JsonSerializer.Deserialize<T>(_valueJson, _serializerOptions) : default;
+    /// <exception cref="JsonException">Reading the stored value as this type would lose part of it.</exception>
+    public T? Value => HasValue ? new JsonValueCodec<T>(_serializerOptions).Read(new(_valueJson)) : default;
 
     /// <summary>Parses the JSON that <see cref="ToJson"/> returns.</summary>
     /// <exception cref="InvalidDataException">The data is not a register with a value of this type.</exception>
@@ -41,17 +43,18 @@ public sealed class LastWriteWinsRegister<T> : IMergeableState<LastWriteWinsRegi
             json,
             TypeTag,
             ["timestamp", "actor", "value"],
-            root => Read(root, serializerOptions ?? JsonSerializerOptions.Web));
+            root => Read(root, serializerOptions));
 
     /// <summary>Returns a register with a new value, which supersedes this one even if the clock is behind.</summary>
     /// <param name="actor">The writer's ID.</param>
     /// <param name="value">The new value.</param>
     /// <param name="now">The current time on the writer's clock.</param>
     /// <exception cref="ArgumentException">The value cannot be read back from its JSON.</exception>
+    /// <exception cref="JsonException">Part of the value would be lost.</exception>
     public LastWriteWinsRegister<T> Set(string actor, T value, DateTimeOffset now)
     {
         ActorIds.Validate(actor);
-        var json = JsonSerializer.Serialize(value, _serializerOptions);
+        var json = new JsonValueCodec<T>(_serializerOptions).Write(value).ToString();
         var microseconds = (now - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
         var written = new LastWriteWinsRegister<T>(_serializerOptions, Math.Max(microseconds, 1), actor, json);
         try
@@ -101,7 +104,7 @@ public sealed class LastWriteWinsRegister<T> : IMergeableState<LastWriteWinsRegi
     private LastWriteWinsRegister<T> MovePast(LastWriteWinsRegister<T> observed) =>
         new(_serializerOptions, Math.Max(_timestamp, checked(observed._timestamp + 1)), _actor, _valueJson);
 
-    private static LastWriteWinsRegister<T> Read(JsonElement root, JsonSerializerOptions options)
+    private static LastWriteWinsRegister<T> Read(JsonElement root, JsonSerializerOptions? options)
     {
         var timestamp = MergeableJson.ReadNumber(root.GetProperty("timestamp"));
         var actor = root.GetProperty("actor").GetString();
@@ -114,7 +117,16 @@ public sealed class LastWriteWinsRegister<T> : IMergeableState<LastWriteWinsRegi
             return new(options);
         }
 
-        _ = value.Deserialize<T>(options);
-        return new(options, timestamp, MergeableJson.CheckActor(actor), value.GetRawText());
+        var register = new LastWriteWinsRegister<T>(options, timestamp, MergeableJson.CheckActor(actor), value.GetRawText());
+        try
+        {
+            _ = register.Value;
+        }
+        catch (JsonDataLossException)
+        {
+            // The register keeps its stored text, and can still be merged or set. Only reading its value fails.
+        }
+
+        return register;
     }
 }

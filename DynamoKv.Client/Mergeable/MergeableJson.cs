@@ -6,7 +6,19 @@ namespace DynamoKv.Client.Mergeable;
 /// <summary>Reads and writes the parts of the JSON format that all mergeable types share.</summary>
 internal static class MergeableJson
 {
+    public const string CounterTag = "pn-counter/1";
+    public const string SetTag = "or-set/1";
+    public const string RegisterTag = "lww-register/1";
+
     private const int MaxDepth = 128;
+
+    // Each name omits its version, so that it also matches a later format, or a tag whose slash is escaped.
+    private static readonly (byte[] Name, string Handle)[] Types =
+    [
+        ("pn-counter"u8.ToArray(), nameof(SharedCounter)),
+        ("or-set"u8.ToArray(), nameof(SharedSet)),
+        ("lww-register"u8.ToArray(), "SharedRegister<T>"),
+    ];
 
     private static readonly JsonDocumentOptions Strict =
         new() { AllowDuplicateProperties = false, MaxDepth = MaxDepth };
@@ -51,6 +63,21 @@ internal static class MergeableJson
         }
     }
 
+    /// <summary>Refuses to treat a mergeable type as an ordinary document, whose update would destroy it.</summary>
+    public static void ThrowIfMergeable(BinaryData json)
+    {
+        foreach (var (name, handle) in Types)
+        {
+            // Searching the bytes first spares an ordinary document from being parsed again.
+            if (json.ToMemory().Span.IndexOf(name) >= 0 && ReadTypeTag(json) is { } tag
+                && tag.StartsWith($"{Encoding.UTF8.GetString(name)}/", StringComparison.Ordinal))
+            {
+                throw new JsonException(
+                    $"The key holds a mergeable type, which an update would overwrite. Change it through a {handle}.");
+            }
+        }
+    }
+
     /// <summary>Writes a number as a string, because many JSON parsers round numbers above 2^53.</summary>
     public static void WriteNumber(Utf8JsonWriter writer, string name, long number) =>
         writer.WriteString(name, number.ToString(CultureInfo.InvariantCulture));
@@ -69,6 +96,19 @@ internal static class MergeableJson
         if (!condition)
         {
             throw new JsonException(message);
+        }
+    }
+
+    private static string? ReadTypeTag(BinaryData json)
+    {
+        try
+        {
+            var root = JsonElement.Parse(json.ToMemory().Span, new() { MaxDepth = MaxDepth });
+            return root.ValueKind == JsonValueKind.Object && root.TryGetProperty("type", out var tag) ? tag.ToString() : null;
+        }
+        catch (JsonException)
+        {
+            return null; // A mergeable type is always strict JSON.
         }
     }
 }

@@ -10,7 +10,7 @@ namespace DynamoKv.Client.Mergeable;
 /// </remarks>
 public sealed class ObservedRemoveSet : IMergeableState<ObservedRemoveSet>
 {
-    private const string TypeTag = "or-set/1";
+    private const string TypeTag = MergeableJson.SetTag;
 
     private readonly ActorCounts _seen;
     private readonly ImmutableSortedDictionary<string, ActorCounts> _dots;

@@ -4,7 +4,7 @@ namespace DynamoKv.Client.Mergeable;
 /// <remarks>To store a counter in a key, use <see cref="SharedCounter"/>.</remarks>
 public sealed class PnCounter : IMergeableState<PnCounter>
 {
-    private const string TypeTag = "pn-counter/1";
+    private const string TypeTag = MergeableJson.CounterTag;
 
     private readonly ActorCounts _increments;
     private readonly ActorCounts _decrements;

@@ -20,7 +20,7 @@ public sealed class SharedRegister<T>
     /// <param name="key">The key that stores the register.</param>
     /// <param name="actor">An ID that has never been used for this key. Omit it, except in tests.</param>
     /// <param name="timeProvider">The clock for timestamps. Default: the system clock.</param>
-    /// <param name="serializerOptions">The options for the value's JSON. Default: the web defaults.</param>
+    /// <param name="serializerOptions">The options for the value's JSON. Default: the client's options.</param>
     public SharedRegister(
         IDynamoKvClient client,
         string key,
@@ -28,6 +28,8 @@ public sealed class SharedRegister<T>
         TimeProvider? timeProvider = null,
         JsonSerializerOptions? serializerOptions = null)
     {
+        ArgumentNullException.ThrowIfNull(client);
+        serializerOptions ??= client.SerializerOptions;
         _empty = new(serializerOptions);
         _handle = new(client, key, actor, new(
             _empty, json => LastWriteWinsRegister<T>.FromJson(json, serializerOptions), serializerOptions));
@@ -40,6 +42,7 @@ public sealed class SharedRegister<T>
     /// <summary>Writes a value that supersedes every value that the client has observed.</summary>
     /// <exception cref="DynamoKvException">The change was discarded and never takes effect.</exception>
     /// <exception cref="InvalidDataException">The key contains something other than a register.</exception>
+    /// <exception cref="JsonException">Part of the value would be lost. Nothing was written.</exception>
     public Task<WriteResponse> SetAsync(T value, CancellationToken cancellationToken = default)
     {
         // Serialize now, because the caller may change the object while the write is waiting or pending.

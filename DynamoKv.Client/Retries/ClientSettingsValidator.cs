@@ -19,6 +19,7 @@ internal static class ClientSettingsValidator
             ConnectTimeout = LimitConnectTimeout(options.ConnectTimeout, options.AttemptTimeout),
             AttemptTimeout = options.AttemptTimeout,
             MaxCacheBytes = options.MaxCacheBytes,
+            SerializerOptions = options.SerializerOptions,
             TimeProvider = options.TimeProvider,
             Retry =
             {

@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace DynamoKv.Client.Retries;
 
 /// <summary>Runs one update, and repeats it after an unknown outcome if the change is idempotent.</summary>
@@ -49,7 +51,7 @@ internal sealed class KeyUpdater(
             {
                 response = await ReadAndWriteAsync(cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
             }
-            catch (DynamoKvException)
+            catch (Exception error) when (error is DynamoKvException or JsonException)
             {
                 break;
             }

@@ -1,0 +1,85 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text.Json.Serialization.Metadata;
+
+namespace DynamoKv.Client.Json;
+
+/// <summary>Refuses to serialize an object that has data outside the contract of its declared type.</summary>
+/// <remarks>
+/// A derived object could be written whole, but would be read back as its base type. Reading it needs a discriminator,
+/// which becomes part of the stored format, so the application must choose one.
+/// </remarks>
+internal static class DroppedMemberGuard
+{
+    // These describe a collection itself, and follow from its elements or its construction.
+    private static readonly HashSet<string> CollectionProperties =
+        ["Count", "Capacity", "Comparer", "Keys", "Values", "IsReadOnly", "IsFixedSize", "IsSynchronized", "SyncRoot"];
+
+    public static void Install(JsonTypeInfo declared)
+    {
+        var isCollection = declared.Kind is JsonTypeInfoKind.Enumerable or JsonTypeInfoKind.Dictionary;
+        var mayBeDerived = declared is { Kind: JsonTypeInfoKind.Object, Type.IsSealed: false, PolymorphismOptions: null };
+        if (!(isCollection || mayBeDerived) || Nullable.GetUnderlyingType(declared.Type) is not null)
+        {
+            return;
+        }
+
+        var problems = new ConcurrentDictionary<Type, string?>();
+        Func<Type, string?> findProblem =
+            isCollection ? FindCollectionMember : actual => FindDerivedMember(declared, actual);
+        declared.OnSerializing += value =>
+        {
+            if (problems.GetOrAdd(value.GetType(), findProblem) is { } problem)
+            {
+                throw new JsonDataLossException(problem);
+            }
+        };
+    }
+
+    private static string? FindDerivedMember(JsonTypeInfo declared, Type actual)
+    {
+        var (baseShape, derived) = (JsonObjectShape.Of(declared), declared.Options.GetTypeInfo(actual));
+        var dropped = derived.Properties
+            .Where(property => property.Get is not null && !JsonObjectShape.IsComputed(derived, property))
+            .Concat(HiddenStateCheck.GetExposingProperties(derived))
+            .FirstOrDefault(property => baseShape.Find(property.Name) is null);
+        if (dropped is null || actual == declared.Type)
+        {
+            return null;
+        }
+
+        var baseName = declared.Type.Name;
+        return $"{actual.Name}.{JsonObjectShape.GetMemberName(dropped)} would not be stored, because the value is "
+            + $"declared as {baseName}. Add [JsonDerivedType(typeof({actual.Name}), \"{actual.Name}\")] to "
+            + $"{baseName}, or declare the value as {actual.Name}.";
+    }
+
+    private static string? FindCollectionMember(Type actual)
+    {
+        var isGrouping = actual.GetInterfaces()
+            .Any(type => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IGrouping<,>));
+        var name = isGrouping
+            ? "Key"
+            : actual.GetMembers(BindingFlags.Public | BindingFlags.Instance).FirstOrDefault(IsOwnData)?.Name;
+        return name is null
+            ? null
+            : $"{actual.Name}.{name} would not be stored, because only the elements of a collection are written. "
+                + "Use a class that has the collection as a property, or mark the member with [JsonIgnore].";
+    }
+
+    private static bool IsOwnData(MemberInfo member)
+    {
+        var holdsData = member switch
+        {
+            FieldInfo field => !field.FieldType.IsAssignableTo(typeof(Delegate)),
+            PropertyInfo property => property.GetIndexParameters().Length == 0
+                && (property.CanWrite || PublicDataContract.FindBackingField(property) is not null),
+            _ => false,
+        };
+        var isFrameworkMember = member.DeclaringType!.Namespace?.StartsWith("System.", StringComparison.Ordinal) == true
+            || member.DeclaringType.IsDefined(typeof(CompilerGeneratedAttribute));
+        return holdsData && !isFrameworkMember
+            && !CollectionProperties.Contains(member.Name) && !PublicDataContract.IsIgnored(member);
+    }
+}

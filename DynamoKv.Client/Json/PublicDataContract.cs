@@ -1,0 +1,122 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+
+namespace DynamoKv.Client.Json;
+
+/// <summary>Extends a type's JSON contract to the public data that the serializer skips by default.</summary>
+internal static class PublicDataContract
+{
+    /// <summary>Adds the public fields, which include the elements of tuples.</summary>
+    /// <remarks>
+    /// The IncludeFields option would reject a type whose field has the same JSON name as one of its properties.
+    /// </remarks>
+    public static void AddFields(JsonTypeInfo type)
+    {
+        foreach (var field in IsPlainObject(type) ? type.Type.GetFields(BindingFlags.Public | BindingFlags.Instance) : [])
+        {
+            var name = field.GetCustomAttribute<JsonPropertyNameAttribute>()?.Name
+                ?? type.Options.PropertyNamingPolicy!.ConvertName(field.Name);
+            var isTaken = type.Properties.Any(known => name.Equals(known.Name, StringComparison.OrdinalIgnoreCase));
+            if (!isTaken && !IsIgnored(field) && !field.FieldType.IsAssignableTo(typeof(Delegate)))
+            {
+                type.Properties.Add(CreateProperty(type, field, name));
+            }
+        }
+    }
+
+    /// <summary>Lets the serializer restore private setters and get-only automatic properties.</summary>
+    public static void AddSetters(JsonTypeInfo type)
+    {
+        foreach (var property in IsPlainObject(type) ? type.Properties : [])
+        {
+            if (JsonObjectShape.IsComputed(type, property) && property.AttributeProvider is PropertyInfo member
+                && member.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition != JsonIgnoreCondition.WhenReading
+                && (property.CustomConverter is not null || CanDeserialize(member.PropertyType)))
+            {
+                property.Set = member.SetMethod is null ? CreateFieldSetter(member) : member.SetValue;
+            }
+        }
+    }
+
+    public static bool IsIgnored(MemberInfo member) =>
+        member.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition == JsonIgnoreCondition.Always;
+
+    /// <summary>Returns the field of an automatic property, or null if the property has its own getter.</summary>
+    public static FieldInfo? FindBackingField(PropertyInfo property) =>
+        property.GetMethod?.IsDefined(typeof(CompilerGeneratedAttribute)) == true
+            ? property.DeclaringType!.GetField(
+                $"<{property.Name}>k__BackingField", BindingFlags.NonPublic | BindingFlags.Instance)
+            : null;
+
+    // A nullable struct delegates to the contract of the struct.
+    private static bool IsPlainObject(JsonTypeInfo type) =>
+        type.Kind == JsonTypeInfoKind.Object && Nullable.GetUnderlyingType(type.Type) is null;
+
+    // The serializer would replace an object with a JsonElement, and cannot choose a class for an abstract type.
+    private static bool CanDeserialize(Type type) =>
+        type != typeof(object)
+        && (!type.IsAbstract
+            || type.IsAssignableTo(typeof(System.Collections.IEnumerable))
+            || type.IsDefined(typeof(JsonDerivedTypeAttribute))
+            || type.IsDefined(typeof(JsonConverterAttribute)));
+
+    private static JsonPropertyInfo CreateProperty(JsonTypeInfo type, FieldInfo field, string name)
+    {
+        var property = type.CreateJsonPropertyInfo(field.FieldType, name);
+        (property.AttributeProvider, property.Get, property.Set) = (field, field.GetValue, field.SetValue);
+        if (field.GetCustomAttribute<JsonConverterAttribute>() is { } attribute)
+        {
+            property.CustomConverter = attribute.ConverterType is { } converter
+                ? (JsonConverter?)Activator.CreateInstance(converter)
+                : attribute.CreateConverter(field.FieldType);
+        }
+
+        return property;
+    }
+
+    private static Action<object, object?>? CreateFieldSetter(PropertyInfo property)
+    {
+        if (FindBackingField(property) is not { } field)
+        {
+            return null;
+        }
+
+        var tryRefill = CreateRefill(field.FieldType);
+        return (owner, stored) =>
+        {
+            if (tryRefill?.Invoke(field.GetValue(owner), stored) != true)
+            {
+                field.SetValue(owner, stored);
+            }
+        };
+    }
+
+    private static Func<object?, object?, bool>? CreateRefill(Type type)
+    {
+        var collection = type.GetInterfaces().Append(type).FirstOrDefault(candidate =>
+            candidate.IsGenericType && candidate.GetGenericTypeDefinition() == typeof(ICollection<>));
+        return collection is null || type.IsValueType
+            ? null
+            : typeof(PublicDataContract).GetMethod(nameof(TryRefill), BindingFlags.NonPublic | BindingFlags.Static)!
+                .MakeGenericMethod(collection.GenericTypeArguments).CreateDelegate<Func<object?, object?, bool>>();
+    }
+
+    // Replacing the collection would lose its comparer, and detach the views and event handlers that refer to it.
+    private static bool TryRefill<TElement>(object? existing, object? stored)
+    {
+        if (existing is not ICollection<TElement> { IsReadOnly: false } collection)
+        {
+            return false;
+        }
+
+        collection.Clear();
+        foreach (var element in (IEnumerable<TElement>?)stored ?? [])
+        {
+            collection.Add(element);
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,48 @@
+using System.Runtime.InteropServices;
+using System.Text.Json;
+
+namespace DynamoKv.Client.Json;
+
+/// <summary>One part of a stored document, and the same part as the application's type sees it.</summary>
+/// <param name="Baseline">What the serializer writes for the part if the application changes nothing.</param>
+internal readonly record struct StoredJson(JsonElement Stored, JsonElement Baseline)
+{
+    /// <summary>True if the type reproduces the stored text exactly, so there is nothing to preserve.</summary>
+    public bool IsReproduced => IsUnchangedIn(Stored);
+
+    public bool IsUnchangedIn(JsonElement changed) =>
+        JsonMarshal.GetRawUtf8Value(Baseline).SequenceEqual(JsonMarshal.GetRawUtf8Value(changed));
+
+    /// <summary>Returns the relative path of a stored property that the baseline lacks, or null if there is none.</summary>
+    public string? FindUnknownProperty() => (Stored.ValueKind, Baseline.ValueKind) switch
+    {
+        _ when IsReproduced => null,
+        (JsonValueKind.Object, JsonValueKind.Object) => FindInObject(),
+        (JsonValueKind.Array, JsonValueKind.Array) => Stored.EnumerateArray()
+            .Zip(Baseline.EnumerateArray(), (stored, baseline) => new StoredJson(stored, baseline).FindUnknownProperty())
+            .Where(path => path is not null).Select(path => $"[]{path}").FirstOrDefault(),
+        _ => null,
+    };
+
+    private string? FindInObject()
+    {
+        var exact = new Dictionary<string, JsonElement>();
+        var ignoringCase = new Dictionary<string, JsonElement>(StringComparer.OrdinalIgnoreCase);
+        foreach (var member in Baseline.EnumerateObject())
+        {
+            exact[member.Name] = ignoringCase[member.Name] = member.Value;
+        }
+
+        // A type can omit a null, so a missing null is no evidence of an unknown property.
+        foreach (var member in Stored.EnumerateObject().Where(member => member.Value.ValueKind != JsonValueKind.Null))
+        {
+            var isKnown = exact.TryGetValue(member.Name, out var known) || ignoringCase.TryGetValue(member.Name, out known);
+            if ((isKnown ? new StoredJson(member.Value, known).FindUnknownProperty() : "") is { } path)
+            {
+                return $".{member.Name}{path}";
+            }
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,149 @@
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+
+namespace DynamoKv.Client.Json;
+
+/// <summary>Writes an updated document, and keeps the stored form of everything that the update did not change.</summary>
+/// <remarks>
+/// This is a three-way merge of the stored JSON, its baseline, and the serializer's output after the change. There is
+/// one stored version per sibling.
+/// </remarks>
+internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName, bool discardsUnknown)
+{
+    /// <param name="type">The contract of this part, or null if a converter hides its structure.</param>
+    /// <param name="path">The part's location, for error messages.</param>
+    /// <exception cref="JsonDataLossException">An unknown property can be neither kept nor discarded.</exception>
+    public void Write(JsonTypeInfo? type, List<StoredJson> versions, JsonElement changed, string path)
+    {
+        var sameKind = versions.FindAll(version =>
+            version.Stored.ValueKind == changed.ValueKind && version.Baseline.ValueKind == changed.ValueKind);
+        if (versions.TrueForAll(version => version.IsReproduced))
+        {
+            WriteText(changed);
+        }
+        else if (type?.Kind is JsonTypeInfoKind.Object or JsonTypeInfoKind.Dictionary
+            && changed.ValueKind == JsonValueKind.Object)
+        {
+            WriteObject(type, sameKind, changed, path);
+        }
+        else if (type is not null && changed.ValueKind == JsonValueKind.Array
+            && JsonContracts.FindElementType(type) is { } elementType)
+        {
+            WriteList(elementType, sameKind, changed, path);
+        }
+        else
+        {
+            WriteWhole(versions, changed, path);
+        }
+    }
+
+    private void WriteObject(JsonTypeInfo declared, List<StoredJson> versions, JsonElement changed, string path)
+    {
+        // An object of another derived type has replaced the stored object, and inherits nothing from it.
+        var type = JsonContracts.ResolveDerivedType(declared, changed);
+        var stored = versions.Where(version => JsonContracts.ResolveDerivedType(declared, version.Baseline) == type)
+            .Select(version => new StoredObjectMembers(type, version)).ToList();
+        var unknown = discardsUnknown ? [] : GetAgreedUnknownMembers(stored, changed, path);
+
+        // The serializer accepts metadata, such as a type discriminator, only at the start of an object.
+        writer.WriteStartObject();
+        unknown.FindAll(member => member.Key.StartsWith('$')).ForEach(WriteUnknownMember);
+        foreach (var member in changed.EnumerateObject())
+        {
+            WriteKnownMember(type, stored, member, path);
+        }
+
+        unknown.FindAll(member => !member.Key.StartsWith('$')).ForEach(WriteUnknownMember);
+        writer.WriteEndObject();
+    }
+
+    private void WriteKnownMember(JsonTypeInfo owner, List<StoredObjectMembers> stored, JsonProperty member, string path)
+    {
+        var name = member.Name;
+        var versions = stored.Where(one => one.Known.ContainsKey(name)).Select(one => one.Known[name]).ToList();
+        var property = owner.Kind == JsonTypeInfoKind.Object ? JsonObjectShape.Of(owner).Find(name) : null;
+        writer.WritePropertyName(versions.Count > 0 ? versions[0].StoredName : name);
+        if (property is not null && JsonObjectShape.IsComputed(owner, property))
+        {
+            WriteText(member.Value);
+            return;
+        }
+
+        var type = property is null ? JsonContracts.FindElementType(owner) : JsonContracts.FindPropertyType(property);
+        Write(type, versions.ConvertAll(version => version.Value), member.Value, $"{path}.{name}");
+    }
+
+    private void WriteUnknownMember(KeyValuePair<string, JsonElement> member)
+    {
+        writer.WritePropertyName(member.Key);
+        WriteText(member.Value);
+    }
+
+    // The application's merge function never saw these members, so it cannot have chosen between them.
+    private List<KeyValuePair<string, JsonElement>> GetAgreedUnknownMembers(
+        List<StoredObjectMembers> siblings, JsonElement changed, string path)
+    {
+        foreach (var (left, right) in siblings.Zip(siblings.Skip(1)))
+        {
+            var disputed = left.Unknown.Keys.Union(right.Unknown.Keys).FirstOrDefault(name =>
+                !left.Unknown.TryGetValue(name, out var one) || !right.Unknown.TryGetValue(name, out var other)
+                || !JsonElement.DeepEquals(one, other));
+            if (disputed is not null)
+            {
+                throw CreateLossError($"{path}.{disputed}", "the key's siblings disagree about it");
+            }
+        }
+
+        var written = changed.EnumerateObject().Select(member => member.Name).ToHashSet();
+        return [.. siblings.FirstOrDefault()?.Unknown.Where(member => !written.Contains(member.Key)) ?? []];
+    }
+
+    private void WriteList(JsonTypeInfo elementType, List<StoredJson> versions, JsonElement changed, string path)
+    {
+        if (!discardsUnknown && versions is [var only] && only.IsUnchangedIn(changed))
+        {
+            WriteText(only.Stored);
+            return;
+        }
+
+        var lists = versions.ConvertAll(version => new StoredListElements(elementType, version.Stored));
+        var elementPath = $"{path}[]";
+        writer.WriteStartArray();
+        foreach (var element in changed.EnumerateArray())
+        {
+            Write(elementType, [.. lists.Select(list => list.Take(element)).OfType<StoredJson>()], element, elementPath);
+        }
+
+        writer.WriteEndArray();
+        if (!discardsUnknown && lists.Select(list => list.FindUnmatchedProperty()).OfType<string>().FirstOrDefault() is { } lost)
+        {
+            throw CreateLossError(elementPath + lost, "its element cannot be identified in the changed list");
+        }
+    }
+
+    // Handles a scalar, or a value with a custom converter, whose parts cannot be merged.
+    private void WriteWhole(List<StoredJson> versions, JsonElement changed, string path)
+    {
+        var unchanged = versions.FindAll(version =>
+            version.IsUnchangedIn(changed) && !(discardsUnknown && version.FindUnknownProperty() is not null));
+        var result = unchanged.Count > 0 ? unchanged[0].Stored : changed;
+        var mayLoseUnknown = !discardsUnknown && changed.ValueKind != JsonValueKind.Null;
+        foreach (var version in mayLoseUnknown ? versions : [])
+        {
+            if (version.FindUnknownProperty() is { } lost && !JsonElement.DeepEquals(version.Stored, result))
+            {
+                throw CreateLossError(path + lost, "a converter writes the value that contains it");
+            }
+        }
+
+        WriteText(result);
+    }
+
+    private void WriteText(JsonElement value) =>
+        writer.WriteRawValue(JsonMarshal.GetRawUtf8Value(value), skipInputValidation: true);
+
+    private JsonDataLossException CreateLossError(string path, string reason) => new(
+        $"The update would lose the stored property {path}, because {typeName} lacks it and {reason}. "
+        + "Add the property to the type, or set UpdateOptions.DiscardUnknownProperties.");
+}
