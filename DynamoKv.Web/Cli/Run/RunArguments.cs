@@ -26,4 +26,10 @@ internal sealed record RunArguments(
 
     /// <summary>Whether latencies are first measured on real processes.</summary>
     public bool Calibrates { get; init; }
+
+    /// <summary>Whether each seed also runs without the faults.</summary>
+    public bool MeasuresBaseline { get; init; }
+
+    /// <summary>Whether a terminal also gets the tables of metrics and periods.</summary>
+    public bool PrintsDetails { get; init; }
 }

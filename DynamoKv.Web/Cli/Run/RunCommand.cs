@@ -51,12 +51,18 @@ internal sealed class RunCommand : OfflineCommand
         "Measure network and disk latencies on real processes first, and simulate with them. "
         + "With --real, only save them in the --out folder, for 'dynamokv compare'.");
 
+    private readonly Option<bool> _baselineOption = CliOptions.CreateFlag("--baseline",
+        "Also run the same seeds without the faults, and add those values to the impact table and impact.csv.");
+
+    private readonly Option<bool> _detailsOption =
+        CliOptions.CreateFlag("--details", "Also print the tables of metrics and periods in a terminal.");
+
     public RunCommand()
         : base("run", "Run scenarios without a browser and check their assertions.")
     {
         Add(_scenariosArgument);
         AddOptions(_seedOption, _repeatOption, _cellOption, _outputFolderOption, _filesToKeepOption, _logFormatOption, _resumeOption, _metricsOption, _parallelismOption, _shardOption);
-        AddOptions(_metricsOnlyOption, _realOption, _calibrateOption);
+        AddOptions(_metricsOnlyOption, _baselineOption, _detailsOption, _realOption, _calibrateOption);
     }
 
     public override string HelpNotes => """
@@ -110,6 +116,8 @@ internal sealed class RunCommand : OfflineCommand
         {
             IsReal = result.GetValue(_realOption),
             Calibrates = result.GetValue(_calibrateOption),
+            MeasuresBaseline = result.GetValue(_baselineOption),
+            PrintsDetails = result.GetValue(_detailsOption),
         };
         return new ScenarioBatchRunner(arguments, context).RunAsync(cancellationToken);
     }
@@ -127,6 +135,13 @@ internal sealed class RunCommand : OfflineCommand
         {
             throw new SettingException(
                 "A real run cannot be reproduced, so it always keeps its files. Remove --metrics-only.");
+        }
+
+        if (isReal && result.GetValue(_baselineOption))
+        {
+            throw new SettingException(
+                "Option --baseline cannot be combined with --real, because a real run cannot be repeated exactly "
+                + "without its faults. Remove one of them.");
         }
 
         if (!result.GetValue(_calibrateOption))
