@@ -21,8 +21,8 @@ public sealed class ScenarioSchemaTests
         var schema = JsonNode.Parse(ScenarioSchema.ToJson())!;
 
         Assert.Equal(
-            ["dynamokv", "name", "title", "summary", "theme", "seed", "until", "settle", "cluster", "network",
-                "workload", "background", "faults", "by_hand", "assert", "repeat", "sweep", "charts", "hunt"],
+            ["dynamokv", "name", "title", "summary", "explanation", "theme", "seed", "until", "settle", "cluster",
+                "network", "workload", "background", "faults", "by_hand", "assert", "repeat", "sweep", "charts", "hunt"],
             schema["properties"]!.AsObject().Select(property => property.Key));
         Assert.False(schema["additionalProperties"]!.GetValue<bool>());
         Assert.Contains("pareto", schema["$defs"]!["distribution"]!.ToJsonString(), StringComparison.Ordinal);

@@ -68,5 +68,5 @@ internal sealed record ScenarioSource(string Path, byte[] Bytes, ScenarioFile Fi
     public bool IsCompatibleWith(ScenarioSource other) => Normalize(File) == Normalize(other.File);
 
     private static string Normalize(ScenarioFile file) =>
-        ScenarioWriter.Write(file with { Title = "", Summary = "", Seed = 0, Repeat = 1 });
+        ScenarioWriter.Write(file with { Title = "", Summary = "", Explanation = "", Seed = 0, Repeat = 1 });
 }

@@ -20,6 +20,9 @@ public sealed record ScenarioFile
 
     public string Summary { get; init; } = "";
 
+    /// <summary>The author's account of why the experiment's result occurs, or empty. It does not affect a run.</summary>
+    public string Explanation { get; init; } = "";
+
     /// <summary>The heading to display, or empty to use <see cref="Name"/>.</summary>
     public string Title { get; init; } = "";
 

@@ -24,7 +24,8 @@ public static class SweepCells
 {
     public const int MaxCells = 10_000;
 
-    private static readonly string[] NonSweepableFields = ["dynamokv", "name", "title", "summary", "seed", "repeat", "sweep", "charts"];
+    private static readonly string[] NonSweepableFields =
+        ["dynamokv", "name", "title", "summary", "explanation", "seed", "repeat", "sweep", "charts"];
 
     /// <summary>Returns all cells, with the last parameter varying fastest, or one cell without a sweep.</summary>
     public static ImmutableArray<SweepCell> Of(ScenarioFile file)

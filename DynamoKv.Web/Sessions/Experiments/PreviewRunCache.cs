@@ -11,7 +11,8 @@ internal readonly record struct PreviewRunKey(string Setup, ulong Seed)
 {
     public static string HashSetup(ScenarioFile cell)
     {
-        var setup = cell with { Name = "run", Title = "", Summary = "", Theme = "", Charts = [], Repeat = 1, Seed = 0 };
+        var untitled = cell with { Name = "run", Title = "", Summary = "", Explanation = "", Theme = "" };
+        var setup = untitled with { Charts = [], Repeat = 1, Seed = 0 };
         var text = ScenarioWriter.Write(setup) + cell.SharedFaultPeriod;
         return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
     }

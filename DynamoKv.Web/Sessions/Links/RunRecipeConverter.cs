@@ -71,8 +71,9 @@ internal sealed class RunRecipeConverter(Func<string, ScenarioFile?> findBuiltIn
 
     private static ScenarioFile WithoutSweep(ScenarioFile file) => file with { Repeat = 1, Sweep = [] };
 
-    /// <summary>Serializes a scenario without its seed, sweep and manual actions, for comparison.</summary>
-    private static string Normalize(ScenarioFile file) => ScenarioWriter.Write(WithoutSweep(file) with { Seed = 0, ManualActions = [] });
+    /// <summary>Serializes a scenario without its explanation, seed, sweep and manual actions, for comparison.</summary>
+    private static string Normalize(ScenarioFile file) =>
+        ScenarioWriter.Write(WithoutSweep(file) with { Explanation = "", Seed = 0, ManualActions = [] });
 
     private static ScenarioFile ParseScenario(string text)
     {

@@ -50,6 +50,7 @@ internal sealed class LabHuntSetup
         : _file with
         {
             Summary = "",
+            Explanation = "",
             Until = DefaultDuration,
             Settle = DefaultDuration,
             Workload = new WorkloadPart

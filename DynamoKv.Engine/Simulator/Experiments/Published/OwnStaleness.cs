@@ -50,7 +50,7 @@ public sealed class OwnStaleness : PublishedExperiment
     public override string Source => "The staleness model from Bailis et al., VLDB 2012, evaluated with the scenario's message latencies";
 
     /// <inheritdoc/>
-    public override string? Setup => ScenarioWriter.Write(_file with { Title = "", Summary = "" });
+    public override string? Setup => ScenarioWriter.Write(_file with { Title = "", Summary = "", Explanation = "" });
 
     /// <inheritdoc/>
     protected override IEnumerable<(string Case, ulong Seed, int Trials)> Plan() =>

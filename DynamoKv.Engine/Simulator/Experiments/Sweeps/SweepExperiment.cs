@@ -46,7 +46,7 @@ public sealed class SweepExperiment : IExperiment
     public string Source => "";
 
     /// <inheritdoc/>
-    public string Setup => ScenarioWriter.Write(_file with { Title = "", Summary = "" });
+    public string Setup => ScenarioWriter.Write(_file with { Title = "", Summary = "", Explanation = "" });
 
     /// <inheritdoc/>
     public ImmutableArray<ExperimentPart> Parts { get; }

@@ -60,7 +60,16 @@ internal static class ScenarioShrinker
             ? ScenarioRunner.GetDuration(file) - file.Until
             : file.Settle;
         return new HuntFailure(
-            file with { Assertions = [assertion], Settle = settle, Title = "", Theme = "", Repeat = 1, Hunt = null },
+            file with
+            {
+                Assertions = [assertion],
+                Settle = settle,
+                Title = "",
+                Explanation = "",
+                Theme = "",
+                Repeat = 1,
+                Hunt = null,
+            },
             verdict with { Expected = Expected.Pass });
     }
 

@@ -80,6 +80,7 @@ internal static class RunSetWarnings
     {
         Title = "",
         Summary = "",
+        Explanation = "",
         Theme = "",
         Seed = 0,
         Repeat = 1,

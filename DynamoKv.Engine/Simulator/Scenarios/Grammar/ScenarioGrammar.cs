@@ -28,6 +28,10 @@ internal static class ScenarioGrammar
         ScenarioFields.Define("title", "Heading under which the scenarios page lists this scenario. If omitted, the name is used.",
             ScalarCodecs.Text, file => file.Title, (file, title) => file with { Title = title }),
         ScenarioFields.Define("summary", "One-sentence description of the scenario.", ScalarCodecs.Text, file => file.Summary, (file, summary) => file with { Summary = summary }),
+        ScenarioFields.Define("explanation",
+            "Why the experiment's result occurs, in one or two sentences. The experiment page shows it with the "
+                + "results until the experiment is edited.",
+            ScalarCodecs.Text, file => file.Explanation, (file, text) => file with { Explanation = text }),
         ScenarioFields.Define("theme", "Category under which the scenarios page lists this scenario, such as `quorums` or `disks`.",
             NameCodec, file => file.Theme, (file, theme) => file with { Theme = theme }),
         ScenarioFields.Define("seed", "Seed for all random choices.", ScalarCodecs.Seed, file => file.Seed, (file, seed) => file with { Seed = seed }),
