@@ -77,6 +77,7 @@ internal sealed class MergeCommand : OfflineCommand
         }
 
         metrics = SweepMetricsOption.Resolve(metrics, scenarios.Values.Select(source => source.File));
+        var baselines = BaselineMerger.Merge(folders, target);
         var isReal = records.Values.First().Real is not null;
         var existing = ResultsFolder.Open(target, [.. scenarios.Values], resumes: true, new RunOutputOptions(), isReal);
         foreach (var record in existing.ReadRuns())
@@ -95,6 +96,7 @@ internal sealed class MergeCommand : OfflineCommand
         CopyRuns(folders, target);
         var pooled = new PooledRuns(records.Values);
         ResultsFile.Write(Path.Combine(target, ResultsFolder.ResultsFileName), records.Values);
+        baselines?.Save();
         ResultsFolder.WriteSummary(target, pooled, metrics);
         manifest.Complete();
         var sweeps = RunSweeps.FromFolder(target, pooled);

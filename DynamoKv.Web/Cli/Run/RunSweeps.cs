@@ -36,7 +36,10 @@ internal sealed class RunSweeps
 
     public IReadOnlyCollection<RunRecord> Records => _pooled.Records;
 
-    public RunSweeps(IEnumerable<ScenarioFile> scenarios, PooledRuns pooled, params string[] plottedMetrics)
+    /// <param name="baselines">The runs without faults, or null if none were requested.</param>
+    public RunSweeps(
+        IEnumerable<ScenarioFile> scenarios, PooledRuns pooled, BaselineStore? baselines = null,
+        params string[] plottedMetrics)
     {
         _pooled = pooled;
         var runs = Records.OrderBy(record => record.Seed)
@@ -73,8 +76,8 @@ internal sealed class RunSweeps
         Columns = [.. _parametersByCell.Values.SelectMany(one => one.Columns.Names).Distinct().Order(StringComparer.Ordinal)];
     }
 
-    public static RunSweeps FromFolder(string folder, PooledRuns runs, params string[] plottedMetrics) =>
-        new(ScenarioSource.ReadAll(folder).Select(source => source.File), runs, plottedMetrics);
+    public static RunSweeps FromFolder(string folder, PooledRuns runs, params string[] plottedMetrics) => new(
+        ScenarioSource.ReadAll(folder).Select(source => source.File), runs, BaselineStore.Read(folder), plottedMetrics);
 
     /// <summary>Returns the aggregated results of a cell's runs, even if their scenario file is missing.</summary>
     public SweepCellReport GetCell(IGrouping<(string Scenario, string Cell), RunRecord> runs) =>

@@ -32,6 +32,11 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
         }
 
         RunJobs.ValidateCellName(sources.Select(source => source.File), arguments.Cell);
+        if (arguments.MeasuresBaseline)
+        {
+            BaselineJob.ValidateNeeded(sources.Select(source => source.File), arguments.Cell);
+        }
+
         var metrics = SweepMetricsOption.Resolve(arguments.Metrics, sources.Select(source => source.File));
         _preparation.PrintNotes(arguments.IsReal ? sources : []);
         if (!arguments.Calibrates)
@@ -67,11 +72,15 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
         }
 
         var jobs = ListJobs(scenarios);
+        var baselines = OpenBaselines();
+        BaselineJob[] baselineJobs =
+            arguments.MeasuresBaseline ? [.. BaselineJob.List(jobs).Where(job => !baselines!.Contains(job.Key))] : [];
         var planned = jobs.Select(job => job.Key).ToHashSet();
         var records = new PooledRuns(
             folder?.ReadRuns().Where(record => folder.IsComplete(record) || !planned.Contains(record.Key)) ?? []);
         jobs.RemoveAll(job => records.Contains(job.Key));
-        var isComplete = await RunJobsAsync(jobs, folder, records, cancellationToken);
+        var isComplete = await RunJobsAsync(jobs, folder, records, baselineJobs, baselines, cancellationToken);
+        baselines?.Save();
 
         // A run that was due to be repeated keeps its record if the batch ended before it.
         records.AddRange(isComplete || folder is null ? [] : folder.ReadRuns());
@@ -86,7 +95,7 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             manifest!.Complete();
         }
 
-        var exitCode = await ReportAsync(new RunSweeps(scenarios, records));
+        var exitCode = await ReportAsync(new RunSweeps(scenarios, records, baselines));
         return exitCode == ExitCodes.Success && !isComplete ? ExitCodes.Inconclusive : exitCode;
     }
 
@@ -219,9 +228,19 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             .Where((_, index) => index % arguments.Shard.Of == arguments.Shard.Part - 1),
     ];
 
+    // A folder keeps its baselines, even if this command adds none.
+    private BaselineStore? OpenBaselines()
+    {
+        var stored = arguments.OutputFolder is { } folder ? BaselineStore.Read(folder) : null;
+        var baselines = stored ?? (arguments.MeasuresBaseline ? new BaselineStore(arguments.OutputFolder, []) : null);
+        baselines?.Save();
+        return baselines;
+    }
+
     // Returns false if the batch ended early.
     private async Task<bool> RunJobsAsync(
-        List<RunJob> jobs, ResultsFolder? folder, PooledRuns records, CancellationToken cancellationToken)
+        List<RunJob> jobs, ResultsFolder? folder, PooledRuns records, BaselineJob[] baselineJobs,
+        BaselineStore? baselines, CancellationToken cancellationToken)
     {
         if (arguments.IsReal)
         {
@@ -229,13 +248,20 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
                 .RunAsync(jobs, folder, records, cancellationToken);
         }
 
-        var duration = jobs.Aggregate(TimeSpan.Zero, (sum, job) => sum + ScenarioRunner.GetDuration(job.Cell.File));
-        var progress = new RunProgressReporter(context.Error, IsTerminal, jobs.Count, duration);
+        ScenarioFile[] files = [.. jobs.Select(job => job.Cell.File), .. baselineJobs.Select(job => job.File)];
+        var duration = files.Aggregate(TimeSpan.Zero, (sum, file) => sum + ScenarioRunner.GetDuration(file));
+        var progress = new RunProgressReporter(context.Error, IsTerminal, files.Length, duration);
         var options =
             new ParallelOptions { MaxDegreeOfParallelism = arguments.MaxParallelism, CancellationToken = cancellationToken };
         await Parallel.ForEachAsync(jobs, options, (job, token) =>
         {
             records.Add(job.Execute(folder, progress.AddSimulatedTime, token));
+            progress.RecordRunCompleted();
+            return ValueTask.CompletedTask;
+        });
+        await Parallel.ForEachAsync(baselineJobs, options, (job, token) =>
+        {
+            baselines!.Add(job.Execute(progress.AddSimulatedTime, token));
             progress.RecordRunCompleted();
             return ValueTask.CompletedTask;
         });
