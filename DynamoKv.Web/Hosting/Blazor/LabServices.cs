@@ -1,3 +1,6 @@
+using DynamoKv.Web.Sessions.Experiments;
+using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 using Microsoft.AspNetCore.SignalR;
@@ -29,6 +32,15 @@ public static class LabServices
         services.AddSingleton<ShutdownNotifier>();
         services.AddScoped<CircuitHandler, ShutdownCircuitHandler>();
         services.AddScoped<CircuitHandler, BrowserConnectionTracker>();
+        services.AddSingleton(CreateSimulatorWarmUp);
         return services.AddPageServices();
+    }
+
+    private static SimulatorWarmUp CreateSimulatorWarmUp(IServiceProvider provider)
+    {
+        var previews = provider.GetRequiredService<ExperimentPreviews>();
+        return new SimulatorWarmUp(
+            provider.GetRequiredService<BuiltInScenarios>(), provider.GetRequiredService<IRunRegistry>().Main.Mode,
+            () => previews.Activity.IsBusy);
     }
 }
