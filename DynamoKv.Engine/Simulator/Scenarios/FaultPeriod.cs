@@ -3,25 +3,49 @@ using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Scenarios;
 
-/// <summary>The time from the earliest fault to the end of the latest, in microseconds.</summary>
+/// <summary>The time from the earliest fault to the end of the latest, in microseconds, and the faults in it.</summary>
 /// <param name="MinLength">The duration of the longest fault whose start depends on an event in the run.</param>
 internal sealed record FaultPeriod(long From, long Until, long MinLength = 0)
 {
     public static FaultPeriod None { get; } = new(long.MaxValue, 0);
 
+    /// <summary>The faults that start at a given time.</summary>
+    public ImmutableArray<FaultSpan> Spans { get; init; } = [];
+
+    /// <summary>True if a fault waits for an event or is applied by hand, so that <see cref="Spans"/> omits it.</summary>
+    public bool HasUnplannedFaults { get; init; }
+
     /// <summary>Returns as much of the period as is known before the scenario runs.</summary>
     public static FaultPeriod Plan(ScenarioFile file)
     {
         var faults = file.Faults.Where(fault => IsFault(fault.What) && !StartsTooLate(fault, file)).ToList();
-        var period = faults.Select(fault => Plan(fault, file)).Aggregate(None, Combine);
+        var period = faults.Select(fault => Plan(fault, file)).Aggregate(None, Combine) with
+        {
+            Spans = FaultSpan.Plan(file),
+            HasUnplannedFaults = !file.ManualActions.IsEmpty || faults.Exists(fault => fault.EarliestStart is null),
+        };
         var isInstantaneous = faults.Count > 0 && !faults.Exists(fault => fault.What.HasDuration);
         return isInstantaneous ? period with { Until = Math.Max(period.Until, GetWorkloadEnd(file)) } : period;
     }
 
     public static FaultPeriod Combine(FaultPeriod one, FaultPeriod other) => new(
-        Math.Min(one.From, other.From), Math.Max(one.Until, other.Until), Math.Max(one.MinLength, other.MinLength));
+        Math.Min(one.From, other.From), Math.Max(one.Until, other.Until), Math.Max(one.MinLength, other.MinLength))
+    {
+        Spans = [.. one.Spans.Union(other.Spans)],
+        HasUnplannedFaults = one.HasUnplannedFaults || other.HasUnplannedFaults,
+    };
 
     public static long GetWorkloadEnd(ScenarioFile file) => ToMicroseconds(file.Workload?.Stop ?? file.Until);
+
+    public bool Equals(FaultPeriod? other) => other is not null
+        && (From, Until, MinLength, HasUnplannedFaults) == (other.From, other.Until, other.MinLength, other.HasUnplannedFaults)
+        && Spans.SequenceEqual(other.Spans);
+
+    public override int GetHashCode() => HashCode.Combine(From, Until, MinLength, Spans.Length);
+
+    /// <summary>Returns a text that is different for any other periods, and can therefore be part of a cache key.</summary>
+    public override string ToString() => string.Create(
+        CultureInfo.InvariantCulture, $"{From} {Until} {MinLength} {HasUnplannedFaults} {string.Join(' ', Spans)}");
 
     // A scenario can also list requests and commands among its faults.
     private static bool IsFault(PlannedAction action) =>
@@ -30,7 +54,7 @@ internal sealed record FaultPeriod(long From, long Until, long MinLength = 0)
     private static bool StartsTooLate(PlannedFault fault, ScenarioFile file) =>
         fault.EarliestStart >= Instant.After(file.Until);
 
-    private static FaultPeriod Plan(PlannedFault fault, ScenarioFile file)
+    internal static FaultPeriod Plan(PlannedFault fault, ScenarioFile file)
     {
         var nodes = fault.What.Selectors is [var target, ..] ? file.Cluster.CountSelected(target) : 1;
         var duration = fault.What.HasDuration ? fault.For ?? file.Until : TimeSpan.Zero;

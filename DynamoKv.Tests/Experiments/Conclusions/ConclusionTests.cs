@@ -1,126 +1,102 @@
+using System.Text.RegularExpressions;
 using DynamoKv.Engine.Experiments.Conclusions;
-using DynamoKv.Engine.Experiments.Sweeps;
-using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Experiments.Impact;
 using static DynamoKv.Tests.Experiments.Impact.ImpactScenario;
 
 namespace DynamoKv.Tests.Experiments.Conclusions;
 
-/// <summary>Tests what a conclusion claims, and how often it ranks rows that do not differ.</summary>
+/// <summary>Tests that a headline restates its table, and when each note appears.</summary>
 [Slow]
 public sealed class ConclusionTests
 {
-    private const string Skew = "faults: [ { id: f, at: 1s, for: 1s, clock: { node: C, offset: -5s } } ]";
-    private const string VariableNetwork = "network: { latency: { dist: exponential, mean: 5ms } }";
+    private static readonly (Harm Harm, string Pattern)[] Phrases =
+    [
+        (Harm.LostWrites, "(?:up to|at least) (.+) (?:write is|writes are) lost per run"),
+        (Harm.FailedWrites, "up to (.+) of writes fail"),
+        (Harm.FailedReads, "up to (.+) of reads fail"),
+        (Harm.StaleReads, "up to (.+) of reads are stale"),
+        (Harm.WriteLatency, "write p99 reaches (.+)"),
+        (Harm.ReadLatency, "read p99 reaches (.+)"),
+        (Harm.Recovery, "replicas are still out of sync when a run ends after waiting (.+)"),
+    ];
 
     [Fact]
-    public void Lost_writes_come_before_any_number_of_failures() => AssertConcludes(
-        @"^With the loss of the disk, about [\d.]+ acknowledged writes are lost per run.* requests fail",
-        Cluster("n: 1, r: 1, w: 1"), Workload(keys: 1000), Crash, "sweep: { faults.f.crash.lose: [memory, disk] }");
+    public void The_phrases_of_a_headline_are_exactly_the_marked_columns_with_their_worst_values()
+    {
+        HashSet<(Harm, bool IsMarked)> seen = [];
+        for (var seed = 0UL; seed < 16; seed++)
+        {
+            var conclusion = Run(Generate(new DeterministicRandom(seed))).Conclude();
+
+            var phrases = new Queue<string>(conclusion.Headline == HeadlineWriter.NothingMarked
+                ? []
+                : conclusion.Headline.TrimEnd('.').Split([", and ", ", "], StringSplitOptions.None));
+            foreach (var (harm, pattern) in Phrases)
+            {
+                var marked = conclusion.Table.Rows.Select(row => row[harm]).Where(value => value.IsMarked).ToList();
+                seen.Add((harm, marked.Count > 0));
+                if (marked.Count > 0)
+                {
+                    var worst = marked.Max(value => harm == Harm.Recovery ? value.RecoveryLimit : value.Size);
+                    var match = Regex.Match(phrases.Dequeue(), $"^{pattern}$", RegexOptions.IgnoreCase);
+                    Assert.Equal(marked[0].Format(worst!.Value), match.Groups[1].Value);
+                }
+            }
+
+            Assert.Empty(phrases);
+        }
+
+        // Every column was both marked and unmarked in some experiment.
+        Assert.Equal(2 * Phrases.Length, seen.Count);
+    }
 
     [Fact]
-    public void A_trade_off_names_both_sides() => AssertConcludes(
-        @"^With strict quorums, .* fail.*[Ww]ith sloppy quorums, [\d.]+% of reads are stale",
-        Workload(keys: 20), "faults: [ { id: f, at: 1s, for: 5s, partition: { groups: [[A, B, C], [D, E]] } } ]",
-        "until: 6s", "sweep: { cluster.quorum.sloppy: [false, true] }", "repeat: 8");
-
-    [Fact]
-    public void A_pause_reports_the_latency_of_the_requests_that_succeed() => AssertConcludes(
-        @"p99 rises from [\d.]+ ms to \d{3} ms", "faults: [ { id: f, at: 1s, for: 1s, pause: { node: C } } ]");
-
-    [Fact]
-    public void A_harmless_fault_is_called_harmless() => AssertConcludes(
-        @"^The clock skew did no measurable harm\.", Skew, VariableNetwork, "sweep: { cluster.quorum.w: [2, 3] }",
-        Workload(keys: 100, "rate: { open: 200/s }"));
-
-    [Fact]
-    public void Conflicts_are_not_blamed_on_the_fault() => AssertConcludes(
-        "lost per run to conflicts, which need no fault",
-        Cluster("n: 3, r: 2, w: 2", "versions: { mode: last_write_wins }"), Workload(keys: 5), Crash);
-
-    [Fact]
-    public void Failures_that_precede_the_fault_are_not_blamed_on_it() => AssertConcludes(
-        "fail regardless of the clock skew", Skew, "network: { loss: 0.1 }", Cluster("n: 3, r: 3, w: 3", "suspicion: 1ms"));
+    public void Without_a_marked_cell_the_headline_says_what_was_not_seen() => Assert.Equal(
+        "No request failed, and no lost write or stale read was seen.", Run("repeat: 2").Conclude().Text);
 
     [Theory]
     [InlineData("cluster.hints.enabled: [false, true]", "Hinted handoff needs sloppy quorums")]
     [InlineData("cluster.transfers.keys_per_second: [15, 100]", "The transfer rate needs a join or a leave")]
     [InlineData("cluster.admission: [off, on]", "Admission control needs limited capacity")]
     public void A_setting_without_its_precondition_names_it(string sweep, string expected) =>
-        AssertConcludes(expected, Crash, $"sweep: {{ {sweep} }}");
+        Assert.Contains($"{expected} to make a difference.", Run(Crash, $"sweep: {{ {sweep} }}").Conclude().Notes);
 
     [Fact]
-    public void A_lost_disk_is_not_excused_as_conflicts() => AssertConcludes(
-        @"^About [\d.]+ acknowledged writes are lost per run\.",
-        Cluster("n: 1, r: 1, w: 1", "versions: { mode: last_write_wins }"), Workload(keys: 5),
-        "faults: [ { id: f, at: 1s, for: 1s, crash: { node: all, lose: disk } } ]");
+    public void A_latency_that_cannot_be_compared_is_noted() => Assert.Equal(
+        "The rise in write p99 and the rise in read p99 could not be measured.",
+        Assert.Single(Run("faults: [ { id: f, at: 0s, link: { delay: 30ms } } ]").Conclude().Notes));
 
     [Fact]
-    public void A_latency_without_a_baseline_is_stated() => AssertConcludes(
-        @"but a p99 of \d+ ms has no baseline", "faults: [ { id: f, at: 0s, link: { delay: 30ms } } ]");
+    public void Harm_that_cannot_be_counted_is_noted() => Assert.Equal(
+        "Stale reads could not be measured.",
+        Assert.Single(Run(Workload(keys: 2, "rate: { open: 60/s }, put: { modify: add_to_set }")).Conclude().Notes));
 
-    [Fact]
-    public void Harm_that_cannot_be_counted_is_not_reported_as_absent() => AssertConcludes(
-        "but lost writes and stale reads could not be counted", Workload(keys: 2, "put: { modify: add_to_set }"));
-
-    [Fact]
-    public void Harm_after_the_fault_in_one_row_does_not_hide_harm_during_it_in_another() => AssertConcludes(
-        @"\b(99[\d.]*|100)% of writes fail.*\b[3-6]\d% of writes fail after the outage",
-        "until: 5s", "cluster: {}", Crash,
-        Workload(keys: 1, "rate: { open: 50/s, changes: [ { at: 2s, to: 400/s } ] }, mix: { put: 1 }"),
-        "sweep: { cluster: [ { nodes: 3, quorum: { w: 3 }, profile: production }, "
-            + "{ nodes: 3, service: { time: 5ms, queue: 10 }, profile: production } ] }");
-
-    [Fact]
-    public void Rows_are_ranked_only_after_every_seed_has_finished()
+    [Theory]
+    [InlineData("settle: [1s, 2s]", 5, true, true)]
+    [InlineData("settle: [1s, 2s]", 4, true, false)]
+    [InlineData("settle: [1s, 2s]", 5, false, false)]
+    [InlineData("network.latency: [1ms, 5ms]", 5, true, false)]
+    public void Rows_are_called_similar_only_if_five_finished_seeds_show_no_difference(
+        string sweep, int seeds, bool isComplete, bool expected)
     {
-        var cells = Run("sweep: { network.latency: [1ms, 5ms] }").Reports;
+        var cells = Run($"sweep: {{ {sweep} }}", $"repeat: {seeds}", "until: 2s").Reports;
 
-        Assert.True(new Conclusion(cells, isComplete: true).RanksRows);
-        Assert.False(new Conclusion(cells, isComplete: false).RanksRows);
+        Assert.Equal(expected, new Conclusion(cells, isComplete).Notes.Contains(Conclusion.NoDifference));
     }
 
-    [Fact]
-    public void A_certain_but_small_difference_is_not_ranked() =>
-        Assert.False(Run("sweep: { network.latency: [10ms, 11ms] }").Conclude().RanksRows);
-
-    // Each trial deals independent runs of one scenario to six cells. The last cell can get runs of another scenario.
-    [Fact]
-    public void Identical_cells_are_rarely_ranked_and_a_real_difference_usually_is()
+    private static string[] Generate(DeterministicRandom random)
     {
-        SweepRun[] Simulate(string quorum, int count) =>
+        string Pick(params string[] options) => options[random.NextInt32(options.Length)];
+        string Fault() => Pick(
+            "crash: { node: [A, B], lose: disk }", "partition: { groups: [[A, B], [C, D, E]] }",
+            "link: { delay: 20ms }", "clock: { node: C, offset: -5s }");
+
+        return
         [
-            .. Run(Cluster(quorum, "nodes: 6"), Workload(keys: 20), VariableNetwork, Crash, $"repeat: {count}")
-                .Cells[0].Runs.Select(one => one.Run),
+            "until: 2s", "repeat: 1", $"settle: {Pick("0s", "2s")}", "sweep: { cluster.quorum.w: [1, 2] }",
+            Cluster("n: 3, r: 2, w: 2", Pick("profile: production", "versions: { mode: last_write_wins }")),
+            Workload(keys: 100, "rate: { open: 400/s }, mix: { get: 0.45, put: 0.45, delete: 0.1 }"),
+            $"faults: [ {{ id: a, at: 700ms, for: 700ms, {Fault()} }}, {{ id: b, at: 1600ms, for: 300ms, {Fault()} }} ]",
         ];
-        var (usual, worse) = (Simulate("n: 3, r: 1, w: 2", 300), Simulate("n: 3, r: 1, w: 3", 50));
-        var cells = SweepCells.Of(Read(
-            Cluster("n: 3, r: 1, w: 2", "nodes: 6"), Crash, "sweep: { faults.f.crash.node: [A, B, C, D, E, F] }"));
-
-        bool IsRanked(int trial, bool hasWorseCell)
-        {
-            var random = new DeterministicRandom((ulong)trial);
-            var hands = random.Shuffled([.. usual]).Chunk(10).Take(cells.Length).ToArray();
-            hands[^1] = hasWorseCell ? [.. random.Shuffled([.. worse]).Take(10)] : hands[^1];
-            var reports = cells.Zip(hands, (cell, runs) => new CellResults(cell, [.. runs.Select(Renumber)]).Report);
-            return new Conclusion([.. reports], isComplete: true).RanksRows;
-        }
-
-        var falseRankings = Enumerable.Range(0, 200).Count(trial => IsRanked(trial, hasWorseCell: false));
-        var trueRankings = Enumerable.Range(0, 50).Count(trial => IsRanked(trial, hasWorseCell: true));
-        TestContext.Current.TestOutputHelper!.WriteLine($"Ranked {falseRankings} of 200 and {trueRankings} of 50.");
-        Assert.InRange(falseRankings, 0, 16);
-        Assert.InRange(trueRankings, 45, 50);
-    }
-
-    private static (ulong, SweepRun) Renumber(SweepRun run, int seed) =>
-        ((ulong)seed, run with { Impact = run.Impact! with { Seed = (ulong)seed } });
-
-    private static void AssertConcludes(string pattern, params string[] fields)
-    {
-        var text = Run(fields).Conclude().Text;
-
-        Assert.True(System.Text.RegularExpressions.Regex.IsMatch(text, pattern), text);
-        Assert.InRange(text.Split(' ').Length, 1, 40);
-        Assert.InRange(text.Split(". ").Length, 1, 2);
     }
 }

@@ -52,6 +52,19 @@ public sealed class HarmGuaranteeTests
         Assert.Contains("before a hint expires, after 60 minutes", guarantee.Reason, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("grace: 1h", "mix: { put: 0.5, delete: 0.5 }", true)]
+    [InlineData("grace: 1s", "mix: { put: 0.5, delete: 0.5 }", false)]
+    [InlineData("grace: 1s", "mix: { put: 1 }", true)]
+    [InlineData("grace: 1h", "mix: { put: 0.5, delete: 0.5 }, put: { modify: add_to_set }", false)]
+    public void Deletes_are_covered_only_for_registers_and_while_their_tombstones_exist(
+        string reaping, string requests, bool noLoss)
+    {
+        var file = Read(Cluster("r: 2, w: 2", $"reaping: {{ {reaping} }}"), Workload(keys: 10, requests), Crash);
+
+        Assert.Equal(noLoss, HarmGuarantee.ForLostWrites(file).IsRuledOut);
+    }
+
     // In this run, A crashes while it commits a put, and a later read returns that put's value.
     [Fact]
     public void Reading_a_write_whose_commit_a_crash_interrupted_is_not_stale()
@@ -106,6 +119,9 @@ public sealed class HarmGuaranteeTests
             $"slow: {{ node: {Node()}, by: 30ms }}", $"disk: {{ node: {Node()}, slow: 150ms }}",
             $"clock: {{ node: {Node()}, offset: {Pick("-30s", "30s")} }}");
 
+        string AddToSetsSometimes(string puts) =>
+            random.Stream("sets").NextInt32(6) == 1 ? "put: { modify: add_to_set }" : puts;
+
         string[] hedgeDelays = ["0ms", "0ms", "5ms", "never"];
         string[] hintLimits = ["", "", ", ttl: 200ms", ", max: 2"];
         var hintLimit = hintLimits[random.Stream("hints").NextInt32(hintLimits.Length)];
@@ -135,7 +151,7 @@ public sealed class HarmGuaranteeTests
               rate: { open: 60/s }
               keys: { count: {{Pick("2", "10", "50")}}, placement: per_seed }
               mix: {{Pick("{ get: 0.5, put: 0.5 }", "{ get: 0.5, put: 0.4, delete: 0.1 }")}}
-              {{Pick("", "put: { modify: replace }")}}
+              {{AddToSetsSometimes(Pick("", "put: { modify: replace }"))}}
               {{Pick("", "retry: { max: 2, timeout: 100ms }")}}
             faults: [ {{string.Join(", ", faults)}} ]
             """;

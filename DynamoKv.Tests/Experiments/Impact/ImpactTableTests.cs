@@ -63,20 +63,78 @@ public sealed class ImpactTableTests
     {
         var row = RunRow(Cluster("n: 1, r: 1, w: 1", "profile: plain"), Workload(keys: 20), LostDisk);
 
-        Assert.Equal((RunPeriod.During, RunPeriod.After), (row[Harm.FailedReads].Period, row[Harm.StaleReads].Period));
+        Assert.Equal((RunPeriod.During, RunPeriod.After), (row[Harm.FailedReads].Period.Kind, row[Harm.StaleReads].Period.Kind));
         Assert.EndsWith("% after", row[Harm.StaleReads].Text, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Without_faults_the_values_cover_the_whole_run() =>
-        Assert.All(RunRow("repeat: 1").Values, value => Assert.Equal(RunPeriod.All, value.Period));
+        Assert.All(RunRow("repeat: 1").Values, value => Assert.Equal(RunPeriod.All, value.Period.Kind));
 
     [Fact]
     public void An_unknown_verdict_is_not_zero()
     {
-        var lost = RunRow(Workload(keys: 5, "put: { modify: add_to_set }"), "repeat: 1")[Harm.LostWrites];
+        var lost = RunRow(Workload(keys: 5, "mix: { get: 1 }"), "repeat: 1")[Harm.LostWrites];
 
         Assert.Equal((null, "unknown", false), (lost.Value, lost.Text, lost.IsRuledOut));
+    }
+
+    [Fact]
+    public void Lost_writes_are_the_sum_of_what_the_assertions_for_puts_and_deletes_count()
+    {
+        var cell = Run(
+            Cluster("n: 3, r: 2, w: 2", "versions: { mode: last_write_wins }"), "repeat: 2",
+            Workload(keys: 100, "rate: { open: 100/s }, mix: { get: 0.2, put: 0.5, delete: 0.3 }"),
+            "faults: [ { id: f, at: 2s, for: 1s, clock: { node: [A, B], offset: -5s } } ]",
+            "assert: [ { id: puts, kind: no_lost_acked_writes, expect: any }, "
+                + "{ id: deletes, kind: no_resurrection, expect: any } ]").Reports[0];
+
+        var kinds = cell.Impact!.Impact!.LossKinds!.Value;
+        double[] asserted = [.. cell.Verdicts.Select(verdict => cell.Find(verdict.Metric!)!.Value!.Value)];
+        Assert.DoesNotContain(0, asserted);
+        Assert.Equal(asserted, [kinds.Puts / 2.0, kinds.Deletes / 2.0]);
+        Assert.Equal(asserted.Sum(), cell.Impact[Harm.LostWrites].Value);
+    }
+
+    [Fact]
+    public void Last_write_wins_loses_set_additions_and_dotted_vectors_rule_that_out()
+    {
+        var cells = Run(
+            Workload(keys: 2, "rate: { open: 100/s }, put: { modify: add_to_set }"), "repeat: 1",
+            "network: { latency: 10ms }", "sweep: { cluster.versions.mode: [last_write_wins, dotted] }",
+            "assert: [ { id: set, kind: set_complete, expect: any } ]").Cells;
+
+        var asserted = cells[0].Runs[0].Run.Shares[cells[0].Report.Verdicts[0].Metric!][0];
+        Assert.InRange(asserted, 1, long.MaxValue);
+        Assert.Equal(new LossKinds(0, 0, asserted), cells[0].Report.Impact!.Impact!.LossKinds);
+        Assert.Equal(asserted, cells[0].Report.Impact![Harm.LostWrites].Value);
+        Assert.True(cells[1].Report.Impact![Harm.LostWrites].IsRuledOut);
+    }
+
+    [Fact]
+    public void Siblings_are_counted_but_not_marked()
+    {
+        var cell = Run(Workload(keys: 2), "repeat: 1").Cells[0];
+
+        var (run, row) = (cell.Runs[0].Run, cell.Report.Impact!);
+        var counts = run.Shares[MetricCatalog.SingleVersionReads.Name];
+        Assert.InRange(row[Harm.Siblings].Value!.Value, 0.01, 1);
+        Assert.Equal((double)(counts[1] - counts[0]) / run.Timeline!.Periods[0].Reads, row[Harm.Siblings].Value!.Value, 0.02);
+        Assert.Equal(run.Figures[MetricCatalog.MostSiblings.Name], row.Impact!.MostSiblings!.Value);
+        Assert.False(row[Harm.Siblings].IsMarked);
+    }
+
+    [Fact]
+    public void A_run_of_an_older_version_keeps_its_periods_and_does_not_rule_out_uncounted_losses()
+    {
+        var cell = Run(Workload(keys: 20, "mix: { put: 0.5, delete: 0.5 }"), Crash, "repeat: 1").Cells[0];
+        var (seed, run) = cell.Runs[0];
+        var stored = run.Impact! with { PlannedPeriods = null, LossKinds = null, MostSiblings = null };
+
+        var row = new CellResults(cell.Cell, [(seed, run with { Impact = stored })]).Report.Impact!;
+
+        Assert.Equal("unknown", row[Harm.LostWrites].Text);
+        Assert.Equal(cell.Report.Impact![Harm.FailedWrites].Text, row[Harm.FailedWrites].Text);
     }
 
     [Fact]
@@ -97,7 +155,8 @@ public sealed class ImpactTableTests
             Cluster("n: 3, r: 1, w: 2", "max_siblings: 10"), Workload(keys: 1, "rate: { open: 200/s }"), "until: 4s",
             "faults: [ { id: f, at: 1s, for: 1s, pause: { node: all } } ]", "repeat: 2");
 
-        Assert.Contains("sibling limit", results.Conclude().Text, StringComparison.Ordinal);
+        var row = results.Reports[0].Impact!;
+        Assert.Contains(row[Harm.FailedWrites].Causes, one => one.Cause == FailureCause.SiblingLimit);
         Assert.Equal([ModelWarnings.FreeHotKey, ModelWarnings.MultipliedClients], results.Reports[0].Warnings.ToArray());
     }
 

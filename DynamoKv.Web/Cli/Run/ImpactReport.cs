@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Web.Cli.Admin;
 
 namespace DynamoKv.Web.Cli.Run;
@@ -8,24 +9,21 @@ namespace DynamoKv.Web.Cli.Run;
 internal static class ImpactReport
 {
     /// <summary>Returns the report after a blank line.</summary>
-    public static string Format(string scenario, Conclusion conclusion)
+    /// <param name="maxWidth">The number of columns to fit, or null for no limit.</param>
+    public static string Format(string scenario, Conclusion conclusion, int? maxWidth = null)
     {
         var rows = conclusion.Table.Rows;
-        var table = new TextTable(["Cell", .. ImpactColumns.All.Select(harm => harm.GetHeading())]);
-        foreach (var row in rows)
-        {
-            table.Add([row.Cell.Values.IsEmpty ? "all runs" : row.Cell.Label, .. row.Values.Select(FormatValue)]);
-        }
-
         using var text = new StringWriter(CultureInfo.InvariantCulture) { NewLine = "\n" };
-        text.WriteLine($"\nImpact in {scenario}{DescribePeriod(rows)}:");
-        table.Write(text);
+        text.WriteLine();
+        WriteWrapped(text, $"Impact in {scenario}{DescribePeriod(rows)}:", maxWidth);
+        CreateTable(rows).Write(text, maxWidth);
         foreach (var note in ListNotes(rows))
         {
-            text.WriteLine(note);
+            WriteWrapped(text, note, maxWidth);
         }
 
-        text.WriteLine($"\nConclusion: {conclusion.Text}");
+        text.WriteLine();
+        WriteWrapped(text, $"Conclusion: {conclusion.Text}", maxWidth);
         return text.ToString();
     }
 
@@ -33,22 +31,64 @@ internal static class ImpactReport
     public static string FormatConclusions(ImmutableArray<(string Scenario, Conclusion Conclusion)> all) =>
         string.Concat(all.Select(one => $"{(all.Length > 1 ? $"{one.Scenario}: " : "")}{one.Conclusion.Text}\n"));
 
+    private static TextTable CreateTable(ImmutableArray<ImpactRow> rows)
+    {
+        var table = new TextTable(["Cell", .. ImpactColumns.All.Select(harm => harm.GetHeading())]);
+        foreach (var row in rows)
+        {
+            var label = row.Cell.Values.IsEmpty ? "all runs" : row.Cell.Label;
+            table.Add([label, .. row.Values.Select(value => FormatValue(row, value))]);
+            if (row.Values.Any(value => value.BaselineText is not null))
+            {
+                table.Add([$"  {row.BaselineLabel}", .. row.Values.Select(value => value.BaselineText)]);
+            }
+        }
+
+        return table;
+    }
+
+    private static void WriteWrapped(TextWriter text, string paragraph, int? maxWidth)
+    {
+        var line = "";
+        foreach (var word in paragraph.Split(' '))
+        {
+            if (line.Length > 0 && line.Length + 1 + word.Length > maxWidth)
+            {
+                text.WriteLine(line);
+                line = "";
+            }
+
+            line += line.Length == 0 ? word : $" {word}";
+        }
+
+        text.WriteLine(line);
+    }
+
     private static string DescribePeriod(ImmutableArray<ImpactRow> rows)
     {
-        if (rows.All(row => row.During is null))
+        if (!rows.Any(row => row.HasFaults))
         {
             return rows.Any(row => row.Impact is not null) ? ", over the whole run" : "";
         }
 
-        var bounds = rows.Select(row => (row.During?.From, row.During?.Until)).Distinct().ToList() is [var only]
+        if (rows.Any(row => row.Impact?.FaultPeriodCount > 1))
+        {
+            return ", in the worst period of each value";
+        }
+
+        var bounds = rows.SelectMany(row => row.Impact?.Periods ?? [])
+            .Where(period => period.Id.Kind == RunPeriod.During)
+            .Select(period => (period.Estimates.From, period.Estimates.Until)).Distinct().ToList();
+        var times = bounds is [var only]
             ? string.Create(CultureInfo.InvariantCulture, $" ({only.From:0.###} to {only.Until:0.###} s)")
             : "";
-        return $", during the faults{bounds} unless marked 'after'";
+        return $", during the faults{times} unless a value names another period";
     }
 
-    private static string FormatValue(ImpactValue value) => value switch
+    private static string FormatValue(ImpactRow row, ImpactValue value) => value switch
     {
         { Harm: Harm.LostWrites, Value: > 0 } => $"{value.Text} per run",
+        { Harm: Harm.Siblings, Value: > 0 } when row.Impact!.MostSiblings is { } most => $"{value.Text} (up to {most})",
         { Causes: [var only] } => $"{value.Text} ({only.Cause.GetName()})",
         { Causes: [var main, ..] } => $"{value.Text} (mainly {main.Cause.GetName()})",
         _ => value.Text,
@@ -63,6 +103,7 @@ internal static class ImpactReport
             where guarantee is not null
             select $"{harm.GetHeading()}, {row[harm].Text}: {guarantee.Reason}";
         var canHideLoss = rows.Any(row => row[Harm.LostWrites] is { Size: not null, IsRuledOut: false });
-        return guarantees.Distinct().Concat(canHideLoss ? [ImpactTable.HiddenLossNote] : []);
+        var omissions = rows.Select(row => row.BaselineOmission).OfType<string>();
+        return guarantees.Concat(omissions).Distinct().Concat(canHideLoss ? [ImpactTable.HiddenLossNote] : []);
     }
 }

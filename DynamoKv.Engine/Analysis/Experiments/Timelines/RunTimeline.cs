@@ -9,8 +9,11 @@ internal enum RunPeriod
 {
     Before,
 
-    /// <summary>From the start of the first fault to the end of the last one, including any time between faults.</summary>
+    /// <summary>In a timeline, from the start of the first fault to the end of the last one, including any gaps.</summary>
     During,
+
+    /// <summary>A gap between faults. Only the impact table measures gaps separately.</summary>
+    Between,
 
     After,
 

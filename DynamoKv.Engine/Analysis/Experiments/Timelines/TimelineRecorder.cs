@@ -32,6 +32,19 @@ internal static class TimelineRecorder
         return periods.ToSlices(samples);
     }
 
+    /// <summary>Returns one slice for each key, with the requests of all its windows and without cluster samples.</summary>
+    /// <param name="windows">Consecutive windows in microseconds.</param>
+    public static IEnumerable<(TKey Key, RunSlice Slice)> RecordPooled<TKey>(
+        History history, IReadOnlyList<(long From, long Until, TKey Key)> windows)
+        where TKey : notnull
+    {
+        var pools = windows.GroupBy(window => window.Key)
+            .ToDictionary(group => group.Key, group => new Window(group.First().From, group.Last().Until, null));
+        Count(history, new WindowSequence(
+            windows.Select(window => new Window(window.From, window.Until, null) { Pool = pools[window.Key] })));
+        return windows.Select(window => window.Key).Distinct().Select(key => (key, pools[key].ToSlice([])));
+    }
+
     /// <summary>Returns the intervals between consecutive bounds. The last interval includes its end.</summary>
     public static ImmutableArray<RunSlice> RecordIntervals(History history, long[] bounds)
     {
@@ -146,7 +159,7 @@ internal static class TimelineRecorder
                 _current++;
             }
 
-            return _windows[_current];
+            return _windows[_current].Pool ?? _windows[_current];
         }
 
         public ImmutableArray<RunSlice> ToSlices(IReadOnlyList<ClusterSample> samples) =>
@@ -164,6 +177,9 @@ internal static class TimelineRecorder
         public long From => from;
 
         public long Until => until;
+
+        /// <summary>The window that counts this window's requests in its place, if any.</summary>
+        public Window? Pool { get; init; }
 
         public void AddCompletion() => _completed++;
 

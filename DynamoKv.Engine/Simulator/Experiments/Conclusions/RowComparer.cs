@@ -1,81 +1,43 @@
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Statistics;
-using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Experiments.Conclusions;
 
 /// <summary>
-/// Decides whether one row of an impact table is worse than another. The difference must be large enough to matter, and
-/// significant in a t-test that is paired by seed, with a Bonferroni correction for every possible comparison.
+/// Decides whether rows differ in any column, by a t-test that is paired by seed. The only claim made from it is that
+/// they do not, so it has no correction for multiple comparisons, which would make that claim more often.
 /// </summary>
-internal sealed class RowComparer(ImpactTable table)
+internal static class RowComparer
 {
-    /// <summary>Two seeds often have the same difference in a count, which would look like certainty.</summary>
-    public const int MinSeeds = 3;
+    private const double Level = 0.05;
+    private const double MinFactor = 1.05;
 
-    private const double FamilywiseLevel = 0.05;
-    private const double MinFactor = 1.2;
-    private const double MaxPeriodShift = 0.05;
+    public static bool Differ(IReadOnlyList<ImpactRow> rows) => ImpactColumns.All.Any(harm => Differ(rows, harm));
 
-    private readonly double _level = FamilywiseLevel / CountComparisons(table);
-
-    public bool CanRank { get; } =
-        table is { IsComplete: true, Rows.Length: > 1 } && table.Rows.All(row => row.Impact?.Runs >= MinSeeds);
-
-    /// <summary>Returns true if the first value exceeds the second by enough to affect a decision.</summary>
-    public static bool Matters(Harm harm, double worse, double better) => harm switch
+    private static bool Differ(IReadOnlyList<ImpactRow> rows, Harm harm)
     {
-        Harm.FailedWrites or Harm.FailedReads or Harm.StaleReads =>
-            worse - better >= 0.1 || (worse > better * MinFactor && worse - better >= 0.001),
-        Harm.Recovery => worse > better * MinFactor && worse - better >= 1,
-        _ => worse > better * MinFactor,
-    };
-
-    public bool IsWorse(int row, int other, Harm harm, RunPeriod period)
-    {
-        var (first, second) = (table.Rows[row], table.Rows[other]);
-        if (!CanRank || first[harm, period].Size is not { } worse || second[harm, period].Value is not { } better)
+        if (rows.Any(row => row[harm].Value is null))
         {
-            return false;
+            return rows.Any(row => row[harm].Text != rows[0][harm].Text);
         }
 
-        return Matters(harm, worse, better) && SharePeriod(first, second, period)
-            && IsSignificantlyHigher(GetSeedValues(first, harm, period), GetSeedValues(second, harm, period));
+        var lowest = rows.MinBy(row => row[harm].Value)!;
+        return rows.Any(row => row[harm].Value > lowest[harm].Value * MinFactor && IsSignificant(row, lowest, harm));
     }
 
-    public bool IsSignificantlyHigher(
-        IEnumerable<(ulong Seed, double Value)> higher, IEnumerable<(ulong Seed, double Value)> lower)
+    private static bool IsSignificant(ImpactRow row, ImpactRow other, Harm harm)
     {
-        var differences = Mean.Of(
-            higher.Join(lower, one => one.Seed, one => one.Seed, (one, other) => one.Value - other.Value));
-        return CanRank && differences is { Count: >= MinSeeds, Value: > 0 } && StudentTest.GetPValue(differences) < _level;
-    }
+        var differences = Mean.Of(GetSeedValues(row, harm).Join(
+            GetSeedValues(other, harm), one => one.Seed, one => one.Seed, (first, second) => first.Value - second.Value));
 
-    // Each pair of rows can differ in each nonzero column and period, and in the metric of the first chart.
-    private static double CountComparisons(ImpactTable table)
-    {
-        var columns = table.Rows.SelectMany(row => row.Values).Where(value => value.Size > 0)
-            .DistinctBy(value => (value.Harm, value.Period)).Count();
-        return (columns + 1) * Math.Max(1, table.Rows.Length * (table.Rows.Length - 1.0) / 2);
-    }
-
-    // A sweep over the length of the run, or a fault that waits for an event, can still give rows different periods.
-    private static bool SharePeriod(ImpactRow one, ImpactRow other, RunPeriod period)
-    {
-        if (period == RunPeriod.All)
-        {
-            return true;
-        }
-
-        var (first, second) = (one.Impact!.Find(period)!.Estimates, other.Impact!.Find(period)!.Estimates);
-        var shift = Math.Max(Math.Abs(first.From - second.From), Math.Abs(first.Until - second.Until));
-        return shift <= MaxPeriodShift * (first.Until - first.From);
+        // A single pair cannot show that the difference is due to chance.
+        return differences.Count < 2 || StudentTest.GetPValue(differences) < Level;
     }
 
     // Latencies differ by factors, so their logarithms are closer to a normal distribution.
-    private static IEnumerable<(ulong, double)> GetSeedValues(ImpactRow row, Harm harm, RunPeriod period) =>
+    private static IEnumerable<(ulong Seed, double Value)> GetSeedValues(ImpactRow row, Harm harm) =>
         from seed in row.Impact!.Seeds
-        let value = seed[harm, period]
+        let value = seed[harm, row[harm].Period]
         where value is not null
         select (seed.Seed, harm.IsLatency() ? Math.Log(value.Value + 0.001) : value.Value);
 }

@@ -1,6 +1,6 @@
 namespace DynamoKv.Engine.Experiments.Conclusions;
 
-/// <summary>Names the values of a scenario field in forms, tables and conclusions. Values are YAML text.</summary>
+/// <summary>Names the values of a scenario field in forms and tables. Values are YAML text.</summary>
 /// <param name="Phrase">The template for a value after "with" in a sentence, such as "a timeout of {0}".</param>
 /// <param name="Name">The template for the name of a row or a line.</param>
 internal sealed record SettingWords(string Phrase, Func<string, string> Format, string Name = "{0}")
@@ -74,13 +74,14 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
 
     public string GetName(string value) => ValueWords.Capitalize(Fill(Name, Format(value)));
 
-    /// <summary>Names alternative values after "with", such as "W = 1 or 2".</summary>
-    public string GetPhrase(params IReadOnlyList<string> values)
+    /// <summary>Names a value inside a sentence, such as "a timeout of 5 ms".</summary>
+    public string GetPhrase(string value)
     {
         // A comma inside a value, as in "5 ms, variable", would read as part of the sentence.
-        string[] texts = [.. values.Select(FormatInPhrase ?? Format)
-            .Select(text => text.Split(", ") is [var amount, var kind] && text[0] is not ('[' or '{') ? $"{amount} ({kind})" : text)];
-        return Fill(Phrase, texts is [var only] ? only : $"{string.Join(", ", texts[..^1])} or {texts[^1]}");
+        var text = (FormatInPhrase ?? Format)(value);
+        return text.Split(", ") is [var amount, var kind] && text[0] is not ('[' or '{')
+            ? Fill(Phrase, $"{amount} ({kind})")
+            : Fill(Phrase, text);
     }
 
     private static string Fill(string template, string text) => (template, text) switch

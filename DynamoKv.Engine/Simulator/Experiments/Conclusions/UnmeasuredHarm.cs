@@ -2,45 +2,44 @@ using DynamoKv.Engine.Experiments.Impact;
 
 namespace DynamoKv.Engine.Experiments.Conclusions;
 
-/// <summary>Finds the gaps in a table that a conclusion must admit when it reports no harm.</summary>
+/// <summary>Finds the columns in which a cell could be unmarked only because a measurement is missing.</summary>
 internal static class UnmeasuredHarm
 {
-    /// <summary>Returns a clause about the most important gap, or null if there is none.</summary>
+    /// <summary>Returns a sentence that lists the gaps, or null if there are none.</summary>
     public static string? Describe(ImpactTable table)
     {
-        var isLossUnknown = table.Rows.Any(row => IsUnknown(row, Harm.LostWrites, Harm.FailedWrites));
-        var isStalenessUnknown = table.Rows.Any(row => IsUnknown(row, Harm.StaleReads, Harm.FailedReads));
-        return (isLossUnknown, isStalenessUnknown) switch
+        var gaps = table.Rows.Select(row => ListGaps(row).ToList()).ToList();
+        string[] names = [.. gaps.SelectMany(row => row).Distinct()];
+        if (names.Length == 0)
         {
-            (true, true) => "lost writes and stale reads could not be counted",
-            (true, false) => "lost writes could not be counted",
-            (false, true) => "stale reads could not be counted",
-            _ => table.HasFaults ? DescribeEffectOfFaults(table) : null,
-        };
+            return null;
+        }
+
+        var list = names is [var only] ? only : $"{string.Join(", ", names[..^1])} and {names[^1]}";
+        var scope = gaps.TrueForAll(row => row.Count == names.Length) ? "" : " in some rows";
+        return ValueWords.Capitalize($"{list} could not be measured{scope}.");
     }
 
-    private static string? DescribeEffectOfFaults(ImpactTable table)
+    private static IEnumerable<string> ListGaps(ImpactRow row)
     {
-        if (table.Rows.Any(row => row.Impact!.LostToConflicts > 0))
+        // If no request of a kind succeeded, there is nothing to measure.
+        var (hasWrites, hasReads) = (row[Harm.FailedWrites].Value < 1, row[Harm.FailedReads].Value < 1);
+        (Harm Harm, bool IsExpected)[] columns =
+        [
+            (Harm.LostWrites, hasWrites), (Harm.StaleReads, hasReads),
+            (Harm.WriteLatency, hasWrites), (Harm.ReadLatency, hasReads),
+        ];
+        foreach (var (harm, _) in columns.Where(column => column.IsExpected))
         {
-            return "may have added conflicts";
+            var name = harm.GetHeading().ToLowerInvariant();
+            if (row[harm].Value is null)
+            {
+                yield return name;
+            }
+            else if (harm.IsLatency() && row.HasFaults && row[harm].Before is null)
+            {
+                yield return $"the rise in {name}";
+            }
         }
-
-        var uncompared = table.Rows.SelectMany(row => row.Values)
-            .Where(value => value.Harm.IsLatency() && value.Before is null).MaxBy(value => value.Value);
-        if (uncompared is { Value: { } latency })
-        {
-            return $"a p99 of {uncompared.Format(latency)} has no baseline";
-        }
-
-        var lacksLatency = table.Rows.Any(row =>
-            IsUnknown(row, Harm.WriteLatency, Harm.FailedWrites) || IsUnknown(row, Harm.ReadLatency, Harm.FailedReads));
-        return lacksLatency ? "there were too few requests to compare latency"
-            : table.Rows.Any(row => row[Harm.Recovery].Value is null) ? "the runs ended before the replicas were in sync"
-            : null;
     }
-
-    // A value can also be missing because no request of its kind succeeded, which leaves nothing to measure.
-    private static bool IsUnknown(ImpactRow row, Harm harm, Harm failures) =>
-        row[harm].Size is null && row[failures].Value < 1;
 }

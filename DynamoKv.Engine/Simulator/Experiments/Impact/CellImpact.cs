@@ -13,7 +13,11 @@ internal sealed record CellImpact
     /// <summary>The lost writes per run, over the runs whose verdict is known.</summary>
     public RatioSums LostWrites { get; init; }
 
-    public long LostToConflicts { get; init; }
+    /// <summary>The losses of all runs by kind, or null if an older version stored any of the runs.</summary>
+    public LossKinds? LossKinds { get; init; } = default(LossKinds);
+
+    /// <summary>The most versions that one read returned, or null if an older version stored any of the runs.</summary>
+    public int? MostSiblings { get; init; } = 0;
 
     /// <summary>The microseconds until the replicas were in sync, over the runs that got there.</summary>
     public RatioSums InSyncAfter { get; init; }
@@ -21,46 +25,47 @@ internal sealed record CellImpact
     /// <summary>The shortest <see cref="RunImpact.RecoveryLimit"/> of the runs that did not get in sync.</summary>
     public long RecoveryLimit { get; init; } = long.MaxValue;
 
-    public long InterruptedReads { get; init; }
-
-    public long InterruptedWrites { get; init; }
-
     /// <summary>The numbers of clients in the run that had the most.</summary>
     public (int Final, int Initial) Clients { get; init; }
 
+    /// <summary>The times before the first fault, until the end of the last, and after it, or else the whole run.</summary>
+    public ImmutableArray<SliceEstimates> Phases { get; init; } = [];
+
+    /// <summary>The periods that the table chooses from, in time order.</summary>
     public ImmutableArray<PeriodImpact> Periods { get; init; } = [];
 
     /// <summary>The values of single runs, in seed order, for paired comparisons.</summary>
     public ImmutableArray<SeedImpact> Seeds { get; init; } = [];
 
-    public PeriodImpact? Find(RunPeriod period) => Periods.FirstOrDefault(one => one.Estimates.Period == period);
+    public PeriodImpact? Before => Periods.FirstOrDefault(period => period.Id.Kind == RunPeriod.Before);
+
+    public int FaultPeriodCount => Periods.Count(period => period.Id.Kind == RunPeriod.During);
 }
 
 /// <summary>The estimates of one period, and the counts behind those that are fractions.</summary>
 /// <param name="Causes">The failed reads and writes by cause.</param>
 internal sealed record PeriodImpact(
-    SliceEstimates Estimates, IReadOnlyDictionary<Harm, Proportion> Counts,
-    IReadOnlyDictionary<(Harm Harm, FailureCause Cause), long> Causes);
+    PeriodId Id, SliceEstimates Estimates, MetricValue? Siblings, IReadOnlyDictionary<Harm, Proportion> Counts,
+    IReadOnlyDictionary<(Harm Harm, FailureCause Cause), long> Causes)
+{
+    /// <summary>Returns the estimate of one of <see cref="ImpactColumns.PerPeriod"/>, or null if there is none.</summary>
+    public MetricValue? this[Harm harm] => harm == Harm.Siblings ? Siblings : Estimates[harm.GetMetric()];
+}
 
 /// <summary>One run's value of each harm in each period.</summary>
 internal sealed class SeedImpact(ulong seed)
 {
-    private const int PeriodCount = (int)RunPeriod.All + 1;
-
-    private readonly float?[] _values = new float?[ImpactColumns.All.Length * PeriodCount];
-
-    /// <summary>The metrics that a chart can compare although a run does not store their value.</summary>
-    public static ImmutableArray<MetricDefinition> TotaledMetrics { get; } =
-        [.. MetricCatalog.OverTime.Except(MetricCatalog.PerRun)];
+    private readonly Dictionary<PeriodId, float?[]> _values = [];
 
     public ulong Seed => seed;
 
-    /// <summary>The values of <see cref="TotaledMetrics"/> over the whole run.</summary>
-    public required ImmutableArray<double> Totals { get; init; }
-
-    public double? this[Harm harm, RunPeriod period]
+    public double? this[Harm harm, PeriodId period]
     {
-        get => _values[((int)harm * PeriodCount) + (int)period];
-        set => _values[((int)harm * PeriodCount) + (int)period] = (float?)value;
+        get => _values.GetValueOrDefault(period)?[(int)harm];
+        set
+        {
+            _values.TryAdd(period, new float?[ImpactColumns.All.Length]);
+            _values[period][(int)harm] = (float?)value;
+        }
     }
 }

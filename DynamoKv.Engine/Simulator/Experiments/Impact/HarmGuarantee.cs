@@ -28,6 +28,7 @@ internal sealed record HarmGuarantee(bool IsRuledOut, string Reason)
             ?? (disks >= w ? Allow(Exemption.LostDisks, $"{rule}, and this experiment destroys {destroyed}.") : null)
             ?? FindClockRisk(file)
             ?? FindHintRisk(file)
+            ?? FindDeleteRisk(file)
             ?? RuleOut($"{rule}, and this experiment destroys {only}{destroyed}.{DescribeHintLimits(file)}");
     }
 
@@ -37,6 +38,25 @@ internal sealed record HarmGuarantee(bool IsRuledOut, string Reason)
         ?? FindUncoveredFault(file)
         ?? FindClockRisk(file)
         ?? RuleOut("Quorums are strict and R + W > N, so every read reaches a replica of every acknowledged write.");
+
+    public static bool HasDeletes(ScenarioFile file) => file.Workload is { } workload
+        && (workload.Mix.Delete > 0 || workload.Script.Any(step => step.Ask is ScriptAsk.Delete));
+
+    public static bool HasSets(ScenarioFile file) => file.Workload is { } workload
+        && (workload.Puts == PutMode.AddToSet || workload.Script.Any(step => step.Ask is ScriptAsk.Add));
+
+    // A delete is as durable as a put for as long as its tombstone exists.
+    private static HarmGuarantee? FindDeleteRisk(ScenarioFile file)
+    {
+        if (!HasDeletes(file))
+        {
+            return null;
+        }
+
+        return HasSets(file) ? NotCovered("deletes of sets")
+            : file.Cluster.Node.Reaping?.Grace <= GetGreatestAge(file) ? NotCovered("deletes whose tombstones are reaped")
+            : null;
+    }
 
     private static int CountLostDisks(ScenarioFile file) => file.Faults.Sum(fault =>
         fault.What is PlannedAction.Crash { Loss: CrashLoss.Disk } crash ? file.Cluster.CountSelected(crash.Node) : 0);
@@ -76,7 +96,7 @@ internal sealed record HarmGuarantee(bool IsRuledOut, string Reason)
     private static HarmGuarantee? FindHintRisk(ScenarioFile file) => FindUnsafeHints(file) switch
     {
         null => null,
-        var hints when CanExpire(file, hints) => Allow(
+        var hints when hints.MaxAge <= GetGreatestAge(file) => Allow(
             Exemption.UnsafeHints,
             $"A sloppy quorum counts hints, and this profile drops a hint after {FormatLifetime(hints)}."),
         var hints when CanOverflow(file, hints) => Allow(
@@ -96,12 +116,12 @@ internal sealed record HarmGuarantee(bool IsRuledOut, string Reason)
         ? CountedNoun.Format((long)hints.MaxAge.TotalMinutes, "minute")
         : ScenarioValueFormatter.FormatDuration(hints.MaxAge);
 
-    // A hint seems older if it is stored while the clock is behind, or checked while the clock is ahead.
-    private static bool CanExpire(ScenarioFile file, HandoffOptions hints)
+    // A hint or tombstone seems older if it is stored while the clock is behind, or checked while the clock is ahead.
+    private static TimeSpan GetGreatestAge(ScenarioFile file)
     {
         var offsets = file.Faults.Select(fault => fault.What).OfType<PlannedAction.Clock>();
         var clockError = TimeSpan.FromTicks(offsets.Sum(clock => clock.Offset.Duration().Ticks));
-        return hints.MaxAge <= file.Until + file.Settle + clockError;
+        return file.Until + file.Settle + clockError;
     }
 
     // A node has at most one hint for each target and key. The values of a set have no size limit.

@@ -3,13 +3,14 @@ using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Experiments.Impact;
 
-/// <summary>The kinds of harm, in the order of the table's columns and of their importance.</summary>
+/// <summary>The kinds of harm and cost, in the order of the table's columns.</summary>
 internal enum Harm
 {
     LostWrites,
     FailedWrites,
     FailedReads,
     StaleReads,
+    Siblings,
     WriteLatency,
     ReadLatency,
     Recovery,
@@ -18,10 +19,19 @@ internal enum Harm
 /// <summary>Maps each kind of harm to its metric and its heading.</summary>
 internal static class ImpactColumns
 {
+    private static readonly MetricDefinition Siblings = new("siblings", "Siblings", MetricUnit.Share)
+    {
+        Description = "Fraction of successful reads that returned more than one version",
+        Ratio = slice => (slice.ReadsWithValue - slice.ReadsWithOneVersion, slice.Reads),
+    };
+
     public static ImmutableArray<Harm> All { get; } = [.. Enum.GetValues<Harm>()];
 
-    /// <summary>The kinds of harm that are measured per period and have a time series.</summary>
-    public static ImmutableArray<Harm> OverTime { get; } = All.Remove(Harm.LostWrites).Remove(Harm.Recovery);
+    /// <summary>The columns that are measured in each period.</summary>
+    public static ImmutableArray<Harm> PerPeriod { get; } = All.Remove(Harm.LostWrites).Remove(Harm.Recovery);
+
+    /// <summary>The columns that have a time series.</summary>
+    public static ImmutableArray<Harm> OverTime { get; } = PerPeriod.Remove(Harm.Siblings);
 
     public static MetricDefinition GetMetric(this Harm harm) => harm switch
     {
@@ -29,6 +39,7 @@ internal static class ImpactColumns
         Harm.FailedWrites => MetricCatalog.FailedWrites,
         Harm.FailedReads => MetricCatalog.FailedReads,
         Harm.StaleReads => MetricCatalog.StaleReads,
+        Harm.Siblings => Siblings,
         Harm.WriteLatency => MetricCatalog.PutP99,
         Harm.ReadLatency => MetricCatalog.GetP99,
         _ => MetricCatalog.InSyncAfter,

@@ -11,14 +11,6 @@ internal static class ImpactNumbers
         return number + suffix;
     }
 
-    /// <summary>Formats the lowest and highest of some values, such as "20–61%", or one if they look the same.</summary>
-    public static string FormatRange(MetricUnit unit, IReadOnlyCollection<double> values)
-    {
-        var (low, high) = (Split(unit, values.Min()), Split(unit, values.Max()));
-        return low == high ? high.Number + high.Suffix
-            : $"{low.Number}{(low.Suffix == high.Suffix ? "" : low.Suffix)}–{high.Number}{high.Suffix}";
-    }
-
     private static (string Number, string Suffix) Split(MetricUnit unit, double value) => unit switch
     {
         MetricUnit.Share when value is > 0.99 and < 1 => (Print(Math.Floor(value * 1e4) / 100), "%"),

@@ -10,7 +10,8 @@ internal sealed class ImpactPool
     /// <summary>Comparisons use at most this many seeds, starting with the lowest. Estimates use all.</summary>
     public const int MaxComparedSeeds = 1_000;
 
-    private readonly SortedDictionary<RunPeriod, PeriodPool> _periods = [];
+    private readonly SortedDictionary<RunPeriod, SlicePool> _phases = [];
+    private readonly Dictionary<PeriodId, PeriodPool> _periods = [];
     private readonly SortedList<ulong, SeedImpact> _seeds = [];
     private CellImpact _sums = new();
     private bool _hasUnmeasuredRun;
@@ -24,23 +25,18 @@ internal sealed class ImpactPool
         }
 
         AddToSums(run);
-        var total = timeline.SumPeriods();
-        var seed = _seeds[run.Seed] = new SeedImpact(run.Seed)
-        {
-            Totals = [.. SeedImpact.TotaledMetrics.Select(metric => total is null ? 0 : metric.Measure(total) ?? 0)],
-        };
-        seed[Harm.LostWrites, RunPeriod.All] = run.LostWrites;
-        seed[Harm.Recovery, RunPeriod.All] = (run.InSyncAfter ?? run.RecoveryLimit) / 1e6;
         foreach (var slice in run.Periods ?? timeline.Periods)
         {
-            var period = slice.Period!.Value;
-            if (!_periods.TryGetValue(period, out var pool))
-            {
-                pool = _periods[period] = new PeriodPool();
-            }
+            GetOrAdd(_phases, slice.Period!.Value).Add(slice);
+        }
 
-            pool.Add(slice);
-            foreach (var harm in ImpactColumns.OverTime)
+        var seed = _seeds[run.Seed] = new SeedImpact(run.Seed);
+        seed[Harm.LostWrites, PeriodId.WholeRun] = run.LostWrites;
+        seed[Harm.Recovery, PeriodId.WholeRun] = (run.InSyncAfter ?? run.RecoveryLimit) / 1e6;
+        foreach (var (period, slice) in run.ListPeriods(timeline))
+        {
+            GetOrAdd(_periods, period).Add(slice);
+            foreach (var harm in ImpactColumns.PerPeriod)
             {
                 seed[harm, period] = harm.GetMetric().Measure(slice);
             }
@@ -55,17 +51,28 @@ internal sealed class ImpactPool
     /// <summary>Returns null if there are no runs, or if any run was stored without these measurements.</summary>
     public CellImpact? Estimate() => _hasUnmeasuredRun || _sums.Runs == 0
         ? null
-        : _sums with { Periods = [.. _periods.Values.Select(pool => pool.Estimate())], Seeds = [.. _seeds.Values] };
+        : _sums with
+        {
+            Phases = [.. _phases.Values.Select(pool => pool.Estimate())],
+            Periods =
+            [
+                .. _periods.Select(pool => pool.Value.Estimate(pool.Key))
+                    .OrderBy(period => (period.Estimates.From, period.Id.Kind, period.Id.FaultStart)),
+            ],
+            Seeds = [.. _seeds.Values],
+        };
+
+    private static TPool GetOrAdd<TKey, TPool>(IDictionary<TKey, TPool> pools, TKey key)
+        where TPool : new() => pools.TryGetValue(key, out var pool) ? pool : pools[key] = new TPool();
 
     private void AddToSums(RunImpact run) => _sums = new CellImpact
     {
         Runs = _sums.Runs + 1,
         LostWrites = run.LostWrites is { } lost ? _sums.LostWrites.Add(lost, 1) : _sums.LostWrites,
-        LostToConflicts = _sums.LostToConflicts + run.LostToConflicts,
+        LossKinds = _sums.LossKinds + run.LossKinds,
+        MostSiblings = (_sums.MostSiblings, run.MostSiblings) is ({ } most, { } more) ? Math.Max(most, more) : null,
         InSyncAfter = run.InSyncAfter is { } time ? _sums.InSyncAfter.Add(time, 1) : _sums.InSyncAfter,
         RecoveryLimit = Math.Min(_sums.RecoveryLimit, run.InSyncAfter is null ? run.RecoveryLimit : long.MaxValue),
-        InterruptedReads = _sums.InterruptedReads + run.InterruptedReads,
-        InterruptedWrites = _sums.InterruptedWrites + run.InterruptedWrites,
         Clients = new[] { _sums.Clients, (run.Clients, run.InitialClients) }.Max(),
     };
 
@@ -74,6 +81,7 @@ internal sealed class ImpactPool
         private readonly SlicePool _slices = new();
         private readonly Dictionary<Harm, Proportion> _counts = [];
         private readonly Dictionary<(Harm, FailureCause), long> _causes = [];
+        private RatioSums _siblings;
 
         public void Add(RunSlice slice)
         {
@@ -81,9 +89,16 @@ internal sealed class ImpactPool
             AddRequests(Harm.FailedWrites, slice.WriteRequests);
             AddRequests(Harm.FailedReads, slice.ReadRequests);
             Count(Harm.StaleReads, new Proportion(slice.StaleReads, slice.Reads));
+            var (withSiblings, reads) = Harm.Siblings.GetMetric().Ratio!(slice);
+            Count(Harm.Siblings, new Proportion(withSiblings, reads));
+            _siblings = _siblings.Add(withSiblings, reads);
         }
 
-        public PeriodImpact Estimate() => new(_slices.Estimate(), _counts.ToDictionary(), _causes.ToDictionary());
+        public PeriodImpact Estimate(PeriodId id)
+        {
+            var siblings = _siblings.Runs == 0 ? null : new MetricValue(_siblings.Value, _siblings.GetProportionInterval());
+            return new(id, _slices.Estimate(), siblings, _counts.ToDictionary(), _causes.ToDictionary());
+        }
 
         private void AddRequests(Harm harm, RequestCounts requests)
         {

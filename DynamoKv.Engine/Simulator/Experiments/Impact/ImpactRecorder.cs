@@ -1,10 +1,8 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Simulation;
-using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Experiments.Impact;
 
@@ -15,20 +13,20 @@ internal static class ImpactRecorder
         SimulationRun run, RunEvidence evidence, RunTimeline timeline, IReadOnlyList<ClusterSample> samples)
     {
         var history = evidence.ClientHistory;
-        var ownPeriods = RecordSharedPeriods(evidence.File, history, timeline, samples);
+        var plan = evidence.File.SharedFaultPeriod ?? FaultPeriod.Plan(evidence.File);
+        var ownPeriods = RecordSharedPeriods(plan, history, timeline, samples);
         var before = (ownPeriods ?? timeline.Periods).FirstOrDefault(slice => slice.Period == RunPeriod.Before);
-        var interrupted = FindInterrupted(history, new Instant(before?.Until ?? 0));
         var warmUp = new Instant((before ?? timeline.Intervals.FirstOrDefault())?.Until ?? 0);
-        var lost = run.StopReason is null ? FindLostWrites(evidence) : null;
+        var lost = run.StopReason is null ? LossCounter.Count(evidence) : null;
         var recoveryStart = evidence.Monitor.LastFaultTime?.Microseconds ?? FaultPeriod.GetWorkloadEnd(evidence.File);
         return new RunImpact(run.Scenario.Seed)
         {
             Periods = ownPeriods,
-            LostWrites = lost?.Length,
-            LastLostWriteAt = lost is [.., var last] ? last.IntendedAt.Microseconds : null,
-            LostToConflicts = lost is [_, ..] writes ? CountConflicts(writes, evidence) : 0,
-            InterruptedReads = interrupted.Count(kind => kind == HistoryKind.Read),
-            InterruptedWrites = interrupted.Count(kind => kind != HistoryKind.Read),
+            PlannedPeriods = RecordPlannedPeriods(plan, history, timeline, run.Scenario.Seed),
+            LostWrites = (int?)(lost?.Kinds.Puts + lost?.Kinds.Deletes + lost?.Kinds.SetAdditions),
+            LossKinds = lost?.Kinds ?? default(LossKinds),
+            LastLostWriteAt = lost?.Last?.IntendedAt.Microseconds,
+            MostSiblings = history.Registers.SelectMany(key => key.Reads).Max(read => (int?)read.LiveCount) ?? 0,
             InSyncAfter = MeasureInSyncTime(run, evidence),
             RecoveryLimit = Math.Max(0, evidence.EndTime.Microseconds - recoveryStart),
             InitialClients = CountClients(history.Rows.TakeWhile(row => row.Invoked < warmUp)),
@@ -36,21 +34,27 @@ internal static class ImpactRecorder
         };
     }
 
-    /// <summary>Returns the writes that 'no_lost_acked_writes' reports, or null if its verdict is unknown.</summary>
-    private static ImmutableArray<HistoryRow>? FindLostWrites(RunEvidence evidence)
+    private static ImmutableArray<PeriodSlice>? RecordPlannedPeriods(
+        FaultPeriod plan, History history, RunTimeline timeline, ulong seed)
     {
-        var verdict = AssertionEvaluator.Evaluate(new Assertion.NoLostWrites { Id = "lost" }, evidence);
-        return verdict.Outcome == VerdictOutcome.Unknown ? null : verdict.Witness;
+        var length = timeline.Intervals.LastOrDefault()?.Until ?? 0;
+        if (plan.HasUnplannedFaults || !plan.Spans.Any(span => span.From < length))
+        {
+            return null;
+        }
+
+        var periods = TimelineRecorder.RecordPooled(history, PeriodPlan.Divide(plan.Spans, seed, length));
+        return [.. periods.Select(period => new PeriodSlice(period.Key, period.Slice))];
     }
 
     // Returns null if the timeline already has these periods, as it does in most runs.
     private static ImmutableArray<RunSlice>? RecordSharedPeriods(
-        ScenarioFile file, History history, RunTimeline timeline, IReadOnlyList<ClusterSample> samples)
+        FaultPeriod plan, History history, RunTimeline timeline, IReadOnlyList<ClusterSample> samples)
     {
         var length = timeline.Intervals.LastOrDefault()?.Until ?? 0;
         var faults = timeline.Faults
             .Select(fault => new FaultPeriod((long)Math.Round(fault.From * 1e6), (long)Math.Round(fault.Until * 1e6)))
-            .Aggregate(file.SharedFaultPeriod ?? FaultPeriod.Plan(file), FaultPeriod.Combine);
+            .Aggregate(plan, FaultPeriod.Combine);
         if (faults.From >= length)
         {
             return timeline.Faults.IsEmpty
@@ -65,35 +69,6 @@ internal static class ImpactRecorder
             ? null
             : TimelineRecorder.RecordPeriods(history, faults.From, until, length, samples);
     }
-
-    private static List<HistoryKind> FindInterrupted(History history, Instant faultStart) =>
-    [
-        .. from operation in history.Operations
-           where operation.DoneBy is null && operation.IntendedAt < faultStart
-           where operation.Attempts[^1].Returned is not { } end || end >= faultStart
-           select operation.Kind,
-    ];
-
-    // A write that lost to an older one, or left no value at all, points to a fault instead.
-    private static int CountConflicts(ImmutableArray<HistoryRow> lost, RunEvidence evidence)
-    {
-        if (evidence.File.Cluster.Node.VersionMode == VersionMode.Dotted || CanDestroyRows(evidence.File))
-        {
-            return 0;
-        }
-
-        var winners = evidence.History.Registers
-            .SelectMany(key => key.Rows[^1].Seen.Select(key.WriterOf)).OfType<HistoryRow>()
-            .ToLookup(write => write.Key);
-        return lost.Count(write => winners[write.Key].Any(winner => !winner.Precedes(write)));
-    }
-
-    // A destroyed write that is later overwritten looks like one that lost a conflict.
-    private static bool CanDestroyRows(ScenarioFile file) => file.Faults.Any(fault => fault.What switch
-    {
-        PlannedAction.Crash crash => crash.Loss == CrashLoss.Disk || file.Cluster.Node.BufferedWrites is not null,
-        _ => fault.What is PlannedAction.Rollback or PlannedAction.BitFlip,
-    });
 
     private static long? MeasureInSyncTime(SimulationRun run, RunEvidence evidence)
     {

@@ -5,22 +5,26 @@ namespace DynamoKv.Engine.Experiments.Impact;
 /// <summary>What one run contributes to the impact table.</summary>
 internal sealed record RunImpact(ulong Seed)
 {
-    /// <summary>The periods that all cells share, or null if they are the periods of the run's timeline.</summary>
+    /// <summary>
+    /// The shared times before the first fault, until the end of the last, and after it. Null if they are the periods
+    /// of the run's timeline.
+    /// </summary>
     public IReadOnlyList<RunSlice>? Periods { get; init; }
 
-    /// <summary>The number of acknowledged writes that were lost, or null if the verdict is unknown.</summary>
+    /// <summary>The periods of each fault and gap. Null if they cannot be planned, or an older version stored the run.</summary>
+    public IReadOnlyList<PeriodSlice>? PlannedPeriods { get; init; }
+
+    /// <summary>The number of acknowledged writes of any kind that were lost, or null if it is unknown.</summary>
     public int? LostWrites { get; init; }
+
+    /// <summary>The parts of <see cref="LostWrites"/>. Null if an older version, which counted only puts, stored the run.</summary>
+    public LossKinds? LossKinds { get; init; }
+
+    /// <summary>The most versions that one read returned. Null if an older version stored the run.</summary>
+    public int? MostSiblings { get; init; }
 
     /// <summary>The scheduled time of the last lost write, in microseconds, which identifies it in a replay.</summary>
     public long? LastLostWriteAt { get; init; }
-
-    /// <summary>The lost writes that the versioning scheme discarded in favor of a concurrent write.</summary>
-    public int LostToConflicts { get; init; }
-
-    /// <summary>The failed reads that were scheduled before the first fault and still in flight when it began.</summary>
-    public int InterruptedReads { get; init; }
-
-    public int InterruptedWrites { get; init; }
 
     /// <summary>The convergence time in microseconds, including transfers, or null if the run ended first.</summary>
     public long? InSyncAfter { get; init; }
@@ -32,4 +36,11 @@ internal sealed record RunImpact(ulong Seed)
     public int InitialClients { get; init; }
 
     public int Clients { get; init; }
+
+    /// <summary>Returns the periods that the impact table chooses from.</summary>
+    public IEnumerable<PeriodSlice> ListPeriods(RunTimeline timeline) => PlannedPeriods
+        ?? (Periods ?? timeline.Periods).Select(slice => new PeriodSlice(new PeriodId(slice.Period!.Value), slice));
 }
+
+/// <summary>The counts of one period of one run.</summary>
+internal sealed record PeriodSlice(PeriodId Id, RunSlice Slice);

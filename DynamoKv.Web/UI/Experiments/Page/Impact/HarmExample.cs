@@ -10,7 +10,7 @@ internal sealed record HarmExample(ulong Seed, long From, long Until)
     /// <summary>Returns null if no request shows the value.</summary>
     public static HarmExample? Find(CellResults cell, ImpactValue value)
     {
-        if (value.Harm == Harm.Recovery || value.Size is not > 0)
+        if (value.Harm is Harm.Recovery or Harm.Siblings || value.Size is not > 0)
         {
             return null;
         }
@@ -26,7 +26,7 @@ internal sealed record HarmExample(ulong Seed, long From, long Until)
 
     private static HarmExample? FindRequest(ulong seed, SweepRun run, ImpactValue value)
     {
-        var period = (run.Impact!.Periods ?? run.Timeline!.Periods).FirstOrDefault(one => one.Period == value.Period);
+        var period = run.Impact!.ListPeriods(run.Timeline!).FirstOrDefault(one => one.Id == value.Period)?.Slice;
         if (period is null || !Shows(period, value))
         {
             return null;

@@ -31,7 +31,7 @@ internal sealed record HarmHunt(ScenarioFile Scenario, bool AddsPartition)
             Network = row.Network,
             Workload = Shorten(row.Workload ?? new WorkloadPart()),
             Assertions = harm == Harm.LostWrites
-                ? [new Assertion.NoLostWrites { Id = "no-lost-writes" }]
+                ? [CreateLossAssertion(row)]
                 : [new Assertion.StaleReads { Id = "no-stale-reads" }],
             Hunt = new HuntPart
             {
@@ -43,6 +43,10 @@ internal sealed record HarmHunt(ScenarioFile Scenario, bool AddsPartition)
         };
         return new HarmHunt(scenario, addsPartition);
     }
+
+    private static Assertion CreateLossAssertion(ScenarioFile row) => row.Workload?.Puts == PutMode.AddToSet
+        ? new Assertion.SetComplete { Id = "no-lost-additions" }
+        : new Assertion.NoLostWrites { Id = "no-lost-writes" };
 
     // A hunt counts each affected node as one fault.
     private static SortedDictionary<HuntFaultKind, int> CountFaults(ScenarioFile row)

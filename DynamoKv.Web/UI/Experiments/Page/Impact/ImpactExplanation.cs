@@ -5,7 +5,7 @@ using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Impact;
 
-/// <summary>Explains one value of the impact table: its interval, its causes and its value before the fault.</summary>
+/// <summary>Explains one value of the impact table: its interval, causes, period and baseline.</summary>
 internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
 {
     private readonly ImpactValue _value = row[harm];
@@ -29,6 +29,7 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
             Harm.FailedWrites => ImpactText.StateFailedWrites,
             Harm.FailedReads => ImpactText.StateFailedReads,
             Harm.StaleReads => ImpactText.StateStale,
+            Harm.Siblings => ImpactText.StateSiblings,
             Harm.WriteLatency => ImpactText.StateWriteLatency,
             Harm.ReadLatency => ImpactText.StateReadLatency,
             _ => ImpactText.StateRecovery,
@@ -39,7 +40,11 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
     {
         string?[] sentences = row.Impact is null
             ? [ImpactText.NotMeasured]
-            : [DescribeReason(), .. _value.Causes.Select(DescribeCause), DescribeOtherPeriod(), DescribeBefore()];
+            :
+            [
+                DescribeLossKinds(), DescribeReason(), .. _value.Causes.Select(DescribeCause), DescribePeriod(),
+                DescribeOnlyFault(), DescribeBefore(), DescribeBaseline(),
+            ];
         return sentences.OfType<string>();
     }
 
@@ -49,6 +54,9 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
         { Harm: Harm.LostWrites, Size: null } => ImpactText.LossUnknown,
         { Harm: Harm.LostWrites } => $"{HarmGuarantee.ForLostWrites(row.Cell.File).Reason} {ImpactTable.HiddenLossNote}",
         { Harm: Harm.StaleReads, Value: not null } => HarmGuarantee.ForStaleReads(row.Cell.File).Reason,
+        { Harm: Harm.Siblings, Value: not null } when row.Impact!.MostSiblings is > 1 and var most =>
+            TextTemplate.Format(ImpactText.MostSiblings, most),
+        { Harm: Harm.Siblings } => ImpactText.SiblingsMeaning,
         { Harm: Harm.Recovery, Value: null } => ImpactText.NotRecovered,
         { Harm: Harm.Recovery } => ImpactText.RecoveryMeaning,
         _ => harm.IsLatency() ? ImpactText.LatencyMeaning : null,
@@ -73,11 +81,50 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
         return ValueWords.Capitalize(TextTemplate.Format(template, amount, quorum, node.MaxSiblings));
     }
 
-    private string? DescribeOtherPeriod() => _value.Period == RunPeriod.After
-        ? TextTemplate.Format(ImpactText.AfterAndDuring, row[harm, RunPeriod.During].Text)
+    private string? DescribeLossKinds()
+    {
+        if (_value is not { Harm: Harm.LostWrites, IsMarked: true } || row.Impact!.LossKinds is not { } kinds)
+        {
+            return null;
+        }
+
+        return TextTemplate.Format(
+            ImpactText.LossKinds, PerRun(kinds.Puts), PerRun(kinds.Deletes), PerRun(kinds.SetAdditions));
+
+        string PerRun(long count) => _value.Format((double)count / row.Impact.Runs);
+    }
+
+    private string? DescribePeriod()
+    {
+        if (_value is not { PeriodName: not null, Value: > 0 })
+        {
+            return null;
+        }
+
+        var times = row.Impact!.Periods.First(period => period.Id == _value.Period).Estimates;
+        return TextTemplate.Format(ImpactText.WorstPeriod, _value.PeriodName, times.From, times.Until);
+    }
+
+    private string? DescribeOnlyFault()
+    {
+        if (_value is not { PeriodName: not null, Value: > 0 } || row.Impact!.FaultPeriodCount != 1)
+        {
+            return null;
+        }
+
+        var fault = row.Impact.Periods.First(period => period.Id.Kind == RunPeriod.During);
+        return TextTemplate.Format(ImpactText.DuringOnlyFault, row[harm, fault.Id].Text);
+    }
+
+    private string? DescribeBefore() => _value is { Guarantee: null, Before: { } before, Period.Kind: not RunPeriod.Before }
+        ? TextTemplate.Format(
+            row.Impact!.FaultPeriodCount > 1 ? ImpactText.BeforeFaults : ImpactText.BeforeFault, _value.Format(before))
         : null;
 
-    private string? DescribeBefore() => _value is { Guarantee: null, Before: { } before }
-        ? TextTemplate.Format(ImpactText.BeforeFault, _value.Format(before))
-        : null;
+    private string? DescribeBaseline() => _value switch
+    {
+        { BaselineText: { } text } => TextTemplate.Format(ImpactText.Baseline, row.BaselineLabel, text),
+        { IsMarked: true } => row.BaselineOmission,
+        _ => null,
+    };
 }

@@ -25,10 +25,11 @@ internal sealed record ChartMetric(MetricDefinition Definition)
     public static ImmutableArray<ChartMetric> GetChosen(ScenarioFile file) =>
         [.. file.Charts.Distinct().Select(word => new ChartMetric(MetricCatalog.Find(word)!))];
 
-    /// <summary>Returns the metrics of the worst harm that has a time series, followed by the usual ones.</summary>
-    public static IEnumerable<ChartMetric> Suggest(Conclusion conclusion) => conclusion.Findings
-        .Where(finding => ImpactColumns.OverTime.Contains(finding.Harm))
-        .Select(finding => finding.Harm.IsFailure() ? MetricCatalog.SuccessRate : finding.Harm.GetMetric())
+    /// <summary>Returns the metrics of the marked columns that have a time series, followed by the usual ones.</summary>
+    public static IEnumerable<ChartMetric> Suggest(Conclusion conclusion) => ImpactColumns.OverTime
+        .Select(conclusion.Table.FindWorstMarked).OfType<ImpactValue>()
+        .OrderBy(worst => worst.IsSlight)
+        .Select(worst => worst.Harm.IsFailure() ? MetricCatalog.SuccessRate : worst.Harm.GetMetric())
         .Union(Defaults).Select(metric => new ChartMetric(metric));
 
     public string Format(double value) => FormatNumber(value) + GetUnitText(value);

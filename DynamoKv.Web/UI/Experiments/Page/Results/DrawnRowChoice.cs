@@ -7,13 +7,16 @@ namespace DynamoKv.Web.UI.Experiments.Page.Results;
 /// <summary>Chooses the rows that the charts draw if a table has more rows than a chart can show.</summary>
 internal static class DrawnRowChoice
 {
-    /// <summary>Returns the first row, the row with the worst harm, and the row with the least.</summary>
+    /// <summary>Returns the first row, the worst row of the first marked column, and the row with the least harm.</summary>
     public static ImmutableArray<int> Suggest(Conclusion conclusion)
     {
-        var least = conclusion.Table.Rows.Index()
+        var rows = conclusion.Table.Rows;
+        var worst = ImpactColumns.All.Select(conclusion.Table.FindWorstMarked).OfType<ImpactValue>().Take(1)
+            .Select(value => rows.Index().First(row => row.Item[value.Harm] == value).Index);
+        var least = rows.Index()
             .MinBy(row => row.Item.Values.Where(value => value.Harm <= Harm.StaleReads).Sum(value => value.Size)).Index;
-        int[] rows = [0, .. conclusion.Findings.Take(1).Select(finding => finding.Worst), least];
-        return [.. rows.Distinct().Order()];
+        int[] chosen = [0, .. worst, least];
+        return [.. chosen.Distinct().Order()];
     }
 
     /// <summary>Adds or removes a row. In a full chart, a new row replaces the one that was chosen first.</summary>

@@ -61,9 +61,9 @@ public sealed class ExperimentOutcome
     internal long RequestsPerLine =>
         (long)Results.Cells.Average(cell => cell.Runs.Sum(run => run.Run.Shares.GetValueOrDefault(MetricCatalog.SuccessRate.Name)?[1] ?? 0));
 
-    /// <summary>Returns the periods of the impact table, or a row's own if an older version stored its runs.</summary>
+    /// <summary>Returns the times before, during and after all faults that the rows share, or else the row's own.</summary>
     internal static IEnumerable<SliceEstimates> GetPeriods(SweepCellReport row) =>
-        row.Impact?.Impact?.Periods.Select(period => period.Estimates) ?? row.Timeline.Periods;
+        row.Impact?.Impact?.Phases ?? row.Timeline.Periods;
 
     /// <summary>Returns the interval of a point, and the seed whose value there is closest to the pooled one.</summary>
     internal (ulong Seed, SliceEstimates Interval) FindTypicalRun(int chart, int line, double time)

@@ -1,0 +1,44 @@
+// Counts the acknowledged writes of every kind that a run lost.
+using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Checking.Histories.Accounting;
+using DynamoKv.Engine.Scenarios.Running;
+
+namespace DynamoKv.Engine.Experiments.Impact;
+
+/// <summary>The numbers of lost puts, undone deletes and lost set additions.</summary>
+internal readonly record struct LossKinds(long Puts, long Deletes, long SetAdditions)
+{
+    public static LossKinds operator +(LossKinds left, LossKinds right) =>
+        new(left.Puts + right.Puts, left.Deletes + right.Deletes, left.SetAdditions + right.SetAdditions);
+}
+
+/// <summary>Counts losses as 'no_lost_acked_writes', 'no_resurrection' and 'set_complete' do.</summary>
+internal static class LossCounter
+{
+    /// <summary>Returns null if no write was acknowledged, or if none was lost but some could not be checked.</summary>
+    public static (LossKinds Kinds, HistoryRow? Last)? Count(RunEvidence evidence)
+    {
+        var history = evidence.History;
+        var acknowledged = evidence.ClientHistory.Rows.Where(row => row is { IsOk: true, IsWrite: true })
+            .Select(row => row.Kind).ToHashSet();
+        var puts = Check(HistoryKind.Write, new LostWrites { SettledFrom = evidence.EndTime });
+        var deletes = Check(HistoryKind.Delete, new Resurrection { SettledFrom = evidence.EndTime });
+        var sets = SetAccounting.Measure(history);
+
+        var kinds = new LossKinds(puts?.ViolationCount ?? 0, deletes?.ViolationCount ?? 0, sets.Count(ElementFate.Lost));
+        var isInconclusive = acknowledged.Count == 0 || sets.Count(ElementFate.NeverRead) > 0
+            || puts?.Outcome == VerdictOutcome.Unknown || deletes?.Outcome == VerdictOutcome.Unknown;
+        if (kinds == default && isInconclusive)
+        {
+            return null;
+        }
+
+        var lostAdditions = sets.Elements.Where(element => element is { IsAcknowledged: true, Fate: ElementFate.Lost })
+            .Select(element => element.Adds[^1]);
+        var lost = lostAdditions.Concat(puts?.Witness ?? []).Concat(deletes?.Witness ?? []);
+        return (kinds, lost.MaxBy(row => row.IntendedAt));
+
+        HistoryVerdict? Check(HistoryKind kind, HistoryChecker checker) =>
+            acknowledged.Contains(kind) ? checker.Check(history) : null;
+    }
+}
