@@ -116,7 +116,7 @@ public sealed class DocumentationScreenshotTests(BrowserFixture fixture) : Brows
         if (ShouldRetakeScreenshots)
         {
             await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/experiments/a-node-crashes", new());
-            await Assertions.Expect(watched.Page.Locator(".experiment-headline")).ToContainTextAsync("W = 3");
+            await Assertions.Expect(watched.Page.Locator(".experiment-headline")).ToContainTextAsync("of writes fail");
             await Assertions.Expect(watched.Page.Locator(".experiment-results[data-running]")).ToHaveCountAsync(0);
             await watched.Page.EvaluateAsync(WaitForStablePageScript);
             await watched.Page.ScreenshotAsync(new PageScreenshotOptions { Path = path });

@@ -40,16 +40,16 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         await user.ClickButtonAsync(FaultLaneText.AddFault);
         await user.ClickButtonAsync(FaultLaneText.AddCrash);
 
-        await Expect(user.GetValue("R = 3, W = 4", "failed_writes")).ToContainTextAsync(new Regex("^(99|100)"), Patiently);
+        await Expect(user.GetValue("R = 3, W = 4", "failed_writes")).ToContainTextAsync(new Regex(@"^\s*(99|100)"), Patiently);
         await Expect(user.GetValue("R = 3, W = 3", "failed_writes")).ToHaveTextAsync("0%");
-        await user.ExpectAnswerAsync("W = 4 or 5.*R = 4 or 5");
+        await user.ExpectAnswerAsync("of writes fail.*of reads fail");
     });
 
     [Fact]
     public Task A_rolling_restart_fails_writes_with_W_3() => AskAsync("A rolling restart", async (page, user) =>
     {
         await Expect(page.Locator(".fault-bar")).ToHaveCountAsync(1);
-        await Expect(user.Headline).ToContainTextAsync(new Regex(@"With W = 3, \d\d% of writes fail"), Patiently);
+        await Expect(user.Headline).ToContainTextAsync(new Regex(@"Up to \d\d% of writes fail"), Patiently);
     });
 
     [Fact]
@@ -61,7 +61,7 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         await user.CloseMenuAsync();
 
         // A quorum needs a round trip to another site.
-        await Expect(user.GetValue(ResultText.AllRequests, "put_p99_ms")).ToHaveTextAsync(new Regex(@"^[1-4]\d\d ms"));
+        await Expect(user.GetValue(ResultText.AllRequests, "put_p99_ms")).ToHaveTextAsync(new Regex(@"^\s*[1-4]\d\d ms"));
         await Expect(user.GetValue(ResultText.AllRequests, "lost_writes")).ToHaveTextAsync("Ruled out");
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
     });
@@ -74,7 +74,7 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         await user.ClickButtonAsync("Keys: 20, uniform");
         await user.ClickButtonAsync("1");
         await user.CloseMenuAsync();
-        await Expect(user.GetValue("W = 2", "failed_writes")).ToContainTextAsync("after it", Patiently);
+        await Expect(user.GetValue("W = 2", "failed_writes")).ToContainTextAsync("after", Patiently);
         await user.ClickAsync(user.GetValue("W = 2", "failed_writes"));
 
         await Expect(user.Details).ToContainTextAsync("limit of 100 siblings");

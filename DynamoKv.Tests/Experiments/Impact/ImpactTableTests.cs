@@ -92,7 +92,7 @@ public sealed class ImpactTableTests
         var kinds = cell.Impact!.Impact!.LossKinds!.Value;
         double[] asserted = [.. cell.Verdicts.Select(verdict => cell.Find(verdict.Metric!)!.Value!.Value)];
         Assert.DoesNotContain(0, asserted);
-        Assert.Equal(asserted, [kinds.Puts / 2.0, kinds.Deletes / 2.0]);
+        Assert.Equal((asserted[0], asserted[1]), (kinds.Puts / 2.0, kinds.Deletes / 2.0));
         Assert.Equal(asserted.Sum(), cell.Impact[Harm.LostWrites].Value);
     }
 
