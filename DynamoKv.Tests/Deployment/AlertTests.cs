@@ -34,7 +34,7 @@ public sealed partial class AlertTests
 
         var rules = await File.ReadAllTextAsync(Repository.GetPath("deploy/alerts.yaml"), TestContext.Current.CancellationToken);
         string[] referenced = [.. MetricNameRegex().Matches(rules).Select(match => match.Value).Distinct()];
-        Assert.Equal(12, Regex.Count(rules, "- alert: "));
+        Assert.Equal(13, Regex.Count(rules, "- alert: "));
         lock (known)
         {
             Assert.Empty(referenced.Except(known));

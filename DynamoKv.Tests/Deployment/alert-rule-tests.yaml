@@ -83,3 +83,20 @@ tests:
         eval_time: 85m
         exp_samples:
           - { labels: '{instance="checking"}', value: 1 }
+  - name: Overdue hints raise an alert, and other hints do not
+    interval: 1m
+    input_series:
+      - series: 'dynamokv_hints_overdue{instance="a",target="node-3"}'
+        values: '0x5 20x5'
+      - series: 'dynamokv_hints_overdue{instance="b",target="node-3"}'
+        values: '0x11'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: DynamoKvHintsOverdue
+      - eval_time: 10m
+        alertname: DynamoKvHintsOverdue
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: a }
+            exp_annotations:
+              summary: a holds 20 overdue hints that may be the only copies of acknowledged writes
+              description: Keep this node's data folder. Run 'dynamokv admin status', and start the members that are down or free their disks. Remove a member that has failed permanently with 'dynamokv admin forget'.

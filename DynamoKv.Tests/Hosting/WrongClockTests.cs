@@ -121,10 +121,12 @@ public sealed class WrongClockTests : IAsyncDisposable
 
         for (var minute = 0; minute < 30; minute++)
         {
-            Assert.Single((await AdvanceAsync(host, time)).Handoff.Targets);
+            Assert.Equal(0, Assert.Single((await AdvanceAsync(host, time)).Handoff.Targets).Overdue);
         }
 
-        await WaitUntilAsync(async () => (await AdvanceAsync(host, time)).Handoff.Targets.IsEmpty, "the hint expires");
+        // Too few replicas can confirm the hint, so it becomes overdue when it expires.
+        await WaitUntilAsync(
+            async () => (await AdvanceAsync(host, time)).Handoff.Targets is [{ Overdue: 1 }], "the hint expires");
     }
 
     [Fact]
