@@ -96,6 +96,22 @@ internal sealed class BaselineStore
             }
         });
     }
+
+    /// <summary>Pools the baseline of exactly the seeds that a cell has finished.</summary>
+    public CellBaseline Pool(ScenarioFile cell, IEnumerable<ulong> seeds)
+    {
+        var plan = BaselinePlan.Create(cell);
+        if (plan.File is null)
+        {
+            return CellBaseline.Omit(plan.Omission);
+        }
+
+        var setup = PreviewRunKey.HashSetup(plan.File);
+        PreviewRunKey[] keys = [.. seeds.Select(seed => new PreviewRunKey(setup, seed))];
+        return keys.All(Contains)
+            ? CellBaseline.Pool(keys.Select(key => _records[key]).Select(run => (run.Impact, run.Timeline)))
+            : CellBaseline.Omit(MissingSeedsOmission);
+    }
 }
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]

@@ -65,6 +65,12 @@ internal sealed class RunSweeps
             ulong[] seeds = [.. completed.SelectMany(one => one.Runs).Select(run => run.Seed).Distinct().Order()];
             var report = SweepReportBuilder.Build(
                 completed, seeds, plottedMetrics, cell => pooled.GetPool(file.Name, cell.Title));
+            if (baselines is not null)
+            {
+                var pools = completed.Select(one => baselines.Pool(one.Cell.File, one.Runs.Select(run => run.Seed)));
+                report = report with { Cells = [.. pools.Zip(report.Cells, (baseline, cell) => baseline.AddTo(cell))] };
+            }
+
             reports.Add((file, report));
             foreach (var (one, cell) in completed.Zip(report.Cells))
             {
@@ -77,7 +83,8 @@ internal sealed class RunSweeps
     }
 
     public static RunSweeps FromFolder(string folder, PooledRuns runs, params string[] plottedMetrics) => new(
-        ScenarioSource.ReadAll(folder).Select(source => source.File), runs, BaselineStore.Read(folder), plottedMetrics);
+        ScenarioSource.ReadAll(folder).Select(source => source.File), runs, BaselineStore.Read(folder),
+        plottedMetrics);
 
     /// <summary>Returns the aggregated results of a cell's runs, even if their scenario file is missing.</summary>
     public SweepCellReport GetCell(IGrouping<(string Scenario, string Cell), RunRecord> runs) =>

@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Experiments.Sweeps;
 /// <summary>One cell's finished runs, in seed order.</summary>
 internal sealed record CellResults(SweepCell Cell, (ulong Seed, SweepRun Run)[] Runs)
 {
-    public SweepCellReport Report { get; } = SweepReportBuilder.BuildCell(Cell, Runs);
+    public SweepCellReport Report { get; init; } = SweepReportBuilder.BuildCell(Cell, Runs);
 }
 
 /// <summary>The results of every cell of a scenario, in sweep order. A cell may have no runs yet.</summary>
