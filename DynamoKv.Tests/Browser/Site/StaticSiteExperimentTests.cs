@@ -68,7 +68,10 @@ public sealed class StaticSiteExperimentTests(StaticSiteFixture fixture) : Brows
 
         await ExpectNativeResultsAsync(page, Small);
         await page.WaitForFunctionAsync("() => workerResults.canceled > 0");
-        Assert.Equal(4, await page.EvaluateAsync<int>("workerResults.finished"));
+        await Expect(page.Locator(".experiment-results[data-running]")).ToHaveCountAsync(0);
+        var native = SweepResults.Run(ScenarioReader.Require(Small), TestContext.Current.CancellationToken);
+        var baselineRuns = new PreviewBaselines(native).Runs.MissingRuns.Count();
+        Assert.Equal(4 + baselineRuns, await page.EvaluateAsync<int>("workerResults.finished"));
         Assert.Equal(workers, page.Workers.Count);
         watched.AssertNoErrors();
     }

@@ -1,5 +1,6 @@
 // Tests computing, sharing, canceling and limiting the experiments that pages show.
 using System.Text.Json;
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Architecture;
@@ -60,7 +61,7 @@ public sealed class ExperimentPreviewTests : IDisposable
         await FinishAsync(pages[1]);
 
         Assert.All(pages[1..], page => Assert.Same(pages[1].Results, page.Results));
-        Assert.Equal(4, _previews.Activity.StartedRuns);
+        Assert.Equal(4 + 4, _previews.Activity.StartedRuns); // Each run has a baseline.
     }
 
     [Slow]
@@ -73,10 +74,75 @@ public sealed class ExperimentPreviewTests : IDisposable
         Assert.Equal((true, "Other"), (renamed.IsComplete, renamed.Results!.File.Title));
 
         using var more = await FinishAsync(Open(Vary(("repeat: 2", "repeat: 3"), ("[1, 3]", "[1, 2, 3]"))));
-        Assert.Equal(9, _previews.Activity.StartedRuns);
+        Assert.Equal(9 + 9, _previews.Activity.StartedRuns);
 
         using var changed = await FinishAsync(Open(Vary(("node: C", "node: B"))));
-        Assert.Equal(13, _previews.Activity.StartedRuns);
+        Assert.Equal(13 + 9, _previews.Activity.StartedRuns); // Another fault has the same baseline.
+    }
+
+    [Slow]
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Adds_a_baseline_only_to_rows_with_a_marked_cell(bool usesMessages)
+    {
+        Use(new PreviewLimits { Threads = 1 }, usesMessages ? new SerializingRunner() : null);
+
+        // Only timestamps depend on the clock.
+        var file = Vary(
+            ("r: 1, w: 2", "r: 2, w: 2"), ("crash: { node: C }", "clock: { node: all, offset: -10s }"),
+            ("cluster.quorum.w: [1, 3]", "cluster.versions.mode: [vector_clock, last_write_wins]"));
+
+        using var preview = await FinishAsync(Open(file));
+
+        var (unharmed, harmed) = (GetRow(preview, 0), GetRow(preview, 1));
+        Assert.Equal((null, null), (unharmed.Baseline, unharmed.BaselineOmission));
+        Assert.Equal((2, 0), (harmed.Baseline!.Runs, harmed[Harm.StaleReads].Baseline));
+        Assert.Equal(4 + 2, _previews.Activity.StartedRuns);
+    }
+
+    [Slow]
+    [Fact]
+    public async Task Rows_that_differ_only_in_their_faults_share_the_runs_of_their_baseline()
+    {
+        var file = Vary(("w: 2", "w: 3"), ("cluster.quorum.w: [1, 3]", "faults.crash.for: [500ms, 1s]"));
+
+        using var preview = await FinishAsync(Open(file));
+
+        Assert.All([GetRow(preview, 0), GetRow(preview, 1)], row => Assert.Equal(0, row[Harm.FailedWrites].Baseline));
+        Assert.Equal(4 + 2, _previews.Activity.StartedRuns);
+    }
+
+    [Slow]
+    [Fact]
+    public async Task Shows_the_main_results_before_the_baseline_and_keeps_them_if_it_fails()
+    {
+        var baseline = new TaskCompletionSource<PreviewRunResult?>();
+        Use(new PreviewLimits(), new SerializingRunner { BaselineResult = baseline.Task });
+        using var preview = Open(Vary());
+
+        await WaitUntilAsync(() => preview.Results?.Seeds == 2);
+        Assert.False(preview.IsComplete);
+        baseline.SetResult(PreviewRunResult.Failure("Too many events."));
+
+        await FinishAsync(preview);
+        Assert.True(GetRow(preview, 1)[Harm.FailedWrites].IsMarked);
+        Assert.EndsWith("Too many events.", GetRow(preview, 1).BaselineOmission, StringComparison.Ordinal);
+    }
+
+    [Slow]
+    [Fact]
+    public async Task Simulates_only_the_baseline_of_a_saved_experiment_and_only_within_the_limits()
+    {
+        var saved = SweepResults.Run(Vary(), TestContext.Current.CancellationToken);
+
+        using var preview = await FinishAsync(_previews.OpenSaved(1, saved, () => _changed.Release()));
+        Assert.Equal((0, 4), (GetRow(preview, 1)[Harm.FailedWrites].Baseline, _previews.Activity.StartedRuns));
+
+        Use(new PreviewLimits { MaxSeeds = 1 });
+        using var refused = await FinishAsync(_previews.OpenSaved(1, saved, () => _changed.Release()));
+        Assert.Equal(ExperimentPreviews.SavedRefusal, GetRow(refused, 1).BaselineOmission);
+        Assert.Equal(0, _previews.Activity.StartedRuns);
     }
 
     [Slow]
@@ -214,6 +280,8 @@ public sealed class ExperimentPreviewTests : IDisposable
     private static ScenarioFile Vary(params (string From, string To)[] changes) => ScenarioReader.Require(
         changes.Aggregate(Small, (text, change) => text.Replace(change.From, change.To, StringComparison.Ordinal)));
 
+    private static ImpactRow GetRow(ExperimentPreview preview, int row) => preview.Results!.Reports[row].Impact!;
+
     private static string[] FormatRuns(SweepResults results) =>
         [.. results.Cells.SelectMany(cell => cell.Runs.Select(one => $"{one.Seed} {one.Run.ToLine()}"))];
 
@@ -245,8 +313,16 @@ public sealed class ExperimentPreviewTests : IDisposable
     {
         public int Concurrency => 2;
 
+        /// <summary>Replaces the result of every run without faults.</summary>
+        public Task<PreviewRunResult?>? BaselineResult { get; init; }
+
         public Task<PreviewRunResult?> RunAsync(PreviewRun run)
         {
+            if (run.Cell.Faults.IsEmpty && BaselineResult is not null)
+            {
+                return BaselineResult;
+            }
+
             var (requests, results) = (PreviewJson.Default.PreviewRunRequest, PreviewJson.Default.PreviewRunResult);
             var request = JsonSerializer.Serialize(PreviewRunRequest.Create(run.Cell, run.Key.Seed), requests);
             using var simulation = JsonSerializer.Deserialize(request, requests)!.Start(PreviewLimits.StaticSite);

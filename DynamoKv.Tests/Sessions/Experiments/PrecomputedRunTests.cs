@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Architecture;
+using DynamoKv.Tests.Processes;
 using DynamoKv.Web.Sessions.Experiments;
 
 namespace DynamoKv.Tests.Sessions.Experiments;
@@ -15,10 +16,10 @@ public sealed class PrecomputedRunTests : IDisposable
         until: 3s
         settle: 1s
         cluster: { nodes: 3 }
-        workload: { clients: auto, rate: { open: 10/s } }
-        faults: [{ id: crash, at: 1s, for: 1s, crash: { node: C } }]
+        workload: { clients: auto, rate: { open: 10/s }, keys: { count: 3 } }
+        faults: [{ id: skew, at: 1s, for: 1s, clock: { node: all, offset: -10s } }]
         repeat: 10
-        sweep: { cluster.quorum.w: [1, 3] }
+        sweep: { cluster.versions.mode: [vector_clock, last_write_wins] }
         """);
 
     private readonly string _site = Directory.CreateTempSubdirectory("dynamokv-results-").FullName;
@@ -45,6 +46,20 @@ public sealed class PrecomputedRunTests : IDisposable
         }
 
         Assert.Equal(3, _downloads.Count);
+    }
+
+    [Fact]
+    public void A_page_finds_every_run_of_a_published_question_including_its_baseline()
+    {
+        PrecomputedRunWriter.Write(_site, [Question]);
+        var runner = new DownloadingRunner(new PrecomputedRuns(DownloadAsync));
+        using var previews = new ExperimentPreviews(PreviewLimits.StaticSite, runner: runner);
+
+        using var preview = previews.Open(Question, () => { });
+
+        Assert.True(SpinWait.SpinUntil(() => preview.IsComplete || preview.Problem is not null, Eventually.Timeout));
+        Assert.Equal([null, 10], preview.Results!.Reports.Select(report => report.Impact!.Baseline?.Runs));
+        Assert.Equal(3, File.ReadAllLines(Path.Combine(_site, PrecomputedRuns.IndexPath)).Length);
     }
 
     [Fact]
@@ -94,5 +109,15 @@ public sealed class PrecomputedRunTests : IDisposable
     {
         _downloads.Add(path);
         return await File.ReadAllBytesAsync(Path.Combine(_site, path), TestContext.Current.CancellationToken);
+    }
+
+    /// <summary>Fails every run that was not published.</summary>
+    private sealed class DownloadingRunner(PrecomputedRuns runs) : IPreviewRunner
+    {
+        public int Concurrency => 1;
+
+        public async Task<PreviewRunResult?> RunAsync(PreviewRun run) => await runs.FindAsync(run.Key) is { } metrics
+            ? new PreviewRunResult(metrics, Events: 0)
+            : PreviewRunResult.Failure("The run was not published.");
     }
 }

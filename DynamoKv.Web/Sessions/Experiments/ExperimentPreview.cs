@@ -12,7 +12,7 @@ internal sealed class ExperimentPreview(PreviewJob job, Action close) : IDisposa
     /// <summary>The seeds that every cell has finished, or null before the first.</summary>
     public SweepResults? Results => job.Results;
 
-    /// <summary>True if the results have every seed.</summary>
+    /// <summary>True if the results have every seed and their baselines.</summary>
     public bool IsComplete => job.IsComplete;
 
     /// <summary>Why the experiment cannot be completed and what to do, or null. Earlier results remain.</summary>

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Web.Sessions.Experiments;
@@ -13,6 +14,9 @@ internal sealed class ExperimentPreviews(
     PreviewLimits limits, string? refusal = null, IPreviewRunner? runner = null, TimeProvider? time = null)
     : IDisposable
 {
+    public const string SavedRefusal =
+        "This page cannot repeat such a large experiment without its faults. Use 'dynamokv run --baseline'.";
+
     private readonly Lock _gate = new();
     private readonly PreviewQueue _queue = new(limits.MaxCacheBytes);
     private readonly Dictionary<string, (PreviewJob Job, int Pages)> _jobsByText = new(StringComparer.Ordinal);
@@ -36,37 +40,16 @@ internal sealed class ExperimentPreviews(
 
     /// <summary>Starts or joins an experiment. The preview already has the cached results, or a refusal.</summary>
     /// <param name="changed">Called on any thread when the preview changes later. It must not throw.</param>
-    public ExperimentPreview Open(ScenarioFile file, Action changed)
+    public ExperimentPreview Open(ScenarioFile file, Action changed) =>
+        Open(ScenarioWriter.Write(file), () => CreateJob(file), changed);
+
+    /// <summary>Starts or joins the work that adds baselines to a finished saved experiment.</summary>
+    public ExperimentPreview OpenSaved(long id, SweepResults results, Action changed)
     {
-        var text = ScenarioWriter.Write(file);
-        PreviewJob? job;
-        lock (_gate)
-        {
-            job = Join(text, null);
-        }
-
-        if (job is null)
-        {
-            var created = CreateJob(file);
-            if (created.Problem is not null)
-            {
-                return new ExperimentPreview(created, () => { });
-            }
-
-            lock (_gate)
-            {
-                job = Join(text, created)!;
-            }
-
-            _ = job == created ? job.PublishPeriodicallyAsync(time ?? TimeProvider.System) : null;
-        }
-
-        job.Changed += changed;
-        return new ExperimentPreview(job, () =>
-        {
-            job.Changed -= changed;
-            Leave(text);
-        });
+        var problem = refusal ?? limits.CheckSweep(results.File) ?? CheckCells(results.Cells.Select(one => one.Cell));
+        return Open(
+            string.Create(CultureInfo.InvariantCulture, $"saved experiment {id}"),
+            () => new PreviewJob(results, problem is null ? null : SavedRefusal), changed);
     }
 
     /// <summary>Cancels all work.</summary>
@@ -84,13 +67,46 @@ internal sealed class ExperimentPreviews(
         }
     }
 
+    /// <param name="text">Identifies the job, so that pages can share it.</param>
+    private ExperimentPreview Open(string text, Func<PreviewJob> createJob, Action changed)
+    {
+        PreviewJob? job;
+        lock (_gate)
+        {
+            job = Join(text, null);
+        }
+
+        if (job is null)
+        {
+            var created = createJob();
+            if (created.Problem is not null)
+            {
+                return new ExperimentPreview(created, () => { });
+            }
+
+            lock (_gate)
+            {
+                job = Join(text, created)!;
+            }
+
+            _ = job == created ? job.PublishPeriodicallyAsync(time ?? TimeProvider.System, Schedule) : null;
+        }
+
+        job.Changed += changed;
+        return new ExperimentPreview(job, () =>
+        {
+            job.Changed -= changed;
+            Leave(text);
+        });
+    }
+
     private PreviewJob CreateJob(ScenarioFile file)
     {
         try
         {
             var problem = refusal ?? limits.CheckSweep(file);
             var cells = problem is null ? SweepCells.Of(file) : [];
-            problem ??= cells.Select(cell => limits.CheckCell(cell.File)).FirstOrDefault(found => found is not null);
+            problem ??= CheckCells(cells);
             return new PreviewJob(file, problem is null ? cells : [], problem);
         }
         catch (FormatException invalidCell)
@@ -98,6 +114,9 @@ internal sealed class ExperimentPreviews(
             return new PreviewJob(file, [], invalidCell.Message);
         }
     }
+
+    private string? CheckCells(IEnumerable<SweepCell> cells) =>
+        cells.Select(cell => limits.CheckCell(cell.File)).FirstOrDefault(found => found is not null);
 
     /// <summary>Adds a page to the job for a file. If the file has none, starts the given one, if any.</summary>
     private PreviewJob? Join(string text, PreviewJob? created)
@@ -111,11 +130,22 @@ internal sealed class ExperimentPreviews(
         if (created is not null)
         {
             _jobsByText[text] = (created, 1);
-            _queue.Add(created);
-            StartWorkers();
+            Schedule(created);
         }
 
         return created;
+    }
+
+    private void Schedule(PreviewJob job)
+    {
+        lock (_gate)
+        {
+            if (!job.IsClosed && job.MissingRuns.Any())
+            {
+                _queue.Add(job);
+                StartWorkers();
+            }
+        }
     }
 
     private void Leave(string text)

@@ -3,35 +3,36 @@ using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Web.Sessions.Experiments;
 
-/// <summary>Collects the runs of one scenario file, and pools them for all pages that show it. Thread-safe.</summary>
+/// <summary>
+/// Collects the runs of one scenario file and then their baselines, and pools them for all pages that show the file.
+/// Thread-safe.
+/// </summary>
 internal sealed class PreviewJob
 {
     private static readonly TimeSpan PublishInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly ScenarioFile _file;
     private readonly ImmutableArray<SweepCell> _cells;
+    private readonly PreviewRunSet _mainRuns;
 
-    // Both arrays list every cell of the first seed, then every cell of the second seed, and so on.
-    private readonly PreviewRunKey[] _keys;
-    private readonly SweepRun?[] _runs;
-
+    private volatile PreviewBaselines? _baselines;
     private volatile bool _isClosed;
-    private volatile string? _failure;
+    private volatile bool _isComplete;
     private volatile string? _problem;
     private volatile SweepResults? _results;
 
     /// <param name="problem">The reason why the file is refused, in which case it has no cells.</param>
     public PreviewJob(ScenarioFile file, ImmutableArray<SweepCell> cells, string? problem = null)
     {
-        (_file, _cells, _failure, _problem) = (file, cells, problem, problem);
-        string[] setups = [.. cells.Select(cell => PreviewRunKey.HashSetup(cell.File))];
-        _keys =
-        [
-            .. Enumerable.Range(0, cells.IsEmpty ? 0 : file.Repeat).SelectMany(
-                index => setups.Select(setup => new PreviewRunKey(setup, unchecked(file.Seed + (ulong)index)))),
-        ];
-        _runs = new SweepRun?[_keys.Length];
+        (_file, _cells, _problem) = (file, cells, problem);
+        _mainRuns = new PreviewRunSet(file, [.. cells.Select(cell => cell.File)]);
     }
+
+    /// <summary>Creates a job that only adds the baselines to finished results.</summary>
+    /// <param name="refusal">The reason why no baseline may be simulated, or null.</param>
+    public PreviewJob(SweepResults results, string? refusal)
+        : this(results.File, cells: []) =>
+        (_results, _baselines) = (results, new PreviewBaselines(results, refusal));
 
     /// <summary>Raised on any thread after the results or the problem have changed.</summary>
     public event Action? Changed;
@@ -40,56 +41,50 @@ internal sealed class PreviewJob
 
     public string? Problem => _problem;
 
-    public bool IsComplete => _results?.Seeds == _file.Repeat;
+    /// <summary>True if the results have every seed and their baselines.</summary>
+    public bool IsComplete => _isComplete;
+
+    public bool IsClosed => _isClosed;
 
     /// <summary>The runs that the job still needs, in the order in which to compute them.</summary>
-    public IEnumerable<(PreviewRunKey Key, ScenarioFile Cell)> MissingRuns => Enumerable.Range(0, _runs.Length)
-        .Where(index => _failure is null && _runs[index] is null)
-        .Select(index => (_keys[index], _cells[index % _cells.Length].File));
+    public IEnumerable<(PreviewRunKey Key, ScenarioFile Cell)> MissingRuns => CurrentRuns.MissingRuns;
+
+    private PreviewRunSet CurrentRuns => _baselines?.Runs ?? _mainRuns;
 
     public bool Needs(PreviewRunKey key) => MissingRuns.Any(run => run.Key == key);
 
-    public void Add(PreviewRunKey key, SweepRun run)
-    {
-        for (var index = 0; index < _keys.Length; index++)
-        {
-            if (_keys[index] == key)
-            {
-                Volatile.Write(ref _runs[index], run);
-            }
-        }
-    }
+    public void Add(PreviewRunKey key, SweepRun run) => CurrentRuns.Add(key, run);
 
     /// <summary>Ends the job. It keeps the seeds that every cell has finished.</summary>
-    public void Fail(string problem) => _failure ??= problem;
+    public void Fail(string problem) => CurrentRuns.Fail(problem);
 
     /// <summary>Stops publishing, because no page shows the job anymore.</summary>
     public void Close() => _isClosed = true;
-
-    /// <summary>Pools the seeds that every cell has finished. Returns true if anything changed.</summary>
-    private bool Publish()
-    {
-        var (before, failure) = ((Seeds: _results?.Seeds ?? 0, _problem), _failure);
-        var seeds = _runs.TakeWhile(run => run is not null).Count() / _cells.Length;
-        if (seeds > before.Seeds)
-        {
-            _results = new SweepResults(_file, [.. _cells.Select((_, cell) => Pool(cell, seeds))]);
-        }
-
-        _problem = failure;
-        return before != (seeds, failure);
-    }
 
     /// <summary>
     /// Publishes now, and then until the job ends. It polls, so that the low-priority threads neither render pages nor
     /// start pool threads, which would inherit their priority.
     /// </summary>
-    public async Task PublishPeriodicallyAsync(TimeProvider time)
+    /// <param name="schedule">Called when the job needs more runs than it did at first.</param>
+    public async Task PublishPeriodicallyAsync(TimeProvider time, Action<PreviewJob> schedule)
     {
         while (!_isClosed && !IsComplete && Problem is null)
         {
             var start = time.GetTimestamp();
-            if (Publish())
+            var hasChanged = _baselines is null && PublishMainRuns();
+            if (_baselines is null && _results is { } results && results.Seeds == _file.Repeat)
+            {
+                _baselines = new PreviewBaselines(results);
+                schedule(this);
+            }
+
+            if (_baselines?.TryComplete() is { } complete)
+            {
+                _results = complete;
+                _isComplete = true;
+            }
+
+            if (hasChanged || IsComplete)
             {
                 Changed?.Invoke();
             }
@@ -99,9 +94,18 @@ internal sealed class PreviewJob
         }
     }
 
-    private CellResults Pool(int cell, int seeds) => new(_cells[cell],
-    [
-        .. Enumerable.Range(0, seeds).Select(seed => (seed * _cells.Length) + cell)
-            .Select(index => (_keys[index].Seed, _runs[index]!)),
-    ]);
+    /// <summary>Pools the seeds that every cell has finished. Returns true if anything changed.</summary>
+    private bool PublishMainRuns()
+    {
+        var (before, failure) = ((Seeds: _results?.Seeds ?? 0, _problem), _mainRuns.Failure);
+        var seeds = _mainRuns.Seeds;
+        if (seeds > before.Seeds)
+        {
+            _results = new SweepResults(
+                _file, [.. _cells.Select((cell, index) => new CellResults(cell, _mainRuns.GetRuns(index, seeds)))]);
+        }
+
+        _problem = failure;
+        return before != (seeds, failure);
+    }
 }

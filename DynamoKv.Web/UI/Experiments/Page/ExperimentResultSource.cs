@@ -76,6 +76,12 @@ internal sealed class ExperimentResultSource(ExperimentPreviews previews, Experi
         {
             Show(scheduler.GetResults(Stored));
         }
+
+        if (Stored is { State: ExperimentState.Done } && _current is { } finished)
+        {
+            _preview ??= previews.OpenSaved(id, finished, onChanged);
+            Show(_preview.Results);
+        }
     }
 
     public void Dispose()
