@@ -16,8 +16,9 @@ internal sealed class SimulatorWarmUp(BuiltInScenarios scenarios, SessionMode mo
     private volatile bool _isDisposed;
 
     /// <summary>Starts the warm-up on a low-priority thread. Only the first call has an effect.</summary>
+    /// <param name="prepare">Prepares results as a page would, so that this code is compiled too.</param>
     /// <returns>The number of runs that this call completes. The caller need not wait for it.</returns>
-    public Task<int> StartAsync(string scenarioId)
+    public Task<int> StartAsync(string scenarioId, Action<SweepResults>? prepare = null)
     {
         if (mode == SessionMode.Live || Interlocked.Exchange(ref _hasStarted, 1) == 1)
         {
@@ -25,14 +26,15 @@ internal sealed class SimulatorWarmUp(BuiltInScenarios scenarios, SessionMode mo
         }
 
         // The task keeps an exception from ending the process.
-        var work = new Task<int>(() => scenarios.Find(scenarioId)?.ParseResult.File is { } file ? Simulate(file) : 0);
+        var work = new Task<int>(
+            () => scenarios.Find(scenarioId)?.ParseResult.File is { } file ? Simulate(file, prepare) : 0);
         LowPriorityThread.Start("simulator warm-up", () => work.RunSynchronously(TaskScheduler.Default));
         return work;
     }
 
     public void Dispose() => _isDisposed = true;
 
-    private int Simulate(ScenarioFile file)
+    private int Simulate(ScenarioFile file, Action<SweepResults>? prepare)
     {
         var cells = new List<CellResults>();
         foreach (var cell in SweepCells.Of(file))
@@ -43,9 +45,10 @@ internal sealed class SimulatorWarmUp(BuiltInScenarios scenarios, SessionMode mo
                 break;
             }
 
-            // The first table also needs the code that pools the runs.
+            // A page also needs the code that identifies and pools its runs.
+            _ = PreviewRunKey.HashSetup(cell.File);
             cells.Add(new CellResults(cell, [(file.Seed, metrics)]));
-            _ = new SweepResults(file, [.. cells]).Conclude();
+            prepare?.Invoke(new SweepResults(file, [.. cells]));
         }
 
         return cells.Count;
