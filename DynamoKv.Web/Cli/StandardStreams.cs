@@ -8,4 +8,7 @@ internal sealed record StandardStreams(Func<Stream> OpenInput, Func<Stream> Open
 {
     public static StandardStreams OfProcess { get; } =
         new(Console.OpenStandardInput, Console.OpenStandardOutput, () => !Console.IsOutputRedirected);
+
+    /// <summary>Returns the number of columns of the terminal, which is not positive if it is unknown.</summary>
+    public Func<int> GetTerminalWidth { get; init; } = () => Console.WindowWidth;
 }

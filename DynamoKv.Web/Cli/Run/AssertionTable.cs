@@ -8,15 +8,33 @@ namespace DynamoKv.Web.Cli.Run;
 internal static class AssertionTable
 {
     /// <summary>Returns the table after a blank line, or an empty string if there are no assertions.</summary>
-    public static string Format(string titleHeader, IEnumerable<(string Title, SweepCellReport Cell)> cells)
+    public static string Format(
+        string titleHeader, IEnumerable<(string Title, SweepCellReport Cell)> cells, int? maxWidth = null)
     {
-        var asserted = cells.Where(one => !one.Cell.Verdicts.IsEmpty).ToArray();
-        if (asserted.Length == 0)
+        if (Build(titleHeader, cells) is not { } table)
         {
             return "";
         }
 
-        var table = new TextTable(titleHeader, "Assertion", "Kind", "Failed", "Unexpected", "Measured (95% CI)");
+        using var text = new StringWriter(CultureInfo.InvariantCulture) { NewLine = "\n" };
+        text.WriteLine();
+        table.Write(text, maxWidth);
+        return text.ToString();
+    }
+
+    /// <summary>Returns the table, or null if there are no assertions.</summary>
+    public static TextTable? Build(string titleHeader, IEnumerable<(string Title, SweepCellReport Cell)> cells)
+    {
+        var asserted = cells.Where(one => !one.Cell.Verdicts.IsEmpty).ToArray();
+        if (asserted.Length == 0)
+        {
+            return null;
+        }
+
+        var table = new TextTable(titleHeader, "Assertion", "Kind", "Failed", "Unexpected", "Measured (95% CI)")
+        {
+            KeyColumns = 2,
+        };
         foreach (var (title, cell) in asserted)
         {
             foreach (var runs in cell.Verdicts.GroupBy(verdict => verdict.Id))
@@ -29,10 +47,7 @@ internal static class AssertionTable
             }
         }
 
-        using var text = new StringWriter(CultureInfo.InvariantCulture) { NewLine = "\n" };
-        text.WriteLine();
-        table.Write(text);
-        return text.ToString();
+        return table;
     }
 
     private static string FormatValue(CellFigure metric)

@@ -12,7 +12,8 @@ internal static class PeriodTable
         [MetricCatalog.SuccessRate, MetricCatalog.StaleReads, MetricCatalog.GetP99, MetricCatalog.PutP99];
 
     /// <summary>Returns the table after a blank line, or an empty string if no fault affected any request.</summary>
-    public static string Format(string titleHeader, IEnumerable<(string Title, SweepCellReport Cell)> cells)
+    public static string Format(
+        string titleHeader, IEnumerable<(string Title, SweepCellReport Cell)> cells, int? maxWidth = null)
     {
         var rows = cells.SelectMany(one => one.Cell.Timeline.Periods, (one, slice) => (one.Title, Slice: slice))
             .Where(row => row.Slice is { Period: not RunPeriod.All, Operations: > 0 }).ToList();
@@ -22,7 +23,10 @@ internal static class PeriodTable
         }
 
         var table = new TextTable(
-            titleHeader, "Period", "Time (s)", "Success rate (95% CI)", "Stale reads", "Get p99 (ms)", "Put p99 (ms)");
+            titleHeader, "Period", "Time (s)", "Success rate (95% CI)", "Stale reads", "Get p99 (ms)", "Put p99 (ms)")
+        {
+            KeyColumns = 2,
+        };
         foreach (var (title, slice) in rows)
         {
             table.Add([
@@ -32,7 +36,7 @@ internal static class PeriodTable
 
         using var text = new StringWriter(CultureInfo.InvariantCulture) { NewLine = "\n" };
         text.WriteLine();
-        table.Write(text);
+        table.Write(text, maxWidth);
         return text.ToString();
     }
 

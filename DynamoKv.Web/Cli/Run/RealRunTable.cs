@@ -22,7 +22,7 @@ internal static class RealRunTable
     /// Returns how often each assertion failed and how many runs kept their schedule, or an empty string for
     /// simulated runs.
     /// </summary>
-    public static string Format(IReadOnlyList<(string Title, RunRecord[] Runs)> cells)
+    public static string Format(IReadOnlyList<CellRuns> cells, int? maxWidth = null)
     {
         RealRunRecord[] runs = [.. cells.SelectMany(cell => cell.Runs).Select(run => run.Real).OfType<RealRunRecord>()];
         if (runs.Length == 0)
@@ -34,7 +34,7 @@ internal static class RealRunTable
         if (cells.Any(cell => cell.Runs is [{ Verdicts.Count: > 0 }, _, ..]))
         {
             text.WriteLine();
-            BuildFailureRates(cells).Write(text);
+            BuildFailureRates(cells).Write(text, maxWidth);
         }
 
         var (overloaded, interrupted) = (runs.Count(run => run.Overloaded), runs.Count(run => run.Interrupted));
@@ -52,10 +52,13 @@ internal static class RealRunTable
     }
 
     // A rate counts only runs that kept their schedule and reached a verdict. Other runs would bias it.
-    private static TextTable BuildFailureRates(IEnumerable<(string Title, RunRecord[] Runs)> cells)
+    private static TextTable BuildFailureRates(IEnumerable<CellRuns> cells)
     {
-        var table = new TextTable("Scenario", "Assertion", "Failed in", "Failure rate (95% CI)", "Not counted");
-        foreach (var (title, runs) in cells)
+        var table = new TextTable("Scenario", "Assertion", "Failed in", "Failure rate (95% CI)", "Not counted")
+        {
+            KeyColumns = 2,
+        };
+        foreach (var (title, runs, _) in cells)
         {
             var verdicts = runs.SelectMany(run => run.Verdicts.Select(verdict =>
                 (verdict.Id, verdict.Outcome, Counts: run.Real!.IsValid && verdict.Outcome != "unknown")));

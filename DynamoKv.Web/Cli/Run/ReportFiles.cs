@@ -4,9 +4,18 @@ using DynamoKv.Engine.Storage.Files;
 
 namespace DynamoKv.Web.Cli.Run;
 
-/// <summary>Writes the tables and plots of one experiment or scenario to files that start with its name.</summary>
+/// <summary>Writes the reports of a results folder.</summary>
 internal static class ReportFiles
 {
+    /// <summary>Writes the page that covers every scenario in the folder.</summary>
+    public static void WritePage(string folder, RunSweeps sweeps)
+    {
+        var texts = ScenarioSource.ReadAll(folder).DistinctBy(source => source.File.Name)
+            .ToDictionary(source => source.File.Name, source => TextDecoding.Show(source.Bytes));
+        AtomicFile.Write(Path.Combine(folder, ReportPage.FileName), ReportPage.Render(sweeps, texts));
+    }
+
+    /// <summary>Writes the tables and plots of one experiment or scenario to files that start with its name.</summary>
     public static void Write(string folder, IExperiment experiment, ExperimentReport report)
     {
         var name = experiment.Name;

@@ -2,6 +2,7 @@ using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.RunRecords;
+using DynamoKv.Web.Cli.Admin;
 
 namespace DynamoKv.Web.Cli.Run;
 
@@ -10,8 +11,6 @@ internal static class RunTable
 {
     private const string CsvHeader = "scenario,cell,seed,as_expected,done,failed,unknown,reads,stale,most_siblings,get_p50_ms,get_p99_ms,get_p999_ms,put_p50_ms,put_p99_ms,put_p999_ms,"
         + "virtual_seconds,steps,log_lines,hash,attempts";
-
-    private const string LatencyNote = "\nLatencies cover only successful requests, from their scheduled start.\n";
 
     /// <summary>
     /// Formats one row per run in a deterministic order. The fixed columns are followed by the swept parameters, the
@@ -59,35 +58,32 @@ internal static class RunTable
         return fields.Select(field => Convert.ToString(field, CultureInfo.InvariantCulture) ?? "");
     }
 
-    private static (string Title, RunRecord[] Runs, SweepCellReport Report)[] GroupByCell(
-        IEnumerable<RunRecord> records, RunSweeps sweeps) =>
+    public static CellRuns[] GroupByCell(IEnumerable<RunRecord> records, RunSweeps sweeps) =>
     [
-        .. sweeps.Sort(records).GroupBy(record => (record.Scenario, record.Cell)).Select(runs => (
+        .. sweeps.Sort(records).GroupBy(record => (record.Scenario, record.Cell)).Select(runs => new CellRuns(
             runs.Key.Cell.Length == 0 ? runs.Key.Scenario : $"{runs.Key.Scenario}: {sweeps.GetLabel(runs.First())}",
-            runs.ToArray(), sweeps.GetCell(runs))),
+            [.. runs], sweeps.GetCell(runs))),
     ];
 
-    /// <summary>Formats the run counts and pooled metrics of each sweep cell, followed by its assertions.</summary>
-    public static string ToText(IEnumerable<RunRecord> records, RunSweeps sweeps)
+    /// <summary>Formats every table of the given runs, without a limit on the width.</summary>
+    public static string ToText(IEnumerable<RunRecord> records, RunSweeps sweeps) =>
+        ResultsText.FormatAll(sweeps, maxWidth: null);
+
+    /// <summary>Lists the run counts and pooled metrics of each sweep cell.</summary>
+    public static TextTable Build(IEnumerable<CellRuns> cells)
     {
-        var cells = GroupByCell(records, sweeps);
-        string[][] rows =
-        [
-            [
-                "Scenario", "Runs", "As expected", "Unexpected", "Unknown", "Success rate", "Stale reads (95% CI)",
-                "Get p99 (ms)", "Put p99 (ms)",
-            ],
-            .. cells.Select(cell => BuildCellRow(cell.Title, cell.Runs, cell.Report)),
-        ];
-        var widths = Enumerable.Range(0, rows[0].Length).Select(column => rows.Max(row => row[column].Length)).ToArray();
-        return string.Concat(rows.Select(row => string.Join("  ", row.Select((cell, column) => column == 0 ? cell.PadRight(widths[column]) : cell.PadLeft(widths[column]))) + "\n"))
-            + PeriodTable.Format("Scenario", cells.Select(cell => (cell.Title, cell.Report)))
-            + AssertionTable.Format("Scenario", cells.Select(cell => (cell.Title, cell.Report)))
-            + RealRunTable.Format([.. cells.Select(cell => (cell.Title, cell.Runs))])
-            + (cells.Any(cell => cell.Runs.Any(run => run.Figures is { Failed: > 0 } or { Unknown: > 0 })) ? LatencyNote : "")
-            + string.Concat(sweeps.Conclude().Select(one => ImpactReport.Format(one.Scenario, one.Conclusion)))
-            + string.Concat(sweeps.Sweeps.SelectMany(sweep => ModelWarnings.Describe(sweep.Cells).Select(
-                warning => $"\nWarning: {(sweeps.Sweeps.Length > 1 ? $"{sweep.Scenario}: " : "")}{warning}\n")));
+        var table = new TextTable(
+            "Scenario", "Runs", "As expected", "Unexpected", "Unknown", "Success rate", "Stale reads (95% CI)",
+            "Get p99 (ms)", "Put p99 (ms)")
+        {
+            AlignsValuesRight = true,
+        };
+        foreach (var (title, runs, report) in cells)
+        {
+            table.Add([.. BuildCellRow(title, runs, report)]);
+        }
+
+        return table;
     }
 
     private static string[] BuildCellRow(string title, RunRecord[] runs, SweepCellReport cell)
