@@ -54,8 +54,7 @@ internal sealed record FaultSpan(string Fault, long From, long Until, FaultRepet
 
     private static FaultSpan PlanLasting(PlannedFault fault, ScenarioFile file)
     {
-        var until = file.Faults.Where(other => Heals(other, fault)).Select(GetStart)
-            .Append(FaultPeriod.Plan(fault, file).Until).Min();
+        var until = FaultPeriod.Plan(fault, file).Until;
         if (fault is { InTurn: null, Start: FaultStart.At })
         {
             return new FaultSpan(fault.Id, GetStart(fault), until);
@@ -71,18 +70,6 @@ internal sealed record FaultSpan(string Fault, long From, long Until, FaultRepet
             StartsBefore: every?.To.Microseconds ?? 0);
         return new FaultSpan(fault.Id, GetStart(fault), until, repeats);
     }
-
-    private static bool Heals(PlannedFault step, PlannedFault fault) =>
-        step is { Start: FaultStart.At, What: PlannedAction.Do action } && step.EarliestStart > fault.EarliestStart
-        && (action.Action, fault.What) switch
-        {
-            (HealAction heal, _) => heal.Fault == fault.Id,
-            (RestartAction restart, PlannedAction.Crash crash) => IsOnlyTarget(restart.Node, crash.Node),
-            (ResumeAction resume, PlannedAction.Pause pause) => IsOnlyTarget(resume.Node, pause.Node),
-            _ => false,
-        };
-
-    private static bool IsOnlyTarget(NodeId node, NodeSelector target) => target.ToScenarioText() == node.Value;
 
     private static long GetStart(PlannedFault fault) => fault.EarliestStart!.Value.Microseconds;
 

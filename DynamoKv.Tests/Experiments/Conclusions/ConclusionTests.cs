@@ -17,7 +17,7 @@ public sealed class ConclusionTests
         (Harm.StaleReads, "up to (.+) of reads are stale"),
         (Harm.WriteLatency, "write p99 reaches (.+)"),
         (Harm.ReadLatency, "read p99 reaches (.+)"),
-        (Harm.Recovery, "replicas are still out of sync when a run ends after waiting (.+)"),
+        (Harm.Recovery, "a run ends with replicas still out of sync after (.+)"),
     ];
 
     [Fact]
@@ -57,9 +57,19 @@ public sealed class ConclusionTests
     [Theory]
     [InlineData("cluster.hints.enabled: [false, true]", "Hinted handoff needs sloppy quorums")]
     [InlineData("cluster.transfers.keys_per_second: [15, 100]", "The transfer rate needs a join or a leave")]
-    [InlineData("cluster.admission: [off, on]", "Admission control needs limited capacity")]
     public void A_setting_without_its_precondition_names_it(string sweep, string expected) =>
         Assert.Contains($"{expected} to make a difference.", Run(Crash, $"sweep: {{ {sweep} }}").Conclude().Notes);
+
+    // Admission control slows the recovery down even without limited capacity.
+    [Fact]
+    public void A_setting_that_made_a_difference_is_not_said_to_need_another() =>
+        Assert.Empty(Run(Crash, "sweep: { cluster.admission: [off, on] }").Conclude().Notes);
+
+    [Fact]
+    public void A_fault_that_is_too_short_for_a_p99_is_noted_although_another_has_one() => Assert.Contains(
+        "Write p99 and read p99 could not be measured in some rows or periods.",
+        Run("faults: [ { id: a, at: 1s, for: 1s, crash: { node: C } }, { id: b, at: 2500ms, for: 200ms, pause: { node: C } } ]")
+            .Conclude().Notes);
 
     [Fact]
     public void A_latency_that_cannot_be_compared_is_noted() => Assert.Equal(

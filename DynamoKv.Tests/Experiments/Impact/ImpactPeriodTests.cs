@@ -19,7 +19,6 @@ public sealed class ImpactPeriodTests
     [InlineData($"{FirstCrash}, {{ id: b, at: 1500ms, for: 2s, pause: {{ node: C }} }}", "0 Before, 1 During a + b, 3.5 After")]
     [InlineData($"{{ id: a, at: 1s, join: {{ node: F }} }}, {LaterPause}", "0 Before, 1 During a, 8 During b, 8.1 After")]
     [InlineData($"{FirstCrash}, {{ id: b, at: 5s, leave: {{ node: C }} }}", "0 Before, 1 During a, 2 Between a, 5 During b")]
-    [InlineData("{ id: a, at: 1s, crash: { node: C } }, { id: b, at: 2s, restart: { node: C } }", "0 Before, 1 During a, 2 After")]
     [InlineData(
         "{ id: a, at: 1s, for: 1s, in_turn: 2s, crash: { node: [A, B] } }",
         "0 Before, 1 During a, 2 Between a, 4 During a, 5 After")]

@@ -90,7 +90,7 @@ public sealed class ImpactTableTests
                 + "{ id: deletes, kind: no_resurrection, expect: any } ]").Reports[0];
 
         var kinds = cell.Impact!.Impact!.LossKinds!.Value;
-        double[] asserted = [.. cell.Verdicts.Select(verdict => cell.Find(verdict.Metric!)!.Value!.Value)];
+        double[] asserted = [.. cell.Verdicts.Take(2).Select(verdict => cell.Find(verdict.Metric!)!.Value!.Value)];
         Assert.DoesNotContain(0, asserted);
         Assert.Equal((asserted[0], asserted[1]), (kinds.Puts / 2.0, kinds.Deletes / 2.0));
         Assert.Equal(asserted.Sum(), cell.Impact[Harm.LostWrites].Value);

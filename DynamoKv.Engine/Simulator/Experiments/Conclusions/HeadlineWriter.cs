@@ -30,7 +30,7 @@ internal static class HeadlineWriter
             Harm.StaleReads => $"up to {amount} of reads are stale",
             Harm.WriteLatency => $"write p99 reaches {amount}",
             Harm.ReadLatency => $"read p99 reaches {amount}",
-            _ => $"replicas are still out of sync when a run ends after waiting {amount}",
+            _ => $"a run ends with replicas still out of sync after {amount}",
         };
     }
 }

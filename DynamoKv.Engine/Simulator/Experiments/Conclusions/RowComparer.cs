@@ -12,6 +12,9 @@ internal static class RowComparer
     private const double Level = 0.05;
     private const double MinFactor = 1.05;
 
+    // A p99 of single runs is so noisy that the test can miss a difference that is plain in the table.
+    private const double PlainFactor = 1.25;
+
     public static bool Differ(IReadOnlyList<ImpactRow> rows) => ImpactColumns.All.Any(harm => Differ(rows, harm));
 
     private static bool Differ(IReadOnlyList<ImpactRow> rows, Harm harm)
@@ -22,7 +25,9 @@ internal static class RowComparer
         }
 
         var lowest = rows.MinBy(row => row[harm].Value)!;
-        return rows.Any(row => row[harm].Value > lowest[harm].Value * MinFactor && IsSignificant(row, lowest, harm));
+        var least = lowest[harm].Value;
+        return rows.Any(row => (harm.IsLatency() && row[harm].Value > least * PlainFactor)
+            || (row[harm].Value > least * MinFactor && IsSignificant(row, lowest, harm)));
     }
 
     private static bool IsSignificant(ImpactRow row, ImpactRow other, Harm harm)

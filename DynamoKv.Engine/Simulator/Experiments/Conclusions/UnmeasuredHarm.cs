@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Experiments.Conclusions;
 
@@ -8,38 +9,49 @@ internal static class UnmeasuredHarm
     /// <summary>Returns a sentence that lists the gaps, or null if there are none.</summary>
     public static string? Describe(ImpactTable table)
     {
-        var gaps = table.Rows.Select(row => ListGaps(row).ToList()).ToList();
-        string[] names = [.. gaps.SelectMany(row => row).Distinct()];
+        var gaps = table.Rows.SelectMany(ListGaps).ToLookup(gap => gap.Name, gap => gap.IsPartial);
+        string[] names = [.. gaps.Select(gap => gap.Key)];
         if (names.Length == 0)
         {
             return null;
         }
 
         var list = names is [var only] ? only : $"{string.Join(", ", names[..^1])} and {names[^1]}";
-        var scope = gaps.TrueForAll(row => row.Count == names.Length) ? "" : " in some rows";
-        return ValueWords.Capitalize($"{list} could not be measured{scope}.");
+        var isEverywhere = gaps.All(rows => rows.Count(isPartial => !isPartial) == table.Rows.Length);
+        return ValueWords.Capitalize($"{list} could not be measured{(isEverywhere ? "" : " in some rows or periods")}.");
     }
 
-    private static IEnumerable<string> ListGaps(ImpactRow row)
+    // If no request of a kind succeeded, there is nothing to measure.
+    private static IEnumerable<(string Name, bool IsPartial)> ListGaps(ImpactRow row)
     {
-        // If no request of a kind succeeded, there is nothing to measure.
-        var (hasWrites, hasReads) = (row[Harm.FailedWrites].Value < 1, row[Harm.FailedReads].Value < 1);
-        (Harm Harm, bool IsExpected)[] columns =
-        [
-            (Harm.LostWrites, hasWrites), (Harm.StaleReads, hasReads),
-            (Harm.WriteLatency, hasWrites), (Harm.ReadLatency, hasReads),
-        ];
-        foreach (var (harm, _) in columns.Where(column => column.IsExpected))
+        var periods = row.Impact!.Periods;
+        foreach (var harm in (Harm[])[Harm.LostWrites, Harm.StaleReads])
         {
-            var name = harm.GetHeading().ToLowerInvariant();
-            if (row[harm].Value is null)
+            if (row[harm].Value is null && periods.Any(period => HasSuccesses(period, harm)))
             {
-                yield return name;
+                yield return (GetName(harm), IsPartial: false);
             }
-            else if (harm.IsLatency() && row.HasFaults && row[harm].Before is null)
+        }
+
+        var main = periods.Where(period => period.Id.Kind is RunPeriod.During or RunPeriod.All).ToList();
+        foreach (var harm in (Harm[])[Harm.WriteLatency, Harm.ReadLatency])
+        {
+            if (main.Exists(period => period[harm] is null && HasSuccesses(period, harm)))
             {
-                yield return $"the rise in {name}";
+                yield return (GetName(harm), IsPartial: row[harm].Value is not null);
+            }
+            else if (row.HasFaults && row[harm] is { Value: not null, Before: null })
+            {
+                yield return ($"the rise in {GetName(harm)}", IsPartial: false);
             }
         }
     }
+
+    private static bool HasSuccesses(PeriodImpact period, Harm harm)
+    {
+        var failures = period.Counts[harm is Harm.LostWrites or Harm.WriteLatency ? Harm.FailedWrites : Harm.FailedReads];
+        return failures.Hits < failures.Trials;
+    }
+
+    private static string GetName(Harm harm) => harm.GetHeading().ToLowerInvariant();
 }
