@@ -119,7 +119,7 @@ public sealed class ImpactTableTests
         var (run, row) = (cell.Runs[0].Run, cell.Report.Impact!);
         var counts = run.Shares[MetricCatalog.SingleVersionReads.Name];
         Assert.InRange(row[Harm.Siblings].Value!.Value, 0.01, 1);
-        Assert.Equal((double)(counts[1] - counts[0]) / run.Timeline!.Periods[0].Reads, row[Harm.Siblings].Value!.Value, 0.02);
+        Assert.Equal(counts[1] - counts[0], row[Harm.Siblings].Value!.Value * run.Timeline!.Periods[0].Reads, 1e-6);
         Assert.Equal(run.Figures[MetricCatalog.MostSiblings.Name], row.Impact!.MostSiblings!.Value);
         Assert.False(row[Harm.Siblings].IsMarked);
     }

@@ -16,6 +16,9 @@ internal sealed record CellImpact
     /// <summary>The losses of all runs by kind, or null if an older version stored any of the runs.</summary>
     public LossKinds? LossKinds { get; init; } = default(LossKinds);
 
+    /// <summary>The successful reads that returned more than one version, out of all successful reads.</summary>
+    public RatioSums Siblings { get; init; }
+
     /// <summary>The most versions that one read returned, or null if an older version stored any of the runs.</summary>
     public int? MostSiblings { get; init; } = 0;
 
@@ -45,11 +48,11 @@ internal sealed record CellImpact
 /// <summary>The estimates of one period, and the counts behind those that are fractions.</summary>
 /// <param name="Causes">The failed reads and writes by cause.</param>
 internal sealed record PeriodImpact(
-    PeriodId Id, SliceEstimates Estimates, MetricValue? Siblings, IReadOnlyDictionary<Harm, Proportion> Counts,
+    PeriodId Id, SliceEstimates Estimates, IReadOnlyDictionary<Harm, Proportion> Counts,
     IReadOnlyDictionary<(Harm Harm, FailureCause Cause), long> Causes)
 {
-    /// <summary>Returns the estimate of one of <see cref="ImpactColumns.PerPeriod"/>, or null if there is none.</summary>
-    public MetricValue? this[Harm harm] => harm == Harm.Siblings ? Siblings : Estimates[harm.GetMetric()];
+    /// <summary>Returns the estimate of one of <see cref="ImpactColumns.OverTime"/>, or null if there is none.</summary>
+    public MetricValue? this[Harm harm] => Estimates[harm.GetMetric()];
 }
 
 /// <summary>One run's value of each harm in each period.</summary>

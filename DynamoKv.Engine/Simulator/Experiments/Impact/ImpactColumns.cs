@@ -22,16 +22,13 @@ internal static class ImpactColumns
     private static readonly MetricDefinition Siblings = new("siblings", "Siblings", MetricUnit.Share)
     {
         Description = "Fraction of successful reads that returned more than one version",
-        Ratio = slice => (slice.ReadsWithValue - slice.ReadsWithOneVersion, slice.Reads),
+        Window = MetricWindow.WholeRun,
     };
 
     public static ImmutableArray<Harm> All { get; } = [.. Enum.GetValues<Harm>()];
 
-    /// <summary>The columns that are measured in each period.</summary>
-    public static ImmutableArray<Harm> PerPeriod { get; } = All.Remove(Harm.LostWrites).Remove(Harm.Recovery);
-
-    /// <summary>The columns that have a time series.</summary>
-    public static ImmutableArray<Harm> OverTime { get; } = PerPeriod.Remove(Harm.Siblings);
+    /// <summary>The kinds of harm that are measured per period and have a time series.</summary>
+    public static ImmutableArray<Harm> OverTime { get; } = All.RemoveRange([Harm.LostWrites, Harm.Siblings, Harm.Recovery]);
 
     public static MetricDefinition GetMetric(this Harm harm) => harm switch
     {

@@ -12,12 +12,13 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
 
     /// <summary>Estimates a harm in its worst period.</summary>
     public ImpactValue Estimate(Harm harm) => Estimate(
-        harm, ImpactColumns.PerPeriod.Contains(harm) ? WorstPeriod.Find(cell, harm)?.Id : null);
+        harm, ImpactColumns.OverTime.Contains(harm) ? WorstPeriod.Find(cell, harm)?.Id : null);
 
-    /// <summary>Estimates a harm in a given period. Lost writes and recovery always cover the whole run.</summary>
+    /// <summary>Estimates a harm in a given period. Lost writes, siblings and recovery cover the whole run.</summary>
     public ImpactValue Estimate(Harm harm, PeriodId? period) => harm switch
     {
         Harm.LostWrites => EstimateLostWrites(),
+        Harm.Siblings => EstimateSiblings(),
         Harm.Recovery => EstimateRecovery(),
         _ => EstimateInPeriod(harm, cell.Periods.FirstOrDefault(one => one.Id == period)),
     };
@@ -81,6 +82,11 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
         var high = guarantee.IsRuledOut ? 0 : UnseenEvents / cell.Runs;
         return value with { Value = 0, Interval = new Interval(0, high), Guarantee = guarantee };
     }
+
+    // The versions of a set are merged before its reads are recorded.
+    private ImpactValue EstimateSiblings() => cell.Siblings.Runs == 0
+        ? new(Harm.Siblings) { Note = HarmGuarantee.HasSets(file) ? "unknown" : "no reads" }
+        : new(Harm.Siblings) { Value = cell.Siblings.Value, Interval = cell.Siblings.GetProportionInterval() };
 
     // A mean of only the runs that recovered would understate the time.
     private ImpactValue EstimateRecovery()

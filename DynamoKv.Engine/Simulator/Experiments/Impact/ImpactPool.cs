@@ -24,7 +24,10 @@ internal sealed class ImpactPool
             return;
         }
 
-        AddToSums(run);
+        var siblings = new Proportion(
+            timeline.Periods.Sum(slice => slice.ReadsWithValue - slice.ReadsWithOneVersion),
+            timeline.Periods.Sum(slice => slice.Reads));
+        AddToSums(run, siblings);
         foreach (var slice in run.Periods ?? timeline.Periods)
         {
             GetOrAdd(_phases, slice.Period!.Value).Add(slice);
@@ -32,11 +35,12 @@ internal sealed class ImpactPool
 
         var seed = _seeds[run.Seed] = new SeedImpact(run.Seed);
         seed[Harm.LostWrites, PeriodId.WholeRun] = run.LostWrites;
+        seed[Harm.Siblings, PeriodId.WholeRun] = siblings.Trials > 0 ? siblings.Share : null;
         seed[Harm.Recovery, PeriodId.WholeRun] = (run.InSyncAfter ?? run.RecoveryLimit) / 1e6;
         foreach (var (period, slice) in run.ListPeriods(timeline))
         {
             GetOrAdd(_periods, period).Add(slice);
-            foreach (var harm in ImpactColumns.PerPeriod)
+            foreach (var harm in ImpactColumns.OverTime)
             {
                 seed[harm, period] = harm.GetMetric().Measure(slice);
             }
@@ -65,11 +69,12 @@ internal sealed class ImpactPool
     private static TPool GetOrAdd<TKey, TPool>(IDictionary<TKey, TPool> pools, TKey key)
         where TPool : new() => pools.TryGetValue(key, out var pool) ? pool : pools[key] = new TPool();
 
-    private void AddToSums(RunImpact run) => _sums = new CellImpact
+    private void AddToSums(RunImpact run, Proportion siblings) => _sums = new CellImpact
     {
         Runs = _sums.Runs + 1,
         LostWrites = run.LostWrites is { } lost ? _sums.LostWrites.Add(lost, 1) : _sums.LostWrites,
         LossKinds = _sums.LossKinds + run.LossKinds,
+        Siblings = _sums.Siblings.Add(siblings.Hits, siblings.Trials),
         MostSiblings = (_sums.MostSiblings, run.MostSiblings) is ({ } most, { } more) ? Math.Max(most, more) : null,
         InSyncAfter = run.InSyncAfter is { } time ? _sums.InSyncAfter.Add(time, 1) : _sums.InSyncAfter,
         RecoveryLimit = Math.Min(_sums.RecoveryLimit, run.InSyncAfter is null ? run.RecoveryLimit : long.MaxValue),
@@ -81,7 +86,6 @@ internal sealed class ImpactPool
         private readonly SlicePool _slices = new();
         private readonly Dictionary<Harm, Proportion> _counts = [];
         private readonly Dictionary<(Harm, FailureCause), long> _causes = [];
-        private RatioSums _siblings;
 
         public void Add(RunSlice slice)
         {
@@ -89,16 +93,10 @@ internal sealed class ImpactPool
             AddRequests(Harm.FailedWrites, slice.WriteRequests);
             AddRequests(Harm.FailedReads, slice.ReadRequests);
             Count(Harm.StaleReads, new Proportion(slice.StaleReads, slice.Reads));
-            var (withSiblings, reads) = Harm.Siblings.GetMetric().Ratio!(slice);
-            Count(Harm.Siblings, new Proportion(withSiblings, reads));
-            _siblings = _siblings.Add(withSiblings, reads);
         }
 
-        public PeriodImpact Estimate(PeriodId id)
-        {
-            var siblings = _siblings.Runs == 0 ? null : new MetricValue(_siblings.Value, _siblings.GetProportionInterval());
-            return new(id, _slices.Estimate(), siblings, _counts.ToDictionary(), _causes.ToDictionary());
-        }
+        public PeriodImpact Estimate(PeriodId id) =>
+            new(id, _slices.Estimate(), _counts.ToDictionary(), _causes.ToDictionary());
 
         private void AddRequests(Harm harm, RequestCounts requests)
         {

@@ -47,7 +47,7 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
         }
 
         var value = new ImpactEstimator(cell.File, impact).Estimate(harm);
-        var hasSamePeriod = !ImpactColumns.PerPeriod.Contains(harm)
+        var hasSamePeriod = !ImpactColumns.OverTime.Contains(harm)
             || Baseline?.Periods.Any(period => period.Id == value.Period) == true;
         if (!value.IsMarked || Baseline is null || !hasSamePeriod)
         {

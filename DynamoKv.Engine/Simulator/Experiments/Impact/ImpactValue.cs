@@ -8,7 +8,7 @@ internal sealed record ImpactValue(Harm Harm)
 {
     private const double SlightShare = 0.01;
 
-    /// <summary>The period that the value covers. Lost writes and recovery belong to the whole run.</summary>
+    /// <summary>The period that the value covers. Lost writes, siblings and recovery belong to the whole run.</summary>
     public PeriodId Period { get; init; } = PeriodId.WholeRun;
 
     /// <summary>A name such as "after" or "during crash". Null for the whole run and for the only fault.</summary>

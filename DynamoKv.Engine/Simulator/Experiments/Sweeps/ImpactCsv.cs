@@ -21,7 +21,7 @@ internal static class ImpactCsv
         ("lost_set_additions", row => FormatLoss(row, kinds => kinds.SetAdditions)),
         .. GetColumns(Harm.Siblings),
         ("most_siblings", row => row[Harm.Siblings].Value is null ? "" : SweepTables.FormatNumber(row.Impact!.MostSiblings)),
-        .. ImpactColumns.PerPeriod.Select(GetFaultColumn),
+        .. ImpactColumns.OverTime.Select(GetFaultColumn),
     ];
 
     private static readonly (string Name, Func<ImpactRow, string> Read)[] BaselineColumns =
@@ -57,7 +57,7 @@ internal static class ImpactCsv
         yield return (metric.Column, row => SweepTables.FormatNumber(row[harm].Value));
         yield return ($"{metric.Column}_low", row => SweepTables.FormatNumber(row[harm].Interval?.Low));
         yield return ($"{metric.Column}_high", row => SweepTables.FormatNumber(row[harm].Interval?.High));
-        if (ImpactColumns.PerPeriod.Contains(harm))
+        if (ImpactColumns.OverTime.Contains(harm))
         {
             yield return ($"{metric.Column}_period", IfMeasured(row => TimelineTables.GetName(row[harm].Period.Kind)));
         }
