@@ -47,9 +47,8 @@ internal sealed class ExperimentPreviews(
     public ExperimentPreview OpenSaved(long id, SweepResults results, Action changed)
     {
         var problem = refusal ?? limits.CheckSweep(results.File) ?? CheckCells(results.Cells.Select(one => one.Cell));
-        return Open(
-            string.Create(CultureInfo.InvariantCulture, $"saved experiment {id}"),
-            () => new PreviewJob(results, problem is null ? null : SavedRefusal), changed);
+        var text = string.Create(CultureInfo.InvariantCulture, $"saved {id}\n{ScenarioWriter.Write(results.File)}");
+        return Open(text, () => new PreviewJob(results, problem is null ? null : SavedRefusal), changed);
     }
 
     /// <summary>Cancels all work.</summary>
