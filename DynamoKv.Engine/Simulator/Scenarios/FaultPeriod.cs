@@ -12,7 +12,9 @@ internal sealed record FaultPeriod(long From, long Until, long MinLength = 0)
     /// <summary>The faults that start at a given time.</summary>
     public ImmutableArray<FaultSpan> Spans { get; init; } = [];
 
-    /// <summary>True if a fault waits for an event or is applied by hand, so that <see cref="Spans"/> omits it.</summary>
+    /// <summary>
+    /// True if a fault waits for an event or is applied by hand, so that <see cref="Spans"/> omits it.
+    /// </summary>
     public bool HasUnplannedFaults { get; init; }
 
     /// <summary>Returns as much of the period as is known before the scenario runs.</summary>
@@ -38,12 +40,15 @@ internal sealed record FaultPeriod(long From, long Until, long MinLength = 0)
     public static long GetWorkloadEnd(ScenarioFile file) => ToMicroseconds(file.Workload?.Stop ?? file.Until);
 
     public bool Equals(FaultPeriod? other) => other is not null
-        && (From, Until, MinLength, HasUnplannedFaults) == (other.From, other.Until, other.MinLength, other.HasUnplannedFaults)
+        && (From, Until, MinLength, HasUnplannedFaults)
+            == (other.From, other.Until, other.MinLength, other.HasUnplannedFaults)
         && Spans.SequenceEqual(other.Spans);
 
     public override int GetHashCode() => HashCode.Combine(From, Until, MinLength, Spans.Length);
 
-    /// <summary>Returns a text that is different for any other periods, and can therefore be part of a cache key.</summary>
+    /// <summary>
+    /// Returns a text that is different for any other periods, and can therefore be part of a cache key.
+    /// </summary>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture, $"{From} {Until} {MinLength} {HasUnplannedFaults} {string.Join(' ', Spans)}");
 

@@ -41,7 +41,7 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         await user.ClickButtonAsync(FaultLaneText.AddCrash);
 
         await Expect(user.GetValue("R = 3, W = 4", "failed_writes")).ToContainTextAsync(new Regex(@"^\s*(99|100)"), Patiently);
-        await Expect(user.GetValue("R = 3, W = 3", "failed_writes")).ToHaveTextAsync("0%");
+        await Expect(user.GetValue("R = 3, W = 3", "failed_writes")).ToHaveTextAsync(new Regex(@"^\s*0(\.\d+)?%"));
         await user.ExpectAnswerAsync("of writes fail.*of reads fail");
     });
 

@@ -68,7 +68,8 @@ public sealed class ConclusionTests
     [Fact]
     public void A_fault_that_is_too_short_for_a_p99_is_noted_although_another_has_one() => Assert.Contains(
         "Write p99 and read p99 could not be measured in some rows or periods.",
-        Run("faults: [ { id: a, at: 1s, for: 1s, crash: { node: C } }, { id: b, at: 2500ms, for: 200ms, pause: { node: C } } ]")
+        Run("faults: [ { id: a, at: 1s, for: 1s, crash: { node: C } }, "
+            + "{ id: b, at: 2500ms, for: 200ms, pause: { node: C } } ]")
             .Conclude().Notes);
 
     [Fact]
@@ -106,7 +107,8 @@ public sealed class ConclusionTests
             "until: 2s", "repeat: 1", $"settle: {Pick("0s", "2s")}", "sweep: { cluster.quorum.w: [1, 2] }",
             Cluster("n: 3, r: 2, w: 2", Pick("profile: production", "versions: { mode: last_write_wins }")),
             Workload(keys: 100, "rate: { open: 400/s }, mix: { get: 0.45, put: 0.45, delete: 0.1 }"),
-            $"faults: [ {{ id: a, at: 700ms, for: 700ms, {Fault()} }}, {{ id: b, at: 1600ms, for: 300ms, {Fault()} }} ]",
+            $"faults: [ {{ id: a, at: 700ms, for: 700ms, {Fault()} }}, "
+                + $"{{ id: b, at: 1600ms, for: 300ms, {Fault()} }} ]",
         ];
     }
 }

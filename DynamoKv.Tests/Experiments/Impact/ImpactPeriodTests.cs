@@ -12,13 +12,17 @@ public sealed class ImpactPeriodTests
     private const string FirstCrash = "{ id: a, at: 1s, for: 1s, crash: { node: [A, B] } }";
     private const string LaterPause = "{ id: b, at: 8s, for: 100ms, pause: { node: C } }";
     private const string RandomPauses =
-        "faults: [ { id: f, every: { dist: exponential, mean: 300ms }, between: [0s, 2s], for: 1ms, pause: { node: C } } ]";
+        "faults: [ { id: f, every: { dist: exponential, mean: 300ms }, between: [0s, 2s], "
+            + "for: 1ms, pause: { node: C } } ]";
 
     [Theory]
     [InlineData($"{FirstCrash}, {LaterPause}", "0 Before, 1 During a, 2 Between a, 8 During b, 8.1 After")]
-    [InlineData($"{FirstCrash}, {{ id: b, at: 1500ms, for: 2s, pause: {{ node: C }} }}", "0 Before, 1 During a + b, 3.5 After")]
-    [InlineData($"{{ id: a, at: 1s, join: {{ node: F }} }}, {LaterPause}", "0 Before, 1 During a, 8 During b, 8.1 After")]
-    [InlineData($"{FirstCrash}, {{ id: b, at: 5s, leave: {{ node: C }} }}", "0 Before, 1 During a, 2 Between a, 5 During b")]
+    [InlineData(
+        $"{FirstCrash}, {{ id: b, at: 1500ms, for: 2s, pause: {{ node: C }} }}", "0 Before, 1 During a + b, 3.5 After")]
+    [InlineData(
+        $"{{ id: a, at: 1s, join: {{ node: F }} }}, {LaterPause}", "0 Before, 1 During a, 8 During b, 8.1 After")]
+    [InlineData(
+        $"{FirstCrash}, {{ id: b, at: 5s, leave: {{ node: C }} }}", "0 Before, 1 During a, 2 Between a, 5 During b")]
     [InlineData(
         "{ id: a, at: 1s, for: 1s, in_turn: 2s, crash: { node: [A, B] } }",
         "0 Before, 1 During a, 2 Between a, 4 During a, 5 After")]
@@ -31,7 +35,8 @@ public sealed class ImpactPeriodTests
         var texts = windows.Select(window => string.Create(
             CultureInfo.InvariantCulture, $"{window.From / 1e6} {window.Period.Kind} {window.Period.Fault}").TrimEnd());
         Assert.Equal(expected, string.Join(", ", texts));
-        Assert.Equal(windows.Skip(1).Select(window => window.From).Append(10_000_000), windows.Select(window => window.Until));
+        Assert.Equal(
+            windows.Skip(1).Select(window => window.From).Append(10_000_000), windows.Select(window => window.Until));
     }
 
     [Fact, Slow]
@@ -98,7 +103,8 @@ public sealed class ImpactPeriodTests
 
         var row = new ImpactRow(new SweepCell([], file), Measure(file)) { Baseline = Measure(RemoveFaults(file)) };
 
-        Assert.Equal((RunPeriod.During, "0%"), (row[Harm.FailedWrites].Period.Kind, row[Harm.FailedWrites].BaselineText));
+        Assert.Equal(
+            (RunPeriod.During, "0%"), (row[Harm.FailedWrites].Period.Kind, row[Harm.FailedWrites].BaselineText));
         Assert.All(row.Values, value => Assert.Equal(value.IsMarked, value.BaselineText is not null));
     }
 

@@ -63,7 +63,8 @@ public sealed class ImpactTableTests
     {
         var row = RunRow(Cluster("n: 1, r: 1, w: 1", "profile: plain"), Workload(keys: 20), LostDisk);
 
-        Assert.Equal((RunPeriod.During, RunPeriod.After), (row[Harm.FailedReads].Period.Kind, row[Harm.StaleReads].Period.Kind));
+        Assert.Equal(
+            (RunPeriod.During, RunPeriod.After), (row[Harm.FailedReads].Period.Kind, row[Harm.StaleReads].Period.Kind));
         Assert.EndsWith("% after", row[Harm.StaleReads].Text, StringComparison.Ordinal);
     }
 

@@ -9,7 +9,9 @@ internal enum RunPeriod
 {
     Before,
 
-    /// <summary>In a timeline, from the start of the first fault to the end of the last one, including any gaps.</summary>
+    /// <summary>
+    /// In a timeline, from the start of the first fault to the end of the last one, including any gaps.
+    /// </summary>
     During,
 
     /// <summary>A gap between faults. Only the impact table measures gaps separately.</summary>

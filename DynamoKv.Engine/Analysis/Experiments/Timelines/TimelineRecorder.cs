@@ -32,7 +32,9 @@ internal static class TimelineRecorder
         return periods.ToSlices(samples);
     }
 
-    /// <summary>Returns one slice for each key, with the requests of all its windows and without cluster samples.</summary>
+    /// <summary>
+    /// Returns one slice for each key, with the requests of all its windows and without cluster samples.
+    /// </summary>
     /// <param name="windows">Consecutive windows in microseconds.</param>
     public static IEnumerable<(TKey Key, RunSlice Slice)> RecordPooled<TKey>(
         History history, IReadOnlyList<(long From, long Until, TKey Key)> windows)

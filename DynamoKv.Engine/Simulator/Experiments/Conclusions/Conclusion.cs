@@ -35,7 +35,9 @@ internal sealed class Conclusion
 
     public string Headline { get; }
 
-    /// <summary>Sentences on what was not measured, on a missing precondition, and on rows that do not differ.</summary>
+    /// <summary>
+    /// Sentences on what was not measured, on a missing precondition, and on rows that do not differ.
+    /// </summary>
     public ImmutableArray<string> Notes { get; } = [];
 
     /// <summary>The headline, followed by the notes.</summary>

@@ -33,7 +33,8 @@ internal static class RowComparer
     private static bool IsSignificant(ImpactRow row, ImpactRow other, Harm harm)
     {
         var differences = Mean.Of(GetSeedValues(row, harm).Join(
-            GetSeedValues(other, harm), one => one.Seed, one => one.Seed, (first, second) => first.Value - second.Value));
+            GetSeedValues(other, harm), one => one.Seed, one => one.Seed,
+            (first, second) => first.Value - second.Value));
 
         // A single pair cannot show that the difference is due to chance.
         return differences.Count < 2 || StudentTest.GetPValue(differences) < Level;

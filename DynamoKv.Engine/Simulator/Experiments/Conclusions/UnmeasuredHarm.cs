@@ -18,7 +18,8 @@ internal static class UnmeasuredHarm
 
         var list = names is [var only] ? only : $"{string.Join(", ", names[..^1])} and {names[^1]}";
         var isEverywhere = gaps.All(rows => rows.Count(isPartial => !isPartial) == table.Rows.Length);
-        return ValueWords.Capitalize($"{list} could not be measured{(isEverywhere ? "" : " in some rows or periods")}.");
+        return ValueWords.Capitalize(
+            $"{list} could not be measured{(isEverywhere ? "" : " in some rows or periods")}.");
     }
 
     // If no request of a kind succeeded, there is nothing to measure.
@@ -49,7 +50,8 @@ internal static class UnmeasuredHarm
 
     private static bool HasSuccesses(PeriodImpact period, Harm harm)
     {
-        var failures = period.Counts[harm is Harm.LostWrites or Harm.WriteLatency ? Harm.FailedWrites : Harm.FailedReads];
+        var failures = period.Counts[
+            harm is Harm.LostWrites or Harm.WriteLatency ? Harm.FailedWrites : Harm.FailedReads];
         return failures.Hits < failures.Trials;
     }
 

@@ -31,7 +31,9 @@ internal sealed record CellImpact
     /// <summary>The numbers of clients in the run that had the most.</summary>
     public (int Final, int Initial) Clients { get; init; }
 
-    /// <summary>The times before the first fault, until the end of the last, and after it, or else the whole run.</summary>
+    /// <summary>
+    /// The times before the first fault, until the end of the last, and after it, or else the whole run.
+    /// </summary>
     public ImmutableArray<SliceEstimates> Phases { get; init; } = [];
 
     /// <summary>The periods that the table chooses from, in time order.</summary>
@@ -51,7 +53,9 @@ internal sealed record PeriodImpact(
     PeriodId Id, SliceEstimates Estimates, IReadOnlyDictionary<Harm, Proportion> Counts,
     IReadOnlyDictionary<(Harm Harm, FailureCause Cause), long> Causes)
 {
-    /// <summary>Returns the estimate of one of <see cref="ImpactColumns.OverTime"/>, or null if there is none.</summary>
+    /// <summary>
+    /// Returns the estimate of one of <see cref="ImpactColumns.OverTime"/>, or null if there is none.
+    /// </summary>
     public MetricValue? this[Harm harm] => Estimates[harm.GetMetric()];
 }
 

@@ -54,7 +54,8 @@ internal sealed record HarmGuarantee(bool IsRuledOut, string Reason)
         }
 
         return HasSets(file) ? NotCovered("deletes of sets")
-            : file.Cluster.Node.Reaping?.Grace <= GetGreatestAge(file) ? NotCovered("deletes whose tombstones are reaped")
+            : file.Cluster.Node.Reaping?.Grace <= GetGreatestAge(file)
+                ? NotCovered("deletes whose tombstones are reaped")
             : null;
     }
 

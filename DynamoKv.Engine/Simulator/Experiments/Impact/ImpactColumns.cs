@@ -28,7 +28,8 @@ internal static class ImpactColumns
     public static ImmutableArray<Harm> All { get; } = [.. Enum.GetValues<Harm>()];
 
     /// <summary>The kinds of harm that are measured per period and have a time series.</summary>
-    public static ImmutableArray<Harm> OverTime { get; } = All.RemoveRange([Harm.LostWrites, Harm.Siblings, Harm.Recovery]);
+    public static ImmutableArray<Harm> OverTime { get; } =
+        All.RemoveRange([Harm.LostWrites, Harm.Siblings, Harm.Recovery]);
 
     public static MetricDefinition GetMetric(this Harm harm) => harm switch
     {

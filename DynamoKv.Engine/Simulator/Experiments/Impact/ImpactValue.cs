@@ -27,13 +27,17 @@ internal sealed record ImpactValue(Harm Harm)
     /// <summary>The value before the first fault, or null if there is no such period.</summary>
     public double? Before { get; init; }
 
-    /// <summary>The seconds for which a run waited in vain for its replicas to get in sync, or null if none did.</summary>
+    /// <summary>
+    /// The seconds for which a run waited in vain for its replicas to get in sync, or null if none did.
+    /// </summary>
     public double? RecoveryLimit { get; init; }
 
     /// <summary>For a marked cell, the value in the same period without the faults. Null if it is unknown.</summary>
     public double? Baseline { get; init; }
 
-    /// <summary>Why the runs without the faults have no value, such as "too few". Null if there are no such runs.</summary>
+    /// <summary>
+    /// Why the runs without the faults have no value, such as "too few". Null if there are no such runs.
+    /// </summary>
     public string? BaselineNote { get; init; }
 
     /// <summary>The guarantee for lost writes or stale reads, if none occurred at any time. Otherwise null.</summary>

@@ -25,7 +25,8 @@ internal static class LossCounter
         var deletes = Check(HistoryKind.Delete, new Resurrection { SettledFrom = evidence.EndTime });
         var sets = SetAccounting.Measure(history);
 
-        var kinds = new LossKinds(puts?.ViolationCount ?? 0, deletes?.ViolationCount ?? 0, sets.Count(ElementFate.Lost));
+        var kinds = new LossKinds(
+            puts?.ViolationCount ?? 0, deletes?.ViolationCount ?? 0, sets.Count(ElementFate.Lost));
         var isInconclusive = acknowledged.Count == 0 || sets.Count(ElementFate.NeverRead) > 0
             || puts?.Outcome == VerdictOutcome.Unknown || deletes?.Outcome == VerdictOutcome.Unknown;
         if (kinds == default && isInconclusive)

@@ -13,8 +13,8 @@ internal sealed record PeriodId(RunPeriod Kind, string? Fault = null, long Fault
 }
 
 /// <summary>
-/// Assigns every instant of a run to a period: before the faults, each fault, each gap, or after the faults. Faults that
-/// overlap share a period. A repeating fault has one period for its active times, and one for its gaps.
+/// Assigns every instant of a run to a period: before the faults, each fault, each gap, or after the faults. Faults
+/// that overlap share a period. A repeating fault has one period for its active times, and one for its gaps.
 /// </summary>
 internal static class PeriodPlan
 {
@@ -50,7 +50,8 @@ internal static class PeriodPlan
         return windows;
     }
 
-    private static PeriodId Identify(long time, List<FaultSpan> singles, List<FaultSpan> series, bool isRepetitionActive)
+    private static PeriodId Identify(
+        long time, List<FaultSpan> singles, List<FaultSpan> series, bool isRepetitionActive)
     {
         if (singles.Find(Contains) is { } single)
         {

@@ -11,13 +11,17 @@ internal sealed record RunImpact(ulong Seed)
     /// </summary>
     public IReadOnlyList<RunSlice>? Periods { get; init; }
 
-    /// <summary>The periods of each fault and gap. Null if they cannot be planned, or an older version stored the run.</summary>
+    /// <summary>
+    /// The periods of each fault and gap. Null if they cannot be planned, or an older version stored the run.
+    /// </summary>
     public IReadOnlyList<PeriodSlice>? PlannedPeriods { get; init; }
 
     /// <summary>The number of acknowledged writes of any kind that were lost, or null if it is unknown.</summary>
     public int? LostWrites { get; init; }
 
-    /// <summary>The parts of <see cref="LostWrites"/>. Null if an older version, which counted only puts, stored the run.</summary>
+    /// <summary>
+    /// The parts of <see cref="LostWrites"/>. Null if an older version, which counted only puts, stored the run.
+    /// </summary>
     public LossKinds? LossKinds { get; init; }
 
     /// <summary>The most versions that one read returned. Null if an older version stored the run.</summary>

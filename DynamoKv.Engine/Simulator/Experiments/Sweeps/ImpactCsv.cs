@@ -20,7 +20,8 @@ internal static class ImpactCsv
         ("undone_deletes", row => FormatLoss(row, kinds => kinds.Deletes)),
         ("lost_set_additions", row => FormatLoss(row, kinds => kinds.SetAdditions)),
         .. GetColumns(Harm.Siblings),
-        ("most_siblings", row => row[Harm.Siblings].Value is null ? "" : SweepTables.FormatNumber(row.Impact!.MostSiblings)),
+        ("most_siblings", row =>
+            row[Harm.Siblings].Value is null ? "" : SweepTables.FormatNumber(row.Impact!.MostSiblings)),
         .. ImpactColumns.OverTime.Select(GetFaultColumn),
     ];
 

@@ -43,7 +43,7 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
             :
             [
                 DescribeLossKinds(), DescribeReason(), .. _value.Causes.Select(DescribeCause), DescribePeriod(),
-                DescribeOnlyFault(), DescribeBefore(), DescribeBaseline(),
+                DescribeInterruption(), DescribeOnlyFault(), DescribeBefore(), DescribeBaseline(),
             ];
         return sentences.OfType<string>();
     }
@@ -105,6 +105,11 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
         return TextTemplate.Format(ImpactText.WorstPeriod, _value.PeriodName, times.From, times.Until);
     }
 
+    private string? DescribeInterruption() =>
+        harm.IsFailure() && _value is { Value: > 0, Period.Kind: RunPeriod.Before or RunPeriod.Between }
+            ? ImpactText.IncludesInterrupted
+            : null;
+
     private string? DescribeOnlyFault()
     {
         if (_value is not { PeriodName: not null, Value: > 0 } || row.Impact!.FaultPeriodCount != 1)
@@ -116,10 +121,12 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
         return TextTemplate.Format(ImpactText.DuringOnlyFault, row[harm, fault.Id].Text);
     }
 
-    private string? DescribeBefore() => _value is { Guarantee: null, Before: { } before, Period.Kind: not RunPeriod.Before }
-        ? TextTemplate.Format(
-            row.Impact!.FaultPeriodCount > 1 ? ImpactText.BeforeFaults : ImpactText.BeforeFault, _value.Format(before))
-        : null;
+    private string? DescribeBefore() =>
+        _value is { Guarantee: null, Before: { } before, Period.Kind: not RunPeriod.Before }
+            ? TextTemplate.Format(
+                row.Impact!.FaultPeriodCount > 1 ? ImpactText.BeforeFaults : ImpactText.BeforeFault,
+                _value.Format(before))
+            : null;
 
     private string? DescribeBaseline() => _value switch
     {

@@ -25,7 +25,9 @@ internal sealed record ChartMetric(MetricDefinition Definition)
     public static ImmutableArray<ChartMetric> GetChosen(ScenarioFile file) =>
         [.. file.Charts.Distinct().Select(word => new ChartMetric(MetricCatalog.Find(word)!))];
 
-    /// <summary>Returns the metrics of the marked columns that have a time series, followed by the usual ones.</summary>
+    /// <summary>
+    /// Returns the metrics of the marked columns that have a time series, followed by the usual ones.
+    /// </summary>
     public static IEnumerable<ChartMetric> Suggest(Conclusion conclusion) => ImpactColumns.OverTime
         .Select(conclusion.Table.FindWorstMarked).OfType<ImpactValue>()
         .OrderBy(worst => worst.IsSlight)

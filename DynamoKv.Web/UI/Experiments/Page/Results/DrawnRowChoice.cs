@@ -7,7 +7,9 @@ namespace DynamoKv.Web.UI.Experiments.Page.Results;
 /// <summary>Chooses the rows that the charts draw if a table has more rows than a chart can show.</summary>
 internal static class DrawnRowChoice
 {
-    /// <summary>Returns the first row, the worst row of the first marked column, and the row with the least harm.</summary>
+    /// <summary>
+    /// Returns the first row, the worst row of the first marked column, and the row with the least harm.
+    /// </summary>
     public static ImmutableArray<int> Suggest(Conclusion conclusion)
     {
         var rows = conclusion.Table.Rows;

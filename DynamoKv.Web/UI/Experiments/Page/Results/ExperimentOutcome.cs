@@ -61,7 +61,9 @@ public sealed class ExperimentOutcome
     internal long RequestsPerLine =>
         (long)Results.Cells.Average(cell => cell.Runs.Sum(run => run.Run.Shares.GetValueOrDefault(MetricCatalog.SuccessRate.Name)?[1] ?? 0));
 
-    /// <summary>Returns the times before, during and after all faults that the rows share, or else the row's own.</summary>
+    /// <summary>
+    /// Returns the times before, during and after all faults that the rows share, or else the row's own.
+    /// </summary>
     internal static IEnumerable<SliceEstimates> GetPeriods(SweepCellReport row) =>
         row.Impact?.Impact?.Phases ?? row.Timeline.Periods;
 
