@@ -137,6 +137,8 @@ public sealed record ClusterPart
 
     internal FeatureOverrides Features { get; init; }
 
+    internal MajorityQuorums Majorities { get; init; }
+
     public StorageKind Storage { get; init; }
 
     public DiskOptions Disk { get; init; } = new();

@@ -59,6 +59,7 @@ internal static class ScenarioFileValidator
                 .Select(fault => ScenarioError.ForItem(
                     "faults", fault.Id, $"The fault would start at {fault.EarliestStart} s, but all faults end at {end} s. Start it earlier, or increase 'until'.")),
             .. file.Faults.Select(fault => ValidateClientNames(fault, file)).OfType<ScenarioError>(),
+            .. file.Faults.Select(fault => ValidateForget(fault, file)).OfType<ScenarioError>(),
             .. ToErrorArray(ScenarioError.FromMessage(ScenarioError.WholeFile, ValidateWorkload(file))),
             .. ToErrorArray(ValidateBackground(file)),
         ];
@@ -107,6 +108,9 @@ internal static class ScenarioFileValidator
             ? ScenarioError.ForItem("faults", fault.Id, $"Unknown client '{unknownClient}'. {NearestWord.Advice(unknownClient, [.. known.Distinct().Take(MaxSuggestedNames)])}")
             : null;
     }
+
+    private static ScenarioError? ValidateForget(PlannedFault fault, ScenarioFile file) =>
+        ForgetFault.Validate(fault, file) is { } problem ? ScenarioError.ForItem("faults", fault.Id, problem) : null;
 
     private static NodeId GetJoiningNode(PlannedFault join) => ((JoinAction)((PlannedAction.Do)join.What).Action).Node;
 

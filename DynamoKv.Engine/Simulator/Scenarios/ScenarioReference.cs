@@ -108,7 +108,7 @@ internal static class ScenarioReference
     private static (string, string)? GetActionFieldRange(string title) => title switch
     {
         "workload.script" => ("get", "delete"),
-        "faults" => ("partition", "leave"),
+        "faults" => ("partition", "forget"),
         "by_hand" => ("fault", "duplicate_message"),
         "by_hand.command" => ("stage_join", "exchange_with"),
         _ => null,

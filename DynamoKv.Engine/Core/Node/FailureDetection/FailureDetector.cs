@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Node.FailureDetection;
 internal sealed class FailureDetector(NodeScope scope, GossipOptions options)
 {
     private const double SuspectThresholdRatio = 0.5;
-    private const int RoundsUntilPresumedLost = 10;
+    internal const int RoundsUntilPresumedLost = 10;
 
     // A dictionary is used because every operation makes several lookups.
     private readonly Dictionary<NodeId, PeerState> _statesByPeer = [];

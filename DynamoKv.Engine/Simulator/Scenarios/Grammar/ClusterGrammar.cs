@@ -11,6 +11,9 @@ internal static class ClusterGrammar
     private static readonly MappingFieldFactory<QuorumSettings> QuorumFields = new(new QuorumSettings(Quorum.Default, IsSloppy: true));
     private static readonly MappingFieldFactory<DiskOptions> DiskFields = new(new DiskOptions());
 
+    private static readonly ScenarioValueCodec<int> QuorumSize =
+        ScalarCodecs.IntegerOrKeyword(1, Quorum.MaxReplicas, MajorityQuorums.Keyword, MajorityQuorums.Unresolved);
+
     public static MappingCodec<ClusterPart> Cluster { get; } = new(
         "cluster", "Nodes and their settings.", ClusterFields.Defaults,
         ClusterFields.Define(
@@ -28,7 +31,7 @@ internal static class ClusterGrammar
             part => part.Weights, (part, weights) => part with { Weights = weights }),
         ClusterFields.Define(
             "quorum", "Quorum settings (Dynamo paper, section 4.5).", CreateQuorumCodec(),
-            part => new QuorumSettings(part.Node.Quorum, part.Node.Handoff?.IsSloppy ?? true), WithQuorum),
+            GetQuorum, WithQuorum),
         NodeOptionField("versions", "How versions of a value are tracked (Dynamo paper, section 4.4).",
             CreateVersionsCodec(), node => new VersioningSettings(node.VersionMode, node.MaxClockPairs),
             (node, versions) => node with { VersionMode = versions.Mode, MaxClockPairs = versions.MaxClockEntries }),
@@ -104,8 +107,10 @@ internal static class ClusterGrammar
     private static MappingCodec<QuorumSettings> CreateQuorumCodec() => new(
         "cluster.quorum", "Quorum settings (Dynamo paper, section 4.5).", QuorumFields.Defaults,
         QuorumFields.Define("n", "Replication factor (N).", ScalarCodecs.Integer(1, Quorum.MaxReplicas), part => part.Quorum.N, (part, n) => part with { Quorum = part.Quorum with { N = n } }),
-        QuorumFields.Define("r", "Read quorum (R).", ScalarCodecs.Integer(1, Quorum.MaxReplicas), part => part.Quorum.R, (part, r) => part with { Quorum = part.Quorum with { R = r } }),
-        QuorumFields.Define("w", "Write quorum (W).", ScalarCodecs.Integer(1, Quorum.MaxReplicas), part => part.Quorum.W, (part, w) => part with { Quorum = part.Quorum with { W = w } }),
+        QuorumFields.Define("r", "Read quorum (R). A `majority` is the smallest number above half of N.", QuorumSize,
+            part => part.Quorum.R, (part, r) => part with { Quorum = part.Quorum with { R = r } }),
+        QuorumFields.Define("w", "Write quorum (W).", QuorumSize,
+            part => part.Quorum.W, (part, w) => part with { Quorum = part.Quorum with { W = w } }),
         QuorumFields.Define("pr", "Minimum number of primary replicas that must respond to a read.",
             ScalarCodecs.Integer(0, Quorum.MaxReplicas), part => part.Quorum.PrimariesRead,
             (part, pr) => part with { Quorum = part.Quorum with { PrimariesRead = pr } }),
@@ -115,7 +120,7 @@ internal static class ClusterGrammar
         QuorumFields.Define("sloppy", "Whether fallback nodes replace unreachable primary replicas.", ScalarCodecs.Boolean, part => part.IsSloppy,
             (part, sloppy) => part with { IsSloppy = sloppy }))
     {
-        Validator = part => part.Quorum.Validate(),
+        Validator = part => MajorityQuorums.Resolve(part.Quorum).Validate(),
     };
 
     private static MappingCodec<VersioningSettings> CreateVersionsCodec()
@@ -163,9 +168,17 @@ internal static class ClusterGrammar
         ("first_reachable", CoordinatorChoice.FirstReachable), ("any_replica", CoordinatorChoice.AnyReplica),
         ("fastest_of_last_read", CoordinatorChoice.FastestOfLastRead), ("entry_node", CoordinatorChoice.EntryNode));
 
+    private static QuorumSettings GetQuorum(ClusterPart part) =>
+        new(part.Majorities.Unresolve(part.Node.Quorum), part.Node.Handoff?.IsSloppy ?? true);
+
     private static ClusterPart WithQuorum(ClusterPart part, QuorumSettings quorum) => part with
     {
-        Node = part.Node with { Quorum = quorum.Quorum, Handoff = part.Node.Handoff is { } hints ? hints with { IsSloppy = quorum.IsSloppy } : null },
+        Majorities = MajorityQuorums.Find(quorum.Quorum),
+        Node = part.Node with
+        {
+            Quorum = MajorityQuorums.Resolve(quorum.Quorum),
+            Handoff = part.Node.Handoff is { } hints ? hints with { IsSloppy = quorum.IsSloppy } : null,
+        },
     };
 
     private static string? Validate(ClusterPart part)

@@ -14,6 +14,9 @@ internal static class FaultActionGrammar
     private const string RollbackSummary = "Takes a snapshot of each node's disk. When the fault ends, the node "
         + "restarts from the snapshot. Only the production profile detects the rollback.";
 
+    private const string ForgetSummary = "Declares a crashed node lost, as `admin forget` does. Other nodes take over "
+        + "its keys. The crash must have lasted 15 gossip rounds, or a few more in a large cluster.";
+
     private static readonly MappingFieldFactory<FaultArguments> ArgumentFields = new(new FaultArguments());
     private static readonly FaultParameterGrammar<FaultArguments> FaultDetailFields = new(ArgumentFields);
 
@@ -57,7 +60,17 @@ internal static class FaultActionGrammar
                     .. FaultDetailFields.JoinFields]),
             draft => new PlannedAction.Do(new JoinAction(new NodeId(draft.Name), draft.Tokens, draft.Rack))),
         DefineAction("leave", "Decommissions nodes.", CreateCodec("faults.leave", "Decommissions nodes.", NodeSelectorField()), draft => new PlannedAction.Leave(draft.TargetNodes!)),
+        DefineAction("forget", ForgetSummary,
+            CreateCodec("faults.forget", ForgetSummary,
+                ArgumentFields.Define("node", "Node that is lost.", ScalarCodecs.Text, draft => draft.Name,
+                    (draft, name) => draft with { Name = name }, isRequired: true),
+                ArgumentFields.Define("via", "Member that receives the command.", ScalarCodecs.Text, draft => draft.Via,
+                    (draft, via) => draft with { Via = via }, isRequired: true)),
+            draft => new ForgetFault(new NodeId(draft.Name), new NodeId(draft.Via)).ToAction()),
     ];
+
+    /// <summary>The actions of a fault that is injected by hand, which has the "forget" command instead.</summary>
+    public static ImmutableArray<FaultActionDefinition> Manual { get; } = All.RemoveAll(one => one.Name == "forget");
 
     private static FaultActionDefinition DefineAction(string name, string summary, MappingCodec<FaultArguments> map, Func<FaultArguments, ConversionResult<PlannedAction>> make) =>
         new(name, summary, new ConvertingCodec<FaultArguments, PlannedAction>(map, make, _ => ""));
@@ -135,5 +148,7 @@ internal static class FaultActionGrammar
         public BitFlipArguments? BitFlip { get; init; }
 
         public string Name { get; init; } = "";
+
+        public string Via { get; init; } = "";
     }
 }

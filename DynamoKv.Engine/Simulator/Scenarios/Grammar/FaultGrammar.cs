@@ -16,15 +16,20 @@ internal static class FaultGrammar
     public static ScenarioValueCodec<EventFilter> EventFilterCodec { get; } = CreateEventFilterCodec();
 
     public static ScenarioValueCodec<PlannedFault> ScheduledFault { get; } = CreateFaultCodec(
-        "faults", "Each fault has one trigger (`at`, `on` or `every`) and one action.", requiresId: true, BuildFault);
+        "faults", "Each fault has one trigger (`at`, `on` or `every`) and one action.", requiresId: true,
+        FaultActionGrammar.All, defaultStart: null);
 
     /// <summary>A manually injected fault, which starts immediately unless it has a trigger.</summary>
     public static ScenarioValueCodec<PlannedFault> ManualFault { get; } = CreateFaultCodec(
-        "by_hand.fault", "Injects a fault. By default, it starts immediately and lasts until it is healed.", requiresId: true, BuildManualFault);
+        "by_hand.fault", "Injects a fault. By default, it starts immediately and lasts until it is healed.",
+        requiresId: true, FaultActionGrammar.Manual, FaultStart.Now.Instance);
 
-    public static ScenarioValueCodec<PlannedFault> ManualFaultWithOptionalId { get; } = CreateFaultCodec("fault", "A fault.", requiresId: false, BuildManualFault);
+    public static ScenarioValueCodec<PlannedFault> ManualFaultWithOptionalId { get; } = CreateFaultCodec(
+        "fault", "A fault.", requiresId: false, FaultActionGrammar.Manual, FaultStart.Now.Instance);
 
-    private static ConvertingCodec<FaultDraft, PlannedFault> CreateFaultCodec(string title, string summary, bool requiresId, Func<FaultDraft, ConversionResult<PlannedFault>> make) => new(
+    private static ConvertingCodec<FaultDraft, PlannedFault> CreateFaultCodec(
+        string title, string summary, bool requiresId, ImmutableArray<FaultActionDefinition> actions,
+        FaultStart? defaultStart) => new(
         new MappingCodec<FaultDraft>(
             title, summary, FaultFields.Defaults,
             [
@@ -41,9 +46,9 @@ internal static class FaultGrammar
                     ScalarCodecs.Duration, draft => draft.Duration, (draft, lasting) => draft with { Duration = lasting }),
                 FaultFields.DefineOptional("in_turn", "Applies the fault to one node at a time, as in a rolling restart, with this delay between nodes.", ScalarCodecs.Duration,
                     draft => draft.RollingDelay, (draft, pause) => draft with { RollingDelay = pause }),
-                .. FaultActionGrammar.All.Select(ActionField),
+                .. actions.Select(ActionField),
             ]),
-        make,
+        draft => BuildFault(draft, actions, defaultStart),
         fault => fault.ToScenarioLine());
 
     private static MappingField<FaultDraft> ActionField(FaultActionDefinition action) => FaultFields.Define<PlannedAction>(
@@ -61,15 +66,13 @@ internal static class FaultGrammar
         EventFilterFields.Define("nth", "Which occurrence of the event to wait for (1 is the first).",
             ScalarCodecs.Integer(1), filter => filter.Nth, (filter, nth) => filter with { Nth = nth }));
 
-    private static ConversionResult<PlannedFault> BuildManualFault(FaultDraft draft) => BuildFault(draft, FaultStart.Now.Instance);
-
-    private static ConversionResult<PlannedFault> BuildFault(FaultDraft draft) => BuildFault(draft, null);
-
-    private static ConversionResult<PlannedFault> BuildFault(FaultDraft draft, FaultStart? defaultStart)
+    private static ConversionResult<PlannedFault> BuildFault(
+        FaultDraft draft, ImmutableArray<FaultActionDefinition> actions, FaultStart? defaultStart)
     {
         if (draft.ActionCount != 1)
         {
-            return ConversionResult<PlannedFault>.Failure($"A fault must have exactly one of these actions: {string.Join(", ", FaultActionGrammar.All.Select(action => action.Name))}.");
+            var names = string.Join(", ", actions.Select(action => action.Name));
+            return ConversionResult<PlannedFault>.Failure($"A fault must have exactly one of these actions: {names}.");
         }
 
         if ((GetTrigger(draft) ?? (draft.HasTrigger ? null : defaultStart)) is not { } start)

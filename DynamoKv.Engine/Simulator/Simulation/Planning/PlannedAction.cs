@@ -146,7 +146,10 @@ public abstract record PlannedAction
     /// <summary>Runs a scenario action unchanged, such as a join, a command or a request.</summary>
     public sealed record Do(ScenarioAction Action) : PlannedAction
     {
-        internal override string ScenarioFields => Action.ToScenarioLine();
+        internal override string ScenarioFields =>
+            Action is CommandAction { Command: NodeCommand.ForgetMember { By: null } lost, Node: var via }
+                ? $"forget: {{ node: {FormatString(lost.Node.Value)}, via: {FormatString(via.Value)} }}"
+                : Action.ToScenarioLine();
 
         internal override ImmutableArray<NodeSelector> Selectors => [];
 
