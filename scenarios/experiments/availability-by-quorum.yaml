@@ -3,6 +3,7 @@ dynamokv: 1
 name: availability-by-quorum
 title: Availability by quorum
 summary: "Measures availability while one node is down, for each value of W with sloppy and strict quorums. Only the strict quorum with W = N rejects writes."
+explanation: "A strict quorum with W = 3 needs every replica, so a write fails if C is one of them. A sloppy quorum writes to a fallback node instead, and a smaller W does not need C."
 until: 20s
 cluster:
   quorum: { n: 3, r: 1, w: 1, sloppy: true }

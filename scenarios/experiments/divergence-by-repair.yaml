@@ -3,6 +3,7 @@ dynamokv: 1
 name: divergence-by-repair
 title: Replica divergence by repair mechanism
 summary: "Measures how many keys diverge across replicas during a network partition, and for how long, with read repair, anti-entropy, both or neither."
+explanation: "Replicas miss the writes on the other side of the partition. Read repair fixes the keys that clients read, and anti-entropy compares every key, so the divergence lasts longest without either."
 until: 20s
 cluster:
   hints: off

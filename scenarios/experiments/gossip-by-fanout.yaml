@@ -3,6 +3,7 @@ dynamokv: 1
 name: gossip-by-fanout
 title: Gossip traffic by fanout
 summary: "Measures gossip traffic for different fanouts (peers contacted per round) and cluster sizes, and checks that the cluster converges after a node joins."
+explanation: "The fanout is the number of peers that every node contacts in each round. Gossip traffic therefore grows with both the fanout and the number of nodes."
 until: 10s
 cluster:
   nodes: { count: 10 }

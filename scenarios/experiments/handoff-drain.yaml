@@ -3,6 +3,7 @@ dynamokv: 1
 name: handoff-drain
 title: Time to deliver hints
 summary: "Measures how many hints accumulate for a down node and how quickly they are delivered after it recovers, for different key counts and network latencies."
+explanation: "A fallback node keeps one hint for each key, so more keys leave more hints for C. Only a limited number are in flight at once, so a large backlog takes longer to deliver on a slower network."
 until: 16s
 cluster:
   hints: { fallback_after: 50ms, replay_every: 500ms }

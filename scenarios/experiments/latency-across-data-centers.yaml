@@ -4,6 +4,7 @@ dynamokv: 1
 name: latency-across-data-centers
 title: Latency across data centers
 summary: "Keeps one replica in each of three data centers. W = 2 waits for the nearest other data center, and W = 3 waits for the farthest."
+explanation: "Each data center has one replica of every key. W = 1 needs no other data center, W = 2 waits for the nearest one, and W = 3 waits for the farthest."
 until: 20s
 settle: 1s
 cluster:

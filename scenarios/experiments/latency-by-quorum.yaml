@@ -3,6 +3,7 @@ dynamokv: 1
 name: latency-by-quorum
 title: Latency by quorum
 summary: "Measures client latency for every combination of R and W with N = 3. A larger quorum must wait for slower replicas, which increases tail latency."
+explanation: "A coordinator waits for the fastest R or W replicas. A larger quorum must wait for slower ones, so R raises the read latency, and W raises the write latency."
 until: 20s
 settle: 1s
 cluster:

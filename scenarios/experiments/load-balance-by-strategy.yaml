@@ -3,6 +3,7 @@ dynamokv: 1
 name: load-balance-by-strategy
 title: Load balance by partitioning strategy
 summary: "Measures how evenly the three partitioning strategies in the Dynamo paper (section 6.2) spread load across ten nodes. Giving each node the same number of equal-sized partitions works best."
+explanation: "Under strategies 1 and 2, random tokens give the nodes unequal shares of the ring. Strategy 3 gives every node the same number of equal-sized partitions, so it balances load best."
 until: 10s
 settle: 1s
 cluster:

@@ -3,6 +3,7 @@ dynamokv: 1
 name: merkle-cost
 title: Cost of Merkle tree comparisons
 summary: "Measures how many messages Merkle tree comparisons require and how long replicas stay divergent, for different anti-entropy intervals and partitioning strategies."
+explanation: "Replicas find the writes that they missed only by comparing Merkle trees. Comparing more often costs more messages, but ends the divergence sooner."
 until: 16s
 cluster:
   hints: off

@@ -3,6 +3,7 @@ dynamokv: 1
 name: staleness-by-quorum
 title: Staleness by quorum
 summary: "Measures the stale read rate for every combination of R and W with N = 3. Reads are never stale when R + W > N. Otherwise, the rate matches the probabilistically bounded staleness model."
+explanation: "If R + W > N, every read reaches a replica that has the latest acknowledged write. With smaller quorums, a read can finish before that write arrives, most often with R = 1 and W = 1."
 until: 20s
 settle: 1s
 cluster:

@@ -3,6 +3,7 @@ dynamokv: 1
 name: throughput-by-nodes
 title: Throughput by cluster size
 summary: "Measures cluster throughput when each node can serve 50 requests per second. Throughput grows with the number of nodes but is limited by the busiest node."
+explanation: "Each request uses only its key's replicas, so more nodes serve more requests. The busiest node sets the limit, so throughput grows less than in proportion."
 until: 24s
 settle: 20s # lets queued requests finish so that their messages are counted
 cluster:

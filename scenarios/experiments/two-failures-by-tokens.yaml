@@ -4,6 +4,7 @@ dynamokv: 1
 name: two-failures-by-tokens
 title: Two failures by tokens
 summary: "Crashes two of ten nodes under strict quorums. With many tokens per node, almost any two nodes share some range, and its keys become unavailable."
+explanation: "A key loses its strict quorum if A and B are both among its replicas. With many tokens, any two nodes share some keys, but with one token, only nodes that are close on the ring do."
 until: 30s
 settle: 1s
 cluster:

@@ -1,8 +1,9 @@
-# Every cluster size gets 200 operations per second. Neither the cost of an operation nor the background traffic per node grows with the size of the cluster.
+# Every cluster size gets 200 operations per second.
 dynamokv: 1
 name: work-by-nodes
 title: Message count by cluster size
 summary: "Measures the number of messages per operation and the background traffic per node in clusters of 3 to 300 nodes."
+explanation: "A request involves only its key's replicas, and each node gossips with a fixed number of peers. The messages per operation therefore level off, and the background traffic per node stays constant."
 until: 10s
 settle: 0
 network:

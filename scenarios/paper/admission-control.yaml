@@ -3,6 +3,7 @@ dynamokv: 1
 name: admission-control
 title: Admission control
 summary: Section 6.5
+explanation: "When C returns, its hints compete with requests for its capacity. Admission control limits the handoff, so writes stay fast, but the hints take longer to deliver."
 theme: experiments
 until: 30s
 settle: 1s

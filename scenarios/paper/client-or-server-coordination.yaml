@@ -3,6 +3,7 @@ dynamokv: 1
 name: client-or-server-coordination
 title: Client or server coordination
 summary: Table 2
+explanation: "A random node usually has to forward the request to one of the key's replicas. A client that knows the ring skips this extra hop, which lowers both the mean and the tail latency."
 theme: experiments
 until: 30s
 settle: 1s

@@ -3,6 +3,7 @@ dynamokv: 1
 name: mean-and-tail-latency
 title: Mean and tail latency
 summary: Figure 4
+explanation: "Writes wait for the disk, so they are slower than reads, and they queue longer as the load rises. A few slow commits make the tail latency several times the mean."
 theme: experiments
 until: 30s
 settle: 1s

@@ -3,6 +3,7 @@ dynamokv: 1
 name: nodes-out-of-balance
 title: Nodes out of balance
 summary: Figure 6
+explanation: "A quiet second has few requests, so chance alone makes the load uneven. At high load, this noise averages out, and fewer nodes are out of balance."
 theme: experiments
 until: 30s
 settle: 1s

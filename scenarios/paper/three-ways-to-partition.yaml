@@ -3,6 +3,7 @@ dynamokv: 1
 name: three-ways-to-partition
 title: Three ways to partition the ring
 summary: Figure 8
+explanation: "Under strategies 1 and 2, random tokens give the nodes unequal shares of the ring. Strategy 3 gives every node the same number of equal-sized partitions, so it balances load best."
 theme: experiments
 until: 10s
 settle: 1s

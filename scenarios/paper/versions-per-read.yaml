@@ -3,6 +3,7 @@ dynamokv: 1
 name: versions-per-read
 title: Versions per read
 summary: Section 6.3
+explanation: "Siblings arise when clients write the same key concurrently, which is common only if there are few keys. They occur with or without the crash."
 theme: experiments
 until: 30s
 settle: 1s

@@ -3,6 +3,7 @@ dynamokv: 1
 name: write-buffering
 title: Buffered writes
 summary: Figure 5
+explanation: "Most replicas acknowledge a buffered write from memory, so the mean latency falls. One replica still writes to disk, and other writes on that node wait for its commit, so the tail improves less."
 theme: experiments
 until: 30s
 settle: 1s

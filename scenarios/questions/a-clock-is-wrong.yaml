@@ -1,8 +1,9 @@
-# C's clock is behind, so under last-write-wins the writes that C coordinates lose to older ones.
+# Every write reads its key first, and replaces the versions that it read.
 dynamokv: 1
 name: a-clock-is-wrong
 title: A clock is wrong
 summary: Compare timestamps and vector clocks
+explanation: "C stamps its writes with a time in the past, so with timestamps they lose to older values. Vector clocks ignore the time of day, and keep concurrent writes as siblings, which the application must merge."
 theme: experiments
 until: 30s
 settle: 30s

@@ -1,8 +1,9 @@
-# A and B share a data center. If the ring knows this, no key has more than one replica there.
+# A and B share a data center.
 dynamokv: 1
 name: a-data-center-is-lost
 title: A data center is lost
 summary: Compare placement with and without racks
+explanation: "Without racks, some keys have two of their three replicas on A and B, and lose their quorum. With racks, each key has one replica in each data center, so requests succeed once the nodes notice the crash."
 theme: experiments
 until: 30s
 settle: 30s

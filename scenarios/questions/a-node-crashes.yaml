@@ -3,6 +3,7 @@ dynamokv: 1
 name: a-node-crashes
 title: A node crashes
 summary: Compare W = 1, 2 and 3
+explanation: "With W = 3, a write needs every replica, so it fails if C is one of them. A smaller W tolerates the crash, but with R = 1, a read can then reach a replica that missed a write, such as C when it returns."
 theme: experiments
 until: 30s
 settle: 30s

@@ -1,8 +1,9 @@
-# Transferred keys compete with requests for F's capacity. With W = 3, a write waits for its slowest replica.
+# Anti-entropy is off, so only the transfer brings older keys to F.
 dynamokv: 1
 name: a-node-joins
 title: A node joins under load
 summary: Compare transfer rates
+explanation: "Transferred keys compete with requests for F's capacity, and with W = 3, a write waits for its slowest replica. A slower transfer protects the writes, but the join takes longer."
 theme: experiments
 until: 30s
 settle: 60s

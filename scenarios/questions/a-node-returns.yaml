@@ -1,8 +1,9 @@
-# When C returns, hints compete with requests for its capacity. Anti-entropy is off, so only hints bring C up to date.
+# Anti-entropy is off, so only hints bring C up to date.
 dynamokv: 1
 name: a-node-returns
 title: A node returns after an outage
 summary: Compare handoff with and without a limit
+explanation: "When C returns, its hints compete with requests for its capacity, so writes queue behind them. Sending one hint at a time protects the writes, but C takes longer to catch up."
 theme: experiments
 until: 30s
 settle: 30s

@@ -3,6 +3,7 @@ dynamokv: 1
 name: ask-every-replica
 title: Should reads ask every replica?
 summary: Compare all N, hedging and only R
+explanation: "Asking only R replicas saves work, but a read fails if one of them is silent. A hedged read asks another replica after a short delay, so it keeps the saving and avoids the failures."
 theme: experiments
 until: 30s
 settle: 30s

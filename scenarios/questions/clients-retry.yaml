@@ -1,8 +1,9 @@
-# A brief slowdown causes timeouts. A budget of 100% sets no limit, so the retries keep the nodes overloaded afterward.
+# A budget of 100% sets no limit.
 dynamokv: 1
 name: clients-retry
 title: Clients retry
 summary: Compare retries with and without a budget
+explanation: "The slowdown causes timeouts, and the retries add enough load to keep the nodes overloaded after it ends. A retry budget limits that extra load, so the cluster recovers."
 theme: experiments
 until: 30s
 settle: 60s

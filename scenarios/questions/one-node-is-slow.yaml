@@ -1,8 +1,9 @@
-# C also receives and coordinates requests, so no R protects the tail. With R = 3, most reads wait for C. The workload is mostly reads, because p99.9 needs many samples.
+# The workload is mostly reads, because p99.9 needs many samples.
 dynamokv: 1
 name: one-node-is-slow
 title: One node is slow
 summary: Compare R = 1, 2 and 3
+explanation: "C also receives and coordinates requests, so it raises the tail latency with every R. With R = 3, every read of a key on C must wait for it, so typical reads slow down too."
 theme: experiments
 until: 30s
 settle: 30s

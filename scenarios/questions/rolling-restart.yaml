@@ -3,6 +3,7 @@ dynamokv: 1
 name: rolling-restart
 title: A rolling restart
 summary: Compare W = 1, 2 and 3
+explanation: "Only one node is down at a time, so every key keeps two of its three replicas. That is enough for W = 1 or 2, but with W = 3, a write fails whenever one of its replicas is restarting."
 theme: experiments
 until: 30s
 settle: 30s

@@ -1,8 +1,9 @@
-# Clients can reach both sides. A sloppy quorum stays available on both, at the cost of stale reads.
+# Clients can reach both sides.
 dynamokv: 1
 name: the-network-splits
 title: The network splits
 summary: Compare strict and sloppy quorums
+explanation: "A strict quorum needs two of a key's own replicas, so requests fail on the side that has fewer. A sloppy quorum uses fallback nodes to stay available on both sides, but reads then miss the other side's writes."
 theme: experiments
 until: 30s
 settle: 30s

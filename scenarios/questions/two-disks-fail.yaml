@@ -1,8 +1,9 @@
-# C and D return with empty disks. A write is lost if no other node has stored it.
+# C and D return with empty disks.
 dynamokv: 1
 name: two-disks-fail
 title: Two disks fail
 summary: Compare N = 2, 3 and 5
+explanation: "With N = 2, some keys have both replicas on C and D, so their data is lost. A larger N keeps a copy elsewhere, but requests still fail for any key that has fewer than two replicas left."
 theme: experiments
 until: 30s
 settle: 30s

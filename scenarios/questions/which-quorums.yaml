@@ -1,8 +1,9 @@
-# Small quorums allow stale reads, and a quorum of 3 fails while one replica is down.
+# The quorums are strict, so no fallback node replaces C while it is down.
 dynamokv: 1
 name: which-quorums
 title: Which quorums should I use?
 summary: Compare every R and W during a crash
+explanation: "A quorum of 3 needs every replica, so it fails for C's keys while C is down, and reads can be stale unless R + W > N. Only R = 2 with W = 2 avoids both problems."
 theme: experiments
 until: 30s
 settle: 30s

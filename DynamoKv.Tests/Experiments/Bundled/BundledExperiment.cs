@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Experiments.Timelines;
@@ -53,6 +54,8 @@ internal sealed class BundledExperiment(string folder, string name, params strin
     public SweepResults Results =>
         _results ??= SweepResults.Run(Scenario with { Repeat = Seeds }, TestContext.Current.CancellationToken);
 
+    public ImpactTable Table => field ??= Results.Conclude().Table;
+
     public static BundledExperiment Find(string name) => All.Single(one => one.Scenario.Name == name);
 
     /// <summary>Returns a metric of one period for each seed of a cell.</summary>
@@ -66,6 +69,9 @@ internal sealed class BundledExperiment(string folder, string name, params strin
     /// <summary>Returns a metric of the whole run for each seed of a cell.</summary>
     public double[] Measure(int cell, string metric) =>
         [.. Results.Reports[cell].Figures.Single(one => one.Word == metric).PerSeed.Select(seed => seed.Value)];
+
+    /// <summary>Returns the value in a cell of the impact table.</summary>
+    public double GetImpact(int cell, Harm harm) => Table.Rows[cell][harm].Value!.Value;
 
     public static MetricDefinition? FindMetric(string word) => MetricCatalog.OverTime.FirstOrDefault(one => one.Word == word);
 

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
@@ -9,7 +8,7 @@ using static DynamoKv.Tests.Experiments.Bundled.BundledExperiment;
 namespace DynamoKv.Tests.Experiments.Bundled;
 
 /// <summary>
-/// Checks the conclusions of the cards, the claims in the notes on the Dynamo paper, and the gallery's data file.
+/// Checks the explanations of the cards, the claims in the notes on the Dynamo paper, and the gallery's data file.
 /// Cells are numbered in sweep order.
 /// </summary>
 [Slow]
@@ -17,40 +16,10 @@ public sealed class BundledExperimentTests
 {
     private const string Success = "operations_done";
 
-    /// <summary>A pattern for the part of each card's conclusion that answers its title.</summary>
-    private static readonly Dictionary<string, string> Answers = new()
-    {
-        ["a-node-crashes"] = @"^With W = 3, \d\d% of writes fail",
-        ["two-disks-fail"] = @"^With N = 2, about \d+ acknowledged writes are lost",
-        ["which-quorums"] = "^Only R = 2 and W = 2 had no failed requests and no stale reads",
-        ["rolling-restart"] = @"^With W = 3, \d\d% of writes fail during the rolling restart",
-        ["the-network-splits"] = @"^With strict quorums, \S+ of requests fail.*sloppy quorums, \S+ of reads are stale",
-        ["one-node-is-slow"] = "p99 rises .* during the slowdown.* with R = 3",
-        ["ask-every-replica"] = @"^With only R asked, \S+ of reads fail",
-        ["a-node-returns"] = "hint window of 1,000, write p99 rises .* after the outage",
-        ["clients-retry"] = @"^With no retry budget, \S+ of requests fail after the slowdown",
-        ["a-data-center-is-lost"] = @"^With no racks, \S+ of \w+ fail",
-        ["a-clock-is-wrong"] = @"With timestamps, \S+ of reads are stale during the clock skew",
-        ["a-node-joins"] = @"^With 200 keys/s, write p99 rises.*5 keys/s, replicas take \d+ s",
-        ["mean-and-tail-latency"] = @"p99\.9 put latency is \S+ ms, and the mean put latency is",
-        ["write-buffering"] = @"compared with \d+ ms for buffered writes on",
-        ["nodes-out-of-balance"] = @"^Over time, \S+–\d\d% of nodes are out of balance",
-        ["client-or-server-coordination"] = @"latency is \S+ ms with server-driven coordination, compared with",
-        ["versions-per-read"] = "of reads return one version with 1,000 keys, compared with",
-        ["admission-control"] = "admission control off, write p99 rises",
-        ["latency-across-data-centers"] = @"put latency is 8\d ms with W = 3",
-        ["throughput-by-nodes"] = @"^The throughput is \d+/s with 50 nodes",
-        ["gossip-by-fanout"] = "gossip messages with 20 nodes and fanout = 3",
-    };
+    /// <summary>A share of failed requests that the requests in flight at a crash cannot reach.</summary>
+    private const double ManyFailures = 0.02;
 
     private static IEnumerable<BundledExperiment> Questions => BundledExperiment.All.Where(one => one.Folder == "questions");
-
-    [Fact]
-    public void Every_conclusion_answers_the_title_of_its_card() => ProblemAssert.None(
-        from experiment in BundledExperiment.All
-        let conclusion = experiment.Results.Conclude().Text
-        where !Regex.IsMatch(conclusion, Answers[experiment.Scenario.Name], RegexOptions.IgnoreCase)
-        select $"{experiment.Scenario.Title}: {conclusion}");
 
     [Fact]
     public void The_manual_shows_the_current_impact_table_of_its_example()
@@ -68,7 +37,7 @@ public sealed class BundledExperimentTests
     [Fact]
     public void Every_question_settles_until_the_replicas_are_in_sync() => ProblemAssert.None(
         from question in Questions
-        from row in question.Results.Conclude().Table.Rows
+        from row in question.Table.Rows
         where row[Harm.Recovery].Value is null
         select $"{question.Scenario.Name}: {row[Harm.Recovery].Text}");
 
@@ -82,6 +51,7 @@ public sealed class BundledExperimentTests
         chart => Assert.NotNull(FindMetric(chart)));
 
     [Fact]
+    [Explains("a-node-crashes")]
     public void A_crash_makes_many_requests_fail_only_with_W_3()
     {
         var crash = Find("a-node-crashes");
@@ -91,15 +61,66 @@ public sealed class BundledExperimentTests
     }
 
     [Fact]
+    [Explains("a-node-crashes")]
+    public void With_R_1_reads_are_stale_unless_W_is_3_and_more_so_when_the_node_returns()
+    {
+        var crash = Find("a-node-crashes");
+
+        Assert.All([0, 1], cell => Assert.True(crash.GetImpact(cell, Harm.StaleReads) > 0));
+        Assert.Equal(0, crash.GetImpact(2, Harm.StaleReads));
+        Assert.True(crash.Measure(1, "stale_reads", After).Sum() > crash.Measure(1, "stale_reads", Before).Sum());
+    }
+
+    [Fact]
+    [Explains("two-disks-fail")]
+    public void Two_lost_disks_lose_data_with_two_replicas_and_fail_requests_with_three()
+    {
+        var disks = Find("two-disks-fail");
+
+        Assert.True(disks.GetImpact(0, Harm.LostWrites) > 0);
+        Assert.All([1, 2], cell => Assert.Equal(0, disks.GetImpact(cell, Harm.LostWrites)));
+        Assert.All([0, 1], cell => Assert.InRange(disks.GetImpact(cell, Harm.FailedWrites), ManyFailures, 1));
+        Assert.InRange(disks.GetImpact(2, Harm.FailedWrites), 0, ManyFailures);
+    }
+
+    [Fact]
+    [Explains("which-quorums")]
+    public void A_quorum_of_3_fails_and_quorums_that_do_not_overlap_are_stale()
+    {
+        var quorums = Find("which-quorums");
+
+        Assert.All(quorums.Results.Cells, (results, cell) =>
+        {
+            var quorum = results.Cell.File.Cluster.Node.Quorum;
+            Assert.Equal(quorum.R == 3, quorums.GetImpact(cell, Harm.FailedReads) > ManyFailures);
+            Assert.Equal(quorum.W == 3, quorums.GetImpact(cell, Harm.FailedWrites) > ManyFailures);
+            Assert.Equal(quorum.R + quorum.W <= quorum.N, quorums.GetImpact(cell, Harm.StaleReads) > 0);
+        });
+    }
+
+    [Fact]
+    [Explains("rolling-restart")]
+    public void A_rolling_restart_makes_many_writes_fail_only_with_W_3()
+    {
+        var restart = Find("rolling-restart");
+
+        Assert.All([0, 1], cell => Assert.InRange(restart.GetImpact(cell, Harm.FailedWrites), 0, ManyFailures));
+        Assert.InRange(restart.GetImpact(2, Harm.FailedWrites), 0.2, 1);
+    }
+
+    [Fact]
+    [Explains("the-network-splits")]
     public void A_sloppy_quorum_trades_fresh_reads_for_availability_in_a_partition()
     {
         var split = Find("the-network-splits");
 
         AssertHigher(split.Measure(1, Success, During), split.Measure(0, Success, During), 0.2);
         AssertHigher(split.Measure(1, "stale_reads", During), split.Measure(0, "stale_reads", During), 0.1);
+        Assert.InRange(split.Measure(1, Success, 13..19).Min(), 1 - ManyFailures, 1);
     }
 
     [Fact]
+    [Explains("one-node-is-slow")]
     public void A_slow_node_raises_the_tail_for_every_R_and_the_median_most_for_R_3()
     {
         var slow = Find("one-node-is-slow");
@@ -111,6 +132,7 @@ public sealed class BundledExperimentTests
     }
 
     [Fact]
+    [Explains("ask-every-replica")]
     public void Hedging_saves_capacity_without_the_stall()
     {
         var reads = Find("ask-every-replica");
@@ -122,17 +144,10 @@ public sealed class BundledExperimentTests
         Assert.All([0, 1], cell => Assert.Equal(1, reads.Measure(cell, Success, During).Min()));
     }
 
-    [Fact]
-    public void No_conclusion_says_that_a_latency_rises_to_a_lower_value() => ProblemAssert.None(
-        from experiment in BundledExperiment.All
-        from rise in Regex.Matches(experiment.Results.Conclude().Text, @"rises from \S*?([\d.]+) ms to \S*?([\d.]+) ms")
-        let values = rise.Groups.Values.Skip(1).Select(one => double.Parse(one.Value, CultureInfo.InvariantCulture))
-        where values.First() >= values.Last()
-        select $"{experiment.Scenario.Name}: {rise.Value}");
-
     [Theory]
     [InlineData("a-node-returns")]
     [InlineData("admission-control")]
+    [Explains("a-node-returns", "admission-control")]
     public void Limiting_handoff_protects_requests_but_delays_the_hints(string name)
     {
         var outage = Find(name);
@@ -144,23 +159,28 @@ public sealed class BundledExperimentTests
     }
 
     [Fact]
+    [Explains("clients-retry")]
     public void Only_a_retry_budget_lets_the_cluster_recover()
     {
         var retry = Find("clients-retry");
 
         AssertHigher(retry.Measure(1, Success, After), retry.Measure(0, Success, After), 0.8);
+        AssertHigher(retry.Measure(0, "attempts_an_operation"), retry.Measure(1, "attempts_an_operation"), 1);
     }
 
     [Fact]
+    [Explains("a-data-center-is-lost")]
     public void Racks_keep_keys_available_when_a_data_center_is_lost()
     {
         var outage = Find("a-data-center-is-lost");
 
         AssertHigher(outage.Measure(1, Success, During), outage.Measure(0, Success, During));
         Assert.Equal(1, outage.Measure(1, Success, 14..19).Min());
+        AssertHigher(outage.Measure(1, Success, 14..19), outage.Measure(0, Success, 14..19));
     }
 
     [Fact]
+    [Explains("a-clock-is-wrong")]
     public void A_wrong_clock_causes_stale_reads_only_with_timestamps()
     {
         var skew = Find("a-clock-is-wrong");
@@ -170,14 +190,29 @@ public sealed class BundledExperimentTests
     }
 
     [Fact]
+    [Explains("a-clock-is-wrong")]
+    public void Timestamps_lose_writes_where_vector_clocks_keep_siblings()
+    {
+        var skew = Find("a-clock-is-wrong");
+
+        Assert.True(skew.GetImpact(0, Harm.LostWrites) > 0);
+        Assert.Equal(0, skew.GetImpact(1, Harm.LostWrites));
+        Assert.Equal(1, skew.Measure(0, "reads_with_one_version").Min());
+        Assert.True(skew.Measure(1, "reads_with_one_version").Max() < 1);
+    }
+
+    [Fact]
+    [Explains("a-node-joins")]
     public void A_fast_transfer_slows_requests_more_than_a_slow_one()
     {
         var join = Find("a-node-joins");
 
         AssertHigher(join.Measure(0, "put_mean_ms", After), join.Measure(1, "put_mean_ms", After));
+        Assert.True(join.GetImpact(1, Harm.Recovery) > 2 * join.GetImpact(0, Harm.Recovery));
     }
 
     [Fact]
+    [Explains("mean-and-tail-latency")]
     public void Latency_follows_the_load_and_its_tail_is_several_times_the_mean()
     {
         var day = Find("mean-and-tail-latency");
@@ -189,6 +224,7 @@ public sealed class BundledExperimentTests
     }
 
     [Fact]
+    [Explains("write-buffering")]
     public void Buffering_halves_the_mean_but_lowers_the_tail_less_than_in_the_paper()
     {
         var buffer = Find("write-buffering");
@@ -196,9 +232,13 @@ public sealed class BundledExperimentTests
         AssertHigher(buffer.Measure(0, "put_mean_ms"), buffer.Measure(1, "put_mean_ms"));
         Assert.InRange(GetRatio(buffer.Measure(0, "put_mean_ms"), buffer.Measure(1, "put_mean_ms")), 2, 5);
         Assert.InRange(GetRatio(buffer.Measure(0, "put_p999_ms"), buffer.Measure(1, "put_p999_ms")), 1.1, 2.5);
+        Assert.True(
+            GetRatio(buffer.Measure(0, "put_p999_ms"), buffer.Measure(1, "put_p999_ms"))
+            < GetRatio(buffer.Measure(0, "put_mean_ms"), buffer.Measure(1, "put_mean_ms")));
     }
 
     [Fact]
+    [Explains("nodes-out-of-balance")]
     public void Fewer_nodes_are_out_of_balance_at_high_load()
     {
         var day = Find("nodes-out-of-balance");
@@ -213,6 +253,7 @@ public sealed class BundledExperimentTests
             .OrderBy(line => line.Points.Average(point => point.Y)).Select(line => line.Name));
 
     [Fact]
+    [Explains("three-ways-to-partition")]
     public void Strategy_3_balances_load_best_and_the_others_are_close()
     {
         var ring = new BundledExperiment("paper", "three-ways-to-partition");
@@ -226,6 +267,7 @@ public sealed class BundledExperimentTests
     [InlineData("put_mean_ms")]
     [InlineData("get_p999_ms")]
     [InlineData("put_p999_ms")]
+    [Explains("client-or-server-coordination")]
     public void Client_driven_coordination_lowers_latency_by_less_than_half(string metric)
     {
         var table = Find("client-or-server-coordination");
@@ -235,6 +277,7 @@ public sealed class BundledExperimentTests
     }
 
     [Fact]
+    [Explains("versions-per-read")]
     public void Concurrent_writers_cause_siblings_with_or_without_a_crash()
     {
         const string OneVersion = "reads_with_one_version";
