@@ -55,7 +55,8 @@ public sealed class ExperimentDraftTests
     public void Every_option_takes_effect_and_is_then_shown_as_selected()
     {
         var file = ScenarioReader.Require(NewExperiment.Text) with { Sweep = [] };
-        file = FaultTemplates.All.Where(template => template.Label != FaultLaneText.AddLeave).Aggregate(file, (all, one) => one.AddTo(all));
+        string[] removals = [FaultLaneText.AddLeave, FaultLaneText.AddDeclaredLoss];
+        file = FaultTemplates.All.ExceptBy(removals, one => one.Label).Aggregate(file, (all, one) => one.AddTo(all));
         var settings = ExperimentSettings.GetComparable(file).Append(ExperimentSettings.Duration)
             .Concat(file.Faults.SelectMany(fault => FaultSettings.GetFields(fault, file)));
 
@@ -132,8 +133,9 @@ public sealed class ExperimentDraftTests
 
         Assert.Null(draft.Apply(template.AddTo(draft.File)));
 
-        var bar = Assert.Single(FaultBars.LayOut(draft.File, draft.File.Until, 570));
-        Assert.Equal((bar.Fault.InTurn is null ? 1.0 / 3 : 1.0 / 6, true), (bar.From, bar.IsMovable));
+        var bar = FaultBars.LayOut(draft.File, draft.File.Until, 570)[0];
+        var isLong = bar.Fault.InTurn is not null || template.Label == FaultLaneText.AddDeclaredLoss;
+        Assert.Equal((isLong ? 1.0 / 6 : 1.0 / 3, true), (bar.From, bar.IsMovable));
         Assert.Null(draft.RemoveFault(bar.Fault.Id));
         Assert.Empty(draft.File.Faults);
     });

@@ -23,6 +23,7 @@ public sealed partial class ExperimentPage : IDisposable
     private ExperimentResultSource _results = null!;
     private ExperimentScheduler? _scheduler;
     private ExperimentDraft? _draft;
+    private ExperimentExplanation _explanation = null!;
     private TextEditor? _editor;
     private ResultCharts? _charts;
     private string? _loadedUrl;
@@ -73,6 +74,8 @@ public sealed partial class ExperimentPage : IDisposable
     private ISnackbar Snackbar { get; set; } = null!;
 
     private string Title => _draft!.File.Title is { Length: > 0 } title ? title : ValueWords.Capitalize(_draft.File.Name.Replace('-', ' '));
+
+    private string? Explanation => _explanation.Text;
 
     private int FinishedSeeds => _results.IsOutdated ? 0 : _results.Outcome?.Results.Seeds ?? 0;
 
@@ -152,6 +155,7 @@ public sealed partial class ExperimentPage : IDisposable
         }
 
         (_draft, _isUnchanged) = (new ExperimentDraft(source, OnChanged), entry is not null);
+        _explanation = ExperimentExplanation.Open(_draft.File, entry is null ? Library.BuiltIn.All : [entry]);
         _results.SelectRows(DrawnRowChoice.Parse(LinkedRows));
         _results.Show(_draft.File, stored?.Id);
     }
@@ -159,7 +163,8 @@ public sealed partial class ExperimentPage : IDisposable
     private void OnChanged()
     {
         _isUnchanged = false;
-        _results.Compute(_draft!.File);
+        _explanation.Update(_draft!.File);
+        _results.Compute(_draft.File);
         var link = ExperimentLink.Create(_draft.Source.Text);
         if (link is null)
         {

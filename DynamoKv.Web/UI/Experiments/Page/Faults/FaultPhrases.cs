@@ -9,7 +9,8 @@ namespace DynamoKv.Web.UI.Experiments.Page.Faults;
 internal static class FaultPhrases
 {
     public static bool IsInstant(PlannedFault fault) =>
-        fault.What is PlannedAction.Leave or PlannedAction.BitFlip or PlannedAction.Do { Action: JoinAction };
+        fault.What is PlannedAction.Leave or PlannedAction.BitFlip or PlannedAction.Do { Action: JoinAction }
+        || ForgetFault.Read(fault.What) is not null;
 
     public static bool IsRollingRestart(PlannedFault fault) => fault is
     {
@@ -49,6 +50,8 @@ internal static class FaultPhrases
         PlannedAction.Leave leave => Create(leave.Node, FaultLaneText.Leaves),
         PlannedAction.Do { Action: JoinAction join } =>
             Create(NodeSelector.Named(join.Node), FaultLaneText.Joins),
+        _ when ForgetFault.Read(fault.What) is { } forget =>
+            Create(NodeSelector.Named(forget.Node), FaultLaneText.IsDeclaredLost),
         PlannedAction.Partition partition =>
             string.Join(" | ", partition.Groups.Select(group => string.Join(' ', GetNames(group)))),
         PlannedAction.ShapedPartition => FaultLaneText.AddPartition,

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
@@ -60,7 +61,10 @@ internal static class FaultSettings
     }
 
     private static ExperimentSetting GetDuration(PlannedFault fault) => new(
-        $"faults.{fault.Id}.for", fault.InTurn is null ? FaultLaneText.FaultDuration : FaultLaneText.TimePerNode, "");
+        $"faults.{fault.Id}.for", fault.InTurn is null ? FaultLaneText.FaultDuration : FaultLaneText.TimePerNode, "")
+    {
+        Formatter = value => value.Length == 0 ? FaultLaneText.UntilEnd : ValueWords.SpaceUnit(value),
+    };
 
     private static ExperimentSetting[] GetGap(PlannedFault fault) => fault.InTurn is null
         ? []

@@ -27,6 +27,7 @@ internal static class FaultTemplates
         (FaultLaneText.AddClockSkew, file => Add(file, "clock", new PlannedAction.Clock(PickNode(file), TimeSpan.FromSeconds(-5)))),
         (FaultLaneText.AddJoin, AddJoin),
         (FaultLaneText.AddLeave, file => Add(file, "leave", new PlannedAction.Leave(PickNode(file)))),
+        (FaultLaneText.AddDeclaredLoss, DeclaredLoss.AddTo),
     ];
 
     /// <summary>Returns the faults with the names that fit a scenario, whose racks may be sites.</summary>
@@ -48,6 +49,14 @@ internal static class FaultTemplates
     public static string CreateId(ScenarioFile file, string name) => Enumerable.Range(1, file.Faults.Length + 1)
         .Select(number => number == 1 ? name : TextTemplate.Format("{0}{1}", name, number))
         .First(candidate => file.Faults.All(fault => fault.Id != candidate));
+
+    /// <summary>Lists the nodes from the middle of the list, but first those that no fault names.</summary>
+    public static IEnumerable<NodeId> RankNodes(ScenarioFile file)
+    {
+        var (nodes, taken) = (file.Cluster.Nodes, GetTakenNodes(file));
+        var middle = nodes.Length / 2;
+        return nodes[middle..].Concat(nodes[..middle]).OrderBy(taken.Contains);
+    }
 
     // Downtimes and gaps of equal length take 60% of the run, which is 2 s each for five nodes and 30 s.
     private static ScenarioFile AddRollingRestart(ScenarioFile file)
@@ -89,13 +98,7 @@ internal static class FaultTemplates
             new PlannedAction.SlowNode(PickNode(file), Latency.Constant(TimeSpan.Zero)) { Times = 10 });
     }
 
-    // Prefers a node that no other fault names, starting in the middle of the list.
-    private static NodeSelector PickNode(ScenarioFile file)
-    {
-        var (nodes, taken) = (file.Cluster.Nodes, GetTakenNodes(file));
-        var middle = nodes.Length / 2;
-        return NodeSelector.Named(nodes[middle..].Concat(nodes[..middle]).Except(taken).FirstOrDefault(nodes[middle]));
-    }
+    private static NodeSelector PickNode(ScenarioFile file) => NodeSelector.Named(RankNodes(file).First());
 
     // A partition lists every node, so it does not count.
     private static HashSet<NodeId> GetTakenNodes(ScenarioFile file)

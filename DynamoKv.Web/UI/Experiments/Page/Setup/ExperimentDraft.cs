@@ -48,6 +48,9 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         _ => Tree.Get(setting.Path) ?? setting.Default,
     };
 
+    /// <summary>Returns true if a quorum follows N.</summary>
+    public bool IsMajority(ExperimentSetting quorum) => Get(quorum) == MajorityQuorums.Keyword;
+
     public bool IsCompared(ExperimentSetting setting) => File.Sweep.Any(axis => Overlaps(axis.Path, setting.Path));
 
     /// <summary>Returns the reason that an edit of this draft would be refused, or null. Changes nothing.</summary>
@@ -65,13 +68,19 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
     }
 
     /// <summary>Sets a field, together with the fields that depend on it.</summary>
+    /// <param name="value">YAML text, or the value as the form displays it.</param>
     public string? Set(ExperimentSetting setting, string value)
     {
-        value = value.Trim();
+        value = SettingNotation.Parse(setting, value, Get(setting));
         var isCount = int.TryParse(value, CultureInfo.InvariantCulture, out var count) && count > 0;
         if (setting == ExperimentSettings.Nodes && isCount && count <= ClusterPart.MaxNodes)
         {
             return count < SiteLayout.Count(File) ? SetupText.InvalidSites : Apply(ClusterResizer.Resize(File, count));
+        }
+
+        if (DeclaredLoss.FindCrash(File, setting.Path) is { } crash)
+        {
+            return Apply(File, [(setting.Path, value), .. DeclaredLoss.Retarget(File, crash, value)]);
         }
 
         return setting == ExperimentSettings.N && isCount ? SetReplicas(count)
@@ -126,7 +135,10 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
     {
         try
         {
-            var (axis, node) = (File.Sweep[index], ScenarioTree.ParseValue(value));
+            var axis = File.Sweep[index];
+            var setting = ExperimentSettings.Find(File, axis.Path);
+            var compared = axis.Values.Select(ScenarioTree.FormatValue);
+            var node = ScenarioTree.ParseValue(SettingNotation.Parse(setting, value, compared));
             return axis.Values.Any(known => ScenarioTree.FormatValue(known) == ScenarioTree.FormatValue(node))
                 ? SetupText.DuplicateValue
                 : SetValues(index, axis.Values.Add(node));
@@ -174,7 +186,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         var (file, error) = new ScenarioTree(changed).Set(changes);
         if (file is not null && !_isDryRun)
         {
-            source.ApplyFormEdit(_ => file);
+            source.ApplyFormEdit(before => ExperimentExplanation.RemoveIfOutdated(before, file));
             onChanged();
         }
 
@@ -187,10 +199,11 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         var file = GalleryCard.All.Any(card => card.Title == File.Title)
             ? File with { Name = NewExperiment.Name, Title = NewExperiment.Title, Summary = "" }
             : File;
+        string[] removed = [id, .. DeclaredLoss.FindDeclarations(file, id).Select(fault => fault.Id)];
         return file with
         {
-            Faults = file.Faults.RemoveAll(fault => fault.Id == id),
-            Sweep = file.Sweep.RemoveAll(axis => Overlaps(axis.Path, $"faults.{id}")),
+            Faults = file.Faults.RemoveAll(fault => removed.Contains(fault.Id)),
+            Sweep = file.Sweep.RemoveAll(axis => removed.Any(one => Overlaps(axis.Path, $"faults.{one}"))),
         };
     }
 
@@ -208,7 +221,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
             Limit(ExperimentSettings.N, n), Limit(ExperimentSettings.R, quorum.R), Limit(ExperimentSettings.W, quorum.W));
 
         (string, string) Limit(ExperimentSetting field, int size) =>
-            (field.Path, TextTemplate.Format("{0}", Math.Min(size, n)));
+            (field.Path, IsMajority(field) ? Get(field) : TextTemplate.Format("{0}", Math.Min(size, n)));
     }
 
     private string? SetSites(int count)

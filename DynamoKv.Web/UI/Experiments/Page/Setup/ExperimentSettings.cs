@@ -1,4 +1,6 @@
+using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Text;
 using DynamoKv.Web.UI.Experiments.Page.Faults;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Setup;
@@ -36,11 +38,11 @@ internal static class ExperimentSettings
         Note = SetupText.ProtocolNote,
     };
 
-    public static ExperimentSetting N { get; } = CreateQuorum("n", SetupText.N, "3");
+    public static ExperimentSetting N { get; } = new("cluster.quorum.n", SetupText.N, "3", "1", "2", "3", "4", "5");
 
-    public static ExperimentSetting R { get; } = CreateQuorum("r", SetupText.R, "2");
+    public static ExperimentSetting R { get; } = CreateQuorum("r", SetupText.R);
 
-    public static ExperimentSetting W { get; } = CreateQuorum("w", SetupText.W, "2");
+    public static ExperimentSetting W { get; } = CreateQuorum("w", SetupText.W);
 
     public static ExperimentSetting Sloppy { get; } = ExperimentSetting.CreateChoice(
         "cluster.quorum.sloppy", SetupText.QuorumKind, "true", "false", "true");
@@ -70,9 +72,10 @@ internal static class ExperimentSettings
 
     public static ExperimentSetting Mix { get; } = new(
         "workload.mix", SetupText.Mix, "{ get: 0.5, put: 0.5 }", "{ put: 1 }", "{ get: 0.5, put: 0.5 }", "{ get: 0.9, put: 0.1 }",
-        "{ get: 0.99, put: 0.01 }")
+        "{ get: 0.99, put: 0.01 }", "{ get: 0.45, put: 0.45, delete: 0.1 }")
     {
         AcceptsOther = false,
+        Formatter = FormatMix,
     };
 
     public static ExperimentSetting KeyCount { get; } = new("workload.keys.count", SetupText.KeyCount, "100", "1", "20", "1000", "100000")
@@ -140,8 +143,17 @@ internal static class ExperimentSettings
                 : new ExperimentSetting(path, path, ""));
     }
 
-    private static ExperimentSetting CreateQuorum(string letter, string label, string defaultValue) =>
-        new($"cluster.quorum.{letter}", label, defaultValue, "1", "2", "3", "4", "5");
+    private static string FormatMix(string mix) =>
+        (ScenarioTree.ParseValue(mix) as TextNode.Mapping)?.Find("delete") is TextNode.Scalar deletes
+            ? TextTemplate.Format(
+                SetupText.MixWithDeletes, ValueWords.FormatMix(mix), ValueWords.FormatPercent(deletes.Value))
+            : ValueWords.FormatMix(mix);
+
+    private static ExperimentSetting CreateQuorum(string letter, string label) =>
+        new($"cluster.quorum.{letter}", label, "2", "1", "2", "3", "4", "5", MajorityQuorums.Keyword)
+        {
+            Compared = ["1", "2", "3"],
+        };
 
     private static ExperimentSetting CreateSwitch(string path, string label, string defaultValue) =>
         ExperimentSetting.CreateChoice($"{path}.enabled", label, defaultValue, "false", "true");
