@@ -1,3 +1,4 @@
+// When the faults of a scenario are planned to be active.
 using DynamoKv.Engine.Scenarios.Grammar;
 using DynamoKv.Engine.Scenarios.Shapes;
 using DynamoKv.Engine.Scenarios.Text;

@@ -1,3 +1,4 @@
+// What one run contributes to the impact table.
 using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Experiments.Impact;
