@@ -63,7 +63,9 @@ internal sealed class RecordedSweep
         var recorded = records.Select(record => record.Key).ToHashSet();
         if (_experiment.Parts.All(part => recorded.Contains(CreateJob(part).Key)))
         {
-            ResultsFolder.WriteTables(_folder, RunSweeps.FromFolder(_folder, new PooledRuns(records)), keepsHistories: false);
+            var sweeps = RunSweeps.FromFolder(_folder, new PooledRuns(records), [.. _experiment.Drawn]);
+            ResultsFolder.WriteTables(_folder, sweeps, keepsHistories: false);
+            ReportFiles.WritePage(_folder, sweeps);
         }
     }
 

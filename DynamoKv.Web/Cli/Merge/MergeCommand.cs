@@ -100,18 +100,20 @@ internal sealed class MergeCommand : OfflineCommand
         ResultsFolder.WriteSummary(target, pooled, metrics);
         manifest.Complete();
         var sweeps = RunSweeps.FromFolder(target, pooled);
-        await ScenarioBatchRunner.PrintResultsAsync(records.Values, sweeps, context.Output);
+        var printer = new ResultsPrinter(context, printsDetails: true);
+        await printer.PrintResultsAsync(sweeps);
         if (records.Values.Any(record => record.Metrics?.Timeline is null))
         {
-            await context.Error.WriteLineAsync(ScenarioBatchRunner.OlderRunsNotice);
+            await printer.PrintNoticeAsync(ScenarioBatchRunner.OlderRunsNotice);
         }
 
         var missing = MissingRunDetector.DescribeMissingShards(folders, [.. scenarios.Values.Select(source => source.File)], records.Values);
         foreach (var message in missing)
         {
-            await context.Output.WriteLineAsync(message);
+            await printer.PrintLineAsync(message);
         }
 
+        await printer.PrintReportPathAsync(target);
         var exitCode = ScenarioBatchRunner.GetExitCode(records.Values);
         return exitCode == ExitCodes.Success && !missing.IsEmpty ? ExitCodes.Inconclusive : exitCode;
     }

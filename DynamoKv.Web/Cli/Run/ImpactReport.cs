@@ -47,24 +47,11 @@ internal static class ImpactReport
         return table;
     }
 
-    private static void WriteWrapped(TextWriter text, string paragraph, int? maxWidth)
-    {
-        var line = "";
-        foreach (var word in paragraph.Split(' '))
-        {
-            if (line.Length > 0 && line.Length + 1 + word.Length > maxWidth)
-            {
-                text.WriteLine(line);
-                line = "";
-            }
+    private static void WriteWrapped(TextWriter text, string paragraph, int? maxWidth) =>
+        text.WriteLine(maxWidth is { } width ? TextWrapper.Wrap(paragraph, width) : paragraph);
 
-            line += line.Length == 0 ? word : $" {word}";
-        }
-
-        text.WriteLine(line);
-    }
-
-    private static string DescribePeriod(ImmutableArray<ImpactRow> rows)
+    /// <summary>Returns the words that follow "Impact" to say which period the values cover.</summary>
+    public static string DescribePeriod(ImmutableArray<ImpactRow> rows)
     {
         if (!rows.Any(row => row.HasFaults))
         {
@@ -85,7 +72,7 @@ internal static class ImpactReport
         return $", during the faults{times} unless a value names another period";
     }
 
-    private static string FormatValue(ImpactRow row, ImpactValue value) => value switch
+    public static string FormatValue(ImpactRow row, ImpactValue value) => value switch
     {
         { Harm: Harm.LostWrites, Value: > 0 } => $"{value.Text} per run",
         { Harm: Harm.Siblings, Value: > 0 } when row.Impact!.MostSiblings is { } most => $"{value.Text} (up to {most})",
@@ -94,7 +81,7 @@ internal static class ImpactReport
         _ => value.Text,
     };
 
-    private static IEnumerable<string> ListNotes(ImmutableArray<ImpactRow> rows)
+    public static IEnumerable<string> ListNotes(ImmutableArray<ImpactRow> rows)
     {
         var guarantees =
             from harm in ImpactColumns.All

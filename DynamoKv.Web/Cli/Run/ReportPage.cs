@@ -115,11 +115,16 @@ internal sealed class ReportPage
             row.Values.Select(value => FormatImpactCell(row, value))));
         AppendElement("p", string.Join(' ', conclusion.Notes));
         AppendTable("Impact", ["Cell", .. ImpactColumns.All.Select(harm => harm.GetHeading())], cells);
+        AppendNote($"The table shows the impact{ImpactReport.DescribePeriod(rows)}. A triangle marks harm.");
+        foreach (var note in ImpactReport.ListNotes(rows))
+        {
+            AppendNote(note);
+        }
     }
 
     private static string FormatImpactCell(ImpactRow row, ImpactValue value)
     {
-        var text = Encode(value.Text);
+        var text = Encode(ImpactReport.FormatValue(row, value));
         if (!value.IsMarked)
         {
             return $"<td>{text}";

@@ -212,6 +212,7 @@ internal sealed class ResultsFolder
     {
         var sweeps = RunSweeps.FromFolder(folder, runs, [.. metrics]);
         WriteTables(folder, sweeps, keepsHistories);
+        ReportFiles.WritePage(folder, sweeps);
         foreach (var (file, report) in sweeps.Reports)
         {
             ReportFiles.Write(folder, new SweepExperiment(file with { Repeat = 1 }), report);
@@ -228,7 +229,7 @@ internal sealed class ResultsFolder
         AtomicFile.Write(Path.Combine(folder, "means.csv"), SweepTables.Means(sweeps.Sweeps));
         AtomicFile.Write(Path.Combine(folder, "timeline.csv"), TimelineTables.FormatIntervals(sweeps.Sweeps));
         AtomicFile.Write(Path.Combine(folder, "periods.csv"), TimelineTables.FormatPeriods(sweeps.Sweeps));
-        AtomicFile.Write(Path.Combine(folder, "summary.txt"), RunTable.ToText(records, sweeps));
+        AtomicFile.Write(Path.Combine(folder, "summary.txt"), ResultsText.FormatAll(sweeps, maxWidth: null));
         if (sweeps.Conclude() is [_, ..] conclusions)
         {
             AtomicFile.Write(Path.Combine(folder, "impact.csv"), ImpactCsv.Format(sweeps.Sweeps));

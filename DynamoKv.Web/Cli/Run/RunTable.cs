@@ -65,10 +65,6 @@ internal static class RunTable
             [.. runs], sweeps.GetCell(runs))),
     ];
 
-    /// <summary>Formats every table of the given runs, without a limit on the width.</summary>
-    public static string ToText(IEnumerable<RunRecord> records, RunSweeps sweeps) =>
-        ResultsText.FormatAll(sweeps, maxWidth: null);
-
     /// <summary>Lists the run counts and pooled metrics of each sweep cell.</summary>
     public static TextTable Build(IEnumerable<CellRuns> cells)
     {

@@ -16,6 +16,7 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
         + "To measure them, run the scenario again with a different --out folder.";
 
     private readonly RealRunPreparation _preparation = new(arguments, context.Error);
+    private readonly ResultsPrinter _printer = new(context, arguments.PrintsDetails);
 
     /// <summary>Executes one run on real processes.</summary>
     public Func<ScenarioFile, ulong, Action<TimeSpan>?, CancellationToken, Task<RealRunResult>> RunReal { get; init; } =
@@ -102,24 +103,26 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
     private async Task<int> ReportAsync(RunSweeps sweeps)
     {
         var records = sweeps.Records;
-        await PrintResultsAsync(records, sweeps, context.Output);
+        await _printer.PrintResultsAsync(sweeps);
         if (records.Any(record => record.Metrics?.Timeline is null))
         {
-            await context.Error.WriteLineAsync(OlderRunsNotice);
+            await _printer.PrintNoticeAsync(OlderRunsNotice);
         }
 
         if (records.Any(record => record.AsExpected == false))
         {
-            await context.Error.WriteLineAsync(DescribeSavedFiles(RunOutputRetention.SelectExcess(sweeps, records).Length));
+            await _printer.PrintNoticeAsync(
+                DescribeSavedFiles(RunOutputRetention.SelectExcess(sweeps, records).Length));
         }
 
         if (records.Any(record => record.Real is { Overloaded: true }))
         {
-            await context.Error.WriteLineAsync(
+            await _printer.PrintNoticeAsync(
                 "An overloaded run is not a result. Stop other programs, or use fewer nodes or a lower request rate."
                 + (arguments.OutputFolder is null ? "" : " Add --resume to repeat the overloaded runs."));
         }
 
+        await _printer.PrintReportPathAsync(arguments.OutputFolder);
         return GetExitCode(records);
     }
 
@@ -156,43 +159,6 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
         records.Any(record => record.AsExpected == false) ? ExitCodes.Failure
         : records.Count == 0 || records.Any(record => record.AsExpected is null) ? ExitCodes.Inconclusive
         : ExitCodes.Success;
-
-    /// <summary>Prints unexpected verdicts (or all verdicts of a single run), then the results table.</summary>
-    public static async Task PrintResultsAsync(
-        IReadOnlyCollection<RunRecord> records, RunSweeps sweeps, TextWriter output)
-    {
-        foreach (var record in sweeps.Sort(records).Where(record => record.AsExpected != true || records.Count == 1))
-        {
-            var cell = record.Cell.Length == 0 ? "" : $" ({sweeps.GetLabel(record)})";
-            await output.WriteLineAsync($"{record.Scenario}{cell}, seed {record.Seed}:");
-            if (record.StoppedBecause is { } reason)
-            {
-                await output.WriteLineAsync($"  Stopped: {reason}");
-            }
-
-            if (record.Real is { OverloadedBecause: { } overload })
-            {
-                await output.WriteLineAsync($"  Overloaded: {overload}");
-            }
-
-            if (record.IdleSteps is { } idle)
-            {
-                await output.WriteLineAsync($"  {idle}");
-            }
-
-            foreach (var verdict in record.Verdicts.Where(verdict => verdict.AsExpected != true || records.Count == 1))
-            {
-                var doubt = record.Real is { IsValid: false } && verdict.AsExpected is null ? ", not counted" : "";
-                var result = verdict.Expected == "any"
-                    ? $"measured{doubt}"
-                    : $"{verdict.Outcome} (expected: {verdict.Expected}{doubt})";
-                await output.WriteLineAsync($"  {verdict.Id} {verdict.Kind}: {result}. {verdict.Sentence}");
-            }
-        }
-
-        await output.WriteLineAsync();
-        await output.WriteAsync(RunTable.ToText(records, sweeps));
-    }
 
     private async Task<IReadOnlyList<ScenarioSource>?> ReadScenariosAsync()
     {
