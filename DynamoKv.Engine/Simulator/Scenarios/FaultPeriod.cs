@@ -44,7 +44,7 @@ internal sealed record FaultPeriod(long From, long Until, long MinLength = 0)
             == (other.From, other.Until, other.MinLength, other.HasUnplannedFaults)
         && Spans.SequenceEqual(other.Spans);
 
-    public override int GetHashCode() => HashCode.Combine(From, Until, MinLength, Spans.Length);
+    public override int GetHashCode() => (From ^ Until ^ MinLength).GetHashCode();
 
     /// <summary>
     /// Returns a text that is different for any other periods, and can therefore be part of a cache key.

@@ -4,7 +4,7 @@ namespace DynamoKv.Tests.UI.Examples;
 public sealed class ExperimentExampleTests : ExperimentTestBase
 {
     [Fact]
-    public void Only_W_3_fails_while_a_replica_is_down()
+    public void Every_write_can_fail_while_a_replica_is_down()
     {
         var page = RenderExperiment("""
             dynamokv: 1
@@ -17,6 +17,6 @@ public sealed class ExperimentExampleTests : ExperimentTestBase
             sweep: { cluster.quorum.w: [2, 3] }
             """);
 
-        Assert.Matches("With W = 3, .* of writes fail during the outage", page.Summary());
+        Assert.StartsWith("Up to 100% of writes fail", page.Summary());
     }
 }
