@@ -52,7 +52,7 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
         await page.GetByLabel(FaultLaneText.FaultStart).FillAsync("soon");
         await page.Keyboard.PressAsync("Enter");
         await Expect(page.Locator(".fault-popover").GetByRole(AriaRole.Alert)).ToContainTextAsync("'soon'");
-        await user.ExpectAnswerAsync("during the outage");
+        await user.ExpectAnswerAsync("of writes fail");
         await Expect(bar).ToContainTextAsync("D crashes");
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
         await page.Keyboard.PressAsync("Escape");

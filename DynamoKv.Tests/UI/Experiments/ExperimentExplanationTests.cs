@@ -2,7 +2,6 @@ using Bunit;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Experiments.Page;
 using DynamoKv.Web.UI.Experiments.Page.Setup;
 using DynamoKv.Web.UI.Scenarios;
 

@@ -1,7 +1,6 @@
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.UI.Experiments.Page;
 using DynamoKv.Web.UI.Experiments.Page.Faults;
 using DynamoKv.Web.UI.Experiments.Page.Setup;

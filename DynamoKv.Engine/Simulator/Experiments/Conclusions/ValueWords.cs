@@ -31,7 +31,8 @@ internal static partial class ValueWords
         ? CountedNoun.Format(count, "rack")
         : "no racks";
 
-    public static string FormatMix(string value) => $"{FormatPercent(FindField(value, "get") ?? "0")} reads";
+    public static string FormatMix(string value) => $"{FormatPercent(FindField(value, "get") ?? "0")} reads"
+        + (FindField(value, "delete") is { } deletes ? $", {FormatPercent(deletes)} deletes" : "");
 
     public static string FormatNetwork(string value) => FindField(value, "dist") switch
     {

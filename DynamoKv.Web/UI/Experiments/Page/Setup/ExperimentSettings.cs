@@ -1,6 +1,4 @@
-using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Scenarios.Text;
 using DynamoKv.Web.UI.Experiments.Page.Faults;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Setup;
@@ -75,7 +73,6 @@ internal static class ExperimentSettings
         "{ get: 0.99, put: 0.01 }", "{ get: 0.45, put: 0.45, delete: 0.1 }")
     {
         AcceptsOther = false,
-        Formatter = FormatMix,
     };
 
     public static ExperimentSetting KeyCount { get; } = new("workload.keys.count", SetupText.KeyCount, "100", "1", "20", "1000", "100000")
@@ -142,12 +139,6 @@ internal static class ExperimentSettings
                 ? feature with { Path = path, Options = ["off", "on"] }
                 : new ExperimentSetting(path, path, ""));
     }
-
-    private static string FormatMix(string mix) =>
-        (ScenarioTree.ParseValue(mix) as TextNode.Mapping)?.Find("delete") is TextNode.Scalar deletes
-            ? TextTemplate.Format(
-                SetupText.MixWithDeletes, ValueWords.FormatMix(mix), ValueWords.FormatPercent(deletes.Value))
-            : ValueWords.FormatMix(mix);
 
     private static ExperimentSetting CreateQuorum(string letter, string label) =>
         new($"cluster.quorum.{letter}", label, "2", "1", "2", "3", "4", "5", MajorityQuorums.Keyword)
