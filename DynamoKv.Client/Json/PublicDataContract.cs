@@ -78,7 +78,7 @@ internal static class PublicDataContract
 
     private static Action<object, object?>? CreateFieldSetter(PropertyInfo property)
     {
-        if (FindBackingField(property) is not { } field)
+        if (FindBackingField(property) is not { } field || MayBeView(field.FieldType))
         {
             return null;
         }
@@ -93,10 +93,19 @@ internal static class PublicDataContract
         };
     }
 
+    // A read-only collection often shows another one. Replacing it would hide the application's later changes.
+    private static bool MayBeView(Type type) =>
+        type.IsAssignableTo(typeof(System.Collections.IEnumerable))
+        && (type.IsInterface
+            ? FindCollectionInterface(type) is null
+            : type.Name.StartsWith("ReadOnly", StringComparison.Ordinal));
+
+    private static Type? FindCollectionInterface(Type type) => type.GetInterfaces().Append(type).FirstOrDefault(
+        candidate => candidate.IsGenericType && candidate.GetGenericTypeDefinition() == typeof(ICollection<>));
+
     private static Func<object?, object?, bool>? CreateRefill(Type type)
     {
-        var collection = type.GetInterfaces().Append(type).FirstOrDefault(candidate =>
-            candidate.IsGenericType && candidate.GetGenericTypeDefinition() == typeof(ICollection<>));
+        var collection = FindCollectionInterface(type);
         return collection is null || type.IsValueType
             ? null
             : typeof(PublicDataContract).GetMethod(nameof(TryRefill), BindingFlags.NonPublic | BindingFlags.Static)!

@@ -1,5 +1,6 @@
 // Tests that every shape of type is either stored whole or refused before a write.
 using System.Collections.Concurrent;
+using System.Collections.ObjectModel;
 using System.Numerics;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -88,6 +89,7 @@ public sealed class JsonRoundTripTests : IDisposable
     {
         AssertRefused<Payment>(new Card(5, "4242"), "Card.Last4", "[JsonDerivedType");
         AssertRefused(new Ledger("rent"), "Ledger.Lines", "setter");
+        AssertRefused(new Journal().Add("rent"), "Journal.Lines", "setter");
         AssertRefused(new Complex(1, 2), "Complex.Real", "setter");
         AssertRefused(new Page { 1 }, "Page.Total", "as a property");
         AssertRefused<List<int>>(new Page(), "Page.Total", "as a property");
@@ -116,6 +118,20 @@ public sealed class JsonRoundTripTests : IDisposable
         });
 
         Assert.Equal("""{"name":"bob","upper":"BOB"}""", json);
+    }
+
+    [Fact]
+    public void A_view_of_a_restored_collection_follows_an_update()
+    {
+        _key.Put(new Shelf { Items = { "milk" } });
+
+        var json = _key.Update<Shelf>(shelf =>
+        {
+            shelf.Items.Add("eggs");
+            return shelf;
+        });
+
+        Assert.Equal("""{"items":["milk","eggs"],"view":["milk","eggs"]}""", json);
     }
 
     public void Dispose() => _key.Dispose();
@@ -242,6 +258,30 @@ public sealed class JsonRoundTripTests : IDisposable
             : this() => _lines.Add(line);
 
         public IReadOnlyList<string> Lines => _lines;
+    }
+
+    private sealed class Journal
+    {
+        private readonly List<string> _entries = [];
+
+        public Journal() => Lines = _entries.AsReadOnly();
+
+        public IReadOnlyList<string> Lines { get; }
+
+        public Journal Add(string line)
+        {
+            _entries.Add(line);
+            return this;
+        }
+    }
+
+    private sealed class Shelf
+    {
+        public Shelf() => View = Items.AsReadOnly();
+
+        public List<string> Items { get; } = [];
+
+        public ReadOnlyCollection<string> View { get; }
     }
 
     private sealed class Page : List<int>
