@@ -10,8 +10,8 @@ namespace DynamoKv.Client;
 /// <remarks>
 /// JSON uses the client's <see cref="IDynamoKvClient.SerializerOptions"/>, unless a call passes its own contract. With
 /// the default options, a write stores all of an object's public data, and an update keeps what it did not change.
-/// Otherwise, the call throws a <see cref="JsonException"/> before it writes. The overloads with a contract have a lower
-/// priority, so that a call that passes <c>null</c> for its options is not ambiguous.
+/// Otherwise, the call throws a <see cref="JsonException"/> before it writes. The overloads with a contract have a
+/// lower priority, so that a call that passes <c>null</c> for its options is not ambiguous.
 /// </remarks>
 public static class DynamoKvClientExtensions
 {
@@ -110,7 +110,8 @@ public static class DynamoKvClientExtensions
 
     /// <summary>Returns the JSON value as the given contract reads it, merging any siblings.</summary>
     /// <inheritdoc cref="ResolveJson{T}(GetResult, Func{IReadOnlyList{T}, T})"/>
-    public static T? ResolveJson<T>(this GetResult result, Func<IReadOnlyList<T>, T> merge, JsonTypeInfo<T> jsonTypeInfo)
+    public static T? ResolveJson<T>(
+        this GetResult result, Func<IReadOnlyList<T>, T> merge, JsonTypeInfo<T> jsonTypeInfo)
     {
         ArgumentNullException.ThrowIfNull(jsonTypeInfo);
         return Resolve(result, sibling => sibling.ReadJson(jsonTypeInfo), merge);

@@ -16,12 +16,15 @@ internal static partial class GeneratedJsonCheck
         var expected = new Profile("ann", 2);
 
         using var client = new DynamoKvClient(node);
-        await client.PutJsonAsync(KeyContext.Blind("json"), new Profile("ann", 1), contracts.Profile, null, cancellation);
-        await client.UpdateAsync("json", _ => new Visitor(2), all => all[0], contracts.Visitor, repeatable, cancellation);
+        await client.PutJsonAsync(
+            KeyContext.Blind("json"), new Profile("ann", 1), contracts.Profile, null, cancellation);
+        await client.UpdateAsync(
+            "json", _ => new Visitor(2), all => all[0], contracts.Visitor, repeatable, cancellation);
         var read = await client.GetAsync("json", null, cancellation);
         Require(read.ResolveJson(all => all[0], contracts.Profile) == expected, "An update lost a property.");
 
-        using var configured = new DynamoKvClient(new DynamoKvClientOptions { Nodes = { node }, SerializerOptions = contracts.Options });
+        var options = new DynamoKvClientOptions { Nodes = { node }, SerializerOptions = contracts.Options };
+        using var configured = new DynamoKvClient(options);
         read = await configured.GetAsync("json", null, cancellation);
         Require(read.ResolveJson<Profile>(all => all[0]) == expected, "A result lacks its client's options.");
         var register = new SharedRegister<Profile>(configured, "json-register");

@@ -30,7 +30,8 @@ internal sealed class CpuComparison(Func<int, Task> subject, Func<int, Task> ref
 
         var ratios = subjectTimes.Zip(referenceTimes, (time, referenceTime) => time / referenceTime).ToList();
         Console.WriteLine(
-            $"| {name} | {PairedRounds.GetMedian(subjectTimes):0.0} us | {PairedRounds.GetMedian(referenceTimes):0.0} us "
+            $"| {name} | {PairedRounds.GetMedian(subjectTimes):0.0} us "
+            + $"| {PairedRounds.GetMedian(referenceTimes):0.0} us "
             + $"| {PairedRounds.GetMedian(ratios):0.00} | {ratios.Min():0.00} to {ratios.Max():0.00} | <= {target} |");
     }
 

@@ -12,7 +12,8 @@ internal static class JsonCheckCost
     private static readonly TimeSpan RoundDuration = TimeSpan.FromSeconds(2);
 
     private static readonly Order Sample = new(
-        "ann@example.org", Revision: 0, [.. Enumerable.Range(1, 20).Select(number => new Line($"item-{number}", number, 2.5m))]);
+        "ann@example.org", Revision: 0,
+        [.. Enumerable.Range(1, 20).Select(number => new Line($"item-{number}", number, 2.5m))]);
 
     public static async Task CompareAsync(Uri node)
     {

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace DynamoKv.Client.Json;
 
-/// <summary>Stores a <see cref="BigInteger"/> as a string, because many JSON parsers round numbers above 2^53.</summary>
+/// <summary>Stores a <see cref="BigInteger"/> as a string, because many JSON parsers round large numbers.</summary>
 internal sealed class BigIntegerJsonConverter : JsonConverter<BigInteger>
 {
     public override BigInteger Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)

@@ -28,7 +28,8 @@ internal static class DefaultJsonOptions
             },
             Converters =
             {
-                new BigIntegerJsonConverter(), new StringBuilderJsonConverter(), new EnumNameReader(), new StackOrderReader(),
+                new BigIntegerJsonConverter(), new StringBuilderJsonConverter(),
+                new EnumNameReader(), new StackOrderReader(),
             },
         };
         options.MakeReadOnly();

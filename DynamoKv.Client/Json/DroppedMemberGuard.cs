@@ -19,7 +19,8 @@ internal static class DroppedMemberGuard
     public static void Install(JsonTypeInfo declared)
     {
         var isCollection = declared.Kind is JsonTypeInfoKind.Enumerable or JsonTypeInfoKind.Dictionary;
-        var mayBeDerived = declared is { Kind: JsonTypeInfoKind.Object, Type.IsSealed: false, PolymorphismOptions: null };
+        var mayBeDerived =
+            declared is { Kind: JsonTypeInfoKind.Object, Type.IsSealed: false, PolymorphismOptions: null };
         if (!(isCollection || mayBeDerived) || Nullable.GetUnderlyingType(declared.Type) is not null)
         {
             return;

@@ -12,7 +12,8 @@ namespace DynamoKv.Client.Json;
 /// </remarks>
 internal static class HiddenStateCheck
 {
-    private const BindingFlags PrivateFields = BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.DeclaredOnly;
+    private const BindingFlags PrivateFields =
+        BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.DeclaredOnly;
 
     private static readonly ConcurrentDictionary<JsonTypeInfo, JsonPropertyInfo[]> ExposingProperties = new();
     private static readonly ConcurrentDictionary<JsonTypeInfo, bool> AffectedTypes = new();
@@ -26,7 +27,7 @@ internal static class HiddenStateCheck
     /// <summary>Returns true if a type, or any type inside it, has such a property.</summary>
     public static bool Applies(JsonTypeInfo type) => AffectedTypes.GetOrAdd(type, static type => Reaches(type, []));
 
-    /// <exception cref="JsonDataLossException">Reading the JSON as this type would change one of its values.</exception>
+    /// <exception cref="JsonDataLossException">Reading the JSON as this type would change a value.</exception>
     public static void Verify(JsonTypeInfo? type, JsonElement stored)
     {
         if (type is null || !Applies(type))
@@ -90,10 +91,11 @@ internal static class HiddenStateCheck
             return false;
         }
 
+        var derived = type.PolymorphismOptions?.DerivedTypes ?? [];
         var inner = type.Properties
             .Where(property => property.Get is not null && !JsonObjectShape.IsComputed(type, property))
             .Select(JsonContracts.FindPropertyType)
-            .Concat(type.PolymorphismOptions?.DerivedTypes.Select(one => JsonContracts.Find(type, one.DerivedType)) ?? [])
+            .Concat(derived.Select(one => JsonContracts.Find(type, one.DerivedType)))
             .Append(JsonContracts.FindElementType(type));
         return GetExposingProperties(type).Length > 0 || inner.Any(other => Reaches(other, visited));
     }

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace DynamoKv.Client.Json;
 
-/// <summary>Navigates from a contract to the contracts of its parts. Null means that a converter hides the part.</summary>
+/// <summary>Finds the contracts of a type's parts. Null means that a converter hides the part.</summary>
 internal static class JsonContracts
 {
     /// <summary>Returns the contract of a type under the same options as another contract.</summary>

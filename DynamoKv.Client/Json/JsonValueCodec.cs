@@ -5,7 +5,7 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace DynamoKv.Client.Json;
 
-/// <summary>Converts an application's values to and from stored JSON, and throws instead of losing part of one.</summary>
+/// <summary>Converts values to and from stored JSON, and throws instead of losing part of one.</summary>
 internal readonly struct JsonValueCodec<T>
 {
     private const string MediaType = "application/json";

@@ -14,7 +14,8 @@ internal static class PublicDataContract
     /// </remarks>
     public static void AddFields(JsonTypeInfo type)
     {
-        foreach (var field in IsPlainObject(type) ? type.Type.GetFields(BindingFlags.Public | BindingFlags.Instance) : [])
+        var fields = IsPlainObject(type) ? type.Type.GetFields(BindingFlags.Public | BindingFlags.Instance) : [];
+        foreach (var field in fields)
         {
             var name = field.GetCustomAttribute<JsonPropertyNameAttribute>()?.Name
                 ?? type.Options.PropertyNamingPolicy!.ConvertName(field.Name);

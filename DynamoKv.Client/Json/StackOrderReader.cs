@@ -11,7 +11,7 @@ internal sealed class StackOrderReader : JsonConverterFactory
     private static readonly Type[] StackTypes =
         [typeof(Stack<>), typeof(ConcurrentStack<>), typeof(ImmutableStack<>), typeof(IImmutableStack<>)];
 
-    /// <summary>Returns the element type of a stack that this converter reads, which the contract does not show.</summary>
+    /// <summary>Returns the element type of a stack that this converter reads, which its contract omits.</summary>
     public static Type? FindElementType(JsonTypeInfo type) =>
         type.Converter.GetType().DeclaringType == typeof(StackOrderReader) ? type.Type.GenericTypeArguments[0] : null;
 

@@ -13,13 +13,14 @@ internal readonly record struct StoredJson(JsonElement Stored, JsonElement Basel
     public bool IsUnchangedIn(JsonElement changed) =>
         JsonMarshal.GetRawUtf8Value(Baseline).SequenceEqual(JsonMarshal.GetRawUtf8Value(changed));
 
-    /// <summary>Returns the relative path of a stored property that the baseline lacks, or null if there is none.</summary>
+    /// <summary>Returns the relative path of a stored property that the baseline lacks, or null.</summary>
     public string? FindUnknownProperty() => (Stored.ValueKind, Baseline.ValueKind) switch
     {
         _ when IsReproduced => null,
         (JsonValueKind.Object, JsonValueKind.Object) => FindInObject(),
         (JsonValueKind.Array, JsonValueKind.Array) => Stored.EnumerateArray()
-            .Zip(Baseline.EnumerateArray(), (stored, baseline) => new StoredJson(stored, baseline).FindUnknownProperty())
+            .Zip(Baseline.EnumerateArray(), (stored, baseline) => new StoredJson(stored, baseline))
+            .Select(element => element.FindUnknownProperty())
             .Where(path => path is not null).Select(path => $"[]{path}").FirstOrDefault(),
         _ => null,
     };
@@ -33,10 +34,11 @@ internal readonly record struct StoredJson(JsonElement Stored, JsonElement Basel
             exact[member.Name] = ignoringCase[member.Name] = member.Value;
         }
 
-        // A type can omit a null, so a missing null is no evidence of an unknown property.
+        // A type can omit a null, so a null that the baseline lacks may still be a known property.
         foreach (var member in Stored.EnumerateObject().Where(member => member.Value.ValueKind != JsonValueKind.Null))
         {
-            var isKnown = exact.TryGetValue(member.Name, out var known) || ignoringCase.TryGetValue(member.Name, out known);
+            var isKnown = exact.TryGetValue(member.Name, out var known)
+                || ignoringCase.TryGetValue(member.Name, out known);
             if ((isKnown ? new StoredJson(member.Value, known).FindUnknownProperty() : "") is { } path)
             {
                 return $".{member.Name}{path}";

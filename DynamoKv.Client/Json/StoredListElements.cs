@@ -51,7 +51,8 @@ internal sealed class StoredListElements
     private bool IsAmbiguous(EqualElements group)
     {
         var first = group.Elements[0].Stored;
-        var hasLookAlike = group.Taken > 0 && group.Elements.Exists(other => !JsonElement.DeepEquals(other.Stored, first));
+        var hasLookAlike =
+            group.Taken > 0 && group.Elements.Exists(other => !JsonElement.DeepEquals(other.Stored, first));
         return group.Taken < group.Elements.Count && (_hasNewElement || hasLookAlike);
     }
 

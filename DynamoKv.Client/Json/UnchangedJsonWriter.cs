@@ -4,7 +4,7 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace DynamoKv.Client.Json;
 
-/// <summary>Writes an updated document, and keeps the stored form of everything that the update did not change.</summary>
+/// <summary>Writes an updated document, and keeps the stored form of its unchanged parts.</summary>
 /// <remarks>
 /// This is a three-way merge of the stored JSON, its baseline, and the serializer's output after the change. There is
 /// one stored version per sibling.
@@ -58,7 +58,8 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         writer.WriteEndObject();
     }
 
-    private void WriteKnownMember(JsonTypeInfo owner, List<StoredObjectMembers> stored, JsonProperty member, string path)
+    private void WriteKnownMember(
+        JsonTypeInfo owner, List<StoredObjectMembers> stored, JsonProperty member, string path)
     {
         var name = member.Name;
         var versions = stored.Where(one => one.Known.ContainsKey(name)).Select(one => one.Known[name]).ToList();
@@ -112,11 +113,13 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         writer.WriteStartArray();
         foreach (var element in changed.EnumerateArray())
         {
-            Write(elementType, [.. lists.Select(list => list.Take(element)).OfType<StoredJson>()], element, elementPath);
+            var origins = lists.Select(list => list.Take(element)).OfType<StoredJson>().ToList();
+            Write(elementType, origins, element, elementPath);
         }
 
         writer.WriteEndArray();
-        if (!discardsUnknown && lists.Select(list => list.FindUnmatchedProperty()).OfType<string>().FirstOrDefault() is { } lost)
+        var unmatched = lists.Select(list => list.FindUnmatchedProperty()).OfType<string>();
+        if (!discardsUnknown && unmatched.FirstOrDefault() is { } lost)
         {
             throw CreateLossError(elementPath + lost, "its element cannot be identified in the changed list");
         }

@@ -117,7 +117,8 @@ public sealed class LastWriteWinsRegister<T> : IMergeableState<LastWriteWinsRegi
             return new(options);
         }
 
-        var register = new LastWriteWinsRegister<T>(options, timestamp, MergeableJson.CheckActor(actor), value.GetRawText());
+        var register =
+            new LastWriteWinsRegister<T>(options, timestamp, MergeableJson.CheckActor(actor), value.GetRawText());
         try
         {
             _ = register.Value;

@@ -104,7 +104,9 @@ internal static class MergeableJson
         try
         {
             var root = JsonElement.Parse(json.ToMemory().Span, new() { MaxDepth = MaxDepth });
-            return root.ValueKind == JsonValueKind.Object && root.TryGetProperty("type", out var tag) ? tag.ToString() : null;
+            return root.ValueKind == JsonValueKind.Object && root.TryGetProperty("type", out var tag)
+                ? tag.ToString()
+                : null;
         }
         catch (JsonException)
         {

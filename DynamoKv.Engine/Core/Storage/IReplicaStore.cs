@@ -123,7 +123,8 @@ public interface IReplicaStore : IDisposable
     /// <summary>Returns the next positions of a target's hints, oldest first, without reading values.</summary>
     internal IReadOnlyList<HintPosition> HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
     [
-        .. HintsFor(target, after is null ? limit : int.MaxValue).Select(hint => new HintPosition(hint.KeptSince, hint.Key))
+        .. HintsFor(target, after is null ? limit : int.MaxValue)
+            .Select(hint => new HintPosition(hint.KeptSince, hint.Key))
             .Where(position => after is not { } start || position.IsAfter(start)).Take(limit),
     ];
 

@@ -1,6 +1,6 @@
 namespace DynamoKv.Engine.Node.Gossiping;
 
-/// <summary>Keeps a membership change open until each leaving member has handed off its hints (docs/adr/0070).</summary>
+/// <summary>Delays a membership change until each leaving member has handed off its hints (docs/adr/0070).</summary>
 /// <remarks>
 /// A silent member may hold the only copies of writes, so only an operator can give it up. The member records do not
 /// show that decision. The node that received the command stores it, and is the one that completes the change.

@@ -5,7 +5,8 @@ namespace DynamoKv.Engine.Node.Gossiping;
 /// <summary>Stages joins, leaves and quorum changes until an administrator commits them atomically.</summary>
 /// <remarks>The plan is stored on this node's disk and is not gossiped.</remarks>
 internal sealed class MembershipPlanner(
-    NodeScope scope, LocalReplica local, DepartureGate departures, Func<MembershipView> view, Action<MembershipView> commit)
+    NodeScope scope, LocalReplica local, DepartureGate departures, Func<MembershipView> view,
+    Action<MembershipView> commit)
 {
     private const string PlanStorageKey = "plan";
     private const string QuorumPlanStorageKey = "plan.quorum";

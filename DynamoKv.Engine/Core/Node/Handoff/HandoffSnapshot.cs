@@ -17,7 +17,8 @@ public sealed record HandoffSnapshot(ImmutableArray<HintTargetView> Targets, lon
 /// <param name="IsReachable">Whether the target appears reachable. If not, delivery waits.</param>
 /// <param name="UnderWay">The number of hints sent but not yet acknowledged.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record HintTargetView(NodeId Target, long Count, long Bytes, Instant Oldest, bool IsReachable, int UnderWay)
+public sealed record HintTargetView(
+    NodeId Target, long Count, long Bytes, Instant Oldest, bool IsReachable, int UnderWay)
 {
     /// <summary>The number of hints kept past their lifetime because too few replicas have confirmed them.</summary>
     public long Overdue { get; init; }

@@ -1,6 +1,6 @@
 namespace DynamoKv.Engine.Node.Handoff;
 
-/// <summary>Collects the replicas that confirm a hint's versions, and decides whether the hint may be dropped.</summary>
+/// <summary>Collects the replicas that confirm a hint's versions, and decides whether it may be dropped.</summary>
 /// <param name="digest">The digest of the offered versions. A confirmation applies to no others.</param>
 internal sealed class HintOffer(ulong digest, HintLoss reason)
 {

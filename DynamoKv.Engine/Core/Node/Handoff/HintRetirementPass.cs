@@ -29,7 +29,8 @@ internal sealed class HintRetirementPass(NodeScope scope, LocalReplica local, Hi
         EndPage();
         var positions = local.Store.HintPositionsAfter(target, _cursor, scope.Options.Handoff!.Window);
         var needsSpace = hints.NeedsSpace(target);
-        var due = positions.TakeWhile(hint => needsSpace || scope.IsLeaving || hints.IsExpired(hint.KeptSince)).ToList();
+        var due = positions.TakeWhile(hint => needsSpace || scope.IsLeaving || hints.IsExpired(hint.KeptSince))
+            .ToList();
         IsFinished = due.Count == 0;
         if (!IsFinished && !scope.TryAdmitBackgroundWork(BackgroundWorkKind.Handoff))
         {
@@ -79,7 +80,8 @@ internal sealed class HintRetirementPass(NodeScope scope, LocalReplica local, Hi
             return 0;
         }
 
-        var offer = new HintOffer(hint.Versions.Digest, isExpired || scope.IsLeaving ? HintLoss.Expired : HintLoss.Overflow);
+        var reason = isExpired || scope.IsLeaving ? HintLoss.Expired : HintLoss.Overflow;
+        var offer = new HintOffer(hint.Versions.Digest, reason);
         _page.Add(hint.Key, offer);
         foreach (var replica in replicas)
         {
@@ -104,8 +106,8 @@ internal sealed class HintRetirementPass(NodeScope scope, LocalReplica local, Hi
         var group = scope.GetReplicaGroup(key);
         return
         [
-            .. group.Primaries.Union(group.Next)
-                .Where(replica => replica != target && scope.IsReachable(replica) && !_unhelpfulReplicas.Contains(replica)),
+            .. group.Primaries.Union(group.Next).Where(replica =>
+                replica != target && scope.IsReachable(replica) && !_unhelpfulReplicas.Contains(replica)),
         ];
     }
 
