@@ -47,7 +47,7 @@ internal static partial class CartServiceCheck
             {
                 using var response = await http.GetAsync("/carts/ann", cancellationToken);
                 var actual = response.IsSuccessStatusCode
-                    ? await response.Content.ReadFromJsonAsync(Contracts.Default.StringArray, cancellationToken)
+                    ? await response.Content.ReadFromJsonAsync(CartContracts.Default.StringArray, cancellationToken)
                     : null;
                 return actual is not null && expected.SequenceEqual(actual)
                     ? null
@@ -74,5 +74,5 @@ internal static partial class CartServiceCheck
     }
 
     [JsonSerializable(typeof(string[]))]
-    private sealed partial class Contracts : JsonSerializerContext;
+    private sealed partial class CartContracts : JsonSerializerContext;
 }

@@ -11,7 +11,7 @@ internal static partial class GeneratedJsonCheck
     public static async Task RunAsync(Uri node, CancellationToken cancellation)
     {
         Require(!JsonSerializer.IsReflectionEnabledByDefault, "Reflection-based serialization is still on.");
-        var contracts = Contracts.Default;
+        var contracts = ProfileContracts.Default;
         var repeatable = new UpdateOptions { IsIdempotent = true };
         var expected = new Profile("ann", 2);
 
@@ -46,5 +46,5 @@ internal static partial class GeneratedJsonCheck
 
     [JsonSerializable(typeof(Profile))]
     [JsonSerializable(typeof(Visitor))]
-    private sealed partial class Contracts : JsonSerializerContext;
+    private sealed partial class ProfileContracts : JsonSerializerContext;
 }
