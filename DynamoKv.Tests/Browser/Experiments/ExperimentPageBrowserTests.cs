@@ -85,7 +85,8 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
         var path = Path.Combine(folder.Path, "small.yaml");
         await File.WriteAllTextAsync(path, await user.DownloadAsync(ExperimentPageText.DownloadFile), TestContext.Current.CancellationToken);
         using var output = new StringWriter();
-        Assert.Equal(0, await CliRunner.RunAsync(["run", path, "--metrics-only", "--out", folder.Path], output, output));
+        string[] arguments = ["run", path, "--metrics-only", "--baseline", "--out", folder.Path];
+        Assert.Equal(0, await CliRunner.RunAsync(arguments, output, output));
 
         (string, string)[] tables =
         [
