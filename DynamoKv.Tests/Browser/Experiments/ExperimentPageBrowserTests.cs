@@ -181,6 +181,7 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/" + ExperimentLink.Create(Scenario));
         await Expect(watched.Page.GetByText("4 of 4 seeds")).ToBeVisibleAsync();
+        await Expect(watched.Page.Locator(".experiment-results[data-running]")).ToHaveCountAsync(0);
         await PictureGeometry.WaitUntilSettledAsync(watched.Page);
         await test(watched.Page, new ExperimentPageDriver(watched.Page));
         watched.AssertNoErrors();
