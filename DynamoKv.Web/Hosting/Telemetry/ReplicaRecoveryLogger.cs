@@ -11,7 +11,7 @@ internal sealed partial class ReplicaRecoveryLogger(ILogger log, NodeSettings se
             + "has checked for deleted values"
         : settings.HostOptions.DeletedKeysMayReturn
             ? "skipped the check of its old data because of --deleted-keys-may-return. Deleted keys may return"
-            : "has finished checking its old data");
+            : "has finished checking its data");
 
     public void RebuildChanged(bool isActive) => Filled(log, settings.Id.Value, isActive
         ? "has started"
