@@ -11,14 +11,14 @@ public sealed class LiveKeyListingTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _nodes.DisposeAsync();
 
     [Fact]
-    public async Task A_listing_needs_two_of_three_replicas_and_an_export_needs_all()
+    public async Task A_listing_and_an_export_need_two_of_three_replicas()
     {
         await _nodes.StartClusterAsync("a", [0, 1, 2]);
         await _nodes.SucceedAsync(0, "PUT", "data/cart");
 
         await _nodes.StopAsync(2);
         await AssertListingAsync("", """["cart"]""", """{"answered":2,"needed":2,"missing":["node-3"]}""");
-        Assert.NotEqual(200, (await _nodes.SendAsync(0, "GET", "export")).Status);
+        await _nodes.SucceedAsync(0, "GET", "export", "cart");
 
         await _nodes.InspectAsync(1, node =>
         {

@@ -97,7 +97,11 @@ public sealed class StaticSiteExperimentTests(StaticSiteFixture fixture) : Brows
         var native = SweepResults.Run(ScenarioReader.Require(text), TestContext.Current.CancellationToken);
         await Expect(page.Locator(".experiment-setup"))
             .ToContainTextAsync(TextTemplate.Format(ExperimentPageText.SeedCount, native.Seeds, native.Seeds));
-        await Expect(page.Locator(".experiment-results")).ToContainTextAsync(native.Conclude().Text);
+        var conclusion = native.Conclude();
+        foreach (var sentence in conclusion.Notes.Prepend(conclusion.Headline))
+        {
+            await Expect(page.Locator(".experiment-results")).ToContainTextAsync(sentence);
+        }
 
         await page.Locator("[aria-controls=experiment-share]").ClickAsync();
         var download = await page.RunAndWaitForDownloadAsync(
