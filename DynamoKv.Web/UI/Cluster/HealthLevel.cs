@@ -2,7 +2,7 @@
 namespace DynamoKv.Web.UI.Cluster;
 
 /// <summary>How serious a state is, most serious first.</summary>
-internal enum HealthLevel { Failure, Warning, Good, Neutral }
+public enum HealthLevel { Failure, Warning, Good, Neutral }
 
 /// <summary>Gives each level a symbol as well as a color.</summary>
 internal static class HealthLevelStyle
