@@ -13,7 +13,6 @@ public sealed partial class ClusterPage : IAsyncDisposable
     private const string RepairsPath = "cluster/repairs";
 
     private string _path = OverviewPath;
-    private bool _isStartDialogOpen;
     private bool _needsRunInUrl;
 
     /// <summary>The name of the run. If it is missing or closed, the page shows the run that was last open.</summary>
@@ -38,7 +37,6 @@ public sealed partial class ClusterPage : IAsyncDisposable
         Workspace = RunWorkspace.Create(
             Services, new(StateHasChanged, InvokeAsync, DispatchExceptionAsync, _ => BuildUrl(Session)));
         Workspace.Forker.OnForkCreated = BuildUrl;
-        _isStartDialogOpen = StartQuery == "real";
     }
 
     protected override void OnParametersSet()
