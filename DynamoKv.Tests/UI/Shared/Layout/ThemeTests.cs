@@ -20,10 +20,10 @@ public sealed partial class ThemeTests
     public void Every_style_sheet_color_has_enough_contrast_with_its_background(string themeSelector)
     {
         var colors = ReadColors(themeSelector);
-        string[] textColors = ["text", "quiet", "primary", "bad", "good", .. colors.Keys.Where(name => name.StartsWith("look-", StringComparison.Ordinal))];
+        string[] textColors = ["text", "quiet", "primary", "bad", "good", "warning", .. colors.Keys.Where(name => name.StartsWith("look-", StringComparison.Ordinal))];
         string[] nodeColors = [.. colors.Keys.Where(name => name.StartsWith("node-", StringComparison.Ordinal))];
 
-        foreach (var background in (string[])["ground", "stage", "surface"])
+        foreach (var background in (string[])["ground", "stage", "desk", "soft"])
         {
             Assert.All(textColors, name => AssertContrast(name, background, MinTextContrast));
             AssertContrast("field-line", background, MinGraphicsContrast);
@@ -49,8 +49,9 @@ public sealed partial class ThemeTests
         var colors = ReadColors(themeSelector);
         Palette palette = isDark ? Theme.Current.PaletteDark : Theme.Current.PaletteLight;
         Assert.Equal(
-            [colors["text"], colors["quiet"], colors["surface"], colors["primary"], colors["line"], colors["field-line"], colors["bad"], colors["good"]],
+            [colors["text"], colors["quiet"], colors["stage"], colors["primary"], colors["line"], colors["field-line"], colors["bad"], colors["good"]],
             [palette.TextPrimary, palette.TextSecondary, palette.Surface, palette.Primary, palette.LinesDefault, palette.LinesInputs, palette.Error, palette.Success]);
+        Assert.Equal([colors["desk"], colors["warning"]], [palette.Background, palette.Warning]);
     }
 
     [Theory]

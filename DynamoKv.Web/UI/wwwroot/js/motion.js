@@ -214,7 +214,7 @@ class Motion {
       context.strokeStyle = context.fillStyle = textColor;
       if (!labelPositions[index]) dot(context, at, 3, 1);
       else if (message.isSlip) slip(context, labelPositions[index], labelScale, width, message.sign, style);
-      else sign(context, labelPositions[index], labelScale, message.sign, textColor, style.getPropertyValue('--surface'));
+      else sign(context, labelPositions[index], labelScale, message.sign, textColor, style.getPropertyValue('--stage'));
     });
   }
 
@@ -234,7 +234,7 @@ class Motion {
       cross(context, [x, y]);
       occupied.push({ at: [x, y], width: 18, height: 18 });
     }
-    context.strokeStyle = style.getPropertyValue('--surface');
+    context.strokeStyle = style.getPropertyValue('--stage');
     for (const { at: [x, y], request } of this.crosses) {
       if (occupied.some(other => other.width === width && Math.hypot(other.at[0] - x, other.at[1] - y) < width)) continue; // a nearby cross already has the label
       const candidates = [[0, 22], [0, -22], [sideOffset, 0], [-sideOffset, 0]].map(([dx, dy]) => ({ at: [x + dx, y + dy], width, height: textHeight }));
