@@ -6,7 +6,6 @@ using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Experiments.Page;
-using Microsoft.AspNetCore.Components.Forms;
 using MudBlazor;
 
 namespace DynamoKv.Web.UI.Scenarios;
@@ -198,33 +197,31 @@ public sealed partial class ScenarioEditorPage
         Navigation.NavigateTo(TextTemplate.Format("scenarios/{0}/edit", Uri.EscapeDataString(entry.Id)), replace: true);
     }
 
-    private async Task ImportAsync(InputFileChangeEventArgs args)
+    private void Import(byte[] bytes)
     {
         try
         {
-            const long MaxBytes = SavedScenarioStore.MaxTextLength * 4L;
-            if (args.File.Size > MaxBytes)
-            {
-                ShowError(EditorText.ImportTooLarge, args.File.Size, MaxBytes);
-                return;
-            }
-
-            using var bytes = new MemoryStream();
-            await args.File.OpenReadStream(MaxBytes).CopyToAsync(bytes);
-            var text = TextDecoding.Decode(bytes.ToArray());
+            var text = TextDecoding.Decode(bytes);
             if (text.Length > SavedScenarioStore.MaxTextLength)
             {
-                ShowError(EditorText.ImportTooLong, text.Length, SavedScenarioStore.MaxTextLength);
+                ShowImportError(
+                    TextTemplate.Format(EditorText.ImportTooLong, text.Length, SavedScenarioStore.MaxTextLength));
                 return;
             }
 
             _errorMessage = null;
             Draft.Import(text);
         }
-        catch (Exception ioException) when (ioException is IOException or TextEncodingException)
+        catch (TextEncodingException exception)
         {
-            ShowError(EditorText.ImportFailed, ioException.Message);
+            ShowImportError(TextTemplate.Format(EditorText.ImportFailed, exception.Message));
         }
+    }
+
+    private void ShowImportError(string message)
+    {
+        _canReplaceExisting = false;
+        _errorMessage = message;
     }
 
     private void ShowError(string template, params object[] arguments) => _errorMessage = TextTemplate.Format(template, arguments);
