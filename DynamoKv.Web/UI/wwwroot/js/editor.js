@@ -1,9 +1,9 @@
 // A text editor with line numbers. Changes are sent after a pause in typing, so keystrokes never wait for the server.
 
 import * as drafts from './drafts.js';
+import { indent, outdent } from './indent.js';
 
 const debounceDelay = 250; // milliseconds
-const indent = '  ';
 const reconnectEvent = 'components-reconnect-state-changed';
 
 export function start(textArea, gutter, receiver, maxLength) {
@@ -73,12 +73,12 @@ export function start(textArea, gutter, receiver, maxLength) {
   const onScroll = () => { gutter.scrollTop = textArea.scrollTop; };
 
   const onKey = event => {
-    if (event.key === 'Tab' && !event.shiftKey && !tabMovesFocus && !textArea.readOnly) {
+    if (event.key === 'Tab' && !tabMovesFocus && !textArea.readOnly) {
       event.preventDefault();
-      textArea.setRangeText(indent, textArea.selectionStart, textArea.selectionEnd, 'end');
-      onInput();
+      if (event.shiftKey) outdent(textArea);
+      else indent(textArea);
     }
-    tabMovesFocus = event.key === 'Escape';
+    if (event.key !== 'Shift') tabMovesFocus = event.key === 'Escape';
   };
 
   textArea.addEventListener('input', onInput);
