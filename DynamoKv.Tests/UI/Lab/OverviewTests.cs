@@ -107,9 +107,10 @@ public sealed class OverviewTests : LabTestBase
         var recent = Snapshot.Operations.Where(
             one => one.IsHeard && run.Now - one.EndedAt!.Value <= TimeSpan.FromSeconds(10)).ToArray();
         var succeeded = recent.Where(one => one.State == OperationState.Succeeded).ToArray();
+        var timed = succeeded.Where(one => one.Kind != OperationKind.Delete).ToArray();
         var expected = new TrafficMeter.Figures(
-            recent.Length / 10.0, succeeded.Max(one => (one.EndedAt!.Value - one.StartedAt).TotalMilliseconds),
-            recent.Length - succeeded.Length, succeeded.Length, TimedAtClient: 0);
+            recent.Length / 10.0, timed.Max(one => (one.EndedAt!.Value - one.StartedAt).TotalMilliseconds),
+            recent.Length - succeeded.Length, timed.Length, TimedAtClient: 0);
         Assert.NotEqual(0, expected.Errors);
         Assert.Equal(expected, meter.Measure(run, Snapshot.EventNumber, run.Now).Total);
         Assert.Equal(expected, new TrafficMeter().Measure(run, Snapshot.EventNumber, run.Now).Total);

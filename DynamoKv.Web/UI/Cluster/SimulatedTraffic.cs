@@ -1,13 +1,17 @@
+using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Projections.Series;
 using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.UI.Lab.Player;
 
 namespace DynamoKv.Web.UI.Cluster;
 
-/// <summary>Derives from a simulation's log the samples that a real cluster derives from its counters.</summary>
+/// <summary>Samples a simulation's traffic. Rates cover one interval, and latencies cover the Lab's window.</summary>
 internal sealed class SimulatedTraffic(IClusterLog log)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan LatencyWindow = TimeSpan.FromSeconds(TrafficMeter.Seconds);
 
-    private readonly Dictionary<OperationId, (Instant At, OperationKind Kind)> _started = [];
+    private RequestTracker _requests = new();
     private ImmutableList<TrafficSample> _samples = [];
     private Instant _measuredUntil;
     private long _readThrough;
@@ -16,14 +20,14 @@ internal sealed class SimulatedTraffic(IClusterLog log)
     /// <summary>Returns the samples, oldest first. A new sample replaces the list.</summary>
     public IReadOnlyList<TrafficSample> Measure(Instant now)
     {
-        // One more interval supplies the arrival of requests that complete in the first visible one.
-        var skipped = Math.Floor((now - _measuredUntil - TrafficPlots.Window) / Interval) - 2;
+        var skipped = Math.Floor((now - _measuredUntil - TrafficPlots.Window) / Interval) - 1;
         if (skipped > 0)
         {
             _measuredUntil += skipped * Interval;
-            (_readThrough, _samples, _hints) = (log.EventAt(_measuredUntil), [], null);
-            _started.Clear();
-            MeasureNextInterval();
+            (_requests, _samples, _hints) = (new RequestTracker(), [], null);
+
+            // The first sample needs the start of each request that ended in its window.
+            _readThrough = log.EventAt(_measuredUntil + (-2 * LatencyWindow));
         }
 
         while (_measuredUntil + Interval <= now)
@@ -38,56 +42,31 @@ internal sealed class SimulatedTraffic(IClusterLog log)
     {
         _measuredUntil += Interval;
         var last = log.EventAt(_measuredUntil);
-        var requests = ReadRequests(log.ReadLog(_readThrough + 1, (int)(last - _readThrough)));
-        _readThrough = last;
-        _hints ??= log.SnapshotAt(last).Nodes.Values.Sum(node => (long)node.HintCount);
-        var latencies = requests.Select(request => request.Milliseconds).OfType<double>().Order().ToArray();
-        return new TrafficSample(_measuredUntil)
+        foreach (var entry in log.ReadLog(_readThrough + 1, (int)(last - _readThrough)))
         {
-            ReadsPerSecond = requests.Count(request => request.Kind == OperationKind.Get) / Interval.TotalSeconds,
-            WritesPerSecond = requests.Count(request => request.Kind != OperationKind.Get) / Interval.TotalSeconds,
-            ErrorsPerSecond = requests.Count(request => request.HasFailed) / Interval.TotalSeconds,
-            P50Milliseconds = GetPercentile(50),
-            P95Milliseconds = GetPercentile(95),
-            P99Milliseconds = GetPercentile(99),
-            PendingHints = _hints,
-        };
-
-        double? GetPercentile(int percent) =>
-            latencies.Length == 0 ? null : latencies[(int)Math.Ceiling(latencies.Length * percent / 100.0) - 1];
-    }
-
-    private List<(OperationKind Kind, double? Milliseconds, bool HasFailed)> ReadRequests(
-        IReadOnlyList<LogEntry> entries)
-    {
-        List<(OperationKind, double?, bool)> ended = [];
-        foreach (var entry in entries)
-        {
-            switch (entry.What)
+            _requests.Add(entry);
+            if (entry.What is TraceEvent.OfHandoff or WorldEvent.NodeCrashed)
             {
-                case TraceEvent.RequestEntered { Request: var request }:
-                    _started[request.Operation] = (entry.At, request.Kind);
-                    break;
-                case TraceEvent.ClientAnswered { Response: var response }
-                    when _started.Remove(response.Operation, out var start):
-                    var hasFailed = OperationView.StateOf(response) != OperationState.Succeeded;
-                    ended.Add((start.Kind, (entry.At - start.At).TotalMilliseconds, hasFailed));
-                    break;
-                case WorldEvent.NodeCrashed crashed:
-                    foreach (var lost in _started.Where(open => open.Key.Entry == crashed.Node).ToArray())
-                    {
-                        _started.Remove(lost.Key);
-                        ended.Add((lost.Value.Kind, null, true));
-                    }
-
-                    _hints = null;
-                    break;
-                case TraceEvent.OfHandoff:
-                    _hints = null; // Counting needs a snapshot, so it happens only after a change.
-                    break;
+                _hints = null; // Counting needs a snapshot, so it happens only after a change.
             }
         }
 
-        return ended;
+        _readThrough = last;
+        _hints ??= log.SnapshotAt(last).Nodes.Values.Sum(node => (long)node.HintCount);
+        _requests.Forget(attempt => _measuredUntil - attempt.End?.At.LoggedAt > LatencyWindow);
+        var (counts, latencies) = (RecordLast(Interval), RecordLast(LatencyWindow));
+        return new TrafficSample(_measuredUntil)
+        {
+            ReadsPerSecond = MetricCatalog.ReadsPerSecond.Measure(counts),
+            WritesPerSecond = MetricCatalog.WritesPerSecond.Measure(counts),
+            ErrorsPerSecond = MetricCatalog.UnsuccessfulPerSecond.Measure(counts),
+            P50Milliseconds = MetricCatalog.MeasureLatency(latencies, 0.5),
+            P95Milliseconds = MetricCatalog.MeasureLatency(latencies, 0.95),
+            P99Milliseconds = MetricCatalog.MeasureLatency(latencies, 0.99),
+            PendingHints = _hints,
+        };
     }
+
+    private RunSlice RecordLast(TimeSpan length) =>
+        TimelineRecorder.RecordEnded(_requests.FindEnded(after: _measuredUntil + -length), length);
 }

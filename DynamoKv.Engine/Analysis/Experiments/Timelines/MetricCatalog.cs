@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Experiments.Statistics;
+
 namespace DynamoKv.Engine.Experiments.Timelines;
 
 /// <summary>Defines every metric of a run. Files, plots and pages take their names and formulas from here.</summary>
@@ -41,6 +43,15 @@ internal static class MetricCatalog
         IsHigherBetter = true,
         Window = MetricWindow.SecondHalf,
     };
+
+    public static MetricDefinition RequestsPerSecond { get; } =
+        CreateRate("Requests", "Operations with any outcome", slice => slice.Operations);
+
+    public static MetricDefinition ReadsPerSecond { get; } =
+        CreateRate("Reads", "Gets with any outcome", slice => slice.ReadRequests.Total);
+
+    public static MetricDefinition WritesPerSecond { get; } =
+        CreateRate("Writes", "Puts, set additions and deletes with any outcome", slice => slice.WriteRequests.Total);
 
     public static MetricDefinition UnsuccessfulPerSecond { get; } = CreateRate(
         "Failed requests", "Operations that failed or have an unknown outcome",
@@ -234,6 +245,15 @@ internal static class MetricCatalog
 
     /// <summary>Returns the metric that is stored once per run under a name, or null if there is none.</summary>
     public static MetricDefinition? FindByName(string name) => PerRun.FirstOrDefault(metric => metric.Name == name);
+
+    /// <summary>Returns a latency percentile of successful gets and puts together, in milliseconds.</summary>
+    public static double? MeasureLatency(RunSlice slice, double quantile)
+    {
+        var latencies = new PooledLatencies();
+        latencies.Add(slice.Gets.ToNumbers());
+        latencies.Add(slice.Puts.ToNumbers());
+        return latencies.Total == 0 ? null : latencies.GetQuantile(quantile);
+    }
 
     // These rates appear only in the plots of single runs, so they have no columns.
     private static MetricDefinition CreateRate(string label, string counted, Func<RunSlice, int> count) =>

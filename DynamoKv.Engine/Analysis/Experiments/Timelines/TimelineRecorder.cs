@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Projections.Series;
 
 namespace DynamoKv.Engine.Experiments.Timelines;
 
@@ -76,6 +77,19 @@ internal static class TimelineRecorder
         }
 
         return intervals.ToSlices([]);
+    }
+
+    /// <summary>Records the requests that ended in a recent window, whenever they were scheduled.</summary>
+    public static RunSlice RecordEnded(IEnumerable<RequestAttempt> requests, TimeSpan length)
+    {
+        var window = new Window(0, Instant.After(length).Microseconds, null);
+        foreach (var request in requests)
+        {
+            window.AddOperation(request.ToRequest().ToMeasured());
+        }
+
+        var slice = window.ToSlice([]);
+        return slice with { Completed = slice.Succeeded };
     }
 
     private static WindowSequence CreateIntervals(long[] bounds) =>

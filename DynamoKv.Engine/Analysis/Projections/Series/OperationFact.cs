@@ -24,14 +24,11 @@ public sealed record OperationFact(OperationId Operation, OperationKind Kind, In
     /// <summary>The N and R of this read and the W of the key's last acknowledged write, or null if unknown.</summary>
     internal Quorum? Quorum { get; init; }
 
-    /// <summary>The client's view of the request, or null if the log has no events from the client.</summary>
-    internal TrackedAttempt? AtClient { get; init; }
-
-    /// <summary>The number of the event at which the request reached a node.</summary>
-    internal long EnteredLine { get; init; }
+    /// <summary>The attempt from which this fact was derived. For a whole request, it is the last attempt.</summary>
+    internal RequestAttempt? Attempt { get; init; }
 
     /// <summary>When the client sent the request or, if that is unknown, when the request reached a node.</summary>
-    internal LogPosition Start => AtClient?.Sent ?? new LogPosition(EnteredAt, EnteredLine);
+    internal Instant StartedAt => Attempt?.Start.Time ?? EnteredAt;
 
     /// <summary>The latency of a successful request, or null for any other.</summary>
     internal TimeSpan? Latency => State == OperationState.Succeeded ? AnsweredAt - EnteredAt : null;

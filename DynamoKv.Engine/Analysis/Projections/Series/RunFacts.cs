@@ -7,20 +7,21 @@ public sealed class RunFacts(VersionMode mode)
     /// <summary>The number of recent operations that are always retained.</summary>
     public const int MaxOperations = 20_000;
 
-    private readonly List<OperationFact> _operations = [];
-    private readonly Dictionary<OperationId, (int Index, Key Key)> _pendingOperations = [];
+    private readonly RequestTracker _requests = new();
+    private readonly Dictionary<RequestAttempt, (bool? IsStale, TimeSpan? Age, Quorum? Quorum)> _checkedReads = [];
     private readonly Dictionary<Key, int> _lastWriteQuorums = [];
     private readonly StaleReadDetector _staleReadDetector = new(mode);
     private readonly FaultWindowTracker _faultTracker = new();
     private readonly TraceGapTracker _gapTracker = new();
-    private readonly ClientOperationTracker _clients = new(MaxOperations);
+    private OperationFact[]? _operations;
 
     /// <summary>The retained operations, in arrival order.</summary>
-    public IReadOnlyList<OperationFact> Operations => _operations;
+    public IReadOnlyList<OperationFact> Operations => _operations ??=
+        [.. _requests.Attempts.Where(one => one.Entered is not null)
+            .OrderBy(one => one.Entered?.Number).Select(ToFact)];
 
     /// <summary>The operations as metrics count them: once each, including retries and a preceding read.</summary>
-    internal IEnumerable<OperationFact> LogicalOperations =>
-        _operations.Where(fact => fact.AtClient is null).Concat(_clients.Operations);
+    internal IEnumerable<OperationFact> LogicalOperations => _requests.Requests.Select(last => last.ToRequest());
 
     /// <summary>True if the keys hold sets, whose reads are not checked for staleness.</summary>
     internal bool HasSets { get; init; }
@@ -65,26 +66,23 @@ public sealed class RunFacts(VersionMode mode)
         {
             Since = Since < entry.HappenedAt ? Since : entry.HappenedAt;
             Add(entry);
+            DiscardOldOperations();
         }
 
+        _operations = null;
         return this;
     }
 
     private void Add(LogEntry entry)
     {
+        var attempt = _requests.Add(entry);
         switch (entry.What)
         {
-            case TraceEvent.RequestEntered entered:
-                RecordRequest(entered.Request, LogPosition.Of(entry));
+            case TraceEvent.RequestEntered when attempt is { Kind: not OperationKind.Get }:
+                _staleReadDetector.RecordRequest(attempt.Key, attempt);
                 break;
-            case TraceEvent.Coordinating coordinating:
-                UpdateOperation(coordinating.Operation, fact => fact with { Coordinator = entry.Node });
-                break;
-            case TraceEvent.ClientAnswered answered:
-                RecordResponse(answered.Response, LogPosition.Of(entry));
-                break;
-            case WorldEvent.OfClient clientEvent:
-                _clients.Add(clientEvent, LogPosition.Of(entry));
+            case TraceEvent.ClientAnswered answered when attempt is not null:
+                RecordResponse(attempt, answered.Response, LogPosition.Of(entry));
                 break;
             case TraceEvent.VersionsStored { Reason: StoreReason.Coordinated, Operation: { } operation } stored:
                 _staleReadDetector.RecordStored(stored.Key, operation, entry.Node, stored.Versions);
@@ -95,15 +93,9 @@ public sealed class RunFacts(VersionMode mode)
             case WorldEvent.MessageSent sent:
                 Delays.Add(sent, entry.At);
                 break;
-            case WorldEvent.NodeCrashed crashed:
-                // The clients connected to a crashed node never get a response.
-                MarkPendingAsUnknown(crashed.Node).ForEach(operation => _pendingOperations.Remove(operation));
-                _faultTracker.Add(entry);
-                break;
             case WorldEvent.TraceMissing gap:
                 _gapTracker.Add(gap, entry.At);
                 HasMissed |= gap.Events > 0;
-                MarkPendingAsUnknown(gap.Node); // A response that arrives later still updates the state.
                 break;
             case WorldEvent.OfLive live:
                 _gapTracker.Add(live, entry.At);
@@ -114,80 +106,45 @@ public sealed class RunFacts(VersionMode mode)
         }
     }
 
-    private void RecordRequest(ClientRequest request, LogPosition now)
+    private void DiscardOldOperations()
     {
-        if (_operations.Count == 2 * MaxOperations)
-        {
-            DiscardOldestOperations();
-        }
-
-        _pendingOperations[request.Operation] = (_operations.Count, request.Key);
-        var attempt = _clients.Find(request.Operation);
-        attempt?.AtNode = OperationState.Running;
-        var fact = new OperationFact(request.Operation, request.Kind, now.Time);
-        _operations.Add(fact with { AtClient = attempt, EnteredLine = now.Number });
-        if (request.Kind != OperationKind.Get)
-        {
-            _staleReadDetector.RecordRequest(request.Key, _operations[^1]);
-        }
-    }
-
-    private void DiscardOldestOperations()
-    {
-        _operations.RemoveRange(0, MaxOperations);
-        Forgotten += MaxOperations;
-        foreach (var (operation, (index, key)) in _pendingOperations.ToArray())
-        {
-            if (index < MaxOperations)
-            {
-                _pendingOperations.Remove(operation);
-            }
-            else
-            {
-                _pendingOperations[operation] = (index - MaxOperations, key);
-            }
-        }
-    }
-
-    private void UpdateOperation(OperationId operation, Func<OperationFact, OperationFact> change)
-    {
-        if (_pendingOperations.TryGetValue(operation, out var open))
-        {
-            _operations[open.Index] = change(_operations[open.Index]);
-        }
-    }
-
-    private void RecordResponse(ClientResponse response, LogPosition now)
-    {
-        if (!_pendingOperations.Remove(response.Operation, out var open))
+        if (_requests.Attempts.Count <= 2 * MaxOperations)
         {
             return;
         }
 
-        var fact = _operations[open.Index] with { AnsweredAt = now.Time, State = OperationView.StateOf(response) };
-        fact.AtClient?.AtNode = fact.State;
-        if (fact.Kind != OperationKind.Get)
+        var oldest = _requests.Attempts.Take(MaxOperations).ToHashSet();
+        _requests.Forget(oldest.Contains);
+        Forgotten += MaxOperations;
+        foreach (var attempt in oldest)
         {
-            _staleReadDetector.RecordResponse(open.Key, response, now);
+            _checkedReads.Remove(attempt);
+        }
+    }
+
+    private void RecordResponse(RequestAttempt attempt, ClientResponse response, LogPosition now)
+    {
+        var key = attempt.Key;
+        if (attempt.Kind != OperationKind.Get)
+        {
+            _staleReadDetector.RecordResponse(key, response, now);
         }
         else if (response is ClientResponse.Read read && !HasSets)
         {
-            var (isStale, newest) = _staleReadDetector.CheckRead(open.Key, read.Versions, fact);
-            fact = fact with { IsStale = isStale, Age = fact.EnteredAt - newest, Quorum = GetQuorum(open.Key, read) };
+            var (isStale, newest) = _staleReadDetector.CheckRead(key, read.Versions, attempt);
+            _checkedReads[attempt] = (isStale, attempt.Entered?.Time - newest, GetQuorum(key, read));
         }
 
         if (response is ClientResponse.NothingToDelete && !HasSets)
         {
             // A delete that found no value counts as an empty read.
-            fact = fact with { IsStale = _staleReadDetector.CheckRead(open.Key, SiblingSet.Empty, fact).IsStale };
+            _checkedReads[attempt] = (_staleReadDetector.CheckRead(key, SiblingSet.Empty, attempt).IsStale, null, null);
         }
 
         if (response is ClientResponse.Stored { NewVersion: not null })
         {
-            _lastWriteQuorums[open.Key] = response.Replicas.Required;
+            _lastWriteQuorums[key] = response.Replicas.Required;
         }
-
-        _operations[open.Index] = fact;
     }
 
     private Quorum? GetQuorum(Key key, ClientResponse.Read read)
@@ -196,11 +153,18 @@ public sealed class RunFacts(VersionMode mode)
         return r > 0 && w > 0 ? new Quorum(Math.Max(read.Replicas.Asked.Length, Math.Max(r, w)), r, w) : null;
     }
 
-    /// <summary>Marks the pending operations that a node accepted as unknown, and returns their IDs.</summary>
-    private List<OperationId> MarkPendingAsUnknown(NodeId node)
+    private OperationFact ToFact(RequestAttempt attempt)
     {
-        List<OperationId> waiting = [.. _pendingOperations.Keys.Where(operation => operation.Entry == node)];
-        waiting.ForEach(operation => UpdateOperation(operation, fact => fact with { State = OperationState.Unknown }));
-        return waiting;
+        var (isStale, age, quorum) = _checkedReads.GetValueOrDefault(attempt);
+        return new OperationFact(attempt.Operation, attempt.Kind, attempt.Entered!.Value.Time)
+        {
+            AnsweredAt = attempt.Answered?.Time,
+            State = attempt.StateAtNode!.Value,
+            Coordinator = attempt.Coordinator,
+            IsStale = isStale,
+            Age = age,
+            Quorum = quorum,
+            Attempt = attempt,
+        };
     }
 }

@@ -11,7 +11,7 @@ internal sealed class StaleReadDetector(VersionMode mode)
 
     private readonly Dictionary<Key, List<RecentWrite>> _writesByKey = [];
 
-    public void RecordRequest(Key key, OperationFact write)
+    public void RecordRequest(Key key, RequestAttempt write)
     {
         if (!_writesByKey.TryGetValue(key, out var known))
         {
@@ -54,7 +54,7 @@ internal sealed class StaleReadDetector(VersionMode mode)
     }
 
     /// <summary>Returns whether a read is stale, and when a node acknowledged the last write before it.</summary>
-    public (bool IsStale, Instant? Newest) CheckRead(Key key, SiblingSet versions, OperationFact read)
+    public (bool IsStale, Instant? Newest) CheckRead(Key key, SiblingSet versions, RequestAttempt read)
     {
         var writes = _writesByKey.GetValueOrDefault(key, []);
         RecentWrite?[] sources = versions.Siblings.All(version => version.IsTombstone)
@@ -66,7 +66,7 @@ internal sealed class StaleReadDetector(VersionMode mode)
         var isStale = writes.Exists(write => written.IsBefore(write.Request.Start) && write.End.IsBefore(read.Start)
             && !(isOriginUnknown && ReflectsWrite(versions, write.Acknowledgement?.Version)));
         var acknowledged = writes.Select(write => write.Acknowledgement?.At.Time);
-        return (isStale, acknowledged.Where(time => time <= read.EnteredAt).Max());
+        return (isStale, acknowledged.Where(time => time <= read.Entered?.Time).Max());
     }
 
     private static RecentWrite? FindWriter(List<RecentWrite> writes, Sibling version) =>
@@ -81,9 +81,9 @@ internal sealed class StaleReadDetector(VersionMode mode)
         || read.Context.Covers(write.Dot)
         || (mode == VersionMode.LastWriteWins && read.Siblings.Any(sibling => sibling.WrittenAt >= write.WrittenAt));
 
-    private sealed class RecentWrite(OperationFact request)
+    private sealed class RecentWrite(RequestAttempt request)
     {
-        public OperationFact Request => request;
+        public RequestAttempt Request => request;
 
         public List<Dot> Dots { get; } = [];
 
@@ -91,8 +91,6 @@ internal sealed class StaleReadDetector(VersionMode mode)
         public (LogPosition At, Sibling? Version)? Acknowledgement { get; set; }
 
         /// <summary>When the client learned that the write succeeded.</summary>
-        public LogPosition End => Acknowledgement is not { } sent ? LogPosition.Never
-            : request.AtClient is { } client ? client.Received?.At ?? LogPosition.Never
-            : sent.At;
+        public LogPosition End => Acknowledgement is not null && request.Succeeded is { } end ? end : LogPosition.Never;
     }
 }

@@ -40,24 +40,6 @@ public static class OperationEventFinder
         return null;
     }
 
-    public static bool BelongsToOperation(TraceEvent traceEvent, OperationId operation) => traceEvent switch
-    {
-        TraceEvent.RequestEntered entered => entered.Request.Operation == operation,
-        TraceEvent.RequestForwarded forwarded => forwarded.Operation == operation,
-        TraceEvent.Coordinating coordinating => coordinating.Operation == operation,
-        TraceEvent.VersionsStored stored => stored.Operation == operation,
-        TraceEvent.AnswerCounted counted => counted.Operation == operation,
-        TraceEvent.OperationSettled settled => settled.Response.Operation == operation,
-        TraceEvent.ClientAnswered answered => answered.Response.Operation == operation,
-        TraceEvent.RepairSent repair => repair.Operation == operation,
-        TraceEvent.FallbackAsked request => request.Operation == operation,
-        TraceEvent.HintKept kept => kept.Operation == operation,
-        TraceEvent.WriteRefused refused => refused.Operation == operation,
-        WorldEvent.ClientAsked request => request.Operation == operation,
-        WorldEvent.ClientHeard response => response.Operation == operation,
-        WorldEvent.ClientLeft left => left.Operation == operation,
-        WorldEvent.MessageSeen seen => seen.Operation == operation,
-        WorldEvent.MessageSent { Message: Message.OfOperation message } => message.Operation == operation,
-        _ => false,
-    };
+    public static bool BelongsToOperation(TraceEvent traceEvent, OperationId operation) =>
+        EventSubject.OperationOf(traceEvent) == operation;
 }

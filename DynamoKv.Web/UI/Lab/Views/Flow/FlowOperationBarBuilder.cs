@@ -1,10 +1,12 @@
+using DynamoKv.Engine.Projections.Series;
+
 namespace DynamoKv.Web.UI.Lab.Views.Flow;
 
 /// <summary>Builds a diagram bar for each client operation, spanning from request to response.</summary>
 internal sealed class FlowOperationBarBuilder
 {
-    private readonly Dictionary<OperationId, int> _barIndexes = [];
-    private readonly List<FlowOperationBar> _bars = [];
+    private readonly RequestTracker _requests = new();
+    private readonly OrderedDictionary<RequestAttempt, FlowOperationBar> _bars = [];
     private readonly FlowOperationGroups _groups;
 
     public FlowOperationBarBuilder(ClusterSnapshot before, FlowOperationGroups groups)
@@ -12,110 +14,54 @@ internal sealed class FlowOperationBarBuilder
         _groups = groups;
         foreach (var operation in before.Operations.Where(operation => operation.State == OperationState.Running && groups.GetGroupSize(operation.Id) > 0))
         {
-            StartBar(new FlowOperationBar(operation.Id, null, operation.Kind, operation.Key, 0, operation.StartedAt, 0, null) { Coordinator = operation.Coordinator });
+            var entered = new TraceEvent.RequestEntered(operation.Request);
+            var attempt = _requests.Add(new LogEntry(0, operation.StartedAt, operation.Id.Entry, 0, entered))!;
+            _bars[attempt] = StartBar(attempt) with { Coordinator = operation.Coordinator };
         }
     }
 
-    public ImmutableArray<FlowOperationBar> Bars => [.. _bars];
+    public ImmutableArray<FlowOperationBar> Bars => [.. _bars.Select(pair => EndBar(pair.Value, pair.Key))];
 
     public void AddEntry(LogEntry entry)
     {
-        switch (entry.What)
+        if (_requests.Add(entry) is { } attempt)
         {
-            case WorldEvent.ClientAsked requestSent:
-                StartBar(new FlowOperationBar(requestSent.Operation, requestSent.Client, requestSent.Kind, requestSent.Key, entry.Number, entry.At, 0, null));
-                break;
-            case TraceEvent.RequestEntered { Request: var request } when !_barIndexes.ContainsKey(request.Operation):
-                StartBar(new FlowOperationBar(request.Operation, null, request.Kind, request.Key, entry.Number, entry.At, 0, null) { ExtraLatency = entry.Lag });
-                break;
-            case TraceEvent.RequestForwarded forwarded:
-                UpdateBar(forwarded.Operation, bar => bar with { Coordinator = forwarded.Coordinator });
-                break;
-            case TraceEvent.Coordinating coordinating:
-                UpdateBar(coordinating.Operation, bar => bar with { ContactedReplicas = coordinating.Replicas });
-                break;
-            case TraceEvent.AnswerCounted { IsSuccess: true } counted when counted.Reached <= counted.Required:
-                UpdateBar(counted.Operation, bar => bar with
-                {
-                    LocalResponse = counted.Replica == entry.Node
-                        ? (entry.Number, TextTemplate.Format("{0}/{1}", counted.Reached, counted.Required))
-                        : bar.LocalResponse,
-                });
-                break;
-            case TraceEvent.OperationSettled { Response: var outcome }:
-                UpdateBar(outcome.Operation, bar => bar with { QuorumReplicas = outcome.Replicas.Succeeded });
-                RecordOutcome(outcome);
-                break;
-            case TraceEvent.ClientAnswered { Response: var response }:
-                RecordResponse(response, entry);
-                break;
-            case WorldEvent.ClientHeard responseReceived:
-                EndBar(responseReceived.Operation, responseReceived.Client, entry, null);
-                break;
-            case WorldEvent.ClientLeft { Operation: { } operation } left:
-                EndBar(operation, left.Client, entry, OperationState.Unknown);
-                break;
-            case WorldEvent.NodeCrashed crashed:
-                AbandonOperations(crashed.Node, entry);
-                break;
-            case WorldEvent.TraceMissing gap:
-                AbandonOperations(gap.Node, entry); // A later response can still complete the operation.
-                break;
-            default:
-                break;
+            _bars[attempt] = AddProgress(_bars.GetValueOrDefault(attempt) ?? StartBar(attempt), entry);
         }
     }
 
-    private void StartBar(FlowOperationBar bar)
+    // A bar shows the outcome as soon as a node knows it, even while the client is still waiting.
+    private static FlowOperationBar AddProgress(FlowOperationBar bar, LogEntry entry) => entry.What switch
     {
-        _barIndexes[bar.Operation] = _bars.Count;
-        _bars.Add(bar with { GroupSize = _groups.GetGroupSize(bar.Operation) });
-    }
-
-    private void UpdateBar(OperationId operation, Func<FlowOperationBar, FlowOperationBar> change)
-    {
-        if (_barIndexes.TryGetValue(operation, out var index))
+        TraceEvent.RequestForwarded forwarded => bar with { Coordinator = forwarded.Coordinator },
+        TraceEvent.Coordinating coordinating => bar with { ContactedReplicas = coordinating.Replicas },
+        TraceEvent.AnswerCounted { IsSuccess: true } own
+            when own.Replica == entry.Node && own.Reached <= own.Required =>
+            bar with { LocalResponse = (entry.Number, TextTemplate.Format("{0}/{1}", own.Reached, own.Required)) },
+        TraceEvent.OperationSettled { Response: var outcome } => bar with
         {
-            _bars[index] = change(_bars[index]);
-        }
-    }
+            QuorumReplicas = outcome.Replicas.Succeeded,
+            State = bar.State == OperationState.Running ? OperationView.StateOf(outcome) : bar.State,
+        },
+        TraceEvent.ClientAnswered answered => bar with { State = OperationView.StateOf(answered.Response) },
+        _ => bar,
+    };
 
-    /// <summary>Records an operation's outcome, which is known before the client receives the response.</summary>
-    private void RecordOutcome(ClientResponse response)
+    private FlowOperationBar StartBar(RequestAttempt attempt) => new(
+        attempt.Operation, attempt.Client, attempt.Kind, attempt.Key, attempt.Start.Number, attempt.Start.LoggedAt,
+        ToEvent: 0, To: null)
     {
-        if (_barIndexes.TryGetValue(response.Operation, out var index) && _bars[index] is { To: null, State: OperationState.Running })
-        {
-            _bars[index] = _bars[index] with { State = OperationView.StateOf(response) };
-        }
-    }
+        GroupSize = _groups.GetGroupSize(attempt.Operation),
+        ExtraLatency = attempt.Start.Lag,
+    };
 
-    /// <summary>Records a response. A named client's bar stays open until that client receives the response.</summary>
-    private void RecordResponse(ClientResponse response, LogEntry entry)
-    {
-        if (_barIndexes.TryGetValue(response.Operation, out var index) && _bars[index] is { To: null } or { Client: null, State: OperationState.Unknown })
+    private static FlowOperationBar EndBar(FlowOperationBar bar, RequestAttempt attempt) =>
+        attempt.End is not { State: var state, At: var end } ? bar : bar with
         {
-            var answered = _bars[index] with { State = OperationView.StateOf(response) };
-            _bars[index] = answered.Client is null ? answered with { ToEvent = entry.Number, To = entry.At, ExtraLatency = answered.ExtraLatency - entry.Lag } : answered;
-        }
-    }
-
-    /// <summary>Ends a bar and records its client, which is unknown if the request predates the window.</summary>
-    private void EndBar(OperationId operation, string client, LogEntry entry, OperationState? state)
-    {
-        if (_barIndexes.TryGetValue(operation, out var index) && _bars[index] is var bar && (bar.To is null || bar.Client is null))
-        {
-            _bars[index] = bar with { Client = client, ToEvent = entry.Number, To = entry.At, State = state ?? bar.State };
-        }
-    }
-
-    private void AbandonOperations(NodeId node, LogEntry entry)
-    {
-        for (var index = 0; index < _bars.Count; index++)
-        {
-            if (_bars[index] is { To: null, Client: null } bar && bar.Operation.Entry == node)
-            {
-                _bars[index] = bar with { ToEvent = entry.Number, To = entry.At, State = OperationState.Unknown };
-            }
-        }
-    }
+            Client = attempt.Client, // Unknown until the end if the request predates the window.
+            State = state,
+            ToEvent = end.Number,
+            To = end.LoggedAt,
+            ExtraLatency = bar.ExtraLatency - end.Lag,
+        };
 }

@@ -123,7 +123,8 @@ public sealed record LabPlots(
     {
         OperationFact[] answered = [.. Buckets.SelectMany(bucket => GetSuccessfulOperations(bucket, isGet))];
         var latencies = new Sample([.. answered.Select(GetLatencyMilliseconds)]);
-        var definition = LatencyDefinition.Describe(answered.Count(fact => fact.AtClient is not null), answered.Length);
+        var definition = LatencyDefinition.Describe(
+            answered.Count(fact => fact.Attempt?.Client is not null), answered.Length);
         if (answered.Length > MaxIndividualRequests)
         {
             var median = CreateLine(PlotsText.Median, isGet ? MetricCatalog.GetP50 : MetricCatalog.PutP50);

@@ -20,7 +20,7 @@ public sealed record PlotBucket(Instant From, Instant Until, ImmutableArray<Oper
     {
         var bounds = TimelineGrid.GetPlotBounds(from.Microseconds, until.Microseconds);
         var operations = facts.LogicalOperations.ToLookup(fact => FindBucket(fact.EnteredAt));
-        var attempts = facts.Operations.ToLookup(fact => FindBucket(fact.Start.Time));
+        var attempts = facts.Operations.ToLookup(fact => FindBucket(fact.StartedAt));
         return [.. bounds.Skip(1).Select((end, index) =>
             new PlotBucket(new Instant(bounds[index]), new Instant(end), [.. operations[index]])
             {
@@ -38,7 +38,7 @@ public sealed record PlotBucket(Instant From, Instant Until, ImmutableArray<Oper
     internal static ImmutableArray<RunSlice> Record(IReadOnlyList<PlotBucket> buckets)
     {
         var ended = buckets.SelectMany(bucket => bucket.Operations).Where(fact => fact.State != OperationState.Running);
-        var reads = buckets.SelectMany(GetCheckedReads).Select(read => (read.Start.Time, read.IsStale == true));
+        var reads = buckets.SelectMany(GetCheckedReads).Select(read => (read.StartedAt, read.IsStale == true));
         var bounds = buckets.Take(1).Select(bucket => bucket.From).Concat(buckets.Select(bucket => bucket.Until));
         return TimelineRecorder.RecordIntervals(
             ended.Select(fact => fact.ToMeasured()), reads, [.. bounds.Select(time => time.Microseconds)]);
@@ -46,5 +46,5 @@ public sealed record PlotBucket(Instant From, Instant Until, ImmutableArray<Oper
 
     /// <summary>Returns the reads that were checked for staleness and whose response reached the client.</summary>
     internal static OperationFact[] GetCheckedReads(PlotBucket bucket) =>
-        [.. bucket.Attempts.Where(fact => fact.IsStale is not null && fact.AtClient is not { Received: null })];
+        [.. bucket.Attempts.Where(fact => fact.IsStale is not null && fact.Attempt is not { Succeeded: null })];
 }
