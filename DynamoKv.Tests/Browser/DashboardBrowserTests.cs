@@ -50,6 +50,7 @@ public sealed class DashboardBrowserTests(BrowserFixture fixture) : BrowserTest
     {
         await page.SetViewportSizeAsync(1280, 720);
         await Expect(page.Locator(".dashboard")).ToBeInViewportAsync(new() { Ratio = 1 });
+        Assert.InRange(await page.EvaluateAsync<int>("document.documentElement.scrollHeight"), 0, 720);
         await Expect(page.Locator("tr[data-node] button").Last).ToBeInViewportAsync(new() { Ratio = 1 });
         Assert.Empty(await PictureGeometry.FindProblemsAsync(page, "window"));
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);

@@ -57,7 +57,7 @@ public sealed class LiveClusterFixture : IAsyncLifetime
     internal static async Task<MonitoredBrowserPage> OpenClusterPageAsync(BrowserFixture fixture, RealNode node)
     {
         var watched = await OpenPageAsync(fixture, node, "/cluster");
-        await Expect(watched.Page.GetByText(ClusterPageText.OperationsLead))
+        await Expect(watched.Page.GetByText(DashboardText.AllTraced))
             .ToBeVisibleAsync(new LocatorAssertionsToBeVisibleOptions { Timeout = (float)Eventually.Timeout.TotalMilliseconds });
         return watched;
     }

@@ -167,8 +167,9 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         await cluster.PutAsync(cluster.Nodes[2], "cart-both", "nuts");
         foreach (var page in (IPage[])[first.Page, second.Page])
         {
+            await page.Locator("#details-of-node-3").ClickAsync();
             await Expect(GetOperationRows(page).Filter(new LocatorFilterOptions { HasText = "put cart-both" }).First)
-                .ToContainTextAsync(TextTemplate.Format(ClusterPageText.ReplicaCount, 3, 3));
+                .ToContainTextAsync("succeeded");
         }
 
         await Eventually.AssertAsync(
@@ -203,7 +204,9 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         await Expect(flow.Page.GetByText("no trace from node-3").First).ToBeAttachedAsync();
         await Expect(flow.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Node node-3: (unreachable|down)") }).First).ToBeVisibleAsync();
         await cluster.PutAsync(cluster.Nodes[1], "cart-kill", "coffee", writeQuorum: 2);
+        await watched.Page.Locator("#details-of-node-2").ClickAsync();
         await Expect(GetOperationRows(watched.Page).Filter(new LocatorFilterOptions { HasText = "put cart-kill" })).Not.ToHaveCountAsync(0);
+        await watched.Page.Locator(".node-details").PressAsync("Escape");
 
         await killed.StartAsync();
         await Expect(health).ToContainTextAsync("All 3 nodes are up. Every key can be read and written.");
@@ -215,7 +218,7 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         flow.AssertNoErrors();
     }
 
-    private static ILocator GetOperationRows(IPage page) => page.Locator(".cluster-operations tbody tr");
+    private static ILocator GetOperationRows(IPage page) => page.Locator(".node-requests tbody tr");
 
     private static ILocator GetReplicaRows(IPage page) => page.Locator("section[aria-labelledby=replicas-title] tbody tr");
 
@@ -227,8 +230,8 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         """
         () => [document.querySelector('.cluster-health').textContent,
           ...[...document.querySelectorAll('.cluster-nodes tbody tr')].map(row => [0, 1, 4, 5, 6].map(cell => row.cells[cell].textContent.trim()).join(' ')),
-          ...[...document.querySelectorAll('.cluster-operations tbody tr')].filter(row => row.textContent.includes('cart-both'))
-            .map(row => [0, 1, 2, 5, 6].map(cell => row.cells[cell].textContent.trim()).join(' '))].join('\n')
+          ...[...document.querySelectorAll('.node-requests tbody tr')].filter(row => row.textContent.includes('cart-both'))
+            .map(row => row.querySelector('a').getAttribute('href') + row.textContent)].join('\n')
         """);
 
     private async Task OpenViewsAndPauseAsync(IPage page, string[] views)

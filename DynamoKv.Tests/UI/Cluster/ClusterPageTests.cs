@@ -34,6 +34,7 @@ public sealed class ClusterPageTests : LivePageTestBase
     {
         var page = BunitContext.Render<ClusterPage>();
         Assert.Equal(4, page.FindAll(".traffic-row").Count);
+        Assert.Equal(DashboardText.MeasuredByNodes, page.Find(".traffic header p").TextContent);
 
         await page.InteractAsync(it => it.Find(".traffic-toggle").Click());
         page.WaitForElement(".traffic tbody tr");
@@ -58,76 +59,33 @@ public sealed class ClusterPageTests : LivePageTestBase
         Harness.Network.Isolate(LiveClusterHarness.N2);
         Harness.Network.Isolate(LiveClusterHarness.N3);
 
-        page.WaitForAssertion(() => Assert.Matches("No key can be read or written[.]", page.Find(".cluster-health").TextContent));
-        page.WaitForAssertion(() => Assert.Equal(ClusterMetricsText.QuorumUnavailable, GetMetricText(page, ClusterMetricsText.Quorum)));
-        page.WaitForAssertion(
-            () =>
-                Assert.Equal(
-                    TextTemplate.Format(ClusterMetricsText.FewestReplicasUp, 0, 2, 2, 2),
-                    GetMetricText(page, ClusterMetricsText.Quorum, "figure-more")));
+        page.WaitForAssertion(() => Assert.Matches("No key can be read or written through n1[.]", page.Find(".cluster-health").TextContent));
+        page.WaitForAssertion(() => Assert.Equal(
+            "No events are arriving from n2 and n3.", page.Find(".cluster-events header p").TextContent));
+        Assert.Equal("–", page.Find("[data-node=n2] [data-label=Uptime]").TextContent);
     }
 
     [Slow]
     [Fact]
-    public void Metrics_of_an_unreachable_member_are_shown_as_unknown()
-    {
-        var page = BunitContext.Render<ClusterPage>();
-        string? GetMetric(string name) => GetMetricText(page, name);
-
-        Assert.Equal("3 of 3", GetMetric(ClusterMetricsText.Nodes));
-        Assert.Equal(ClusterMetricsText.QuorumAvailable, GetMetric("Quorum"));
-        Assert.Equal("1", GetMetric("Keys"));
-        Assert.EndsWith(" MB", GetMetric("Memory"), StringComparison.Ordinal);
-        Assert.EndsWith("highest usage among 3 nodes", page.Find("[data-figure='Memory'] .figure-more").TextContent, StringComparison.Ordinal);
-        page.WaitForAssertion(() => Assert.EndsWith("%", GetMetric(ClusterMetricsText.Cpu), StringComparison.Ordinal), TimeSpan.FromSeconds(5));
-        page.WaitForAssertion(() => Assert.Equal("2 of 2", GetMetric("Heartbeats")));
-
-        Harness.Network.Isolate(LiveClusterHarness.N3);
-        page.WaitForAssertion(() => Assert.Equal("2 of 3", GetMetric(ClusterMetricsText.Nodes)));
-        Assert.Equal(ClusterMetricsText.QuorumPartial, GetMetric("Quorum"));
-        Assert.Equal("1 of 2", GetMetric("Heartbeats"));
-    }
-
-    [Slow]
-    [Fact]
-    public async Task Shows_the_operation_rate_error_count_and_uptime()
+    public async Task A_nodes_details_show_its_load_and_link_to_its_latest_requests()
     {
         var page = BunitContext.Render<ClusterPage>();
         await Harness.WaitUntilAsync(LiveClusterHarness.N1, tick => tick.Head.Nodes.Values.All(node => node.IsTraced));
-        await Harness.SubmitAsync(LiveClusterHarness.N1, LiveClusterHarness.Get("tea"));
-        page.WaitForAssertion(
-            () =>
-                Assert.Matches(
-                    "^0[.][1-9]\u00A0get, 0[.]0\u00A0put, 0[.]0\u00A0delete$",
-                    GetMetricText(page, "Operations", "figure-more")),
-            TimeSpan.FromSeconds(15));
-        Assert.Matches("^0[.][1-9] per second$", GetMetricText(page, "Operations"));
-        Assert.Equal("0", GetMetricText(page, "Errors"));
-        Assert.Matches("^[0-9]+ s$", GetMetricText(page, "Uptime"));
-        Assert.Matches("^longest.* n[123]$", GetMetricText(page, "Uptime", "figure-more"));
+        await Harness.SubmitAsync(LiveClusterHarness.N3, LiveClusterHarness.Get("tea"));
+        await Harness.SubmitAsync(LiveClusterHarness.N2, LiveClusterHarness.Put("tea", "black"));
+        await page.InteractAsync(it => it.Find("#details-of-n2").Click());
 
-        var key = Enumerable.Range(0, 100).Select(number => $"cup:{number}").First(name => Harness.GetPlacement(name).Stranger == LiveClusterHarness.N2);
-        Harness.Network.Isolate(LiveClusterHarness.N3);
-        var response = await Harness.SubmitAsync(
-            LiveClusterHarness.N1,
-            LiveClusterHarness.Put(key, "blue") with
-            {
-                Options =
-                new RequestOptions(Timeout: TimeSpan.FromMilliseconds(100))
-            });
-        Assert.IsType<ClientResponse.TimedOut>(response);
-        page.WaitForAssertion(() => Assert.Equal("1", GetMetricText(page, "Errors")));
-        Assert.Contains("is-bad", page.Find("[data-figure=Errors] .figure").ClassList);
+        var link = Assert.Single(page.WaitForElements(".node-requests a"));
+        Assert.Equal("put tea", link.TextContent);
+        Assert.StartsWith("lab/main?v=flow&sel=op", link.GetAttribute("href"), StringComparison.Ordinal);
+        page.WaitForAssertion(() => Assert.Matches("%$", page.Find("[data-fact=CPU]").TextContent));
+        page.WaitForAssertion(() => Assert.Matches(" ms from n1$", page.Find("[data-fact='Round trip']").TextContent));
     }
 
     [Fact]
     public async Task Changes_require_typing_the_cluster_name()
     {
         var page = BunitContext.Render<ClusterPage>();
-        await Harness.WaitUntilAsync(LiveClusterHarness.N1, tick => tick.Head.Nodes.Values.All(node => node.IsTraced));
-        var written = await Harness.SubmitAsync(LiveClusterHarness.N2, LiveClusterHarness.Put("tea", "black"));
-        page.WaitForAssertion(() => Assert.Equal($"{written.Operation}", page.Find(".cluster-operations tbody th").TextContent.Trim()));
-        Assert.StartsWith("lab/main?v=flow&sel=op", page.Find(".cluster-operations tbody a").GetAttribute("href"), StringComparison.Ordinal);
 
         foreach (var tab in (string[])["repairs", "membership"])
         {
@@ -141,27 +99,8 @@ public sealed class ClusterPageTests : LivePageTestBase
         page.WaitForAssertion(() => Assert.False(page.Find(".transfers button").HasAttribute("disabled")));
     }
 
-    private static string? GetMetricText(IRenderedComponent<ClusterPage> page, string name, string part = "figure") =>
-        page.FindAll($"[data-figure='{name}'] .{part}").Select(figure => figure.TextContent).FirstOrDefault();
-
     private static IReadOnlyList<AngleSharp.Dom.IElement> GetNodeRows(IRenderedComponent<ClusterPage> page) =>
         page.FindAll(".cluster-nodes tbody tr");
-}
-
-/// <summary>Tests the cluster page on the member that started last.</summary>
-public sealed class NewestMemberClusterPageTests : LivePageTestBase
-{
-    private protected override NodeId LocalNodeId => LiveClusterHarness.N3;
-
-    [Fact]
-    public void An_unreachable_member_is_not_reported_as_having_the_longest_uptime()
-    {
-        var page = BunitContext.Render<ClusterPage>();
-        Harness.Network.Isolate(LiveClusterHarness.N1);
-        Harness.Network.Isolate(LiveClusterHarness.N2);
-
-        page.WaitForAssertion(() => Assert.Equal(TextTemplate.Format(ClusterMetricsText.LongestUptime, "n3"), page.Find("[data-figure=Uptime] .figure-more").TextContent));
-    }
 }
 
 /// <summary>Tests the cluster page on a server that runs only the simulator.</summary>

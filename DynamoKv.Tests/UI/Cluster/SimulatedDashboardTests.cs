@@ -58,10 +58,94 @@ public sealed class SimulatedDashboardTests : ComponentTestBase
     public void A_partition_names_the_nodes_that_cannot_serve_requests()
     {
         var cluster = StartCluster(5);
+        cluster.Advance(10);
         cluster.Partition(["A"], ["B", "C", "D", "E"]);
+        cluster.Advance(30);
+
+        Assert.Equal(
+            "The network is split: A cannot reach B, C, D and E. No key can be read or written through A. "
+            + "Do not stop a node yet.",
+            Observe(cluster).Health.Text);
+    }
+
+    [Fact]
+    public void Just_after_two_crashes_the_sentence_warns_that_requests_may_fail()
+    {
+        var cluster = StartCluster(5);
+        var replicas = cluster.ReplicasOf("cart");
+        cluster.Crash(replicas[1]);
+        cluster.Crash(replicas[2]);
 
         Assert.Contains(
-            "No key can be read or written through A. Do not", Observe(cluster).Health.Text, StringComparison.Ordinal);
+            "are down. Some requests may fail until", Observe(cluster).Health.Text, StringComparison.Ordinal);
+        Assert.IsType<ClientResponse.TimedOut>(cluster.Get("cart", via: replicas[0]));
+    }
+
+    [Theory]
+    [InlineData("CDE AB", "A and B cannot reach C, D and E")]
+    [InlineData("AB CD E", "E cannot reach A, B, C and D; A and B cannot reach C and D")]
+    [InlineData(
+        "A B C D E",
+        "A cannot reach B, C, D and E; B cannot reach C, D and E; C cannot reach D and E, among other cut links")]
+    public void A_partition_is_described_by_its_sides(string sides, string expected)
+    {
+        var cluster = StartCluster(5);
+        cluster.Partition([.. sides.Split(' ').Select(side => side.Select(node => $"{node}").ToArray())]);
+
+        Assert.StartsWith($"The network is split: {expected}.", Observe(cluster).Health.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_healed_partition_stays_in_the_traffic_chart_and_restarts_no_node()
+    {
+        var cluster = StartCluster(3);
+        cluster.Advance(9.5);
+        var starts = Observe(cluster).Nodes.Select(node => node.View.UpSince).ToArray();
+        cluster.Partition(["A"], ["B", "C"]);
+        cluster.Advance(20);
+        cluster.HealPartition();
+        cluster.Advance(10);
+        var model = Observe(cluster);
+
+        var band = Assert.Single(new TrafficPlots(model.Traffic).FindBands(model.Outages, model.Journal.Cuts));
+        Assert.Equal(("A could not reach B and C", 20.0), (band.What, band.Until - band.From));
+        Assert.Equal(starts, model.Nodes.Select(node => node.View.UpSince));
+    }
+
+    [Fact]
+    public void A_joining_node_is_listed_first()
+    {
+        var cluster = StartCluster(8);
+        cluster.Advance(5);
+        cluster.Crash("C"); // The join waits for this member.
+        cluster.Apply(new JoinAction(new NodeId("Z"), Tokens: 8));
+        cluster.Advance(3);
+
+        Assert.Equal(
+            ["Z joining", "C down"],
+            Observe(cluster).Nodes.Take(2).Select(node => $"{node.View.Id} {node.Health.Words}"));
+    }
+
+    [Fact]
+    public void A_join_does_not_repeat_a_departure_that_the_journal_skipped()
+    {
+        const int Backlog = 1_000;
+        var cluster = StartCluster(5);
+        cluster.Advance(5);
+        cluster.Apply(new LeaveAction(new NodeId("C")));
+        cluster.Advance(120);
+        Assert.Contains(Observe(cluster).Journal.Items, item => item.Text == "C left the cluster.");
+        var journal = new ClusterJournal(cluster.Session, Backlog);
+
+        cluster.Apply(new JoinAction(new NodeId("F"), Tokens: 8));
+        for (var second = 0; second < 30; second++)
+        {
+            cluster.Advance(1);
+            journal.Update(cluster.Session.Current.Head);
+        }
+
+        Assert.Contains(journal.Items, item => item.Text == "F joined the cluster.");
+        Assert.DoesNotContain(journal.Items, item => item.Text == "C left the cluster.");
     }
 
     [Fact]

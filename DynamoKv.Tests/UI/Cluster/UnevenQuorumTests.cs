@@ -8,13 +8,14 @@ namespace DynamoKv.Tests.UI.Cluster;
 public sealed class UnevenQuorumTests() : LivePageTestBase(quorum: new Quorum(2, 1, 2))
 {
     [Fact]
-    public void Quorum_metric_agrees_with_the_health_summary_when_only_writes_fail()
+    public void The_health_sentence_describes_reads_and_writes_separately()
     {
         var page = BunitContext.Render<ClusterPage>();
         Harness.Network.Isolate(LiveClusterHarness.N2);
         Harness.Network.Isolate(LiveClusterHarness.N3);
 
-        page.WaitForAssertion(() => Assert.Matches("No key can be written[.]", page.Find(".cluster-health").TextContent));
-        page.WaitForAssertion(() => Assert.Equal(ClusterMetricsText.QuorumUnavailable, page.Find("[data-figure='Quorum'] .figure").TextContent));
+        page.WaitForAssertion(() => Assert.Contains(
+            "Some keys cannot be read through n1. No key can be written through n1.",
+            page.Find(".cluster-health").TextContent, StringComparison.Ordinal));
     }
 }

@@ -54,6 +54,10 @@ internal static class StopSafety
                 + $"uses N = {quorum.N}, R = {quorum.R} and W = {quorum.W}.";
     }
 
+    /// <summary>Returns the peers that a member bypasses, because they missed heartbeats or a request.</summary>
+    public static IEnumerable<NodeId> GetAvoidedPeers(NodeSnapshot member) => member.Membership.Members
+        .Where(peer => peer.Status == PeerStatus.Down).Select(peer => peer.Record.Id).Union(member.Suspects);
+
     private static Placement? FindNewestPlacement(IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes) =>
         nodes.Values.Select(node => node?.Placement).OfType<Placement>().MaxBy(known => known.Epoch);
 
@@ -78,9 +82,7 @@ internal static class StopSafety
 
     private static StopBlocker? FindBrokenLinks(NodeSnapshot member, HashSet<NodeId> responding)
     {
-        var down = member.Membership.Members.Where(peer => peer.Status == PeerStatus.Down);
-        ImmutableArray<NodeId> peers =
-            [.. down.Select(peer => peer.Record.Id).Union(member.Suspects).Where(responding.Contains).Order()];
+        ImmutableArray<NodeId> peers = [.. GetAvoidedPeers(member).Where(responding.Contains).Order()];
         return peers.IsEmpty ? null : new(member.Self, StopBlockerKind.Disconnected, peers,
             $"{member.Self} cannot reach {string.Join(", ", peers)}.");
     }

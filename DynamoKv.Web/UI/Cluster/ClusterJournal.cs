@@ -1,10 +1,10 @@
 namespace DynamoKv.Web.UI.Cluster;
 
 /// <summary>Collects the outages and the events that matter to an operator. Reads each log entry once.</summary>
-internal sealed class ClusterJournal(IClusterLog log)
+/// <param name="maxBacklog">The most entries that one update reads. It skips older ones.</param>
+internal sealed class ClusterJournal(IClusterLog log, int maxBacklog = 200_000)
 {
     private const int MaxItems = 30;
-    private const int MaxBacklog = 200_000;
     private const int BatchSize = 8_192;
 
     private static readonly TimeSpan GroupingTime = TimeSpan.FromSeconds(10);
@@ -12,7 +12,8 @@ internal sealed class ClusterJournal(IClusterLog log)
     private readonly List<Item> _items = [];
     private readonly List<Outage> _outages = [];
     private readonly HashSet<(NodeId Observer, NodeId Peer)> _markedDown = [];
-    private readonly Dictionary<NodeId, (int Generation, MemberPhase Phase)> _phases = [];
+    private readonly List<CutPeriod> _cuts = [];
+    private readonly MembershipNewsFilter _membershipNews = new();
     private readonly Dictionary<string, string> _faults = [];
     private long _readThrough = -1;
 
@@ -22,9 +23,12 @@ internal sealed class ClusterJournal(IClusterLog log)
     /// <summary>The ongoing outages, and those that ended within the time that the charts show.</summary>
     public IReadOnlyList<Outage> Outages => _outages;
 
+    /// <summary>The partitions and other cut links, for the same time as the outages.</summary>
+    public IReadOnlyList<CutPeriod> Cuts => _cuts;
+
     public void Update(ClusterSnapshot head)
     {
-        var earliest = Math.Max(log.FirstEvent - 1, head.EventNumber - MaxBacklog);
+        var earliest = Math.Max(log.FirstEvent - 1, head.EventNumber - maxBacklog);
         if (_readThrough < earliest)
         {
             SkipTo(earliest);
@@ -43,11 +47,16 @@ internal sealed class ClusterJournal(IClusterLog log)
         }
 
         _outages.RemoveAll(outage => outage.Until is { } end && head.Now - end > TrafficPlots.Window);
+        _cuts.RemoveAll(cut => cut.Until is { } end && head.Now - end > TrafficPlots.Window);
     }
 
     private void SkipTo(long eventNumber)
     {
         var snapshot = log.SnapshotAt(_readThrough = eventNumber);
+        _membershipNews.ResumeFrom(log.PlacementAt(eventNumber));
+        _cuts.RemoveAll(cut => cut.Until is null);
+        _cuts.AddRange(snapshot.Faults.Values.Where(fault => !fault.Barriers.IsEmpty)
+            .Select(fault => new CutPeriod(fault.Id, fault.Barriers, fault.Since)));
         foreach (var node in snapshot.Nodes.Values)
         {
             if (node.Condition is NodeCondition.Up or NodeCondition.Unknown)
@@ -89,6 +98,16 @@ internal sealed class ClusterJournal(IClusterLog log)
             case WorldEvent.MemberGone gone:
                 EndOutage(gone.Node, entry.At);
                 break;
+            case WorldEvent.MemberFound or WorldEvent.RowsShown: // A real member's trace starts or resumes.
+                _membershipNews.ResumeFrom(log.PlacementAt(entry.Number));
+                break;
+            case WorldEvent.FaultInjected { Barriers.IsEmpty: false } cut:
+                _cuts.Add(new(cut.Fault, cut.Barriers, entry.At));
+                Add(entry, DashboardText.EventFault, null, CutLinkFormatter.Format(cut.Barriers, isOngoing: true));
+                break;
+            case WorldEvent.FaultHealed healed when EndCut(healed.Fault, entry.At) is { } ended:
+                Add(entry, DashboardText.EventHealed, null, ended.Text);
+                break;
             case WorldEvent.FaultInjected fault:
                 _faults[fault.Fault] = fault.DisplayDescription.TrimEnd('.');
                 Add(entry, DashboardText.EventFault, null, _faults[fault.Fault]);
@@ -126,31 +145,30 @@ internal sealed class ClusterJournal(IClusterLog log)
             case TraceEvent.HintDelivered delivered:
                 Add(entry, DashboardText.EventHints, node, delivered.Target.Value);
                 break;
-            case TraceEvent.MemberChanged change:
-                ApplyPhase(entry, change);
+            case TraceEvent.MemberChanged change when _membershipNews.Record(change):
+                Add(entry, GetTemplate(change.Phase), change.Member);
                 break;
         }
     }
 
-    // Every node logs a change when it learns of it, and a new node also learns of all existing members.
-    private void ApplyPhase(LogEntry entry, TraceEvent.MemberChanged change)
+    private static string GetTemplate(MemberPhase phase) => phase switch
     {
-        var phase = (change.Generation, change.Phase);
-        var isNews = _phases.TryGetValue(change.Member, out var known)
-            ? phase.CompareTo(known) > 0
-            : change.Phase != MemberPhase.Joined;
-        if (isNews)
+        MemberPhase.Joining => DashboardText.EventJoining,
+        MemberPhase.Joined => DashboardText.EventJoined,
+        MemberPhase.Leaving => DashboardText.EventLeaving,
+        _ => DashboardText.EventLeft,
+    };
+
+    private CutPeriod? EndCut(string fault, Instant at)
+    {
+        var index = _cuts.FindIndex(cut => cut.Fault == fault && cut.Until is null);
+        if (index < 0)
         {
-            _phases[change.Member] = phase;
-            var template = change.Phase switch
-            {
-                MemberPhase.Joining => DashboardText.EventJoining,
-                MemberPhase.Joined => DashboardText.EventJoined,
-                MemberPhase.Leaving => DashboardText.EventLeaving,
-                _ => DashboardText.EventLeft,
-            };
-            Add(entry, template, change.Member);
+            return null;
         }
+
+        _cuts[index] = _cuts[index] with { Until = at };
+        return _cuts[index];
     }
 
     private bool BeginOutage(Outage outage)
@@ -206,4 +224,11 @@ internal sealed class ClusterJournal(IClusterLog log)
     /// <summary>A period in which a node did not work. It has no end while it lasts.</summary>
     internal sealed record Outage(
         NodeId Node, string State, Instant From, bool IsStartKnown = true, Instant? Until = null);
+
+    /// <summary>A period in which a fault cut network links. It has no end while it lasts.</summary>
+    internal sealed record CutPeriod(
+        string Fault, ImmutableArray<LinkBarrier> Barriers, Instant From, Instant? Until = null)
+    {
+        public string Text => CutLinkFormatter.Format(Barriers, isOngoing: Until is null);
+    }
 }

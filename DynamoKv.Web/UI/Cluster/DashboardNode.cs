@@ -6,8 +6,13 @@ namespace DynamoKv.Web.UI.Cluster;
 /// <summary>One row of the dashboard's node table.</summary>
 internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlocker? Blocker)
 {
-    /// <summary>The number of rows that fit in a small window. A longer table starts with unhealthy nodes.</summary>
+    /// <summary>The rows that fit in a small window. A longer table starts with joins, leaves and problems.</summary>
     public const int VisibleRows = 5;
+
+    /// <summary>The node's own report, or null if it is not responding.</summary>
+    public NodeSnapshot? Status { get; init; }
+
+    public bool IsWorking => Status is not null && Health.Level != HealthLevel.Failure;
 
     /// <summary>The median age of the node's latest heartbeat at its running peers. Null if none has one.</summary>
     public TimeSpan? HeartbeatAge { get; init; }
@@ -35,7 +40,7 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
             .ToLookup(seen => seen.Record.Id, seen => session.Now - seen.LastHeard.GetValueOrDefault());
         var rows = cluster.Nodes.Values.Select(CreateRow);
         return [.. cluster.Nodes.Count > VisibleRows
-            ? rows.OrderBy(row => (row.Health.Level, !row.HasWarnings))
+            ? rows.OrderBy(row => (FindChange(placement, row.View.Id) is null, row.Health.Level, !row.HasWarnings))
             : rows];
 
         DashboardNode CreateRow(NodeView node)
@@ -43,8 +48,15 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
             var blocker = blockers.GetValueOrDefault(node.Id);
             var ages = heartbeats[node.Id].Order().ToArray();
             var isMember = blocker is not null || placement.HasMember(node.Id);
-            return new(node, MemberHealth.Of(node, blocker, isMember), blocker)
+            var health = MemberHealth.Of(node, blocker, isMember);
+            if (statuses[node.Id] is { HostError: null } && FindChange(placement, node.Id) is { } change)
             {
+                health = new(HealthLevel.Warning, change);
+            }
+
+            return new(node, health, blocker)
+            {
+                Status = statuses[node.Id],
                 HeartbeatAge = ages.Length == 0 ? null : ages[(ages.Length - 1) / 2],
                 Keys = statuses[node.Id] is { } status ? NodeHealthSummary.GetLiveKeyCount(node, status)
                     : session.Mode == SessionMode.Live ? null
@@ -56,4 +68,13 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
             };
         }
     }
+
+    /// <summary>Returns the state of a node that is joining or leaving, or null for any other node.</summary>
+    private static string? FindChange(Placement placement, NodeId node) =>
+        (placement.Current.HasMember(node), placement.Next?.HasMember(node)) switch
+        {
+            (false, true) => DashboardText.StateJoining,
+            (true, false) => DashboardText.StateLeaving,
+            _ => null,
+        };
 }

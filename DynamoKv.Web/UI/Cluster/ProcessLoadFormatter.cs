@@ -9,5 +9,5 @@ internal static class ProcessLoadFormatter
 
     public static string? FormatCpu(ProcessLoad? load) => load?.Processors is { } share ? TextTemplate.Format("{0:0}%", share * 100) : null;
 
-    public static string? FormatMemory(ProcessLoad? load) => load is null ? null : TextTemplate.Format(ClusterMetricsText.Megabytes, load.Memory / BytesPerMegabyte);
+    public static string? FormatMemory(ProcessLoad? load) => load is null ? null : TextTemplate.Format(DashboardText.Megabytes, load.Memory / BytesPerMegabyte);
 }

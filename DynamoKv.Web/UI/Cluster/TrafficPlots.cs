@@ -20,8 +20,9 @@ internal sealed class TrafficPlots(IReadOnlyList<TrafficSample> samples)
         CreatePlot(DashboardText.PendingHints, null, sample => sample.PendingHints),
     ];
 
-    /// <summary>Returns the outages, and any other periods in which some members were not measured.</summary>
-    public PlotBand[] FindBands(IEnumerable<ClusterJournal.Outage> outages)
+    /// <summary>Returns the outages, the cuts, and other periods in which some members were not measured.</summary>
+    public PlotBand[] FindBands(
+        IEnumerable<ClusterJournal.Outage> outages, params IEnumerable<ClusterJournal.CutPeriod> cuts)
     {
         if (samples.Count == 0)
         {
@@ -36,6 +37,8 @@ internal sealed class TrafficPlots(IReadOnlyList<TrafficSample> samples)
                 DescribeOutage([.. nodes.Distinct()], period.State, period.Until is null),
                 period.From, period.Until ?? 0))
             .ToList();
+        bands.InsertRange(
+            0, cuts.Select(cut => new PlotBand(cut.Text, GetX(cut.From), cut.Until is { } end ? GetX(end) : 0)));
         var unexplained = FindPartialPeriods()
             .Where(period => !bands.Exists(band => band.From <= period.Until && period.From <= band.Until));
         return [.. bands.Concat(unexplained).Where(band => band.From <= 0 && band.Until > -Window.TotalSeconds)];
