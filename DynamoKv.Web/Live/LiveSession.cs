@@ -76,8 +76,6 @@ internal sealed class LiveSession : IClusterSession, IDisposable
 
     public long KeyCount => ReadUnderLock(() => _members.EstimateKeyCount(Options.Quorum.N));
 
-    public OperationRates? Rates => ReadUnderLock(() => _poller.Rates);
-
     public IReadOnlyList<TrafficSample> Traffic => ReadUnderLock(() => _poller.Traffic.Samples);
 
     public Instant Now => LiveTime.Now(_time);

@@ -16,7 +16,6 @@ internal sealed class MemberPoller(
     Placement initialPlacement, LiveOptions options, TimeProvider time)
 {
     private readonly RingCache _ringCache = new();
-    private readonly OperationRateTracker _rateTracker = new();
     private Task _refreshTask = Task.CompletedTask;
     private long? _refreshedAt;
     private IReadOnlyList<NodeId> _blockedPeers = [];
@@ -26,8 +25,6 @@ internal sealed class MemberPoller(
     public ClusterFaultTracker FaultTracker { get; } = new();
 
     public TrafficHistory Traffic { get; } = new();
-
-    public OperationRates? Rates => _rateTracker.GetRates(Now);
 
     private Instant Now => LiveTime.Now(time);
 
@@ -177,12 +174,6 @@ internal sealed class MemberPoller(
         events.AppendClusterEvents(FaultTracker.ApplyReport(member.Node, response.Faults));
         (member.Address, member.Build, member.ProcessLoad) = (response.Address, response.Build, response.Load);
         var status = response.ToSnapshot(_ringCache);
-        if (member.Snapshot?.StartedAt != status.StartedAt)
-        {
-            _rateTracker.ResetMember(member.Node);
-        }
-
-        _rateTracker.RecordCounts(member.Node, Now, response.Answers);
         member.Counters = new MemberCounters(
             Now, status.StartedAt, response.Answers, response.Latencies,
                 status.Handoff.Targets.Sum(target => (long)target.Count));
@@ -221,7 +212,6 @@ internal sealed class MemberPoller(
     {
         (member.Snapshot, member.Build, member.ProcessLoad, member.LastFailedPollAt) = (null, null, null, Now);
         member.Counters = null;
-        _rateTracker.ResetMember(member.Node);
         events.AppendClusterEvents(FaultTracker.ExpireFaults(member.Node, time.GetUtcNow()));
         AppendIfChanged(member, new WorldEvent.MemberSilent(member.Node, members.Self.Node, IsDown(member)));
     }
@@ -244,7 +234,6 @@ internal sealed class MemberPoller(
         foreach (var removed in members.Others.Where(member => !addresses.ContainsKey(member.Node)).ToList())
         {
             members.Remove(removed.Node);
-            _rateTracker.ResetMember(removed.Node);
             events.AppendClusterEvents(FaultTracker.RemoveMember(removed.Node));
             traces.DiscardEvents(removed);
             events.Append(new WorldEvent.MemberGone(removed.Node));

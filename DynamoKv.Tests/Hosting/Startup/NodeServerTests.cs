@@ -103,24 +103,8 @@ public sealed class NodeServerTests : IDisposable
         await WithTimeout(app.StopAsync(Cancellation));
     }
 
-    [Slow]
     [Fact]
-    public async Task Operation_rates_count_every_request_in_a_large_burst()
-    {
-        await using var app = BuildServer();
-        await WithTimeout(app.StartAsync(Cancellation));
-        var (host, session) = (app.Services.GetRequiredService<INodeHost>(), app.Services.GetRequiredService<LiveSession>());
-        await session.RefreshAsync(Cancellation);
-
-        await WithTimeout(Task.WhenAll(Enumerable.Range(0, 500).Select(number => host.PutAsync($"key-{number}", "milk"))));
-
-        using var watching = session.KeepAwake();
-        await WaitUntilAsync(() => session.Rates is { Puts: 500, Gets: 0, Errors: 0 }, "all puts are counted");
-        await WithTimeout(app.StopAsync(Cancellation));
-    }
-
-    [Fact]
-    public async Task A_nodes_report_counts_the_latency_of_every_request()
+    public async Task A_nodes_report_counts_every_request_and_its_latency()
     {
         await using var app = BuildServer();
         await WithTimeout(app.StartAsync(Cancellation));
@@ -130,6 +114,7 @@ public sealed class NodeServerTests : IDisposable
             Enumerable.Range(0, 20).Select(number => host.PutAsync($"key-{number}", "milk"))));
 
         var report = await app.Services.GetRequiredService<LocalMemberClient>().GetReportAsync(Cancellation);
+        Assert.Equal(new(Gets: 0, Puts: 20, Deletes: 0, Errors: 0), report.Answers);
         Assert.Equal(20, LiveJson.Deserialize<MemberReport>(LiveJson.Serialize(report)).Latencies!.Sum());
         await WithTimeout(app.StopAsync(Cancellation));
     }

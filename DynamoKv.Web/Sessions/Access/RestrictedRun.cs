@@ -124,8 +124,6 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
 
     public ProcessLoad? GetProcessLoad(NodeId node) => run.GetProcessLoad(node);
 
-    public OperationRates? Rates => run.Rates;
-
     public IReadOnlyList<TrafficSample> Traffic => run.Traffic;
 
     public NodeActivity GetActivity(NodeId node) => run.GetActivity(node);

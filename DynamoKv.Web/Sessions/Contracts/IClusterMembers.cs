@@ -10,9 +10,6 @@ public interface IClusterMembers : IClusterState
     /// <summary>This server's member, whose perspective views show by default. Null in a simulation.</summary>
     NodeId? Self => null;
 
-    /// <summary>Recent request rates from the nodes' counters, or null if they must be derived from the log.</summary>
-    OperationRates? Rates => null;
-
     /// <summary>A real cluster's recent traffic, oldest first. A new sample replaces the list.</summary>
     IReadOnlyList<TrafficSample> Traffic => [];
 
