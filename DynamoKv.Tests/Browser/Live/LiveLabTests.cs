@@ -197,7 +197,8 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         await cluster.PutAsync(cluster.Nodes[0], "cart-kill", "tea");
 
         await killed.KillAsync();
-        await Expect(health).ToContainTextAsync("node-3 is unreachable. Every key can be read and written.");
+        await Expect(health).ToContainTextAsync("node-3 is unreachable.");
+        await Expect(watched.Page.Locator(".health-banner.health-warning")).ToBeVisibleAsync();
         var row = watched.Page.Locator("tr[data-node=node-3]");
         await Expect(row.Locator(".member-state")).ToContainTextAsync("Unreachable");
         await Expect(row.GetByText("unknown")).ToHaveCountAsync(1);
@@ -229,7 +230,7 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
     private static Task<string> CaptureClusterSummaryAsync(IPage page) => page.EvaluateAsync<string>(
         """
         () => [document.querySelector('.cluster-health').textContent,
-          ...[...document.querySelectorAll('.cluster-nodes tbody tr')].map(row => [0, 1, 4, 5, 6].map(cell => row.cells[cell].textContent.trim()).join(' ')),
+          ...[...document.querySelectorAll('.cluster-nodes tr[data-node]')].map(row => [0, 1, 4, 5, 6].map(cell => row.cells[cell].textContent.trim()).join(' ')),
           ...[...document.querySelectorAll('.node-requests tbody tr')].filter(row => row.textContent.includes('cart-both'))
             .map(row => row.querySelector('a').getAttribute('href') + row.textContent)].join('\n')
         """);

@@ -59,7 +59,8 @@ public sealed class ClusterPageTests : LivePageTestBase
         Harness.Network.Isolate(LiveClusterHarness.N2);
         Harness.Network.Isolate(LiveClusterHarness.N3);
 
-        page.WaitForAssertion(() => Assert.Matches("No key can be read or written through n1[.]", page.Find(".cluster-health").TextContent));
+        page.WaitForAssertion(() => Assert.Matches(
+            "No key can be read or written through n1[.]", page.Find(".cluster-health").TextContent));
         page.WaitForAssertion(() => Assert.Equal(
             "No events are arriving from n2 and n3.", page.Find(".cluster-events header p").TextContent));
         Assert.Equal("–", page.Find("[data-node=n2] [data-label=Uptime]").TextContent);

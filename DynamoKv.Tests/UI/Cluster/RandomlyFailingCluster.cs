@@ -13,7 +13,7 @@ internal sealed class RandomlyFailingCluster
     private const double SecondsPerRequest = 2;
 
     // These times fall before, during and after the detection of a failure.
-    private static readonly double[] WaitSeconds = [0.01, 1, 8, 30, 30];
+    private static readonly double[] WaitSeconds = [0.01, 1, 8, 30, 60];
 
     private readonly DeterministicRandom _random;
     private readonly List<string> _history = [];

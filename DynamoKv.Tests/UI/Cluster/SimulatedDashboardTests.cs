@@ -60,7 +60,7 @@ public sealed class SimulatedDashboardTests : ComponentTestBase
         var cluster = StartCluster(5);
         cluster.Advance(10);
         cluster.Partition(["A"], ["B", "C", "D", "E"]);
-        cluster.Advance(30);
+        cluster.Advance(60); // Without requests, only missing heartbeats reveal the partition.
 
         Assert.Equal(
             "The network is split: A cannot reach B, C, D and E. No key can be read or written through A. "
