@@ -14,13 +14,15 @@ public sealed class ClusterBrowserTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await OpenPrivateRunAsync();
         var members = HomePageDriver.GetPanel(watched.Page, "Members");
+        var plan = HomePageDriver.GetPanel(watched.Page, MemberTabText.PlanTitle);
 
+        await HomePageDriver.GetButton(members, MemberTabText.AddNode).ClickAsync();
         await HomePageDriver.GetButton(members, "Plan join").ClickAsync();
-        await Expect(members.GetByText(TextTemplate.Format(MembershipText.PlanTitle, "A")).First).ToBeVisibleAsync();
-        await HomePageDriver.GetButton(members, "Commit").ClickAsync();
+        await Expect(plan).ToContainTextAsync("F joins");
+        await HomePageDriver.GetButton(plan, MemberTabText.CommitPlan).ClickAsync();
 
         await Expect(watched.Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new Regex("^Node F: up") }).First).ToBeVisibleAsync();
-        await Expect(HomePageDriver.GetPanel(watched.Page, MembershipText.TransfersTitle).GetByText(new Regex("→ F$")).First).ToBeVisibleAsync();
+        await Expect(watched.Page.Locator(".transfers li").First).ToContainTextAsync(new Regex(@"→ F[\s\S]*keys/s"));
         watched.AssertNoErrors();
     }
 

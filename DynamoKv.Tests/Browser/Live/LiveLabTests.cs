@@ -121,13 +121,13 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         var form = HomePageDriver.GetPanel(page, RequestText.Title);
         await Expect(HomePageDriver.GetButton(form, "Put")).ToBeDisabledAsync();
         await Expect(HomePageDriver.GetButton(page.Locator(".drawer-tabs"), LabControlText.TabFaults)).ToHaveCountAsync(0);
-        await Expect(HomePageDriver.GetButton(HomePageDriver.GetPanel(page, "Members"), "Plan join")).ToBeDisabledAsync();
+        await Expect(HomePageDriver.GetButton(HomePageDriver.GetPanel(page, "Members"), "Add a node")).ToBeDisabledAsync();
 
         await page.GetByLabel(LiveText.GateLabel).FillAsync("dynamo");
         await Expect(page.GetByLabel(LiveText.GateLabel)).ToHaveValueAsync("dynamo");
         await Expect(HomePageDriver.GetButton(form, "Put")).ToBeDisabledAsync();
         await page.GetByLabel(LiveText.GateLabel).FillAsync("dynamokv");
-        await Expect(HomePageDriver.GetButton(HomePageDriver.GetPanel(page, "Members"), "Plan join")).ToBeEnabledAsync();
+        await Expect(HomePageDriver.GetButton(HomePageDriver.GetPanel(page, "Members"), "Add a node")).ToBeEnabledAsync();
         await cluster.PutAsync(cluster.Nodes[1], "cart-calm", "1"); // The previous test may have killed a member.
         await HomePageDriver.PutAsync(page, "cart-typed", "figs");
         await Expect(form.GetByRole(AriaRole.Status)).ToContainTextAsync("cart-typed was acknowledged");
@@ -145,6 +145,7 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         await Expect(planning.Page.Locator("html[data-keys=heard]")).ToHaveCountAsync(1);
         await Expect(ring.GetByText(RingText.ChangeNone)).ToBeVisibleAsync();
         await planning.Page.GetByLabel(LiveText.GateLabel).FillAsync("dynamokv");
+        await HomePageDriver.GetButton(members, "Add a node").ClickAsync();
         await members.GetByLabel("New node").FillAsync("node-4");
         await members.GetByLabel("Address").FillAsync("http://127.0.0.1:9");
         await HomePageDriver.GetButton(members, "Plan join").ClickAsync();
@@ -152,7 +153,9 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         await Expect(ring.GetByText(RingText.ChangeStaged)).ToBeVisibleAsync();
         await Expect(ring.Locator(".band-next")).Not.ToHaveCountAsync(0);
         await Expect(ring.Locator(".change-shares")).ToContainTextAsync("node-4: 0.0%");
-        await HomePageDriver.GetButton(members, "Clear").ClickAsync();
+        var plan = HomePageDriver.GetPanel(planning.Page, MemberTabText.PlanTitle);
+        await Expect(HomePageDriver.GetButton(plan, MemberTabText.CommitPlan)).ToBeInViewportAsync();
+        await HomePageDriver.GetButton(plan, MemberTabText.Discard).ClickAsync();
         await Expect(ring.GetByText(RingText.ChangeNone)).ToBeVisibleAsync();
         await Expect(ring.Locator(".band-next")).ToHaveCountAsync(0);
         planning.AssertNoErrors();

@@ -92,11 +92,11 @@ public sealed class ClusterPageTests : LivePageTestBase
         {
             BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("cluster/" + tab);
             page.Render();
-            Assert.All(page.WaitForElements(".cluster-panels button"), button => Assert.True(button.HasAttribute("disabled")));
+            Assert.All(page.WaitForElements(".cluster-panels :not(.more) > button"), button => Assert.True(button.HasAttribute("disabled")));
         }
 
         await TypeClusterNameAsync(page);
-        page.WaitForAssertion(() => Assert.False(page.Find(".members form button").HasAttribute("disabled")));
+        page.WaitForAssertion(() => Assert.False(page.Find("#add-member").HasAttribute("disabled")));
         page.WaitForAssertion(() => Assert.False(page.Find(".transfers button").HasAttribute("disabled")));
     }
 

@@ -48,14 +48,14 @@ public sealed class LiveHomePageTests : LivePageTestBase
         var page = RenderLabDrawer(LabControlText.TabCluster);
         Assert.Contains("Type its name (shop)", FindPutButton(page).GetAttribute("title"), StringComparison.Ordinal);
         Assert.True(FindPutButton(page).HasAttribute("disabled"));
-        Assert.True(page.Find(".members form button").HasAttribute("disabled"));
+        Assert.True(page.Find("#add-member").HasAttribute("disabled"));
 
         await TypeClusterNameAsync(page, "ship");
         Assert.True(FindPutButton(page).HasAttribute("disabled"));
         await TypeClusterNameAsync(page);
 
         page.WaitForAssertion(() => Assert.False(FindPutButton(page).HasAttribute("disabled")));
-        page.WaitForAssertion(() => Assert.False(page.Find(".members form button").HasAttribute("disabled")));
+        page.WaitForAssertion(() => Assert.False(page.Find("#add-member").HasAttribute("disabled")));
     }
 
     [Fact]
@@ -63,7 +63,8 @@ public sealed class LiveHomePageTests : LivePageTestBase
     {
         var page = RenderLabDrawer(LabControlText.TabCluster);
         await TypeClusterNameAsync(page);
-        page.WaitForAssertion(() => Assert.False(page.Find(".members form button").HasAttribute("disabled")));
+        page.WaitForAssertion(() => Assert.False(page.Find("#add-member").HasAttribute("disabled")));
+        await page.InteractAsync(it => it.Find("#add-member").Click());
         await page.InteractAsync(it => it.Find(".members form").Submit());
         Assert.Contains(LiveText.JoinNeedsAddress, page.WaitForElement(".members [role=alert]").TextContent, StringComparison.Ordinal);
     }

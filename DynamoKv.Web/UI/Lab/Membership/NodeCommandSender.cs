@@ -14,13 +14,17 @@ internal sealed class NodeCommandSender(
         SendAsync(hints.Holder, new NodeCommand.DeliverHints(default, hints.Target));
 
     /// <summary>Sends a panel's command. In a simulation, also starts the node that the command adds.</summary>
-    public async Task ExecuteAsync(PanelCommandRequest request)
+    /// <returns>True if the node accepted the command.</returns>
+    public async Task<bool> ExecuteAsync(PanelCommandRequest request)
     {
-        if (await SendAsync(request.Target, request.Command) && request.NodeToStart is { } added
+        var isAccepted = await SendAsync(request.Target, request.Command);
+        if (isAccepted && request.NodeToStart is { } added
             && run.Session.Controls is not null && !run.Session.Current.Head.Nodes.ContainsKey(added))
         {
             faults.Apply(new StartNodeAction(added));
         }
+
+        return isAccepted;
     }
 
     /// <summary>Returns true if the node accepted the command.</summary>

@@ -1,9 +1,9 @@
 using DynamoKv.Engine.Node.Transfers;
 
-namespace DynamoKv.Web.UI.Lab.Membership;
+namespace DynamoKv.Web.UI.Cluster.Members;
 
 /// <summary>Collects and formats key range transfers for display.</summary>
-public static class TransferFormatter
+internal static class TransferFormatter
 {
     /// <summary>Returns the distinct transfers, preferring the state reported by the receiving node.</summary>
     public static IReadOnlyList<TransferView> GetDistinctTransfers(IEnumerable<NodeSnapshot> nodeSnapshots) =>
