@@ -22,9 +22,20 @@ internal static class SignInPage
           <meta name="color-scheme" content="light dark">
           <title>Sign in - DynamoKv</title>
           <style>
-            body { font: 1rem/1.5 system-ui, sans-serif; max-width: 26rem; margin: 12vh auto; padding: 0 1rem; }
+            html { --desk: #EEF1F5; --stage: #FFFFFF; --text: #14181F; --line: #D5D9E0; }
+            @media (prefers-color-scheme: dark) {
+              html { --desk: #080B0F; --stage: #11161D; --text: #F2F4F7; --line: #2B3440; }
+            }
+            html { padding: 12vh 12px; background: var(--desk); color: var(--text); }
+            body {
+              max-width: 24rem; margin: auto; padding: 20px; border: 1px solid var(--line); border-radius: 10px;
+              background: var(--stage); font: .875rem/1.5 system-ui, sans-serif;
+            }
+            h1 { margin-top: 0; font-size: 1.125rem; }
             label, input, button { display: block; width: 100%; box-sizing: border-box; font: inherit; }
-            input, button { margin-top: .5rem; padding: .5rem; }
+            input, button { margin-top: .5rem; padding: 4px 10px; border-radius: 6px; }
+            input { border: 1px solid #7A8391; background: none; }
+            button { border: 1px solid var(--text); background: var(--text); color: var(--stage); }
             p[role=alert] { border-left: .25rem solid; padding-left: .75rem; }
           </style>
         </head>

@@ -66,7 +66,13 @@ public static class Theme
             Body2 = new Body2Typography { LetterSpacing = "0" },
             Subtitle1 = new Subtitle1Typography { FontSize = ".875rem", LetterSpacing = "0" },
             Subtitle2 = new Subtitle2Typography { LetterSpacing = "0" },
-            Button = new ButtonTypography { TextTransform = "none", FontWeight = "500", LetterSpacing = "0" },
+            Button = new ButtonTypography
+            {
+                FontSize = ".8125rem",
+                FontWeight = "500",
+                LetterSpacing = "0",
+                TextTransform = "none",
+            },
         },
     };
 }
