@@ -28,7 +28,7 @@ public sealed class LivePartialViewTests : LivePageTestBase
         var page = await OpenWithManyKeysAsync("/lab/main?v=versions,state&k=zebra");
 
         // Each of the two replicas holds two siblings.
-        page.WaitForAssertion(() => Assert.Equal(4, page.FindAll(".state-grid .is-chosen ~ td .state-value").Count));
+        page.WaitForAssertion(() => Assert.Equal(4, page.FindAll(".state-grid .is-chosen ~ td .value-chip").Count));
         page.OpenDrawer(LabControlText.TabViews);
         Assert.Contains(TextTemplate.Format(VersionsText.ReconcileUse, "v"), page.Find(".reconcile").TextContent, StringComparison.Ordinal);
     }

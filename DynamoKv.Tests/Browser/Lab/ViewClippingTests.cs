@@ -145,7 +145,7 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await OpenAsync("state", 375, 760);
         var page = watched.Page;
-        await Expect(page.Locator(".state-grid .state-value").First).ToBeVisibleAsync();
+        await Expect(page.Locator(".state-grid .value-chip").First).ToBeVisibleAsync();
         Assert.Empty(await page.EvaluateAsync<string[]>(FindSplitWordsScript, ".state-grid :is(tbody th, td)"));
 
         await Expect(page.Locator(".scrub-stop").First).ToBeVisibleAsync();

@@ -25,7 +25,7 @@ public sealed class LiveHomePageTests : LivePageTestBase
     {
         var page = RenderLabDrawer(LabControlText.TabNodes);
         Assert.Contains("shop", page.Find("h1").TextContent, StringComparison.Ordinal);
-        Assert.Equal(["n1", "n2", "n3"], page.FindAll(".node-row .node-name").Select(name => name.TextContent));
+        Assert.Equal(["n1", "n2", "n3"], page.FindAll(".node-row .node-badge").Select(name => name.TextContent));
         page.Interact(it => it.Find(".node-row").Click());
         Assert.Matches("^n1 is (healthy|up) [(]uptime ", page.Find(".node-health").TextContent.Trim());
         Assert.Contains(TextTemplate.Format(LiveText.Responding, 3, 3), page.Find(".live-gate").TextContent, StringComparison.Ordinal);

@@ -37,8 +37,7 @@ public sealed class LessonPhraseTests : IDisposable
         var prose = Render("Ask B.");
 
         var style = NodeStyle.ForNode(Cluster, new NodeId("B"));
-        Assert.Contains(style.HueClass, prose.Find(".node-mention").ClassList);
-        Assert.Equal("circle", prose.Find($".node-marker.{style.HueClass} > *").LocalName);
+        Assert.Equal("B", prose.Find($".node-badge.{style.HueClass}").TextContent);
     }
 
     [Fact]

@@ -82,8 +82,8 @@ public sealed class LogViewTests : ViewTestBase
             .First(
                 line =>
                     line.TextContent.Contains("request to write", StringComparison.Ordinal)
-                        && line.QuerySelector(".slip-word") is not null);
-        Assert.Contains($"write {captioned.QuerySelector(".slip-word")!.TextContent} to ", captioned.TextContent, StringComparison.Ordinal);
+                        && line.QuerySelector(".value-chip") is not null);
+        Assert.Contains($"write {captioned.QuerySelector(".value-chip")!.TextContent} to ", captioned.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

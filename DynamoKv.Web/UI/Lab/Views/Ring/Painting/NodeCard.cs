@@ -37,10 +37,10 @@ internal static class NodeCard
         var notes = GetNotes(node, scene);
         var noteRows = (box.Height >= WithNote.Height ? 2 : 1) - (node.ValueLabels.IsEmpty ? 0 : 1);
         var shown = notes.Take(noteRows).SelectMany(note => note.Wordings);
-        var role = PictureFont.Small.Choose(
-            box.Right - left - 3 - badgeWidth, GetRoles(node, scene, node.TagLines.Except(shown).FirstOrDefault()));
-        var roleClass = node.IsAbsent ? "node-role ink-bad" : "node-role ink-quiet";
-        card.Text(head with { X = left }, role, PictureFont.Small, roleClass);
+        var suspicion = node.TagLines.Except(shown).FirstOrDefault();
+        var role = PictureFont.Small.Choose(box.Right - left - 3 - badgeWidth, GetRoles(node, scene, suspicion));
+        var roleInk = node.IsAbsent ? "ink-bad" : suspicion is null ? "ink-quiet" : "ink-warning";
+        card.Text(head with { X = left }, role, PictureFont.Small, "node-role " + roleInk);
         PaintFaults(card, box, node);
 
         var (row, width) = (head.Offset(0, RowHeight + 2), box.Width - (2 * Padding));
@@ -97,7 +97,7 @@ internal static class NodeCard
         }
 
         notes.AddRange(node.TagLines.Select(
-            line => (new[] { line, line.Split(' ')[0] }, "ink-bad")));
+            line => (new[] { line, line.Split(' ')[0] }, "ink-warning")));
         return notes;
     }
 
