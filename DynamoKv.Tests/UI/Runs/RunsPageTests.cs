@@ -4,6 +4,7 @@ using Bunit;
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Simulation;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
@@ -66,7 +67,6 @@ public sealed class RunsPageTests : ComponentTestBase
     }
 
     [Theory]
-    [InlineData("n-r-w", "Lesson: Quorums")]
     [InlineData("five-siblings", "Challenge: Five siblings")]
     [InlineData("demo-join", "Keys move to a new node")]
     [InlineData("my-own-scenario", "My own scenario")]
@@ -78,6 +78,60 @@ public sealed class RunsPageTests : ComponentTestBase
 
         Assert.Equal(title, FindRow(page, session.Name).QuerySelector(".run-title")!.TextContent);
         Assert.DoesNotMatch(@"\b(main|carts|run-\d|stored-\d)", page.Find("tbody").TextContent);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_Lab_run_is_named_by_its_settings_and_the_faults_of_its_user(bool isClosed)
+    {
+        var session = _archiveHarness.Runs.Create(CartsScenario.Create(seed: 1, new Quorum(3, 1, 2)), seed: 1);
+        session.Controls!.AdvanceTo(CartsScenario.ReadyAt, TestContext.Current.CancellationToken);
+        session.Controls.Apply(new PauseAction(new NodeId("C")));
+        if (isClosed)
+        {
+            _archiveHarness.Runs.Close(session.Name);
+        }
+
+        var page = BunitContext.Render<RunsPage>();
+
+        Assert.Equal(
+            [RunsText.TitleMain, "5 nodes, N = 3, R = 1, W = 2, sloppy quorum · C pauses"],
+            page.FindAll(".run-title").Select(title => title.TextContent));
+    }
+
+    [Fact]
+    public void A_title_lists_three_distinct_changes_and_counts_the_rest()
+    {
+        var (a, b) = (new NodeId("A"), new NodeId("B"));
+        ScenarioAction[] actions =
+        [
+            new CrashAction(a, CrashLoss.Memory), new RestartAction(a), new CrashAction(a, CrashLoss.Memory),
+            new PartitionAction("split", [[a], [b]]), new CommandAction(b, new NodeCommand.StageLeave(1, a)),
+            new FullDiskAction("full", b), new PauseAction(b),
+        ];
+        var lines = actions.Select(action => new HandAction(Instant.Zero, null, action));
+
+        var title = LabRunTitle.Create(SmallScenario with { ManualActions = [.. lines] });
+
+        Assert.Equal(["A crashes", "Partition A | B", "Request to remove A", "2 more"], title.Split(" · ").Skip(1));
+    }
+
+    [Fact]
+    public void The_open_and_closed_runs_of_a_lesson_form_one_collapsed_group()
+    {
+        CreateStoredRun(seed: 1, scenario: "n-r-w");
+        _archiveHarness.Runs.Create(SmallScenario with { Name = "n-r-w" }, seed: 2);
+        var page = BunitContext.Render<RunsPage>();
+        Assert.Equal(RunsText.TitleMain, Assert.Single(page.FindAll(".run-title")).TextContent);
+
+        var group = Assert.Single(page.FindAll(".run-group > button"));
+        Assert.Equal("Quorums 2 runs", group.TextContent.Trim());
+        group.Click();
+
+        Assert.Equal(
+            ["Lesson: Quorums", "Lesson: Quorums"],
+            page.FindAll(".run-group .run-title").Select(title => title.TextContent));
     }
 
     [Fact]
@@ -136,9 +190,9 @@ public sealed class RunsPageTests : ComponentTestBase
 
     private IClusterSession OpenedRun => _archiveHarness.Runs.All.Single(run => run.Name != "main");
 
-    private long CreateStoredRun(ulong seed)
+    private long CreateStoredRun(ulong seed, string scenario = "small")
     {
-        var session = _archiveHarness.Runs.Create(SmallScenario, seed);
+        var session = _archiveHarness.Runs.Create(SmallScenario with { Name = scenario }, seed);
         using (session.KeepAwake())
         {
             _archiveHarness.Time.Advance(TimeSpan.FromSeconds(6));

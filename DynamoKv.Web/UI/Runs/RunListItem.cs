@@ -9,15 +9,20 @@ namespace DynamoKv.Web.UI.Runs;
 /// <summary>A row on the Runs page, for either an open run or an archived run.</summary>
 /// <param name="Name">The run's identifier, such as "run-2" or "stored-17".</param>
 /// <param name="Title">The name of the scenario, until <see cref="RunTitles"/> replaces it.</param>
-/// <param name="Description">The settings and the length that tell runs of one scenario apart.</param>
+/// <param name="Facts">The seed and the length that tell runs of one scenario apart.</param>
 /// <param name="Verdict">The combined outcome of all assertions, or null if the run has no assertions.</param>
 /// <param name="SavedAt">The time of the last save, or null if the run was never saved.</param>
 /// <param name="ArchiveId">The archive ID, or null if the run is not archived.</param>
 /// <param name="StatusText">The status of an open run, or a description of how an archived run will open.</param>
 public sealed record RunListItem(
-    string Name, string Title, string Description, VerdictOutcome? Verdict, DateTimeOffset? SavedAt, long? ArchiveId,
+    string Name, string Title, string Facts, VerdictOutcome? Verdict, DateTimeOffset? SavedAt, long? ArchiveId,
     string StatusText, bool IsOpen)
 {
+    /// <summary>N, R and W, or null if they are unknown or the title states them.</summary>
+    public Quorum? Quorum { get; init; }
+
+    public string Description => Quorum is { } quorum ? $"{FormatQuorum(quorum)} · {Facts}" : Facts;
+
     /// <summary>Identifies the row in the accessible names of its controls.</summary>
     public string Label => $"{Title} ({Description})";
 
@@ -34,11 +39,12 @@ public sealed record RunListItem(
         var isInconclusive =
             RecordedSession.FindRecording(session)?.Record is { Real.IsValid: false, AsExpected: not false };
         return new RunListItem(
-            session.Name, session.Title, Describe(session.Options.Quorum, session.Seed, session.LastEvent, archived),
+            session.Name, session.Title, Describe(session.Seed, session.LastEvent, archived),
             isInconclusive ? VerdictOutcome.Unknown
             : CombineVerdicts(session.Verdicts.IsEmpty && archived is not null ? archived.Verdicts : session.Verdicts, hasAssertions),
             archived?.KeptAt, session.ArchiveStatus.ArchiveId, FormatStatus(session), IsOpen: true)
         {
+            Quorum = session.Options.Quorum,
             CanBeSaved = RecordedSession.FindRecording(session) is null,
         };
     }
@@ -46,8 +52,11 @@ public sealed record RunListItem(
     public static RunListItem From(StoredRun run)
     {
         return new RunListItem(
-            RunArchiveService.FormatRunName(run.Id), run.Title, Describe(run.Quorum, run.Seed, run.Events, run),
-            CombineVerdicts(run.Verdicts, run.Assertions is null or > 0), run.KeptAt, run.Id, FormatStatus(run), IsOpen: false);
+            RunArchiveService.FormatRunName(run.Id), run.Title, Describe(run.Seed, run.Events, run),
+            CombineVerdicts(run.Verdicts, run.Assertions is null or > 0), run.KeptAt, run.Id, FormatStatus(run), IsOpen: false)
+        {
+            Quorum = run.Quorum,
+        };
     }
 
     public static string Format(VerdictOutcome? verdict) => verdict switch
@@ -58,11 +67,13 @@ public sealed record RunListItem(
         _ => "– " + RunsText.NothingAsserted,
     };
 
-    private static string Describe(Quorum? quorum, ulong? seed, long events, StoredRun? archived)
+    public static string FormatQuorum(Quorum quorum) =>
+        TextTemplate.Format("N = {0}, R = {1}, W = {2}", quorum.N, quorum.R, quorum.W);
+
+    private static string Describe(ulong? seed, long events, StoredRun? archived)
     {
         string?[] facts =
         [
-            quorum is { } known ? TextTemplate.Format("N = {0}, R = {1}, W = {2}", known.N, known.R, known.W) : null,
             seed is null ? null : TextTemplate.Format(RunPageText.Seed, seed),
             TextTemplate.Format(RunsText.EventCount, events),
             archived?.ForkEvent is { } fork ? TextTemplate.Format(RunsText.ForkedAt, fork) : null,
@@ -85,7 +96,6 @@ public sealed record RunListItem(
         _ => RunsText.Idle,
     };
 
-    // The scenario is parsed only when the run is opened, so that listing runs stays cheap.
     private static string FormatStatus(StoredRun run)
     {
         var opening = run.Engine == RunArchiveService.EngineVersion ? RunsText.ReplayOnOpen : TextTemplate.Format(RunsText.OtherEngine, run.Engine);

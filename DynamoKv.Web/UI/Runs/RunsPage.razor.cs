@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
@@ -11,13 +10,10 @@ namespace DynamoKv.Web.UI.Runs;
 public sealed partial class RunsPage
 {
     private const string StoredHeadingId = "stored-title";
-    private const int PageSize = 25;
 
     private readonly List<string> _selectedRuns = [];
-    private IReadOnlyList<RunListItem> _openRunRows = [];
-    private IReadOnlyList<StoredRun> _storedRuns = [];
-    private IReadOnlyList<RunListItem> _storedRunRows = [];
-    private int _maxStoredRows = PageSize;
+    private IReadOnlyList<RunGroup> _tables = [];
+    private IReadOnlyList<RunGroup> _lessons = [];
     private string? _runPendingDeletion;
     private string? _busyMessage;
     private string? _errorMessage;
@@ -68,9 +64,6 @@ public sealed partial class RunsPage
         _ => RunsText.ChosenMore,
     };
 
-    private (string Id, string Title, IReadOnlyList<RunListItem> Lines)[] Tables =>
-        [("open-title", RunsText.OpenTitle, _openRunRows), (StoredHeadingId, RunsText.StoredTitle, _storedRunRows)];
-
     /// <inheritdoc/>
     protected override void OnInitialized() => LoadRuns();
 
@@ -94,30 +87,62 @@ public sealed partial class RunsPage
 
     private void LoadRuns() => RunAndCaptureError(() =>
     {
-        if (!IsLive)
+        if (IsLive)
         {
-            var all = Registry.StoredRuns?.All ?? [];
-            var open = Registry.All;
-            _openRunRows = [.. open.Select(session => RunListItem.From(session, all.FirstOrDefault(run => run.Id == session.ArchiveStatus.ArchiveId)))
-                .Select(AddTitle)];
-            _storedRuns = [.. all.Where(run => open.All(session => session.ArchiveStatus.ArchiveId != run.Id))];
-            UpdateStoredRows();
+            return;
         }
+
+        var runs = ListRuns();
+        var shownCounts = _tables.Concat(_lessons).ToDictionary(group => group.Id, group => group.Rows.Count);
+        GroupRuns(runs);
+        foreach (var table in _tables)
+        {
+            var minimum = table.Id == StoredHeadingId ? RunGroup.PageSize : table.Count;
+            table.Show(Math.Max(minimum, shownCounts.GetValueOrDefault(table.Id)));
+        }
+
+        foreach (var lesson in _lessons.Where(lesson => shownCounts.GetValueOrDefault(lesson.Id) > 0))
+        {
+            lesson.Show(Math.Max(RunGroup.PageSize, shownCounts[lesson.Id]));
+        }
+
+        _selectedRuns.RemoveAll(name => runs.All(run => run.Name != name));
     });
 
-    private void UpdateStoredRows()
+    private RunListItem[] ListRuns()
     {
-        _storedRunRows = [.. _storedRuns.Take(_maxStoredRows).Select(RunListItem.From).Select(AddTitle)];
-        _selectedRuns.RemoveAll(name => _openRunRows.Concat(_storedRunRows).All(row => row.Name != name));
+        var (open, stored) = (Registry.All, Registry.StoredRuns?.All ?? []);
+        var closed = stored.Where(run => open.All(session => session.ArchiveStatus.ArchiveId != run.Id));
+        return
+        [
+            .. open.Select(session =>
+                RunListItem.From(session, stored.FirstOrDefault(run => run.Id == session.ArchiveStatus.ArchiveId))),
+            .. closed.Select(RunListItem.From),
+        ];
     }
 
-    private RunListItem AddTitle(RunListItem row) => row with { Title = Titles.Find(row) };
-
-    private void ShowMore()
+    private void GroupRuns(RunListItem[] runs)
     {
-        _maxStoredRows += PageSize;
-        RunAndCaptureError(UpdateStoredRows);
+        var (lessons, lessonScenarios) = (new List<RunGroup>(), new HashSet<string>());
+        foreach (var scenario in runs.GroupBy(run => run.Title))
+        {
+            if (Titles.FindLesson(scenario.Key) is { } title)
+            {
+                lessons.Add(new RunGroup($"lesson-{scenario.Key}", title, [.. scenario], Titles));
+                lessonScenarios.Add(scenario.Key);
+            }
+        }
+
+        var others = runs.Where(run => !lessonScenarios.Contains(run.Title)).ToArray();
+        _lessons = lessons;
+        _tables =
+        [
+            new RunGroup("open-title", RunsText.OpenTitle, [.. others.Where(run => run.IsOpen)], Titles),
+            new RunGroup(StoredHeadingId, RunsText.StoredTitle, [.. others.Where(run => !run.IsOpen)], Titles),
+        ];
     }
+
+    private void ShowRows(RunGroup group, int count) => RunAndCaptureError(() => group.Show(count));
 
     private void ToggleSelection(string name)
     {

@@ -46,7 +46,8 @@ internal sealed class ManualFaultReader
     /// <summary>The request rate that the user chose last, if any.</summary>
     public double? Rate { get; private set; }
 
-    private static PlannedAction[] Convert(ScenarioAction action) => action switch
+    /// <summary>Returns the faults that an action starts, if any.</summary>
+    public static PlannedAction[] Convert(ScenarioAction action) => action switch
     {
         CrashAction crash => [new PlannedAction.Crash(Named(crash.Node), crash.Loss)],
         PauseAction pause => [new PlannedAction.Pause(Named(pause.Node))],

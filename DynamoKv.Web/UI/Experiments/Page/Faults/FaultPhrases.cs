@@ -37,7 +37,7 @@ internal static class FaultPhrases
             })
             : Describe(fault);
 
-    private static string Describe(PlannedFault fault) => fault.What switch
+    public static string Describe(PlannedFault fault) => fault.What switch
     {
         _ when IsRollingRestart(fault) => FaultLaneText.AddRollingRestart,
         PlannedAction.Crash crash => Create(crash.Node, GetCrashLabel(crash)),
