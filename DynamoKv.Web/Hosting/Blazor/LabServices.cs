@@ -10,8 +10,8 @@ namespace DynamoKv.Web.Hosting.Blazor;
 /// <summary>Registers the services that host the UI on Blazor Server, with one circuit per browser.</summary>
 public static class LabServices
 {
-    /// <summary>Large enough for the longest scenario in multibyte characters.</summary>
-    private const int MaxMessageBytes = 128 * 1024;
+    /// <summary>Fits a full text field of three-byte characters twice, because an input event repeats it.</summary>
+    private const int MaxMessageBytes = 256 * 1024;
 
     /// <summary>
     /// Limits unacknowledged render batches so that a slow browser skips to the latest state instead of rendering a

@@ -7,7 +7,7 @@ internal sealed class HomeworkStorage(BrowserStorage browser)
 {
     public const string KeyPrefix = "dynamokv-homework:";
 
-    /// <summary>A server accepts at most 128 KiB in one message from the browser.</summary>
+    /// <summary>A server accepts at most 256 KiB in one message from the browser.</summary>
     private const int MaxStoredLength = 100_000;
 
     /// <summary>Returns the stored text, null if nothing is stored, or empty text if the entry is damaged.</summary>
