@@ -133,9 +133,13 @@ public sealed class SimulationSession : IManagedRun
     /// </summary>
     public Task RefreshAsync(CancellationToken cancellation)
     {
-        if (_state.IsMain)
+        // The lock also waits for a tick that has answered a request but has not yet published its effects.
+        lock (_state.Gate)
         {
-            _driver.CompleteStartup();
+            if (_state.IsMain)
+            {
+                _driver.CompleteStartup();
+            }
         }
 
         return Task.CompletedTask;
