@@ -57,8 +57,7 @@ internal static class CaptionFormat
             return CaptionTemplates.EmptyValue;
         }
 
-        if (!contentType.StartsWith("text/", StringComparison.Ordinal)
-            && !contentType.StartsWith("application/json", StringComparison.Ordinal))
+        if (!TextMediaTypes.IsText(contentType))
         {
             return value.Length == 1 ? CaptionTemplates.OneByte : FillTemplate(CaptionTemplates.ManyBytes, value.Length);
         }

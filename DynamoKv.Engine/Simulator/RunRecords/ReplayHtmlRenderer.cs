@@ -219,8 +219,7 @@ internal static class ReplayHtmlRenderer
     private static string FormatValue(SiblingSet versions) => versions.Siblings switch
     {
         [{ IsTombstone: true }] => "deleted",
-        [var one] when one.ContentType.StartsWith("text/", StringComparison.Ordinal)
-            || one.ContentType.Contains("json", StringComparison.Ordinal) => Truncate(one.ValueAsText(), MaxValueLength),
+        [var one] when TextMediaTypes.IsText(one.ContentType) => Truncate(one.ValueAsText(), MaxValueLength),
         [_] => "non-text",
         _ => $"{versions.Siblings.Length} versions",
     };
