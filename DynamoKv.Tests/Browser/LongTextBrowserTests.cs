@@ -42,19 +42,19 @@ public sealed class LongTextBrowserTests(BrowserFixture fixture) : BrowserTest
     [Limit("Text field")]
     public async Task The_value_field_explains_why_a_paste_was_rejected()
     {
-        await using var watched = await OpenAsync("/keys/notes");
+        await using var watched = await OpenAsync("/keys/notes?history=1");
         var page = watched.Page;
-        var (value, note) = (page.Locator("#request-value"), page.Locator("#paste-note"));
+        var (value, note) = (page.Locator("#key-value"), page.Locator("#paste-note"));
 
         await PasteAsync(page, value, new string('x', 200_000));
         await Expect(note).ToContainTextAsync(TextTemplate.Format(ShellText.PasteTooLong, "200,000", "32,000"));
         await Expect(value).ToHaveValueAsync("");
 
-        await PasteAsync(page, value, "milk\nbread\n");
+        await PasteAsync(page, page.GetByLabel(KeyText.Prefix), "milk\nbread\n");
         await Expect(note).ToContainTextAsync(ShellText.PasteLines);
-        await PasteAsync(page, value, new string('y', 5_000));
-        await value.PressAsync("Enter");
-        await Expect(page.Locator(VersionsSelector)).ToContainTextAsync(new string('y', 5_000));
+        await PasteAsync(page, value, new string('€', 32_000)); // The longest text, at three bytes per character.
+        await page.Locator("#key-save").ClickAsync();
+        await Expect(page.Locator(VersionsSelector)).ToContainTextAsync(new string('€', 5_000));
         watched.AssertNoErrors();
     }
 
@@ -74,11 +74,12 @@ public sealed class LongTextBrowserTests(BrowserFixture fixture) : BrowserTest
 
         await page.GetByLabel(KeyText.Prefix).FillAsync(key.TrimEnd());
         await page.GetByLabel(KeyText.Prefix).PressAsync("Enter");
+        await Expect(page).ToHaveURLAsync(new Regex("prefix="));
         var link = new PageGetByRoleOptions { Name = title["Key ".Length..], Exact = true };
         await page.GetByRole(AriaRole.Link, link).ClickAsync();
 
         await Expect(page.Locator("main h1")).ToHaveTextAsync(title);
-        await Expect(page.Locator(VersionsSelector)).ToContainTextAsync("of " + title);
+        await Expect(page.Locator("#key-value")).ToHaveValueAsync("of " + title);
         await page.ReloadAsync();
         await Expect(page.Locator("main h1")).ToHaveTextAsync(title);
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);

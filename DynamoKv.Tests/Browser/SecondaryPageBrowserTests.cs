@@ -12,7 +12,7 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
     [
         "/lessons", "/lessons/two-calls/handout", "/lessons/two-calls/answers", "/lessons/edit",
         "/challenges", "/challenges/stale-read", "/challenges/fresh-reads", "/practice", "/homework",
-        "/scenarios", "/scenarios/stale-read-under-partition/edit", "/keys", "/keys/cart%3Aalice",
+        "/scenarios", "/scenarios/stale-read-under-partition/edit", "/keys", "/keys/cart%3Aalice?history=1",
         "/keys/named?key=..", "/runs", "/compare", "/experiments", "/experiments/saved", "/settings", "/help",
         "/cluster/membership", "/cluster/repairs",
     ];

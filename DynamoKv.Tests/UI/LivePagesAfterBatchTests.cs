@@ -42,7 +42,7 @@ public sealed class LivePagesAfterBatchTests() : LivePageTestBase(FastLiveOption
         await Harness.SubmitAsync(N1, Put("tea", "black"));
         await OverflowLogAsync(excludedNode: N3);
 
-        var page = Open("/keys/tea");
+        var page = Open("/keys/tea?history=1");
 
         page.WaitForAssertion(() => Assert.Contains(KeyText.NoneInRetainedLog, page.Markup, StringComparison.Ordinal));
         Assert.DoesNotContain(KeyText.NoOperationsSeen, page.Markup, StringComparison.Ordinal);

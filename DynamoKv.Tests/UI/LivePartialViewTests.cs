@@ -108,7 +108,7 @@ public sealed class LivePartialViewTests : LivePageTestBase
     }
 
     [Theory]
-    [InlineData("/keys/tea")]
+    [InlineData("/keys/tea?history=1")]
     [InlineData("/lab/main?v=ring,versions,state&k=tea&sel=node:n1")]
     [InlineData("/lab/main?v=flow,log,topology&k=tea")]
     [Limit("Displayed bytes per value")]

@@ -23,7 +23,6 @@ public sealed class RoutesTests : ComponentTestBase
     [Theory]
     [InlineData("/runs")]
     [InlineData("/compare")]
-    [InlineData("/keys")]
     public void List_pages_have_a_single_refresh_button_in_the_header(string address)
     {
         BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(address);

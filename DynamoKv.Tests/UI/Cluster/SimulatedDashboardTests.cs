@@ -192,12 +192,12 @@ public sealed class SimulatedDashboardTests : ComponentTestBase
 
         navigation.NavigateTo("keys");
         var keys = BunitContext.Render<KeysPage>();
-        Assert.Equal("only-here", keys.WaitForElement("th.key").TextContent);
+        Assert.Equal("only-here", keys.WaitForElement("th.key a").TextContent);
         Assert.EndsWith($"/keys?run={cluster.Session.Name}", navigation.Uri, StringComparison.Ordinal);
 
         Harness.Runs.Close(cluster.Session.Name);
-        await keys.Find("form").SubmitAsync();
-        Assert.Equal(KeyText.OpenMain, keys.Find("a[href='keys?run=main']").TextContent.Trim());
+        AdvanceTicks(5);
+        Assert.Equal(KeyText.OpenMain, keys.WaitForElement("a[href='keys?run=main']").TextContent.Trim());
     }
 
     [Fact]

@@ -72,8 +72,9 @@ public sealed class LiveHomePageTests : LivePageTestBase
     [Fact]
     public void The_key_page_does_not_claim_that_an_unobserved_key_had_no_activity()
     {
-        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("/keys/cup");
-        var page = BunitContext.Render<KeyPage>(parameters => parameters.Add(it => it.Named, "cup"));
+        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("/keys/cup?history=1");
+        var page = BunitContext.Render<KeysPage>();
+        page.WaitForElement(".key-history");
 
         Assert.Contains(KeyText.NoOperationsSeen, page.Markup, StringComparison.Ordinal);
         Assert.Contains(KeyText.NoVersionsSeen, page.Markup, StringComparison.Ordinal);

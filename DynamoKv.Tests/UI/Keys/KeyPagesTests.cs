@@ -1,5 +1,4 @@
-// Tests the key list page and the key detail page.
-using AngleSharp.Dom;
+// Tests the list, the addresses and the history of the Keys page.
 using Bunit;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Keys;
@@ -13,46 +12,52 @@ public sealed class KeyPagesTests : ComponentTestBase
 {
     private static readonly Key Cart = Key.Of("cart:alice");
 
+    private NavigationManager Navigation => BunitContext.Services.GetRequiredService<NavigationManager>();
+
     [Fact]
-    public async Task Paging_lists_every_key_exactly_once()
+    public void Paging_lists_every_key_exactly_once_in_both_directions()
     {
-        foreach (var number in Enumerable.Range(0, KeysPage.PageSize + 10))
-        {
-            _ = Harness.SubmitAsync(Sessions.SessionTestHarness.CreatePut($"many-{number:000}", "x"));
-            AdvanceTicks(2);
-        }
-
-        AdvanceTicks(20);
-        var page = BunitContext.Render<KeysPage>();
+        var keys = WriteKeys((2 * KeyList.PageSize) + 1);
+        var page = OpenList("keys?prefix=many");
         var first = GetListedKeys(page);
-        await FindButton(page, "Next").ClickAsync(new());
-        var second = GetListedKeys(page);
+        var second = Follow(page, "[rel=next]");
+        var third = Follow(page, "[rel=next]");
 
-        Assert.Equal(KeysPage.PageSize, first.Length);
-        Assert.Empty(first.Intersect(second));
-        var live = Harness.Main.Current.Head.Nodes.Values.SelectMany(node => node.Rows).Where(row => row.Value.HasLiveValue).Select(row => row.Key.Text);
-        Assert.Equal(live.ToHashSet(), first.Concat(second).ToHashSet());
-        Assert.True(FindButton(page, "Next").IsDisabled());
-        Assert.Contains(TextTemplate.Format(KeyText.ListComplete, 5), page.Markup, StringComparison.Ordinal);
+        Assert.Equal(keys, first.Concat(second).Concat(third));
+        Assert.False(page.Find("[rel=next]").HasAttribute("href"));
+        Assert.Equal(second, Follow(page, "[rel=prev]"));
+        Assert.Equal(first, Follow(page, "[rel=prev]"));
+        Assert.Contains(KeyText.ListComplete, page.Markup, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Refreshing_the_key_list_stays_on_the_current_page()
+    public async Task The_address_restores_the_prefix_the_page_and_the_selected_key()
     {
-        foreach (var number in Enumerable.Range(0, KeysPage.PageSize + 10))
-        {
-            _ = Harness.SubmitAsync(Sessions.SessionTestHarness.CreatePut($"many-{number:000}", "x"));
-            AdvanceTicks(2);
-        }
+        var keys = WriteKeys(KeyList.PageSize + 2)[^2..];
+        var page = OpenList();
+        page.Find("input[type=search]").Input("many +&");
+        await page.Find("form").SubmitAsync();
+        Follow(page, "[rel=next]");
+        Follow(page, "th.key a");
+        await BunitContext.DisposeComponentsAsync();
 
-        AdvanceTicks(20);
-        var page = BunitContext.Render<KeysPage>();
-        await FindButton(page, "Next").ClickAsync(new());
-        var second = GetListedKeys(page);
+        page = OpenList(Navigation.Uri);
 
-        await page.FindAll(".page-acts button").Single(button => button.TextContent.Trim() == ShellText.Refresh).ClickAsync(new());
+        Assert.Equal(keys, GetListedKeys(page));
+        Assert.Equal("many +&", page.Find("input[type=search]").GetAttribute("value"));
+        Assert.Equal(keys[0], page.Find("#key-editor-title").TextContent);
+        Assert.EndsWith(KeyText.First, page.Find("[rel=prev]").TextContent, StringComparison.Ordinal);
+    }
 
-        Assert.Equal(second, GetListedKeys(page));
+    [Fact]
+    public void Refreshing_the_key_list_stays_on_the_current_page()
+    {
+        var page = OpenList("keys?prefix=many&after=many%20%2B%26000");
+        var keys = WriteKeys(3);
+
+        page.Interact(it => it.Find(".listed-keys header button").Click());
+
+        Assert.Equal(keys[1..], GetListedKeys(page));
     }
 
     [Fact]
@@ -60,12 +65,13 @@ public sealed class KeyPagesTests : ComponentTestBase
     {
         Harness.Controls.Apply(new CrashAction(new NodeId("C"), CrashLoss.Memory));
         AdvanceTicks(5);
-        var page = BunitContext.Render<KeysPage>();
+        var page = OpenList();
         Assert.Contains(TextTemplate.Format(KeyText.ListCompleteWithout, "C"), page.Markup, StringComparison.Ordinal);
 
         Harness.Controls.Apply(new CrashAction(new NodeId("D"), CrashLoss.Memory));
         AdvanceTicks(5);
-        page = BunitContext.Render<KeysPage>();
+        await BunitContext.DisposeComponentsAsync();
+        page = OpenList();
 
         var warning = page.Find(".is-incomplete").TextContent;
         Assert.Contains(TextTemplate.Format(KeyText.IncompleteTitle, 3, 5), warning, StringComparison.Ordinal);
@@ -82,8 +88,7 @@ public sealed class KeyPagesTests : ComponentTestBase
         var page = OpenKey("/keys/cart%3Aalice");
 
         Assert.Equal("Key cart:alice", page.Find("h1").TextContent);
-        Assert.StartsWith(KeyText.KeyLead, page.Find(".page-lead").TextContent, StringComparison.Ordinal);
-        Assert.Contains(KeyText.InSync, page.Markup, StringComparison.Ordinal);
+        Assert.Equal(3, page.FindAll(".copy-state.health-good").Count);
         var eventLink = page.Find("section[aria-labelledby=operations-title] a").GetAttribute("href")!;
         Assert.EndsWith("&k=cart%3Aalice", eventLink, StringComparison.Ordinal);
         var number = long.Parse(eventLink["lab/main?e=".Length..].Split('&')[0], System.Globalization.CultureInfo.InvariantCulture);
@@ -97,8 +102,8 @@ public sealed class KeyPagesTests : ComponentTestBase
         var page = OpenKey("/keys/a%2Fnew%20one");
         Assert.Contains(KeyText.NoOperations, page.Markup, StringComparison.Ordinal);
 
-        page.Find("#request-value").Input("first");
-        page.Find("form.request-form").Submit();
+        page.Interact(it => it.Find("#key-value").Input("first"));
+        page.Interact(it => it.Find("#key-save").Click());
 
         AdvanceTicks(30);
         page.WaitForAssertion(() => Assert.Contains("first", GetSectionText(page, "versions"), StringComparison.Ordinal));
@@ -109,6 +114,8 @@ public sealed class KeyPagesTests : ComponentTestBase
     [InlineData(".", "Key .")]
     [InlineData("..", "Key ..")]
     [InlineData("../..", "Key ../..")]
+    [InlineData("/a//b/", "Key /a//b/")]
+    [InlineData("ключ ☃", "Key ключ ☃")]
     [InlineData("basket ", "Key basket‹space›")]
     [InlineData("a  b", "Key a‹2 spaces›b")]
     [InlineData("a\nb", "Key a‹line break›b")]
@@ -118,7 +125,7 @@ public sealed class KeyPagesTests : ComponentTestBase
     {
         _ = Harness.SubmitAsync(Sessions.SessionTestHarness.CreatePut(text, "awkward"));
         AdvanceTicks(20);
-        var list = BunitContext.Render<KeysPage>();
+        var list = OpenList();
         var link = list.FindAll("tbody th a").Single(one => "Key " + one.TextContent == title).GetAttribute("href")!;
 
         var path = new Uri(new Uri("http://localhost/"), link).AbsolutePath; // Resolve the link as a browser would.
@@ -136,7 +143,7 @@ public sealed class KeyPagesTests : ComponentTestBase
         var page = OpenKey("/keys/named?key=.");
         foreach (var text in new[] { "..", "named", "." })
         {
-            BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(KeyLinks.GetUrl(Harness.Main, Key.Of(text)));
+            Navigation.NavigateTo(KeyLinks.GetUrl(Harness.Main, Key.Of(text)));
             page.WaitForAssertion(() => Assert.Equal("Key " + text, page.Find("h1").TextContent));
         }
     }
@@ -148,7 +155,7 @@ public sealed class KeyPagesTests : ComponentTestBase
         var page = OpenKey(KeyLinks.GetUrl(own, Cart));
 
         Assert.Contains(KeyText.NoVersions, page.Markup, StringComparison.Ordinal);
-        Assert.Equal($"{own.Name} — {own.Title}", page.FindSelect(KeyText.Run).TextContent.Trim());
+        Assert.Equal(own.Name, page.Find(".run-choice").GetAttribute("value"));
     }
 
     [Theory]
@@ -156,7 +163,7 @@ public sealed class KeyPagesTests : ComponentTestBase
     [InlineData("/keys?run=run-99")]
     public void A_link_to_a_missing_run_shows_an_error_message(string address)
     {
-        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(address);
+        Navigation.NavigateTo(address);
         var page = BunitContext.Render<Routes>();
 
         page.WaitForAssertion(() => Assert.Contains(TextTemplate.Format(KeyText.RunNotFound, "run-99"), page.Markup, StringComparison.Ordinal));
@@ -164,8 +171,10 @@ public sealed class KeyPagesTests : ComponentTestBase
 
     private IRenderedComponent<Routes> OpenKey(string address)
     {
-        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(address);
+        Navigation.NavigateTo(address);
         var page = BunitContext.Render<Routes>();
+        page.WaitForElement(".replicas header a");
+        page.Interact(it => Navigation.NavigateTo(it.Find(".replicas header a").GetAttribute("href")!));
         page.WaitForElement("section[aria-labelledby=operations-title]");
         return page;
     }
@@ -176,6 +185,29 @@ public sealed class KeyPagesTests : ComponentTestBase
     private static string[] GetListedKeys(IRenderedComponent<KeysPage> page) =>
         [.. page.FindAll("tbody th a").Select(link => link.TextContent)];
 
-    private static IElement FindButton(IRenderedComponent<KeysPage> page, string text) =>
-        page.FindAll("button").First(button => button.TextContent.Trim().StartsWith(text, StringComparison.Ordinal));
+    private IRenderedComponent<KeysPage> OpenList(string address = "keys")
+    {
+        Navigation.NavigateTo(address);
+        return BunitContext.Render<KeysPage>();
+    }
+
+    /// <summary>Follows a link, and returns the keys that the page then lists.</summary>
+    private string[] Follow(IRenderedComponent<KeysPage> page, string link)
+    {
+        page.Interact(it => Navigation.NavigateTo(it.Find(link).GetAttribute("href")!));
+        return GetListedKeys(page);
+    }
+
+    private string[] WriteKeys(int count)
+    {
+        string[] keys = [.. Enumerable.Range(0, count).Select(number => $"many +&{number:000}")];
+        foreach (var key in keys)
+        {
+            _ = Harness.SubmitAsync(Sessions.SessionTestHarness.CreatePut(key, "x"));
+            AdvanceTicks(1);
+        }
+
+        AdvanceTicks(20);
+        return keys;
+    }
 }

@@ -66,19 +66,10 @@ public sealed class KeyTimelineTests : ComponentTestBase
     {
         var replicas = await KeyReplicas.ReadAsync(Harness.Main, Cart, CancellationToken.None);
 
-        Assert.Equal(5, replicas.Length);
-        Assert.Equal([1, 2, 3, 4, 5], replicas.Select(replica => replica.Rank));
-        Assert.Equal([true, true, true, false, false], replicas.Select(replica => replica.IsPrimary));
-        Assert.All(replicas.Take(3), replica => Assert.False(replica.Versions!.IsEmpty));
+        Assert.Equal(
+            Harness.Main.Ring.PreferenceListOf(Cart, 3).AsEnumerable(), replicas.Copies.Select(copy => copy.Node));
+        Assert.All(replicas.Copies, copy => Assert.False(copy.Versions.IsEmpty));
     }
-
-    [Theory]
-    [InlineData("cart:alice")]
-    [InlineData("a/b c?d#e%2F")]
-    [InlineData("../../settings")]
-    [InlineData("ключ ☃")]
-    public void A_key_round_trips_through_a_url(string text) =>
-        Assert.Equal(text, KeyLinks.ParseKey(KeyLinks.GetUrl(Harness.Main, Key.Of(text))));
 
     private void PutCartValue(string value) => _ = Harness.SubmitAsync(Sessions.SessionTestHarness.CreatePut(Cart.Text, value));
 }

@@ -1,7 +1,6 @@
 // Tests the key pages against a live cluster.
 using Bunit;
 using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Keys;
 using DynamoKv.Web.UI.Shared.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -13,10 +12,10 @@ public sealed class LiveKeyPagesTests : LivePageTestBase
     [Fact]
     public void The_key_list_includes_keys_from_all_members()
     {
-        var page = BunitContext.Render<KeysPage>();
+        var page = Open("/keys");
 
         page.WaitForAssertion(() => Assert.Equal("tea", page.Find("tbody th a").TextContent));
-        Assert.Contains(TextTemplate.Format(KeyText.ListComplete, 3), page.Markup, StringComparison.Ordinal);
+        Assert.Contains(KeyText.ListComplete, page.Markup, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -31,9 +30,9 @@ public sealed class LiveKeyPagesTests : LivePageTestBase
                     2,
                     page.FindAll("section[aria-labelledby=replicas-title] tbody tr")
                         .Count(row => row.TextContent.Contains("green", StringComparison.Ordinal))));
-        Assert.True(page.Find(".request-form button[type=submit]").HasAttribute("disabled"));
+        Assert.True(page.Find("#key-save").HasAttribute("disabled"));
         await TypeClusterNameAsync(page);
-        page.WaitForAssertion(() => Assert.False(page.Find(".request-form button[type=submit]").HasAttribute("disabled")));
+        page.WaitForAssertion(() => Assert.False(page.Find("#key-save").HasAttribute("disabled")));
     }
 
     [Fact]

@@ -1,32 +1,96 @@
-// A key's preference list and the versions that each node currently stores.
+// The copies of a key that the nodes store, and how they compare.
+using DynamoKv.Web.UI.Cluster;
 
 namespace DynamoKv.Web.UI.Keys;
 
-/// <summary>A node and the data that it stores for a key.</summary>
-/// <param name="Index">The node's index in the cluster, which determines its color and shape.</param>
-/// <param name="Rank">The 1-based position in the preference list, or 0 if the node is not listed.</param>
-/// <param name="Versions">The stored versions, or null if the node did not respond.</param>
-public sealed record KeyReplica(
-    NodeId Node, int Index, int Rank, bool IsPrimary, NodeCondition Condition, SiblingSet? Versions, ImmutableArray<HintedVersions> Hints);
+/// <summary>How a node's copy of a key compares with all known copies.</summary>
+internal enum KeyCopyState { Current, Stale, Corrupt, Unknown, Hint, Extra }
 
-/// <summary>Reads the versions and hints that each node currently stores for a key.</summary>
-public static class KeyReplicas
+/// <summary>A node's row for a key, or one of its hints.</summary>
+internal sealed record KeyCopy(NodeId Node, MemberHealth Health, KeyCopyState State, SiblingSet Versions)
 {
-    /// <summary>Reads all nodes in preference list order, followed by the nodes outside the list.</summary>
-    public static async Task<ImmutableArray<KeyReplica>> ReadAsync(IClusterStorage session, Key key, CancellationToken cancellation)
+    public NodeId? HintTarget { get; init; }
+}
+
+/// <summary>
+/// The copies of a key at one time. They are read from the nodes' storage, because a get would repair the replicas and
+/// become part of a simulated run.
+/// </summary>
+public sealed class KeyReplicas
+{
+    private KeyReplicas(Key key) => Key = key;
+
+    public Key Key { get; }
+
+    /// <summary>The merged versions on the nodes that are serving requests, as in the key list.</summary>
+    public SiblingSet Versions { get; private init; } = SiblingSet.Empty;
+
+    public bool IsCorrupt => Copies.Any(copy => copy.State == KeyCopyState.Corrupt);
+
+    /// <summary>The merge of all copies. In a simulation, it includes the disks of nodes that are down.</summary>
+    internal SiblingSet Newest { get; private init; } = SiblingSet.Empty;
+
+    /// <summary>The primary replicas in preference order, followed by the other nodes that store the key.</summary>
+    internal ImmutableArray<KeyCopy> Copies { get; private init; } = [];
+
+    public static async Task<KeyReplicas> ReadAsync(IClusterSession session, Key key, CancellationToken cancellation)
     {
-        var head = session.Current.Head;
-        var (rows, now, primaries) = (session.Rows, session.Now, session.Options.Quorum.N);
-        ImmutableArray<NodeId> preferenceList = [.. session.Ring.PreferenceListOf(key, session.Ring.Members.Length)];
-        ImmutableArray<NodeId> known = [.. head.Nodes.Keys];
-        var read = preferenceList.Concat(known.Except(preferenceList)).Select(async node =>
+        var (head, rows, now) = (session.Current.Head, session.Rows, session.Now);
+        var rules = VersionRules.For(session.Options.VersionMode);
+        var primaries = session.Ring.PreferenceListOf(key, session.Ring.Members.Length)
+            .Take(session.Options.Quorum.N).ToList();
+        var answers = await Task.WhenAll(primaries.Union(head.Nodes.Keys).Select(ReadNodeAsync));
+        var newest = Merge(answers.Select(answer => answer.Stored), rules);
+        var served = Merge(answers.Where(answer => IsServing(answer.Node)).Select(answer => answer.Stored), rules);
+        var health = GetHealth(session, head);
+        return new KeyReplicas(key)
         {
-            var stored = known.Contains(node) ? await rows.GetKeyStateAsync(node, key, cancellation) : null;
-            var rank = preferenceList.IndexOf(node) + 1;
-            return new KeyReplica(
-                node, head.Nodes.GetValueOrDefault(node)?.Place ?? -1, rank, rank > 0 && rank <= primaries, head.Nodes.GetValueOrDefault(node)?.Condition ?? NodeCondition.Unknown,
-                stored?.Versions.AsOf(now), stored?.Hints ?? []);
-        });
-        return [.. await Task.WhenAll(read)];
+            Versions = served.AsOf(now),
+            Newest = newest,
+            Copies = [.. answers.SelectMany(answer => ListCopies(answer.Node, answer.Stored))],
+        };
+
+        async Task<(NodeId Node, NodeKeyState? Stored)> ReadNodeAsync(NodeId node) =>
+            (node, head.Nodes.ContainsKey(node) ? await rows.GetKeyStateAsync(node, key, cancellation) : null);
+
+        bool IsServing(NodeId node) => head.Nodes.GetValueOrDefault(node) is { Condition: NodeCondition.Up }
+            && session.GetNodeStatus(node) is not { Audit: not null };
+
+        IEnumerable<KeyCopy> ListCopies(NodeId node, NodeKeyState? stored)
+        {
+            var member = health.GetValueOrDefault(node) ?? new(HealthLevel.Warning, DashboardText.StateUnknown);
+            if (Classify(stored, newest, primaries.Contains(node)) is { } state)
+            {
+                yield return new(node, member, state, stored?.Versions.AsOf(now) ?? SiblingSet.Empty);
+            }
+
+            foreach (var hint in stored?.Hints ?? [])
+            {
+                yield return new(node, member, KeyCopyState.Hint, hint.Versions.AsOf(now)) { HintTarget = hint.Target };
+            }
+        }
     }
+
+    public bool IsCurrent(Sibling version) => Newest.Siblings.Any(newest => newest.Dot == version.Dot);
+
+    /// <summary>Returns null for a node that neither stores the key nor should.</summary>
+    private static KeyCopyState? Classify(NodeKeyState? stored, SiblingSet newest, bool isPrimary) => stored switch
+    {
+        { IsCorrupt: true } => KeyCopyState.Corrupt,
+        { Versions.IsEmpty: false } when !isPrimary => KeyCopyState.Extra,
+        _ when !isPrimary => null,
+        null => KeyCopyState.Unknown,
+        _ => stored.Versions.Equals(newest) ? KeyCopyState.Current : KeyCopyState.Stale,
+    };
+
+    private static SiblingSet Merge(IEnumerable<NodeKeyState?> states, VersionRules rules) => states
+        .OfType<NodeKeyState>()
+        .SelectMany(stored => stored.Hints.Select(hint => hint.Versions).Prepend(stored.Versions))
+        .Aggregate(SiblingSet.Empty, rules.Merge);
+
+    /// <summary>Returns the overview's node states. A recording has only its log, and no nodes to ask.</summary>
+    private static Dictionary<NodeId, MemberHealth> GetHealth(IClusterSession session, ClusterSnapshot head) =>
+        session.Restrictions.ReadsDisabledReason is null
+            ? DashboardNode.List(session, head).ToDictionary(node => node.View.Id, node => node.Health)
+            : head.Nodes.Values.ToDictionary(node => node.Id, node => MemberHealth.Of(node, null, isMember: true));
 }

@@ -1,35 +1,37 @@
-using DynamoKv.Web.Sessions.Access;
-using DynamoKv.Web.Sessions.Queries;
+using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Lab.Workspace;
-using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Web.UI.Keys;
 
-/// <summary>Lists the keys of a cluster in pages and reports how many nodes responded.</summary>
-public sealed partial class KeysPage : IDisposable
+/// <summary>Reads the run, the page of keys and the selected key from the address.</summary>
+public sealed partial class KeysPage
 {
-    public const int PageSize = 50;
-
-    private readonly ComponentLifetime _lifetime = new();
-    private KeyListPage? _page;
-    private IClusterSession? _displayedSession;
-    private string _runName = RunRegistry.MainName;
-    private string _prefix = string.Empty;
-    private string _appliedPrefix = string.Empty;
-    private string _keyToOpen = string.Empty;
-    private string? _errorMessage;
-    private Key? _startAfterKey;
-    private bool _isBusy;
+    private KeyAddress _address = new(RunRegistry.MainName);
+    private string? _keyError;
     private bool _needsRunInUrl;
 
-    /// <summary>The name of the run, or null for the run that the dashboard shows.</summary>
+    /// <summary>The key from the route. Ignored, because only the raw URL preserves every character.</summary>
+    [Parameter]
+    public string? Named { get; set; }
+
+    /// <summary>The run's name. By default, a key is in the main run, and the list shows the overview's run.</summary>
     [SupplyParameterFromQuery(Name = "run")]
     public string? Run { get; set; }
 
-    [Inject]
-    private AuthorizedRunRegistry Registry { get; set; } = null!;
+    /// <summary>The selected key, if it is not a valid path segment.</summary>
+    [SupplyParameterFromQuery(Name = "key")]
+    public string? KeyQuery { get; set; }
+
+    [SupplyParameterFromQuery(Name = "prefix")]
+    public string? PrefixQuery { get; set; }
+
+    [SupplyParameterFromQuery(Name = "after")]
+    public string? AfterQuery { get; set; }
+
+    [SupplyParameterFromQuery(Name = "history")]
+    public string? HistoryQuery { get; set; }
 
     [Inject]
     private PageRunTracker Runs { get; set; } = null!;
@@ -43,82 +45,58 @@ public sealed partial class KeysPage : IDisposable
     [Inject]
     private BrowserUrlSync AddressBar { get; set; } = null!;
 
-    private IClusterSession? Session => Runs.Find(_runName);
+    private IClusterSession? Session => Runs.Find(_address.Run);
+
+    private string Title => _address.Key is { } key ? TextTemplate.Format(KeyText.KeyTitle, key) : KeyText.Title;
 
     /// <inheritdoc/>
-    public void Dispose()
+    protected override void OnParametersSet()
     {
-        _lifetime.Cancel();
-        _lifetime.Dispose();
-    }
-
-    /// <inheritdoc/>
-    protected override async Task OnParametersSetAsync()
-    {
-        _runName = Run ?? RunChoice.SelectLastShown().Name;
-        _needsRunInUrl = Run is null;
-        if (Session is { } session && session != _displayedSession)
+        var segments = NavItem.GetCurrentPath(Navigation)[1..].Split('/', 2);
+        if (!segments[0].Equals("keys", StringComparison.OrdinalIgnoreCase))
         {
-            _displayedSession = session;
+            _needsRunInUrl = false;
+            return; // When the user leaves, the query changes before the route does.
+        }
+
+        _keyError = null;
+        var key = ParseKey(KeyQuery ?? Uri.UnescapeDataString(segments.ElementAtOrDefault(1) ?? ""));
+        _needsRunInUrl = Run is null && key is null;
+        _address = new KeyAddress(_needsRunInUrl ? RunChoice.SelectLastShown().Name : Run ?? RunRegistry.MainName)
+        {
+            Key = key,
+            Prefix = ParseKey(PrefixQuery)?.Text ?? "",
+            After = ParseKey(AfterQuery),
+            ShowsHistory = HistoryQuery == "1",
+        };
+        if (Session is { } session)
+        {
             Runs.RememberShown(session);
-            await LoadFirstPageAsync();
         }
     }
 
     /// <inheritdoc/>
     protected override void OnAfterRender(bool firstRender)
     {
-        // When the user leaves, the query changes before the route does.
-        var hasLeft = !NavItem.GetCurrentPath(Navigation).Trim('/').Equals("keys", StringComparison.OrdinalIgnoreCase);
-        if (_needsRunInUrl && !hasLeft && Session is { Mode: not SessionMode.Live } session)
+        if (_needsRunInUrl && _keyError is null && Session is { Mode: not SessionMode.Live })
         {
             _needsRunInUrl = false;
-            AddressBar.ReplaceUrl(KeyLinks.GetUrl(session)); // A reload then shows the same run.
+            AddressBar.ReplaceUrl(_address.ToUrl()); // A reload then shows the same run.
         }
     }
 
-    private Task LoadFirstPageAsync() => LoadPageAsync(null, _prefix);
+    private static bool IsSimulated(IRunInfo run) =>
+        run.Mode == SessionMode.Simulation && RecordedSession.FindRecording(run) is null;
 
-    private async Task LoadPageAsync(Key? after, string prefix)
+    /// <summary>Returns null for empty text. For an invalid key, also records the error.</summary>
+    private Key? ParseKey(string? text)
     {
-        if (Session is not { } session || _isBusy)
+        if (Key.TryCreate(text, out var key, out var error))
         {
-            return;
+            return key;
         }
 
-        _isBusy = true;
-        _errorMessage = null;
-        try
-        {
-            await session.RefreshAsync(_lifetime.Token);
-            _page = await KeyListing.ListAsync(session, session.Current.Head, prefix, after, PageSize, _lifetime.Token);
-            (_startAfterKey, _appliedPrefix) = (after, prefix);
-        }
-        catch (OperationCanceledException)
-        {
-            // The user left the page.
-        }
-        catch (Exception exception) when (UserFacingErrors.IsExpected(exception))
-        {
-            _errorMessage = exception.Message;
-        }
-        finally
-        {
-            _isBusy = false;
-        }
-    }
-
-    private void OpenKey()
-    {
-        if (Key.TryCreate(_keyToOpen, out var key, out _errorMessage) && Session is { } session)
-        {
-            Navigation.NavigateTo(KeyLinks.GetUrl(session, key));
-        }
-    }
-
-    private void SelectRun(string? name)
-    {
-        var session = Registry.Find(name ?? RunBar.MainName) ?? Registry.Main;
-        Navigation.NavigateTo(KeyLinks.GetUrl(session));
+        _keyError ??= string.IsNullOrEmpty(text) ? null : error;
+        return null;
     }
 }

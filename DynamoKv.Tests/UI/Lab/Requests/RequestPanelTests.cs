@@ -31,6 +31,7 @@ public sealed class RequestPanelTests : ComponentTestBase
         var panel = RenderPanel();
         panel.Find("#request-key").Input("cart");
         panel.Find("#request-value").Input("milk");
+        panel.OpenMenu("request-options");
         panel.FindAll(".field.narrow select")[1].Change("3");
         panel.Find("form").Submit();
         var put = Assert.IsType<ClientRequest.Put>(Assert.Single(_sentRequests));
@@ -84,6 +85,7 @@ public sealed class RequestPanelTests : ComponentTestBase
         var panel = RenderPanel();
         panel.Find("#request-key").Input("cart");
         panel.Find("form").Submit();
+        panel.OpenMenu("request-options");
         Assert.Equal("context: [(B,1)]", panel.Find(".context code").TextContent);
         panel.Find("form").Submit();
         Assert.NotNull(((ClientRequest.Put)_sentRequests[1]).Context);
@@ -96,7 +98,27 @@ public sealed class RequestPanelTests : ComponentTestBase
     {
         var panel = RenderPanel();
         panel.Render(with => with.Add(it => it.IsSloppy, isSloppy));
+        panel.OpenMenu("request-options");
         Assert.Equal(isQualified, panel.Find(".overlap").TextContent.Contains("sloppy quorum", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("[2]", "application/json")]
+    [InlineData("not JSON", WriteContent.TextContentType)]
+    public void A_put_after_a_get_keeps_the_expiration_and_a_type_that_fits(string text, string expectedType)
+    {
+        var stored = Keys.ValueDraftTests.CreateVersion("[1]"u8.ToArray(), "application/json");
+        var panel = RenderPanel();
+        panel.Instance.ContextCache.RecordResponse(EventLogBuilder.Cart, new ClientResponse.Read(
+            EventLogBuilder.FirstOperationId, EventLogBuilder.B, EventLogBuilder.TwoOfThreeParticipation,
+            SiblingSet.Of([stored]), new(stored.Clock, null), []));
+
+        panel.Find("#request-key").Input(EventLogBuilder.Cart.Text);
+        panel.Find("#request-value").Input(text);
+        panel.Find("form").Submit();
+
+        var content = Assert.IsType<ClientRequest.Put>(Assert.Single(_sentRequests)).Content;
+        Assert.Equal((expectedType, stored.ExpiresAt), (content.ContentType, Snapshot.Now + content.TimeToLive));
     }
 
     [Fact]

@@ -49,6 +49,7 @@ public sealed class NavigationMenuTests : ComponentTestBase
     [InlineData("/lessons/two-calls", null)]
     [InlineData("/lab/main", null)]
     [InlineData("/keys", "Keys", "Overview", "Keys", "Membership", "Repairs")]
+    [InlineData("/keys/cart", "Keys", "Overview", "Keys", "Membership", "Repairs")]
     [InlineData("/cluster/repairs", "Repairs", "Overview", "Keys", "Membership", "Repairs")]
     public void Pages_in_the_same_section_are_shown_as_tabs(string address, string? currentTab, params string[] expectedTabs)
     {

@@ -67,8 +67,13 @@ public sealed partial class NodeToolbar
     private Task GetAsync() => SendRequestAsync(key => new ClientRequest.Get(default, key, RequestOptions.None));
 
     private Task PutAsync() => Node is { } node && GetWriteDisabledReason(node) is null
-        ? SendRequestAsync(key => new ClientRequest.Put(default, key, RequestOptions.None, WriteContent.Text(_valueText), Context.Contexts?.Get(key), false))
+        ? SendRequestAsync(CreatePut)
         : Task.CompletedTask;
+
+    private ClientRequest.Put CreatePut(Key key) => new(
+        default, key, RequestOptions.None,
+        Context.Contexts?.CreateContent(key, _valueText, Context.WriteTime) ?? WriteContent.Text(_valueText),
+        Context.Contexts?.Get(key), OnlyIfAbsent: false);
 
     private async Task SendRequestAsync(Func<Key, ClientRequest> createRequest)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using DynamoKv.Web.UI.Shared.Values;
 
 namespace DynamoKv.Web.UI.Lab.Requests;
 
@@ -10,6 +11,7 @@ namespace DynamoKv.Web.UI.Lab.Requests;
 public sealed class CausalContextCache(ConcurrentDictionary<Key, (CausalContext Context, long Since)> store)
 {
     private readonly ConcurrentDictionary<Key, (CausalContext Context, long Since)> _contexts = store;
+    private readonly ConcurrentDictionary<Key, (ValueAttributes Attributes, long Since)> _lastReads = [];
 
     public CausalContextCache()
         : this([])
@@ -29,8 +31,27 @@ public sealed class CausalContextCache(ConcurrentDictionary<Key, (CausalContext 
         {
             _contexts[key] = (context, CurrentEvent);
         }
+
+        if (response is ClientResponse.Read read)
+        {
+            _lastReads[key] = (ValueAttributes.OfLatest(read.Versions.Siblings), CurrentEvent);
+        }
+        else if (response is ClientResponse.Deleted)
+        {
+            _lastReads.TryRemove(key, out _);
+        }
     }
 
     /// <summary>Removes the key's context, so that the next put is a blind write.</summary>
-    public void Remove(Key key) => _contexts.TryRemove(key, out _);
+    public void Remove(Key key)
+    {
+        _contexts.TryRemove(key, out _);
+        _lastReads.TryRemove(key, out _);
+    }
+
+    /// <summary>Creates a put's content. A put after a get is an edit, which keeps the type and expiration.</summary>
+    internal WriteContent CreateContent(Key key, string text, Instant now) =>
+        _lastReads.TryGetValue(key, out var read) && read.Since <= CurrentEvent
+            ? read.Attributes.CreateTextContent(text, now)
+            : WriteContent.Text(text);
 }

@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Shared.Values;
+
 namespace DynamoKv.Web.UI.Lab.Requests;
 
 /// <summary>Formats client responses for display.</summary>
@@ -83,27 +85,13 @@ public static class ClientResponseFormatter
             return RequestText.Tombstone;
         }
 
-        return sibling switch
+        return ValuePreview.Decode(sibling.Value, sibling.ContentType, maxBytes) switch
         {
-            { Value.IsEmpty: true } => RequestText.Empty,
-            _ when sibling.ContentType.StartsWith("text/", StringComparison.Ordinal) => DecodeTruncated(sibling.Value.Span, maxBytes),
-            _ => TextTemplate.Format(RequestText.Bytes, sibling.Value.Length, sibling.ContentType),
+            _ when sibling.Value.IsEmpty => RequestText.Empty,
+            null => ValuePreview.Describe(sibling),
+            var text when sibling.Value.Length <= maxBytes => text,
+            var start => TextTemplate.Format(RequestText.ValueTruncated, start, sibling.Value.Length),
         };
-    }
-
-    private static string DecodeTruncated(ReadOnlySpan<byte> text, int length)
-    {
-        if (text.Length <= length)
-        {
-            return Encoding.UTF8.GetString(text);
-        }
-
-        for (var minLength = Math.Max(0, length - 3); length > minLength && (text[length] & 0xC0) == 0x80;)
-        {
-            length--; // Avoids splitting a UTF-8 sequence.
-        }
-
-        return TextTemplate.Format(RequestText.ValueTruncated, Encoding.UTF8.GetString(text[..length]), text.Length);
     }
 
     private static string FormatRead(Key key, SiblingSet versions) => versions switch

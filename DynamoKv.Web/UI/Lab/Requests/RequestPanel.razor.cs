@@ -50,11 +50,7 @@ public sealed partial class RequestPanel
     [Parameter]
     public bool IsSloppy { get; set; }
 
-    /// <summary>True to lay out the form as one row, with its options in a menu.</summary>
-    [Parameter]
-    public bool IsToolbar { get; set; }
-
-    private MudBlazor.Size ButtonSize => IsToolbar ? MudBlazor.Size.Small : MudBlazor.Size.Medium;
+    private Instant WriteTime => Session is { Mode: SessionMode.Live } ? Session.Now : Snapshot.Now;
 
     private bool HasResponseToRead =>
         _errorMessage is not null
@@ -135,7 +131,7 @@ public sealed partial class RequestPanel
             (_lastQuorum, _readQuorum, _writeQuorum) = (Quorum, Quorum.R, Quorum.W);
         }
 
-        if (IsToolbar && ContextCache != _lastContexts)
+        if (ContextCache != _lastContexts)
         {
             (_lastContexts, _response, _errorMessage) = (ContextCache, null, null); // The page shows another run.
         }
@@ -174,8 +170,8 @@ public sealed partial class RequestPanel
         new(default, key, new RequestOptions(Read: GetQuorumOverride(_readQuorum, Quorum.R)));
 
     private ClientRequest.Put CreatePut(Key key, string value) => new(
-        default, key, new RequestOptions(Write: GetQuorumOverride(_writeQuorum, Quorum.W)), WriteContent.Text(value),
-        ContextCache.Get(key), false);
+        default, key, new RequestOptions(Write: GetQuorumOverride(_writeQuorum, Quorum.W)),
+        ContextCache.CreateContent(key, value, WriteTime), ContextCache.Get(key), false);
 
     private void CloseResponse() => (_response, _errorMessage) = (null, null);
 

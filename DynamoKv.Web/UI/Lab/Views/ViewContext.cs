@@ -88,6 +88,9 @@ public sealed record ViewContext(IClusterSession Session, ViewerState State, Sel
 
     public Instant Now => State.Now;
 
+    /// <summary>The time at which a write takes effect. A simulation forks, but a real cluster cannot rewind.</summary>
+    internal Instant WriteTime => Session.Mode == SessionMode.Live ? Session.Now : Now;
+
     public bool CanApplyActions => ActionsDisabledReason is null;
 
     public bool CanWrite => WritesDisabledReason is null;

@@ -10,6 +10,9 @@ public sealed record NavItem(string Path, string Text, params ImmutableArray<str
 
     public bool IsInOverflowMenu { get; init; }
 
+    /// <summary>True if the paths below this tab select an item on the same page, which keeps its tabs.</summary>
+    public bool HasSelectionInPath { get; init; }
+
     /// <summary>The item's tabs, or empty if the item has a single page.</summary>
     public ImmutableArray<NavItem> Tabs { get; init; } = [];
 
@@ -36,7 +39,8 @@ public sealed record NavItem(string Path, string Text, params ImmutableArray<str
     private static NavItem Scenarios => new("/scenarios", NavText.Scenarios, "/scenarios");
 
     private static NavItem Cluster => Create(
-        NavText.Cluster, new("/cluster", NavText.Overview, "/cluster"), new("/keys", NavText.Keys, "/keys"),
+        NavText.Cluster, new("/cluster", NavText.Overview, "/cluster"),
+        new("/keys", NavText.Keys, "/keys") { HasSelectionInPath = true },
         new("/cluster/membership", NavText.Membership), new("/cluster/repairs", NavText.Repairs));
 
     private static NavItem[] OverflowItems =>

@@ -312,7 +312,7 @@ public sealed class VersionsViewTests : ViewTestBase
 
         Assert.True(FindReconcileButtons(view).Single(button => button.TextContent.Trim() == VersionsText.ReconcileCombineAll).HasAttribute("disabled"));
         FindReconcileButtons(view)[0].Click();
-        Assert.Equal($"{json.Value.Length} bytes of application/json", view.Find(".reconcile input").GetAttribute("value"));
+        Assert.Equal(Encoding.UTF8.GetString(json.Value.Span), view.Find(".reconcile input").GetAttribute("value"));
         FindReconcileButtons(view)[^1].Click();
 
         var put = Assert.IsType<ClientRequest.Put>(Assert.Single(Host.Requests).Request);

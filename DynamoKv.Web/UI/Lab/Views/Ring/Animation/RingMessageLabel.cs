@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Shared.Values;
+
 namespace DynamoKv.Web.UI.Lab.Views.Ring.Animation;
 
 /// <summary>The label on an in-flight message: the value that it carries, or a symbol.</summary>
@@ -42,7 +44,7 @@ public readonly record struct RingMessageLabel(string Text, bool CarriesValue)
         var several => new RingMessageLabel(TextTemplate.Format(RingText.ValueLabelVersions, several.Length), true),
     };
 
-    private static string FormatContent(WriteContent content) => content.ContentType.StartsWith("text/", StringComparison.Ordinal)
-        ? StoredValueLabel.Truncate(Encoding.UTF8.GetString(content.Value.Span[..Math.Min(MaxDecodedBytes, content.Value.Length)]), StoredValueLabel.MaxLabelLength)
-        : "";
+    private static string FormatContent(WriteContent content) => StoredValueLabel.Truncate(
+        ValuePreview.Decode(content.Value, content.ContentType, MaxDecodedBytes) ?? "",
+        StoredValueLabel.MaxLabelLength);
 }

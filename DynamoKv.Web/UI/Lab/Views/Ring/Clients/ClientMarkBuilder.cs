@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Web.UI.Lab.Requests;
+using DynamoKv.Web.UI.Shared.Values;
 
 namespace DynamoKv.Web.UI.Lab.Views.Ring.Clients;
 
@@ -72,9 +73,8 @@ internal static class ClientMarkBuilder
 
     private static string FormatContent(WriteContent content) =>
         content.Value.IsEmpty ? RequestText.Empty
-        : content.ContentType.StartsWith("text/", StringComparison.Ordinal)
-            ? StoredValueLabel.Truncate(Encoding.UTF8.GetString(
-                content.Value.Span[..Math.Min(MaxDecodedBytes, content.Value.Length)]), MaxValueLength)
+        : ValuePreview.Decode(content.Value, content.ContentType, MaxDecodedBytes) is { } text
+            ? StoredValueLabel.Truncate(text, MaxValueLength)
             : TextTemplate.Format(RingText.ValueBytes, content.Value.Length);
 
     private static string FormatResponse(ClientResponse? response) => response switch
