@@ -19,21 +19,26 @@ internal sealed class ExchangeHistory
     {
         CompletedCount++;
         FullCopyBytes += comparison.FullCopyBytes;
-        Add(comparison.Target, comparison.Counts, null, now);
+        Add(new PeerComparison(comparison.Target, now, Failure: null, comparison.Counts)
+        {
+            EvenAt = now,
+            IsRepaired = comparison is { IsDryRun: false, Mode: SyncMode.Both, RejectedPulls: 0, RejectedPushes: 0 },
+        });
     }
 
     public void AddAbandoned(NodeId peer, ComparisonCounts counts, ExchangeRefusal reason, Instant now)
     {
         AbandonedCount++;
-        Add(peer, counts, reason, now);
+        Add(new PeerComparison(peer, now, reason, counts) { EvenAt = _latestByPeer.GetValueOrDefault(peer)?.EvenAt });
     }
 
     public ImmutableArray<PeerComparison> GetLatestResults(IEnumerable<NodeId> peers) =>
         [.. peers.Select(peer => _latestByPeer.GetValueOrDefault(peer) ?? new PeerComparison(peer, null, null, default))];
 
-    private void Add(NodeId peer, ComparisonCounts counts, ExchangeRefusal? failure, Instant now)
+    private void Add(PeerComparison result)
     {
-        _latestByPeer[peer] = new PeerComparison(peer, now, failure, counts) { EvenAt = failure is null ? now : _latestByPeer.GetValueOrDefault(peer)?.EvenAt };
+        _latestByPeer[result.Peer] = result;
+        var counts = result.Counts;
         Totals = new ComparisonCounts(
             Totals.Hashes + counts.Hashes, Totals.Bytes + counts.Bytes, Totals.Buckets + counts.Buckets,
             Totals.Missing + counts.Missing, Totals.Extra + counts.Extra, Totals.Mismatched + counts.Mismatched,

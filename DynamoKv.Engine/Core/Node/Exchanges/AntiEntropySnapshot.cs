@@ -42,6 +42,10 @@ public sealed record PeerComparison(NodeId Peer, Instant? EndedAt, ExchangeRefus
 {
     /// <summary>The time of the last completed exchange with the peer, or null if none has completed.</summary>
     public Instant? EvenAt { get; init; }
+
+    /// <summary>True if both nodes merged every key that differed. Older members never report it.</summary>
+    [JsonInclude]
+    internal bool IsRepaired { get; init; }
 }
 
 /// <summary>A summary of one Merkle tree.</summary>
