@@ -27,7 +27,7 @@ public sealed class DashboardBrowserTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.Locator(".traffic")).ToContainTextAsync("is down");
         await AssertLayoutAsync(page);
         await page.Locator("a[href='cluster/repairs']").ClickAsync();
-        await Expect(page.Locator(".repair")).ToBeVisibleAsync();
+        await Expect(page.Locator(".replica-pairs")).ToBeVisibleAsync();
         watched.AssertNoErrors();
     }
 

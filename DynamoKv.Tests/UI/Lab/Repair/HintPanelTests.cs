@@ -16,7 +16,7 @@ public sealed class HintPanelTests : ComponentTestBase
     {
         var down = CreateHint();
         var panel = RenderPanel();
-        var row = panel.FindAll("tbody tr").Single(line => line.QuerySelector("td")!.TextContent == down.Value);
+        var row = panel.FindAll("li").Single(line => line.QuerySelectorAll(".node-badge")[1].TextContent == down.Value);
         row.QuerySelector("button")!.Click();
         var line = Assert.Single(_deliveredHints);
         Assert.Equal(down, line.Target);
@@ -30,7 +30,7 @@ public sealed class HintPanelTests : ComponentTestBase
         var holder = HintTableRow.FromSnapshot(Snapshot)[0].Holder;
         Harness.Controls.Apply(new CrashAction(holder, CrashLoss.Memory));
         AdvanceTicks(1);
-        var button = RenderPanel().Find("tbody button");
+        var button = RenderPanel().Find("li button");
         Assert.True(button.HasAttribute("disabled"));
         Assert.Contains(holder.Value + " is down", button.GetAttribute("title"), StringComparison.Ordinal);
     }
