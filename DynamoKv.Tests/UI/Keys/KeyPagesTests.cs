@@ -70,15 +70,13 @@ public sealed class KeyPagesTests : ComponentTestBase
 
         Harness.Controls.Apply(new CrashAction(new NodeId("D"), CrashLoss.Memory));
         AdvanceTicks(5);
-        await BunitContext.DisposeComponentsAsync();
-        page = OpenList();
 
-        var warning = page.Find(".is-incomplete").TextContent;
+        var warning = page.WaitForElement(".is-incomplete").TextContent;
         Assert.Contains(TextTemplate.Format(KeyText.IncompleteTitle, 3, 5), warning, StringComparison.Ordinal);
         Assert.Matches(@"\bC\b.*\bD\b", warning);
 
-        page.Find("input[type=search]").Input("nothing begins so");
-        await page.Find("form").SubmitAsync();
+        await page.InteractAsync(it => it.Find("input[type=search]").Input("nothing begins so"));
+        await page.InteractAsync(it => it.Find("form").Submit());
         Assert.Contains(KeyText.EmptyPrefix, page.Markup, StringComparison.Ordinal);
     }
 
@@ -146,6 +144,21 @@ public sealed class KeyPagesTests : ComponentTestBase
             Navigation.NavigateTo(KeyLinks.GetUrl(Harness.Main, Key.Of(text)));
             page.WaitForAssertion(() => Assert.Equal("Key " + text, page.Find("h1").TextContent));
         }
+    }
+
+    [Fact]
+    public void A_new_key_opens_in_the_editor_once_it_has_a_valid_name()
+    {
+        var page = OpenList();
+        page.Find(".list-tools button").Click();
+        page.Find(".new-key").Submit();
+        Assert.Contains("The key is empty", page.Find("[role=alert]").TextContent, StringComparison.Ordinal);
+
+        page.Find("#new-key-name").Input("a/b");
+        page.Find(".new-key").Submit();
+
+        Assert.Equal("a/b", page.Find("#key-editor-title").TextContent);
+        Assert.Empty(page.FindAll(".new-key, [role=alert]"));
     }
 
     [Fact]

@@ -17,14 +17,13 @@ public sealed partial class KeyList : IDisposable
     private readonly Dictionary<(string Prefix, Key? After), Key?> _previousPages = [];
     private (string Prefix, Key? After)? _position;
     private KeyListPage? _page;
-    private ElementReference _newKeyField;
+    private NodeId[] _askedNodes = [];
     private string _prefix = "";
     private string _appliedPrefix = "";
-    private string? _newKey;
     private string? _problem;
     private int _latestLoad;
     private bool _isLoading;
-    private bool _shouldFocusNewKey;
+    private bool _isNamingKey;
 
     [Parameter, EditorRequired]
     public IClusterSession Session { get; set; } = null!;
@@ -49,6 +48,9 @@ public sealed partial class KeyList : IDisposable
 
     private (string Prefix, Key? After) Position => (Address.Prefix, Address.After);
 
+    private IEnumerable<NodeId> UpNodes =>
+        Session.Current.Head.Nodes.Values.Where(node => node.Condition == NodeCondition.Up).Select(node => node.Id);
+
     private bool KnowsPreviousPage => Address.After is null || _previousPages.ContainsKey(Position);
 
     private string? PreviousUrl =>
@@ -72,6 +74,7 @@ public sealed partial class KeyList : IDisposable
         try
         {
             await Session.RefreshAsync(_lifetime.Token);
+            _askedNodes = [.. UpNodes];
             page = await KeyListing.ListAsync(Session, Session.Current.Head, prefix, after, PageSize, _lifetime.Token);
         }
         catch (OperationCanceledException)
@@ -100,21 +103,14 @@ public sealed partial class KeyList : IDisposable
             (_position, _appliedPrefix) = (Position, Address.Prefix);
             await RefreshAsync();
         }
+        else if (_page is not null && !_isLoading && !UpNodes.SequenceEqual(_askedNodes))
+        {
+            await RefreshAsync(); // The list must not keep naming a node that has come back.
+        }
         else if (_page is not null && Selected is { Versions.IsEmpty: false } selected)
         {
             var latest = new NodeRow(selected.Key, selected.Versions);
             _page = _page with { Rows = [.. _page.Rows.Select(row => row.Key == latest.Key ? latest : row)] };
-        }
-    }
-
-    /// <inheritdoc/>
-    protected override async Task OnAfterRenderAsync(bool firstRender)
-    {
-        if (_shouldFocusNewKey)
-        {
-            _shouldFocusNewKey = false;
-            await SafeJsInterop.TryStartScriptAsync(
-                () => _newKeyField.FocusAsync(), () => _lifetime.IsCanceled || _newKey is null);
         }
     }
 
@@ -153,15 +149,13 @@ public sealed partial class KeyList : IDisposable
         }
     }
 
-    private void StartNewKey() => (_newKey, _shouldFocusNewKey) = (_newKey ?? Address.Prefix, true);
+    private void CancelNewKey() => (_isNamingKey, _problem) = (false, null);
 
-    private void CancelNewKey() => (_newKey, _problem) = (null, null);
-
-    private void OpenNewKey()
+    private void OpenNewKey(string name)
     {
-        if (_newKey is not null && Key.TryCreate(_newKey, out var key, out _problem))
+        if (Key.TryCreate(name, out var key, out _problem))
         {
-            _newKey = null;
+            _isNamingKey = false;
             Navigation.NavigateTo(GetKeyUrl(key));
         }
     }
