@@ -19,9 +19,10 @@ internal sealed class ExchangeHistory
     {
         CompletedCount++;
         FullCopyBytes += comparison.FullCopyBytes;
+        var leftDifferences = comparison is { IsDryRun: true, Counts.Differing: > 0 };
         Add(new PeerComparison(comparison.Target, now, Failure: null, comparison.Counts)
         {
-            EvenAt = now,
+            EvenAt = leftDifferences ? _latestByPeer.GetValueOrDefault(comparison.Target)?.EvenAt : now,
             IsRepaired = comparison is { IsDryRun: false, Mode: SyncMode.Both, RejectedPulls: 0, RejectedPushes: 0 },
         });
     }

@@ -40,7 +40,10 @@ public sealed record AntiEntropySnapshot(
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PeerComparison(NodeId Peer, Instant? EndedAt, ExchangeRefusal? Failure, ComparisonCounts Counts)
 {
-    /// <summary>The time of the last completed exchange with the peer, or null if none has completed.</summary>
+    /// <summary>
+    /// The time of the last completed exchange with the peer, or null if none has completed. A dry run that found
+    /// differences does not count.
+    /// </summary>
     public Instant? EvenAt { get; init; }
 
     /// <summary>True if both nodes merged every key that differed. Older members never report it.</summary>

@@ -36,6 +36,17 @@ public sealed class RepairsTabTests : ComponentTestBase
     }
 
     [Fact]
+    public void A_dry_run_that_finds_differences_does_not_mark_the_pair_as_in_sync()
+    {
+        var cluster = StartWithStaleC();
+        Exchange(cluster, "A", "B");
+        Exchange(cluster, "A", "C");
+
+        var peers = cluster.Session.GetNodeStatus(new NodeId("A"))!.AntiEntropy!.Peers;
+        Assert.Equal(["B"], peers.Where(peer => peer.EvenAt is not null).Select(peer => peer.Peer.Value));
+    }
+
+    [Fact]
     public void The_newer_result_is_shown_even_if_a_clock_is_wrong()
     {
         var cluster = StartWithStaleC();
