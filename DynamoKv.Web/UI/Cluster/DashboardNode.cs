@@ -23,6 +23,11 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
     /// <summary>True if the node reports a problem that does not block a stop, such as a corrupt row.</summary>
     public bool HasWarnings { get; init; }
 
+    /// <summary>The state in a table of nodes, which also mentions the warnings of a node that is up.</summary>
+    public MemberHealth RowState => HasWarnings && Health.Level == HealthLevel.Good
+        ? Health with { Words = TextTemplate.Format(DashboardText.WithWarnings, Health.Words) }
+        : Health;
+
     public long HintsForIt { get; init; }
 
     public double RingShare { get; init; }

@@ -6,6 +6,8 @@ namespace DynamoKv.Web.UI.Cluster;
 /// <param name="Words">The words that complete "The node is".</param>
 internal sealed record MemberHealth(HealthLevel Level, string Words)
 {
+    public string Label => char.ToUpperInvariant(Words[0]) + Words[1..];
+
     public static MemberHealth Of(NodeView node, StopBlocker? blocker, bool isMember) => node.Condition switch
     {
         _ when !isMember => new(HealthLevel.Neutral, DashboardText.StateNotMember),

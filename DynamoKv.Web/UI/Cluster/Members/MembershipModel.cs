@@ -73,7 +73,7 @@ internal sealed class MembershipModel
         var after = FindStagedRing() ?? Placement.Next ?? Placement.Current;
         Rings = _comparison.Get((Placement.Current, after), () => new RingComparison(Placement.Current, after));
 
-        var known = DashboardNode.List(session, cluster).Select(node => CreateRow(node.View.Id, GetHealth(node)));
+        var known = DashboardNode.List(session, cluster).Select(node => CreateRow(node.View.Id, node.RowState));
         Rows = [.. known.Concat(Newcomers.Select(node => CreateRow(node, null))).OrderBy(row => !row.IsChanging)];
     }
 
@@ -84,11 +84,6 @@ internal sealed class MembershipModel
     /// <summary>Returns true if a real member is considered down. A simulated one can simply be restarted.</summary>
     public bool MayBeLost(NodeId node) => IsLive && Planner is { } planner
         && planner.Membership.Present.Any(member => member.Record.Id == node && member.Status == PeerStatus.Down);
-
-    private static MemberHealth GetHealth(DashboardNode node) =>
-        node is { HasWarnings: true, Health.Level: HealthLevel.Good }
-            ? node.Health with { Words = TextTemplate.Format(DashboardText.WithWarnings, node.Health.Words) }
-            : node.Health;
 
     private HashRing? FindStagedRing()
     {
