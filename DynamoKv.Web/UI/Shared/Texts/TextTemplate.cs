@@ -27,12 +27,6 @@ public static class TextTemplate
     /// <summary>Returns true if <see cref="FormatTime"/> formats the instant as a time of day.</summary>
     public static bool IsTimeOfDay(Instant instant) => instant.SinceStart >= MaxSimulatedTime;
 
-    /// <summary>Formats the start time of a node incarnation.</summary>
-    /// <param name="incarnation">Milliseconds since the run started plus 1, or Unix milliseconds if live.</param>
-    public static string FormatIncarnation(long incarnation) => incarnation < MaxSimulatedTime.TotalMilliseconds
-        ? Format("{0:0.0} s", (incarnation - 1) / 1000.0)
-        : Format("{0:HH:mm:ss}", DateTimeOffset.FromUnixTimeMilliseconds(incarnation));
-
     public static string FormatUtcTime(Instant instant) => Format("{0:HH:mm:ss} UTC", DateTimeOffset.UnixEpoch + instant.SinceStart);
 
     /// <summary>Joins the items with commas. Returns a dash for an empty sequence.</summary>
