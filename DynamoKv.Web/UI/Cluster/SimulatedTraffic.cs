@@ -68,5 +68,5 @@ internal sealed class SimulatedTraffic(IClusterLog log)
     }
 
     private RunSlice RecordLast(TimeSpan length) =>
-        TimelineRecorder.RecordEnded(_requests.FindEnded(after: _measuredUntil + -length), length);
+        RequestTracker.ToSlice(_requests.FindEnded(after: _measuredUntil + -length), length);
 }

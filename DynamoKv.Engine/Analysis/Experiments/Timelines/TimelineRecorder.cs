@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Checking.Histories;
-using DynamoKv.Engine.Projections.Series;
 
 namespace DynamoKv.Engine.Experiments.Timelines;
 
@@ -80,12 +79,12 @@ internal static class TimelineRecorder
     }
 
     /// <summary>Records the requests that ended in a recent window, whenever they were scheduled.</summary>
-    public static RunSlice RecordEnded(IEnumerable<RequestAttempt> requests, TimeSpan length)
+    public static RunSlice RecordEnded(IEnumerable<MeasuredOperation> requests, TimeSpan length)
     {
         var window = new Window(0, Instant.After(length).Microseconds, null);
         foreach (var request in requests)
         {
-            window.AddOperation(request.ToRequest().ToMeasured());
+            window.AddOperation(request);
         }
 
         var slice = window.ToSlice([]);

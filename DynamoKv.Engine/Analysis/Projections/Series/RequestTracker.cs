@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Experiments.Timelines;
+
 namespace DynamoKv.Engine.Projections.Series;
 
 /// <summary>
@@ -15,6 +17,10 @@ internal sealed class RequestTracker
 
     /// <summary>The last attempt of each request, so that retries and a preceding read do not count again.</summary>
     public IEnumerable<RequestAttempt> Requests => _attempts.Where(attempt => attempt.IsLast);
+
+    /// <summary>Returns what the metric catalog needs to measure the requests that ended in one window.</summary>
+    public static RunSlice ToSlice(IEnumerable<RequestAttempt> ended, TimeSpan length) =>
+        TimelineRecorder.RecordEnded(ended.Select(request => request.ToRequest().ToMeasured()), length);
 
     /// <summary>Returns the requests that ended after a time. A trace gap is no evidence of an end.</summary>
     public RequestAttempt[] FindEnded(Instant after) =>

@@ -57,7 +57,7 @@ internal sealed class TrafficMeter
 
     private static Figures Summarize(RequestAttempt[] requests, TimeSpan length)
     {
-        var slice = TimelineRecorder.RecordEnded(requests, length);
+        var slice = RequestTracker.ToSlice(requests, length);
         var timed = requests.Where(one => one is { Succeeded: not null, Kind: not OperationKind.Delete }).ToArray();
         return new Figures(
             MetricCatalog.RequestsPerSecond.Measure(slice) ?? 0, MetricCatalog.MeasureLatency(slice, 0.99),
