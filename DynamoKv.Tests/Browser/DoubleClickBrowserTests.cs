@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using DynamoKv.Web.UI.Scenarios;
-using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace DynamoKv.Tests.Browser;

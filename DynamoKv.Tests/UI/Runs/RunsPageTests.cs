@@ -4,7 +4,6 @@ using Bunit;
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Simulation;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
