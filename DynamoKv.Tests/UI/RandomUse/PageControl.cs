@@ -82,6 +82,7 @@ internal sealed class PageControl(IElement element)
             "range" or "number" =>
                 [current, element.GetAttribute("min") ?? current, element.GetAttribute("max") ?? current],
             _ when element.Id is "request-key" or "request-value" => [current, "cart", "milk"],
+            _ when element.Id is "new-key-name" or "key-value" => ["cart", "milk"],
             _ => [current],
         };
     }

@@ -47,6 +47,14 @@ public sealed class RandomUserTests
     public Task The_Lab_survives_random_use() => RunAsync(_ => new Visit(
         "/lab/main", ".where-run, .where-seed, .lab-settings .exports-text, .lab-views .pane-head h2, .view-now"));
 
+    [Theory]
+    [InlineData("/cluster", ".where-run, .cluster-health, .member-state")]
+    [InlineData("/keys/cart%3Ahome", ".where-run, .key-editor h2")]
+    [InlineData("/cluster/membership", ".where-run, .cluster-health, .member-state, .member-share")]
+    [InlineData("/cluster/repairs", ".where-run, .cluster-health")]
+    public Task The_Cluster_tab_survives_random_use(string address, string linkedContent) =>
+        RunAsync(_ => new Visit(address, linkedContent) { ShowsLatestState = true });
+
     [Fact]
     public Task The_experiment_page_survives_random_use() => RunAsync(_ => new Visit(
         ExperimentLink.Create(SmallExperiment)!,
@@ -111,6 +119,12 @@ public sealed class RandomUserTests
             Assert.True(complaint is null, $"The page complains: {complaint}");
         }
 
+        if (visit.ShowsLatestState)
+        {
+            server.Runs.Main.Controls!.Pause();
+            tab.Wait(TimeSpan.FromSeconds(1)); // The page draws its last frame.
+        }
+
         var (link, shown) = (tab.Share(), visit.ReadLinkedContent(tab));
         actions.Add($"Open {link}");
         using var second = new SimulatedTab(server, previews, pool);
@@ -125,6 +139,9 @@ public sealed class RandomUserTests
     private sealed record Visit(string Address, string LinkedContent, bool ComputesExperiments = false)
     {
         public (string Name, string Text)[] Storage { get; init; } = [];
+
+        /// <summary>True if the link names no event, so two tabs agree only while the run is paused.</summary>
+        public bool ShowsLatestState { get; init; }
 
         // Only the tab that sent a request calls its client "You".
         public string[] ReadLinkedContent(SimulatedTab tab) =>
