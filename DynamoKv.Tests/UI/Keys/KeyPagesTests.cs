@@ -31,6 +31,17 @@ public sealed class KeyPagesTests : ComponentTestBase
     }
 
     [Fact]
+    public void A_clock_counts_only_the_writes_to_its_key_as_in_the_Lab()
+    {
+        var last = WriteKeys(20)[^1];
+
+        var page = OpenKey("keys/" + Uri.EscapeDataString(last));
+
+        Assert.EndsWith(": 1", page.Find(".copy-clock span").TextContent, StringComparison.Ordinal);
+        Assert.Contains(",1)]", GetSectionText(page, "versions"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_address_restores_the_prefix_the_page_and_the_selected_key()
     {
         var keys = WriteKeys(KeyList.PageSize + 2)[^2..];

@@ -1,5 +1,7 @@
 // The copies of a key that the nodes store, and how they compare.
+using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Web.UI.Cluster;
+using DynamoKv.Web.UI.Lab.Views.Versions;
 
 namespace DynamoKv.Web.UI.Keys;
 
@@ -33,6 +35,9 @@ public sealed class KeyReplicas
     /// <summary>The primary replicas in preference order, followed by the other nodes that store the key.</summary>
     internal ImmutableArray<KeyCopy> Copies { get; private init; } = [];
 
+    /// <summary>The numbers that clocks show, which are the Lab's.</summary>
+    internal WriteNumbering Numbering { get; private init; } = WriteNumbering.Raw;
+
     public static async Task<KeyReplicas> ReadAsync(IClusterSession session, Key key, CancellationToken cancellation)
     {
         var (head, rows, now) = (session.Current.Head, session.Rows, session.Now);
@@ -47,6 +52,7 @@ public sealed class KeyReplicas
         {
             Versions = served.AsOf(now),
             Newest = newest,
+            Numbering = WriteNumberIndex.Get(session, key),
             Copies = [.. answers.SelectMany(answer => ListCopies(answer.Node, answer.Stored))],
         };
 

@@ -65,7 +65,7 @@ internal sealed class WriteNumbering
         ',', clock.Labelled().Select((entry, at) => $"({entry.Label},{getWrites(clock.Entries[at].Actor)})")) + "]";
 
     /// <summary>Counts the actor's writes to the key up to a raw counter.</summary>
-    private long GetNumber(VersionActor actor, long counter)
+    public long GetNumber(VersionActor actor, long counter)
     {
         var index = _counters?.GetValueOrDefault(actor)?.IndexOf(counter) ?? ~0;
         return IsRaw ? counter : index >= 0 ? index + 1 : ~index;

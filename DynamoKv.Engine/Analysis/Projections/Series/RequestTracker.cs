@@ -22,7 +22,7 @@ internal sealed class RequestTracker
     public static RunSlice ToSlice(IEnumerable<RequestAttempt> ended, TimeSpan length) =>
         TimelineRecorder.RecordEnded(ended.Select(request => request.ToRequest().ToMeasured()), length);
 
-    /// <summary>Returns the requests that ended after a time. A trace gap is no evidence of an end.</summary>
+    /// <summary>Returns the requests that ended after a time, except those whose end a trace gap hides.</summary>
     public RequestAttempt[] FindEnded(Instant after) =>
         [.. Requests.Where(request => request.End?.At.LoggedAt > after && !request.IsUntraced)];
 
