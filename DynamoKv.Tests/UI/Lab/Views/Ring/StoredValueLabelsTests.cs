@@ -34,11 +34,11 @@ public sealed class StoredValueLabelsTests : ComponentTestBase
     }
 
     [Fact]
-    public void A_long_value_that_is_not_valid_utf8_is_also_truncated()
+    public void A_value_that_is_not_valid_utf8_shows_its_type_and_size()
     {
         var bytes = Enumerable.Repeat((byte)0xB5, 900).ToArray();
         var value = new Sibling(new Dot(new VersionActor(A, 1), 1), VectorClock.Empty, bytes, WriteContent.TextContentType, Instant.Zero, isTombstone: false);
-        Assert.Equal(TextTemplate.Format(RequestText.ValueTruncated, new string('\uFFFD', 397), 900), ClientResponseFormatter.FormatValue(value));
+        Assert.Equal("text/plain; charset=utf-8, 900 bytes", ClientResponseFormatter.FormatValue(value));
     }
 
     [Fact]
