@@ -13,6 +13,7 @@ using DynamoKv.Web.UI.Homework;
 using DynamoKv.Web.UI.Hunting;
 using DynamoKv.Web.UI.Lab.Requests;
 using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Lectures;
 using DynamoKv.Web.UI.Lessons;
 using DynamoKv.Web.UI.Runs;
 using DynamoKv.Web.UI.Scenarios;
@@ -68,6 +69,7 @@ public static class PageServices
         services.AddScoped<BrowserDrafts>();
         services.AddScoped<RunTitles>();
         services.AddScoped<LessonFileLauncher>();
+        services.AddScoped<LectureBookmark>();
         services.AddHomework();
         services.AddScoped<BrowserUrlSync>();
         services.AddScoped<BrowserPresence>();

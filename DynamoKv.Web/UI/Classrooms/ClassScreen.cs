@@ -5,6 +5,7 @@ using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Lab.Demos;
 using DynamoKv.Web.UI.Lab.Player;
 using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Lectures;
 
 namespace DynamoKv.Web.UI.Classrooms;
 
@@ -18,7 +19,26 @@ public sealed class ClassScreen(IRunRegistry registry)
     private readonly Lock _gate = new();
     private LogCursor? _cursor;
     private PresentationFrame? _frame;
-    private PredictionRun? _predictionRun;
+    private (PredictionRun? Prediction, StageOptions? Lecture) _stageSource;
+    private (object Page, Slide Slide)? _lecture;
+
+    /// <summary>Shows a lecture's slide for as long as the given page controls the class.</summary>
+    public void ShowSlide(object page, Slide slide)
+    {
+        lock (_gate)
+        {
+            _lecture = (page, slide);
+        }
+    }
+
+    /// <summary>Returns the slide that the class sees, or null if the class does not follow a lecture.</summary>
+    public Slide? GetSlide(Classroom classroom)
+    {
+        lock (_gate)
+        {
+            return _lecture is var (page, slide) && classroom.HasControl(page) ? slide : null;
+        }
+    }
 
     /// <summary>Returns the current frame, or null if nothing is presented or the run no longer exists.</summary>
     public PresentationFrame? GetCurrentFrame(Classroom classroom)
@@ -32,11 +52,14 @@ public sealed class ClassScreen(IRunRegistry registry)
                 return _frame = null;
             }
 
-            var isSameStage = _frame?.Session == session && _predictionRun == state.PredictionRun;
+            var source = (state.PredictionRun, Lecture: GetSlide(classroom)?.Stage);
+            var isSameStage = _frame?.Session == session && _stageSource == source;
             if (!isSameStage || _frame!.Cursor != cursor)
             {
-                _predictionRun = state.PredictionRun;
-                var stage = isSameStage ? _frame!.Stage : CreateStage(_predictionRun, session);
+                _stageSource = source;
+                var stage = isSameStage ? _frame!.Stage
+                    : source.Lecture is { } lecture ? lecture with { HasSingleUser = false }
+                    : CreateStage(state.PredictionRun, session);
                 _frame = new PresentationFrame(session, cursor, BuildViewerState(session, cursor), stage);
             }
 

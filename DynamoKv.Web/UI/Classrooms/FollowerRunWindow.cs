@@ -1,5 +1,6 @@
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Lab.Player;
+using DynamoKv.Web.UI.Lectures;
 
 namespace DynamoKv.Web.UI.Classrooms;
 
@@ -8,6 +9,9 @@ public sealed class FollowerRunWindow(Classroom classroom, ClassScreen screen) :
 {
     /// <summary>The current frame, or null if nothing is presented.</summary>
     public PresentationFrame? Frame { get; private set; }
+
+    /// <summary>The current slide, or null if the teacher is not giving a lecture.</summary>
+    public Slide? Slide { get; private set; }
 
     /// <inheritdoc/>
     public ViewerState State => Frame?.State ?? throw new InvalidOperationException("No run is being presented.");
@@ -21,14 +25,14 @@ public sealed class FollowerRunWindow(Classroom classroom, ClassScreen screen) :
     /// <inheritdoc/>
     public OperationId? OwnOperation => Frame?.Cursor.LastOwnOperation;
 
-    /// <summary>Fetches the latest frame. Returns true if the frame has changed.</summary>
+    /// <summary>Fetches the latest frame and slide. Returns true if either has changed.</summary>
     public bool Advance()
     {
-        var before = Frame;
-        Frame = screen.GetCurrentFrame(classroom);
+        var (before, slideBefore) = (Frame, Slide);
+        (Frame, Slide) = (screen.GetCurrentFrame(classroom), screen.GetSlide(classroom));
         if (ReferenceEquals(before, Frame))
         {
-            return false;
+            return Slide != slideBefore;
         }
 
         var isContinued = before is not null && Frame is { Cursor.IsPlaying: true } && before.Session == Frame.Session && before.Cursor.IsPlaying

@@ -1,5 +1,7 @@
 using DynamoKv.Web.UI.Lab.Views;
 using DynamoKv.Web.UI.Lab.Views.Ring.Clients;
+using DynamoKv.Web.UI.Lectures;
+using DynamoKv.Web.UI.Lessons;
 
 namespace DynamoKv.Web.UI.Classrooms;
 
@@ -15,6 +17,10 @@ public sealed partial class FollowerViews
     /// <summary>The frame to display, or null if nothing is presented.</summary>
     [Parameter, EditorRequired]
     public PresentationFrame? Frame { get; set; }
+
+    /// <summary>The lecture's slide, whose open question the views must not answer, or null.</summary>
+    [Parameter]
+    public Slide? Slide { get; set; }
 
     /// <summary>True to show only the diagrams, without controls, as in the projector view.</summary>
     [Parameter]
@@ -41,7 +47,10 @@ public sealed partial class FollowerViews
     /// <inheritdoc/>
     protected override void OnInitialized() => _viewHost = new FollowerViewHost(() => InvokeAsync(() => OnActionAttempted.InvokeAsync()));
 
-    private ViewContext CreateViewContext(PresentationFrame frame, ViewKind kind) =>
+    private ViewContext CreateViewContext(PresentationFrame frame, ViewKind kind) => OpenQuestionMask.Apply(
+        Slide is { Phase: not SlidePhase.Revealed } ? Slide.GeneratedQuestion : null, kind, CreateReadOnlyContext(frame, kind));
+
+    private ViewContext CreateReadOnlyContext(PresentationFrame frame, ViewKind kind) =>
         new(frame.Session, frame.State, SelectionSerializer.Parse(frame.Cursor.Selection, frame.Cursor.SelectedKey), _viewHost)
         {
             Stage = frame.Stage,

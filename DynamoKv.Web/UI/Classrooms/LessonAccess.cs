@@ -23,7 +23,7 @@ public sealed class LessonAccess(
     /// <summary>Rereads the browser's credentials, which another tab may have changed.</summary>
     public ValueTask RefreshAsync() => SafeJsInterop.TryInvokeAsync(memberships.LoadAsync);
 
-    /// <summary>Applies to answer sheets and to the source text of lessons.</summary>
+    /// <summary>Applies to answer sheets, to lectures, and to the source text of lessons.</summary>
     public string? GetAnswersDenialReason() =>
         GetProtectedClasses().Count == 0 || IsTrusted() ? null
         : classrooms.All.Any(memberships.IsTeacherOf) ? ClassAccessText.OlderClassIsOpen

@@ -27,7 +27,7 @@ public sealed partial class ProjectorPage
 
     private bool HasEnded => ProjectorState is { HasEnded: true } || (ClassroomCode.Parse(Code) is { } code && Classrooms.HasEnded(code));
 
-    private string DisplayUrl => Navigation.ToAbsoluteUri("class").GetComponents(UriComponents.Host | UriComponents.Port | UriComponents.Path, UriFormat.Unescaped);
+    private string DisplayUrl => ClassAddress.Format(Navigation);
 
     private string JoinUrl => Navigation.ToAbsoluteUri($"class/{ClassSnapshot!.Code}").AbsoluteUri;
 
@@ -63,7 +63,7 @@ public sealed partial class ProjectorPage
         await base.OnAfterRenderAsync(firstRender);
         // Use the rendered elements, which may lag behind the class state.
         (string? RootId, string? Bet) rendered = (_rootElement.Id, _predictionElement.Id);
-        if (rendered.RootId is not null && rendered != _fittedElementIds)
+        if (FollowerView?.Slide is null && rendered.RootId is not null && rendered != _fittedElementIds)
         {
             _fittedElementIds = rendered;
             await _fitScript.EnsureStartedAsync(Browser, () => []);

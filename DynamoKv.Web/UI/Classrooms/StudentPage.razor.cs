@@ -1,6 +1,7 @@
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Lectures;
 using DynamoKv.Web.UI.Shared.Interop;
 using MudBlazor;
 
@@ -35,12 +36,15 @@ public sealed partial class StudentPage
 
     private string? LessonId => ClassSnapshot is { SubjectId.Length: > 0 } now ? Subjects.Find(now.SubjectId)?.LessonId : null;
 
+    private Slide? Slide => FollowerView?.Slide;
+
     private string StatusText => ClassSnapshot switch
     {
         _ when _isBusy => ClassroomText.StatusCreatingRun,
         { Exhibit: not null, IsExplorationAllowed: false } => ClassroomText.StatusFollowing,
         null or { Cursor: null } => ClassroomText.StatusWaiting,
         { IsExplorationAllowed: true } => ClassroomText.StatusReleased,
+        _ when Slide is not null => ClassroomText.StatusFollowing,
         { Cursor.IsPlaying: true } => ClassroomText.StatusFollowing,
         _ => ClassroomText.StatusPaused,
     };
@@ -74,6 +78,11 @@ public sealed partial class StudentPage
     private protected override ValueTask UpdateAnimationsAsync(FollowerRunWindow window) =>
         !ShowsRun || _followerViews is null ? ValueTask.CompletedTask
             : _followerViews.UpdateAnimationsAsync(window);
+
+    /// <summary>Returns true if a vote is open, or if the slide shows the question of the current vote.</summary>
+    private bool IsVotingOn(Slide slide) => ClassSnapshot?.CurrentPrediction is { } current
+        && (current.State == PredictionState.Open
+            || (slide.Phase != SlidePhase.Introduced && slide.FindVote(ClassSnapshot)?.Number == current.Number));
 
     private async Task JoinAsync()
     {

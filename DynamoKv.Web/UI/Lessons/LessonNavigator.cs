@@ -49,6 +49,19 @@ internal sealed class LessonNavigator
         }
     }
 
+    /// <summary>Shows any step of any lesson for a lecturer, and discards the lecturer's earlier actions.</summary>
+    public void Show(Lesson lesson, LessonProgress progress, bool isAnimated)
+    {
+        if (_lesson.SwitchTo(lesson.Id, lesson))
+        {
+            _lesson.Restore(SavedLessonState.None);
+        }
+
+        (_lesson.Attempts, _lesson.IsImprovised) = (TaskAttempts.None, false);
+        _lesson.Update(progress);
+        Enter(isAnimated);
+    }
+
     /// <summary>Shows the current step in its settled state, in a new run if necessary.</summary>
     public void Reopen() => Enter(isAnimated: false);
 

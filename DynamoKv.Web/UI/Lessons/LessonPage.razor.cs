@@ -1,36 +1,24 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Requests;
 using DynamoKv.Web.UI.Lab.Shortcuts;
 using DynamoKv.Web.UI.Lab.Views;
 using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Lectures;
 using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Web.UI.Lessons;
 
 /// <summary>
-/// Shows a lesson next to the student's own run, which is stopped unless a step or an action is playing. The browser
-/// stores the student's progress, and the URL identifies the run, the views and the selection.
+/// Shows a lesson next to the student's own run. The browser stores the student's progress, and the URL identifies the
+/// run, the views and the selection.
 /// </summary>
 public sealed partial class LessonPage : IAsyncDisposable
 {
-    private static readonly LessonActionGate ReadOnlyGate = new([]);
-
-    private readonly LastResult<StageOptions> _stage = new();
-    private ViewArrangement _views = null!;
-    private WorkspaceViewHost _viewHost = null!;
-    private LessonState _lessonState = null!;
-    private LessonScroller _scroller = null!;
-    private LessonQuiz _quiz = null!;
-    private LessonRunOpener _runOpener = null!;
-    private LessonNavigator _navigator = null!;
+    private LessonWorkspace _player = null!;
     private (string? Event, string? Views, string? Selection, string? Key) _query;
     private string? _hostUrl;
     private string? _restoringId;
-    private string? _lessonCaption;
-    private Caption? _narration;
-    private int? _clusterShownIn;
 
     [Parameter] public string Id { get; set; } = string.Empty;
 
@@ -53,75 +41,43 @@ public sealed partial class LessonPage : IAsyncDisposable
     [CascadingParameter] public KeyboardMap Keys { get; set; } = KeyboardMap.Default;
     [CascadingParameter] public MainLayout? Layout { get; set; }
 
-    private RunWorkspace Workspace { get; set; } = null!;
-    private DisplayedRun Run => Workspace.Run;
+    private RunWorkspace Workspace => _player.Workspace;
+    private DisplayedRun Run => _player.Run;
     private IClusterSession Session => Run.Session;
     private ViewerState State => Run.State;
-    private RunPermissions Permissions => Workspace.Permissions;
-    private LessonPlayback Playback => _navigator.Playback;
-    private LessonActionGate? ActionGate => _lessonState.IsInteractive ? LessonActionGate.ForStep(_lessonState.Step) : ReadOnlyGate;
+    private ViewArrangement Views => _player.Views;
+    private LessonState Current => _player.Lesson;
+    private LessonNavigator Navigator => _player.Navigator;
+    private LessonPlayback Playback => _player.Playback;
     private string StorageKey => Recorder?.StorageName ?? SavedLessonState.GetStorageKey(Given is null ? Id : "file:" + Id);
 
-    private StageOptions Stage => _stage.Get(
-        (_runOpener.Stage, _lessonState.Step, _quiz.Question, State.Snapshot.Nodes.Count),
-        () => _runOpener.Stage with
-        {
-            Subject = StepSubjectReader.Read(
-                _lessonState.Lesson, _lessonState.Step, _quiz.Question?.Text, State.Snapshot),
-        });
+    private string PresentUrl => new LectureUrl(Id, Current.Progress.Step) { IsFromFile = Given is not null }.Format();
 
     private Lesson? NextLesson =>
         Given is null ? Library.All.SkipWhile(entry => entry.Id != Id).ElementAtOrDefault(1)?.Lesson : null;
 
-    private string? UnavailableReason =>
-        (Registry.Main.Mode == SessionMode.Live ? LessonText.LiveReason : Permissions.NewRunsDisabledReason) ?? _runOpener.Error;
-
     public async ValueTask DisposeAsync()
     {
-        await Workspace.DisposeAsync();
+        await _player.DisposeAsync();
         if (Recorder is not null)
         {
-            _runOpener.CloseDisplayedRun(); // A graded lesson resumes from the recorded work, in a new run.
+            _player.Opener.CloseDisplayedRun(); // A graded lesson resumes from the recorded work, in a new run.
         }
-
-        _runOpener.Dispose();
     }
 
     protected override void OnInitialized()
     {
         _hostUrl = Given is null ? null : Navigation.Uri;
-        Workspace = RunWorkspace.Create(Services, new(StateHasChanged, InvokeAsync, DispatchExceptionAsync, BuildUrl));
-        var (url, tasks) = (Workspace.Url, Workspace.Tasks);
-        _views = new ViewArrangement(Run, url, StateHasChanged);
-        _viewHost = WorkspaceViewHost.Attach(Workspace, _views);
-        _lessonState = new LessonState(Run, Library) { Recorder = Recorder };
-        _scroller = new LessonScroller(Workspace.Focus);
-        _quiz = new LessonQuiz(Run, _lessonState, _scroller, tasks);
-        _runOpener = new LessonRunOpener(Run, _lessonState, tasks, Registry, Runs, Contexts);
-        var selector = new LessonViewSelector(Run, _lessonState, _views);
-        _navigator = new LessonNavigator(Workspace, _lessonState, selector, _quiz, _runOpener, _scroller);
+        _player = new LessonWorkspace(Services, new(StateHasChanged, InvokeAsync, DispatchExceptionAsync, BuildUrl), Recorder);
 
         // A class counts only the library's lessons, because a student's file can reuse an id with easier steps.
         if (Given is null)
         {
-            _lessonState.Changing = (before, after) => Report.Record(_lessonState.Lesson, before, after, _quiz.Question);
+            Current.Changing = (before, after) => Report.Record(Current.Lesson, before, after, _player.Quiz.Question);
         }
 
-        Run.Refreshed += UpdateAfterMove;
-        // These causal contexts survive a page reload.
-        Run.LoadContexts = session => new CausalContextCache(Contexts.GetOrCreate(session).UserContexts);
-        Permissions.GetRestrictionReason = kind => ActionGate?.GetDenialReason(kind);
-        Workspace.Forker.Pacer = _navigator.Pacer;
-        _navigator.Pacer.Acted += StateHasChanged;
-        Workspace.Forker.OnForkCreated = fork =>
-        {
-            Playback.Reset();
-            _runOpener.AdoptFork(fork);
-            return BuildUrl(null);
-        };
-        Workspace.Keyboard.Bind(ShortcutAction.PlayPause, Playback.Toggle);
         Workspace.Keyboard.Bind(ShortcutAction.Bet, _ => Workspace.Focus.FocusAsync(
-            _lessonState.Step is LessonStep.Bet or LessonStep.Quiz && !_lessonState.IsStepComplete
+            Current.Step is LessonStep.Bet or LessonStep.Quiz && !Current.IsStepComplete
                 ? PredictionForm.GetOptionId(0)
                 : LessonPane.StepTitleId));
     }
@@ -130,7 +86,7 @@ public sealed partial class LessonPage : IAsyncDisposable
     {
         var previousQuery = _query;
         _query = (EventQuery, ViewsQuery, SelectionQuery, KeyQuery);
-        if (!_lessonState.SwitchTo(Id, Given) && _lessonState.IsRestored && Run.IsOpen && _query != previousQuery
+        if (!Current.SwitchTo(Id, Given) && Current.IsRestored && Run.IsOpen && _query != previousQuery
             && !Workspace.Url.IsSelfNavigation && !Workspace.Url.HasLeftPage)
         {
             ApplyQuery(RunName, _query);
@@ -144,26 +100,26 @@ public sealed partial class LessonPage : IAsyncDisposable
             await Workspace.StartAsync(() => Keys, Layout);
         }
 
-        await _scroller.FlushAsync();
-        if (_lessonState.Entry?.Lesson is null || Workspace.Url.HasLeftPage || UnavailableReason is not null)
+        await _player.Scroller.FlushAsync();
+        if (Current.Entry?.Lesson is null || Workspace.Url.HasLeftPage || _player.UnavailableReason is not null)
         {
             return;
         }
 
-        if (!_lessonState.IsRestored)
+        if (!Current.IsRestored)
         {
             await RestoreAsync();
         }
-        else if (_runOpener.IsRunClosed)
+        else if (_player.Opener.IsRunClosed)
         {
-            _navigator.Reopen();
+            Navigator.Reopen();
             StateHasChanged();
         }
-        else if (_lessonState.HasUnsavedChanges)
+        else if (Current.HasUnsavedChanges)
         {
-            _lessonState.HasUnsavedChanges = false;
-            var (lesson, progress) = (_lessonState.Lesson, _lessonState.Progress);
-            var saved = new SavedLessonState(_lessonState.Progress, Session.Name, _lessonState.StepStartEvent) { Moves = _lessonState.Attempts.Serialize() };
+            Current.HasUnsavedChanges = false;
+            var (lesson, progress) = (Current.Lesson, Current.Progress);
+            var saved = new SavedLessonState(Current.Progress, Session.Name, Current.StepStartEvent) { Moves = Current.Attempts.Serialize() };
             await Storage.WriteAsync(StorageKey, saved.Serialize(lesson));
             if (Given is null)
             {
@@ -182,18 +138,18 @@ public sealed partial class LessonPage : IAsyncDisposable
 
         var id = _restoringId = Id;
         var text = await Storage.ReadAsync(StorageKey);
-        text = Recorder is null ? text : SavedLessonState.Parse(text).WithGraded(Recorder.GetProgress(), _lessonState.Lesson);
+        text = Recorder is null ? text : SavedLessonState.Parse(text).WithGraded(Recorder.GetProgress(), Current.Lesson);
         _restoringId = _restoringId == id ? null : _restoringId;
         if (id != Id || Workspace.Url.HasLeftPage || Workspace.Tasks.PageClosedToken.IsCancellationRequested)
         {
             return;
         }
 
-        var (saved, runName, query) = (SavedLessonState.Parse(text, _lessonState.Lesson), RunName, _query);
-        _lessonState.Restore(saved);
-        _navigator.Resume(saved, isNew: Recorder is null ? text is null : _lessonState.Step is LessonStep.Hook);
+        var (saved, runName, query) = (SavedLessonState.Parse(text, Current.Lesson), RunName, _query);
+        Current.Restore(saved);
+        Navigator.Resume(saved, isNew: Recorder is null ? text is null : Current.Step is LessonStep.Hook);
         // The views and selection in a link to another run may belong to another step.
-        if (_runOpener.Error is null && (runName is null || runName == saved.Run))
+        if (_player.Opener.Error is null && (runName is null || runName == saved.Run))
         {
             ApplyQuery(runName, query);
             Workspace.Url.Sync();
@@ -205,7 +161,7 @@ public sealed partial class LessonPage : IAsyncDisposable
     /// <summary>Applies the parameters that a link specifies. The step determines the others.</summary>
     private void ApplyQuery(string? runName, (string? Event, string? Views, string? Selection, string? Key) query)
     {
-        _views.VisibleViews = query.Views is null ? _views.VisibleViews : ViewCatalog.Parse(query.Views);
+        Views.VisibleViews = query.Views is null ? Views.VisibleViews : ViewCatalog.Parse(query.Views);
         if ((query.Selection ?? query.Key) is not null)
         {
             var (linked, step) = (SelectionSerializer.Parse(query.Selection, query.Key), Run.Selection);
@@ -219,34 +175,11 @@ public sealed partial class LessonPage : IAsyncDisposable
         }
     }
 
-    /// <summary>Shows a view of the cluster, even in place of the step's figure.</summary>
-    private void ShowView(ViewKind kind)
-    {
-        _clusterShownIn = _navigator.Attempt;
-        _views.ShowOnly(kind);
-    }
-
-    private void UpdateAfterMove()
-    {
-        if (_lessonState.IsRestored && Run.Viewer.Origin is { Event: var start })
-        {
-            // The lesson's caption is preferred, unless the narration describes a later event.
-            _narration = StepCaptionSelector.FindNarration(State, Run.Selection.Key, start, caption =>
-                Session.ReadLog(caption.EventNumber, 1) is [var entry]
-                && StepCaptionSelector.IsAbout(entry, _lessonState.Step, Run.Selection.Key, Stage.Subject!));
-            _lessonCaption = StepCaptionSelector.FindLessonCaption(_lessonState.Lesson, Session, State, _narration?.EventNumber - 1 ?? start);
-            Playback.Update();
-        }
-    }
-
     private string BuildUrl(long? eventNumber)
     {
         var shownEvent = Run.IsOpen && eventNumber < State.Head ? eventNumber : null;
         var runName = Run.IsOpen ? Session.Name : string.Empty;
         return _hostUrl
-            ?? new LabUrl(runName, null, shownEvent, _views.VisibleViews, Run.Selection).FormatForLesson(Id);
+            ?? new LabUrl(runName, null, shownEvent, Views.VisibleViews, Run.Selection).FormatForLesson(Id);
     }
-
-    private ViewContext CreateViewContext(ViewKind kind) =>
-        _quiz.HideAnswer(kind, _viewHost.CreateViewContext(kind) with { Stage = Stage });
 }

@@ -65,14 +65,7 @@ internal sealed class LessonQuiz(DisplayedRun run, LessonState lesson, LessonScr
         }
 
         var isAnswered = lesson.Step is LessonStep.Sandbox ? PracticeResult.Choice is not null : lesson.IsStepComplete;
-        var selection = context.Selection;
-        return isAnswered || Question is not { } question ? context : context with
-        {
-            Selection = selection with { PredictionKey = question.About ?? selection.PredictionKey },
-            ComparedVersions = question.Compared,
-            IsHiddenUntilAnswered = question.ToldBy.Contains(ViewCatalog.Find(kind)!.UrlName)
-                && (question.About ?? selection.Key) == selection.Key,
-        };
+        return OpenQuestionMask.Apply(isAnswered ? null : Question, kind, context);
     }
 
     private void SetQuestion(AskedQuestion? question)

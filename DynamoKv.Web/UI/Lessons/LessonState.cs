@@ -30,8 +30,15 @@ internal sealed class LessonState(DisplayedRun run, LessonLibrary library)
     /// <summary>True while the student repeats a task that is already complete.</summary>
     public bool IsRetrying { get; set; }
 
-    /// <summary>True if the step accepts the student's actions.</summary>
-    public bool IsInteractive => Step is LessonStep.Sandbox || (Step is LessonStep.Do && (IsRetrying || !IsStepComplete));
+    /// <summary>True for a lecturer, who may act in every step.</summary>
+    public bool IsPresented { get; init; }
+
+    /// <summary>True once a lecturer has acted in the current step.</summary>
+    public bool IsImprovised { get; set; }
+
+    /// <summary>True if the step plays the user's actions instead of a script.</summary>
+    public bool IsInteractive =>
+        IsImprovised || Step is LessonStep.Sandbox || (Step is LessonStep.Do && (IsRetrying || !IsStepComplete));
 
     /// <summary>The playback speed of the current step, in simulated seconds per real second.</summary>
     public double Speed => Step.Speed ?? Lesson.Speed;

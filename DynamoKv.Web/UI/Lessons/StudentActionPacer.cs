@@ -46,6 +46,7 @@ internal sealed class StudentActionPacer(
 
     public void BeginAction()
     {
+        lesson.IsImprovised = lesson.IsPresented;
         if (run.State.IsPlaying)
         {
             playback.Skip();
@@ -73,6 +74,7 @@ internal sealed class StudentActionPacer(
 
     public void AdvanceTime()
     {
+        lesson.IsImprovised = lesson.IsPresented;
         playback.Skip();
         if (!lesson.IsInteractive)
         {

@@ -96,7 +96,14 @@ internal static class ClassRecords
                     .Select(pair => ReadPrediction(records, pair.Value)),
             ],
         };
-        return IsConsistent(state) ? state : throw new JsonException("The records contradict each other.");
+        if (!IsConsistent(state))
+        {
+            throw new JsonException("The records contradict each other.");
+        }
+
+        // A lecture can continue the vote on an earlier question.
+        var open = state.Predictions.Find(prediction => prediction.State == PredictionState.Open);
+        return open is null ? state : state.ReturnToPrediction(open.Number).State;
     }
 
     public static string Serialize<T>(T record) => JsonSerializer.Serialize(record, JsonOptions);

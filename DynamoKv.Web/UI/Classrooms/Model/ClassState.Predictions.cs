@@ -13,12 +13,39 @@ public sealed partial record ClassState
             this with
             {
                 HasMovedOn = false,
+                RevisitedNumber = null,
                 Predictions =
                 Predictions.Add(
                     new ClassPrediction(
                         Predictions.Count + 1, definition, PredictionState.Open,
                         ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal)))
             });
+
+    /// <summary>Returns the latest prediction with the same step, question and options, or null.</summary>
+    public ClassPrediction? FindPrediction(PredictionDefinition definition) => Predictions.FindLast(asked =>
+        asked.Definition.StepId == definition.StepId && asked.Definition.Question == definition.Question
+        && asked.Definition.Options.SequenceEqual(definition.Options));
+
+    /// <summary>
+    /// Opens a prediction, or returns to it with its votes if the class has been asked before. Voting continues only
+    /// if the class has seen neither the outcome nor the answer.
+    /// </summary>
+    public ClassTransition AskOnce(PredictionDefinition definition)
+    {
+        if (FindPrediction(definition) is not { } asked)
+        {
+            return ClosePrediction().State.OpenPrediction(definition);
+        }
+
+        var state = ReturnToPrediction(asked.Number).State;
+        var canContinue = asked is { State: PredictionState.Closed, IsDemonstrated: false };
+        return Accept(canContinue ? state.WithPrediction(asked with { State = PredictionState.Open }) : state);
+    }
+
+    /// <summary>Makes an earlier prediction the current one, and closes any other open prediction.</summary>
+    public ClassTransition ReturnToPrediction(int number) => HasEnded
+        ? Reject(ClassroomError.ClassEnded)
+        : Accept(CurrentPrediction?.Number == number ? this : ClosePrediction().State with { RevisitedNumber = number });
 
     /// <summary>Records or replaces a student's answer to the open prediction.</summary>
     public ClassTransition RecordAnswer(string member, int option, DateTimeOffset? now = null) =>
@@ -27,7 +54,7 @@ public sealed partial record ClassState
         : CurrentPrediction is not { State: PredictionState.Open } prediction ? Reject(ClassroomError.NoOpenPrediction)
         : option < 0 || option >= prediction.Definition.Options.Length ? Reject(ClassroomError.NoSuchOption)
         : prediction.GetAnswer(member) == option ? Accept(this)
-        : AcceptIfSaved(WithLatestPrediction(prediction with
+        : AcceptIfSaved(WithPrediction(prediction with
         {
             Answers = prediction.Answers.SetItem(member, option),
             AnswerTimes = prediction.AnswerTimes.SetItem(member, now),
@@ -42,7 +69,7 @@ public sealed partial record ClassState
     public ClassTransition ClosePrediction() =>
         HasEnded ? Reject(ClassroomError.ClassEnded)
         : CurrentPrediction is not { State: PredictionState.Open } prediction ? Reject(ClassroomError.NoOpenPrediction)
-        : Accept(WithLatestPrediction(prediction with { State = PredictionState.Closed }));
+        : Accept(WithPrediction(prediction with { State = PredictionState.Closed }));
 
     public ClassTransition SetPredictionRun(PredictionRun run) =>
         HasEnded ? Reject(ClassroomError.ClassEnded) : Accept(this with { PredictionRun = run });
@@ -50,15 +77,15 @@ public sealed partial record ClassState
     public ClassTransition MarkPredictionDemonstrated() =>
         HasEnded ? Reject(ClassroomError.ClassEnded)
         : CurrentPrediction is not { State: not PredictionState.Open } prediction ? Reject(ClassroomError.PredictionNotClosed)
-        : Accept(WithLatestPrediction(prediction with { IsDemonstrated = true }));
+        : Accept(WithPrediction(prediction with { IsDemonstrated = true }));
 
     public ClassTransition RevealPrediction() =>
         HasEnded ? Reject(ClassroomError.ClassEnded)
         : CurrentPrediction is not { State: not PredictionState.Open } prediction ? Reject(ClassroomError.PredictionNotClosed)
-        : Accept(WithLatestPrediction(prediction with { State = PredictionState.Revealed }));
+        : Accept(WithPrediction(prediction with { State = PredictionState.Revealed }));
 
-    private ClassState WithLatestPrediction(ClassPrediction newest) =>
-        this with { Predictions = Predictions.SetItem(Predictions.Count - 1, newest), HasMovedOn = false };
+    private ClassState WithPrediction(ClassPrediction changed) =>
+        this with { Predictions = Predictions.SetItem(changed.Number - 1, changed), HasMovedOn = false };
 
     private bool MovesOn(TeacherCursor next)
     {

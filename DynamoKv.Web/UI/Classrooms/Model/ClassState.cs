@@ -48,8 +48,13 @@ public sealed partial record ClassState(ClassroomCode Code, ClassLimits Limits)
 
     public IEnumerable<ClassPrediction> SubjectPredictions => Predictions.Skip(EarlierPredictionCount);
 
-    /// <summary>The latest prediction for the current subject, or null if there is none.</summary>
-    public ClassPrediction? CurrentPrediction => Predictions.Count == EarlierPredictionCount ? null : Predictions[^1];
+    /// <summary>The earlier prediction to which a lecture has returned, or null. Not stored.</summary>
+    public int? RevisitedNumber { get; init; }
+
+    /// <summary>The revisited prediction, or else the latest one for the current subject, or null.</summary>
+    public ClassPrediction? CurrentPrediction => RevisitedNumber is { } number ? Predictions[number - 1]
+        : Predictions.Count == EarlierPredictionCount ? null
+        : Predictions[^1];
 
     /// <summary>True if the teacher has presented something else since the prediction ended. Not stored.</summary>
     public bool HasMovedOn { get; private init; }
@@ -93,10 +98,11 @@ public sealed partial record ClassState(ClassroomCode Code, ClassLimits Limits)
     {
         ImmutableArray<ClassStep> newSteps = [.. steps.Where(step => Steps.All(known => known.Id != step.Id)).DistinctBy(step => step.Id)];
         var addedCount = Math.Min(newSteps.Length, ClassLimits.MaxSteps - Steps.Count);
-        var state = CurrentPrediction is { State: PredictionState.Open } open ? WithLatestPrediction(open with { State = PredictionState.Closed }) : this;
+        var state = ClosePrediction().State;
         return HasEnded ? Reject(ClassroomError.ClassEnded) : Accept(state with
         {
             EarlierPredictionCount = Predictions.Count,
+            RevisitedNumber = null,
             PredictionRun = null,
             Exhibit = null,
             SubjectId = id,

@@ -53,12 +53,12 @@ public sealed class ClassSubjectCatalog(LessonLibrary lessons, ScenarioLibrary l
             : library.Find(id) is { ParseResult.File: not null } entry ? CreateFrom(entry) : null;
     }
 
-    /// <summary>Finds a prediction's position in its lesson, or null if it is not part of a lesson.</summary>
+    /// <summary>Finds a prediction's position in its lesson, or null if no lesson scripts its outcome.</summary>
     public PredictionLocation? FindLocation(PredictionDefinition prediction)
     {
         var lesson = lessons.Find(prediction.StepId.Split('/')[0])?.Lesson;
         var step = lesson?.Steps.FirstOrDefault(one => ToClassStep(lesson, one).Id == prediction.StepId);
-        return lesson is null || step is null ? null : new PredictionLocation(lesson, lesson.Steps.IndexOf(step));
+        return lesson is null || step is not LessonStep.Bet ? null : new PredictionLocation(lesson, lesson.Steps.IndexOf(step));
     }
 
     public static ClassStep ToClassStep(Lesson lesson, LessonStep step) => new(
@@ -68,7 +68,7 @@ public sealed class ClassSubjectCatalog(LessonLibrary lessons, ScenarioLibrary l
     private static ClassSubject CreateFrom(ScenarioEntry entry) =>
         new(entry.Id, SubjectGroup.Scenario, entry.Name, registry => registry.Create(entry.ParseResult.File!, seed: null));
 
-    private static ClassSubject CreateFrom(Lesson lesson) => new(
+    public static ClassSubject CreateFrom(Lesson lesson) => new(
         LessonPrefix + lesson.Id, SubjectGroup.Lesson, string.Create(CultureInfo.InvariantCulture, $"{lesson.Number}. {lesson.Title}"),
         registry => LessonRunFactory.Create(registry, lesson, lesson.Speed))
     {
@@ -76,10 +76,11 @@ public sealed class ClassSubjectCatalog(LessonLibrary lessons, ScenarioLibrary l
         FirstStep = new PredictionLocation(lesson, 0),
         Figures = [.. lesson.Steps.Where(step => step.Figure is not null)],
         Steps = [.. lesson.Steps.Where(step => step.HasTask).Select(step => ToClassStep(lesson, step))],
-        Predictions = [.. lesson.Steps.OfType<LessonStep.Bet>().Select(prediction => CreateFrom(lesson, prediction))],
+        Predictions = [.. lesson.Steps.OfType<LessonStep.Bet>().Select(prediction => CreatePrediction(lesson, prediction))],
     };
 
-    private static PredictionDefinition CreateFrom(Lesson lesson, LessonStep.Bet prediction) => new(prediction.Question, [.. prediction.Options.Select(option => option.Text)], prediction.Right)
+    public static PredictionDefinition CreatePrediction(Lesson lesson, LessonStep.Bet prediction) => new(
+        prediction.Question, [.. prediction.Options.Select(option => option.Text)], prediction.Right)
     {
         Explanations = [.. prediction.Options.Select(option => option.Says)],
         Introduction = prediction.Text,

@@ -1,8 +1,10 @@
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Lab.Shortcuts;
+using DynamoKv.Web.UI.Lectures;
 using DynamoKv.Web.UI.Settings;
 using DynamoKv.Web.UI.Shared.Interop;
 using Microsoft.JSInterop;
@@ -47,6 +49,13 @@ public sealed partial class MainLayout : IAsyncDisposable
 
     [Inject]
     private BrowserStorage Storage { get; set; } = null!;
+
+    [Inject]
+    private LectureBookmark Lecture { get; set; } = null!;
+
+    /// <summary>True for a page that is shown to an audience, without the top bar.</summary>
+    private bool FillsWindow =>
+        LectureUrl.IsCurrent(Navigation) || RunLink.Parse(Navigation.ToBaseRelativePath(Navigation.Uri)).Picture is not null;
 
     private bool IsDark => Settings.Current.IsDark(_isSystemDark);
 
