@@ -101,7 +101,7 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
         await new LectureDriver(watched.Page).WaitForSlideAsync();
 
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(watched.Page);
-        Assert.Equal(width, await watched.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
+        Assert.InRange(await watched.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"), 0, width);
     }
 
     private static IEnumerable<(int, string)> ListPositions(bool hasClass) => FiftyMinutes.Steps

@@ -5,10 +5,12 @@ using DynamoKv.Tests.UI.Classrooms;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Lab.Shortcuts;
 using DynamoKv.Web.UI.Lab.Views;
 using DynamoKv.Web.UI.Lectures;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.JSInterop;
 
 namespace DynamoKv.Tests.UI.Lectures;
 
@@ -62,6 +64,18 @@ public sealed class LecturePageTests : ClassroomPageTestBase
 
         Press(page, "n");
         Assert.NotNull(GetContext(page).Session.GetNodeStatus(node));
+    }
+
+    [Fact]
+    public async Task Escape_keeps_the_key_that_the_step_describes()
+    {
+        var page = Present("n-r-w:miss");
+        var keyboard = BunitContext.JSInterop.Invocations.SelectMany(call => call.Arguments)
+            .OfType<DotNetObjectReference<KeyboardShortcuts>>().Single().Value;
+
+        await page.InvokeAsync(() => keyboard.OnKeyAsync("Escape"));
+
+        Assert.Equal("price:milk", GetContext(page).Selection.Key?.Text);
     }
 
     [Fact]

@@ -65,6 +65,16 @@ internal sealed class LessonNavigator
     /// <summary>Shows the current step in its settled state, in a new run if necessary.</summary>
     public void Reopen() => Enter(isAnimated: false);
 
+    /// <summary>Returns to the views and the selection of the current step, without changing the run.</summary>
+    public void RestoreViews()
+    {
+        if (_lesson.IsRestored && _opener.Error is null)
+        {
+            _selector.ShowCurrentStep();
+            _quiz.GenerateStepQuestion();
+        }
+    }
+
     public void Answer(int option)
     {
         var before = _lesson.Progress;
@@ -168,8 +178,7 @@ internal sealed class LessonNavigator
     {
         Attempt++;
         Pacer.Reset();
-        _selector.ShowCurrentStep();
-        _quiz.GenerateStepQuestion();
+        RestoreViews();
         if (isAnimated)
         {
             Playback.Replay(_lesson.Step.HasTask ? _scroller.ShowFeedbackAfterRender : null);

@@ -56,6 +56,12 @@ internal sealed class LessonWorkspace : IAsyncDisposable
             return page.BuildUrl(null);
         };
         Workspace.Keyboard.Bind(ShortcutAction.PlayPause, Playback.Toggle);
+        if (isPresented)
+        {
+            // Escape clears the selection, and many presentation remotes send it.
+            Workspace.Keyboard.EscapePressed += Navigator.RestoreViews;
+            Workspace.Keyboard.EscapePressed += page.Render;
+        }
     }
 
     public RunWorkspace Workspace { get; }
