@@ -15,7 +15,7 @@ internal static class ReplayTemplate
         :root{--n0:light-dark(#0072b2,#56b4e9);--n1:light-dark(#d55e00,#ff8a4c);--n2:light-dark(#009e73,#2bbf94);--n3:light-dark(#cc79a7,#e79ac6);--n4:light-dark(#6b4fa3,#b7a1f0);
         --n5:light-dark(#8a5a2b,#d3a679);--n6:light-dark(#6f7600,#b5bd3c)}
         #said{font-size:1.25rem;font-weight:700;min-height:3.2rem;margin:.2rem 0}
-        .slip rect{fill:light-dark(#ffd84d,#fff3c4);stroke:#14181f}.slip text{fill:#14181f;font-weight:700}.away rect{fill:Canvas;stroke:currentColor}.away text{fill:currentColor}
+        .slip rect{fill:light-dark(#ffd84d,#ffe14d);stroke:#14181f}.slip text{fill:#14181f;font-weight:700}.away rect{fill:Canvas;stroke:currentColor}.away text{fill:currentColor}
         .good{color:light-dark(#00693e,#5fd39a)}.bad{color:light-dark(#b3261e,#ff8a80)}.open{color:light-dark(#7a5900,#ffd166)}
         svg{max-width:100%;height:auto}.plots{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,30rem),1fr));gap:1rem}
         .story{display:grid;grid-template-columns:minmax(0,26rem) minmax(0,1fr);gap:1rem;align-items:start}

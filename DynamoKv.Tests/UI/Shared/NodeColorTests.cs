@@ -14,8 +14,9 @@ public sealed partial class NodeColorTests
     private const double MaxHueShiftDegrees = 25;
     private const float MinColorDistance = 0.085F; // Measured in OKLab, a perceptually uniform color space.
 
-    // Below this distance, a node color could be mistaken for the pale yellow of a value label.
+    // Below this distance, a node color could be mistaken for the yellow of a value label.
     private const float MinDistanceFromLabelColor = 0.14F;
+    private const float MinLabelChroma = 0.12F; // Below this saturation in OKLab, a small yellow mark looks white.
 
     private static readonly string StyleSheet = string.Join('\n', new[] { "app.css", "lab.css" }
         .Select(name => File.ReadAllText(Repository.GetPath($"DynamoKv.Web/UI/wwwroot/{name}"))));
@@ -66,6 +67,16 @@ public sealed partial class NodeColorTests
     [InlineData(true)]
     public void Value_label_text_has_enough_contrast(bool isDark) =>
         Assert.InRange(GetContrastRatio(ReadColor("slip", isDark), ReadColor("on-slip", isDark: false)), 7, 21);
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_value_label_color_is_clearly_yellow(bool isDark)
+    {
+        var color = ReadColor("slip", isDark);
+        Assert.InRange(color.H, 40, 60);
+        Assert.InRange(new Vector2(ToOklab(color).Y, ToOklab(color).Z).Length(), MinLabelChroma, 1);
+    }
 
     private static MudColor ReadColor(string name, bool isDark) => new(ThemeRuleRegex().Matches(StyleSheet)
         .Where(rule => rule.Groups[1].Value == (isDark ? ".is-dark" : ":root"))
