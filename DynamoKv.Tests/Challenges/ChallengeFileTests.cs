@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Challenges;
+using DynamoKv.Engine.Hunting.Stories;
 using DynamoKv.Tests.Architecture;
 using static DynamoKv.Tests.Challenges.ChallengeFiles;
 
@@ -99,6 +100,29 @@ public sealed class ChallengeFileTests
                 Assert.False((await JudgeAsync(challenge, answer)).IsSolved, $"Variant {number}: {answer}");
             }
         }
+    }
+
+    [Theory]
+    [Slow]
+    [MemberData(nameof(FixItNames))]
+    public async Task The_story_of_a_failure_names_no_operation_id(string name)
+    {
+        var verdict = await JudgeAsync(Load(name), ChallengeAnswer.Empty);
+        var story = verdict.Counterexample is { } failure ? FailureStory.Tell(failure).Select(line => line.Text) : [];
+
+        Assert.False(verdict.IsSolved);
+        Assert.All([verdict.Reason, .. story], text => Assert.DoesNotMatch(@"\w#\d", text));
+    }
+
+    [Theory]
+    [InlineData("fresh-reads", "{ r: 3 }", "The first operation over the limit was a read on")]
+    [InlineData("right-timeout", "{ timeout: 50ms }", "First unsuccessful operation: a read on")]
+    public async Task A_missed_budget_is_explained_without_internal_names(string name, string answer, string expected)
+    {
+        var verdict = await JudgeAsync(Load(name), answer);
+
+        Assert.Contains(expected, verdict.Goals[^1].Detail, StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"\w#\d|\(events? \d", $"{verdict.Reason} {verdict.Goals[^1].Detail}");
     }
 
     [Theory]

@@ -32,7 +32,7 @@ internal sealed class FixItAttack(ScenarioFile scenario, HuntOptions options, Ac
         foreach (var budget in rules.Budgets)
         {
             var result = measured.Verdicts.First(one => one.Id == budget.Assertion);
-            goals.Add(new(budget.Text, result.Outcome == VerdictOutcome.Pass, result.Sentence));
+            goals.Add(new(budget.Text, result.Outcome == VerdictOutcome.Pass, ViolationText.DescribeWithoutRun(result)));
         }
 
         ImmutableArray<StoryLine> story = [];

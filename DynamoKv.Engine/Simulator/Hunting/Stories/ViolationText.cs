@@ -40,24 +40,41 @@ internal static partial class ViolationText
     public static string Describe(Assertion assertion, AssertionVerdict verdict, RecordedRun run)
     {
         var requests = run.Requests.ToLookup(request => $"{request.Operation}");
-        var sentence = OperationName().Replace(Clutter().Replace(verdict.Sentence, ""), match =>
-        {
-            var (request, value) = (requests[match.Groups["id"].Value].FirstOrDefault(), match.Groups["value"]);
-
-            // A history records a delete that found no value as a read.
-            var kind = request?.Kind == OperationKind.Delete ? "delete" : match.Groups["kind"].Value.ToLowerInvariant();
-            var owner = match.Groups["owner"].Success ? match.Groups["owner"].Value
-                : request?.Client is { } client ? $"{client}'s"
-                : char.IsUpper(match.Value[0]) ? "The" : "the";
-            return $"{owner} {(kind == "put" ? "write" : kind)}{(value.Success ? $" of {value}" : "")}";
-        });
+        var sentence = Reword(verdict.Sentence, id => requests[id].FirstOrDefault(), isDefinite: true);
         if (assertion is Assertion.Siblings siblings)
         {
             sentence = sentence.Replace(
                 "the most of any read", $"but the limit is {siblings.Max}", StringComparison.Ordinal);
         }
 
-        return $"Violation of '{verdict.Id}' ({verdict.Kind}): {Milliseconds().Replace(sentence, FormatTime)}";
+        return $"Violation of '{verdict.Id}' ({verdict.Kind}): {sentence}";
+    }
+
+    /// <summary>Returns a verdict's sentence for a reader who sees neither the run's log nor its story.</summary>
+    public static string DescribeWithoutRun(AssertionVerdict verdict) =>
+        Reword(verdict.Sentence, _ => null, isDefinite: false);
+
+    /// <param name="isDefinite">True if the reader already knows the operations, as in "the read".</param>
+    private static string Reword(string sentence, Func<string, RecordedRequest?> findRequest, bool isDefinite)
+    {
+        var named = OperationName().Replace(Clutter().Replace(sentence, ""), match =>
+        {
+            var (request, value) = (findRequest(match.Groups["id"].Value), match.Groups["value"]);
+
+            // A history records a delete that found no value as a read.
+            var kind = request?.Kind == OperationKind.Delete ? "delete" : match.Groups["kind"].Value.ToLowerInvariant();
+            var owner = match.Groups["owner"].Success ? match.Groups["owner"].Value
+                : request?.Client is { } client ? $"{client}'s"
+                : GetArticle(kind, isDefinite, isCapitalized: char.IsUpper(match.Value[0]));
+            return $"{owner} {(kind == "put" ? "write" : kind)}{(value.Success ? $" of {value}" : "")}";
+        });
+        return Milliseconds().Replace(named, FormatTime);
+    }
+
+    private static string GetArticle(string kind, bool isDefinite, bool isCapitalized)
+    {
+        var article = isDefinite ? "the" : kind == "add" ? "an" : "a";
+        return isCapitalized ? char.ToUpperInvariant(article[0]) + article[1..] : article;
     }
 
     private static string FormatTime(Match match)
@@ -66,13 +83,16 @@ internal static partial class ViolationText
         return match.Groups["at"].Success ? $"at {StoryText.FormatTime(time)}" : DurationText.Exact(time);
     }
 
-    // Event numbers mean nothing without the log, and the story already shows the rest.
+    // Event numbers and operation IDs mean nothing without the log, and the story already shows the rest.
     [GeneratedRegex(@" \(events? [0-9, ]+\)| Active faults? at the time: .*$"
+        + @"|(?<=final read) \([\w-]+#[0-9]+\)"
+        + @"|(?<=at expiry) of [\w-]+#[0-9]+"
         + @"| The element was visible for [0-9.]+ ms[^.]*\."
         + @"|^1 of [0-9,]+ reads? was stale \([0-9.]+%\), above the limit of 0%\. ")]
     private static partial Regex Clutter();
 
-    [GeneratedRegex(@"((?<owner>\S+'s( own)?) )?\b(?<kind>[Rr]ead|[Pp]ut|[Dd]elete|[Aa]dd) (?<id>[\w-]+#[0-9]+)"
+    [GeneratedRegex(@"((?<owner>\S+'s( own)?) )?\b(?<kind>[Rr]ead|[Pp]ut|[Dd]elete|[Aa]dd|[Cc]ompare-and-set) "
+        + @"(?<id>[\w-]+#[0-9]+)"
         + @"( \((?<value>'.*?')\))?( by \S+(?= returned| on ))?")]
     private static partial Regex OperationName();
 
