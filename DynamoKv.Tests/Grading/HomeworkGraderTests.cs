@@ -44,4 +44,34 @@ public sealed class HomeworkGraderTests
             Assert.DoesNotContain("{ ", string.Join('\n', texts), StringComparison.Ordinal);
         }
     }
+
+    [Theory]
+    [InlineData("challenge: stale-read")]
+    [InlineData("lesson: always-writeable")]
+    public async Task The_feedback_page_renders_the_markup_of_questions_and_solutions(string item)
+    {
+        var assignment = SampleAssignment.WithItems($"{{ {item}, points: 1 }}");
+
+        var page = await RenderFeedbackAsync(assignment, SampleAssignment.Solve(assignment, "s1"));
+
+        Assert.Contains("<code>cart:", page, StringComparison.Ordinal);
+        Assert.DoesNotMatch("[`*]", page[page.IndexOf("<h1>", StringComparison.Ordinal)..]);
+    }
+
+    [Fact]
+    public async Task The_feedback_page_shows_a_typed_answer_literally()
+    {
+        var assignment = SampleAssignment.WithItems("{ id: q, questions: merge-clocks, count: 1, points: 1 }");
+        var submission = new Submission(assignment.Id, "s1").With("q", new ItemAnswer.ToQuestions(["`a` *b* <i>"]));
+
+        Assert.Contains("`a` *b* &lt;i&gt;", await RenderFeedbackAsync(assignment, submission), StringComparison.Ordinal);
+    }
+
+    private static async Task<string> RenderFeedbackAsync(Assignment assignment, Submission submission)
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        var grade = await new HomeworkGrader(assignment).GradeAsync(
+            Encoding.UTF8.GetBytes(SubmissionWriter.Write(submission)), cancellation);
+        return ReplayPages.Render("s1", "s1", grade with { Replays = [] }, cancellation).Single().Text;
+    }
 }

@@ -29,7 +29,7 @@ internal static class LessonScorer
                     LessonTaskReplay.Judge(lesson, index, moves, allowed, cancellation),
                 _ => ("Not answered.", null),
             };
-            problems.Add(problem is null ? null : $"Step '{step.Id}': {problem}");
+            problems.Add(problem is null ? null : $"Step '{InlineMarkup.ToPlainText(step.Title)}': {problem}");
             if (run is not null)
             {
                 replays.Add(new ItemReplay($"{item.Id}.{step.Id}", run));

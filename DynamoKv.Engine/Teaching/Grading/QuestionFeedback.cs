@@ -9,6 +9,7 @@ using DynamoKv.Engine.Practice;
 namespace DynamoKv.Engine.Grading;
 
 /// <summary>One question or task of an assignment, with the student's answer and the worked solution.</summary>
+/// <remarks>The question and the solution may contain <see cref="InlineMarkup"/>. The answer is plain text.</remarks>
 internal sealed record QuestionFeedback(string Title, string Question, string? Given, IReadOnlyList<string> Solution)
 {
     /// <summary>Returns nothing for an item that cannot be replayed. The item's score reports that.</summary>
@@ -66,7 +67,8 @@ internal sealed record QuestionFeedback(string Title, string Question, string? G
             else if (Ask(lesson, index) is var (question, options, _))
             {
                 var chosen = options.ElementAtOrDefault((given as LessonStepAnswer.Choice)?.Option ?? -1);
-                yield return new(title, $"{step.Text.Trim()}\n{question}", chosen?.Text,
+                var answered = chosen is null ? null : InlineMarkup.ToPlainText(chosen.Text);
+                yield return new(title, $"{step.Text.Trim()}\n{question}", answered,
                     [.. options.Where(option => option.IsRight).SelectMany(option => new[] { option.Text, option.Says })]);
             }
         }

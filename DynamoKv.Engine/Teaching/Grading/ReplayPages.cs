@@ -1,4 +1,5 @@
 using System.Web;
+using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 
@@ -65,13 +66,13 @@ internal static class ReplayPages
     }
 
     private static string RenderFeedback(QuestionFeedback feedback) => $"\n<h2>{Encode(feedback.Title)}</h2>"
-        + RenderParagraph("Question", [feedback.Question])
-        + RenderParagraph("Given answer", [feedback.Given ?? "Not answered."])
-        + RenderParagraph("Solution", feedback.Solution);
+        + RenderParagraph("Question", [InlineMarkup.ToHtml(feedback.Question)])
+        + RenderParagraph("Given answer", [Encode(feedback.Given ?? "Not answered.")])
+        + RenderParagraph("Solution", feedback.Solution.Select(InlineMarkup.ToHtml));
 
-    private static string RenderParagraph(string label, IEnumerable<string> parts) =>
-        string.Join('\n', parts.Select(part => part.Trim())).Trim() is { Length: > 0 } text
-            ? $"<p><b>{label}:</b> {Encode(text).ReplaceLineEndings("<br>")}</p>"
+    private static string RenderParagraph(string label, IEnumerable<string> htmlParts) =>
+        string.Join('\n', htmlParts.Select(part => part.Trim())).Trim() is { Length: > 0 } html
+            ? $"<p><b>{label}:</b> {html.ReplaceLineEndings("<br>")}</p>"
             : "";
 
     private static string RenderPage(string title, string summary, string bodyHtml) =>

@@ -242,7 +242,7 @@ public sealed class HomeworkPageTests : LessonPageTestBase
 
         _page.WaitForAssertion(() => Assert.Equal("Partly solved 2 of 3 points", GetStatuses()[1]));
         _page.WaitForRenders();
-        Assert.Contains("Step 'where'", _page.Find(".items").TextContent, StringComparison.Ordinal);
+        Assert.Contains("Step 'Where'", _page.Find(".items").TextContent, StringComparison.Ordinal);
         Assert.DoesNotContain(
             _browser.Entries.Keys, key => key.StartsWith("dynamokv-lesson-", StringComparison.Ordinal));
 

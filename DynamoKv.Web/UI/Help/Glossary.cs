@@ -1,6 +1,6 @@
 // The glossary shown on the Help page.
-using System.Net;
 using System.Text.RegularExpressions;
+using DynamoKv.Engine.Lessons;
 
 namespace DynamoKv.Web.UI.Help;
 
@@ -41,8 +41,7 @@ public static partial class Glossary
     }
 
     /// <summary>Converts a definition to HTML. Only inline code and emphasis are supported.</summary>
-    public static MarkupString ToHtml(string definition) =>
-        new(InlineMarkupPattern().Replace(WebUtility.HtmlEncode(definition), match => match.Groups[1].Success ? $"<code>{match.Groups[1].Value}</code>" : $"<em>{match.Groups[2].Value}</em>"));
+    public static MarkupString ToHtml(string definition) => new(InlineMarkup.ToHtml(definition));
 
     private static IReadOnlyList<GlossaryEntry> Load()
     {
@@ -54,7 +53,4 @@ public static partial class Glossary
 
     [GeneratedRegex(@"^\| \*\*(.+?)\*\* \| (.+) \| (.+?) \|$")]
     private static partial Regex TableRowPattern();
-
-    [GeneratedRegex(@"`([^`]+)`|\*([^*]+)\*")]
-    private static partial Regex InlineMarkupPattern();
 }
