@@ -34,7 +34,9 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
         await HomePageDriver.WaitUntilLoadedAsync(page);
         await button.FocusAsync();
 
-        foreach (var label in new[] { "Write", "crash", "read", "restart", "split", StartText.DoLearn })
+        string[] labels =
+            ["Write", "crash", "read", "change", "restart", "split the", "“eggs”", "“tea”", "heal", "read", StartText.DoLearn];
+        foreach (var label in labels)
         {
             await Expect(button).ToContainTextAsync(label, new() { Timeout = 90_000 });
             ProblemAssert.None(await PictureGeometry.FindProblemsAsync(page, label));
@@ -115,6 +117,22 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
 
         await Expect(watched.Page.Locator(".node .slip-value")).ToHaveTextAsync(["mint", "mint", "mint"]);
         watched.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task A_tour_is_private_but_still_shows_a_put_through_the_api()
+    {
+        await using var first = await MonitoredBrowserPage.OpenAsync(fixture, "/");
+        await HomePageDriver.WaitUntilLoadedAsync(first.Page);
+        await first.Page.Locator(".tour-next").ClickAsync();
+        await Expect(first.Page.Locator(".tour-next")).ToContainTextAsync("crash");
+
+        await using var second = await MonitoredBrowserPage.OpenAsync(fixture, "/");
+        await Expect(second.Page.Locator(".tour-text")).ToContainTextAsync(StartText.IntroEmpty);
+        await PutAsync("tea-during-tour");
+
+        await Expect(first.Page.Locator(".node .slip-value")).ToHaveTextAsync(["mint", "mint", "mint"]);
+        first.AssertNoErrors();
     }
 
     [Fact]

@@ -45,7 +45,7 @@ public sealed class AccessScopePageTests : ComponentTestBase
     }
 
     [Fact]
-    public void Write_scope_allows_a_put_but_not_crashing_a_node()
+    public void Write_scope_is_enough_for_the_tour_because_it_leaves_the_shared_run()
     {
         Visitor.Scopes = AccessScope.Read | AccessScope.Write;
         var page = BunitContext.Render<HomePage>();
@@ -55,9 +55,11 @@ public sealed class AccessScopePageTests : ComponentTestBase
         page.WaitForAssertion(() =>
         {
             AdvanceTicks(1); // The page waits for the response animation to finish.
-            var crash = page.Find(".tour-next");
-            Assert.Contains("required scope: chaos", GetDisabledReason(crash), StringComparison.Ordinal);
+            Assert.Contains("crash", page.Find(".tour-next").TextContent, StringComparison.Ordinal);
         });
+
+        Assert.False(page.Find(".tour-next").HasAttribute("disabled"));
+        Assert.False(page.Instance.Workspace.Run.IsShared);
     }
 
     [Fact]

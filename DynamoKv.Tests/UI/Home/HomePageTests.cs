@@ -1,6 +1,5 @@
-// Tests the simulator's home page and its guided tour.
+// Tests the simulator's home page, apart from the steps of its tour.
 using Bunit;
-using Bunit.Extensions.WaitForHelpers;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Hosting;
@@ -12,7 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Home;
 
-public sealed class HomePageTests : ComponentTestBase
+public sealed class HomePageTests : HomePageTestBase
 {
     [Fact]
     public void The_first_frame_shows_the_key_and_its_replicas()
@@ -37,86 +36,9 @@ public sealed class HomePageTests : ComponentTestBase
         Assert.DoesNotContain(StartText.Colors, page.Find(".start-stage").TextContent, StringComparison.Ordinal);
     }
 
-    [Slow]
-    [Fact]
-    public void Five_clicks_end_with_two_siblings_also_after_starting_over()
-    {
-        var page = BunitContext.Render<HomePage>();
-        for (var round = 0; round < 2; round++)
-        {
-            Continue(page, "succeeded as soon as");
-            Continue(page, $"{Replicas[1]} is down");
-            AdvanceTicks(round * 400); // The second time, the other nodes detect the crash.
-            Continue(page, $"{Replicas[0]} and {Replicas[2]} answered, so you got “milk”.");
-            Continue(page, $"{Replicas[1]} is back");
-            Continue(page, "your read got “eggs” and “tea”.");
-            Assert.Empty(Harness.Main.Current.Head.Faults);
-            Assert.NotNull(LessonLibrary.BuiltInOnly.Find(page.Find("a.tour-next").GetAttribute("href")!.Split('/')[1]));
-            page.Interact(it => it.Find(".start-over").Click());
-            WaitForText(page, StartText.IntroUsed);
-        }
-    }
-
-    [Slow]
-    [Fact]
-    public void The_tour_follows_failures_that_it_did_not_cause()
-    {
-        var page = BunitContext.Render<HomePage>();
-        Continue(page, "succeeded");
-        Array.ForEach(Replicas[..2], node => Harness.Controls.Apply(new CrashAction(node, CrashLoss.Memory)));
-        WaitForText(page, $"{Replicas[0]} and {Replicas[1]} are down. Your cart still holds “milk” on {Replicas[2]}.");
-        Continue(page, "so it failed");
-        Continue(page, "are back");
-
-        Harness.Controls.Apply(new PartitionAction("own", [[Replicas[0]], [.. Snapshot.Nodes.Keys.Except(Replicas[..1])]]));
-        WaitForText(page, $"The network is split: {Replicas[0]} cannot reach");
-        Continue(page, "your read got “eggs” and “tea”.");
-    }
-
-    [Slow]
-    [Fact]
-    public void The_last_step_reports_a_write_that_failed()
-    {
-        var page = BunitContext.Render<HomePage>();
-        Array.ForEach(["succeeded", "is down", "answered", "is back"], outcome => Continue(page, outcome));
-        page.Interact(it => it.Find(".tour-next").Click());
-        AdvanceUntil(page, () => page.Find(".tour-text").TextContent.Contains("“eggs”", StringComparison.Ordinal));
-        Harness.Controls.Apply(new LinkAction("loss", null, null, Latency.Constant(TimeSpan.Zero), 1, 0));
-        WaitForText(page, "“tea”. Such a write fails");
-    }
-
-    [Fact]
-    public void A_reopened_page_resumes_the_tour_and_can_start_it_over()
-    {
-        var first = BunitContext.Render<HomePage>();
-        Continue(first, "succeeded");
-        Continue(first, "is down");
-
-        var second = BunitContext.Render<HomePage>();
-        Assert.Equal(StartText.DoRead, second.Find(".tour-next").TextContent);
-        second.Interact(it => it.Find(".start-over").Click());
-        WaitForText(second, StartText.IntroUsed);
-        Assert.Equal(5, second.FindAll(".node.is-up").Count);
-    }
-
     [Fact]
     public void The_Lab_has_the_quorum_dials() =>
         Assert.Single(RenderLabDrawer(LabControlText.TabCluster).FindAll(".quorum-panel"));
-
-    [Fact]
-    public async Task A_put_from_another_client_appears_on_the_ring_until_the_tour_continues()
-    {
-        var page = BunitContext.Render<HomePage>();
-        var put = new ClientRequest.Put(default, Engine.Primitives.Key.Of("cart"), RequestOptions.None, WriteContent.Text("<tea>"), Context: null, OnlyIfAbsent: false);
-        var response = Harness.Main.SubmitAsync(via: null, put, watcher: null, TestContext.Current.CancellationToken);
-        AdvanceUntil(page, () => page.FindAll(".node .slip")
-            .Count(label => label.TextContent.Contains("<tea>", StringComparison.Ordinal)) == 3);
-        Assert.Contains("cart", page.Find(".start-external").TextContent, StringComparison.Ordinal);
-        Assert.IsType<ClientResponse.Written>(await response);
-
-        Continue(page, "succeeded");
-        Assert.DoesNotContain("<tea>", page.Find(".stage-box").TextContent, StringComparison.Ordinal);
-    }
 
     [Fact]
     public void The_ring_marks_a_value_as_expired_at_the_first_event_after_its_TTL()
@@ -205,38 +127,4 @@ public sealed class HomePageTests : ComponentTestBase
 
         Assert.True(runs.Run.Monitor.Cancellation.IsCancellationRequested);
     }
-
-    private void Continue(IRenderedComponent<HomePage> page, string outcome)
-    {
-        page.Interact(it => it.Find(".tour-next").Click());
-        WaitForText(page, outcome);
-        Assert.All(page.FindAll(".tour-text, svg.ring text"), text =>
-            Assert.DoesNotMatch("(?i)context|quorum|coordinator|token|hint|fallback", text.TextContent));
-    }
-
-    private void WaitForText(IRenderedComponent<HomePage> page, string text) => AdvanceUntil(page, () =>
-        page.Find(".tour-text").TextContent.Contains(text, StringComparison.Ordinal)
-        && page.FindAll(".start-over[disabled], .tour-next[aria-disabled]").Count == 0);
-
-    private void AdvanceUntil(IRenderedComponent<HomePage> page, Func<bool> condition)
-    {
-        for (var turn = 0; turn < 500 && !condition(); turn++)
-        {
-            AdvanceTicks(5);
-            try
-            {
-                page.WaitForState(condition, TimeSpan.FromMilliseconds(30));
-            }
-            catch (WaitForFailedException)
-            {
-                // The condition is not met yet, so advance the run again.
-            }
-        }
-
-        Assert.True(condition(), page.Find(".tour-text").TextContent);
-    }
-
-    private NodeId[] Replicas => [.. Harness.Main.Ring.PreferenceListOf(TourCluster.Key, 3).Order()];
-
-    private string CurrentUrl => BunitContext.Services.GetRequiredService<NavigationManager>().Uri;
 }

@@ -3,9 +3,9 @@ using DynamoKv.Web.Sessions.Hosting;
 namespace DynamoKv.Web.Sessions.Registry;
 
 /// <summary>
-/// Chooses the run for the home page. A local server shows the main run, which the API also uses. A shared server gives
-/// each visitor a separate run, so that faults do not affect other visitors. There is one instance per browser tab. Not
-/// thread-safe.
+/// Chooses the run for the home page. A local server shows the main run, which the API also uses, until the tab has a
+/// run of its own. A shared server gives each visitor a separate run at once, so that faults do not affect other
+/// visitors. There is one instance per browser tab. Not thread-safe.
 /// </summary>
 public sealed class HomeRunSelector(IRunRegistry registry, PageRunTracker runs, HostingMode hostingMode)
 {
@@ -13,11 +13,15 @@ public sealed class HomeRunSelector(IRunRegistry registry, PageRunTracker runs, 
     public const string OwnRunAlias = "own";
 
     private string? _visitorRunName;
+    private string? _createdRunName;
 
     public bool IsMultiUser => hostingMode.AllowsRemoteClients;
 
     /// <summary>Why the visitor got the shared run instead of a private one. Null without a fallback.</summary>
     public string? FallbackReason { get; private set; }
+
+    /// <summary>The run that receives the local user's API requests, or null on a shared server.</summary>
+    internal IClusterSession? LocalMainRun => IsMultiUser ? null : registry.Main;
 
     /// <summary>Returns the run to show.</summary>
     /// <param name="runName">The run name in the URL, or null.</param>
@@ -43,12 +47,33 @@ public sealed class HomeRunSelector(IRunRegistry registry, PageRunTracker runs, 
             return others;
         }
 
-        if (!hostingMode.AllowsRemoteClients || (linksToEvent && runName is null))
+        if (linksToEvent && runName is null)
         {
             return registry.Main;
         }
 
-        return ((_visitorRunName ?? runs.Owner?.HomeRunName) is { } own ? runs.Find(own) : null) ?? CreateVisitorRun();
+        return IsMultiUser
+            ? Find(_visitorRunName ?? runs.Owner?.HomeRunName) ?? TryCreateVisitorRun() ?? registry.Main
+            : Find(_visitorRunName) ?? registry.Main;
+    }
+
+    /// <summary>Returns true if other visitors can open the same run. The static site has no other visitors.</summary>
+    internal bool IsShared(IRunInfo run) => hostingMode.HasServer && run.Name == RunRegistry.MainName;
+
+    /// <summary>
+    /// Opens a new run for the visitor, and closes the one that this class opened before. Returns null, and sets
+    /// <see cref="FallbackReason"/>, if the visitor cannot get a new run.
+    /// </summary>
+    internal IClusterSession? TryReplaceVisitorRun()
+    {
+        var previous = Find(_createdRunName);
+        var run = TryCreateVisitorRun();
+        if (run is not null && previous is not null)
+        {
+            TryClose(previous.Name);
+        }
+
+        return run;
     }
 
     /// <summary>Returns the named simulation, or else the run that was last shown, or else the home run.</summary>
@@ -63,18 +88,33 @@ public sealed class HomeRunSelector(IRunRegistry registry, PageRunTracker runs, 
         return last ?? SelectRun(null, linksToEvent: false);
     }
 
-    private IClusterSession CreateVisitorRun()
+    private IClusterSession? Find(string? name) => name is null ? null : runs.Find(name);
+
+    private IClusterSession? TryCreateVisitorRun()
     {
         try
         {
             var run = runs.Open(() => registry.Create(null));
             RememberVisitorRun(run);
+            _createdRunName = run.Name;
             return run;
         }
         catch (Exception exception) when (exception is RunLimitException or ScopeMissingException)
         {
             FallbackReason = exception.Message;
-            return registry.Main;
+            return null;
+        }
+    }
+
+    private void TryClose(string name)
+    {
+        try
+        {
+            runs.Close(name);
+        }
+        catch (Exception error) when (error is RunReservedException or ScopeMissingException or ArgumentException)
+        {
+            // A class has taken the run over, or the tab's limit has already closed it.
         }
     }
 

@@ -37,9 +37,8 @@ public sealed partial class HomePage : IAsyncDisposable
     private bool IsFollowing => State.IsPlaying && State.IsAtHead;
     private MessageFocus Subject => new(Run.Selection.Key, HidesOtherKeys: !Run.IsLive);
 
-    /// <summary>The last step narrates its own partition, so the user cannot heal it halfway.</summary>
-    private bool CanActOnRing =>
-        Permissions.CanApplyActions && _tour is not { IsBusy: true, State.Step: TourStep.Split };
+    /// <summary>A glimpse of the main run must not let a click that is meant for the tour break that run.</summary>
+    private bool CanActOnRing => Permissions.CanApplyActions && _tour.IsRunShown;
 
     private string ContinueUrl =>
         new LabUrl(Session.Name, null, IsFollowing ? null : State.Cursor, ViewCatalog.Overview, Run.Selection).Format();
@@ -66,8 +65,8 @@ public sealed partial class HomePage : IAsyncDisposable
     protected override void OnInitialized()
     {
         Workspace = RunWorkspace.Create(Services, new(StateHasChanged, InvokeAsync, DispatchExceptionAsync, BuildUrl));
-        _tour = new Tour(Workspace, new TourSlowMotion(Run, Playback, DefaultRun), Time, StateHasChanged);
-        Run.Replaced += _tour.Restore;
+        _tour = new Tour(Workspace, DefaultRun, Time, StateHasChanged);
+        Run.Replaced += _tour.OnRunReplaced;
         Run.Refreshed += FollowRun;
         Workspace.FrameLoop.Animate = AnimateAsync;
         Workspace.BindShortcuts(_ => OpenLabAsync());
@@ -128,7 +127,8 @@ public sealed partial class HomePage : IAsyncDisposable
         {
             _ when Run.IsLive || !IsFollowing || _tour.ExternalKey is not null => requests,
             { HasStarted: false, Response: null } when _tour.Activity is null => RingRequests.Idle,
-            { Step: TourStep.Crash or TourStep.Restart } => requests with { Quorum = null, LostMessages = [] },
+            { Step: TourStep.Crash or TourStep.Restart or TourStep.Split or TourStep.Heal } =>
+                requests with { Quorum = null, LostMessages = [] },
             _ => requests.Clients.IsEmpty ? RingRequests.Idle : requests,
         };
     }

@@ -1,34 +1,42 @@
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Lab.Workspace;
 
 namespace DynamoKv.Web.UI.Home;
 
-/// <summary>Performs the steps of the start page's tour on a simulated run.</summary>
-internal sealed class Tour(RunWorkspace workspace, TourSlowMotion slowMotion, TimeProvider time, Action render)
+/// <summary>
+/// Performs the steps of the start page's tour. The first step moves from the shared run to a run of the visitor's own,
+/// so that visitors do not disturb each other. If the server cannot open one, the tour stays in the shared run.
+/// </summary>
+internal sealed class Tour
 {
-    public const string FirstValue = "milk";
-
-    private const string NearValue = "eggs";
-    private const string FarValue = "tea";
-
-    /// <summary>How far the browser's animation lags behind the simulation.</summary>
-    private static readonly TimeSpan DrawDelay = TimeSpan.FromMilliseconds(300);
-    private static readonly TimeSpan ReadingTime = TimeSpan.FromSeconds(1.5);
-    private static readonly TimeSpan MaxReconnectTime = TimeSpan.FromSeconds(15);
-
-    /// <summary>Long enough to try several unreachable fallback nodes during a partition.</summary>
-    private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(5);
-
-    private readonly ExternalRequestWatcher _external = new(workspace.Run, time);
+    private readonly RunWorkspace _workspace;
+    private readonly HomeRunSelector _runs;
+    private readonly Action _render;
+    private readonly ExternalRequestWatcher _external;
+    private readonly TourSlowMotion _slowMotion;
+    private readonly TourDriver _driver;
+    private IClusterSession _session = null!;
     private TourState _state = new();
 
-    public TourState State => Run.State.IsAtHead || IsBusy ? _state : TourState.Restore(Cluster);
+    public Tour(RunWorkspace workspace, HomeRunSelector runs, TimeProvider time, Action render)
+    {
+        (_workspace, _runs, _render) = (workspace, runs, render);
+        _external = new ExternalRequestWatcher(workspace.Run, runs, time);
+        _slowMotion = new TourSlowMotion(workspace.Run, workspace.Playback, runs);
+        _driver = new TourDriver(workspace, _slowMotion, time, _external.Ignore);
+    }
 
-    public TourCluster Cluster => GetCluster(Run.State.Snapshot);
+    public TourState State => Run.State.IsAtHead || IsBusy || !IsRunShown ? _state : Restore(Cluster);
+
+    public TourCluster Cluster => IsRunShown ? TourCluster.At(_session, Run.State.Snapshot) : Head;
 
     public TourNarrator Narrator => new(State, Cluster);
 
     public bool IsBusy { get; private set; }
+
+    /// <summary>False while the ring shows another client's request to the main run instead of the tour's run.</summary>
+    public bool IsRunShown => Run.Session == _session;
 
     /// <summary>Says what the step in progress is doing, or is null.</summary>
     public string? Activity { get; private set; }
@@ -40,32 +48,44 @@ internal sealed class Tour(RunWorkspace workspace, TourSlowMotion slowMotion, Ti
     public string? DisabledReason => State.Next switch
     {
         null => null,
-        TourStep.Write => workspace.Permissions.WritesDisabledReason,
-        TourStep.Read => Run.Session.Restrictions.ReadsDisabledReason,
-        _ when !workspace.Permissions.CanApplyActions =>
-            workspace.Permissions.FaultsDisabledReason ?? FaultText.NoControls,
+        TourStep.Write or TourStep.Replace or TourStep.WriteNear or TourStep.WriteFar =>
+            Permissions.WritesDisabledReason,
+        TourStep.Read or TourStep.ReadSiblings => Run.Session.Restrictions.ReadsDisabledReason,
+        _ when !Permissions.CanApplyActions => Permissions.FaultsDisabledReason ?? FaultText.NoControls,
         TourStep.Split when Cluster.Replicas.Length < 2 => StartText.NeedsTwoReplicas,
-        TourStep.Split => workspace.Permissions.WritesDisabledReason,
         _ => null,
     };
 
-    private DisplayedRun Run => workspace.Run;
+    private DisplayedRun Run => _workspace.Run;
+
+    private RunPermissions Permissions => _workspace.Permissions;
 
     /// <summary>The cluster at the latest event, on which the tour acts.</summary>
-    private TourCluster Head => GetCluster(Run.Session.Current.Head);
+    private TourCluster Head => TourCluster.AtHead(_session);
 
-    public void Restore()
+    /// <summary>Moves the tour to the run that the page now displays.</summary>
+    public void OnRunReplaced()
     {
-        _state = TourState.Restore(Head);
-        _external.Dismiss();
+        if (_external.IsSwitchingRuns)
+        {
+            return;
+        }
+
+        if (!IsRunShown)
+        {
+            _session = Run.Session;
+            _state = Restore(Head);
+        }
+
+        _external.Reset();
     }
 
     public void Update()
     {
-        slowMotion.Update(workspace.Requests.GetLatestOperation(Run.Session));
+        _slowMotion.Update(_workspace.Requests.GetLatestOperation(Run.Session));
         if (!IsBusy && Run.State.IsAtHead)
         {
-            _state = _state.Observe(Cluster);
+            _state = _state.Observe(Head);
             _external.Update(isInterruption: _state.HasStarted);
         }
     }
@@ -73,20 +93,30 @@ internal sealed class Tour(RunWorkspace workspace, TourSlowMotion slowMotion, Ti
     public Task StartOverAsync() => RunAsync(async () =>
     {
         _state = new TourState();
-        if (workspace.Permissions.CanApplyActions)
+        if (!await TryOpenFreshRunAsync())
         {
-            await ApplyAsync([.. Head.CreateRestarts(), .. Head.CreateHeals()]);
+            await CleanUpAsync();
         }
     });
 
     public Task ContinueAsync() => RunAsync(State.Next switch
     {
         TourStep.Write => WriteAsync,
-        TourStep.Crash => () => ApplyAsync([new CrashAction(Head.Victim, CrashLoss.Memory)]),
+        TourStep.Crash => () => _driver.ApplyAsync([new CrashAction(Head.Victim, CrashLoss.Memory)]),
         TourStep.Read => ReadAsync,
-        TourStep.Restart => () => ApplyAsync([.. Head.DownReplicas.Select(node => new RestartAction(node))]),
-        _ => SplitAsync,
+        TourStep.Replace =>
+            () => PutAsync(TourStep.Replace, Head.Entry, TourValues.GetReplacement(Head), Head.Quorum.W),
+        TourStep.Restart => RestartAsync,
+        TourStep.Split => SplitAsync,
+        TourStep.WriteNear => () => PutOnSideAsync(TourStep.WriteNear, Head.NearReplica, TourValues.Near),
+        TourStep.WriteFar => () => PutOnSideAsync(TourStep.WriteFar, Head.FarReplica, TourValues.Far),
+        TourStep.Heal => HealAsync,
+        _ => ReadSiblingsAsync,
     });
+
+    /// <summary>A cart in the shared run may belong to another visitor, so it does not count as progress.</summary>
+    private TourState Restore(TourCluster cluster) =>
+        _runs.IsShared(_session) ? new TourState() : TourState.Restore(cluster);
 
     private async Task RunAsync(Func<Task> step)
     {
@@ -97,137 +127,113 @@ internal sealed class Tour(RunWorkspace workspace, TourSlowMotion slowMotion, Ti
 
         IsBusy = true;
         _external.Dismiss();
-        await workspace.Tasks.TryRunAsync(step);
+        await _workspace.Tasks.TryRunAsync(step);
         (IsBusy, Activity) = (false, null);
-        if (!workspace.Tasks.PageClosedToken.IsCancellationRequested)
+        if (!_workspace.Tasks.PageClosedToken.IsCancellationRequested)
         {
             Update();
-            render();
+            _render();
+        }
+    }
+
+    private async Task<bool> TryOpenFreshRunAsync()
+    {
+        if (_runs.TryReplaceVisitorRun() is not { } fresh)
+        {
+            return false;
+        }
+
+        await fresh.RefreshAsync(_workspace.Tasks.PageClosedToken); // Starts the nodes of a run that is at time 0.
+        Run.Show(fresh, eventNumber: null);
+        _workspace.Url.Sync();
+        return true;
+    }
+
+    /// <summary>Undoes the tour in the displayed run, as far as the visitor is allowed to.</summary>
+    private async Task CleanUpAsync()
+    {
+        if (Permissions.CanApplyActions)
+        {
+            await _driver.ApplyAsync([.. Head.CreateRestarts(), .. Head.CreateHeals()]);
+        }
+
+        if (Permissions.WritesDisabledReason is null && Head.Holders.Length > 0)
+        {
+            await _driver.WaitForReconnectionAsync();
+            await _driver.DeleteAsync();
         }
     }
 
     private async Task WriteAsync()
     {
-        _state = new TourState();
-        Announce(TextTemplate.Format(StartText.Writing, FirstValue));
-        var earlier = Head.Holders.Length == 0 ? null : await GetAsync(Math.Max(1, Head.UpReplicas.Length));
-        var response = await PutAsync(Head.Entry, FirstValue, earlier?.GetContext(), Head.Quorum.W);
-        _state = response is ClientResponse.Written
-            ? _state.Complete(TourStep.Write, response)
-            : _state with { Response = response };
+        if (_runs.IsShared(_session))
+        {
+            await TryOpenFreshRunAsync();
+        }
+
+        await PutAsync(TourStep.Write, Head.Entry, TourValues.First, Head.Quorum.W);
+        if (_state.Response is not ClientResponse.Written)
+        {
+            _state = new TourState { Response = _state.Response };
+        }
     }
 
     private async Task ReadAsync()
     {
-        _state = _state.Open(TourStep.Read);
-        Announce(StartText.Reading);
-        var response = await GetAsync(Head.Quorum.R);
+        Begin(TourStep.Read, StartText.Reading);
+        var response = await _driver.GetAsync();
         _state = _state.Complete(TourStep.Read, response);
+    }
+
+    private async Task RestartAsync()
+    {
+        await _driver.ApplyAsync([.. Head.DownReplicas.Select(node => new RestartAction(node))]);
+        _state = _state.Observe(Head);
+        await _driver.HandOverCopiesAsync();
     }
 
     private async Task SplitAsync()
     {
-        _state = _state.Open(TourStep.Split) with { FailedValues = [] };
-        Announce(StartText.AskWriteBoth);
-        await ApplyAsync(Head.CreateRestarts());
-        var context = Run.Contexts.Get(TourCluster.Key) ?? (await GetAsync(1)).GetContext();
-        if (Head.SeparatedReplica is null)
-        {
-            await ApplyAsync(Head.CreateHeals());
-            await WaitForReconnectionAsync();
-            await ApplyAsync([Head.CreatePartition()]);
-        }
+        _state = _state.Open(TourStep.Split);
+        await _driver.ApplyAsync([.. Head.CreateRestarts(), .. Head.CreateHeals()]);
+        await _driver.WaitForReconnectionAsync();
+        await _driver.ApplyAsync([Head.CreatePartition()]);
+    }
 
-        var (near, far) = (Head.Replicas[0], Head.SeparatedReplica ?? Head.Replicas[^1]);
-        await WriteOnSideAsync(near, NearValue, StartText.WritingNear, context);
-        await WriteOnSideAsync(far, FarValue, StartText.WritingFar, context);
+    // A side that the user drew can have fewer than W nodes.
+    private Task PutOnSideAsync(TourStep step, NodeId replica, string value) =>
+        PutAsync(step, replica, value, Math.Clamp(Head.GetSide(replica).Length, 1, Head.Quorum.W));
 
-        Announce(StartText.Healing);
-        await ApplyAsync(Head.CreateHeals());
-        await WaitAsync(ReadingTime);
-        var response = await GetAsync(Head.Replicas.Length);
+    /// <summary>Replaces what a client could read from the replicas that the entry node can reach.</summary>
+    private async Task PutAsync(TourStep step, NodeId? entry, string value, int required)
+    {
+        var visible = entry is { } node ? [.. Head.Replicas.Intersect(Head.GetSide(node))] : Head.Replicas;
+        var (replaced, context) = (Head.GetValues(visible), Head.GetContext(visible));
+        Begin(step, TextTemplate.Format(StartText.Writing, value));
+        var response = await _driver.PutAsync(entry, value, context, required);
+        _state = _state.Complete(step, response) with { Write = (value, replaced) };
+    }
+
+    private async Task HealAsync()
+    {
+        await _driver.ApplyAsync(Head.CreateHeals());
+        _state = _state.Observe(Head);
+        await _driver.HandOverCopiesAsync();
+    }
+
+    private async Task ReadSiblingsAsync()
+    {
+        Begin(TourStep.ReadSiblings, StartText.Reading);
+        await _driver.HandOverCopiesAsync();
+        var response = await _driver.GetAsync();
         _state = response is ClientResponse.Read
-            ? _state.Complete(TourStep.Split, response)
+            ? _state.Complete(TourStep.ReadSiblings, response)
             : _state with { Response = response };
     }
 
-    private async Task WriteOnSideAsync(NodeId replica, string value, string template, CausalContext? context)
+    private void Begin(TourStep step, string activity)
     {
-        Announce(TextTemplate.Format(template, new TourNarrator(_state, Head).Partition, value, replica));
-
-        // A side that the user drew can have fewer than W nodes.
-        var required = Math.Clamp(Head.GetSide(replica).Length, 1, Head.Quorum.W);
-        if (await PutAsync(replica, value, context, required) is not ClientResponse.Written)
-        {
-            _state = _state with { FailedValues = _state.FailedValues.Add(value) };
-        }
-
-        await WaitAsync(ReadingTime);
+        (_state, Activity) = (_state.Open(step), activity);
+        _render();
     }
-
-    private Task<ClientResponse> PutAsync(NodeId? entry, string value, CausalContext? context, int required) =>
-        SendAsync(entry, new ClientRequest.Put(
-            default, TourCluster.Key, new RequestOptions(Write: required, Timeout: WriteTimeout),
-            WriteContent.Text(value), context, OnlyIfAbsent: false));
-
-    /// <summary>Reads strictly, because a fallback node without data could outrun a replica.</summary>
-    private async Task<ClientResponse> GetAsync(int required)
-    {
-        await WaitForReconnectionAsync();
-        var options = new RequestOptions(Read: required, IsSloppy: false);
-        return await SendAsync(Head.Entry, new ClientRequest.Get(default, TourCluster.Key, options));
-    }
-
-    private async Task<ClientResponse> SendAsync(NodeId? entry, ClientRequest request)
-    {
-        ResumeAtLatestEvent();
-        var response = await slowMotion.RunAsync(async () =>
-        {
-            var received = await workspace.Requests.SubmitUnrestrictedAsync(entry, request, _external.Ignore);
-            await WaitAsync(DrawDelay);
-            return received;
-        });
-        Run.Contexts.RecordResponse(TourCluster.Key, response);
-        return response;
-    }
-
-    private async Task ApplyAsync(ImmutableArray<ScenarioAction> actions)
-    {
-        ResumeAtLatestEvent();
-        if (!actions.IsEmpty)
-        {
-            workspace.Faults.ApplyAll(actions);
-            await WaitAsync(DrawDelay);
-        }
-    }
-
-    private async Task WaitForReconnectionAsync()
-    {
-        ResumeAtLatestEvent();
-        var start = time.GetTimestamp();
-        while (!Head.HasReconnected && time.GetElapsedTime(start) < MaxReconnectTime)
-        {
-            await WaitAsync(DrawDelay);
-        }
-    }
-
-    /// <summary>Acting on an earlier event would fork the run.</summary>
-    private void ResumeAtLatestEvent()
-    {
-        if (!Run.State.IsPlaying || !Run.State.IsAtHead)
-        {
-            workspace.Playback.JumpToLatest();
-        }
-    }
-
-    private void Announce(string activity)
-    {
-        Activity = activity;
-        render();
-    }
-
-    private Task WaitAsync(TimeSpan duration) => Task.Delay(duration, time, workspace.Tasks.PageClosedToken);
-
-    private TourCluster GetCluster(ClusterSnapshot snapshot) =>
-        new(snapshot, Run.Session.PlacementAt(Run.State.Cursor).Current, Run.Session.Options.Quorum);
 }

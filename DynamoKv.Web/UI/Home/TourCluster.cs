@@ -27,8 +27,21 @@ internal sealed class TourCluster(ClusterSnapshot snapshot, HashRing ring, Quoru
     /// <summary>The replicas that store a value.</summary>
     public NodeId[] Holders => [.. Replicas.Where(node => GetValues([node]).Length > 0)];
 
-    /// <summary>The running replica that reaches the most nodes, or null if no replica is running.</summary>
-    public NodeId? Entry => UpReplicas.OrderByDescending(node => GetSide(node).Length).Cast<NodeId?>().FirstOrDefault();
+    /// <summary>The replicas that lack a write that another replica has.</summary>
+    public NodeId[] Outdated => [.. Replicas.Where(node => !GetClock([node]).Equals(GetClock(Replicas)))];
+
+    /// <summary>The key's hints, which the tour calls copies.</summary>
+    public (NodeId Keeper, NodeId Target)[] Copies =>
+    [
+        .. from node in snapshot.Nodes.Values
+           from hints in node.Hints
+           where hints.Value.ContainsKey(Key)
+           select (node.Id, hints.Key),
+    ];
+
+    /// <summary>The running replica that reaches the most nodes, preferably a current one, or null.</summary>
+    public NodeId? Entry => UpReplicas.OrderByDescending(node => GetSide(node).Length)
+        .ThenBy(Outdated.Contains).Cast<NodeId?>().FirstOrDefault();
 
     /// <summary>The replica to crash. It is the one that the user talks to only if no other is running.</summary>
     public NodeId Victim => UpReplicas.OrderBy(node => node == Entry).Concat(Replicas).FirstOrDefault();
@@ -37,8 +50,17 @@ internal sealed class TourCluster(ClusterSnapshot snapshot, HashRing ring, Quoru
     public NodeId? SeparatedReplica =>
         Replicas.Where(node => snapshot.IsCut(Replicas[0], node)).Cast<NodeId?>().FirstOrDefault();
 
+    public NodeId NearReplica => Replicas[0];
+
+    public NodeId FarReplica => SeparatedReplica ?? Replicas[^1];
+
     /// <summary>True if no running replica still avoids a node that it can reach.</summary>
     public bool HasReconnected => UpReplicas.All(node => !snapshot.Nodes[node].AvoidedPeers.Overlaps(GetSide(node)));
+
+    public static TourCluster At(IClusterSession run, ClusterSnapshot snapshot) =>
+        new(snapshot, run.PlacementAt(snapshot.EventNumber).Current, run.Options.Quorum);
+
+    public static TourCluster AtHead(IClusterSession run) => At(run, run.Current.Head);
 
     public static string[] FormatValues(SiblingSet versions) =>
         [.. versions.Siblings.Where(version => !version.IsTombstone).Select(ClientResponseFormatter.FormatValue)];
@@ -53,10 +75,26 @@ internal sealed class TourCluster(ClusterSnapshot snapshot, HashRing ring, Quoru
     public NodeId[] GetSide(NodeId node) =>
         [.. GetNodes(NodeCondition.Up).Where(other => !snapshot.IsCut(node, other))];
 
-    public string[] GetValues(IEnumerable<NodeId> nodes) =>
+    public string[] GetValues(IEnumerable<NodeId> nodes) => [.. GetRows(nodes).SelectMany(FormatValues).Distinct()];
+
+    /// <summary>Returns the context that a read from the nodes would return, or null if they store nothing.</summary>
+    public CausalContext? GetContext(IEnumerable<NodeId> nodes) =>
+        GetClock(nodes) is { IsEmpty: false } clock ? new CausalContext(clock, FastestReplica: null) : null;
+
+    /// <summary>Returns the copies that are kept on a node's side of the network.</summary>
+    public (NodeId Keeper, NodeId Target)[] GetCopiesNear(NodeId node) =>
+        [.. Copies.Where(copy => GetSide(node).Contains(copy.Keeper))];
+
+    /// <summary>Returns true if a fallback node could still take a copy for a replica out of reach.</summary>
+    public bool AwaitsCopy(NodeId node) => GetCopiesNear(node).Length
+        < Math.Min(Replicas.Except(GetSide(node)).Count(), GetSide(node).Except(Replicas).Count());
+
+    /// <summary>Creates a command to deliver each copy whose replica can be reached again.</summary>
+    public ImmutableArray<ScenarioAction> CreateHandoffs() =>
     [
-        .. nodes.SelectMany(node => snapshot.Nodes[node].Rows.TryGetValue(Key, out var row) ? FormatValues(row) : [])
-            .Distinct(),
+        .. from copy in Copies
+           where GetSide(copy.Keeper).Contains(copy.Target) && GetSide(copy.Target).Contains(copy.Keeper)
+           select new CommandAction(copy.Keeper, new NodeCommand.DeliverHints(0, copy.Target)),
     ];
 
     public ImmutableArray<ScenarioAction> CreateRestarts() =>
@@ -75,4 +113,10 @@ internal sealed class TourCluster(ClusterSnapshot snapshot, HashRing ring, Quoru
         var size = Math.Clamp((nodes.Count + 1) / 2, nodes.IndexOf(Replicas[0]) + 1, nodes.IndexOf(Replicas[^1]));
         return FaultActionFactory.CreatePartition(snapshot, nodes.Take(size).ToHashSet());
     }
+
+    private IEnumerable<SiblingSet> GetRows(IEnumerable<NodeId> nodes) =>
+        nodes.Select(node => snapshot.Nodes[node].Rows.GetValueOrDefault(Key, SiblingSet.Empty));
+
+    private VectorClock GetClock(IEnumerable<NodeId> nodes) =>
+        GetRows(nodes).Aggregate(VectorClock.Empty, (clock, row) => clock.Merge(row.Context));
 }

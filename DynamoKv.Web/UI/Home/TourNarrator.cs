@@ -15,17 +15,26 @@ internal sealed class TourNarrator(TourState state, TourCluster cluster)
         TourStep.Write => DescribeWrite(),
         TourStep.Crash => DescribeCrash(),
         TourStep.Read => DescribeRead(),
+        TourStep.Replace => JoinSentences(DescribeDown([.. state.Crashed]), DescribeReplacement(cluster.Entry)),
         TourStep.Restart => DescribeRestart(),
-        _ => JoinSentences(DescribeFailedWrites(), DescribeSplit()),
+        TourStep.Split => JoinSentences(Partition, StartText.AskWriteBoth),
+        TourStep.WriteNear => DescribeWriteOnSide(StartText.OnNearSide, cluster.NearReplica),
+        TourStep.WriteFar => DescribeWriteOnSide(StartText.OnFarSide, cluster.FarReplica),
+        TourStep.Heal => DescribeHeal(),
+        _ => DescribeSiblings(),
     };
 
     public string ButtonLabel => state.Next switch
     {
-        TourStep.Write => TextTemplate.Format(StartText.DoWrite, Tour.FirstValue),
+        TourStep.Write => TextTemplate.Format(StartText.DoWrite, TourValues.First),
         TourStep.Crash => TextTemplate.Format(StartText.DoCrash, cluster.Victim),
-        TourStep.Read => StartText.DoRead,
+        TourStep.Read or TourStep.ReadSiblings => StartText.DoRead,
+        TourStep.Replace => TextTemplate.Format(StartText.DoReplace, TourValues.GetReplacement(cluster)),
         TourStep.Restart => TextTemplate.Format(StartText.DoRestart, Join(state.Crashed)),
-        TourStep.Split => cluster.SeparatedReplica is null ? StartText.DoSplit : StartText.DoWriteBoth,
+        TourStep.Split => StartText.DoSplit,
+        TourStep.WriteNear => TextTemplate.Format(StartText.DoWriteTo, TourValues.Near, cluster.NearReplica),
+        TourStep.WriteFar => TextTemplate.Format(StartText.DoWriteTo, TourValues.Far, cluster.FarReplica),
+        TourStep.Heal => StartText.DoHeal,
         _ => StartText.DoLearn,
     };
 
@@ -34,8 +43,8 @@ internal sealed class TourNarrator(TourState state, TourCluster cluster)
     {
         get
         {
-            var mentioned = state.Step is TourStep.Crash or TourStep.Read ? state.Crashed : [];
-            var isSplitMentioned = state is { Step: TourStep.Split, IsStepComplete: false };
+            var mentioned = state.IsDuringCrash ? state.Crashed : [];
+            var isSplitMentioned = state.Step is TourStep.Split or TourStep.WriteNear or TourStep.WriteFar;
             return JoinSentences(
                 DescribeDown([.. cluster.GetNodes(NodeCondition.Down).Except(mentioned)]),
                 DescribeNodes(cluster.GetNodes(NodeCondition.Paused), StartText.IsPaused, StartText.ArePaused),
@@ -44,7 +53,7 @@ internal sealed class TourNarrator(TourState state, TourCluster cluster)
     }
 
     /// <summary>Names the nodes that are separated. Empty if all nodes can reach each other.</summary>
-    public string Partition
+    private string Partition
     {
         get
         {
@@ -58,15 +67,6 @@ internal sealed class TourNarrator(TourState state, TourCluster cluster)
             return cluster.Snapshot.Faults.IsEmpty ? "" : cuts.FirstOrDefault("");
         }
     }
-
-    public static string GetTitle(TourStep step) => step switch
-    {
-        TourStep.Write => StartText.StepWrite,
-        TourStep.Crash => StartText.StepCrash,
-        TourStep.Read => StartText.StepRead,
-        TourStep.Restart => StartText.StepRestart,
-        _ => StartText.StepSplit,
-    };
 
     private string DescribeWrite()
     {
@@ -86,10 +86,12 @@ internal sealed class TourNarrator(TourState state, TourCluster cluster)
         DescribeDown([.. state.Crashed]),
         DescribeStored(StartText.StillOn, [.. cluster.Holders.Except(state.Crashed)]), StartText.AskRead);
 
-    private string DescribeRead()
+    private string DescribeRead() => JoinSentences(DescribeDown([.. state.Crashed]), DescribeReadResponse());
+
+    private string DescribeReadResponse()
     {
         var (needed, total) = (Spell(cluster.Quorum.R), Spell(cluster.Replicas.Length));
-        var outcome = state.Response switch
+        return state.Response switch
         {
             null => "",
             ClientResponse.Read read => TextTemplate.Format(
@@ -97,31 +99,62 @@ internal sealed class TourNarrator(TourState state, TourCluster cluster)
                 Quote(TourCluster.FormatValues(read.Versions))),
             _ => TextTemplate.Format(StartText.ReadFailed, needed, total),
         };
-        return JoinSentences(DescribeDown([.. state.Crashed]), outcome);
     }
 
-    private string DescribeRestart() => JoinSentences(
-        DescribeNodes([.. state.Crashed], StartText.IsBack, StartText.AreBack),
-        DescribeStored(StartText.StoredOn, cluster.Holders), StartText.AskSplit);
-
-    private string DescribeFailedWrites() => state.FailedValues.IsEmpty ? ""
-        : TextTemplate.Format(StartText.SplitWriteFailed, Quote([.. state.FailedValues]));
-
-    private string DescribeSplit()
+    private string DescribeReplacement(NodeId? entry)
     {
-        if (!state.IsStepComplete)
+        var outcome = state.Write switch
         {
-            return JoinSentences(Partition, state.Response is null ? StartText.AskWriteBoth : StartText.SplitFailed);
-        }
-
-        if (state.Response is not ClientResponse.Read read)
-        {
-            return TextTemplate.Format(StartText.SiblingsStored, Quote(cluster.GetValues(cluster.Replicas)));
-        }
-
-        var values = TourCluster.FormatValues(read.Versions);
-        return TextTemplate.Format(values.Length > 1 ? StartText.Siblings : StartText.NoSiblings, Quote(values));
+            null => DescribeStored(StartText.StoredOn, cluster.Holders),
+            var (value, _) when state.Response is not ClientResponse.Written =>
+                TextTemplate.Format(StartText.NotConfirmed, value),
+            var (value, replaced) => TextTemplate.Format(StartText.Replaced, Quote(replaced), value),
+        };
+        return entry is { } node ? JoinSentences(outcome, DescribeMissedWrite(node)) : outcome;
     }
+
+    /// <summary>Names the replicas that a node cannot reach, and explains each "copy for" label on its side.</summary>
+    private string DescribeMissedWrite(NodeId entry)
+    {
+        var missed = cluster.Replicas.Except(cluster.GetSide(entry)).ToArray();
+        var copies = cluster.GetCopiesNear(entry).OrderBy(copy => copy.Target)
+            .Select(copy => TextTemplate.Format(StartText.KeepsCopy, copy.Keeper, copy.Target)).ToArray();
+        var template = copies.Length == 0 ? StartText.Missed : StartText.MissedButKept;
+        return missed.Length == 0 ? "" : TextTemplate.Format(template, Join(missed), Join(copies));
+    }
+
+    private string DescribeRestart()
+    {
+        var back = DescribeNodes([.. state.Crashed], StartText.IsBack, StartText.AreBack);
+        if (cluster.Outdated is [_, ..] outdated)
+        {
+            return JoinSentences(back, TextTemplate.Format(StartText.Outdated, Join(outdated)));
+        }
+
+        var handoff = state.Keepers.IsEmpty ? ""
+            : TextTemplate.Format(StartText.HandedOver, Join(state.Keepers), Join(state.Crashed));
+        return JoinSentences(back, handoff, DescribeStored(StartText.StoredOn, cluster.Holders), StartText.AskSplit);
+    }
+
+    private string DescribeWriteOnSide(string template, NodeId replica)
+    {
+        var isShortOfNodes = state.Response is ClientResponse.Written { Replicas.Required: var required }
+            && required < cluster.Quorum.W;
+        return JoinSentences(
+            TextTemplate.Format(template, replica, TourValues.Near), DescribeReplacement(replica),
+            isShortOfNodes ? StartText.SmallSide : "");
+    }
+
+    private string DescribeHeal() => cluster.CreateHandoffs().IsEmpty
+        ? JoinSentences(StartText.Healed, DescribeStored(StartText.StoredOn, cluster.Holders), StartText.AskSiblings)
+        : JoinSentences(StartText.Healed, StartText.HandingOver);
+
+    private string DescribeSiblings() => JoinSentences(DescribeReadResponse(), state.Response switch
+    {
+        ClientResponse.Read read when TourCluster.FormatValues(read.Versions).Length > 1 => StartText.Siblings,
+        ClientResponse.Read => StartText.NoSiblings,
+        _ => StartText.TryAgain,
+    });
 
     private string DescribeStored(string template, NodeId[] holders) => holders.Length == 0 ? StartText.NotStored
         : JoinSentences([.. holders.GroupBy(node => Quote(cluster.GetValues([node])))
