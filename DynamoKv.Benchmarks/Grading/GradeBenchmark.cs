@@ -16,6 +16,7 @@ internal static class GradeBenchmark
 {
     private const int DefaultCount = 200;
     private const int QuestionsPerTopic = 2;
+    private const int TopicCount = 5; // A new topic must not change the workload of the published timing.
 
     public static async Task<int> RunAsync(string[] arguments)
     {
@@ -65,7 +66,7 @@ internal static class GradeBenchmark
         ];
         var text = "dynamokv_assignment: 1\nid: benchmark\ntitle: Benchmark\nitems:\n"
             + string.Concat(challenges.Select(challenge => $"  - challenge: {challenge.Id}\n"))
-            + string.Concat(PracticeTopics.All.Select(topic =>
+            + string.Concat(PracticeTopics.All.Take(TopicCount).Select(topic =>
                 $"  - {{ questions: {topic.Id()}, count: {QuestionsPerTopic} }}\n"));
         var assignment = AssignmentReader.Read(text, GradeCommand.BuiltInSources).Assignment!;
         var random = new DeterministicRandom(1);
