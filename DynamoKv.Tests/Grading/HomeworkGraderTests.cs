@@ -26,6 +26,25 @@ public sealed class HomeworkGraderTests
     }
 
     [Theory]
+    [InlineData("gets-and-puts", "egg fig jam oil tea; A:1", "is superseded")]
+    [InlineData("compare-merkle-trees", "1; 1 2 3 4 5 6 7 8", "on both replicas")]
+    public async Task A_wrong_answer_to_a_question_loses_its_share_and_gets_the_mistake_and_the_solution(
+        string topic, string wrong, string mistake)
+    {
+        var assignment = SampleAssignment.WithItems($"{{ questions: {topic}, count: 2, points: 2 }}");
+        var solved = SampleAssignment.Solve(assignment, "s1");
+        var right = ((ItemAnswer.ToQuestions)solved.Answers[topic]).Typed;
+        var submission = SubmissionWriter.Write(solved.With(topic, new ItemAnswer.ToQuestions([right[0], wrong])));
+
+        var grade = await new HomeworkGrader(assignment).GradeAsync(
+            Encoding.UTF8.GetBytes(submission), TestContext.Current.CancellationToken);
+
+        Assert.Equal(1m, grade.Points);
+        Assert.Contains(mistake, grade.Feedback[1].Given, StringComparison.Ordinal);
+        Assert.Equal(right[1], grade.Feedback[1].Solution[0]);
+    }
+
+    [Theory]
     [InlineData("challenge: stale-read", @"^1\. .*\n2\. ")]
     [InlineData("challenge: fresh-reads", @"^[^{]+: \w+")]
     [InlineData("lesson: always-writeable", @"(?m)^\d\. Put .+ under cart:\w+")]

@@ -11,6 +11,7 @@ public sealed class VariantEvidenceTests
     [Theory]
     [InlineData("{ questions: merge-clocks, count: 4 }, { questions: preference-list, count: 2 }")]
     [InlineData("{ questions: compare-clocks, count: 5 }, { questions: keys-that-move, count: 5 }")]
+    [InlineData("{ questions: gets-and-puts, count: 3 }, { questions: compare-merkle-trees, count: 3 }")]
     public void A_copy_with_an_edited_answer_is_the_only_file_flagged(string items)
     {
         var assignment = SampleAssignment.WithItems(items);

@@ -13,6 +13,8 @@ internal static class PaperSolver
         PracticeTopic.MergeClocks => [Merge(prompt)],
         PracticeTopic.PreferenceList => [ListReplicas(prompt)],
         PracticeTopic.KeysThatMove => [FindMovedKeys(prompt)],
+        PracticeTopic.GetsAndPuts => [FollowRequests(prompt)],
+        PracticeTopic.CompareMerkleTrees => [CompareTrees(prompt)],
         _ => ChooseQuorums(prompt),
     };
 
@@ -74,6 +76,65 @@ internal static class PaperSolver
         return string.Join(", ", Numbers(prompt, @"k\d=(\d+)").Index()
             .Where(key => !Walk(before, key.Item, prompt).ToHashSet().SetEquals(Walk(after, key.Item, prompt)))
             .Select(key => $"k{key.Index + 1}"));
+    }
+
+    // Uses the plain vector clocks that the question describes, whereas the engine uses dotted version vectors.
+    private static string FollowRequests(string prompt)
+    {
+        var isReplicated = prompt.Contains("reaches all replicas", StringComparison.Ordinal);
+        var versions = new List<(string Value, string Node, int[] Clock)>();
+        var contexts = new Dictionary<int, int[]> { [0] = new int[4] };
+        var answer = "";
+        foreach (var (index, line) in FindAll(prompt, @"(?m)^\d+\. \w+ (.*)").Index())
+        {
+            var nodes = FindAll(line, @"\b([A-D])\b");
+            if (FindAll(line, @"puts (\w+)") is [var value])
+            {
+                int[] clock = [.. contexts[Numbers(line, @"step (\d+)").SingleOrDefault()]];
+                clock[nodes[0][0] - 'A']++;
+                versions.Add((value, nodes[0], clock));
+                continue;
+            }
+
+            var found = versions.FindAll(version => isReplicated || nodes.Contains(version.Node));
+            var kept = found.FindAll(one => !found.Exists(other => Compare([other.Clock, one.Clock]) == "before"));
+            int[] context = [.. Enumerable.Range(0, 4).Select(node => kept.Max(version => version.Clock[node]))];
+            var entries = "ABCD".Zip(context).Where(e => e.Second > 0).Select(e => $"({e.First},{e.Second})");
+            contexts[index + 1] = context;
+            var values = kept.Select(version => version.Value).Order(StringComparer.Ordinal);
+            answer = $"{string.Join(", ", values)}; [{string.Join(',', entries)}]";
+        }
+
+        return answer;
+    }
+
+    private static string CompareTrees(string prompt)
+    {
+        var leafCount = Numbers(prompt, @"The (\d+) leaves")[0];
+        var (a, b) = (ReadHashes("A"), ReadHashes("B"));
+        var changedKeys = Numbers(prompt, @"k(\d+): version (\d) on A, (?!version \2)");
+        var leaves = new List<int>();
+        var sent = Send(1, 1, leafCount);
+        return $"{sent} hashes, {(leaves.Count == 1 ? "leaf" : "leaves")} {string.Join(", ", leaves)}";
+
+        string[] ReadHashes(string replica) =>
+            [.. FindAll(prompt, $@"Level \d of {replica}: (.*)").SelectMany(level => level.Split(' '))];
+
+        int Send(int node, int first, int width)
+        {
+            var differs = a.Length > 0
+                ? a[node - 1] != b[node - 1]
+                : changedKeys.Any(key => key > 4 * (first - 1) && key <= 4 * (first - 1 + width));
+            if (differs && width == 1)
+            {
+                leaves.Add(first);
+            }
+
+            var half = width / 2;
+            return differs && width > 1
+                ? 1 + Send(2 * node, first, half) + Send((2 * node) + 1, first + half, half)
+                : 1;
+        }
     }
 
     private static string[] ChooseQuorums(string prompt)

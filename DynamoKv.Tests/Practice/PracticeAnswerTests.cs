@@ -23,6 +23,17 @@ public sealed class PracticeAnswerTests
     [InlineData("choose-quorums", "N = 9, R = 4 and W = 6")]
     [InlineData("keys-that-move", "{K6; K2}")]
     [InlineData("keys-that-move", "keys 2 and 6")]
+    [InlineData("gets-and-puts", "Tea and eggs, c1 a2 b2")]
+    [InlineData("gets-and-puts", "values: {egg, tea}, context: A=2, B=2, C=1")]
+    [InlineData("gets-and-puts", "egg, tea <2, 2, 1>")]
+    [InlineData("gets-and-puts", "[(A,2),(B,2),(C,1)] tea | egg")]
+    [InlineData("gets-and-puts", "The values are tea and egg, and the context is [2, 2, 1].")]
+    [InlineData("compare-merkle-trees", "13; 5, 4, 3, 1")]
+    [InlineData("compare-merkle-trees", "Hashes exchanged: 13. Leaves that differ: 1, 3, 4 and 5")]
+    [InlineData("compare-merkle-trees", "L1 L3 L4 L5, 13 hashes")]
+    [InlineData("compare-merkle-trees", "leaves = {1, 3, 4, 5}, hashes = 13")]
+    [InlineData("compare-merkle-trees", "13 hashes, leaf 1, leaf 3, leaf 4, leaf 5")]
+    [InlineData("compare-merkle-trees", "A sends 13 hashes, and leaves 1, 3, 4 and 5 differ.")]
     public void Accepts_common_notations(string topic, string typed) => Assert.True(Ask(topic).Check(typed).IsRight);
 
     [Theory]
@@ -53,6 +64,19 @@ public sealed class PracticeAnswerTests
     [InlineData("keys-that-move", "keys")]
     [InlineData("keys-that-move", " ")]
     [InlineData("keys-that-move", null)]
+    [InlineData("gets-and-puts", "egg, tea")]
+    [InlineData("gets-and-puts", "A:2, B:2, C:1")]
+    [InlineData("gets-and-puts", "egg, milk; A:2, B:2, C:1")]
+    [InlineData("gets-and-puts", "egg, tea; 2, 2")]
+    [InlineData("gets-and-puts", "egg [A:1, B:2, C:1], tea [A:2, B:2]")]
+    [InlineData("compare-merkle-trees", "13")]
+    [InlineData("compare-merkle-trees", "leaves 1, 3, 4, 5")]
+    [InlineData("compare-merkle-trees", "13 hashes, leaves 0, 2, 3, 4")]
+    [InlineData("compare-merkle-trees", "13 hashes, leaf 9")]
+    [InlineData("compare-merkle-trees", "13 hashes, leaves 1, 3-5")]
+    [InlineData("compare-merkle-trees", "13 hashes, 4 leaves")]
+    [InlineData("compare-merkle-trees", "13 hashes, 4 leaves: 1, 3, 4, 5")]
+    [InlineData("compare-merkle-trees", "99999999999 hashes, leaf 1")]
     public void An_unclear_answer_is_unreadable_and_gets_the_format(string topic, string? typed) =>
         Assert.Equal(new(PracticeOutcome.Unreadable, Ask(topic).AnswerFormat), Ask(topic).Check(typed));
 
@@ -77,6 +101,26 @@ public sealed class PracticeAnswerTests
     [InlineData("keys-that-move", 1, "k2 k4 k6", "k4 stays")]
     [InlineData("keys-that-move", 1, "none", "missing 2 keys")]
     [InlineData("keys-that-move", 3, "k1 k4", "second replica")]
+    [InlineData("gets-and-puts", 1, "egg; A2 B2 C1", "The last write does not win")]
+    [InlineData("gets-and-puts", 1, "tea; A2 B2 C1", "missing 1 value. A version survives")]
+    [InlineData("gets-and-puts", 1, "egg fig tea; A2 B2 C1", "fig is superseded: the context of the put in step 8")]
+    [InlineData("gets-and-puts", 1, "egg tea; A1 B2 C1", "The values are right. Your context is the clock of only one")]
+    [InlineData("gets-and-puts", 1, "egg tea; A3 B4 C1", "highest counter of B, not the sum")]
+    [InlineData("gets-and-puts", 1, "egg tea; A2 B2 C2", "a get never does")]
+    [InlineData("gets-and-puts", 1, "egg tea; A2 B1 C1", "B is too low")]
+    [InlineData("gets-and-puts", 3, "egg oil tea; A2 C1 D1", "tea was stored only on B")]
+    [InlineData("gets-and-puts", 3, "egg oil; A2 B1 C1 D1", "B includes a put that the last get does not see")]
+    [InlineData("compare-merkle-trees", 1, "12; 1 3 4 5", "The leaves are right. Count the root")]
+    [InlineData("compare-merkle-trees", 1, "26; 1 3 4 5", "each comparison once")]
+    [InlineData("compare-merkle-trees", 1, "15; 1 3 4 5", "the whole tree")]
+    [InlineData("compare-merkle-trees", 1, "10; 1 3 4 5", "hashes that match too")]
+    [InlineData("compare-merkle-trees", 1, "7; 1 3 4 5", "hashes of the leaves too")]
+    [InlineData("compare-merkle-trees", 1, "25; 1 3 4 5", "share hashes")]
+    [InlineData("compare-merkle-trees", 1, "14; 1 3 4 5", "too high")]
+    [InlineData("compare-merkle-trees", 1, "13; 1 2 3 4 5", "Leaf 2 has the same hash")]
+    [InlineData("compare-merkle-trees", 1, "11; 1 5", "missing 2 leaves")]
+    [InlineData("compare-merkle-trees", 10, "9; 15", "A key that one replica lacks")]
+    [InlineData("compare-merkle-trees", 10, "15; 7 14", "Leaf 14 holds k53 to k56")]
     public void Feedback_points_to_the_mistake(string topic, ulong seed, string typed, string feedback)
     {
         var verdict = Ask(topic, seed).Check(typed);
@@ -99,7 +143,10 @@ public sealed class PracticeAnswerTests
     public void Any_sequence_of_words_gets_feedback()
     {
         string[] words =
-            ["A", "b", "E", "V1", "X", "k3", "R", "W", "N", "0", "2", "9", "2147483647", "none", "-", "\ud800"];
+        [
+            "A", "b", "E", "V1", "X", "k3", "R", "W", "N", "0", "2", "9", "2147483647", "none", "-", "\ud800", "tea",
+            "hashes", "leaf",
+        ];
         var random = new DeterministicRandom(1);
         foreach (var question in PracticeTopics.All.Select(topic => PracticeQuestion.Generate(topic, 1)))
         {

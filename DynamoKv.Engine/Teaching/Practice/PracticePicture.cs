@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Projections.Merkle;
+
 namespace DynamoKv.Engine.Practice;
 
 /// <summary>What the picture of a worked solution shows. The page decides the layout.</summary>
@@ -48,4 +50,8 @@ internal abstract record PracticePicture(string Caption, string Description)
 
     /// <summary>A pair of R and W with the number of the first requirement that it breaks, or null if none.</summary>
     public sealed record QuorumCell(int R, int W, int? Broken);
+
+    /// <summary>A finished comparison of the Merkle trees of replicas A and B.</summary>
+    public sealed record MerkleTrees(string Caption, string Description, MerkleMatch Match)
+        : PracticePicture(Caption, Description);
 }

@@ -64,8 +64,11 @@ internal abstract class PracticeQuestion
     public PracticeVerdict Check(string? typed) =>
         typed?.Length > MaxAnswerLength
             ? new(PracticeOutcome.Unreadable, $"The answer is longer than {MaxAnswerLength} characters. {AnswerFormat}")
-            : (AnswerWords.Split(typed) is [_, ..] words ? Judge(words) : null)
+            : (Split(typed) is [_, ..] words ? Judge(words) : null)
                 ?? new(PracticeOutcome.Unreadable, AnswerFormat);
+
+    /// <summary>Splits an answer into the words that <see cref="Judge"/> reads.</summary>
+    protected virtual string[] Split(string? typed) => AnswerWords.Split(typed);
 
     /// <summary>Judges the words of an answer. Returns null if they are not in the expected format.</summary>
     protected abstract PracticeVerdict? Judge(string[] words);
@@ -83,6 +86,8 @@ internal abstract class PracticeQuestion
             PracticeTopic.PreferenceList => PreferenceListQuestion.Draw(random, hasFailure: isHarder),
             PracticeTopic.ChooseQuorums => ChooseQuorumsQuestion.Draw(random, hasMinimum: isHarder),
             PracticeTopic.KeysThatMove => KeysThatMoveQuestion.Draw(random, replicas: isHarder ? 2 : 1),
+            PracticeTopic.GetsAndPuts => GetsAndPutsQuestion.Draw(random, isReplicated: !isHarder),
+            PracticeTopic.CompareMerkleTrees => CompareMerkleTreesQuestion.Draw(random, showsHashes: !isHarder),
             _ => throw new ArgumentOutOfRangeException(nameof(topic), topic, "Unknown practice topic."),
         };
 }

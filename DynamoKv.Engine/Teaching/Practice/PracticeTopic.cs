@@ -8,4 +8,6 @@ internal enum PracticeTopic
     PreferenceList,
     ChooseQuorums,
     KeysThatMove,
+    GetsAndPuts,
+    CompareMerkleTrees,
 }

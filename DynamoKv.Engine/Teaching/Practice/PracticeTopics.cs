@@ -20,6 +20,8 @@ internal static class PracticeTopics
         PracticeTopic.PreferenceList => ("preference-list", "Write a preference list"),
         PracticeTopic.ChooseQuorums => ("choose-quorums", "Choose R and W"),
         PracticeTopic.KeysThatMove => ("keys-that-move", "Find the keys that move"),
+        PracticeTopic.GetsAndPuts => ("gets-and-puts", "Follow gets and puts"),
+        PracticeTopic.CompareMerkleTrees => ("compare-merkle-trees", "Compare Merkle trees"),
         _ => throw new ArgumentOutOfRangeException(nameof(topic), topic, "Unknown practice topic."),
     };
 }

@@ -77,6 +77,22 @@ public sealed class PracticePageTests : ComponentTestBase
         Assert.Equal("Score: 0 of 0", page.Find(".score").TextContent);
     }
 
+    [Fact]
+    public async Task The_Merkle_picture_has_a_mark_for_each_hash_and_highlights_the_leaves_of_the_answer()
+    {
+        for (var seed = 0UL; seed < 20; seed++)
+        {
+            var view = BunitContext.Render<PracticeQuestionView>(parameters => parameters
+                .Add(p => p.Topic, "compare-merkle-trees").Add(p => p.Seed, seed).Add(p => p.ShowFeedback, true)
+                .Add(p => p.ShowSolution, true));
+            var leaves = view.FindAll(".leaf-number.ink-bad").Select(number => number.TextContent);
+
+            await AnswerAsync(view, $"{view.FindAll(".merkle-box").Count}; {string.Join(' ', leaves)}");
+
+            Assert.Single(view.FindAll(".outcome.is-right"));
+        }
+    }
+
     [Theory]
     [InlineData("topic=paxos&question=1", "unknown topic")]
     [InlineData("question=-1", "invalid question number")]

@@ -80,7 +80,8 @@ internal sealed class MerklePainter
 
     private double GetPitch(int level) => (_size.Width - 16) / (1 << level);
 
-    private Point Locate(int place)
+    /// <summary>Returns the center of the tree node with this heap index.</summary>
+    public Point Locate(int place)
     {
         var level = int.Log2(place);
         return new Point(8 + ((place - (1 << level) + 0.5) * GetPitch(level)), Top + (level * _gap));
