@@ -99,7 +99,8 @@ internal sealed class CompareMerkleTreesQuestion : PracticeQuestion
 
     protected override PracticeVerdict? Judge(string[] words)
     {
-        if (MerkleAnswer.Read(words) is not { } typed || typed.Leaves.Any(leaf => leaf < 1 || leaf > LeafCount))
+        if (TypedMerkleAnswer.Read(words) is not { } typed
+            || typed.Leaves.Any(leaf => leaf < 1 || leaf > LeafCount))
         {
             return null;
         }

@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Practice;
 
 /// <summary>A typed answer to a <see cref="CompareMerkleTreesQuestion"/>.</summary>
 /// <param name="Leaves">Distinct leaf numbers in ascending order.</param>
-internal sealed partial record MerkleAnswer(int Hashes, int[] Leaves)
+internal sealed partial record TypedMerkleAnswer(int Hashes, int[] Leaves)
 {
     private static readonly string[] FillerWords =
     [
@@ -16,7 +16,7 @@ internal sealed partial record MerkleAnswer(int Hashes, int[] Leaves)
     /// Reads "9 hashes, leaves 3 and 6", "L3 L6, hashes: 9" or "9; 3, 6". The count comes first unless it has a label.
     /// Returns null for any other form.
     /// </summary>
-    public static MerkleAnswer? Read(string[] words)
+    public static TypedMerkleAnswer? Read(string[] words)
     {
         string[] kept = [.. words.Where(word => !FillerWords.Contains(word))];
         var match = ShapeRegex().Match(string.Concat(kept.Select(Classify)));
