@@ -116,6 +116,7 @@ internal sealed class LessonRunOpener(
             HasSingleUser = true,
             ShowsTokens = focus.ShowsTokens ?? StageOptions.Default.ShowsTokens,
             ShowsBackground = focus.ShowsBackground ?? StageOptions.Default.ShowsBackground,
+            RequestsHiddenThrough = focus.ShowsEarlierRequest == false ? _reference.GetStart(step).Event : 0,
         };
         return _reference.GetStart(step);
     }

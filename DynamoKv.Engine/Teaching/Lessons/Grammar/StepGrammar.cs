@@ -149,6 +149,8 @@ internal static class StepGrammar
             NameCodecs.Key, x => x.Asks, (x, v) => x with { Asks = v }),
         FocusFields.DefineOptional("owners", "Whether each node's share of the ring is listed, from this step onward.",
             ScalarCodecs.Boolean, x => x.ShowsOwners, (x, v) => x with { ShowsOwners = v }),
+        FocusFields.DefineOptional("earlier_request", "Whether the ring draws a request from an earlier step, as it does by default. Applies to this step only.",
+            ScalarCodecs.Boolean, x => x.ShowsEarlierRequest, (x, v) => x with { ShowsEarlierRequest = v }),
         FocusFields.DefineOptional("plot", "Plot to show first.",
             ScalarCodecs.Choice([.. PlotKinds.All.Select(plot => (PlotKinds.WordOf(plot), plot))]), x => x.Plot, (x, v) => x with { Plot = v }),
         FocusFields.DefineOptional("tokens", "Whether the ring and its tokens are drawn, from this step onward. They are drawn by default.",

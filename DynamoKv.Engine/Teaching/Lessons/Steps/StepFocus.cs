@@ -21,6 +21,9 @@ public sealed record StepFocus(Key? Key, NodeId? Node, NodeId? With)
     /// <summary>Whether each node's share of the ring is listed, or null to keep the previous step's choice.</summary>
     internal bool? ShowsOwners { get; init; }
 
+    /// <summary>False to leave requests that arrived before this step off the ring. Later steps ignore it.</summary>
+    internal bool? ShowsEarlierRequest { get; init; }
+
     /// <summary>The plot to show first, or null for the default order.</summary>
     public PlotKind? Plot { get; init; }
 

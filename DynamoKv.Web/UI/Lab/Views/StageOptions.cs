@@ -20,6 +20,9 @@ public sealed record StageOptions
     /// <summary>True to draw gossip and other background traffic.</summary>
     public bool ShowsBackground { get; init; }
 
+    /// <summary>The ring omits a request that arrived at or before this event. 0 omits none.</summary>
+    internal long RequestsHiddenThrough { get; init; }
+
     /// <summary>What the current lesson step names, or null outside a lesson.</summary>
     internal StageSubject? Subject { get; init; }
 }

@@ -46,7 +46,7 @@ public sealed partial class RingView : IAnimatedView
         get
         {
             var (placement, preview) = ((object)Context.Session.PlacementAt(Context.Cursor), (object?)_tokenPreview.GetPreviewRing(Placement.Current));
-            var requests = Context.Requests;
+            var requests = ShownRequests;
             var hasRing = Context.Stage?.ShowsTokens ?? true;
             var expired = Context.Key is { } key ? StoredValueLabels.CountExpired(Context.Snapshot, key) : 0;
             var cacheKey = (Context.Snapshot.Nodes, Context.Snapshot.Faults, placement, (object?)Context.StagedRing,
@@ -73,6 +73,9 @@ public sealed partial class RingView : IAnimatedView
             return _scene;
         }
     }
+
+    private RingRequests ShownRequests =>
+        Context.Requests.ArrivalEvent <= Context.Stage?.RequestsHiddenThrough ? RingRequests.None : Context.Requests;
 
     private MessageFocus Subject =>
         new(Context.Key, Context.Stage is not null, Context.Stage?.ShowsBackground ?? _isBackgroundShown);

@@ -57,6 +57,7 @@ internal sealed class KeyRequestTracker
             var meter = QuorumMeterBuilder.Build(shown, replicas, client.IsStale, session);
             return new RingRequests(clients, meter, [.. shown.LostMessages])
             {
+                ArrivalEvent = arrival,
                 Flow = RequestFlowBuilder.Build(
                     shown, client, meter, replicas, _lifecycle.FindAll(entry => entry.Number > arrival), session),
                 LaterCuts = [.. _cuts.Where(cut => cut.Number > arrival).SelectMany(cut => cut.Fault.Barriers)],

@@ -18,6 +18,9 @@ public sealed record RingRequests(
     /// <summary>The messages and events of the request whose quorum is shown, or null if there is none.</summary>
     internal RequestFlow? Flow { get; init; }
 
+    /// <summary>The number of the event at which the shown request arrived, or 0 if there is no request.</summary>
+    internal long ArrivalEvent { get; init; }
+
     /// <summary>The latest of the recent writes that some node stored, or null if there is none.</summary>
     public ClientRequest? LastWrite { get; init; }
 
