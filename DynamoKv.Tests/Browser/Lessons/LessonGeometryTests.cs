@@ -52,7 +52,9 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
         var state = new SavedLessonState(progress, null, 0) { Seed = 1 }.Serialize();
         await page.EvaluateAsync(
             OpenStepScript, new[] { $"lessons/{name}", SavedLessonState.GetStorageKey(name), state });
-        await new LessonPageDriver(page).WaitForStepAsync(step);
+        var driver = new LessonPageDriver(page);
+        await driver.WaitForStepAsync(step);
+        await driver.AssertRingIsWholeAsync(step);
         var problems = await PictureGeometry.FindProblemsAsync(page, step.Id);
         foreach (var opened in fixture.Runs.All.Select(run => run.Name).Except(earlier).ToArray())
         {

@@ -1,4 +1,6 @@
 using DynamoKv.Engine.Lessons.Steps;
+using DynamoKv.Tests.Architecture;
+using DynamoKv.Web.UI.Lab.Views.Ring;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -7,6 +9,13 @@ namespace DynamoKv.Tests.Browser.Lessons;
 /// <summary>Finds the parts of a lesson page, and skips its animations so that tests do not wait for them.</summary>
 internal sealed class LessonPageDriver(IPage page)
 {
+    private const string BandLengthsScript =
+        """
+        rings => rings.map(ring => [...ring.querySelectorAll('.band')]
+          .filter(band => getComputedStyle(band).stroke !== 'none')
+          .reduce((length, band) => length + band.getTotalLength(), 0))
+        """;
+
     public IPage Page => page;
 
     public ILocator Pane => page.Locator(".lesson-pane");
@@ -35,6 +44,15 @@ internal sealed class LessonPageDriver(IPage page)
     {
         await page.Keyboard.PressAsync("End");
         await Expect(page.Locator(".lesson")).ToHaveAttributeAsync("data-settled", "true");
+    }
+
+    /// <summary>If the picture has marks that belong on a ring, checks that its arcs add up to a full circle.</summary>
+    public async Task AssertRingIsWholeAsync(LessonStep step)
+    {
+        var lengths = await page.Locator(".ring:has(.band-marks)").EvaluateAllAsync<double[]>(BandLengthsScript);
+        var turns = lengths.Select(length => length / (Math.Tau * RingGeometry.BandRadius));
+        ProblemAssert.None(turns.Where(turn => Math.Abs(turn - 1) > 0.01)
+            .Select(turn => TextTemplate.Format("{0}: The picture draws {1:P0} of the ring.", step.Id, turn)));
     }
 
     /// <summary>Clicks a button that changes the run, and waits until the change has played out.</summary>

@@ -31,6 +31,7 @@ internal sealed partial class SimulatedStudent(IPage page, Lesson lesson)
             }
 
             await _driver.WaitForStepAsync(step);
+            await _driver.AssertRingIsWholeAsync(step);
             await (step switch
             {
                 LessonStep.Bet prediction => PredictAsync(prediction),
