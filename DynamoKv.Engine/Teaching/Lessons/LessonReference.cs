@@ -106,7 +106,7 @@ public static class LessonReference
         or question writes as `code`, and outlines each node that they name. If they mention a token or a range, and \
         each node has one token, the ring outlines those nodes' tokens too. Captions describe only the step's key, \
         the nodes that it names, and faults. Clients' contexts appear only in a sandbox and in steps that use the \
-        word "context". A client other than the latest one appears only if the step names it.
+        word "context". A client other than the latest one appears only if the step names it, and so does a node that has left the ring.
 
         Once the background clients have started, the `staleness` plot omits the reads before `workload.start`.
 

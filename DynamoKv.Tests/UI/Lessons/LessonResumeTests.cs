@@ -27,11 +27,13 @@ public sealed class LessonResumeTests : LessonPageTestBase
         page.WaitForAssertion(() => Assert.Equal(key.Text, page.Find(".key-dot.is-selected title").TextContent));
         // The replicas stay hidden because they are the answer to the question.
         Assert.Empty(page.FindAll(".view-now, .walk-stop"));
+        Assert.Equal("band hue-neutral", Assert.Single(page.FindAll(".band")).ClassName);
         Choose(replicas[1]);
         Assert.Empty(page.FindAll(".view-now, .walk-stop"));
         Choose(replicas[0]);
         var summary = TextTemplate.Format(RingText.Lead, key.Text, string.Join(", ", replicas)) + " " + RingText.LeadNotWritten;
         page.WaitForAssertion(() => Assert.Equal(summary, page.Find(".view-now").TextContent));
+        Assert.Equal(5, page.FindAll(".band:not(.hue-neutral)").Count);
 
         void Choose(string node) => page.Interact(
             it => it.FindAll(".lesson-pane .option").First(option => option.TextContent.TrimEnd().EndsWith(node, StringComparison.Ordinal)).Click());

@@ -35,6 +35,27 @@ public sealed class MotionFrameBuilderTests : ComponentTestBase
     }
 
     [Fact]
+    public void Messages_refer_to_nodes_by_their_index_among_the_nodes_that_are_drawn()
+    {
+        var (omitted, drawn) = (Snapshot.Nodes.Keys.First(), Snapshot.Nodes.Keys.Skip(1).ToArray());
+        var builder = new MotionFrameBuilder { OmittedNodes = [omitted] };
+        builder.BuildFrame(Viewer);
+        var (before, rows) = (Viewer.State.Cursor, new List<double[]>());
+        for (var tick = 0; tick < 30; tick++)
+        {
+            AdvanceTicks(1);
+            rows.AddRange(builder.BuildFrame(Viewer)?.Messages ?? []);
+        }
+
+        var sent = Harness.Main.ReadLog(before + 1, 10_000).Select(entry => entry.What).OfType<WorldEvent.MessageSent>()
+            .Where(message => message.Sender != omitted && message.Receiver != omitted);
+        Assert.NotEmpty(rows);
+        Assert.Equal(
+            sent.Select(message => (message.Sender, message.Receiver)),
+            rows.Select(row => (drawn[(int)row[1]], drawn[(int)row[2]])));
+    }
+
+    [Fact]
     public void A_paused_viewer_gets_one_frame_with_a_rate_of_zero()
     {
         Viewer.Seek(5);

@@ -34,6 +34,20 @@ public sealed class RingRequestsTests : ViewTestBase
     }
 
     [Fact]
+    public async Task A_stage_can_hide_an_earlier_request_and_still_shows_a_later_one()
+    {
+        const string RequestMarks = ".client-card, .meter-slot, .client-line, .request-line";
+        await PutAsync("green");
+        var stage = new StageOptions { RequestsHiddenThrough = Session.LastEvent };
+        Assert.Empty(RenderStage(stage).FindAll(RequestMarks));
+        Assert.Equal(3, RenderStage(stage).FindAll(".node .slip").Count);
+
+        await GetAsync();
+
+        Assert.NotEmpty(RenderStage(stage).FindAll(RequestMarks));
+    }
+
+    [Fact]
     public async Task Only_the_three_most_recent_clients_are_shown_in_a_stable_order()
     {
         var names = ImmutableDictionary<OperationId, string>.Empty;

@@ -69,6 +69,9 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     /// <summary>What the current lesson step names, or null outside a lesson.</summary>
     internal StageSubject? Subject { get; private init; }
 
+    /// <summary>The nodes of the snapshot that the picture leaves out.</summary>
+    internal ImmutableArray<NodeId> OmittedNodes { get; private init; } = [];
+
     internal KeyMoves Moves { get; init; } = KeyMoves.None;
 
     /// <summary>True if there are so many nodes that the replicas would be lost among them.</summary>
@@ -119,6 +122,16 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
             return new KeyMark(key, RingPosition.OfKey(key), [], [.. holders.Select(node => node.Id)], versions, false);
         })],
     };
+
+    /// <summary>Returns a layout without the nodes that have left the ring, except for the named ones.</summary>
+    internal RingLayout WithoutDepartedNodes(StageSubject subject)
+    {
+        var omitted = Nodes.Where(node => node.HasDeparted && !subject.Nodes.Contains(node.View.Id)).ToArray();
+        return this with { Nodes = Nodes.RemoveRange(omitted), OmittedNodes = [.. omitted.Select(node => node.View.Id)] };
+    }
+
+    /// <summary>Returns true if the ring has so few tokens that each is labeled with its node.</summary>
+    internal bool NamesTokensOf(HashRing ring) => ring.Tokens.Length <= Nodes.Length;
 
     /// <summary>Returns a layout for lessons that have not introduced consistent hashing yet.</summary>
     public RingLayout WithoutRing() => this with

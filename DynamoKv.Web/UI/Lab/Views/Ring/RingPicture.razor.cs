@@ -97,6 +97,7 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
         }
 
         (_frameBuilder.Focus, _frameBuilder.LostMessages) = (Subject, Scene.Requests.LostMessages);
+        _frameBuilder.OmittedNodes = Scene.OmittedNodes;
         if (_frameBuilder.BuildFrame(viewer) is { } frame)
         {
             await motion.PushAsync(frame);

@@ -62,7 +62,9 @@ public sealed partial class RingView : IAnimatedView
                     Requests = requests,
                 };
                 _scene = IsStaged ? _scene with { Moves = KeyMoves.None } : _scene;
-                _scene = Context.Stage?.Subject is { } named ? _scene.Highlight(named, Context.Snapshot) : _scene;
+                _scene = Context.Stage?.Subject is { } named
+                    ? _scene.Highlight(named, Context.Snapshot).WithoutDepartedNodes(named)
+                    : _scene;
                 _scene = hasRing ? _scene : _scene.WithoutRing();
                 if (Context.Selection is { IsKeyHiddenForPrediction: true, Key: { } hiddenKey })
                 {

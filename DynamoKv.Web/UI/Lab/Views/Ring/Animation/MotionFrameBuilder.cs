@@ -42,6 +42,20 @@ public sealed class MotionFrameBuilder
         }
     } = [];
 
+    /// <summary>The nodes that the picture leaves out. Messages refer to the other nodes by their index.</summary>
+    internal ImmutableArray<NodeId> OmittedNodes
+    {
+        get;
+        set
+        {
+            if (!field.SequenceEqual(value))
+            {
+                field = value;
+                Reset();
+            }
+        }
+    } = [];
+
     /// <summary>Returns the simulated microseconds per real millisecond, or 0 if the picture is stopped.</summary>
     public static double GetPlaybackRate(ViewerState state) =>
         state.IsPlaying && (state.IsHeadMoving || !state.IsAtHead) ? state.Speed * 1000 : 0;
@@ -184,6 +198,6 @@ public sealed class MotionFrameBuilder
         ];
     }
 
-    private static Dictionary<NodeId, int> GetNodeIndexes(IRunPlaybackView viewer) =>
-        viewer.State.Snapshot.Nodes.Keys.Select((node, index) => (node, index)).ToDictionary(pair => pair.node, pair => pair.index);
+    private Dictionary<NodeId, int> GetNodeIndexes(IRunPlaybackView viewer) =>
+        viewer.State.Snapshot.Nodes.Keys.Except(OmittedNodes).Index().ToDictionary(node => node.Item, node => node.Index);
 }

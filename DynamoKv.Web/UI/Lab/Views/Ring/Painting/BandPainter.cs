@@ -8,6 +8,9 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
     private const double WalkOffset = 20;
     private const double StopSize = 20;
 
+    private static readonly double[] TokenNameOffsets = [0, -27, 27, -54, 54];
+    private static readonly double[] TokenNameShifts = [0, -23, 23];
+
     private readonly FreeSpace _space =
         new(frame.Size, frame.Nodes.Concat(frame.Insets.Select(inset => inset.Box)).Concat(badges));
 
@@ -27,11 +30,10 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
         }
 
         // The nodes are in alphabetical order, so with one token per node, the names show the order on the ring.
-        foreach (var token in tokens.Where(_ => tokens.Length <= scene.Nodes.Length))
+        foreach (var token in tokens.Where(_ => scene.NamesTokensOf(ring)))
         {
             var turn = RingGeometry.ToTurns(token.Position);
-            if (_space.Take(new[] { 0, -27, 27, -54, 54 }.Select(
-                offset => Bounds.Around(frame.At(turn, offset), 18, 18))) is { } box)
+            if (_space.Take(ListTokenNamePlaces(turn)) is { } box)
             {
                 var style = scene.GetStyle(token.Node);
                 var isNamed = scene.Subject is { HasTokens: true } subject && subject.Nodes.Contains(token.Node);
@@ -53,6 +55,12 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
             PaintKey(keys, key);
         }
     }
+
+    /// <summary>Prefers the token itself, then a place inside or outside it, and then a place beside it.</summary>
+    private IEnumerable<Bounds> ListTokenNamePlaces(double turn) =>
+        from sideways in TokenNameShifts
+        from offset in TokenNameOffsets
+        select Bounds.Around(frame.At(turn + (sideways / (Math.Tau * frame.Radius)), offset), 18, 18);
 
     private bool IsSubject(KeyMark key) => key.IsSelected || scene.Subject?.Keys.Contains(key.Key) == true;
 
@@ -117,8 +125,9 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
             where row >= 0 || !scene.IsSimplified // The client's arrow passes above the key.
             let box = Bounds.Around(center.Offset(column * ((width / 4) + 7), row * 11), width, 18)
             let isOutside = box.DistanceTo(frame.Center) > frame.Radius + clearance
-            where isOutside || box.ReachFrom(frame.Center) < frame.Radius - 10
-            orderby box.DistanceTo(center) + (box.Center.DistanceTo(center) / 8) + (isOutside ? 0 : 25)
+            let coversBand = !isOutside && box.ReachFrom(frame.Center) >= frame.Radius - 10
+            where !coversBand || (key.IsSelected && scene.Subject is not null) // A lesson's key must have a name.
+            orderby coversBand, box.DistanceTo(center) + (box.Center.DistanceTo(center) / 8) + (isOutside ? 0 : 25)
             select box;
         if (_space.Take(candidates) is { } label)
         {

@@ -144,8 +144,7 @@ internal static class NodeCard
             : target is not null && scene.IsSimplified
             ? [TextTemplate.Format(RingText.CardCopyFor, target), RingText.CardCopy]
             : target is not null ? [TextTemplate.Format(RingText.ValueLabelHintLine, target), RingText.CardHint]
-            : scene.Keys.Any(key => key.IsSelected && key.PreferenceList.Contains(node.View.Id))
-            ? [FlowText.RoleReplica]
+            : IsReplica(node, scene) ? [FlowText.RoleReplica]
             : scene.Keys.Any(key => key.IsSelected && key.NextPreferenceList.Contains(node.View.Id))
                 && !scene.Moves.Keys.IsEmpty && state is null ? [RingText.CardNewReplica]
             : scene.Requests.Quorum?.Coordinator == node.View.Id && !scene.IsSimplified ? [FlowText.RoleCoordinator, ""]
@@ -163,8 +162,12 @@ internal static class NodeCard
             : [tag, tag.Split(' ')[0]];
     }
 
+    private static bool IsReplica(NodeMark node, RingLayout scene) =>
+        scene.Keys.Any(key => key.IsSelected && key.PreferenceList.Contains(node.View.Id));
+
     private static string DescribeEmpty(NodeMark node, RingLayout scene) =>
-        node.PreferenceRank is not null ? (node.View.IsWhole ? RingText.SlotEmpty : RingText.ValueUnknown)
+        node.PreferenceRank is not null || (!scene.HasRing && IsReplica(node, scene))
+            ? (node.View.IsWhole ? RingText.SlotEmpty : RingText.ValueUnknown)
         : node.Hints.Any(hints => hints.Count > 0) ? node.HintSummary
         : node.HasDeparted ? RingText.CardLeft
         : scene.Walk.IsEmpty && !scene.IsSimplified ? ""

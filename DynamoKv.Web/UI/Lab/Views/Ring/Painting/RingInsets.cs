@@ -29,7 +29,9 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
                 scene, ring, asked, hasSpareWidth ? 280 : Math.Max(width, NodeCard.Regular.Width));
         }
 
-        var involved = scene.Nodes.Where(node => !hasCards && (node.IsInvolved || !node.TagLines.IsEmpty
+        // A phone has no room for both lists, and a lesson step that lists the shares is about them.
+        var listsReplicas = !(isNarrow && selection.ShowsOwnership && scene.Subject is not null);
+        var involved = scene.Nodes.Where(node => !hasCards && ((listsReplicas && node.IsInvolved) || !node.TagLines.IsEmpty
             || !node.Faults.IsEmpty || node.MemberStatus is RingMemberStatus.Joining or RingMemberStatus.Leaving));
         foreach (var node in involved.OrderBy(node => (!node.IsInvolved, node.PreferenceRank ?? int.MaxValue))
             .Take(MaxCards))

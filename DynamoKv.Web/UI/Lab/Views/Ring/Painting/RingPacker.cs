@@ -6,6 +6,7 @@ namespace DynamoKv.Web.UI.Lab.Views.Ring.Painting;
 internal sealed class RingPacker(RingLayout scene, RingInsets insets)
 {
     private const int MaxCardNodes = 6;
+    private const int MaxCardNodesInLesson = 7; // Beginners mistake the discs of nodes for their tokens.
     private const int MaxTiers = 3;
     private const double Gap = 5;
     private const double MinRadius = 56;
@@ -34,7 +35,7 @@ internal sealed class RingPacker(RingLayout scene, RingInsets insets)
 
     private RingFrame? TryCards(Extent size, bool isDetailed, bool hasLegend = true)
     {
-        if (Count > MaxCardNodes)
+        if (Count > (scene.Subject is null ? MaxCardNodes : MaxCardNodesInLesson))
         {
             return null;
         }

@@ -7,6 +7,9 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
 
     private static readonly double[] Bends = [0, 50, -50, 110, -110, 180, -180, 260, -260, 360, -360];
 
+    /// <summary>Where a curve bends, as a fraction of its way. A symmetric curve is preferred.</summary>
+    private static readonly double[] BendPlaces = [0.5, 0.3, 0.7];
+
     private readonly Dictionary<NodeId, Bounds> _boxes = scene.Nodes.Select(node => node.View.Id).Zip(frame.Nodes)
         .ToDictionary();
 
@@ -155,13 +158,15 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
     }
 
     /// <summary>Returns the straightest of the curves that cross the fewest other boxes.</summary>
-    private Curve Route(Bounds from, Bounds to)
+    private Curve Route(Bounds tail, Bounds tip)
     {
-        var (start, end) = (from.Center, to.Center);
-        var others = frame.Nodes.Concat(frame.Insets.Select(inset => inset.Box)).Except([from, to]).ToArray();
-        var curves = Bends.Select(offset => offset / start.DistanceTo(end))
-            .Select(share => start.Toward(end, 0.5).Offset((start.Y - end.Y) * share, (end.X - start.X) * share))
-            .Select(bend => new Curve(from.Grow(2).EdgeToward(bend), bend, to.Grow(3).EdgeToward(bend)));
+        var (start, end) = (tail.Center, tip.Center);
+        var others = frame.Nodes.Concat(frame.Insets.Select(inset => inset.Box)).Except([tail, tip]).ToArray();
+        var curves =
+            from place in BendPlaces
+            from share in Bends.Select(offset => offset / start.DistanceTo(end))
+            let bend = start.Toward(end, place).Offset((start.Y - end.Y) * share, (end.X - start.X) * share)
+            select new Curve(tail.Grow(2).EdgeToward(bend), bend, tip.Grow(3).EdgeToward(bend));
         return curves.FirstOrDefault(one => CountBlockedPoints(one, others) == 0)
             ?? curves.MinBy(one => CountBlockedPoints(one, others))!;
     }
