@@ -54,6 +54,11 @@ public sealed record SavedLessonState(LessonProgress Progress, string? Run, long
     public static SavedLessonState Parse(string? text, Lesson lesson)
     {
         var saved = Parse(text);
+        if (ReferenceEquals(saved, None))
+        {
+            return saved with { Seed = CreateSeed() };
+        }
+
         if (saved.Format == 0 && LessonProgressMigration.FindOriginalStepIds(lesson.Id) is { } originalIds)
         {
             var results = LessonProgressMigration.ForgetAnswers(lesson, saved.Progress);
@@ -65,7 +70,7 @@ public sealed record SavedLessonState(LessonProgress Progress, string? Run, long
             return new(LessonProgressMigration.MoveTo(lesson, saved.Progress, ids), null, 0) { Seed = saved.Seed };
         }
 
-        return ReferenceEquals(saved, None) ? saved with { Seed = CreateSeed() } : saved;
+        return saved;
     }
 
     public string Serialize() =>
