@@ -156,6 +156,17 @@ public sealed partial class LessonDiagramTests
     }
 
     [Fact]
+    public void Key_counts_with_virtual_nodes_match_the_cluster()
+    {
+        var lesson = LessonFiles.Load("even-load");
+        var loads = GetSnapshotAfterStep(lesson, "virtual-nodes").Nodes.Values.Select(node => node.KeyCount)
+            .Where(count => count > 0).ToArray();
+
+        Assert.Contains(
+            $"{loads.Min()} to {loads.Max()}", lesson.Steps.Single(step => step.Id == "figure").Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void New_node_receives_the_number_of_keys_stated_in_the_ring_lesson()
     {
         var lesson = LessonFiles.Load("the-ring");

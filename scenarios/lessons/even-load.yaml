@@ -89,7 +89,7 @@ steps:
         says: "A node is unlikely to be lucky 64 times. Its large and small ranges average out, and the largest share is 24%."
       - text: "A little over 20%"
         right: true
-        says: "Each node's large and small ranges average out. The shares now run from 16% to 24%. More tokens would tend to narrow the gap further."
+        says: "Each node's large and small ranges average out. The shares ran from 6% to 58%, and now run from 16% to 24%. More tokens would tend to narrow the gap further."
     reveal:
       - { start: { node: F } }
       - { command: { node: D, stage_join: { node: F, tokens: 64 } } }
@@ -112,28 +112,28 @@ steps:
       of:
         - { see: event, that: { event: change.completed } }
         - { see: replicas, key: key-0007, nodes: [F, G, J] }
-    picture: { shows: ["Node D owns 57.7%"], hides: ["Node F"] }
-    picture_then: { shows: ["Node F owns 23.7%", "Node J owns 16.0%"] }
+    picture: { shows: ["Node D owns 57.7%", "Node E owns 6.2%"], hides: ["Node F", "Node A"] }
+    picture_then: { shows: ["Node F owns 23.7%", "Node J owns 16.0%"], hides: ["not in ring"] }
 
   - kind: hook
     id: neighbors
     title: "Every node is a neighbor"
     text: |
-      Nodes A to E have left. The ring now has 320 small ranges, and each new node owns 64 of them, scattered around the ring.
+      The old nodes have left. The ring now has 320 small ranges, and each new node owns 64 of them, scattered around the ring.
 
       Every member borders every other member somewhere. When one fails or leaves, all the others share its work. A new node likewise takes a little from each.
     lasts: 0s
-    picture: { shows: ["Node E: up, 0 keys, not in ring", "Node F owns 23.7% of the ring with 64 tokens"] }
+    picture: { shows: ["Ring with 5 nodes", "Node F owns 23.7% of the ring with 64 tokens"], hides: ["not in ring"] }
 
   - kind: hook
     id: figure
-    title: "More tokens, fairer shares"
+    title: "More tokens, more even load"
     figure: virtual_nodes
     text: |
-      In this example, five equal nodes share a ring. Move the slider to change the number of tokens per node.
+      With so few keys, chance hides much of the gain: our nodes store 27 to 43. This example stores 5,000 keys on the five original nodes, with three replicas each.
 
-      A few random ranges give uneven shares. With hundreds, the shares are nearly equal.
-    picture: { shows: ["20 ranges"] }
+      With one token, the fullest node has nearly twice the load of the emptiest. With hundreds, the loads are nearly equal. Move the slider to compare.
+    picture: { shows: ["2,117 to 4,059 keys", "2,790 to 3,190 keys"] }
 
   - kind: do
     id: heavy
@@ -232,37 +232,41 @@ steps:
     id: paper
     title: "What Amazon learned"
     paper: ["4.2", "6.2"]
+    shows: { earlier_request: false }
     text: |
       Dynamo started with random tokens, as shown here. But every join created new range boundaries, so nodes had to scan their data for keys to hand over. In peak season, that took almost a day.
 
       Amazon moved to fixed, equal partitions, which can be transferred as whole files.
-    picture: { shows: ["Node F owns 14.6% of the ring with 64 tokens"] }
+    picture: { shows: ["Node F owns 14.6% of the ring with 64 tokens"], hides: ["Coordinator"] }
 
   - kind: hook
     id: token-cost
     title: "What do many tokens cost?"
     experiment: two-failures-by-tokens
+    shows: { earlier_request: false }
     text: |
       Any two members here share a range. If both fail, that range keeps only one replica, too few for a strict quorum of two.
 
       Among 20 nodes with one token each, only 21% of the pairs share a range. With 150 tokens, all do. Outages become more likely but smaller, so the experiment shows similar average failure rates.
     lasts: 0s
-    picture: { shows: ["with 64 tokens"] }
+    picture: { shows: ["with 64 tokens"], hides: ["Coordinator"] }
 
   - kind: sandbox
     id: free
     title: "Rebalance the ring"
+    shows: { earlier_request: false }
     text: |
       In the *Cluster* tab, plan a change to see how much data it would move, then commit it.
     ideas:
       - "Remove X. Which nodes take over its ranges?"
       - "Compare the plans for a join with 1 token and with 500."
       - "Put one key many times. Can tokens spread that load?"
-    picture: { shows: ["Node X: up", "Node X owns 36.6%"] }
+    picture: { shows: ["Node X: up", "Node X owns 36.6%"], hides: ["Coordinator"] }
 
   - kind: recap
     id: recap
     title: "Recap"
+    shows: { earlier_request: false }
     text: |
       One token per node gives uneven ranges. Many tokens balance the load, spread the work of a failure, and let larger machines take more.
     terms:
@@ -272,3 +276,4 @@ steps:
       - { term: "Partition", means: "One of a fixed number of equal ranges, assigned to nodes as a unit." }
     picture:
       shows: ["Node X owns 36.6% of the ring with 192 tokens", "Node H owns 12.5% of the ring with 64 tokens"]
+      hides: ["Coordinator"]

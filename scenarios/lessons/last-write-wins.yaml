@@ -30,6 +30,7 @@ steps:
   - kind: hook
     id: watch
     title: "A simpler rule"
+    views: [versions, ring]
     shows: { key: "cart:party", tokens: false }
     text: |
       Merging siblings is work for every application. This cluster avoids it with *last write wins* (LWW): the coordinator gives each write a *timestamp*, and replicas keep only the latest.
@@ -40,7 +41,8 @@ steps:
       - { wait: 300ms }
       - { put: { key: "cart:party", value: tea, as: ann, via: D } }
       - { wait: 100ms }
-    picture: { shows: ["Node C: up, 1 key. Holds tea", "Node D: up, 1 key. Holds tea", "Node E: up, 1 key. Holds tea"] }
+    picture:
+      shows: ["v1: ice, timestamp", "v2: tea, timestamp", "Node C: up, 1 key. Holds tea", "Node D: up, 1 key. Holds tea", "Node E: up, 1 key. Holds tea"]
 
   - kind: bet
     id: together
@@ -97,8 +99,8 @@ steps:
   - kind: do
     id: yours
     title: "Lose a write yourself"
-    views: [ring]
-    shows: { key: guests }
+    views: [versions, ring]
+    shows: { key: guests, earlier_request: false }
     text: |
       You last saw `Ann`, and you want to invite Eve. Put `Ann, Eve` under `guests`, and watch what happens to Bob.
     allow: [put]
@@ -112,8 +114,8 @@ steps:
     good:
       - { put: { key: guests, value: "Ann, Eve" } }
       - { wait: 100ms }
-    picture: { shows: ["Holds Ann, Bob"], hides: ["Eve"] }
-    picture_then: { shows: ["Holds Ann, Eve"], hides: ["Holds Ann, Bob"] }
+    picture: { shows: ["Holds Ann, Bob"], hides: ["Eve", "Coordinator"] }
+    picture_then: { shows: ["Holds Ann, Eve", "v3: Ann, Eve, timestamp", "✗ LWW"], hides: ["Holds Ann, Bob"] }
 
   - kind: bet
     id: same-seed
@@ -167,7 +169,7 @@ steps:
     title: "A write from the past"
     speed: 0.4
     views: [versions, ring]
-    shows: { key: "cart:ann" }
+    shows: { key: "cart:ann", earlier_request: false }
     text: |
       One second later, Ann puts `milk, jam` under `cart:ann`. This time E coordinates the write, and its clock has not moved since before she put `milk`.
     question: "What does Ann get when she reads her cart?"
@@ -189,7 +191,7 @@ steps:
       of:
         - { see: answered, op: get, key: "cart:ann", value: milk }
         - { see: verdict, assertion: kept, is: fail, key: "cart:ann" }
-    picture: { shows: ["Holds milk"], hides: ["jam"] }
+    picture: { shows: ["Holds milk"], hides: ["jam", "Coordinator"] }
     picture_then: { shows: ["get cart:ann, sent to A. Response: milk.", "v2: milk, jam, timestamp", "✗ LWW"], hides: ["Holds milk, jam"] }
 
   - kind: hook
@@ -221,7 +223,7 @@ steps:
     id: stuck
     title: "Try to change it"
     views: [versions, ring]
-    shows: { key: "cart:ann" }
+    shows: { key: "cart:ann", earlier_request: false }
     text: |
       Node A has the correct time. Set *Send to* to A, put `rice` under `cart:ann`, then get the cart to check the result.
     allow: [get, put]
@@ -243,19 +245,20 @@ steps:
       - { put: { key: "cart:ann", value: rice, via: A } }
       - { wait: 200ms }
       - { get: { key: "cart:ann", via: A } }
-    picture: { shows: ["Holds eggs"] }
+    picture: { shows: ["Holds eggs"], hides: ["Coordinator"] }
     picture_then: { shows: ["get cart:ann, sent to A. Response: eggs.", "v4: rice, timestamp", "“rice” arrived last", "via A, held by no node, superseded"], hides: ["Holds rice"] }
 
   - kind: point
     id: paper
     title: "When is it good enough?"
-    views: [ring]
+    views: [versions]
+    shows: { key: "cart:party" }
     paper: ["4.4", "6"]
     text: |
       Dynamo let each service choose. The shopping cart service merged siblings, because a lost item is a lost sale. The service that stored customer sessions used last write wins.
 
-      Choose timestamps only if you can afford to lose an occasional update, or if each key is written only once.
-    picture: { shows: ["Holds eggs"], hides: ["Holds rice"] }
+      Timestamps lost two updates to `cart:party`. Choose them only if you can afford to lose an occasional update, or if each key is written only once.
+    picture: { shows: ["v3: tea, cake", "v5: tea, soda, pie", "✗ LWW"] }
 
   - kind: sandbox
     id: free
@@ -273,7 +276,7 @@ steps:
   - kind: recap
     id: recap
     title: "Recap"
-    views: [ring]
+    views: [versions]
     text: |
       Last write wins never produces siblings. In exchange, it silently discards concurrent writes, and it trusts every node's clock.
     terms:
@@ -281,4 +284,4 @@ steps:
       - { term: "Timestamp", means: "The time of a write, according to its coordinator's clock." }
       - { term: "Lost update", means: "An acknowledged write that is overwritten by a client that never saw it." }
       - { term: "Clock skew", means: "The difference between two nodes' clocks. It can make a newer write look older." }
-    picture: { shows: ["Holds eggs"], hides: ["Holds rice"] }
+    picture: { shows: ["v3: eggs, timestamp", "v4: rice, timestamp", "✗ LWW"] }

@@ -62,24 +62,24 @@ steps:
   - kind: hook
     id: ring
     title: "Hash onto a ring"
-    shows: { key: "cart:amy", tokens: true }
+    shows: { key: "cart:amy", tokens: true, earlier_request: false }
     text: |
       *Consistent hashing* bends the range of hash values into a *ring*. Each key sits at its hash. Each node also gets a position, called its *token*.
 
       To find a key's node, go clockwise to the next token. From `cart:amy`, that is C's token, so C is replica 1.
     lasts: 0s
-    picture: { shows: ["Key cart:amy: C → A → D", "node C owns the range"] }
+    picture: { shows: ["Key cart:amy: C → A → D", "node C owns the range"], hides: ["Coordinator"] }
 
   - kind: hook
     id: ranges
     title: "Each node owns a range"
-    shows: { key: "cart:amy", owners: true }
+    shows: { key: "cart:amy", owners: true, earlier_request: false }
     text: |
       Each node owns the *range* of the ring that ends at its token. `cart:amy` lies in C's range.
 
       Every node knows all five tokens, so it can locate any key on its own.
     lasts: 0s
-    picture: { shows: ["Node C owns 23.2% of the ring", "Replicas for cart:amy: C, A, D"] }
+    picture: { shows: ["Node C owns 23.2% of the ring", "Replicas for cart:amy: C, A, D"], hides: ["Coordinator"] }
 
   - kind: question
     id: where
@@ -116,7 +116,7 @@ steps:
   - kind: do
     id: at-b
     title: "Ask any node"
-    shows: { key: "cart:mia" }
+    shows: { key: "cart:mia", earlier_request: false }
     text: |
       `cart:mia` lies in B's range, but a client does not need to know that. Put `rice` under this key, and send it to A, which is not a replica. Watch which node coordinates the write.
     allow: [put]
@@ -126,21 +126,32 @@ steps:
         - { see: answered, op: put, key: "cart:mia" }
         - { see: answered, op: put, coordinator: B, via: A }
         - { see: answered, op: put, coordinator: B, via: D }
-    says: "B heads this key's preference list. A client can contact any node: one that is not a replica forwards the request to B in a single hop."
+    says: "B heads this key's preference list. A client can contact any node: one that is not a replica forwards the request straight to B."
     otherwise: "Enter the value `rice` for the key `cart:mia`, choose A under *Send to*, and press *Put*."
     mistakes:
       - when: { see: answered, op: put }
         says: "That put used a different key. Enter `cart:mia`, which lies between D's token and B's token."
         path: [ { put: { key: "cart:sue", value: rice } } ]
     good: [ { put: { key: "cart:mia", value: rice, via: A } }, { wait: 100ms } ]
-    picture: { shows: ["Replicas for cart:mia: B, E, C"], hides: ["Holds rice"] }
+    picture: { shows: ["Replicas for cart:mia: B, E, C"], hides: ["Holds rice", "Coordinator"] }
     picture_then: { shows: ["put cart:mia rice without context, sent to A", "Coordinator B", "Holds rice"] }
+
+  - kind: point
+    id: zero-hop
+    title: "Every node knows the whole ring"
+    paper: ["3.3", "4.8"]
+    shows: { key: "cart:mia" }
+    text: |
+      Node A sent the put for `cart:mia` straight to B, without asking another node for directions. This is *zero-hop routing*.
+
+      In systems such as Chord, each node knows only a few others, so a lookup takes several hops. Each hop makes latency less predictable. Dynamo instead *gossips* every token to every node, which is affordable for hundreds of nodes.
+    picture: { shows: ["put cart:mia rice without context, sent to A", "Coordinator B"] }
 
   - kind: bet
     id: b-dies
     title: "A node crashes"
     speed: 1
-    shows: { key: "cart:zoe" }
+    shows: { key: "cart:zoe", earlier_request: false }
     text: |
       `cart:zoe` lies in C's range. C is about to crash. A few seconds later, Zoe will send a read to E, which is not one of her replicas.
     question: "Which node will coordinate the read?"
@@ -157,14 +168,14 @@ steps:
       - { wait: 4s }
       - { get: { key: "cart:zoe", as: zoe, via: E } }
     holds: { see: answered, op: get, key: "cart:zoe", coordinator: A }
-    picture: { shows: ["Replicas for cart:zoe: C, A, D", "Node C: up"], hides: ["Coordinator A"] }
+    picture: { shows: ["Replicas for cart:zoe: C, A, D", "Node C: up"], hides: ["Coordinator"] }
     picture_then: { shows: ["Node C: down", "get cart:zoe, sent to E", "Coordinator A, R = 2"] }
 
   - kind: bet
     id: joins
     title: "Add a sixth node"
     speed: 2
-    shows: { key: "cart:sam" }
+    shows: { key: "cart:sam", earlier_request: false }
     text: |
       C will restart, and a new node, Z, will join. Its token will land in A's range, between `cart:sam` and `cart:gus`. The cluster stores nine carts with three replicas each.
     question: "How many of the 27 replicas must move?"
@@ -189,14 +200,14 @@ steps:
         - { see: came_to, node: Z, keys: ["cart:amy", "cart:sam", "cart:sue", "cart:zoe"] }
         - { see: event, that: { event: change.completed } }
         - { see: held_by, key: "cart:sam", nodes: [A, D, Z] }
-    picture: { shows: ["Ring with 5 nodes and 9 keys", "Replicas for cart:sam: A, D, B"], hides: ["Node Z"] }
+    picture: { shows: ["Ring with 5 nodes and 9 keys", "Replicas for cart:sam: A, D, B"], hides: ["Node Z", "Coordinator"] }
     picture_then: { shows: ["Node Z: up, 4 keys. Holds ham", "Replicas for cart:sam: Z, A, D", "Coordinator Z"] }
 
   - kind: do
     id: plan
     title: "Add a node yourself"
     speed: 2
-    shows: { owners: true }
+    shows: { owners: true, earlier_request: false }
     text: |
       Plan a join for a new node named Y, with one token. The plan shows how much data would move. Then commit it, and see where Y lands.
     allow: [members]
@@ -237,8 +248,8 @@ steps:
       - { command: { node: A, stage_join: { node: "Y", tokens: 1 } } }
       - { command: { node: A, plan: commit } }
       - { wait: 9s }
-    picture: { shows: ["Ring with 6 nodes"], hides: ["Node Y"] }
-    picture_then: { shows: ["Node Y: up", "Node Y owns 1.9%"] }
+    picture: { shows: ["Ring with 6 nodes"], hides: ["Node Y", "Coordinator"] }
+    picture_then: { shows: ["Node Y: up", "Node Y owns 1.9%"], hides: ["Coordinator"] }
 
   - kind: hook
     id: figure
@@ -254,28 +265,30 @@ steps:
     id: paper
     title: "Consistent hashing in Dynamo"
     paper: ["4.2", "4.3", "4.9"]
-    shows: { owners: false }
+    shows: { owners: false, earlier_request: false }
     text: |
       Amazon needed to grow its clusters one node at a time, while they served traffic. On a ring, a new node affects only its neighbors.
 
       Outages are usually brief, so a crash does not change the ring. Only an administrator adds or removes nodes.
-    picture: { shows: ["Ring with 7 nodes"], hides: ["Node Y owns"] }
+    picture: { shows: ["Ring with 7 nodes"], hides: ["Node Y owns", "Coordinator"] }
 
   - kind: sandbox
     id: free
     title: "Explore the ring"
     speed: 1
+    shows: { earlier_request: false }
     text: |
       Predict each result from the ring before you try it.
     ideas:
       - "Put `cart:a` and `cart:b`. Do similar keys land close together?"
       - "Remove Z from the cluster. Which node gets its range?"
       - "Crash two nodes with adjacent tokens. Which carts can you still read?"
-    picture: { shows: ["Node Z: up"] }
+    picture: { shows: ["Node Z: up"], hides: ["Coordinator"] }
 
   - kind: recap
     id: recap
     title: "Recap"
+    shows: { earlier_request: false }
     text: |
       Any node can compute where a key is stored. When a node joins or leaves, only a small share of the data moves.
     terms:
@@ -283,4 +296,4 @@ steps:
       - { term: "Token", means: "A node's position on the ring." }
       - { term: "Range", means: "The part of the ring from one token to the next, owned by the second token's node." }
       - { term: "Preference list", means: "The nodes clockwise from a key. The first N are its replicas." }
-    picture: { shows: ["Ring with 7 nodes", "Key cart:sam: Z → A → D"] }
+    picture: { shows: ["Ring with 7 nodes", "Key cart:sam: Z → A → D"], hides: ["Coordinator"] }

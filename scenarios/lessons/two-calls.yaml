@@ -34,12 +34,23 @@ scenario:
       - { from: C, to: E, latency: 110ms }
 steps:
   - kind: hook
+    id: problem
+    title: "Amazon's problem"
+    figure: outages
+    shows: { tokens: false }
+    text: |
+      Amazon's store runs on tens of thousands of servers. At that scale, some are always down, even if each one is reliable.
+
+      Yet a shopper must always be able to add to a cart, because a rejected write can cost a sale. Traditional databases reject writes when they cannot keep their copies consistent. Amazon built *Dynamo* to stay *available* instead.
+    picture: { shows: ["Time with at least one server down", "10,000 servers over 99.9%"] }
+
+  - kind: hook
     id: watch
     title: "One cart, one copy"
     speed: 0.5
-    shows: { key: "cart:zoe", tokens: false }
+    shows: { key: "cart:zoe" }
     text: |
-      An online store keeps its shopping carts on five servers, called *nodes*.
+      A small online store keeps its shopping carts on five servers, called *nodes*.
 
       Zoe is a *client*. She calls `put` to save the *value* `tea` under the *key* `cart:zoe`.
 
@@ -47,7 +58,7 @@ steps:
     play:
       - { put: { key: "cart:zoe", value: tea, as: zoe, via: E, n: 1, w: 1 } }
       - { wait: 100ms }
-    picture: { shows: ["Node E: up, 1 key. Holds tea", "Node A: up, 0 keys", "Node C: up, 0 keys"] }
+    picture: { shows: ["Node E: up, 1 key. Holds tea", "Node A: up, 0 keys", "Node C: up, 0 keys", "C replica no value"] }
 
   - kind: hook
     id: lost-disk
@@ -63,7 +74,7 @@ steps:
       - { restart: { node: E } }
       - { wait: 1s }
       - { get: { key: "cart:zoe", as: zoe, via: E, n: 1, r: 1 } }
-    picture: { shows: ["Response: not found", "Node E: up, 0 keys"], hides: ["Holds tea"] }
+    picture: { shows: ["Response: not found", "Node E: up, 0 keys", "E replica no value"], hides: ["Holds tea"] }
 
   - kind: hook
     id: replicate
@@ -99,6 +110,16 @@ steps:
     holds: { see: held_by, key: "cart:zoe", nodes: [A, C, E] }
     picture: { shows: ["E stored; C stored; A pending", "In flight from E to A: tea", "Node A: up, 0 keys"], hides: ["3 of 3"] }
     picture_then: { shows: ["Node A: up, 1 key. Holds tea", "E stored; C stored; A stored"] }
+
+  - kind: point
+    id: sla
+    title: "Why not wait for every copy?"
+    paper: ["2.2"]
+    text: |
+      Amazon's services make a *service-level agreement* (SLA) with their callers, such as "99.9% of requests finish within 300 ms at peak load."
+
+      It limits the *99.9th percentile*, not the mean, because a good mean can hide slow requests from the customers with the most data. With W = 2, the slowest replica, A, did not delay Zoe.
+    picture: { shows: ["Coordinator E, W = 2", "E stored; C stored; A stored"] }
 
   - kind: hook
     id: survives

@@ -27,7 +27,7 @@ scenario:
     links:
       - { from: D, to: C, latency: 200ms }
 captions:
-  - { on: { event: operation.answered }, says: "The read returns the context {context}." }
+  - { on: { event: operation.answered }, says: "The read returns the context `{context}`." }
 steps:
   - kind: hook
     id: watch
@@ -176,7 +176,7 @@ steps:
     title: "Compare entry by entry"
     figure: vector_clocks
     text: |
-      To compare two versions, X and V1, line up their clocks. A missing entry counts as 0.
+      In this example, X and V1 are versions of another key. To compare them, line up their clocks. A missing entry counts as 0.
 
       Move the slider to try other clocks for V1. If each version is ahead somewhere, they are *concurrent*. The size of a difference does not matter.
     picture: { shows: ["both versions are kept"] }

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Lessons;
+using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.UI.Lessons;
 
 namespace DynamoKv.Tests.Browser.Lessons;
@@ -21,7 +22,8 @@ public sealed class LessonResumeBrowserTests(BrowserFixture fixture) : BrowserTe
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(
             fixture, "/settings", new() { ViewportSize = new() { Width = 1280, Height = 720 } });
-        var state = new SavedLessonState(LessonProgress.Begin with { Step = 3, Reached = 3 }, null, 0).Serialize();
+        var step = LessonFiles.Load("two-calls").Steps.TakeWhile(one => one.Id != "copies").Count();
+        var state = new SavedLessonState(LessonProgress.Begin with { Step = step, Reached = step }, null, 0).Serialize();
         await watched.Page.EvaluateAsync(
             "([key, state]) => localStorage.setItem(key, state)",
             new[] { SavedLessonState.GetStorageKey("two-calls"), state });

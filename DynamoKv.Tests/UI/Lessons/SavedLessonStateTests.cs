@@ -31,6 +31,13 @@ public sealed class SavedLessonStateTests
     public void Invalid_saved_state_is_treated_as_empty(string? text) => Assert.Equal(SavedLessonState.None, SavedLessonState.Parse(text));
 
     [Fact]
+    public void A_new_student_starts_at_a_first_step_that_was_added_later()
+    {
+        Assert.NotEqual(LessonProgressMigration.FindOriginalStepIds(Lesson.Id)![0], Lesson.Steps[0].Id);
+        Assert.Equal(0, SavedLessonState.Parse(null, Lesson).Progress.Step);
+    }
+
+    [Fact]
     public void The_view_names_allowed_in_lessons_match_the_Lab_views() =>
         Assert.Equal(ViewCatalog.All.Select(view => view.UrlName), DynamoKv.Engine.Lessons.Lesson.ViewWords);
 }

@@ -3,6 +3,7 @@ namespace DynamoKv.Engine.Lessons.Steps;
 /// <summary>An interactive figure of one idea, which a step can show instead of the cluster.</summary>
 internal enum FigureKind
 {
+    Outages,
     Replication,
     ConsistentHashing,
     VirtualNodes,

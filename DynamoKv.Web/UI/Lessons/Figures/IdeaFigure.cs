@@ -16,6 +16,7 @@ internal sealed record IdeaFigure(string[] Positions, int InitialPosition, Actio
 
     public static IdeaFigure Of(FigureKind kind) => kind switch
     {
+        FigureKind.Outages => ScaleFigures.Outages,
         FigureKind.Replication => ReplicaFigures.Replication,
         FigureKind.ConsistentHashing => PlacementFigures.ConsistentHashing,
         FigureKind.VirtualNodes => PlacementFigures.VirtualNodes,

@@ -8,9 +8,13 @@ internal static class PlacementFigures
 {
     private const int KeyCount = 30;
     private const int StrategyNodes = 4;
+    private const int LoadNodes = 5;
+    private const int Replicas = 3;
 
-    private static readonly RingPosition[] Keys =
-        [.. Enumerable.Range(1, KeyCount).Select(number => RingPosition.OfKey(Key.Of($"cart:{number}")))];
+    /// <summary>Enough keys that the loads depend on the ring, and hardly on where the keys happen to fall.</summary>
+    private const int LoadKeyCount = 5_000;
+
+    private static readonly RingPosition[] Keys = CreateKeys(KeyCount);
 
     public static IdeaFigure Modulo { get; } = IdeaFigure.Over([4, 5, 6, 7], FigureText.AddNode, 6, PaintModulo);
 
@@ -21,7 +25,10 @@ internal static class PlacementFigures
         IdeaFigure.Over([3, 4, 5, 6, 7], FigureText.AddNode, 5, PaintMoves);
 
     public static IdeaFigure VirtualNodes { get; } =
-        IdeaFigure.Over([1, 4, 16, 64, 256], FigureText.Tokens, 4, PaintShares);
+        IdeaFigure.Over([4, 16, 64, 256], FigureText.Tokens, 256, PaintLoads);
+
+    private static RingPosition[] CreateKeys(int count) =>
+        [.. Enumerable.Range(1, count).Select(number => RingPosition.OfKey(Key.Of($"cart:{number}")))];
 
     private static HashRing BuildRing(int nodes, int tokens) =>
         HashRing.Build(PaperNotation.Nodes(nodes).Select(node => new RingMember(node, tokens)), new());
@@ -136,25 +143,33 @@ internal static class PlacementFigures
         bool MovesOnRing(RingPosition key) => before.PreferenceList(key, 1)[0] != after.PreferenceList(key, 1)[0];
     }
 
-    private static void PaintShares(FigureCanvas canvas, int tokens)
+    private static void PaintLoads(FigureCanvas canvas, int tokens)
     {
-        const int Left = 204;
-        var ring = BuildRing(5, tokens);
-        var scale = 95 / Math.Max(0.5, BuildRing(5, 1).Shares().Max(node => node.Share));
-        PaintRing(canvas, ring, new(84, 110));
-        canvas.Label(84, 110, TextTemplate.Format(FigureText.Ranges, ring.Tokens.Length));
-        canvas.Heading(252, 14, FigureText.ShareOfKeys);
-        foreach (var (row, (node, share)) in ring.Shares().Index())
+        var keys = CreateKeys(LoadKeyCount);
+        var (single, many) = (PaintLoad(canvas, 0, 1, keys), PaintLoad(canvas, FigureCanvas.Width / 2.0, tokens, keys));
+        canvas.Result = TextTemplate.Format(FigureText.LoadResult, single, tokens, many);
+    }
+
+    /// <summary>Draws a ring above its nodes' loads, and returns the ratio of the highest load to the lowest.</summary>
+    private static double PaintLoad(FigureCanvas canvas, double left, int tokens, RingPosition[] keys)
+    {
+        var (ring, middle) = (BuildRing(LoadNodes, tokens), left + (FigureCanvas.Width / 4.0));
+        var loads = keys.SelectMany(key => ring.PreferenceList(key, Replicas)).CountBy(node => node).ToDictionary();
+        var title = TextTemplate.Format(FigureText.Tokens, tokens);
+        canvas.Heading(middle, 11, title);
+        PaintRing(canvas, ring, new(middle, 51), 22);
+        foreach (var (row, node) in PaperNotation.Nodes(LoadNodes).Index())
         {
-            var (y, percent) = (50 + (row * 30), TextTemplate.Format("{0:0}%", 100 * share));
-            canvas.Badge(new(Left - 16, y), node);
-            canvas.Drawing.Rect(new(Left, y - 8, share * scale, 16), "solid ink-hue " + FigureCanvas.StyleOf(node).HueClass, 2);
-            canvas.Label(321, y, percent);
-            canvas.Rows.Add((node.Value, percent));
+            var bar = new Bounds(left + 34, 88 + (row * 23), 110.0 * loads[node] / keys.Length, 14);
+            var count = TextTemplate.Format("{0:N0}", loads[node]);
+            canvas.Badge(new(left + 19, bar.Center.Y), node);
+            canvas.Drawing.Rect(bar, "solid ink-hue " + FigureCanvas.StyleOf(node).HueClass, 2);
+            canvas.Drawing.Text(new(bar.Right + 5, bar.Center.Y), count, PictureFont.Small);
+            canvas.Rows.Add(($"{title}, {node}", count));
         }
 
-        canvas.Drawing.Line(new(Left + (scale / 5), 34), new(Left + (scale / 5), 190), "stroke is-dashed");
-        canvas.Label(Left + (scale / 5), 202, FigureText.FairShare);
-        canvas.Result = TextTemplate.Format(FigureText.SharesResult, 5 * ring.Shares().Max(node => node.Share));
+        var (lowest, highest) = (loads.Values.Min(), loads.Values.Max());
+        canvas.Heading(middle, 210, TextTemplate.Format(FigureText.LoadRange, lowest, highest));
+        return (double)highest / lowest;
     }
 }
