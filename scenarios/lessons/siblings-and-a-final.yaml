@@ -330,6 +330,18 @@ steps:
       - { wait: 100ms }
     picture: { shows: ["Replicas for cart:you: C, B, A.", "Coordinator C, W = 2", "Holds bread"] }
 
+  - kind: hook
+    id: techniques
+    title: "Five problems, five techniques"
+    figure: techniques
+    text: |
+      Amazon needed a store that grows one node at a time and keeps accepting writes during failures. Each of Dynamo's techniques solves one part of that problem.
+
+      The price is eventual consistency: a read can be stale, and the application must merge conflicts.
+
+      Move the slider to review what each technique gains.
+    picture: { shows: ["Consistent hashing", "Vector clocks", "hinted handoff", "Merkle trees", "Gossip"] }
+
   - kind: sandbox
     id: free
     title: "Experiment"

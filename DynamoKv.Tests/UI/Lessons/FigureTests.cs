@@ -27,6 +27,7 @@ public sealed class FigureTests
     [InlineData("Gossip", "11 of 11", "nnnny")]
     [InlineData("WriteBuffer", "(Use a buffer, 70 copies)", "nyn")]
     [InlineData("Cap", "(Bob puts eggs, error)", "yn")]
+    [InlineData("Techniques", "lesson 9", "nnnnyn")]
     public void The_slider_changes_the_outcome(string kind, string text, string pattern)
     {
         var figure = IdeaFigure.Of(Enum.Parse<FigureKind>(kind));

@@ -19,4 +19,5 @@ internal enum FigureKind
     Cap,
     Modulo,
     PartitionStrategies,
+    Techniques,
 }

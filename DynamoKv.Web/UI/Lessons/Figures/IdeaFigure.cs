@@ -32,6 +32,7 @@ internal sealed record IdeaFigure(string[] Positions, int InitialPosition, Actio
         FigureKind.Modulo => PlacementFigures.Modulo,
         FigureKind.PartitionStrategies => PlacementFigures.Strategies,
         FigureKind.Cap => ReplicaFigures.Cap,
+        FigureKind.Techniques => SummaryFigures.Techniques,
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Unknown figure."),
     };
 
