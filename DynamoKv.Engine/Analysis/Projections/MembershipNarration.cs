@@ -11,13 +11,13 @@ internal static class MembershipNarration
         TraceEvent.PeerStatusChanged { Status: PeerStatus.Down } down => new(
             CaptionTone.Fault,
             FillTemplate(
-                "{0} marks {1} as down after {2} without a new heartbeat (phi = {3:0.0}).",
-                entry.Node, down.Peer, DurationText.Rounded(down.Silence), down.Phi), null),
+                "{0} marks {1} as down after {2} without a new heartbeat.",
+                entry.Node, down.Peer, DurationText.Rounded(down.Silence)), null),
         TraceEvent.PeerStatusChanged { Status: PeerStatus.Suspect, Phi: > 0.5 } suspect => new(
             CaptionTone.Fault,
             FillTemplate(
-                "{0} suspects {1} after {2} without a new heartbeat (phi = {3:0.0}).",
-                entry.Node, suspect.Peer, DurationText.Rounded(suspect.Silence), suspect.Phi), null),
+                "{0} suspects {1} after {2} without a new heartbeat.",
+                entry.Node, suspect.Peer, DurationText.Rounded(suspect.Silence)), null),
         TraceEvent.QuorumChanged { Next: { } next } => new(
             CaptionTone.Progress, FillTemplate(
                 "{0} learns of a change to N = {1}, R = {2}, W = {3}. Until the change completes, both old and new quorums apply.",
