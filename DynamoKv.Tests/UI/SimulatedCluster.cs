@@ -36,6 +36,13 @@ internal sealed class SimulatedCluster
     public ClientResponse Put(string key, string value, string via) =>
         Send(SessionTestHarness.CreatePut(key, value), via);
 
+    public ClientResponse Put(string key, string value, string via, TimeSpan timeToLive) => Send(
+        SessionTestHarness.CreatePut(key, value) with
+        {
+            Content = WriteContent.Text(value) with { TimeToLive = timeToLive },
+        },
+        via);
+
     public ClientResponse Get(string key, string via) => Send(SessionTestHarness.CreateGet(key), via);
 
     public void Partition(params string[][] sides) => Apply(new PartitionAction(

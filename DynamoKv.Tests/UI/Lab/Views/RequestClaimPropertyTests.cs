@@ -120,7 +120,7 @@ public sealed class RequestClaimPropertyTests
             moment.Facts.StaleReadNote);
         var values = read?.Versions.Siblings.Select(version => Encoding.UTF8.GetString(version.Value.Span));
         Expect(moment, "returned values", string.Join(',', values ?? []),
-            string.Join(',', moment.Flow.Client.ReturnedValues));
+            string.Join(',', moment.Flow.Client.ReturnedValues.Select(value => value.Text)));
     }
 
     private void CheckQuorum(Moment moment)

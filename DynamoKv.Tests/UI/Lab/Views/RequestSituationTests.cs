@@ -2,6 +2,7 @@ using Bunit;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Lab.Views.Flow;
 using DynamoKv.Web.UI.Lab.Views.Ring;
+using DynamoKv.Web.UI.Lab.Views.Ring.Clients;
 
 namespace DynamoKv.Tests.UI.Lab.Views;
 
@@ -24,6 +25,49 @@ public sealed class RequestSituationTests : LabTestBase
         Assert.Contains("The read missed “left”.", ring.Summary(), StringComparison.Ordinal);
         Assert.Equal("jam", flow.Find(".returned-value.is-old").TextContent);
         Assert.Contains("stale read", flow.Find(".request-outcome.ink-bad").TextContent, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_values_of_a_request_stop_looking_current_when_they_expire(bool isRead)
+    {
+        var (cluster, tracker) = (StartCluster(nodes: 5), new KeyRequestTracker());
+        cluster.Put("cart", "jam", via: "D", TimeSpan.FromSeconds(5));
+        if (isRead)
+        {
+            cluster.Get("cart", via: "D");
+        }
+
+        // An open page keeps its tracker, so a cached description must not outlive the value.
+        bool IsDeleted()
+        {
+            var client = tracker.GetAt(cluster.Session, cluster.Session.LastEvent, Engine.Primitives.Key.Of("cart"), new([])).Flow!.Client;
+            return (client.Value ?? client.ReturnedValues.Single()).IsDeleted;
+        }
+
+        Assert.False(IsDeleted());
+        Assert.Empty(RenderView<FlowView>(cluster, "cart").FindAll(".slip.is-deleted"));
+        cluster.Advance(5);
+
+        Assert.True(IsDeleted());
+        var flow = RenderView<FlowView>(cluster, "cart");
+        Assert.Equal(["jam"], flow.FindAll(".slip.is-deleted").Select(label => label.TextContent).Distinct());
+        Assert.Empty(flow.FindAll(".slip:not(.is-deleted)"));
+        Assert.Empty(RenderView<RingView>(cluster, "cart").FindAll(".slip:not(.is-deleted)"));
+    }
+
+    [Fact]
+    public void A_read_of_an_expired_value_shows_no_current_value()
+    {
+        var cluster = StartCluster(nodes: 5);
+        cluster.Put("cart", "jam", via: "D", TimeSpan.FromSeconds(2));
+        cluster.Advance(2);
+        cluster.Get("cart", via: "D");
+
+        var flow = RenderView<FlowView>(cluster, "cart");
+        Assert.Equal(["expired"], flow.FindAll(".read-value").Select(label => label.TextContent).Distinct());
+        Assert.Empty(flow.FindAll(".slip:not(.is-deleted)"));
     }
 
     [Fact]

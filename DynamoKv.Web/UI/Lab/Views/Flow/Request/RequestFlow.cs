@@ -19,7 +19,7 @@ internal sealed record RequestFlow(
     public ImmutableArray<Milestone> Counts { get; init; } = [];
 
     /// <summary>The values that each replica held after a read repair.</summary>
-    public ImmutableArray<(NodeId Node, double At, ImmutableArray<string> Values)> Repairs { get; init; } = [];
+    public ImmutableArray<(NodeId Node, double At, ImmutableArray<RequestValue> Values)> Repairs { get; init; } = [];
 
     /// <summary>The responses to a read, each with the time at which its replica read the key.</summary>
     public IEnumerable<(QuorumSlot Slot, double At)> Reads =>

@@ -9,7 +9,7 @@ internal static class RequestFlowBuilder
     /// <param name="lifecycle">The events since the request's arrival at which a node stopped or started.</param>
     public static RequestFlow Build(
         TracedRequest traced, ClientMark client, QuorumMeter? meter, RequestReplicas replicas,
-        List<LogEntry> lifecycle, IClusterSession session)
+        List<LogEntry> lifecycle, IClusterSession session, Instant now)
     {
         var snapshot = traced.InitialSnapshot ??=
             session.SnapshotAt(Math.Max(traced.Entries[0].Number, session.FirstEvent));
@@ -46,7 +46,8 @@ internal static class RequestFlowBuilder
                 .. from entry in traced.Entries
                    let stored = entry.What as TraceEvent.VersionsStored
                    where stored is { Reason: StoreReason.Repaired, Versions.HasLiveValue: true }
-                   select (entry.Node!.Value, Since(entry.HappenedAt), ClientMarkBuilder.FormatValues(stored.Versions)),
+                   select (entry.Node!.Value, Since(entry.HappenedAt),
+                       ClientMarkBuilder.FormatValues(stored.Versions, traced, now)),
             ],
             Counts = Mark(what => what is TraceEvent.AnswerCounted { IsSuccess: true } counted
                 && counted.Reached <= Math.Max(counted.Required, meter is { IsJoint: true } ? meter.Required : 0)

@@ -143,12 +143,12 @@ internal sealed class RequestFlowPainter
             drawing.Arrow(Locate(handoff.Holder, time), end, "");
         }
 
-        var value = _flow.Client.Value ?? RingText.ValueLabelDeleted;
+        var delivered = _flow.Client.Value ?? new RequestValue(RingText.ValueLabelDeleted, IsDeleted: true);
+        var (value, style) = delivered.ToLabel("delivered-value");
         var width = Math.Min(MaxDeliveredWidth, DrawingMarks.MeasureValue(value));
         var x = Math.Min(end.X + 2, Size.Width - width - 2);
         if (_space.Take(new Bounds(x, end.Y - 10, width, 20), new Bounds(x, end.Y + 2, width, 20)) is { } box)
         {
-            var style = _flow.Client.Value is null ? "delivered-value is-deleted" : "delivered-value";
             drawing.Value(box.At(0, 10), value, width + 1, style);
         }
     }
@@ -180,8 +180,7 @@ internal sealed class RequestFlowPainter
         var width = (Size.Width - _left) / 2;
         var end = start.Offset(-10, -13);
         end = end with { X = drawing.Text(end, client.Verb, PictureFont.Small, "ink-quiet") + 5 };
-        string[] values = client.Value is { } value ? [value] : [];
-        end = drawing.Values(end, width - 34, [.. values.Select(text => (text, ""))]);
+        end = drawing.Values(end, width - 34, client.Value is { } written ? [written.ToLabel()] : []);
         _space.Occupy(new Bounds(0, 0, Size.Width, ClientY));
         if (_flow.RespondedAt is { } time)
         {
@@ -191,7 +190,7 @@ internal sealed class RequestFlowPainter
         var room = Size.Width - end.X - 10;
         var verbWidth = PictureFont.Small.Measure(FlowText.Got) + 5;
         var returnedWidth = client.ReturnedValues.IsEmpty ? 0
-            : Math.Min(room * 0.55, verbWidth + ValueRow.Measure(client.ReturnedValues) + 4);
+            : Math.Min(room * 0.55, verbWidth + ValueRow.Measure(client.ReturnedValues.Select(value => value.Text)) + 4);
         room -= returnedWidth;
         var brief = client.Outcome == client.OutcomeSymbol ? $"{client.Outcome} {RingText.ResponseOk}" : client.Outcome;
         var outcome = _flow.Quorum is not { IsReached: true } quorum || client.IsWaiting || client.HasFailed
@@ -208,7 +207,7 @@ internal sealed class RequestFlowPainter
         {
             drawing.Text(end with { X = x }, FlowText.Got, PictureFont.Small, "ink-quiet");
             drawing.Values(end with { X = x + verbWidth }, returnedWidth - verbWidth - 4,
-                [.. client.ReturnedValues.Select(text => (text, "returned-value " + client.ValueCssClass))]);
+                [.. client.ReturnedValues.Select(value => value.ToLabel("returned-value", client.IsStale))]);
         }
 
         drawing.Text(end with { X = x + returnedWidth }, outcome, PictureFont.Bold,
@@ -263,27 +262,28 @@ internal sealed class RequestFlowPainter
 
         foreach (var (slot, time) in _flow.Reads.OrderBy(read => !read.Slot.IsStale))
         {
-            var values = slot.Values
-                .Select(text => slot.IsOutdated ? TextTemplate.Format(RingText.ValueLabelStale, text) : text);
-            PaintValues(Locate(slot.Node, time), [.. values], slot.IsStale ? "read-value is-old" : "read-value");
+            var values = slot.Values.Select(value => slot.IsOutdated
+                ? value with { Text = TextTemplate.Format(RingText.ValueLabelStale, value.Text) }
+                : value);
+            PaintValues(Locate(slot.Node, time), [.. values], "read-value", slot.IsStale);
         }
 
         var isRepairStale = _flow.Client.IsStale && _flow.Reads.All(read => read.Slot.IsStale);
         foreach (var (node, time, values) in _flow.Repairs)
         {
-            PaintValues(Locate(node, time), values, isRepairStale ? "repaired-value is-old" : "repaired-value");
+            PaintValues(Locate(node, time), values, "repaired-value", isRepairStale);
         }
     }
 
     /// <summary>Puts values beside a point, close enough to its lane that they cannot belong to another.</summary>
-    private void PaintValues(Point point, ImmutableArray<string> values, string cssClass)
+    private void PaintValues(Point point, ImmutableArray<RequestValue> values, string cssClass, bool isStale)
     {
-        var width = Math.Min(MaxValuesWidth, ValueRow.Measure(values));
+        var width = Math.Min(MaxValuesWidth, ValueRow.Measure(values.Select(value => value.Text)));
         var side = (width / 2) + 14;
         Point[] offsets = [new(side, 0), new(-side, 0), new(side, 6), new(side, -6), new(-side, 6)];
         if (TakeLeastCrossed(point, offsets, width, 20) is { } box)
         {
-            _drawing.Values(box.At(0, 10), width, [.. values.Select(text => (text, cssClass))]);
+            _drawing.Values(box.At(0, 10), width, [.. values.Select(value => value.ToLabel(cssClass, isStale))]);
         }
     }
 

@@ -11,7 +11,7 @@ public sealed record ClientMark(string Name, string Context)
     public string Request { get; init; } = "";
 
     /// <summary>The value of a put, or null for other requests.</summary>
-    public string? Value { get; init; }
+    public RequestValue? Value { get; init; }
 
     /// <summary>Says which context a write carried. Null for a read.</summary>
     public string? SentContext { get; init; }
@@ -19,7 +19,7 @@ public sealed record ClientMark(string Name, string Context)
     /// <summary>The outcome, such as "OK" or "2 siblings". Empty if a single returned value says it all.</summary>
     public string Response { get; init; } = "";
 
-    public ImmutableArray<string> ReturnedValues { get; init; } = [];
+    public ImmutableArray<RequestValue> ReturnedValues { get; init; } = [];
 
     public bool HasFailed { get; init; }
 
@@ -27,9 +27,6 @@ public sealed record ClientMark(string Name, string Context)
     public string? StaleReadNote { get; init; }
 
     public bool IsStale => StaleReadNote is not null;
-
-    /// <summary>The style of the returned values.</summary>
-    public string ValueCssClass => IsStale ? "is-old" : "";
 
     /// <summary>True for the client that sent the key's latest request.</summary>
     public bool IsLatest { get; init; }
@@ -45,9 +42,10 @@ public sealed record ClientMark(string Name, string Context)
 
     public string OutcomeInk => IsWaiting ? "ink-quiet" : HasFailed || IsStale ? "ink-bad" : "ink-good";
 
-    public string RequestDescription => JoinWords(Request, Value, SentContext);
+    public string RequestDescription => JoinWords(Request, Value?.Text, SentContext);
 
-    public string ResponseDescription => JoinWords(Response, string.Join(", ", ReturnedValues));
+    public string ResponseDescription =>
+        JoinWords(Response, string.Join(", ", ReturnedValues.Select(value => value.Text)));
 
     public string Description => Entry is { } entry
         ? JoinWords(

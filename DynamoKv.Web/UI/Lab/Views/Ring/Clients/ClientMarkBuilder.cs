@@ -15,12 +15,12 @@ internal static class ClientMarkBuilder
     /// <param name="requests">The key's requests, oldest first.</param>
     /// <param name="findMissedWrite">Returns the write that a request missed, if it is a stale read.</param>
     public static ImmutableArray<ClientMark> Build(
-        List<TracedRequest> requests, RingClientNames names, WriteNumbering numbers,
+        List<TracedRequest> requests, RingClientNames names, WriteNumbering numbers, Instant now,
         Func<TracedRequest, ClientRequest?> findMissedWrite)
     {
         var recent = Enumerable.Reverse(requests).Select(names.GetName).Distinct().Take(MaxClients).ToArray();
         return [.. requests.GroupBy(names.GetName).Where(client => recent.Contains(client.Key))
-            .Select(client => Describe(client.Key, [.. client], numbers) with
+            .Select(client => Describe(client.Key, [.. client], numbers, now) with
             {
                 IsLatest = client.Key == recent[0],
                 StaleReadNote = findMissedWrite(client.Last()) switch
@@ -32,11 +32,17 @@ internal static class ClientMarkBuilder
             })];
     }
 
-    public static ImmutableArray<string> FormatValues(SiblingSet versions) =>
-        [.. versions.Siblings.Select(
-            version => StoredValueLabel.Truncate(ClientResponseFormatter.FormatValue(version), MaxValueLength))];
+    /// <summary>Describes versions by what they were to the request, and styles them by what they are now.</summary>
+    public static ImmutableArray<RequestValue> FormatValues(SiblingSet versions, TracedRequest request, Instant now) =>
+    [
+        .. versions.Siblings.Select(version => new RequestValue(
+            version.IsExpiredAt(request.Entries[0].HappenedAt)
+                ? RingText.ValueLabelExpired
+                : StoredValueLabel.Truncate(ClientResponseFormatter.FormatValue(version), MaxValueLength),
+            version.IsDeletedAt(now))),
+    ];
 
-    private static ClientMark Describe(string name, TracedRequest[] requests, WriteNumbering numbers)
+    private static ClientMark Describe(string name, TracedRequest[] requests, WriteNumbering numbers, Instant now)
     {
         var (request, response) = (requests[^1].Request, requests[^1].Response);
 
@@ -50,12 +56,14 @@ internal static class ClientMarkBuilder
             IsWaiting = !requests[^1].HasEnded,
             Request = TextTemplate.Format("{0} {1}", request.Kind.ToString().ToLowerInvariant(),
                 StoredValueLabel.Truncate(TextTemplate.FormatKey(request.Key), MaxValueLength)),
-            Value = request is ClientRequest.Put put ? FormatContent(put.Content) : null,
+            Value = request is ClientRequest.Put put
+                ? new RequestValue(FormatContent(put.Content), IsDeleted: requests[^1].WrittenValueExpiresAt <= now)
+                : null,
             SentContext = request is ClientRequest.Get ? null
                 : FormatContext(numbers, GetSentContext(request), RingText.WithContext, RingText.WithoutContext),
             Response = requests[^1].IsAbandoned ? RingText.NoResponse : FormatResponse(response),
             ReturnedValues = response is ClientResponse.Read { Versions.HasLiveValue: true } read
-                ? FormatValues(read.Versions)
+                ? FormatValues(read.Versions, requests[^1], now)
                 : [],
             HasFailed = requests[^1].IsAbandoned
                 || (response is not null && !ClientResponseFormatter.IsSuccess(response)),

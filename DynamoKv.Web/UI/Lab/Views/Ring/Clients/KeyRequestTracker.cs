@@ -47,19 +47,20 @@ internal sealed class KeyRequestTracker
 
         var shown = _shown = (focus?.Message is { } number ? _requests.Find(one => one.HasMessage(number)) : null)
             ?? (focus?.Operation is { } operation ? Find(operation) : null) ?? latest;
-        return _result.Get((shown, _lastChange, names), () =>
+        var now = session.ReadLog(cursor, 1) is [var current] ? current.At : latest.Entries[^1].At;
+        return _result.Get((shown, _lastChange, names, _requests.Sum(one => one.CountExpirations(now))), () =>
         {
             var clients = ClientMarkBuilder.Build(
-                _requests[..(_requests.IndexOf(shown) + 1)], names, WriteNumberIndex.Get(session, selected),
+                _requests[..(_requests.IndexOf(shown) + 1)], names, WriteNumberIndex.Get(session, selected), now,
                 read => FindMissedWrite(read, session));
             var (client, arrival) = (clients.First(one => one.IsLatest), shown.Entries[0].Number);
             var replicas = RequestReplicas.Find(shown, session);
-            var meter = QuorumMeterBuilder.Build(shown, replicas, client.IsStale, session);
+            var meter = QuorumMeterBuilder.Build(shown, replicas, client.IsStale, session, now);
             return new RingRequests(clients, meter, [.. shown.LostMessages])
             {
                 ArrivalEvent = arrival,
                 Flow = RequestFlowBuilder.Build(
-                    shown, client, meter, replicas, _lifecycle.FindAll(entry => entry.Number > arrival), session),
+                    shown, client, meter, replicas, _lifecycle.FindAll(entry => entry.Number > arrival), session, now),
                 LaterCuts = [.. _cuts.Where(cut => cut.Number > arrival).SelectMany(cut => cut.Fault.Barriers)],
                 LastWrite = _requests.FindLast(
                     one => !one.IsReading && one.Answers.Exists(ack => ack.IsSuccess))?.Request,

@@ -5,7 +5,7 @@ internal static class QuorumMeterBuilder
 {
     /// <summary>Returns null if no node has started to coordinate the request.</summary>
     public static QuorumMeter? Build(
-        TracedRequest traced, RequestReplicas replicas, bool isStale, IClusterSession session)
+        TracedRequest traced, RequestReplicas replicas, bool isStale, IClusterSession session, Instant now)
     {
         if (traced.Coordinator is not { } coordinator)
         {
@@ -29,7 +29,7 @@ internal static class QuorumMeterBuilder
                 node, false, traced.Answers.Exists(answer => answer.Replica == node) ? RingText.SlotRefused
                 : WasNotAsked(node) ? RingText.SlotNotAsked
                 : hasFailed || traced.IsPastTimeout ? RingText.NoResponse : RingText.SlotPending));
-        var filled = traced.IsReading ? DescribeReads(traced, succeeded, isStale, session)
+        var filled = traced.IsReading ? DescribeReads(traced, succeeded, isStale, session, now)
             : succeeded.Select(node => new QuorumSlot(node, true, RingText.SlotStored));
         var slots = filled.Concat(expected).Take(Math.Max(chosen.Length, succeeded.Length))
             .Select(slot => replaced.TryGetValue(slot.Node, out var replica) ? slot with { Replaces = replica } : slot);
@@ -52,7 +52,7 @@ internal static class QuorumMeterBuilder
     }
 
     private static IEnumerable<QuorumSlot> DescribeReads(
-        TracedRequest traced, NodeId[] responders, bool isStale, IClusterSession session)
+        TracedRequest traced, NodeId[] responders, bool isStale, IClusterSession session, Instant now)
     {
         var rules = VersionRules.For(session.Options.VersionMode);
         var returned = responders.Select(node => (Node: node, Versions: GetReturnedVersions(traced, node, session)))
@@ -67,7 +67,7 @@ internal static class QuorumMeterBuilder
             { IsEmpty: true } => new QuorumSlot(one.Node, true, RingText.SlotEmpty),
             var versions => new QuorumSlot(one.Node, true, "")
             {
-                Values = ClientMarkBuilder.FormatValues(versions),
+                Values = ClientMarkBuilder.FormatValues(versions, traced, now),
                 IsOutdated = !versions.Siblings.Any(version => newest.Contains(version.Dot)),
                 IsPartOfStaleRead = versions.Siblings.All(version => stale?.Covers(version.Dot) == true),
             },

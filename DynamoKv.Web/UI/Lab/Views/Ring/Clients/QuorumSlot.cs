@@ -9,7 +9,7 @@ public sealed record QuorumSlot(NodeId Node, bool IsFilled, string Outcome)
     public NodeId? Replaces { get; init; }
 
     /// <summary>The values that the node returned to a read.</summary>
-    public ImmutableArray<string> Values { get; init; } = [];
+    public ImmutableArray<RequestValue> Values { get; init; } = [];
 
     /// <summary>True if another slot returned versions that supersede all of this slot's.</summary>
     public bool IsOutdated { get; init; }
@@ -24,7 +24,9 @@ public sealed record QuorumSlot(NodeId Node, bool IsFilled, string Outcome)
     /// <summary>The response in words, such as "stored", "returned milk" or "returned bread (old)".</summary>
     public string Result => Values.IsEmpty ? Outcome : TextTemplate.Format(
         RingText.SlotReturned,
-            TextTemplate.Format(IsOutdated ? RingText.ValueLabelStale : "{0}", TextTemplate.FormatList(Values)));
+            TextTemplate.Format(
+                IsOutdated ? RingText.ValueLabelStale : "{0}",
+                TextTemplate.FormatList(Values.Select(value => value.Text))));
 
     public string Description => FallbackNote is null ? $"{Node} {Result}" : $"{Node} ({FallbackNote}) {Result}";
 }

@@ -4,6 +4,7 @@ namespace DynamoKv.Web.UI.Lab.Views.Ring.Clients;
 internal sealed class TracedRequest(ClientRequest request)
 {
     private readonly List<MessageView> _sent = [];
+    private readonly HashSet<Instant> _expirations = [];
     private Instant? _coordinatedSince;
 
     public ClientRequest Request { get; } = request;
@@ -65,6 +66,9 @@ internal sealed class TracedRequest(ClientRequest request)
     /// <summary>The response that the client received.</summary>
     public ClientResponse? Response { get; private set; }
 
+    /// <summary>The time at which the value of a successful put expires, or null if it has no TTL.</summary>
+    public Instant? WrittenValueExpiresAt => (Response as ClientResponse.Stored)?.NewVersion?.ExpiresAt;
+
     /// <summary>True if the client stopped waiting or lost its connection.</summary>
     public bool IsAbandoned { get; private set; }
 
@@ -91,6 +95,8 @@ internal sealed class TracedRequest(ClientRequest request)
     public void Apply(LogEntry entry)
     {
         Entries.Add(entry);
+        _expirations.UnionWith(
+            GetVersions(entry.What).Siblings.Select(version => version.ExpiresAt).OfType<Instant>());
         switch (entry.What)
         {
             case WorldEvent.MessageDropped dropped:
@@ -145,6 +151,9 @@ internal sealed class TracedRequest(ClientRequest request)
     public bool HasSentGetTo(NodeId node) => Entries.Exists(entry =>
         entry.What is WorldEvent.MessageSent { Message: Message.ReplicaGet } sent && sent.Receiver == node);
 
+    /// <summary>Counts the TTLs that have ended. Cached pictures need this, because no event marks the end.</summary>
+    public int CountExpirations(Instant now) => _expirations.Count(time => time <= now);
+
     public void Abandon() => IsAbandoned = Response is null;
 
     /// <summary>Records the time. Returns true only for the first call after the timeout has passed.</summary>
@@ -155,6 +164,15 @@ internal sealed class TracedRequest(ClientRequest request)
         IsPastTimeout |= expires;
         return expires;
     }
+
+    private static SiblingSet GetVersions(TraceEvent what) => what switch
+    {
+        TraceEvent.VersionsStored stored => stored.Versions,
+        TraceEvent.ClientAnswered { Response: ClientResponse.Read read } => read.Versions,
+        TraceEvent.ClientAnswered { Response: ClientResponse.Stored write } => write.Versions,
+        WorldEvent.MessageSent { Message: Message.ReplicaGetAnswered answered } => answered.Versions,
+        _ => SiblingSet.Empty,
+    };
 
     private void RecordMessage(MessageView sent)
     {

@@ -17,8 +17,8 @@ internal static class ClientCard
             .. new[] { client.SentContext ?? "", TextTemplate.Format(RingText.CardHolds, client.Context) }
                 .SelectMany(note => PictureFont.Small.Wrap(note, room)),
         ];
-        string[] values = client.Value is { } value ? [value] : [.. client.ReturnedValues];
-        string[][] rows = isDetailed && values.Length is 2 or 3 ? [.. values.Chunk(1)] : [values];
+        RequestValue[] values = client.Value is { } value ? [value] : [.. client.ReturnedValues];
+        RequestValue[][] rows = isDetailed && values.Length is 2 or 3 ? [.. values.Chunk(1)] : [values];
         var height = 30 + (rows.Length * RowHeight) + (notes.Length * PictureFont.LineHeight)
             + (client.IsStale ? WarningHeight : 0);
         return new RingInset(new Extent(width, height), default, (drawing, box) =>
@@ -28,7 +28,7 @@ internal static class ClientCard
         };
     }
 
-    private static void Paint(Drawing drawing, Bounds box, ClientMark client, string[][] rows, string[] notes)
+    private static void Paint(Drawing drawing, Bounds box, ClientMark client, RequestValue[][] rows, string[] notes)
     {
         var card = drawing.Group(client.IsLatest ? "client-card is-latest" : "client-card", client.Description);
         card.Rect(box, client.IsStale ? "hollow ink-bad" : "soft", 8);
@@ -45,7 +45,7 @@ internal static class ClientCard
         {
             at = at.Offset(0, RowHeight);
             card.Values(at with { X = left }, right - left,
-                [.. row.Select(value => (value, "client-value " + client.ValueCssClass))]);
+                [.. row.Select(value => value.ToLabel("client-value", client.IsStale))]);
         }
 
         if (client.IsStale)

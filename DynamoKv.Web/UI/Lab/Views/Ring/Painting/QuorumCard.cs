@@ -65,10 +65,12 @@ internal static class QuorumCard
             at = at with { X = card.Badge(at, slot.Node.Value, scene.GetStyle(slot.Node), GetCssClass(slot)) + 4 };
             var note = slot.IsStale ? RingText.CardStale : slot.Outcome;
             var room = box.Right - Padding - at.X - PictureFont.Small.Measure(note);
-            var values = slot.Values.Length > 1 && ValueRow.Measure(slot.Values) > room
-                ? [TextTemplate.Format(RingText.ValueLabelVersions, slot.Values.Length)]
+            var values = slot.Values.Length > 1 && ValueRow.Measure(slot.Values.Select(value => value.Text)) > room
+                ? [new RequestValue(
+                    TextTemplate.Format(RingText.ValueLabelVersions, slot.Values.Length),
+                    slot.Values.All(value => value.IsDeleted))]
                 : slot.Values;
-            at = card.Values(at, room, [.. values.Select(value => (value, slot.IsStale ? "is-old" : ""))]);
+            at = card.Values(at, room, [.. values.Select(value => value.ToLabel(isStale: slot.IsStale))]);
             var full = slot.Replaces is { } replica
                 ? TextTemplate.Format(RingText.ValueLabelHintFor, note, replica)
                 : note;
