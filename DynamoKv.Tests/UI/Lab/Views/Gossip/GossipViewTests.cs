@@ -45,6 +45,27 @@ public sealed class GossipViewTests : ViewTestBase
     }
 
     [Fact]
+    public void A_removed_node_stays_in_the_grid_until_it_learns_of_its_removal()
+    {
+        var run = Harness.Runs.Create(ScenarioReader.Require("""
+            dynamokv: 1
+            name: removal
+            until: 1h
+            cluster: { nodes: [A, B, C, D], ring: { tokens: 1 }, anti_entropy: off }
+            faults: [ { id: cut, at: 5s, for: 55s, partition: { groups: [[A], [B, C, D]] } } ]
+            by_hand: [ { at: 40s, command: { node: B, forget: { node: A } } } ]
+            """), seed: 1);
+        GossipGrid GetGridAt(int seconds)
+        {
+            run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(seconds)), TestContext.Current.CancellationToken);
+            return GossipGrid.Create(run, run.SnapshotAt(run.LastEvent));
+        }
+
+        Assert.Equal("The other nodes have removed A, but A does not know that yet.", GetGridAt(59).Summary);
+        Assert.Equal(["B", "C", "D"], GetGridAt(90).Rows.Select(row => row.Node.Value));
+    }
+
+    [Fact]
     [Slow]
     public void A_grid_of_50_nodes_is_compact_and_names_the_unhealthy_node_first()
     {

@@ -20,12 +20,13 @@ public sealed record GossipGrid
 
     internal bool HasGossip { get; }
 
-    /// <summary>Builds the grid. It omits nodes that all others have removed.</summary>
+    /// <summary>Builds the grid. It omits removed nodes, unless they still act as members.</summary>
     public static GossipGrid Create(IClusterState session, ClusterSnapshot snapshot)
     {
         var nodes = snapshot.Nodes.Values.OrderBy(node => node.Place).ToArray();
         var all = new GossipGrid(session, nodes);
-        var columns = Enumerable.Range(0, nodes.Length).Where(column => !all.IsRemoved(column));
+        var columns = Enumerable.Range(0, nodes.Length)
+            .Where(column => !all.IsRemoved(column) || all.ActsAsMember(column, nodes[column]));
         if (nodes.Length > MaxNodesInFixedOrder)
         {
             columns = columns.OrderBy(column => all.Rows[column].HasView).ThenByDescending(all.CountDoubts);
@@ -46,6 +47,11 @@ public sealed record GossipGrid
 
     internal bool NeedsAttention(int column) => !Rows[column].HasView || CountDoubts(column) > 0;
 
+    /// <summary>Returns true if every node that knows a node has removed it.</summary>
+    internal bool IsRemoved(int column) =>
+        GetColumn(column).Contains(GossipState.Removed)
+        && GetColumn(column).All(state => state is GossipState.Removed or GossipState.Unknown);
+
     private static string? FindMissingReason(NodeView node, bool isLive) => node.Condition switch
     {
         NodeCondition.Up when !isLive || node.Told is not null => null,
@@ -57,9 +63,8 @@ public sealed record GossipGrid
 
     private int CountDoubts(int column) => GetColumn(column).Count(state => state > GossipState.Unknown);
 
-    private bool IsRemoved(int column) =>
-        GetColumn(column).Contains(GossipState.Removed)
-        && GetColumn(column).All(state => state is GossipState.Removed or GossipState.Unknown);
+    private bool ActsAsMember(int row, NodeView node) =>
+        Rows[row].HasView && node.GetAssessment(node.Id).Phase is not (MemberPhase.Leaving or MemberPhase.Removed);
 
     private GossipRow CreateRow(NodeView observer, IReadOnlyList<NodeView> nodes, bool isLive)
     {

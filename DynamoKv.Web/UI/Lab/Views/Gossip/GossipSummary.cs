@@ -6,6 +6,12 @@ internal static class GossipSummary
     /// <summary>Describes the most alarming state, for the node that the most peers see in that state.</summary>
     public static string Describe(GossipGrid grid)
     {
+        // The grid keeps a removed node only while that node considers itself a member.
+        if (grid.Rows.Where((_, column) => grid.IsRemoved(column)).FirstOrDefault() is { } unaware)
+        {
+            return TextTemplate.Format(GossipText.UnawareOfRemoval, unaware.Node);
+        }
+
         var worst = grid.Rows.SelectMany(row => row.Cells).DefaultIfEmpty().Max();
         return worst switch
         {
