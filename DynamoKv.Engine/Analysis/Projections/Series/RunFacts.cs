@@ -13,6 +13,7 @@ public sealed class RunFacts(VersionMode mode)
     private readonly StaleReadDetector _staleReadDetector = new(mode);
     private readonly FaultWindowTracker _faultTracker = new();
     private readonly TraceGapTracker _gapTracker = new();
+    private readonly List<(Instant At, Quorum Quorum)> _quorumChanges = [];
     private OperationFact[]? _operations;
 
     /// <summary>The retained operations, in arrival order.</summary>
@@ -34,6 +35,9 @@ public sealed class RunFacts(VersionMode mode)
 
     /// <summary>The intervals in which events from a live node are missing. Empty in a simulation.</summary>
     public IReadOnlyList<TraceGap> Gaps => _gapTracker.Gaps;
+
+    /// <summary>Each change of the cluster's N, R and W, at the time when the first node learned of it.</summary>
+    internal IReadOnlyList<(Instant At, Quorum Quorum)> QuorumChanges => _quorumChanges;
 
     /// <summary>True if events of a live cluster were lost because they arrived too fast to be read.</summary>
     public bool HasMissed { get; private set; }
@@ -89,6 +93,9 @@ public sealed class RunFacts(VersionMode mode)
                 break;
             case TraceEvent.HintKept { Operation: { } operation } hint:
                 _staleReadDetector.RecordStored(hint.Key, operation, entry.Node, hint.Versions);
+                break;
+            case TraceEvent.QuorumChanged { Next: { } next } when _quorumChanges.LastOrDefault().Quorum != next:
+                _quorumChanges.Add((entry.HappenedAt, next));
                 break;
             case WorldEvent.MessageSent sent:
                 Delays.Add(sent, entry.At);

@@ -92,6 +92,9 @@ public sealed record Plot
     /// <summary>The unit that web pages put on the y-axis ticks, such as "%" or "ms". Null if there is none.</summary>
     internal string? YUnit { get; init; }
 
+    /// <summary>The moments that web pages label, such as a change of settings. They are not faults.</summary>
+    internal ImmutableArray<(double At, string Text)> Markers { get; init; } = [];
+
     public string ToSvg() => PlotSvgRenderer.Render(this);
 
     public string Description() => string.Join(' ', Lines.Select(line => line.Description(YLabel)));

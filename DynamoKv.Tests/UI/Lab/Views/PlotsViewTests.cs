@@ -54,6 +54,25 @@ public sealed class PlotsViewTests : ViewTestBase
     }
 
     [Fact]
+    public void A_change_of_quorums_is_marked_once_at_the_time_when_the_first_node_learns_of_it()
+    {
+        var (old, next) = (new Quorum(3, 1, 1), new Quorum(3, 2, 2));
+        TraceEvent.QuorumChanged[] events = [new(old, next), new(old, next), new(next, null), new(next, old)];
+        var facts = new Engine.Projections.Series.RunFacts(VersionMode.Dotted)
+            .Add(events.Select((what, second) => new LogEntry(second + 1, AtSecond(second), null, 0, what)));
+        var plots = new LabPlots([new PlotBucket(AtSecond(0), AtSecond(2), [])], [], [], [], TimeUntilFresh: null)
+        {
+            QuorumChanges = facts.QuorumChanges,
+        };
+
+        var plot = plots.BuildPlot(PlotKind.Staleness);
+        var chart = BunitContext.Render<StackedCharts>(with => with.Add(it => it.Plots, [plot]));
+
+        Assert.Equal([0.0, 3.0], plot.Markers.Select(marker => marker.At));
+        Assert.Equal("Changed to N = 3, R = 2, W = 2", Assert.Single(chart.FindAll(".chart-marker text")).TextContent);
+    }
+
+    [Fact]
     public void An_interval_without_reads_leaves_a_gap_in_the_read_latency_line()
     {
         var facts = Enumerable.Range(0, 3).Select(second => new PlotBucket(

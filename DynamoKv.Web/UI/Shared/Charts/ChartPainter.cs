@@ -28,6 +28,7 @@ internal static class ChartPainter
         }
 
         SeriesPainter.Paint(drawing, chart, area);
+        PaintMarkers(drawing, chart, area);
         if (chart.IsEmpty)
         {
             var center = area.At(area.Width / 2, area.Height / (chart.Y.Ticks.Length == 3 ? 4 : 2));
@@ -49,6 +50,23 @@ internal static class ChartPainter
                 var text = PictureFont.Small.Fit(ChartNumbers.FormatTick(tick, unit), Left - 1);
                 var x = Math.Max(0, Left - 6 - PictureFont.Small.Measure(text));
                 drawing.Text(new Point(x, y), text, PictureFont.Small, "ink-quiet");
+            }
+        }
+    }
+
+    /// <summary>Draws a line at each marked moment. A label that would cover another one is left to its tooltip.</summary>
+    private static void PaintMarkers(Drawing drawing, ChartLayout chart, Bounds area)
+    {
+        var space = new FreeSpace(new Extent(area.Right + Right, area.Bottom));
+        foreach (var (at, text) in chart.Plot.Markers.Where(marker => chart.X.Holds(marker.At)))
+        {
+            var (x, width) = (area.X + (chart.X.ShareOf(at) * area.Width), PictureFont.SmallBold.Measure(text));
+            var marker = drawing.Group("chart-marker", text);
+            marker.Line(new Point(x, area.Y), new Point(x, area.Bottom), "stroke is-dashed");
+            var after = new Bounds(x + 6, area.Y + 2, width, PictureFont.LineHeight);
+            if (space.Take(after, after with { X = Math.Max(0, x - 6 - width) }) is { } box)
+            {
+                marker.CenteredText(box.Center, text, PictureFont.SmallBold, "text-halo");
             }
         }
     }

@@ -40,6 +40,8 @@ public sealed record LabPlots(
     /// <summary>The model's distribution for reads that used a quorum other than the cluster's current one.</summary>
     internal Dictionary<Quorum, Sample> TimeUntilFreshByQuorum { get; init; } = [];
 
+    internal IReadOnlyList<(Instant At, Quorum Quorum)> QuorumChanges { get; init; } = [];
+
     /// <summary>Builds all plots. The chosen plot comes first, and plots that are empty or all zero come last.</summary>
     public ImmutableArray<Plot> BuildAllPlots(PlotKind? first = null) => Buckets.Count == 0 ? [] :
     [
@@ -231,6 +233,9 @@ public sealed record LabPlots(
         YUnit = y.Unit,
         Lines = lines,
         XRange = (StartSeconds, EndSeconds),
+        Markers = [.. QuorumChanges.Select(change => (
+            change.At.SinceStart.TotalSeconds - TimeOffsetSeconds,
+            TextTemplate.Format(PlotsText.QuorumChange, change.Quorum.N, change.Quorum.R, change.Quorum.W)))],
         Bands = [.. Faults.GroupBy(fault => (fault.Fault, fault.From, fault.Until)).Select(faults => CreateBand(FormatFaultName([.. faults]), faults.Key.From, faults.Key.Until))
             .Concat(Gaps.Select(gap => CreateBand(TextTemplate.Format(PlotsText.Gap, gap.Node), gap.From, gap.Until)))
             .Where(band => band.Until > StartSeconds && band.From < EndSeconds)],

@@ -63,6 +63,7 @@ public sealed partial class PlotsView
         var series = new LabPlots(buckets, [.. buckets.Select(GetGauges)], [.. Context.Snapshot.Nodes.Keys], _faults, timeUntilFresh)
         {
             TimeUntilFreshByQuorum = PredictOtherQuorums(facts),
+            QuorumChanges = facts.QuorumChanges,
             Gaps = _gaps,
             HasIncompleteRequests = facts.HasMissed || Context.Session.FirstEvent > 1,
             HasIncompleteKeys = Context.Snapshot.Nodes.Values.Any(node => !node.IsWhole),
