@@ -42,6 +42,9 @@ public sealed record LabPlots(
 
     internal IReadOnlyList<(Instant At, Quorum Quorum)> QuorumChanges { get; init; } = [];
 
+    /// <summary>False to leave out how latency is measured, which an audience does not need.</summary>
+    internal bool DefinesLatency { get; init; } = true;
+
     /// <summary>Builds all plots. The chosen plot comes first, and plots that are empty or all zero come last.</summary>
     public ImmutableArray<Plot> BuildAllPlots(PlotKind? first = null) => Buckets.Count == 0 ? [] :
     [
@@ -125,8 +128,9 @@ public sealed record LabPlots(
     {
         OperationFact[] answered = [.. Buckets.SelectMany(bucket => GetSuccessfulOperations(bucket, isGet))];
         var latencies = new Sample([.. answered.Select(GetLatencyMilliseconds)]);
-        var definition = LatencyDefinition.Describe(
-            answered.Count(fact => fact.Attempt?.Client is not null), answered.Length);
+        var definition = DefinesLatency
+            ? " " + LatencyDefinition.Describe(answered.Count(fact => fact.Attempt?.Client is not null), answered.Length)
+            : "";
         if (answered.Length > MaxIndividualRequests)
         {
             var median = CreateLine(PlotsText.Median, isGet ? MetricCatalog.GetP50 : MetricCatalog.PutP50);
@@ -135,7 +139,7 @@ public sealed record LabPlots(
             {
                 IsYLogarithmic = median.Points.All(point => point.Y > 0),
                 Note = TextTemplate.Format(PlotsText.LatencyOverall, latencies.Count, latencies.Quantile(0.5), latencies.Quantile(1), FormatOperationsPerPoint(isGet))
-                    + " " + definition,
+                    + definition,
             };
         }
 
@@ -149,7 +153,7 @@ public sealed record LabPlots(
             _ => TextTemplate.Format(
                 PlotsText.LatencyPerRequest, latencies.Count, latencies.Quantile(0.5), latencies.Quantile(1)),
         };
-        return note is null ? plot : plot with { Note = note + " " + definition };
+        return note is null ? plot : plot with { Note = note + definition };
     }
 
     /// <summary>Formats the number of operations per data point, such as "2" or "1 to 3".</summary>

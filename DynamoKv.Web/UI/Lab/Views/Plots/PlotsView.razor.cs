@@ -64,6 +64,7 @@ public sealed partial class PlotsView
         {
             TimeUntilFreshByQuorum = PredictOtherQuorums(facts),
             QuorumChanges = facts.QuorumChanges,
+            DefinesLatency = !Context.IsOnStage,
             Gaps = _gaps,
             HasIncompleteRequests = facts.HasMissed || Context.Session.FirstEvent > 1,
             HasIncompleteKeys = Context.Snapshot.Nodes.Values.Any(node => !node.IsWhole),
