@@ -28,6 +28,7 @@ internal static class QuorumMeterBuilder
             .Select(node => new QuorumSlot(
                 node, false, traced.Answers.Exists(answer => answer.Replica == node) ? RingText.SlotRefused
                 : WasNotAsked(node) ? RingText.SlotNotAsked
+                : isReached && traced.IsPastTimeout && traced.Returned.ContainsKey(node) ? RingText.SlotNotNeeded
                 : hasFailed || traced.IsPastTimeout ? RingText.NoResponse : RingText.SlotPending));
         var filled = traced.IsReading ? DescribeReads(traced, succeeded, isStale, session, now)
             : succeeded.Select(node => new QuorumSlot(node, true, RingText.SlotStored));
