@@ -37,7 +37,7 @@ internal sealed class SimulatedCluster
         Send(SessionTestHarness.CreatePut(key, value), via);
 
     public ClientResponse Put(string key, string value, string via, TimeSpan timeToLive) => Send(
-        SessionTestHarness.CreatePut(key, value) with
+        (ClientRequest.Put)SessionTestHarness.CreatePut(key, value) with
         {
             Content = WriteContent.Text(value) with { TimeToLive = timeToLive },
         },

@@ -27,6 +27,9 @@ public sealed class FigureTests
     [InlineData("Gossip", "11 of 11", "nnnny")]
     [InlineData("WriteBuffer", "(Use a buffer, 70 copies)", "nyn")]
     [InlineData("Cap", "(Bob puts eggs, error)", "yn")]
+    [InlineData("DataCenters", "waits 30 ms", "nyn")]
+    [InlineData("DataCenters", "(C, North data center, 80 ms, in the quorum)", "nny")]
+    [InlineData("Phi", "(suspected (phi = 4), 5.5 s)(down (phi = 8), 11.1 s)", "nyn")]
     [InlineData("Techniques", "lesson 9", "nnnnyn")]
     public void The_slider_changes_the_outcome(string kind, string text, string pattern)
     {

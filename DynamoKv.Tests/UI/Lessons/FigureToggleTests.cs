@@ -5,7 +5,7 @@ using DynamoKv.Web.UI.Lessons.Figures;
 
 namespace DynamoKv.Tests.UI.Lessons;
 
-/// <summary>Checks the figures in which the student chooses quorum members or changes Merkle leaves.</summary>
+/// <summary>Checks the figures in which the student chooses quorum members, crashes nodes or changes Merkle leaves.</summary>
 public sealed class FigureToggleTests : ComponentTestBase
 {
     [Fact]
@@ -24,6 +24,19 @@ public sealed class FigureToggleTests : ComponentTestBase
             Assert.Equal(
                 Enumerable.Range(0, 3).Select(bit => IdeaFigure.IsOn(written, bit) ? "new" : "old"),
                 canvas.Rows.Take(3).Select(row => row.Value[..3]));
+        }
+    }
+
+    [Fact]
+    public void A_write_goes_to_the_first_three_healthy_nodes_of_the_preference_list()
+    {
+        foreach (var crashed in Enumerable.Range(0, RoutingFigures.PreferenceList.LastPosition + 1))
+        {
+            var healthy = "DCBAE".Where((_, bit) => !IdeaFigure.IsOn(crashed, bit)).Take(3).ToArray();
+
+            Assert.EndsWith(
+                healthy.Length < 3 ? FigureText.TooFewHealthy : $": {string.Join(", ", healthy)}.",
+                RoutingFigures.PreferenceList.Draw(crashed).Result, StringComparison.Ordinal);
         }
     }
 

@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Node.FailureDetection;
 /// <remarks>The status is local and is never gossiped.</remarks>
 internal sealed class FailureDetector(NodeScope scope, GossipOptions options)
 {
-    private const double SuspectThresholdRatio = 0.5;
+    internal const double SuspectThresholdRatio = 0.5;
     internal const int RoundsUntilPresumedLost = 10;
 
     // A dictionary is used because every operation makes several lookups.

@@ -20,4 +20,7 @@ internal enum FigureKind
     Modulo,
     PartitionStrategies,
     Techniques,
+    PreferenceList,
+    DataCenters,
+    Phi,
 }

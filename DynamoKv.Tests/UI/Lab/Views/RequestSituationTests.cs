@@ -42,7 +42,8 @@ public sealed class RequestSituationTests : LabTestBase
         // An open page keeps its tracker, so a cached description must not outlive the value.
         bool IsDeleted()
         {
-            var client = tracker.GetAt(cluster.Session, cluster.Session.LastEvent, Engine.Primitives.Key.Of("cart"), new([])).Flow!.Client;
+            var (run, key) = (cluster.Session, Engine.Primitives.Key.Of("cart"));
+            var client = tracker.GetAt(run, run.LastEvent, key, new RingClientNames([])).Flow!.Client;
             return (client.Value ?? client.ReturnedValues.Single()).IsDeleted;
         }
 

@@ -32,6 +32,9 @@ internal sealed record IdeaFigure(string[] Positions, int InitialPosition, Actio
         FigureKind.Modulo => PlacementFigures.Modulo,
         FigureKind.PartitionStrategies => PlacementFigures.Strategies,
         FigureKind.Cap => ReplicaFigures.Cap,
+        FigureKind.PreferenceList => RoutingFigures.PreferenceList,
+        FigureKind.DataCenters => RoutingFigures.DataCenters,
+        FigureKind.Phi => DetectorFigures.Phi,
         FigureKind.Techniques => SummaryFigures.Techniques,
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Unknown figure."),
     };
