@@ -59,18 +59,19 @@ steps:
   - kind: hook
     id: sloppy
     title: "Use the healthy nodes"
+    figure: preference_list
     shows: { key: "cart:nina" }
     text: |
-      All nodes are up again. Nina's `cart:nina` is stored on D, C and B, its *primary replicas*. Its preference list continues with the *fallback nodes* A and E.
+      All nodes are up again, and Nina has put `milk` in `cart:nina`. It is stored on D, C and B, its *primary replicas*. Its preference list continues with the *fallback nodes* A and E.
 
-      A *sloppy quorum* uses the first three healthy nodes in that list.
+      A *sloppy quorum* uses the first three healthy nodes in that list. Crash nodes in the figure to see where a write would go.
     play:
       - { restart: { node: B } }
       - { restart: { node: C } }
       - { wait: 3s }
       - { put: { key: "cart:nina", value: milk, as: nina, via: D } }
       - { wait: 100ms }
-    picture: { shows: ["Replicas for cart:nina: D, C, B", "D stored; C stored; B stored"], hides: [": down"] }
+    picture: { shows: ["Preference list of cart:nina", "fallback nodes", "first three healthy nodes: D, C, B."], hides: ["down"] }
 
   - kind: bet
     id: one-dies
@@ -100,18 +101,18 @@ steps:
   - kind: hook
     id: hint
     title: "The hint waits"
-    shows: { key: "cart:nina" }
+    shows: { key: "cart:nina", earlier_request: false }
     text: |
       The copy of `cart:nina` on node A is labeled with its intended replica, C. Such a copy is called a *hint*.
 
       A stores the hint on disk, apart from its own data, and keeps it while C is down.
     play: [ { wait: 1s } ]
-    picture: { shows: ["Node C: down", "Holds milk, tea (hint for C)"] }
+    picture: { shows: ["Node C: down", "Holds milk, tea (hint for C)"], hides: ["Coordinator"] }
 
   - kind: do
     id: comes-back
     title: "Restart the replica"
-    shows: { key: "cart:nina" }
+    shows: { key: "cart:nina", earlier_request: false }
     text: |
       Node C was down when Nina added `tea` to `cart:nina`. Click C and restart it, then look at the value it holds.
     allow: [restart]
@@ -125,46 +126,46 @@ steps:
     good:
       - { restart: { node: C } }
       - { wait: 100ms }
-    picture: { shows: ["Node C: down", "Holds milk, tea (hint for C)"] }
+    picture: { shows: ["Node C: down", "Holds milk, tea (hint for C)"], hides: ["Coordinator"] }
     picture_then: { shows: ["Node C: up", "Holds milk (old)", "Holds milk, tea (hint for C)"] }
 
   - kind: hook
     id: handoff-send
     title: "Handoff: send the hint"
     speed: 0.5
-    shows: { key: "cart:nina" }
+    shows: { key: "cart:nina", earlier_request: false }
     text: |
       Node A has reached C again, and starts the *hinted handoff*. Other nodes may take longer to notice that C is back.
 
       The hint for `cart:nina` is now in flight from A to C, which still has the old cart.
     play: [ { wait: 700ms } ]
-    picture: { shows: ["In flight from A to C: milk, tea", "Holds milk (old)"] }
+    picture: { shows: ["In flight from A to C: milk, tea", "Holds milk (old)"], hides: ["Coordinator"] }
 
   - kind: hook
     id: handoff-store
     title: "Handoff: store the write"
     speed: 0.1
     needs: { see: not, that: { see: replicas_agree, key: "cart:nina" } }
-    shows: { key: "cart:nina" }
+    shows: { key: "cart:nina", earlier_request: false }
     text: |
       C has stored the new version of `cart:nina`, and its acknowledgement is on the way back to A.
 
       A still holds the hint. If either message were lost, A would need the hint to try again.
     play: [ { wait: 200ms } ]
-    picture: { shows: ["In flight from C to A", "Holds milk, tea (hint for C)"], hides: ["(old)"] }
+    picture: { shows: ["In flight from C to A", "Holds milk, tea (hint for C)"], hides: ["(old)", "Coordinator"] }
 
   - kind: hook
     id: handoff-done
     title: "Handoff: delete the hint"
     speed: 0.1
     needs: { see: all, of: [ { see: hint, holder: A, target: C }, { see: event, ever: true, that: { event: versions.stored, node: C, key: "cart:nina", nth: 2 } } ] }
-    shows: { key: "cart:nina" }
+    shows: { key: "cart:nina", earlier_request: false }
     text: |
       The acknowledgement has arrived, so A has deleted the hint. All three primary replicas of `cart:nina` hold `milk, tea`.
 
       Nina never noticed the outage, and no read was needed to repair C.
     play: [ { wait: 200ms } ]
-    picture: { shows: ["Node C: up, 2 keys. Holds milk, tea"], hides: ["hint for", "In flight"] }
+    picture: { shows: ["Node C: up, 2 keys. Holds milk, tea"], hides: ["hint for", "In flight", "Coordinator"] }
 
   - kind: hook
     id: figure
@@ -180,7 +181,7 @@ steps:
     id: two-die
     title: "Two replicas fail"
     speed: 0.5
-    shows: { key: "cart:nina" }
+    shows: { key: "cart:nina", earlier_request: false }
     text: |
       A write timed out earlier when two replicas were down. Now B and D will crash, and Nina will replace the contents of `cart:nina` with `honey`. W is still 2.
     question: "What happens to her write?"
@@ -204,13 +205,13 @@ steps:
         - { see: answered, op: put, key: "cart:nina" }
         - { see: hint, target: B }
         - { see: hint, target: D }
-    picture: { shows: ["Node B: up", "Node D: up"], hides: ["honey"] }
+    picture: { shows: ["Node B: up", "Node D: up"], hides: ["honey", "Coordinator"] }
     picture_then: { shows: ["Holds honey (hint for D)", "Holds honey (hint for B)", "quorum reached"] }
 
   - kind: do
     id: until-no
     title: "Find the limit"
-    shows: { key: "cart:nina" }
+    shows: { key: "cart:nina", earlier_request: false }
     text: |
       Set *Send to* to C, then crash A and E one at a time. After each crash, put `ham` in `cart:nina`. Stop when a write is no longer acknowledged.
     allow: [crash, put]
@@ -237,13 +238,13 @@ steps:
       - { crash: { node: E, lose: memory } }
       - { crash: { node: A, lose: memory } }
       - { put: { key: "cart:nina", value: ham, via: C } }
-    picture: { shows: ["Node A: up", "Node C: up", "Node E: up"] }
+    picture: { shows: ["Node A: up", "Node C: up", "Node E: up"], hides: ["Coordinator"] }
     picture_then: { shows: ["1 of 3 acknowledged, quorum failed", "Node C: up, 2 keys. Holds ham"] }
 
   - kind: do
     id: all-back
     title: "Do hints survive a crash?"
-    shows: { key: "cart:nina" }
+    shows: { key: "cart:nina", earlier_request: false }
     text: |
       This step continues from the sample solution, which left `ham` on C. A and E crashed while holding hints for `cart:nina`. Restart all four crashed nodes, then press *Advance time* until no hints remain.
     allow: [restart]
@@ -275,7 +276,7 @@ steps:
       - { restart: { node: D } }
       - { restart: { node: E } }
       - { wait: 5s }
-    picture: { shows: ["Node A: down", "Node E: down", "hint for D"] }
+    picture: { shows: ["Node A: down", "Node E: down", "hint for D"], hides: ["Coordinator"] }
     picture_then: { shows: ["Node B: up, 2 keys. Holds honey (old)", "Node D: up, 2 keys. Holds honey (old)"], hides: ["hint for"] }
 
   - kind: hook

@@ -52,7 +52,7 @@ steps:
       - { put: { key: "cart:zoe", value: milk, as: zoe, via: E } }
       - { put: { key: "cart:you", value: milk, via: B } }
       - { wait: 20s }
-    picture: { shows: ["median latency was 13.9 ms", "maximum was 169.4 ms"] }
+    picture: { shows: ["median latency was 13.9 ms", "maximum was 169.4 ms"], hides: ["Latency covers"] }
 
   - kind: hook
     id: tail
@@ -76,11 +76,11 @@ steps:
     options:
       - text: "They become much faster"
         right: true
-        says: "From 24 seconds on, W is 2 and the maximum is usually near 10 ms. The two acknowledgements from memory form a quorum, so puts no longer wait for the durable write."
+        says: "After the change to W = 2, the maximum is usually near 10 ms. The two acknowledgements from memory form a quorum, so puts no longer wait for the durable write."
       - text: "They become about one-third faster"
-        says: "The gain is larger, because the replica that is no longer awaited is the slow one. Compare the maximum before 20 seconds and after 24."
+        says: "The gain is larger, because the replica that is no longer awaited is the slow one. Compare the maximum before and after the change."
       - text: "Nothing, because the disks are just as slow"
-        says: "The disks are unchanged, but the coordinator no longer waits for the durable write. Compare the maximum before 20 seconds and after 24."
+        says: "The disks are unchanged, but the coordinator no longer waits for the durable write. Compare the maximum before and after the change."
     reveal:
       - { command: { node: A, stage_quorum: { w: 2 } } }
       - { command: { node: A, plan: commit } }
@@ -91,7 +91,7 @@ steps:
         - { see: waited, op: put, p: 99.9, max: 30ms, at_least: 100 }
         - { see: same_seed, with: { cluster.buffered_writes: off }, that: { see: waited, op: put, p: 99.9, min: 60ms, at_least: 100 } }
     picture: { shows: ["one of 100 requests", "maximum was 169.4 ms"] }
-    picture_then: { shows: ["Across all 243 requests", "median latency was 7.6 ms"] }
+    picture_then: { shows: ["Across all 243 requests", "median latency was 7.6 ms", "Changed to N = 3, R = 2, W = 2"] }
 
   - kind: hook
     id: buffer
@@ -124,13 +124,13 @@ steps:
     id: flush
     title: "Flush the buffer"
     speed: 5
-    shows: { key: "cart:zoe" }
+    shows: { key: "cart:zoe", earlier_request: false }
     text: |
       Within 15 seconds, each node *flushes* its buffer, saving many writes to disk in one batch.
 
       E and C have flushed, so all three copies of `cart:zoe` are now durable.
     play: [ { wait: 16s } ]
-    picture: { shows: ["Holds eggs"], hides: ["in memory", "(old)"] }
+    picture: { shows: ["Holds eggs"], hides: ["in memory", "(old)", "Coordinator"] }
 
   - kind: hook
     id: figure
@@ -171,7 +171,7 @@ steps:
   - kind: bet
     id: one-dies
     title: "One power failure"
-    shows: { key: "cart:zoe" }
+    shows: { key: "cart:zoe", earlier_request: false }
     text: |
       Zoe will change `cart:zoe` to `tea`. Right after the acknowledgement, E will lose power, and its write buffer with it. Then E will restart.
     question: "What does Zoe's next read return?"
@@ -196,14 +196,14 @@ steps:
         - { see: event, that: { event: node.crashed, node: E } }
         - { see: answered, op: get, key: "cart:zoe", value: tea }
         - { see: verdict, assertion: kept, is: pass, key: "cart:zoe" }
-    picture: { shows: ["Holds eggs"], hides: ["Holds tea"] }
+    picture: { shows: ["Holds eggs"], hides: ["Holds tea", "Coordinator"] }
     picture_then: { shows: ["Response: tea", "E returned eggs (old)", "Holds tea (in memory only)"] }
 
   - kind: hook
     id: isolate
     title: "The durable replica is cut off"
     speed: 5
-    shows: { key: "cart:you" }
+    shows: { key: "cart:you", earlier_request: false }
     text: |
       All buffers are flushed, and `cart:you` is safe on three disks.
 
@@ -212,12 +212,12 @@ steps:
       - { wait: 16s }
       - { id: cut, partition: { groups: [[C], [A, B, D, E]] } }
       - { wait: 100ms }
-    picture: { shows: ["Replicas for cart:you: B, A, C", "Holds rice"], hides: ["in memory"] }
+    picture: { shows: ["Replicas for cart:you: B, A, C", "Holds rice"], hides: ["in memory", "Coordinator"] }
 
   - kind: do
     id: lose-it
     title: "Lose an acknowledged write"
-    shows: { key: "cart:you" }
+    shows: { key: "cart:you", earlier_request: false }
     text: |
       Put a new value in `cart:you`. Then make that acknowledged write disappear, by clicking nodes and choosing *Power off*. Finish with all nodes running and every disk intact.
     allow: [get, put, crash, restart]
@@ -273,7 +273,7 @@ steps:
       - { restart: { node: A } }
       - { restart: { node: B } }
       - { wait: 1s }
-    picture: { shows: ["Holds rice"], hides: ["in memory"] }
+    picture: { shows: ["Holds rice"], hides: ["in memory", "Coordinator"] }
     picture_then: { shows: ["put cart:you ham", "Response: OK", "Holds rice"], hides: ["Holds ham"] }
 
   - kind: hook
@@ -297,10 +297,10 @@ steps:
     views: [plots]
     shows: { plot: puts }
     text: |
-      Dynamo offers write buffering to services that need a drop in latency like the one after 20 s. A typical target was 99.9% of requests within 300 ms.
+      Dynamo offers write buffering to services that need a drop in latency like the one after the change to W = 2. A typical target was 99.9% of requests within 300 ms.
 
       At peak traffic, a buffer of only 1,000 objects cut the 99.9th percentile by a factor of five. The durable write reduces the risk, but does not remove it.
-    picture: { shows: ["Across all 247 requests", "maximum was 169.4 ms"] }
+    picture: { shows: ["Across all 247 requests", "Changed to N = 3, R = 2, W = 2"] }
 
   - kind: sandbox
     id: free

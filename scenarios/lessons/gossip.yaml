@@ -29,7 +29,7 @@ steps:
     title: "No node is in charge"
     lasts: 6s
     speed: 1.5
-    shows: { tokens: false, background: true }
+    shows: { background: true }
     text: |
       To route a request, each of these seven nodes needs the cluster's *membership*: the list of nodes and their tokens.
 
@@ -41,6 +41,7 @@ steps:
     title: "Gossip"
     lasts: 500ms
     speed: 0.1
+    shows: { tokens: false }
     text: |
       Instead, the nodes *gossip*. Twice per second, each node contacts a random peer, and the two merge what they know.
 
@@ -132,6 +133,7 @@ steps:
   - kind: hook
     id: timeout
     title: "Waiting for a silent node"
+    views: [flow]
     text: |
       Now C is paused. A forwards Ada's read of `cart:ada` to C anyway, and the read times out, although two replicas are healthy.
 
@@ -139,7 +141,7 @@ steps:
     play:
       - { pause: { node: C } }
       - { get: { key: "cart:ada", as: ada, via: A } }
-    picture: { shows: ["Node C: paused", "Response: timed out.", "Node D: up, 1 key. Holds milk"] }
+    picture: { shows: ["C was paused", "request, A → C: delivered", "Response: timed out.", "X replica", "D replica"] }
 
   - kind: bet
     id: silent
@@ -171,12 +173,14 @@ steps:
   - kind: hook
     id: phi
     title: "How long is too long?"
-    lasts: 0s
+    figure: phi
     text: |
       A pause looks just like a crash. A short timeout raises false alarms, and a long one reacts slowly.
 
-      These nodes use a *phi accrual detector*. Phi measures how unusual the silence is, given C's past heartbeats. Each node suspects C when its own phi passes 4, and marks C as down at 8.
-    picture: { shows: ["F sees C as down", "B sees C as down", "after 11 s", "after 13 s"] }
+      These nodes use a *phi accrual detector*. Phi measures how unusual the silence is, given C's past heartbeats. A node suspects C when phi passes 4, and marks C as down at 8.
+
+      Move the slider to see it adapt.
+    picture: { shows: ["phi", "suspected after 5.5 s", "down after 11.1 s"] }
 
   - kind: hook
     id: bypass
@@ -196,7 +200,7 @@ steps:
   - kind: do
     id: trust
     title: "Bring the node back"
-    shows: { background: true }
+    shows: { background: true, earlier_request: false }
     text: |
       Click C and resume it. Then advance time until the other nodes mark it as up again.
     allow: [pause]
@@ -217,7 +221,7 @@ steps:
     good:
       - { resume: { node: C } }
       - { wait: 4s }
-    picture: { shows: ["Node C: paused"] }
+    picture: { shows: ["Node C: paused"], hides: ["Coordinator"] }
     picture_then: { shows: ["Node C: up, 1 key. Holds tea"], hides: ["hint for C"] }
 
   - kind: do
@@ -263,7 +267,7 @@ steps:
     id: removed
     title: "Removed by mistake"
     speed: 4
-    views: [topology]
+    views: [gossip]
     shows: { background: false }
     text: |
       Node A looks dead, so an administrator tells B to remove it. The other members take over its ranges.
@@ -273,24 +277,24 @@ steps:
       - { wait: 5s }
       - { command: { node: B, forget: { node: A } } }
       - { wait: 8s }
-    picture: { shows: ["The network is partitioned: A | B"] }
+    picture: { shows: ["The other nodes have removed A, but A does not know that yet.", "B sees A as removed"] }
 
   - kind: hook
     id: returns
     title: "The removed node returns"
     speed: 2
-    views: [ring]
+    views: [flow]
     shows: { key: "cart:ivy" }
     text: |
-      While it was cut off, node A accepted `cart:ivy` with W = 1.
+      While it was cut off, node A accepted `figs` for `cart:ivy` with W = 1, and kept the write as a hint for the replica F.
 
-      Then the partition healed, and gossip told A of its removal. It handed the cart to F, one of its replicas, so no acknowledged write was lost. To become a member again, A must join like a new node.
+      Then the partition healed, and gossip told A of its removal. It handed the hint to F, so no acknowledged write was lost. To become a member again, A must join like a new node.
     play:
       - { put: { key: "cart:ivy", value: figs, as: ivy, via: A, w: 1 } }
       - { wait: 3s }
       - { heal: { fault: alone } }
       - { wait: 12s }
-    picture: { shows: ["Holds figs", "not in ring"] }
+    picture: { shows: ["stores a hint for F", "hinted handoff, A → F: delivered"] }
 
   - kind: sandbox
     id: free

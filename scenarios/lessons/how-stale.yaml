@@ -53,7 +53,7 @@ steps:
     title: "The fastest quorums"
     shows: { key: "cart:ann", tokens: false }
     text: |
-      All three replicas of `cart:ann` hold `milk`. To respond quickly, this cluster uses R = 1 and W = 1, so each request waits for only one replica.
+      All three replicas of `cart:ann` hold `milk`. To respond quickly, this cluster uses R = 1 and W = 1, so each request waits for only one replica. As in lesson 6, any node can coordinate.
 
       The network is slowed down: a write takes about one second to reach another node.
     play:
@@ -125,7 +125,7 @@ steps:
     id: catch
     title: "Catch a stale read"
     speed: 0.25
-    shows: { key: "cart:you", node: D }
+    shows: { key: "cart:you" }
     text: |
       Set *Send to* to node D. Put a value in `cart:you`, then get it right away. Try to get a response that misses your own write.
     allow: [get, put]
@@ -213,7 +213,7 @@ steps:
     speed: 6
     views: [ring]
     views_then: [plots]
-    shows: { plot: staleness }
+    shows: { plot: staleness, earlier_request: false }
     text: |
       Next, twelve clients will send a few hundred requests. A model called *Probabilistically Bounded Staleness* (PBS) predicts how many reads will be stale, using the message delays and the time since each write.
     question: "How close will the prediction be?"
@@ -227,7 +227,7 @@ steps:
         says: "The model does ignore failures, but B's outage ended before this traffic began. Staleness is then just a race between messages."
     reveal: [ { wait: 42s } ]
     holds: { see: as_predicted, reads: 200 }
-    picture: { shows: ["Replicas for cart:ann"], hides: ["predicted"] }
+    picture: { shows: ["Replicas for cart:ann"], hides: ["predicted", "Coordinator"] }
     picture_then: { shows: ["measured: 4.7%, predicted: 6.0%."], hides: ["100%", "B is down"] }
 
   - kind: do

@@ -80,12 +80,12 @@ steps:
     id: full-copy
     title: "Comparing everything is expensive"
     lasts: 0s
-    shows: { key: "cart:eva" }
+    shows: { key: "cart:eva", earlier_request: false }
     text: |
       To discover that `cart:eva` is stale on D, replicas must compare their data. This is called *anti-entropy*.
 
       C could send D every cart that they share. That would transfer dozens of carts to fix one, and far more in a real cluster.
-    picture: { shows: ["Node D: up, 108 keys. Holds milk (old)"] }
+    picture: { shows: ["Node D: up, 108 keys. Holds milk (old)"], hides: ["Coordinator"] }
 
   - kind: hook
     id: tree
@@ -104,7 +104,7 @@ steps:
     title: "Find the stale cart"
     views: [ring]
     views_then: [merkle]
-    shows: { key: "cart:eva", node: D, with: C }
+    shows: { key: "cart:eva", node: D, with: C, earlier_request: false }
     text: |
       Now D and C compare their trees. In the range of `cart:eva`, they have 37 carts in common. One differs. Sending all 37 would take over 11,000 bytes.
     question: "How many bytes of hashes does it take to locate the difference?"
@@ -120,7 +120,7 @@ steps:
       - { command: { node: D, compare_with: C } }
       - { wait: 1500ms }
     holds: { see: compared, left: D, right: C, dry_run: true }
-    picture: { shows: ["Holds milk (old)"], hides: ["bytes"] }
+    picture: { shows: ["Holds milk (old)"], hides: ["bytes", "Coordinator"] }
     picture_then: { shows: ["Replicas D and C: 1 key differs (cart:eva)", "264 bytes"] }
 
   - kind: hook

@@ -54,9 +54,9 @@ steps:
     title: "A fast write"
     shows: { key: "price:milk", tokens: false }
     text: |
-      The store's owner raises `price:milk` from `$1` to `$2`. The key has N = 3 replicas, but with W = 1, coordinator D waits for only one.
+      The owner raises `price:milk` from `$1` to `$2` through D. In lesson 2, D would forward the request to a replica. This cluster lets any node coordinate, which saves that hop.
 
-      The write has succeeded, yet only B holds `$2`. The messages to A and C are still in flight.
+      With W = 1, D waits for one of the three replicas. The write has succeeded, yet only B holds `$2`. The messages to A and C are still in flight.
     play:
       - { wait: 350ms }
       - { put: { key: "price:milk", value: "$2", as: owner, via: D, w: 1 } }
@@ -96,7 +96,7 @@ steps:
     id: still-misses
     title: "Is W = 2 enough?"
     speed: 0.04
-    shows: { key: "price:milk" }
+    shows: { key: "price:milk", earlier_request: false }
     text: |
       Two of the three replicas of `price:milk` hold `$3`. Ann is about to read again, still with R = 1.
     question: "Is she guaranteed to get the new price?"
@@ -109,7 +109,7 @@ steps:
     reveal:
       - { get: { key: "price:milk", as: ann, via: E, r: 1 } }
     holds: { see: answered, op: get, key: "price:milk", value: "$2" }
-    picture: { shows: ["Node C: up, 1 key. Holds $2 (old)", "Holds $3"], hides: ["Response: $2."] }
+    picture: { shows: ["Node C: up, 1 key. Holds $2 (old)", "Holds $3"], hides: ["Response: $2.", "Coordinator"] }
     picture_then: { shows: ["Client ann: get price:milk, sent to E. Response: $2.", "C returned $2"] }
 
   - kind: hook
@@ -144,7 +144,9 @@ steps:
     text: |
       Twelve clients now read and change prices for five seconds, all with R = 1 and W = 1.
 
-      The measured curve shows the share of reads that were stale. No node has failed. Slow links alone cause these stale reads. Lesson 7 explains the predicted curve.
+      The measured curve shows the share of reads that were stale. No node has failed: slow links alone cause them.
+
+      The other curve comes from *PBS* (Probabilistically Bounded Staleness), a model that predicts this share from the message delays.
     play:
       - { wait: 6600ms }
     picture: { shows: ["Stale reads: 14 of 95.", "predicted (PBS model)"] }
@@ -165,14 +167,14 @@ steps:
         says: "A slow link can delay a request, but it cannot keep two quorums from overlapping. None of the new reads is stale."
       - text: "None"
         right: true
-        says: "The measured curve is zero from 10 seconds on. Since 2 + 2 > 3, every read quorum overlaps every write quorum."
+        says: "After the change, the measured curve stays at zero. Since 2 + 2 > 3, every read quorum overlaps every write quorum."
     reveal:
       - { command: { node: B, stage_quorum: { n: 3, r: 2, w: 2 } } }
       - { command: { node: B, plan: commit } }
       - { wait: 7500ms }
     holds: { see: reads, at_least: 80, max_stale: 0 }
     picture: { shows: ["Stale reads: 14 of 95."] }
-    picture_then: { shows: ["None of the last 93 reads was stale."], hides: ["14 of 188"] }
+    picture_then: { shows: ["None of the last 93 reads was stale.", "Changed to N = 3, R = 2, W = 2"], hides: ["14 of 188"] }
 
   - kind: bet
     id: cheapest
@@ -180,7 +182,7 @@ steps:
     views: [ring]
     shows: { key: "price:milk" }
     text: |
-      Shoppers read `price:milk` all day, but it rarely changes. Ann's last read had to wait for two of the three replicas, which made it slower.
+      Shoppers read `price:milk` all day, but the owner rarely changes it. Ann's last read had to wait for two of the three replicas, which made it slower.
     question: "Which setting gives the fastest reads that are never stale?"
     options:
       - text: "R = 1, W = 1"
@@ -201,9 +203,9 @@ steps:
       of:
         - { see: answered, op: put, key: "price:milk", quorum: 3 }
         - { see: answered, op: get, key: "price:milk", quorum: 1, value: "$4" }
-    picture: { shows: ["Coordinator E, R = 2: 2 of 3 responded"], hides: ["W = 3"] }
+    picture: { shows: ["Coordinator E, R = 2: 2 of 3 responded", "B not needed"], hides: ["W = 3"] }
     picture_then:
-      shows: ["Client ann: get price:milk, sent to E. Response: $4.", "Coordinator E, R = 1"]
+      shows: ["Client owner: put price:milk $4", "Client ann: get price:milk, sent to E. Response: $4.", "Coordinator E, R = 1"]
       hides: ["Holds $3"]
 
   - kind: hook
@@ -252,7 +254,7 @@ steps:
     id: price
     title: "The cost of a large quorum"
     speed: 0.3
-    shows: { key: "price:milk" }
+    shows: { key: "price:milk", earlier_request: false }
     text: |
       W = 3 would make reads with R = 1 safe. Try it while C is cut off: put `$6` under `price:milk` with W = 3, and count the acknowledgements.
     allow: [get, put]
@@ -271,7 +273,7 @@ steps:
         says: "That was a read. Set W to 3 and press *Put*."
         path: [ { get: { key: "price:milk" } } ]
     good: [ { put: { key: "price:milk", value: "$6", w: 3 } } ]
-    picture: { shows: ["C has a stale value.", "Holds $5"] }
+    picture: { shows: ["C has a stale value.", "Holds $5"], hides: ["Coordinator"] }
     picture_then: { shows: ["W = 3: 2 of 3 acknowledged", "Holds $6"] }
 
   - kind: point
@@ -287,17 +289,15 @@ steps:
   - kind: hook
     id: data-centers
     title: "Replicas in several data centers"
-    speed: 0.3
-    views: [flow]
+    figure: data_centers
     experiment: latency-across-data-centers
-    shows: { key: "price:milk" }
     text: |
       Replicas in separate data centers survive the loss of one. The cost is latency.
 
-      Suppose that D and B share a data center, and A is in another. The owner writes `price:milk` through D with W = 2. B acknowledges after 100 ms, but the write must also wait for A.
-    play:
-      - { put: { key: "price:milk", value: "$7", as: owner, via: D, w: 2 } }
-    picture: { shows: ["$7"] }
+      In this example, A, B and C are in three data centers, and A coordinates a write. With W = 2, it must wait for the nearest other data center.
+
+      Move the slider to change W.
+    picture: { shows: ["East data center", "West data center", "North data center", "waits 30 ms"] }
 
   - kind: sandbox
     id: free
