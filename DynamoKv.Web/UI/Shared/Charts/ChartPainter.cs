@@ -54,7 +54,7 @@ internal static class ChartPainter
         }
     }
 
-    /// <summary>Draws a line at each marked moment. A label that would cover another one is left to its tooltip.</summary>
+    /// <summary>Draws a line at each marked moment. A label that would cover another becomes a tooltip.</summary>
     private static void PaintMarkers(Drawing drawing, ChartLayout chart, Bounds area)
     {
         var space = new FreeSpace(new Extent(area.Right + Right, area.Bottom));
@@ -64,7 +64,7 @@ internal static class ChartPainter
             var marker = drawing.Group("chart-marker", text);
             marker.Line(new Point(x, area.Y), new Point(x, area.Bottom), "stroke is-dashed");
             var after = new Bounds(x + 6, area.Y + 2, width, PictureFont.LineHeight);
-            if (space.Take(after, after with { X = Math.Max(0, x - 6 - width) }) is { } box)
+            if (space.Take(after, after with { X = area.Right + Right - width - 1 }) is { } box)
             {
                 marker.CenteredText(box.Center, text, PictureFont.SmallBold, "text-halo");
             }
