@@ -62,13 +62,13 @@ public sealed class ClassExhibitTests : ClassroomPageTestBase
     {
         var lab = PresentLesson(LessonId);
         var (projector, student) = (RenderProjector(), RenderStudent());
-        Click(lab, TextTemplate.Format(ClassroomText.ExhibitFigure, Subject.Figures[0].Title));
+        Click(lab, TextTemplate.Format(ClassroomText.ExhibitFigure, Subject.Figures[^1].Title));
         AdvanceUntil(lab, () => lab.FindAll(".lab-stage .figure-result").Count == 1);
         var initial = lab.Find(".figure-result").TextContent;
 
         lab.Interact(page => page.Find(".idea-figure input[type=range]").Input("2"));
 
-        var expected = IdeaFigure.Of(Subject.Figures[0].Figure!.Value).Draw(2).Result;
+        var expected = IdeaFigure.Of(Subject.Figures[^1].Figure!.Value).Draw(2).Result;
         Assert.NotEqual(initial, expected);
         AdvanceUntil(projector, () => projector.FindAll(".figure-result").Any(it => it.TextContent == expected));
         AdvanceUntil(student, () => student.FindAll(".figure-result").Any(it => it.TextContent == expected));
