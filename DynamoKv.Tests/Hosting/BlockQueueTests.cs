@@ -1,5 +1,5 @@
 // Tests the block-based FIFO queue that holds pending timers.
-using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Traces;
 
 namespace DynamoKv.Tests.Hosting;
 

@@ -1,6 +1,8 @@
 // Tests that timeouts, timers and operation numbers stay correct when the wall clock changes.
 using System.Collections.Concurrent;
-using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Clocks;
+using DynamoKv.Engine.Hosting.EventLoop;
+using DynamoKv.Engine.Hosting.Requests;
 using DynamoKv.Tests.Sessions;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 

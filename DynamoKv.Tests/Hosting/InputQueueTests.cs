@@ -1,5 +1,5 @@
 // Tests the limits, batching and wake-ups of the event loop's input queue.
-using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Requests;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting;

@@ -1,6 +1,7 @@
 // Tests the bounded history of recent events that a node keeps for each key.
 using System.Runtime.CompilerServices;
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Traces;
 using DynamoKv.Tests.Live;
 using DynamoKv.Tests.Ring;
 using DynamoKv.Web.Sessions.Serialization;

@@ -1,4 +1,4 @@
-using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Clocks;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting;

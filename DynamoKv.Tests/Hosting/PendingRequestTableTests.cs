@@ -1,5 +1,5 @@
 // Tests the pending request table with more requests than its ring buffer has slots.
-using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Requests;
 using DynamoKv.Web.Api.Batch;
 
 namespace DynamoKv.Tests.Hosting;

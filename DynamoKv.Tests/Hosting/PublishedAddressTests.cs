@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Supervision;
 using DynamoKv.Engine.Node.Gossiping;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 

@@ -1,5 +1,6 @@
 // Tests graceful shutdown of a node that coordinates forwarded requests (three nodes, N = 2).
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Requests;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting;

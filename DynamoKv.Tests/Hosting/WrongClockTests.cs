@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Clocks;
 using DynamoKv.Web.Api.Cluster;
 using DynamoKv.Web.Hosting.Chaos;
 using DynamoKv.Web.Live.Members;

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Hosting.Requests;
+
 namespace DynamoKv.Engine.Hosting;
 
 /// <summary>

@@ -1,3 +1,9 @@
+using DynamoKv.Engine.Hosting.Clocks;
+using DynamoKv.Engine.Hosting.EventLoop;
+using DynamoKv.Engine.Hosting.Members;
+using DynamoKv.Engine.Hosting.Requests;
+using DynamoKv.Engine.Hosting.Supervision;
+using DynamoKv.Engine.Hosting.Traces;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Networking.Handshakes;
 

@@ -1,3 +1,6 @@
+using DynamoKv.Engine.Hosting.Members;
+using DynamoKv.Engine.Hosting.Supervision;
+
 namespace DynamoKv.Engine.Hosting;
 
 /// <summary>Resource limits and startup settings for a real node. No public option affects the protocol.</summary>

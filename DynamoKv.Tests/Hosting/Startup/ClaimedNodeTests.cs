@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Members;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Tests.Processes;

@@ -1,4 +1,4 @@
-using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Supervision;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Hosting.Telemetry;

@@ -1,0 +1,37 @@
+using DynamoKv.Engine.Node.AntiEntropy;
+using DynamoKv.Engine.Node.Gossiping;
+
+namespace DynamoKv.Engine.Hosting.Members;
+
+/// <summary>
+/// Writes the initial membership to a store that has none. From then on, the stored membership takes precedence over
+/// the configuration.
+/// </summary>
+internal static class MembershipBootstrapper
+{
+    /// <summary>
+    /// Initializes an empty or restored store and marks it for a replica rebuild, because it may lack data. An existing
+    /// membership is left unchanged.
+    /// </summary>
+    /// <param name="quorum">The initial N, R and W. Also written once to older stores that lack them.</param>
+    public static void InitializeStore(IReplicaStore store, NodeHostOptions options, Quorum quorum)
+    {
+        var founders = options.Founders;
+        options.Contacts.ApplyTo(store, options.Address);
+        PublishedAddress.Record(store, options);
+        if (store.ReadNote(MembershipRole.MembershipStorageKey) is null)
+        {
+            options.ValidateFounders?.Invoke();
+            ReplicaRebuild.Mark(store);
+            if (!founders.IsDefaultOrEmpty)
+            {
+                store.WriteNote(MembershipRole.MembershipStorageKey, MembershipFormat.Encode(founders.Select(founder => founder.ToRecord()).OrderBy(record => record.Id)));
+            }
+        }
+
+        if (store.ReadNote(MembershipRole.MembershipStorageKey) is not null && store.ReadNote(MembershipRole.QuorumStorageKey) is null)
+        {
+            store.WriteNote(MembershipRole.QuorumStorageKey, QuorumFormat.Encode(QuorumRecord.Founded(quorum)));
+        }
+    }
+}

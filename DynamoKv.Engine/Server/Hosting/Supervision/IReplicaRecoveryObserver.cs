@@ -1,0 +1,13 @@
+namespace DynamoKv.Engine.Hosting.Supervision;
+
+/// <summary>Receives a real node's rollbacks and rebuilds, on its event loop. Methods must not throw.</summary>
+internal interface IReplicaRecoveryObserver
+{
+    void AuditChanged(bool isActive);
+
+    void RebuildChanged(bool isActive);
+
+    void Exported(string path, int keys);
+
+    void ExportFailed(Exception error);
+}
