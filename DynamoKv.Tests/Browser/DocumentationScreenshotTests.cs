@@ -87,6 +87,9 @@ public sealed class DocumentationScreenshotTests(BrowserFixture fixture) : Brows
             await watched.Page.GetByText(LabDemoText.Menu, new() { Exact = true }).ClickAsync();
             await watched.Page.Locator("#lab-demos .link-button").First.ClickAsync();
             await Assertions.Expect(watched.Page.GetByText(LabDemoText.Start).First).ToBeVisibleAsync();
+
+            // Some viewers show only the first frame, so it must not be an empty cluster.
+            await Assertions.Expect(watched.Page.Locator("svg.ring .node[aria-label*='Holds milk']")).ToHaveCountAsync(3);
             var watch = Stopwatch.StartNew();
             var (arguments, end) = (new List<string>(), watched.Page.GetByText(LabDemoText.StaleEnd));
             for (var (index, isLast) = (0, false); !isLast; index++)
