@@ -10,9 +10,9 @@ internal sealed record BundledLecture(int Minutes, params ImmutableArray<string>
     [
         new(
             50, "two-calls:problem..replicate", "the-ring:watch..homes", "the-ring:figure", "even-load:watch",
-            "even-load:virtual-nodes", "versions-that-disagree:first..cem", "n-r-w:watch..figure",
-            "always-writeable:watch..comes-back", "always-writeable:figure", "merkle-trees:full-copy..tree",
-            "gossip:watch..round", "siblings-and-a-final:techniques"),
+            "even-load:successor..virtual-nodes", "versions-that-disagree:first..at-b", "versions-that-disagree:cem",
+            "n-r-w:watch..figure", "always-writeable:watch..comes-back", "always-writeable:figure",
+            "merkle-trees:full-copy..tree", "gossip:watch..round", "siblings-and-a-final:techniques"),
         new(
             90, "two-calls:problem..survives", "two-calls:race..both", "the-ring:watch..zero-hop",
             "the-ring:figure..paper", "even-load:watch..figure", "versions-that-disagree:watch..paper",
