@@ -1,6 +1,9 @@
 # Builds DynamoKv with the .NET SDK image and runs it on the ASP.NET Core runtime image as an unprivileged user.
 # Run from the repository root: docker build --file deploy/Dockerfile --tag dynamokv .
-FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
+ARG RUNTIME_IMAGE=mcr.microsoft.com/dotnet/aspnet:10.0
+
+FROM $SDK_IMAGE AS build
 WORKDIR /source
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props .editorconfig appsettings.json ./
 COPY docs/reference/glossary.md docs/reference/
@@ -14,14 +17,15 @@ COPY DynamoKv.Web/ DynamoKv.Web/
 ARG COMMIT=
 RUN dotnet publish DynamoKv.Web --configuration Release -p:SourceRevisionId=$COMMIT --output /app
 
-FROM mcr.microsoft.com/dotnet/aspnet:10.0 AS run
+FROM $RUNTIME_IMAGE AS run
 WORKDIR /app
 COPY --from=build /app ./
 # The root file system can be read-only, because all data is written to the /data volume.
 ENV ASPNETCORE_URLS=http://0.0.0.0:8080 \
     ASPNETCORE_HTTP_PORTS= \
     DOTNET_EnableDiagnostics=0 \
-    DynamoKv__Storage__Folder=/data
+    DynamoKv__Storage__Folder=/data \
+    DynamoKv__Simulation__DataFolder=/data/simulation
 RUN mkdir /data && chown "$APP_UID" /data
 VOLUME /data
 USER $APP_UID

@@ -5,6 +5,8 @@ using DynamoKv.Tests.Architecture;
 using DynamoKv.Tests.Cli.Admin;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting;
+using DynamoKv.Web.Hosting.Configuration;
+using Microsoft.Extensions.Configuration;
 
 namespace DynamoKv.Tests.Deployment;
 
@@ -33,6 +35,18 @@ public sealed class DockerFileTests
         Assert.Equal(["8080", "9080"], Assert.Single(GetArguments("EXPOSE")).Split(' '));
         Assert.Equal("http://0.0.0.0:8080", DockerFile.Environment["ASPNETCORE_URLS"]);
         Assert.Equal(Assert.Single(GetArguments("VOLUME")), DockerFile.Environment["DynamoKv__Storage__Folder"]);
+    }
+
+    [Fact]
+    public void Default_command_stores_the_simulator_data_on_the_volume()
+    {
+        var settings = DockerFile.Environment.Where(pair => pair.Key.StartsWith("DynamoKv__", StringComparison.Ordinal))
+            .ToDictionary(pair => pair.Key.Replace("__", ":", StringComparison.Ordinal), string? (pair) => pair.Value);
+
+        var options = OptionsReader.Read(new ConfigurationBuilder().AddInMemoryCollection(settings).Build());
+
+        Assert.Null(options.Node);
+        Assert.StartsWith($"{Assert.Single(GetArguments("VOLUME"))}/", options.DataFolder, StringComparison.Ordinal);
     }
 
     [Fact]
