@@ -1,6 +1,7 @@
 // Tests the Kubernetes jobs for a distributed sweep by running their scripts locally.
 using System.Diagnostics;
 using System.Security.Cryptography;
+using DynamoKv.Tests.Architecture;
 using DynamoKv.Tests.Cli.Run;
 
 namespace DynamoKv.Tests.Deployment;
@@ -32,6 +33,19 @@ public sealed class SweepJobTests : IDisposable
             Assert.Equal("true", pod["spec", "securityContext", "runAsNonRoot"].Text);
             Assert.Equal("true", container["securityContext", "readOnlyRootFilesystem"].Text);
         }
+    }
+
+    [Fact]
+    public void Instructions_delete_the_finished_jobs_and_nothing_else_before_a_sweep()
+    {
+        var commands = File.ReadLines(Repository.GetPath("deploy/kubernetes/sweep.yaml"))
+            .Where(line => line.StartsWith("#   kubectl ", StringComparison.Ordinal))
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[2..]).ToArray();
+
+        Assert.Equal(["delete", "apply", "wait", "logs"], commands.Select(words => words[0]));
+        Assert.Equal(
+            Jobs.Select(job => job["metadata", "name"].Text).Prepend("job"),
+            commands[0].Skip(1).Where(word => !word.StartsWith("--", StringComparison.Ordinal)));
     }
 
     [Slow]

@@ -1,9 +1,14 @@
 # Runs a sweep across several machines. No DynamoKv cluster is needed.
 # Each pod of the first Job runs one part of the seeds and cells, and the second Job merges the results.
+# Run all four commands for every sweep. Kubernetes never runs a finished Job again, so the first removes the old Jobs.
+#   kubectl delete job dynamokv-sweep dynamokv-merge --ignore-not-found --cascade=foreground
 #   kubectl apply -f deploy/kubernetes/sweep.yaml
 #   kubectl wait --for=condition=complete --timeout=24h job/dynamokv-merge
+#   kubectl logs job/dynamokv-merge
+# Do not use "kubectl delete -f" with this file, because that also deletes the volume with all earlier results.
 # The merged results are the same as those of a single machine. The merge Job logs their location on the volume.
 # To run your own scenario, put it in the ConfigMap. Each version of the scenario gets its own results folder.
+# An unchanged scenario reuses its results. To run it again, such as with a newer image, add a comment to it.
 # To change the number of parts, set PARTS in both Jobs and completions in the first Job to the same value.
 apiVersion: v1
 kind: ConfigMap
