@@ -1,4 +1,4 @@
-// Checks that docs/teach/writing-lessons.md matches the reference generated from the lesson parser.
+// Checks that docs/reference/lessons.md matches the reference generated from the lesson parser.
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using DynamoKv.Engine.Lessons;
@@ -12,9 +12,9 @@ public sealed class LessonReferenceTests
 {
     // Set DYNAMOKV_REWRITE=1 to regenerate the page.
     [Fact]
-    public void Lesson_authoring_guide_matches_the_generated_reference()
+    public void Reference_page_matches_the_grammar()
     {
-        var path = Repository.GetPath("docs/teach/writing-lessons.md");
+        var path = Repository.GetPath("docs/reference/lessons.md");
         if (Environment.GetEnvironmentVariable("DYNAMOKV_REWRITE") == "1")
         {
             File.WriteAllText(path, LessonReference.ToMarkdown());
@@ -34,8 +34,14 @@ public sealed class LessonReferenceTests
             .Intersect(FindNamedKeywords("docs/reference/scenario-language.md"));
 
         Assert.Superset(new HashSet<string> { "about", "see", "first_node", "views_then", "staleness" }, keywords);
-        Assert.Empty(keywords.Except(FindNamedKeywords("docs/teach/writing-lessons.md")).Except(linked));
+        Assert.Empty(keywords.Except(FindNamedKeywords("docs/reference/lessons.md")).Except(linked));
     }
+
+    [Fact]
+    public void Guide_shows_the_template_lesson() => Assert.Contains(
+        string.Concat(SmallestLesson.Text.ReplaceLineEndings("\n").Split('\n').Select(line => $"    {line}\n")),
+        File.ReadAllText(Repository.GetPath("docs/teach/writing-lessons.md")),
+        StringComparison.Ordinal);
 
     [Fact]
     public void Template_lesson_plays_from_start_to_finish()
@@ -52,8 +58,8 @@ public sealed class LessonReferenceTests
     [InlineData("- `first_node`:")]
     [InlineData("- `mistakes` (")]
     [InlineData("| `captions[].says` |")]
-    [InlineData("(../reference/scenario-language.md#by_hand)")]
-    [InlineData("(../reference/scenario-language.md#workloadrequest)")]
+    [InlineData("(scenario-language.md#by_hand)")]
+    [InlineData("(scenario-language.md#workloadrequest)")]
     public void Reference_covers_every_part_of_the_lesson_format(string expected) =>
         Assert.Contains(expected, LessonReference.ToMarkdown(), StringComparison.Ordinal);
 
