@@ -38,11 +38,8 @@ internal static class NaiveRing
         var start = ring.Options.Strategy == PartitionStrategy.RandomTokensEqualPartitions
             ? GetPartitionEnd(position, ring.Options.Partitions)
             : position.Value;
-        var walk = ring.Tokens.OrderBy(token => unchecked(token.Position.Value - start)).ThenBy(token => token.Node)
-            .Select(token => token.Node).Distinct().ToList();
-        var racks = new HashSet<string>();
-        var firstOfRack = walk.Where(node => racks.Add(GetRack(ring, node))).ToList();
-        return [.. firstOfRack.Concat(walk.Except(firstOfRack)).Take(count)];
+        var nodes = NaivePreferenceList.WalkClockwise(ring.Tokens, start);
+        return [.. NaivePreferenceList.SpreadAcrossRacks(nodes, node => GetRack(ring, node)).Take(count)];
     }
 
     private static string GetRack(HashRing ring, NodeId node) =>
