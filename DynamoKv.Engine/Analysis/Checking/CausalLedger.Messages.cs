@@ -9,7 +9,7 @@ internal sealed partial class CausalLedger
     private long _lastCrashEventNumber = -1;
 
     // If a node crashes during a commit, the replica writes that it had already sent appear in the log after the crash
-    // (docs/adr/0054).
+    // (docs/adr/0036).
     private void RegisterWritesSentBeforeCrash(LogEntry entry)
     {
         _lastCrashEventNumber = entry.What is WorldEvent.NodeCrashed ? entry.Number : _lastCrashEventNumber;

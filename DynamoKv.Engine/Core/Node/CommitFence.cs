@@ -3,7 +3,7 @@ namespace DynamoKv.Engine.Node;
 /// <summary>The node state that must be durable before requests that depend on it are sent.</summary>
 /// <remarks>
 /// If a batch leaves this state unchanged, its requests may be sent before the batch commits, so that the replicas of a
-/// write sync their disks in parallel (docs/adr/0054).
+/// write sync their disks in parallel (docs/adr/0036).
 /// </remarks>
 /// <param name="Incarnation">
 /// The incarnation used in new dots. An uncommitted incarnation could be reused after a crash.

@@ -18,7 +18,7 @@ namespace DynamoKv.Engine.Node;
 /// <see cref="NodeInput.Started"/> first, once per incarnation; (2) step one or more inputs into one outbox; (3) commit
 /// the store; (4) release the outbox only after the commit. If the commit throws, memory and disk disagree, so the host
 /// must discard both the outbox and the node. A restart creates a new instance on the same store. A real host may send
-/// requests before step 3 under the conditions in docs/adr/0054.
+/// requests before step 3 under the conditions in docs/adr/0036.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DynamoNode : INodeRoles

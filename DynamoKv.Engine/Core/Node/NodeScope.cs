@@ -80,7 +80,7 @@ internal sealed class NodeScope(
     public ScanThrottle ScanThrottle { get; } =
         environment.Profile.Has(ProtocolFeatures.ScanThrottling) ? environment.Profile.ScanThrottle : ScanThrottle.Unbounded;
 
-    /// <summary>True if replica requests carry the digest of the coordinator's row (docs/adr/0051).</summary>
+    /// <summary>True if replica requests carry the digest of the coordinator's row (docs/adr/0036).</summary>
     public bool SendsDigests { get; } = environment.Profile.Has(ProtocolFeatures.RowDigests);
 
     public IQueuedRows? QueuedRows => Environment.QueuedRows;

@@ -6,19 +6,19 @@ internal enum ProtocolFeatures
 {
     None = 0,
 
-    /// <summary>Queued requests reach the node as one input (docs/adr/0045).</summary>
+    /// <summary>Queued requests reach the node as one input (docs/adr/0036).</summary>
     RequestBatching = 1,
 
-    /// <summary>Batched puts with the same replicas share one message (docs/adr/0045).</summary>
+    /// <summary>Batched puts with the same replicas share one message (docs/adr/0036).</summary>
     BulkPuts = 2,
 
-    /// <summary>Replica requests carry the digest of the coordinator's row (docs/adr/0051).</summary>
+    /// <summary>Replica requests carry the digest of the coordinator's row (docs/adr/0036).</summary>
     RowDigests = 4,
 
     /// <summary>Simulated disks keep rows as bytes, audit scans and count corrupt rows, as SQLite stores do.</summary>
     EncodedRows = 8,
 
-    /// <summary>Requests to other nodes are sent before the sender commits (docs/adr/0054).</summary>
+    /// <summary>Requests to other nodes are sent before the sender commits (docs/adr/0036).</summary>
     SendBeforeCommit = 16,
 
     /// <summary>Background scans read bounded pages and pause between them (docs/adr/0036).</summary>

@@ -1,4 +1,4 @@
-// Messages for bulk writes (docs/adr/0045).
+// Messages for bulk writes (docs/adr/0036).
 namespace DynamoKv.Engine.Protocol;
 
 public abstract partial record Message

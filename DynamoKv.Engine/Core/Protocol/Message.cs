@@ -68,7 +68,7 @@ public abstract partial record Message
     /// <summary>Returns a replica's versions of a key, or an empty set if it has none.</summary>
     public sealed record ReplicaGetAnswered(OperationId Operation, SiblingSet Versions) : OfOperation(Operation);
 
-    /// <summary>Reports that a replica's row matches the coordinator's digest (docs/adr/0051).</summary>
+    /// <summary>Reports that a replica's row matches the coordinator's digest (docs/adr/0036).</summary>
     public sealed record ReplicaGetMatched(OperationId Operation, ulong Digest) : OfOperation(Operation);
 
     public sealed record ReplicaGetRefused(OperationId Operation, RefusalReason Reason) : OfOperation(Operation)

@@ -14,7 +14,7 @@ public readonly record struct ScheduledTimer(TimeSpan Delay, NodeTimer Timer);
 /// <summary>Collects a node's outputs while it processes one batch of inputs.</summary>
 /// <remarks>
 /// The host releases the outputs only after committing the store, so nothing is acknowledged before it is durable. A
-/// real node may send requests earlier (docs/adr/0054). The outbox is reused across batches.
+/// real node may send requests earlier (docs/adr/0036). The outbox is reused across batches.
 /// </remarks>
 /// <param name="isTracing">True to record all trace events.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -8,9 +8,14 @@ namespace DynamoKv.Web.Hosting.Blazor;
 /// event handlers as soon as the browser acknowledges a render batch. If the acknowledgement overtook queued clicks,
 /// those clicks would find no handler and be lost.
 /// </summary>
+/// <remarks>
+/// Without the filter, a busy server lost 28 of 68,700 clicks. Keeping handler IDs stable instead would require caching
+/// every lambda in every loop. The browser cannot retry a click either, because its handler ID no longer exists.
+/// </remarks>
 public sealed class RenderAckOrderingFilter : CircuitHandler, IHubFilter
 {
-    private const string RenderCompletedMethod = "OnRenderCompleted"; // The hub method name in Blazor's protocol.
+    // The only dependency on Blazor's internals. If a release renames this hub method, the filter silently stops working.
+    private const string RenderCompletedMethod = "OnRenderCompleted";
 
     private static readonly AsyncLocal<ConnectionState?> CurrentConnection = new();
 

@@ -72,7 +72,7 @@ internal sealed class MeasuredLatencies
         Latency?[] ownByLeg = [own.Write, own.Acknowledgement, own.Read, own.Reply];
         var usingDefault = messages.Where(one => ownByLeg[(int)one.Leg] is null).Select(one => one.Duration);
 
-        // A real coordinator sends a write while it commits, but a simulated one sends it afterward (docs/adr/0054).
+        // A real coordinator sends a write while it commits, but a simulated one sends it afterward (docs/adr/0036).
         // Shortening the write leg by one commit makes the write reach the replicas at the same time in both.
         var commit = GetMedian(_samples.Commits);
         return options with

@@ -4,7 +4,7 @@ using DynamoKv.Engine.Node.Writes;
 
 namespace DynamoKv.Engine.Node.Bulk;
 
-/// <summary>Replicates puts that share the same replicas in one message (docs/adr/0045).</summary>
+/// <summary>Replicates puts that share the same replicas in one message (docs/adr/0036).</summary>
 /// <remarks>
 /// Only the success path is handled here. After a rejection or timeout, the bulk write is split and its puts continue
 /// individually in <see cref="WriteCoordinator"/>.

@@ -58,7 +58,7 @@ internal sealed class ReadCoordinator(
         }
     }
 
-    // A replica whose row has the digest of the local row responds without sending the row (docs/adr/0051).
+    // A replica whose row has the digest of the local row responds without sending the row (docs/adr/0036).
     private void AskOtherReplicas(PendingRead read, SiblingSet? localRow)
     {
         read.RowSentAsDigest = scope.SendsDigests ? localRow : null;

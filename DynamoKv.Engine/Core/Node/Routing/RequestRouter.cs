@@ -132,7 +132,7 @@ internal sealed class RequestRouter(
         }
     }
 
-    /// <summary>Routes requests that arrived together, so that puts can share messages (docs/adr/0045).</summary>
+    /// <summary>Routes requests that arrived together, so that puts can share messages (docs/adr/0036).</summary>
     public void Handle(RequestBatch batch)
     {
         foreach (var message in batch.Forwarded)

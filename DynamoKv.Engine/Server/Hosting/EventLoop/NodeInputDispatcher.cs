@@ -6,7 +6,7 @@ namespace DynamoKv.Engine.Hosting.EventLoop;
 
 /// <summary>
 /// Passes due timers and queued inputs to a real node, and assigns operation IDs. Client requests are held until the
-/// end of the batch, so that puts can be combined (docs/adr/0045). Used only by the event loop.
+/// end of the batch, so that puts can be combined (docs/adr/0036). Used only by the event loop.
 /// </summary>
 internal sealed class NodeInputDispatcher
 {

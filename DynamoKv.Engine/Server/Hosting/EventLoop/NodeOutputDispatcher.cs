@@ -14,7 +14,7 @@ internal sealed class NodeOutputDispatcher(EventLoopContext context, NodeTraceRe
     private readonly TransitDelayEstimator _transitDelayEstimator = new(context.Clock);
 
     /// <summary>
-    /// Sends requests to other nodes before the commit (docs/adr/0054). Their responses are processed after the
+    /// Sends requests to other nodes before the commit (docs/adr/0036). Their responses are processed after the
     /// commit, so the node never acknowledges a write that is missing from its own disk.
     /// </summary>
     public void SendRequestsEarly(Outbox outbox)
