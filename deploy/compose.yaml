@@ -37,6 +37,8 @@ services:
     build:
       context: ..
       dockerfile: deploy/Dockerfile
+      # Environment variables with these names override the Dockerfile's base images.
+      args: ["SDK_IMAGE", "RUNTIME_IMAGE"]
     environment:
       <<: *settings
       NODE_ID: node-1
