@@ -94,7 +94,7 @@ public sealed class SignInTests(AuthenticatedServer server) : IClassFixture<Auth
         Assert.Equal((303, "/"), (reply.Status, reply.Headers["Location"]));
         var cookie = reply.Headers["Set-Cookie"];
         Assert.Contains("httponly", cookie, StringComparison.OrdinalIgnoreCase);
-        Assert.Contains("samesite=strict", cookie, StringComparison.OrdinalIgnoreCase);
+        Assert.Contains("samesite=lax", cookie, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain(AuthenticatedServer.FullAccessToken, cookie, StringComparison.Ordinal);
         Assert.Equal(200, (await server.GetAsync("/", AcceptHtml, ("Cookie", cookie.Split(';')[0]))).Status);
     }

@@ -135,7 +135,10 @@ internal static class SignInPage
     private static CookieOptions CreateCookieOptions(HttpContext context) => new()
     {
         HttpOnly = true,
-        SameSite = SameSiteMode.Strict,
+
+        // Browsers send a Lax cookie when the user follows a link from another site, but not with that site's forms,
+        // frames or scripts.
+        SameSite = SameSiteMode.Lax,
         Secure = context.Request.IsHttps,
         Path = context.Request.PathBase.HasValue ? context.Request.PathBase.ToUriComponent() : "/",
         MaxAge = SignInSessions.SessionLifetime,
