@@ -15,12 +15,15 @@ public sealed class ServiceWorkerTests(StaticSiteFixture fixture) : BrowserTest
 {
     private const string StyleSheet = "app.css";
 
+    private const string EmptyPage =
+        $"""<base href="./"><script src="js/static/start.js"></script><link rel="stylesheet" href="{StyleSheet}">""";
+
     private const string UpdateScript = """
         async () => {
           const registration = await navigator.serviceWorker.ready;
           await registration.update();
           const worker = registration.installing ?? registration.waiting ?? registration.active;
-          while (worker.state !== 'activated' && worker.state !== 'redundant') {
+          while (worker.state === 'installing') {
             await new Promise(resolve => worker.addEventListener('statechange', resolve, { once: true }));
           }
           return worker.state;
@@ -82,37 +85,50 @@ public sealed class ServiceWorkerTests(StaticSiteFixture fixture) : BrowserTest
     }
 
     [Fact]
-    public async Task An_update_is_installed_while_the_HTTP_cache_holds_the_previous_version()
+    public async Task A_reload_switches_to_an_update_while_the_HTTP_cache_holds_the_previous_version()
     {
-        const string NewStyles = "body { color: teal; }";
         await using var host = await StartHostAsync();
         host.CacheControl = "max-age=86400";
         await using var visitor = await InstallWorkerAsync(host);
 
-        UploadNewVersion(host, StyleSheet, NewStyles);
-        var state = await visitor.Page.EvaluateAsync<string>(UpdateScript)
-            .WaitAsync(Eventually.Timeout, TestContext.Current.CancellationToken);
+        await DownloadUpdateAsync(host, visitor);
+        await visitor.Page.EvaluateAsync("() => { setTimeout(() => location.reload()); }");
 
-        Assert.Equal("activated", state);
-        Assert.Equal(NewStyles, await FetchAsync(visitor, StyleSheet));
+        await Assertions.Expect(visitor.Page.Locator("body")).ToHaveCSSAsync("color", "rgb(0, 128, 128)");
         Assert.Single(await visitor.Page.EvaluateAsync<string[]>("() => caches.keys()"));
+    }
+
+    [Fact]
+    public async Task An_open_page_keeps_its_version_after_an_update_even_if_another_tab_opens()
+    {
+        await using var host = await StartHostAsync();
+        await using var visitor = await InstallWorkerAsync(host);
+
+        await DownloadUpdateAsync(host, visitor);
+        var tab = await visitor.Page.Context.NewPageAsync();
+        await tab.GotoAsync(visitor.Page.Url);
+        await tab.EvaluateAsync("async () => (await navigator.serviceWorker.ready).update().then(() => {})");
+
+        Assert.Equal(ReadSiteFile(StyleSheet), await FetchAsync(visitor, StyleSheet));
+        Assert.Equal(ReadSiteFile(PrecomputedRuns.IndexPath), await FetchAsync(visitor, PrecomputedRuns.IndexPath));
     }
 
     [Fact]
     public async Task Results_are_cached_for_offline_use_only_after_a_page_requests_them()
     {
-        const string Index = PrecomputedRuns.IndexPath;
+        const string Result = $"{PrecomputedRuns.Folder}/cell.txt";
         await using var host = await StartHostAsync();
         await using var visitor = await InstallWorkerAsync(host);
+        host.Upload(Result, "runs");
         Task<bool> IsCachedAsync() =>
-            visitor.Page.EvaluateAsync<bool>("async path => await caches.match(path) !== undefined", Index);
+            visitor.Page.EvaluateAsync<bool>("async path => await caches.match(path) !== undefined", Result);
         Assert.False(await IsCachedAsync());
 
-        await FetchAsync(visitor, Index);
+        await FetchAsync(visitor, Result);
 
         await Eventually.AssertAsync(IsCachedAsync, "the worker has cached the file");
         host.IsUnreachable = true;
-        Assert.Equal(ReadSiteFile(Index), await FetchAsync(visitor, Index));
+        Assert.Equal("runs", await FetchAsync(visitor, Result));
     }
 
     private static void AssertIsApp(StaticFileHost host, string html) =>
@@ -143,14 +159,22 @@ public sealed class ServiceWorkerTests(StaticSiteFixture fixture) : BrowserTest
     /// <summary>Opens an empty page that registers the worker with the app's own script.</summary>
     private async Task<MonitoredBrowserPage> InstallWorkerAsync(StaticFileHost host)
     {
-        host.Upload("empty.html", "<base href=\"./\">");
+        host.Upload("empty.html", EmptyPage);
         var visitor = await MonitoredBrowserPage.OpenAsync(fixture.Browser, host.Address, "/empty.html");
         await visitor.Page.EvaluateAsync("async () => (await import('./js/static/keeper.js')).keepPage()");
         await visitor.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller?.state === 'activated'");
         return visitor;
     }
 
-    /// <summary>Changes a file, the file list and the worker, as publishing a new version does.</summary>
+    private async Task DownloadUpdateAsync(StaticFileHost host, MonitoredBrowserPage visitor)
+    {
+        UploadNewVersion(host, StyleSheet, "body { color: teal; }");
+        var state = await visitor.Page.EvaluateAsync<string>(UpdateScript)
+            .WaitAsync(Eventually.Timeout, TestContext.Current.CancellationToken);
+        Assert.Equal("installed", state);
+    }
+
+    /// <summary>Changes a file, the lists and the worker, as publishing a new version does.</summary>
     private void UploadNewVersion(StaticFileHost host, string path, string text)
     {
         const string Assignment = "self.assetsManifest = ";
@@ -159,6 +183,7 @@ public sealed class ServiceWorkerTests(StaticSiteFixture fixture) : BrowserTest
         manifest["assets"]!.AsArray().Single(file => (string?)file!["url"] == path)!["hash"] =
             "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
         host.Upload(path, text);
+        host.Upload(PrecomputedRuns.IndexPath, "The results of the next version.");
         host.Upload("sw-files.js", Assignment + manifest.ToJsonString());
         host.Upload("sw.js", "/* Manifest version: next */\n" + ReadSiteFile("sw.js"));
     }

@@ -6,6 +6,7 @@ const scope = self.registration.scope;
 const cachePrefix = `dynamokv ${scope} `;
 const cacheName = cachePrefix + self.assetsManifest.version;
 const indexPage = 'index.html';
+const resultsIndex = '_results/index.txt';
 const files = self.assetsManifest.assets.filter(file => !/\.(br|gz|map)$|^sw/.test(file.url));
 const filePaths = new Set(files.map(file => file.url));
 const pages = new Set(['', ...self.sitePages]);
@@ -18,6 +19,8 @@ const revalidate = { cache: 'no-cache' };
 async function fillCache() {
   const cache = await caches.open(cacheName);
   await cache.addAll(files.map(file => new Request(file.url, { ...revalidate, integrity: file.hash })));
+  // The next version replaces this list on the host. Without the list, the page simulates every run itself.
+  await cache.add(new Request(resultsIndex, revalidate)).catch(() => {});
 }
 
 // Other code on the same origin can delete the cache at any time, so every caller must handle a miss.
@@ -31,14 +34,24 @@ async function activate() {
   await self.clients.claim();
 }
 
+// A page must get all of its files from one version, so a new version waits until the site's pages are closed.
+// A reload does not count as closing, so a page that is just starting asks for the new version (start.js).
+async function takeOverIfOnlyPage(page) {
+  const windows = await self.clients.matchAll({ includeUncontrolled: true });
+  if (windows.every(other => other.id === page.id || !other.url.startsWith(scope))) await self.skipWaiting();
+}
+
 async function serveFile(path, request) {
   return await readCache(path) ?? fetch(request, revalidate);
 }
 
 // The results of experiments are cached only once a page has asked for them, which keeps the first visit small.
 async function serveResult(path, event) {
-  const response = await fetch(event.request).catch(() => Response.error());
-  if (!response.ok) return await readCache(path) ?? response;
+  const cached = await readCache(path);
+  if (cached) return cached;
+
+  const response = await fetch(event.request);
+  if (!response.ok) return response;
 
   const copy = response.clone();
   event.waitUntil(caches.open(cacheName).then(cache => cache.put(path, copy)).catch(() => {}));
@@ -71,7 +84,10 @@ async function isAppPage(response) {
     && (await response.clone().text()).includes('<script src="js/static/start.js">');
 }
 
-self.addEventListener('install', event => event.waitUntil(fillCache().then(() => self.skipWaiting())));
+self.addEventListener('install', event => event.waitUntil(fillCache()));
+self.addEventListener('message', event => {
+  if (event.data === 'take-over') event.waitUntil(takeOverIfOnlyPage(event.source));
+});
 self.addEventListener('activate', event => event.waitUntil(activate()));
 self.addEventListener('fetch', event => {
   const { request } = event;

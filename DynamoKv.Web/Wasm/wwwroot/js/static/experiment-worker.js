@@ -11,7 +11,7 @@ async function loadSimulator() {
   // Compiling interpreter traces slows a worker's first run, and does not speed up its later runs.
   const runtime = await dotnet.withRuntimeOptions(['--no-jiterpreter-traces-enabled']).create();
   const exports = await runtime.getAssemblyExports(runtime.getConfig().mainAssemblyName);
-  return exports.DynamoKv.Web.Wasm.ExperimentWorker;
+  return { simulator: exports.DynamoKv.Web.Wasm.ExperimentWorker, build: runtime.getConfig().resources.hash };
 }
 
 async function simulate(simulator, request) {
@@ -25,11 +25,12 @@ async function simulate(simulator, request) {
   return json === null ? null : new TextEncoder().encode(json);
 }
 
-async function respond(request) {
-  const simulator = await loading;
-  if (!simulator) return { kind: 'unavailable' };
+async function respond({ request, build }) {
+  const loaded = await loading;
+  // Without a service worker, the files come from the host, which may have been updated since the page was loaded.
+  if (!loaded || loaded.build !== build) return { kind: 'unavailable' };
   try {
-    return { kind: 'ended', result: await simulate(simulator, request) };
+    return { kind: 'ended', result: await simulate(loaded.simulator, request) };
   } catch (error) {
     return { kind: 'failed', message: String(error?.message ?? error) };
   }
@@ -38,5 +39,5 @@ async function respond(request) {
 // If self.onmessage is set, the runtime can mistake this worker for one of its own threads.
 self.addEventListener('message', async ({ data }) => {
   isCanceled = data.kind === 'cancel';
-  if (data.kind === 'run') self.postMessage(await respond(data.request));
+  if (data.kind === 'run') self.postMessage(await respond(data));
 });

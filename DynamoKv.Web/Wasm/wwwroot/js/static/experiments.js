@@ -49,7 +49,7 @@ function send(worker, request) {
       event.preventDefault();
       resolve({ kind: 'unavailable' });
     };
-    worker.postMessage({ kind: 'run', request });
+    worker.postMessage({ kind: 'run', request, build: Blazor.runtime.getConfig().resources.hash });
   });
 }
 

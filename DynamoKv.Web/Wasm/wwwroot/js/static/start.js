@@ -1,4 +1,4 @@
-// Normalizes the URL and reports browser or host problems at startup. Uses ES5 syntax because old browsers must run this file too.
+// Normalizes the URL, switches to a downloaded update, and reports browser or host problems at startup. Uses ES5 syntax because old browsers must run this file too.
 (function () {
   var base = document.baseURI;
   document.querySelector('base').href = base; // make the base absolute so that navigation does not change it
@@ -27,6 +27,20 @@
   if (location.protocol === 'file:') {
     showError('This site cannot run directly from a local file.', 'Upload the folder to a web host, or serve it locally by running this command in the folder: python3 -m http.server');
     return;
+  }
+
+  // The new version's service worker takes over only if no other page is open (sw.js). This page then starts again.
+  function switchToUpdate(workers) {
+    if (!workers || !workers.controller || workers.controller.scriptURL !== base + 'sw.js') return;
+    workers.addEventListener('controllerchange', function () { location.reload(); });
+    workers.ready.then(function (registration) {
+      if (registration.waiting) registration.waiting.postMessage('take-over');
+    });
+  }
+  try {
+    switchToUpdate(navigator.serviceWorker);
+  } catch (error) {
+    // Some frames deny access to service workers.
   }
 
   // Startup fails if a file is missing or the host serves a script with the wrong content type.
