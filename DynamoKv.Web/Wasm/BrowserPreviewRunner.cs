@@ -20,8 +20,7 @@ internal sealed class BrowserPreviewRunner : IPreviewRunner
     {
         _module = new(() => browser.InvokeAsync<IJSObjectReference>("import", "./js/static/experiments.js").AsTask());
         _precomputed = new PrecomputedRuns(DownloadAsync);
-        var cores = ((IJSInProcessRuntime)browser).GetValue<int>("navigator.hardwareConcurrency");
-        Concurrency = Math.Clamp(cores, 1, MaxWorkers);
+        Concurrency = ChooseWorkerCount((IJSInProcessRuntime)browser);
     }
 
     public int Concurrency { get; }
@@ -42,6 +41,15 @@ internal sealed class BrowserPreviewRunner : IPreviewRunner
         var inPage = RunInPageAsync(run, _lastRunInPage);
         _lastRunInPage = inPage;
         return await inPage;
+    }
+
+    /// <summary>Phones and tablets report many cores, but close a tab that uses the memory of several runtimes.</summary>
+    private static int ChooseWorkerCount(IJSInProcessRuntime browser)
+    {
+        using var touchScreen = browser.Invoke<IJSInProcessObjectReference>("matchMedia", "(pointer: coarse)");
+        return touchScreen.GetValue<bool>("matches")
+            ? 1
+            : Math.Clamp(browser.GetValue<int>("navigator.hardwareConcurrency"), 1, MaxWorkers);
     }
 
     /// <summary>Serves browsers without module workers. Runs take turns, because they share one heap.</summary>
